@@ -47,8 +47,13 @@ internal sealed class ActionModule : IEnclaveModule
 
     private Outcome<Performed> Act(RequestDocument document, PerformCall call, CallContext context)
     {
+        // A held enclave has not read its journals, and may be let go at any moment: a new key comes only of a call that found it a member, once the names that ceremonies wait for are claimed.
+        var seen = context.State;
+        _ceremonies.Table.Recall();
+        if (seen.IsHeld && document.Request is CreateKeyRequest && Repetition.Find(document, seen) is null) return PhaseTable.Refused(seen.Phase, $"'{document.Request.Action}'");
+
         CheckedKey? key = null;
-        if (_actions.Check(document, call, context.State) is { } outcome && !outcome.Is(out key, out var refusal)) return refusal;
+        if (_actions.Check(document, call, seen) is { } outcome && !outcome.Is(out key, out var refusal)) return refusal;
         using (key) return context.Change(state => _actions.Carry(document, call, key, state), _ => AuditNote.Of(document, call.Approvals));
     }
 

@@ -18,6 +18,7 @@ internal sealed partial class CeremonyTable(
     private readonly Dictionary<Hash256, LiveCeremony> _ceremonies = [];
     private readonly JournalFolder _journals = vault.Journals();
     private bool _awake;
+    private volatile bool _isRecalled;
 
     /// <summary>The refusal of a ceremony that isn't here.</summary>
     public static Refusal Unknown(Hash256 ceremony) => new(RefusalCode.SessionUnknown, $"this enclave has no ceremony {ceremony}: it was not opened here, or is over");
@@ -25,8 +26,11 @@ internal sealed partial class CeremonyTable(
     /// <summary>Knows again what a restart interrupted, before anything happens that it stands against.</summary>
     public void Recall()
     {
-        if (Volatile.Read(ref _awake) || vault.State is not { Phase: EnclavePhase.Member } state) return;
+        if (_isRecalled || vault.State is not { Phase: EnclavePhase.Member } state) return;
+
+        // Not before all journals are read: a call that comes meanwhile waits here, or it could take a name that one of them is about to claim.
         lock (_gate) Wake(state);
+        _isRecalled = true;
     }
 
     /// <summary>Opens this enclave's part, or repeats what it said.</summary>
