@@ -26,7 +26,12 @@ internal sealed class Provisioning(EnclaveClock clock, CertificateGate certifica
             return new Refusal(RefusalCode.CertificateExpired, $"{authorities.Root} is valid to {authorities.Root.NotAfter:u}, not at {clock.Now:u}");
 
         var handle = adapter.CreateDeviceKey(call.DeviceKey);
-        if (!adapter.OpenDeviceKey(call.DeviceKey, handle).Is(out var key, out refusal)) return refusal;
+        if (!adapter.OpenDeviceKey(call.DeviceKey, handle).Is(out var key, out refusal))
+        {
+            using (handle) adapter.DestroyDeviceKey(call.DeviceKey, handle);
+            return refusal;
+        }
+
         var statement = DeviceRequest.Statement(call.Node, key.PublicKey, admins.CurrentHash.AsSpan());
         var request = DeviceRequest.Assemble(statement, key.PublicKey, key.Sign(statement));
         var next = state with
