@@ -151,7 +151,7 @@ internal sealed class ApprovedActions(Standing standing, RequestCheck requests, 
 
         var record = records.Make(call, call.Document, state);
         if (!RecordMaker.CheckRoom([.. before, record]).Is(out _, out refusal)) return refusal;
-        return policies.Add(policy, record.Time).Is(out var next, out refusal) ? (next, record) : refusal;
+        return (policies.Add(policy, record.Time).Value, record);
     }
 
     private static Refusal NoDocument(Request request) => new(RefusalCode.InputMalformed, $"a '{request.Action}' request has no document beside it");

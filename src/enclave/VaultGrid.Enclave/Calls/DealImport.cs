@@ -75,7 +75,7 @@ internal sealed class DealImport(EnclaveClock clock, Standing standing, RequestC
     // T and P, as the dealer sealed them to this node's wrap key under this manifest.
     private static Outcome<SecretBytes> Part(DealDocument deal, DealKeyRequest request, VaultState state)
     {
-        if (!DealManifest.Parse(deal.Manifest.Span).Is(out var manifest, out var refusal)) return refusal;
+        var manifest = DealManifest.Parse(deal.Manifest.Span).Value;
         if (manifest.RecipientIn(state.Node.Cluster) is not { } recipient)
             return new Refusal(RefusalCode.RequestCluster, $"the manifest has no part for cluster {state.Node.Cluster}");
         if (recipient.Node != state.Node) return new Refusal(RefusalCode.NodeForeign, $"the part of cluster {state.Node.Cluster} is wrapped for {recipient.Node}, this is {state.Node}");
@@ -84,12 +84,9 @@ internal sealed class DealImport(EnclaveClock clock, Standing standing, RequestC
 
         using (scalar)
         {
-            if (!P256AgreementKey.Import(scalar.Value).Is(out var key, out refusal)) return refusal;
-            using (key)
-            {
-                var header = DealManifest.WrapHeader(request.Manifest, state.Node);
-                return SealedBox.Open(key, header, header, deal.Wrap.Span);
-            }
+            using var key = P256AgreementKey.Import(scalar.Value).Value;
+            var header = DealManifest.WrapHeader(request.Manifest, state.Node);
+            return SealedBox.Open(key, header, header, deal.Wrap.Span);
         }
     }
 }

@@ -35,11 +35,9 @@ internal sealed class KeyCheck(Standing standing, TokenBucket audits)
         }
     }
 
-    private static Outcome<Done> Root(SecretBytes seed, VaultKey key)
-    {
-        if (!RootSeed.Fingerprint(seed).Is(out var fingerprint, out var refusal)) return refusal;
-        return fingerprint == key.Birth.Fingerprint ? default(Done) : new Refusal(RefusalCode.KeyBroken, "its seed is not the one that its birth record names");
-    }
+    private static Outcome<Done> Root(SecretBytes seed, VaultKey key) => RootSeed.Fingerprint(seed).Is(out var fingerprint, out _) && fingerprint == key.Birth.Fingerprint
+        ? default(Done)
+        : new Refusal(RefusalCode.KeyBroken, "its seed is not the one that its birth record names");
 
     // What is in use first, then what is stored and copied: memory decays in one place at a time.
     private static Outcome<Done> Part(ThresholdPart part, SecretBytes stored, VaultKey key, ClusterId cluster)

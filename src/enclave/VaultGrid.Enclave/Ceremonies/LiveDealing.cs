@@ -70,8 +70,8 @@ internal sealed partial class LiveDealing : LiveCeremony
     /// <summary>Begins; the first snapshot is on disk when this returns, but for who comes late.</summary>
     public static Outcome<LiveDealing> Open(CeremonyOpening opening, OpenCeremonyCall call, CeremonyDirectory directory, CeremonyJournal journal, CeremonyParts parts, VaultState state)
     {
-        if (!Ceremony(opening, directory).Is(out var ceremony, out var refusal)) return refusal;
-        if (!OldShare(opening, out var old).Is(out _, out refusal)) return refusal;
+        var ceremony = Ceremony(opening, directory);
+        if (!OldShare(opening, out var old).Is(out _, out var refusal)) return refusal;
         using (old)
         {
             var member = DealingMember.Start(ceremony, DealerOf(opening), opening.Receiver, old.Value?.Share, new DeviceSigner(state.Identity!.Key!, directory, opening.Place));
@@ -85,8 +85,8 @@ internal sealed partial class LiveDealing : LiveCeremony
     public static Outcome<LiveDealing> Resume(
         CeremonyOpening opening, CeremonySnapshot snapshot, SavedState saved, CeremonyDirectory directory, CeremonyJournal journal, CeremonyParts parts, VaultState state)
     {
-        if (!Ceremony(opening, directory).Is(out var ceremony, out var refusal)) return refusal;
-        if (!OldShare(opening, out var old).Is(out _, out refusal)) return refusal;
+        var ceremony = Ceremony(opening, directory);
+        if (!OldShare(opening, out var old).Is(out _, out var refusal)) return refusal;
         using (old)
         {
             return DealingMember.Restore(ceremony, DealerOf(opening), opening.Receiver, old.Value?.Share, saved, new DeviceSigner(state.Identity!.Key!, directory, opening.Place)).Is(out var member, out refusal)
@@ -131,10 +131,11 @@ internal sealed partial class LiveDealing : LiveCeremony
     // An old share is dealt later: DealOldShare.
     private static PartyIndex? DealerOf(CeremonyOpening opening) => opening.Plan.Kind == CeremonyKind.Reshare ? null : opening.Dealer;
 
-    private static Outcome<DealingCeremony> Ceremony(CeremonyOpening opening, CeremonyDirectory directory)
+    // The gate has compared n and f with those of a request or of a version.
+    private static DealingCeremony Ceremony(CeremonyOpening opening, CeremonyDirectory directory)
     {
         var plan = opening.Plan;
-        if (!ThresholdParameters.Of(plan.Receivers.Count, plan.Faulty).Is(out var receivers, out var refusal)) return refusal;
+        var receivers = ThresholdParameters.Of(plan.Receivers.Count, plan.Faulty).Value;
         var group = opening.Kind.Group();
         return plan.Kind switch
         {

@@ -44,7 +44,7 @@ internal sealed class LiveRepair : LiveCeremony
 
     protected override bool IsBound => false;
 
-    /// <summary>Begins.</summary>
+    /// <summary>Begins, by a plan that <see cref="RepairSubject.Fits"/>.</summary>
     /// <param name="plan">The plan, checked.</param>
     /// <param name="place">This enclave's place in it.</param>
     /// <param name="subject">The version, as this enclave has it.</param>
@@ -54,9 +54,9 @@ internal sealed class LiveRepair : LiveCeremony
     public static Outcome<LiveRepair> Open(CeremonyPlan plan, byte place, RepairSubject subject, CeremonyDirectory directory, CeremonyParts parts, VaultState state)
     {
         PartyIndex[] indices = [.. plan.Members.Select(subject.IndexOf)];
-        if (!RepairSession.Of(subject.Key, indices[0], indices[1..], plan.Hash()).Is(out var session, out var refusal)) return refusal;
+        var session = RepairSession.Of(subject.Key, indices[0], indices[1..], plan.Hash()).Value;
         if (place == 0) return new LiveRepair(plan, place, subject, directory, parts, session, null);
-        return subject.Help(session, new DeviceSigner(state.Identity!.Key!, directory, place)).Is(out var helper, out refusal)
+        return subject.Help(session, new DeviceSigner(state.Identity!.Key!, directory, place)).Is(out var helper, out var refusal)
             ? new LiveRepair(plan, place, subject, directory, parts, session, helper)
             : refusal;
     }

@@ -32,10 +32,10 @@ internal sealed class DomainFinding(SealedVault vault, CertificateGate certifica
         return Place(whole, state);
     }
 
-    /// <summary>The newest Trust of a chain, as a document; <c>trust.unknown</c> where it isn't at hand.</summary>
+    /// <summary>The newest Trust of a chain that has one, as a document; <c>trust.unknown</c> where it isn't at hand.</summary>
     public Outcome<Trust> Newest(HeldChain held)
     {
-        if (held.Newest is not { } newest) return new Refusal(RefusalCode.TrustUnknown, $"no Trust of the chain {held.Id} is known here: bring it from its first");
+        var newest = held.Newest!.Value;
         return trusts.Find(newest.Hash) is { } found
             ? found
             : new Refusal(RefusalCode.TrustUnknown, $"the newest Trust of the chain, {newest.Hash}, isn't at hand: bring it");

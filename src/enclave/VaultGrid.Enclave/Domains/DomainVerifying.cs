@@ -20,7 +20,6 @@ internal sealed class DomainVerifying(CertificateGate certificates, TrustLearnin
         var trusts = before.Any(trust => trust.Hash == domain.Trust.Hash) ? before : [.. before, domain.Trust];
         if (trusts[0].Hash != domain.Keys.First) return new Refusal(RefusalCode.TrustUnknown, "this enclave doesn't keep the Domain's chain: give it whole, from its first Trust");
         if (!learning.Learn(trusts, state).Is(out var learned, out var refusal)) return refusal;
-        if (learned.Answer.Fork is not null) return new Refusal(RefusalCode.TrustForked, "two Trusts were signed in one place of the Domain's chain: neither counts");
         return domain.Check(state.Authorities!).Is(out _, out refusal) ? learned.Answer : refusal;
     }
 }

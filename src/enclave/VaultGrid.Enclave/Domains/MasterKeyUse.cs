@@ -20,11 +20,11 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
             case DomainParameters.Sign sign:
                 return kind != MasterKeyKind.Aes256 ? OrNewest(sign.Master, keys) : NotFor(kind, "sign");
             default:
-                return new Refusal(RefusalCode.CallInvalid, $"'{use.Action}' is no use of a master key");
+                throw new InvalidOperationException("An unlisted use of a master key.");
         }
     }
 
-    /// <summary>Does it.</summary>
+    /// <summary>Does what <see cref="VersionFor"/> has passed; a master key that opened is one of its kind.</summary>
     /// <param name="use">What is asked.</param>
     /// <param name="domain">The Domain.</param>
     /// <param name="version">The master key's version.</param>
@@ -63,19 +63,15 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
 
     private static Outcome<byte[]> DecryptFile(DomainParameters.DecryptFile decrypt, MasterKey master, AdmittedCall call, ReadOnlySpan<byte> body)
     {
-        if (!FileHeader.Parse(decrypt.Header.Span).Is(out var header, out var refusal)) return refusal;
-        if (!FileKeyWrap.Unwrap(master.Secret, header).Is(out var fileKey, out refusal)) return refusal;
+        if (!FileKeyWrap.Unwrap(master.Secret, FileHeader.Parse(decrypt.Header.Span).Value).Is(out var fileKey, out var refusal)) return refusal;
         using (fileKey) return SealedBox.Seal(call.AnswerKey, CallSecrets.InAnswer(body), [], fileKey);
     }
 
     private static Outcome<byte[]> DecryptData(DomainParameters.DecryptData decrypt, MasterKey master, AdmittedCall call, ReadOnlySpan<byte> body)
     {
-        if (!RsaOaepPrivateKey.Import(master.Secret).Is(out var rsa, out var refusal)) return refusal;
-        using (rsa)
-        {
-            if (!rsa.Decrypt(decrypt.Ciphertext.Span).Is(out var plaintext, out refusal)) return refusal;
-            using (plaintext) return SealedBox.Seal(call.AnswerKey, CallSecrets.InAnswer(body), [], plaintext);
-        }
+        using var rsa = RsaOaepPrivateKey.Import(master.Secret).Value;
+        if (!rsa.Decrypt(decrypt.Ciphertext.Span).Is(out var plaintext, out var refusal)) return refusal;
+        using (plaintext) return SealedBox.Seal(call.AnswerKey, CallSecrets.InAnswer(body), [], plaintext);
     }
 
     private static Outcome<byte[]> Sign(DomainParameters.Sign sign, OpenMaster open)
@@ -91,16 +87,14 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
             case MasterKeyKind.EcdsaP256:
                 return open.SignP256(digest);
             case MasterKeyKind.EcdsaSecp256k1:
-                if (!PrivateKey.From(master.Secret.Clone()).Is(out var secp, out var refusal)) return refusal;
-                using (secp)
+                using (var secp = PrivateKey.From(master.Secret.Clone()).Value)
                 {
                     var signature = secp.Sign(message);
                     return (byte[])[.. signature.Compact, (byte)signature.RecoveryId!.Value];
                 }
 
             case MasterKeyKind.Rsa3072:
-                if (!RsaPssPrivateKey.Import(master.Secret).Is(out var rsa, out refusal)) return refusal;
-                using (rsa) return rsa.SignDigest(digest);
+                using (var rsa = RsaPssPrivateKey.Import(master.Secret).Value) return rsa.SignDigest(digest);
             default:
                 throw new InvalidOperationException("An unlisted kind of master key.");
         }

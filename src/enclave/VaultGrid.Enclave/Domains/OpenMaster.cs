@@ -17,11 +17,11 @@ internal sealed class OpenMaster(MasterKey key) : IDisposable
     public MasterKey Key => key;
 
     /// <summary>Signs a digest on P-256.</summary>
-    public Outcome<byte[]> SignP256(Hash256 digest)
+    public byte[] SignP256(Hash256 digest)
     {
         lock (_gate)
         {
-            if (_p256 is null && !P256SigningKey.Import(key.Secret).Is(out _p256, out var refusal)) return refusal;
+            _p256 ??= P256SigningKey.Import(key.Secret).Value;
             return _p256.SignDigest(digest);
         }
     }

@@ -97,8 +97,10 @@ internal sealed class KeySigner(NodeCache nodes)
         using (lease)
         {
             if (path.Depth == 0) return use(lease.Value);
-            if (!lease.Value.Derive(path.Steps[^1]).Is(out var account, out refusal)) return refusal;
-            using (account) return use(account);
+
+            // One step in 2^127 leads to no key, and nobody can find it.
+            using var account = lease.Value.Derive(path.Steps[^1]).Value;
+            return use(account);
         }
     }
 

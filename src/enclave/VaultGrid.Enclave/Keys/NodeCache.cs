@@ -60,8 +60,8 @@ internal sealed class NodeCache : IDisposable
         if (!key.Seed.TryTake(out var seed)) return new Refusal(RefusalCode.PhaseRefused, "the key was destroyed");
         using (seed)
         {
-            if (!ExtendedPrivateKey.FromSeed(seed.Value).Is(out var root, out var refusal)) return refusal;
-            using (root) return root.Derive(path);
+            using var root = ExtendedPrivateKey.FromSeed(seed.Value).Value;
+            return root.Derive(path);
         }
     }
 

@@ -22,7 +22,7 @@ internal sealed class KnownPeers(EnclaveClock clock, CertificateGate certificate
     public Outcome<(SessionPeer Peer, SessionKeyStatement Statement, Hash256 StatementHash)> Check(SignedStatement said, VaultState state, bool anyTime = false)
     {
         if (!certificates.AnyDeviceNow(said.Certificate.Span, state).Is(out var device, out var refusal)) return refusal;
-        if (device.Identity.Node is not { } node) return Mismatch($"{device} is no node");
+        var node = device.Identity.Node!.Value;
         var name = Hash256.Of("known-peer", new WireWriter().Bytes(said.Statement.Span).Bytes(said.Signature.Span).Fixed(device.Thumbprint.Span).Written);
         if (!_known.TryGetValue(name, out var known))
         {

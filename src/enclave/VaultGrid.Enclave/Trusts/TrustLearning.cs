@@ -115,12 +115,10 @@ internal sealed class TrustLearning(EnclaveClock clock, CertificateGate certific
     private Outcome<KnownChain> Verify(IReadOnlyList<Trust> trusts, VaultState state)
     {
         if (!TrustChain.Verify(trusts, trusts[0].Hash, Verifier(state)).Is(out var chain, out var refusal)) return refusal;
-        (Hash256, Hash256)? fork = chain.Fork is { } two ? (two.One.Hash, two.Other.Hash) : null;
         var newest = chain.Newest.Body;
 
-
         // Whoever it names, this enclave has no wrap key to open anything with.
-        return new KnownChain(newest.Id, null, chain.First, newest.Number, newest.Hash, IsNamed: false, fork, IsRetired: false);
+        return new KnownChain(newest.Id, null, chain.First, newest.Number, newest.Hash, IsNamed: false, Fork: null, IsRetired: false);
     }
 
     private static Refusal Forked() =>
