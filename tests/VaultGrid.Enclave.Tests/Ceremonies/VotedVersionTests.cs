@@ -1,4 +1,3 @@
-using System.Collections;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
@@ -308,21 +307,5 @@ public sealed class VotedVersionTests
         await ceremony.RunAsync();
         Assert.Equal(["1/1"], ceremony.Done);
         return ceremony;
-    }
-
-    // Does something else before it hands the first item over.
-    private sealed class PausingList<T>(IReadOnlyList<T> items, Action pause) : IReadOnlyList<T>
-    {
-        public int Count => items.Count;
-
-        public T this[int index] => items[index];
-
-        public IEnumerator<T> GetEnumerator()
-        {
-            pause();
-            return items.GetEnumerator();
-        }
-
-        IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
     }
 }

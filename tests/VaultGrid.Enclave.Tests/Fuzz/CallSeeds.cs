@@ -52,22 +52,20 @@ internal sealed class CallSeeds
         _ = await one.TryAsync(new AddAuthoritiesCall(grid.Bundle()));
         seeds.Add(new AnnounceRequestCall(key, grid.Approved(grid.Sign(key, next)).Request, []), first.Core is { } core ? new CorePort(core).State.Identity!.Request.ToArray() : []);
         _ = await one.StatusAsync();
+        _ = await one.AskAsync(new RecordsFromCall(0));
+        _ = await one.AskAsync(grid.Approved(grid.DeleteKey(key, next)));
+        seeds.Add(new AuditMergedCall(1, 0, [key]), new CorePort(first.Core!).State.Deleted.ToBytes());
+        seeds.Add(new AuditCheckpointCall(2, key, 1, [key]), AlarmCounters.None.Raise(key, [two.Id]).ToBytes());
+        seeds.Add(new CheckKeyCall(key), WitnessBook.None.With(new(key, 1, key)).Value.ToBytes());
 
         void Keep(EnclaveCallKind kind, ReadOnlyMemory<byte> body, Outcome<ReadOnlyMemory<byte>> answer)
         {
             if (answer.Is(out var bytes, out _)) seeds._passed.Enqueue((kind, body.ToArray(), bytes.ToArray()));
         }
 
-        CorePort.Passed += Keep;
-        try
-        {
-            await AddDomainsAsync(seeds);
-            await AddSharedKeysAsync(seeds);
-        }
-        finally
-        {
-            CorePort.Passed -= Keep;
-        }
+        CorePort.Passed.Value = Keep;
+        await AddDomainsAsync(seeds);
+        await AddSharedKeysAsync(seeds);
 
         List<byte[]> documents =
         [
@@ -103,7 +101,11 @@ internal sealed class CallSeeds
         seeds.Add(grid.Bootstrapping(trust), domain.Keys.Bytes.ToArray());
         seeds.Add(new RewrapDomainsCall(grid.Chain, trust.Hash, [SealedKeys.Of(domain).ToBytes()]), (await grid.EncryptAsync(1, domain)).Header.Bytes.ToArray());
         seeds.Add(new ChainsCall(), new HsmKey(grid.Chain, await grid.EntryAsync(1)).ToBytes());
-        _ = await grid.LearnAsync(2, trust, await grid.NextAsync(trust, sealer: 1, 1));
+        var second = await grid.NextAsync(trust, sealer: 1, 1);
+        _ = await grid[1].AskAsync(new VerifyDomainCall(domain.ToBytes(), [trust.ToBytes()]));
+        var rewrapped = await grid[1].AskAsync(new RewrapDomainsCall(grid.Chain, second.Hash, [SealedKeys.Of(domain).ToBytes()]));
+        seeds.Add(new ChainsCall(), WrittenBack.Of(rewrapped[0], "RewrappedDomain.Read")!);
+        _ = await grid.LearnAsync(2, trust, second);
         seeds.Add(new RetireChainCall(grid.Chain), (await grid[2].AskAsync(new RetireChainCall(grid.Chain))).ToArray());
         var bare = Trust.Of(TrustBody.Create(null, new TrustId(Guid.Empty), [await grid.EntryAsync(1, new TrustId(Guid.Empty), WrapKeyKind.Rsa3072)], [], 0).Value);
         seeds.Add(DomainGrid.Learning(await grid.BootstrapAsync(1, bare)), []);

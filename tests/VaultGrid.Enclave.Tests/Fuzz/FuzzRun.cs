@@ -44,25 +44,31 @@ internal sealed partial class FuzzRun
         for (var i = 0; i < count; i++) Try(_mutation.Next(_pool[_random.Next(_pool.Count)], _pool[_random.Next(_pool.Count)]));
     }
 
-    private void Try(byte[] input)
+    /// <summary>What a target makes of one input.</summary>
+    /// <exception cref="DefectException">It showed a defect; the message names the target and holds the input.</exception>
+    public static string WayOf(FuzzTarget target, byte[] input)
     {
-        var allocated = GC.GetAllocatedBytesForCurrentThread();
-        var started = ThreadTime();
-        string way;
         try
         {
-            way = Digits().Replace(_target.Run(input), "#");
+            return target.Run(input);
         }
 #pragma warning disable CA1031 // Whatever comes out that isn't an answer is what is looked for.
         catch (Exception failure) when (failure is not OutOfMemoryException)
 #pragma warning restore CA1031
         {
-            throw Defect(input, failure is DefectException defect ? defect.Message : failure.ToString());
+            throw Defect(target, input, failure is DefectException defect ? defect.Message : failure.ToString());
         }
+    }
+
+    private void Try(byte[] input)
+    {
+        var allocated = GC.GetAllocatedBytesForCurrentThread();
+        var started = ThreadTime();
+        var way = Digits().Replace(WayOf(_target, input), "#");
 
         var spent = GC.GetAllocatedBytesForCurrentThread() - allocated;
-        if (spent > MostAllocated) throw Defect(input, $"it took {spent} bytes of memory");
-        if (ThreadTime() - started > Longest) throw Defect(input, $"it took {ThreadTime() - started} of a processor");
+        if (spent > MostAllocated) throw Defect(_target, input, $"it took {spent} bytes of memory");
+        if (ThreadTime() - started > Longest) throw Defect(_target, input, $"it took {ThreadTime() - started} of a processor");
         if (!_seen.Add(way) || _pool.Count >= LargestPool) return;
         _pool.Add(input);
         _found.Add(input);
@@ -80,8 +86,8 @@ internal sealed partial class FuzzRun
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int ReadClock(int clock, out Moment time);
 
-    private DefectException Defect(byte[] input, string what) =>
-        new($"{_target.Name}: {what}\ninput ({input.Length} bytes), to be kept in tests/fuzz/corpus/{_target.Name}:\n{Convert.ToBase64String(input)}");
+    private static DefectException Defect(FuzzTarget target, byte[] input, string what) =>
+        new($"{target.Name}: {what}\ninput ({input.Length} bytes), to be kept in tests/fuzz/corpus/{target.Name}:\n{Convert.ToBase64String(input)}");
 
     /// <summary>struct timespec { time_t tv_sec; long tv_nsec; }</summary>
     [StructLayout(LayoutKind.Sequential)]

@@ -15,22 +15,29 @@ public sealed class FuzzTests(ITestOutputHelper output)
 
     private static readonly string Corpus = Repository.PathOf("tests", "fuzz", "corpus");
 
+    private static readonly Lazy<Task<(ILookup<string, byte[]> Taken, SortedSet<string> Uncompared)>> TakenApart =
+        new(async () => ParserDiscovery.TakeApart([.. (await CallSeeds.Recorded.Value).All, .. ParserDiscovery.All().SelectMany(Kept)]));
+
     private static int Seed { get; } =
         int.TryParse(Environment.GetEnvironmentVariable("VAULTGRID_FUZZ_SEED"), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var seed) ? seed : Environment.TickCount;
 
     [Fact]
     public async Task No_parser_is_broken_by_any_bytes()
     {
-        var seeds = await CallSeeds.Recorded.Value;
-        await RunAsync([.. ParserDiscovery.All()], target => [.. seeds.All, .. Kept(target)]);
+        // Of parsers of what stands inside documents too, changes begin with something that they take.
+        var (seeds, taken) = (await CallSeeds.Recorded.Value, (await TakenApart.Value).Taken);
+        await RunAsync([.. ParserDiscovery.All()], target => [.. taken[target.Name].OrderByDescending(document => document.Length).Take(1), .. seeds.All, .. Kept(target)]);
     }
 
     [Fact]
     public async Task Every_parser_takes_something_of_real_documents_and_writes_it_as_it_was()
     {
-        var (documents, idle) = ParserDiscovery.TakeApart([.. (await CallSeeds.Recorded.Value).All, .. ParserDiscovery.All().SelectMany(Kept)]);
-        output.WriteLine($"{documents.Count} documents");
-        Assert.True(idle.Count == 0, string.Join("\n", idle));
+        var (taken, uncompared) = await TakenApart.Value;
+
+        // Nobody signs in this way over BLS12-381; a part of another group is taken for one of it by chance alone.
+        string[] idle = [.. ParserDiscovery.All().Select(target => target.Name).Where(name => !taken.Contains(name) && name is not ("NonceCommitment.Parse.BLS12-381-G1" or "SigningPart.Parse.BLS12-381-G1"))];
+        Assert.True(idle.Length == 0, $"these take nothing: {string.Join(", ", idle)}");
+        Assert.True(uncompared.Count == 0, $"nothing writes back what these take: {string.Join(", ", uncompared)}");
     }
 
     [Fact]

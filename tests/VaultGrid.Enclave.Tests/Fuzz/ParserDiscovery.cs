@@ -24,26 +24,27 @@ internal static class ParserDiscovery
 
     private delegate TAnswer FromWire<TAnswer>(ref WireReader reader);
 
-    /// <summary>Told of every value that a parser took, where somebody wants to know.</summary>
+    /// <summary>Told of every value that a parser took, of the parser, and whether the value was written back, where somebody wants to know.</summary>
     [ThreadStatic]
-    private static Action<object>? _taken;
+    private static Action<object, string, bool>? _taken;
 
     /// <summary>Gives documents to every parser until none finds a new one inside those that were taken.</summary>
-    /// <returns>All documents, and the parsers that took none.</returns>
-    public static (List<byte[]> Documents, List<string> Idle) TakeApart(IEnumerable<byte[]> documents)
+    /// <returns>What each parser took, by its name, and the parsers whose values nothing writes back.</returns>
+    public static (ILookup<string, byte[]> Taken, SortedSet<string> Uncompared) TakeApart(IEnumerable<byte[]> documents)
     {
-        var (pieces, targets) = (new Pieces(), All().ToList());
+        var (pieces, targets, taken, uncompared) = (new Pieces(), All().ToList(), new List<(string Target, byte[] Document)>(), new SortedSet<string>(StringComparer.Ordinal));
         foreach (var document in documents) pieces.Add(document);
-        _taken = value => pieces.Add(value);
-        var idle = targets.Select(target => target.Name).ToHashSet(StringComparer.Ordinal);
+        _taken = (value, parser, isCompared) =>
+        {
+            pieces.Add(value);
+            if (!isCompared) uncompared.Add(parser);
+        };
         try
         {
             for (var next = 0; next < pieces.All.Count; next++)
             {
-                foreach (var target in targets)
-                {
-                    if (target.Run(pieces.All[next]) == FuzzTarget.Accepted) idle.Remove(target.Name);
-                }
+                var piece = pieces.All[next];
+                taken.AddRange(targets.Where(target => FuzzRun.WayOf(target, piece) == FuzzTarget.Accepted).Select(target => (target.Name, piece)));
             }
         }
         finally
@@ -51,9 +52,7 @@ internal static class ParserDiscovery
             _taken = null;
         }
 
-        // Nobody signs in this way over BLS12-381.
-        idle.Remove("NonceCommitment.Parse.BLS12-381-G1");
-        return (pieces.All, [.. idle.Order(StringComparer.Ordinal)]);
+        return (taken.ToLookup(one => one.Target, one => one.Document), uncompared);
     }
 
     public static IEnumerable<FuzzTarget> All() =>
@@ -158,19 +157,18 @@ internal static class ParserDiscovery
             var reader = new WireReader(bytes);
             var value = read(ref reader);
             if (!reader.End("it", out var refusal)) return refusal.Detail;
-            if (value is not null) WrittenBack.Check(value, name, bytes);
-            if (value is not null) _taken?.Invoke(value);
+            if (value is not null) Took(value, name, WrittenBack.Check(value, name, bytes));
             return FuzzTarget.Accepted;
         });
     }
+
+    private static void Took(object value, string parser, bool isCompared) => _taken?.Invoke(value, parser, isCompared);
 
     private static string Way<T>(Outcome<T> outcome, string name, byte[] bytes, string? text = null)
         where T : notnull
     {
         if (!outcome.Is(out var value, out var refusal)) return $"{refusal.Code}: {refusal.Detail}";
-        if (text is null) WrittenBack.Check(value, name, bytes);
-        else WrittenBack.CheckText(value, name, text);
-        _taken?.Invoke(value);
+        Took(value, name, text is null ? WrittenBack.Check(value, name, bytes) : WrittenBack.CheckText(value, name, text));
         (value as IDisposable)?.Dispose();
         return FuzzTarget.Accepted;
     }

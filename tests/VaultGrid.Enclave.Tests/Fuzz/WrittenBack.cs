@@ -1,11 +1,12 @@
 using System.Collections.Concurrent;
 using System.Reflection;
+using VaultGrid.Enclave.Contracts.Framing;
 
 namespace VaultGrid.Enclave.Tests.Fuzz;
 
 /// <summary>
 /// One value has one encoding: what a parser takes is written again and compared. A value finds its writer by its shape: <c>Write(WireWriter, T)</c> or <c>Write(WireWriter)</c> beside a
-/// <c>Read</c>, <c>ToBytes()</c> or <c>ToUtf8()</c> beside a <c>Parse</c>, <c>ToString()</c> for text.
+/// <c>Read</c>, <c>ToBytes()</c> or <c>ToUtf8()</c> beside a <c>Parse</c>, <c>ToString()</c> for text. Of one that is named by the very bytes that it was read from, those that it keeps are compared.
 /// </summary>
 internal static class WrittenBack
 {
@@ -17,7 +18,18 @@ internal static class WrittenBack
         ["TrustedAuthorities.Restore"] = "a set may be stored in any order",
         ["CertificateSerial.Parse"] = "people copy serial numbers from OpenSSL, which prints upper case",
         ["AuditMark.Parse"] = "a subject that can't be shown is marked, by the tables of the runtime of the day",
+        ["AbiFunction.Parse"] = "people write it, with any names and spaces",
+        ["ContractDescriptor.Parse"] = "JSON that others write",
+        ["TransactionJson.Parse"] = "likewise",
+        ["TypedData.Parse"] = "likewise",
+        ["Bech32.Decode"] = "BIP-173 has an upper and a lower case",
+        ["ApprovedRequest.Parse"] = "it chooses among parsers that are compared themselves",
+        ["SessionWish.Parse"] = "likewise",
+        ["RefusalCodec.Read"] = "a code of a later version is taken for a known one",
+        ["StoredSecrets.Read"] = "secrets may be stored in any order, and are written from a state",
     };
+
+    private delegate ReadOnlySpan<byte> Spanned();
 
     private static readonly ConcurrentDictionary<(Type, string), Func<object, byte[]?>?> Writers = new();
 
@@ -25,21 +37,25 @@ internal static class WrittenBack
     public static byte[]? Of(object value, string target) => Writers.GetOrAdd((value.GetType(), MethodOf(target)), key => Find(key.Item1, key.Item2))?.Invoke(value);
 
     /// <summary>Compares them with what was read.</summary>
+    /// <returns>False where nothing writes the value and no reason is given.</returns>
     /// <exception cref="DefectException">They differ.</exception>
-    public static void Check(object value, string target, ReadOnlySpan<byte> read)
+    public static bool Check(object value, string target, ReadOnlySpan<byte> read)
     {
-        if (Exceptions.ContainsKey(string.Join('.', target.Split('.').Take(2))) || Of(value, target) is not { } written || read.SequenceEqual(written)) return;
+        if (Exceptions.ContainsKey(string.Join('.', target.Split('.').Take(2)))) return true;
+        if (Of(value, target) is not { } written) return false;
+        if (value is FrameHeader ? read.StartsWith(written) : read.SequenceEqual(written)) return true;
         throw new DefectException($"it took one encoding and writes another: {Convert.ToHexString(written)}");
     }
 
     /// <summary>The same of text; where a type says nothing of itself there is nothing to compare.</summary>
-    public static void CheckText(object value, string target, string read)
+    public static bool CheckText(object value, string target, string read)
     {
-        if (Exceptions.ContainsKey(target)) return;
+        if (Exceptions.ContainsKey(target)) return true;
         var type = value.GetType();
         var written = type.GetMethod("ToText", []) is { } own ? (string)own.Invoke(value, null)! : value.ToString()!;
         var isDescription = written == type.ToString() || written.StartsWith($"{type.Name} {{", StringComparison.Ordinal) || written.Contains("redacted", StringComparison.Ordinal);
         if (written != read && !isDescription) throw new DefectException($"it took one text and writes another: {written}");
+        return written == read;
     }
 
     private static string MethodOf(string target) => target.Split('.')[1];
@@ -47,6 +63,9 @@ internal static class WrittenBack
     private static Func<object, byte[]?>? Find(Type type, string parser)
     {
         const BindingFlags Any = BindingFlags.Static | BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
+        if (type == typeof(RequestDocument)) return value => RequestDocument.Of(((RequestDocument)value).Request).Utf8.ToArray();
+        if (type == typeof(ReadOnlyMemory<byte>[])) return value => AdministratorList.Write((ReadOnlyMemory<byte>[])value);
+        if (type == typeof(FrameHeader)) return value => Written((FrameHeader)value);
         if (parser == "Read")
         {
             for (var owner = type; owner is not null && owner != typeof(object); owner = owner.BaseType)
@@ -54,16 +73,27 @@ internal static class WrittenBack
                 if (owner.GetMethod("Write", Any, [typeof(WireWriter), owner]) is { IsStatic: true } beside) return value => Wire(writer => beside.Invoke(null, [writer, value]));
                 if (owner.GetMethod("Write", Any, [typeof(WireWriter)]) is { IsStatic: false } own) return value => Wire(writer => own.Invoke(value, [writer]));
             }
-
-            return null;
         }
 
-        foreach (var name in (string[])["ToBytes", "ToUtf8"])
+        foreach (var name in (string[])["ToBytes", "ToUtf8", "Encode"])
         {
             if (type.GetMethod(name, Any, []) is { IsStatic: false } own && own.ReturnType == typeof(byte[])) return value => (byte[])own.Invoke(value, null)!;
         }
 
+        foreach (var kept in ((string[])["Compressed", "Bytes", "Der", "Spki"]).Select(name => type.GetProperty(name)))
+        {
+            if (kept?.PropertyType == typeof(ReadOnlyMemory<byte>)) return value => ((ReadOnlyMemory<byte>)kept.GetValue(value)!).ToArray();
+            if (kept?.PropertyType == typeof(ReadOnlySpan<byte>)) return value => kept.GetMethod!.CreateDelegate<Spanned>(value)().ToArray();
+        }
+
         return null;
+    }
+
+    private static byte[] Written(FrameHeader header)
+    {
+        var bytes = new byte[FrameHeader.Size];
+        header.Write(bytes);
+        return bytes;
     }
 
     private static byte[] Wire(Action<WireWriter> write)

@@ -15,10 +15,16 @@ internal sealed class CorePort(EnclaveCore core) : IEnclavePort
     public RuleGate Rules => Keys.Rules;
 
     /// <summary>What it does with keys of clusters.</summary>
-    public KeyModule Keys => Field<IEnclaveModule[]>(core, "_modules").OfType<KeyModule>().Single();
+    public KeyModule Keys => Module<KeyModule>();
+
+    /// <summary>What all its modules use.</summary>
+    public EnclaveServices Services => Field<EnclaveServices>(Module<SessionModule>(), "_services");
+
+    /// <summary>What checks plans of sessions.</summary>
+    public SessionGate Sessions => new(Services.Peers, Services.SessionKeys);
 
     /// <summary>Its ceremonies, for tests of what two threads do there at once.</summary>
-    public CeremonyTable Ceremonies => Field<IEnclaveModule[]>(core, "_modules").OfType<CeremonyModule>().Single().Table;
+    public CeremonyTable Ceremonies => Module<CeremonyModule>().Table;
 
     /// <summary>One of them.</summary>
     public LiveCeremony Ceremony(Hash256 id) => FindCeremony(id)!;
@@ -34,18 +40,25 @@ internal sealed class CorePort(EnclaveCore core) : IEnclavePort
     /// <summary>Brings the enclave into a state that takes long to come to by calls.</summary>
     public void Change(Func<VaultState, VaultState> change) => Assert.Null(Vault.Change(state => (Outcome<Step<Done>>)new Step<Done>(change(state), default), null).Refusal);
 
+    /// <summary>The same in memory alone, for a while: for calls that are to be refused.</summary>
+    public Moment Showing(Func<VaultState, VaultState> change) => Moment.Of(Vault, "_state", change(State));
+
+    public VaultKey Key(Hash256 name) => State.Keys.Find(name).Value;
+
+    public T Module<T>() => Field<IEnclaveModule[]>(core, "_modules").OfType<T>().Single();
+
     /// <summary>A call that comes by no port.</summary>
     public CallContext Call(EnclaveCallKind kind) => new(kind, Vault);
 
-    /// <summary>Told of every call that passes through such a port, and its answer: of whatever test.</summary>
-    public static event Action<EnclaveCallKind, ReadOnlyMemory<byte>, Outcome<ReadOnlyMemory<byte>>>? Passed;
+    /// <summary>Told of every call that passes through such a port, and its answer: of whoever set it, not of tests that run meanwhile.</summary>
+    public static AsyncLocal<Action<EnclaveCallKind, ReadOnlyMemory<byte>, Outcome<ReadOnlyMemory<byte>>>?> Passed { get; } = new();
 
     public Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(EnclaveCallKind kind, ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
     {
         var answer = core.Handle(kind, body.Span);
-        Passed?.Invoke(kind, body, answer);
+        Passed.Value?.Invoke(kind, body, answer);
         return Task.FromResult(answer);
     }
 
-    private static T Field<T>(object of, string name) => (T)of.GetType().GetField(name, BindingFlags.Instance | BindingFlags.NonPublic)!.GetValue(of)!;
+    public static T Field<T>(object of, string name) => (T)of.GetType().GetField(name, BindingFlags.Instance | BindingFlags.NonPublic)!.GetValue(of)!;
 }

@@ -7,6 +7,9 @@ internal sealed class TestNode(TestGrid grid, NodeId id, IEnclavePort port)
 
     public IEnclavePort Port => port;
 
+    /// <summary>The inside of an enclave in this process.</summary>
+    public CorePort Inside => (CorePort)port;
+
     public TestGrid Grid => grid;
 
     public Task<Outcome<TAnswer>> TryAsync<TAnswer>(EnclaveCall<TAnswer> call)
@@ -50,13 +53,12 @@ internal sealed class TestNode(TestGrid grid, NodeId id, IEnclavePort port)
         return await AskAsync(new AcceptCall(release));
     }
 
-    /// <summary>The call is refused with the code, and nothing has changed.</summary>
-    public async Task RefusesAsync<TAnswer>(RefusalCode code, EnclaveCall<TAnswer> call)
+    /// <summary>The call is refused with the code, in words that contain these, and nothing has changed.</summary>
+    public async Task RefusesAsync<TAnswer>(RefusalCode code, EnclaveCall<TAnswer> call, string saying = "")
         where TAnswer : notnull
     {
         var before = await StatusAsync();
-        var outcome = await TryAsync(call);
-        Assert.True(outcome.Refusal?.Code == code, $"expected {code.Name()}, got {outcome.Refusal?.ToString() ?? "an answer"}");
+        Refused.With(code, await TryAsync(call), saying);
         Statuses.Same(before, await StatusAsync());
     }
 }
