@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text;
 
 namespace VaultGrid.Enclave.Tests;
@@ -5,6 +6,8 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>What every adapter must do. Derive from it and give it an adapter; hardware adapters pass the same.</summary>
 public abstract class AdapterConformance : IDisposable
 {
+    private static readonly ConcurrentDictionary<(DeviceKeyAlgorithm, int), SecretBytes> SoftwareKeys = new();
+
     private readonly Lazy<IVaultAdapter> _adapter;
 
     protected AdapterConformance() => _adapter = new(() => Create());
@@ -64,9 +67,9 @@ public abstract class AdapterConformance : IDisposable
     [Theory]
     [InlineData(DeviceKeyAlgorithm.P256)]
     [InlineData(DeviceKeyAlgorithm.Rsa3072)]
-    public void A_device_key_signs_what_its_public_key_verifies_also_after_a_restart(DeviceKeyAlgorithm algorithm)
+    public void A_device_key_signs_what_its_public_key_verifies_also_after_a_restart_and_no_other_handle_opens_it(DeviceKeyAlgorithm algorithm)
     {
-        using var handle = Adapter.CreateDeviceKey(algorithm);
+        using var handle = Handle(algorithm, 1);
         using var key = Adapter.OpenDeviceKey(algorithm, handle).Value;
         using var restarted = Create();
         using var again = restarted.OpenDeviceKey(algorithm, handle).Value;
@@ -77,18 +80,10 @@ public abstract class AdapterConformance : IDisposable
             Assert.True(key.PublicKey.VerifiesStatement(statement, again.Sign(statement)));
             Assert.False(key.PublicKey.VerifiesStatement([.. statement, 0], key.Sign(statement)));
         }
-    }
 
-    [Theory]
-    [InlineData(DeviceKeyAlgorithm.P256)]
-    [InlineData(DeviceKeyAlgorithm.Rsa3072)]
-    public void Device_keys_differ_and_handles_that_are_none_are_refused(DeviceKeyAlgorithm algorithm)
-    {
-        using var handle = Adapter.CreateDeviceKey(algorithm);
-        using var other = Adapter.CreateDeviceKey(algorithm);
-        using (var key = Adapter.OpenDeviceKey(algorithm, handle).Value)
-        using (var second = Adapter.OpenDeviceKey(algorithm, other).Value)
-            Assert.NotEqual(key.PublicKey, second.PublicKey);
+        using var other = Handle(algorithm, 2);
+        using var second = Adapter.OpenDeviceKey(algorithm, other).Value;
+        Assert.NotEqual(key.PublicKey, second.PublicKey);
 
         using var garbage = SecretBytes.Random(77);
         Assert.Equal(RefusalCode.StoreSealed, Adapter.OpenDeviceKey(algorithm, garbage).Refusal?.Code);
@@ -109,6 +104,11 @@ public abstract class AdapterConformance : IDisposable
         using var key = Adapter.OpenDeviceKey(DeviceKeyAlgorithm.P256, handle).Value;
         Parallel.For(0, 200, i => Assert.True(key.PublicKey.VerifiesStatement(BitConverter.GetBytes(i), key.Sign(BitConverter.GetBytes(i)))));
     }
+
+    // A key in software is its own handle, whatever seals the store, and one of RSA takes a second to draw.
+    private SecretBytes Handle(DeviceKeyAlgorithm algorithm, int number) => Adapter is SoftwareAdapter
+        ? SoftwareKeys.GetOrAdd((algorithm, number), _ => Adapter.CreateDeviceKey(algorithm)).Clone()
+        : Adapter.CreateDeviceKey(algorithm);
 
     private static byte[] Bytes(SecretBytes secret)
     {

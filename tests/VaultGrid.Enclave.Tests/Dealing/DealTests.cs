@@ -72,7 +72,7 @@ public sealed class DealTests : IAsyncLifetime
     {
         Assert.Equal(3u, Format("1/1"));
         await _grid.First(1).AskAsync(new WrapKeyCall(Shared));
-        await _grid.DealAsync(threshold: 2);
+        await _grid.PlantAsync(threshold: 2);
         Assert.Equal(3u, Format("1/1"));
     }
 
@@ -161,7 +161,7 @@ public sealed class DealTests : IAsyncLifetime
     [Fact]
     public async Task No_cluster_signs_alone_with_a_threshold_key()
     {
-        var deal = await _grid.DealAsync(threshold: 2);
+        var deal = await _grid.PlantAsync(threshold: 2);
         var sign = _grid.Grid.Sign(deal.Key, deal.Policy);
         await _grid.First(1).RefusesAsync(RefusalCode.RequestCluster, _grid.Grid.Approved(sign));
         await _grid.First(1).RefusesAsync(RefusalCode.RequestCluster, _grid.Grid.Approved(sign with { Clusters = ClusterSet.Of(1, 2) }));
@@ -171,7 +171,7 @@ public sealed class DealTests : IAsyncLifetime
     [Fact]
     public async Task Accounts_of_a_threshold_key_are_its_non_hardened_children()
     {
-        var deal = await _grid.DealAsync(threshold: 2);
+        var deal = await _grid.PlantAsync(threshold: 2);
         var path = DerivationPath.Parse("m/44'").Value;
         await _grid.First(1).RefusesAsync(RefusalCode.InputUnsupported, new DeriveAccountCall(deal.Key, path));
         var root = await _grid.First(1).AskAsync(new DeriveAccountCall(deal.Key, DerivationPath.Master));

@@ -12,6 +12,7 @@ internal sealed class TestDeal
 
     private readonly TestGrid _grid;
     private readonly Dictionary<ClusterId, byte[]> _wraps = [];
+    private readonly Dictionary<ClusterId, byte[]> _parts = [];
 
     private TestDeal(TestGrid grid, KeyPolicy policy, DealStatement statement, DealManifest manifest)
     {
@@ -24,6 +25,9 @@ internal sealed class TestDeal
         };
     }
 
+    /// <summary>The P key of all deals.</summary>
+    public static PaillierPrivateKey Paillier => Drawn.Value;
+
     public KeyPolicy Policy { get; }
 
     public DealStatement Statement { get; }
@@ -33,11 +37,13 @@ internal sealed class TestDeal
     public DealKeyRequest Request { get; }
 
     /// <summary>The hash of the key's birth record.</summary>
-    public Hash256 Key => new BirthRecord
+    public Hash256 Key => Birth.Hash();
+
+    public BirthRecord Birth => new()
     {
         KeyId = Policy.KeyId, Kind = KeyKind.ThresholdEcdsa, Policy = Policy.Hash(), Request = RequestDocument.Of(Request).Hash,
         Fingerprint = BirthRecord.FingerprintOf(Statement.PublicKey.Compressed, Statement.ChainCode),
-    }.Hash();
+    };
 
     /// <summary>Deals to the given first nodes.</summary>
     /// <param name="grid">The grid.</param>
@@ -60,6 +66,7 @@ internal sealed class TestDeal
         {
             var part = Part(drawn.Shares[i]);
             harm?.Invoke(drawn.Shares[i].Cluster, part);
+            deal._parts[wraps[i].Node.Cluster] = [.. part];
             deal.Wrap(wraps[i], SecretBytes.Take(part));
         }
 
@@ -79,6 +86,9 @@ internal sealed class TestDeal
     public PerformCall Import(ClusterId cluster) => _grid.Approved(Request, Document(cluster).ToBytes());
 
     public DealDocument Document(ClusterId cluster) => new(Policy.ToUtf8(), Manifest.ToBytes(), _wraps[cluster]);
+
+    /// <summary>What is wrapped for a cluster.</summary>
+    public byte[] PartOf(ClusterId cluster) => [.. _parts[cluster]];
 
     private static byte[] Part(ShareSet set)
     {

@@ -102,6 +102,14 @@ internal sealed class ThresholdGrid : IAsyncDisposable
         return deal;
     }
 
+    /// <summary>The same as a <see cref="PlantedKey"/>.</summary>
+    public async Task<TestDeal> PlantAsync(int threshold, Func<string, KeyPolicy>? policy = null)
+    {
+        var deal = await TestDeal.DrawAsync(Grid, [.. Enumerable.Range(1, Clusters).Select(First)], threshold, policy: policy);
+        foreach (var cluster in Enumerable.Range(1, Clusters)) PlantedKey.Into(First(cluster), deal);
+        return deal;
+    }
+
     public ValueTask DisposeAsync()
     {
         foreach (var store in _stores.Values) store.Dispose();

@@ -55,7 +55,7 @@ public sealed class KeyBackupTests
     public async Task A_cluster_s_part_of_a_dealt_key_comes_back_too()
     {
         await using var grid = await StartAsync(clusters: 2);
-        var deal = await grid.DealAsync(threshold: 2);
+        var deal = await grid.PlantAsync(threshold: 2);
         var (said, backup) = await BackUpAsync(grid, "2/1", deal.Key, deal.Policy, ClusterSet.Of([1u, 2u]));
         await grid.ReplaceAsync("2/1");
         await grid["2/1"].AskAsync(Restore(grid, said, backup, [.. await OpenAsync(grid, grid["2/1"], backup, 1, 2)]));

@@ -91,7 +91,7 @@ public sealed class KeyDeletionTests
     public async Task A_dealt_key_is_destroyed_in_every_cluster_by_one_request()
     {
         await using var grid = await StartAsync(clusters: 2);
-        var deal = await grid.DealAsync(threshold: 2);
+        var deal = await grid.PlantAsync(threshold: 2);
         await grid["1/1"].RefusesAsync(RefusalCode.RequestCluster, grid.Grid.Approved(grid.Grid.DeleteKey(deal.Key, deal.Policy)));
         var delete = grid.Grid.Approved(grid.Grid.DeleteKey(deal.Key, deal.Policy, Both));
         await grid["1/1"].AskAsync(delete);
@@ -185,7 +185,7 @@ public sealed class KeyDeletionTests
     public async Task A_session_that_opens_while_its_key_is_deleted_keeps_nothing_of_it()
     {
         await using var grid = await StartAsync(clusters: 2);
-        var deal = await grid.DealAsync(2);
+        var deal = await grid.PlantAsync(2);
         var openings = new List<OpenSessionCall>();
         for (var i = 0; i < 200; i++) openings.Add((await TestSession.PlanAsync(grid, deal, ["1/1", "2/1"], null)).Opening);
         var deletion = grid.Grid.Approved(grid.Grid.DeleteKey(deal.Key, deal.Policy, ClusterSet.Of(1, 2)));

@@ -18,7 +18,7 @@ public sealed class RuledSessionTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         await _site.StartAsync();
-        _deal = await _site.DealAsync(2, policy: name => Ruled.With(
+        _deal = await _site.PlantAsync(2, policy: name => Ruled.With(
             TestGrid.Policy(KeyId.Parse(name), 2, Grid.Admins, null, "m/44/60/*/0/*") with { Permissions = [_payouts.May(KeyOperations.Sign)] },
             "permit transfer to clients each 1 ETH total 2 ETH in 1d with 1 of desk",
             "permit transfer to clients each 0.002 ETH total 0.005 ETH in 1d fee 0.01 ETH by payouts") with

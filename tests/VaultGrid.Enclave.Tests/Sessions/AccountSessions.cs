@@ -20,7 +20,7 @@ public abstract class AccountSessions : IAsyncLifetime
     public virtual async ValueTask InitializeAsync()
     {
         await Site.StartAsync();
-        Deal = await Site.DealAsync(_threshold, policy: name => Accounts(Grid, name));
+        Deal = await Site.PlantAsync(_threshold, policy: name => Accounts(Grid, name));
     }
 
     public ValueTask DisposeAsync()
