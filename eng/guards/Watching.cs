@@ -63,13 +63,21 @@ internal static class Watching
 
             // A statement that a condition falls into is the refusal's own; in any other one the refusal is a part, behind its own condition.
             var (start, otherwise) = (first, Over(first));
-            for (var at = call; otherwise is null && at != first; at = at.Previous) (start, otherwise) = (at, Otherwise(method, at));
+            for (var at = call; otherwise is null && at != first; at = at.Previous) (start, otherwise) = (at, Otherwise(method, at) is { } way && !Leads(way, call) ? way : null);
             yield return new Site(otherwise is null ? call : start, otherwise, point.StartLine);
         }
     }
 
     private static bool IsRefusal(Instruction instruction) => instruction.OpCode == OpCodes.Call
         && instruction.Operand is MethodReference { Name: "op_Implicit", DeclaringType.Name: "Outcome`1", Parameters: [{ ParameterType.Name: "Refusal" }] };
+
+    // A condition that only chooses the refusal's words is no check: both its ways end there.
+    private static bool Leads(Instruction way, Instruction call)
+    {
+        while (way.Offset < call.Offset && way.OpCode.FlowControl is not (FlowControl.Return or FlowControl.Throw))
+            way = way is { OpCode.FlowControl: FlowControl.Branch, Operand: Instruction to } && to.Offset > way.Offset ? to : way.Next;
+        return way == call;
+    }
 
     private static Instruction? Over(Instruction start) =>
         start.Previous is { OpCode.FlowControl: FlowControl.Cond_Branch, Operand: Instruction over } && over != start ? over : null;

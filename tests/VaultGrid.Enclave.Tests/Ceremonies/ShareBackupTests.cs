@@ -39,10 +39,6 @@ public sealed class ShareBackupTests
     }
 
     private static PerformCall Restore(SharedGrid grid, TestCeremony first, ShareBackup backup, SignedStatement said, IReadOnlyList<OpenedPiece> pieces, string node = "2/2") => grid.Grid.Approved(
-        new RestoreShareRequest
-        {
-            Key = first.Key, Node = NodeId.Parse(node), Backup = backup.Hash(), Replaces = first.Certified.Version.Hash(), Id = grid.Grid.NextId(), Cluster = new ClusterId(2),
-            Policy = grid.Grid.AdminPolicy.Hash(), Revocations = 1, Expires = grid.Grid.In(TimeSpan.FromHours(1)), Purpose = "all shares were lost",
-        },
+        grid.RestoreRequest(first.Key, node, backup.Hash(), first.Certified.Version.Hash()),
         new RestoreDocument(said, pieces).ToBytes());
 }

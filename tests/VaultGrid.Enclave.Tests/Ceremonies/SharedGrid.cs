@@ -8,6 +8,7 @@ namespace VaultGrid.Enclave.Tests;
 internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witnesses = false) : IAsyncDisposable
 {
     private readonly Dictionary<string, KeyHolder> _devices = [];
+    private readonly HashSet<Hash256> _nonces = [];
 
     public ThresholdGrid Enclaves { get; } = new(clusters, nodesPerCluster, witnesses);
 
@@ -97,6 +98,12 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
         Policy = Grid.AdminPolicy.Hash(), Revocations = 1, Expires = Grid.In(TimeSpan.FromHours(1)), Purpose = "its disk died",
     }));
 
+    public RestoreShareRequest RestoreRequest(Hash256 key, string node, Hash256 backup, Hash256 version) => new()
+    {
+        Key = key, Node = NodeId.Parse(node), Backup = backup, Replaces = version, Id = Grid.NextId(), Cluster = NodeId.Parse(node).Cluster,
+        Policy = Grid.AdminPolicy.Hash(), Revocations = 1, Expires = Grid.In(TimeSpan.FromHours(1)), Purpose = "all shares were lost",
+    };
+
     public PerformCall ReshareRequest(CertifiedVersion current, HolderSet holders) => Grid.Approved(Ask(
         current.Version.Holders.Select(holder => holder.Node.Cluster).Concat(holders.Clusters), (id, cluster, several) => new ReshareKeyRequest
         {
@@ -169,6 +176,7 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
         byte[] asked = [1, 2, 3];
         var session = await new SharedSession(this, version, FrostProtocol.Name, signers).PlanAsync(SessionPurpose.Audit, asked);
         await session.OpenAsync(default);
+        Assert.True(session.Commitments.TrueForAll(packet => _nonces.Add(Hash256.Sha256(packet.Result().Value.Span))), "a nonce is used twice");
         return SharedSigningTests.Verifies(kind, await session.SignAsync(signers[0], default), AuditSignCall.DigestOf(asked).AsSpan().ToArray());
     }
 

@@ -129,13 +129,13 @@ internal sealed class DomainGrid : IDisposable
 
     // Calls on Domains.
 
-    public ClientCall Call(DomainParameters parameters, DomainId? target = null, ForgedCertificate? client = null, byte[]? nonce = null, DateTimeOffset? expires = null)
+    public ClientCall Call(DomainParameters parameters, DomainId? target = null, ForgedCertificate? client = null, byte[]? nonce = null, DateTimeOffset? expires = null, string? action = null)
     {
         var answerKey = P256AgreementKey.Generate();
         var bytes = parameters.ToBytes();
         var body = new CallBody
         {
-            Action = parameters.Action, Target = new CallTarget.OfDomain(target ?? Domain), Cluster = new ClusterId(1), Parameters = CallBody.HashOf(bytes),
+            Action = action ?? parameters.Action, Target = new CallTarget.OfDomain(target ?? Domain), Cluster = new ClusterId(1), Parameters = CallBody.HashOf(bytes),
             Expires = expires ?? Time.GetUtcNow() + CallBody.LongestLife, Nonce = nonce ?? RandomNumberGenerator.GetBytes(CallBody.NonceLength),
             AnswerKey = answerKey.PublicKey.Bytes.ToArray(),
         }.ToBytes();

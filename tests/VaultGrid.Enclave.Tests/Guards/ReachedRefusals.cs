@@ -3,8 +3,8 @@
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
-/// Once all tests have run: every refusal in the enclave's checks was reached by one of them, in this process. Those that none reaches today stand in <c>unreached.txt</c>; a new one fails the run.
-/// Whether a test also fails without the check says <c>make mutate</c>. VAULTGRID_UNREACHED names a file that is to list them instead.
+/// Once all tests have run: every refusal in the enclave's checks was reached by one of them, in this process, or stands in <c>unreached.txt</c> with the reason why none can.
+/// Whether a test also fails without the check says <c>make mutate</c>.
 /// </summary>
 public sealed class ReachedRefusals : IDisposable
 {
@@ -14,14 +14,10 @@ public sealed class ReachedRefusals : IDisposable
     private static bool IsWhole => Environment.GetEnvironmentVariable("VAULTGRID_GUARDS_LOG") is null
         && !Environment.GetCommandLineArgs().Any(argument => Array.Exists(Filters, filter => argument.TrimStart('-').StartsWith(filter[1..], StringComparison.OrdinalIgnoreCase)));
 
-    private static string NameOf((string File, string Line, string Source) site) => $"{site.File}: {site.Source}";
-
     public void Dispose()
     {
-        if (Environment.GetEnvironmentVariable("VAULTGRID_UNREACHED") is { Length: > 0 } list) File.WriteAllLines(list, Refusals.Unreached().Select(NameOf).Distinct().Order(StringComparer.Ordinal));
         if (!IsWhole) return;
-        var known = File.ReadAllLines(Repository.PathOf("tests", "VaultGrid.Enclave.Tests", "unreached.txt")).ToHashSet(StringComparer.Ordinal);
-        string[] found = [.. Refusals.Unreached().Where(site => !known.Contains(NameOf(site))).Select(site => $"{site.File}:{site.Line}: {site.Source}")];
-        if (found.Length > 0) throw new InvalidOperationException($"No test reaches these refusals of the enclave:\n{string.Join('\n', found)}\nWrite one that fails without the check, or delete the check.");
+        string[] faults = [.. ExcusedRefusals.Faults(Refusals.All(), File.ReadAllLines(Repository.PathOf("tests", "VaultGrid.Enclave.Tests", "unreached.txt")))];
+        if (faults.Length > 0) throw new InvalidOperationException($"{string.Join('\n', faults)}\nEach refusal of the enclave has a test that fails without its check, or a reason in unreached.txt.");
     }
 }

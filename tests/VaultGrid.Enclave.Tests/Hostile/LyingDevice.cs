@@ -10,6 +10,8 @@ internal sealed class LyingDevice(ForgedCertificate certificate)
 
     public NodeId Node { get; init; } = certificate.Identity.Node ?? NodeId.Parse("1/1");
 
+    public KeyHolder Holder => new(Node, new Hash256(certificate.Parsed.Key.SpkiHash.Span));
+
     public P256AgreementKey SessionKey => _session;
 
     public ReadOnlyMemory<byte> Certificate => certificate.Der;

@@ -48,7 +48,7 @@ public sealed class LyingMemberTests : IAsyncLifetime
         await Refuses(RefusalCode.JoinMismatch, header => header with { Policy = Hash256.Sha256([1]) });
 
         // The rest is right, the key is not: a member can't plant a key of its own under the cluster's name.
-        await Refuses(RefusalCode.JoinMismatch, header => header);
+        await Refuses(RefusalCode.JoinMismatch, header => header, isGenuine: false);
     }
 
     [Fact]
@@ -91,7 +91,7 @@ public sealed class LyingMemberTests : IAsyncLifetime
             request.Utf8, approvals, document, time, _liar.Certificate, _liar.SignBytes(ApprovedRecord.Statement(request.Utf8.Span, document, time)));
     }
 
-    private async Task Refuses(RefusalCode code, Func<ReleaseHeader, ReleaseHeader> lie, KeyEvidence? evidence = null)
+    private async Task Refuses(RefusalCode code, Func<ReleaseHeader, ReleaseHeader> lie, KeyEvidence? evidence = null, bool isGenuine = true)
     {
         var asked = await _joiner.AskAsync(new JoinCall(Treasury));
         var join = JoinStatement.Parse(asked.Statement.Span).Value;
@@ -105,7 +105,10 @@ public sealed class LyingMemberTests : IAsyncLifetime
             BirthRecord.Parse(shown.Birth.Document.Span).Value.Hash(), Hash256.Sha256(travelling.Written), Hash256.Of("policy", shown.FirstPolicy.Span));
         var header = lie(honest);
         var recipient = P256PublicKey.Parse(join.Session.PublicKey.Span).Value;
-        var box = SealedBox.Seal(recipient, header.ToBytes(), header.ToBytes(), new byte[32]);
+        Assert.True(_holder.Inside.State.Keys.Find(Treasury)!.Seed.TryTake(out var seed));
+        using var held = seed;
+        using var own = SecretBytes.Random(RootSeed.Length);
+        var box = SealedBox.Seal(recipient, header.ToBytes(), header.ToBytes(), isGenuine ? held.Value : own);
         await _joiner.RefusesAsync(code, new AcceptCall(_liar.Sign(new ReleaseStatement(header, shown, box).ToBytes())));
     }
 }

@@ -113,6 +113,17 @@ public sealed class LyingParticipantTests() : AccountSessions(clusters: 3, thres
         await node.RefusesAsync(RefusalCode.StateConflict, Grid.Approved(Grid.ClearAlarms(node.Id, Deal.Key, status.AlarmsHash, _liar.Node)));
     }
 
+    [Fact]
+    public async Task Nobody_hears_that_a_check_failed_before_the_alarm_is_stored()
+    {
+        var (lie, port) = (Lie(await OpenAsync(), Random()), Site["2/1"].Inside);
+        var table = CorePort.Field<SessionTable>(port.Module<SessionModule>(), "_table");
+
+        using (Moment.Of(port.Services.Vault, "_broken", true)) Refused.With(RefusalCode.EnclaveFault, table.Step(lie, port.Call(lie.Kind)));
+        Assert.Equal(SessionFailureKind.Inconsistent, (await Site["2/1"].AskAsync(lie)).Failure?.Kind);
+        Assert.Equal(1u, port.State.Alarms.Of(Deal.Key, [_liar.Node]));
+    }
+
     private async Task AlarmAsync()
     {
         for (var turn = 0; turn < AlarmCounters.Limit; turn++)
