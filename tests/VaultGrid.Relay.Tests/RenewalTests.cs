@@ -68,6 +68,26 @@ public sealed class RenewalTests : IDisposable
         Assert.Equal(next.Certificate, tls.Identity.Certificate);
     }
 
+    [Theory]
+    [InlineData("openssl pkcs12 -export -in \"$1\" -inkey \"$2\" -passin \"$3\" -passout \"$3\"", 0)]
+    [InlineData("cat \"$2\" \"$1\"", 0)]
+    [InlineData("openssl x509 -in \"$1\" -outform der; openssl ec -in \"$2\" -passin \"$3\" -outform der", 1)]
+    public void Certificate_and_key_are_taken_from_one_file_and_a_key_in_the_clear_is_warned_of_once(string convert, int warnings)
+    {
+        var issued = _authorities.Relay("relay");
+        var options = OwnFiles(issued);
+        options.KeyFile = options.CertificateFile;
+        using (var shell = System.Diagnostics.Process.Start("sh", ["-c", $"({convert}) > \"$0\" 2> /dev/null", options.KeyFile, issued.ChainFile, issued.KeyFile, $"pass:{TestAuthorities.Passphrase}"])) shell.WaitForExit();
+
+        using var tls = RelayTls.Load(options, _authorities.Time);
+        var log = new Notes();
+        var renewal = new IdentityRenewal(options, tls, _authorities.Time, log);
+        renewal.Look();
+        renewal.Look();
+        Assert.Equal(issued.Certificate, tls.Identity.Certificate);
+        Assert.Equal(warnings, log.Lines.Count);
+    }
+
     [Fact]
     public async Task A_client_whose_certificate_ran_out_goes_on_with_the_renewed_one()
     {

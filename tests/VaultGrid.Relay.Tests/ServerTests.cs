@@ -115,13 +115,13 @@ public sealed class ServerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
     }
 
     [Fact]
-    public void A_key_file_in_the_clear_or_under_another_passphrase_is_refused()
+    public void Another_key_or_another_passphrase_is_refused()
     {
         var issued = fixture.Authorities.Client("keys");
         var chain = File.ReadAllText(issued.ChainFile);
         using var key = System.Security.Cryptography.ECDsa.Create(System.Security.Cryptography.ECCurve.NamedCurves.nistP256);
 
-        Assert.Equal(RefusalCode.InputUnsupported, TlsIdentity.FromPem(chain, key.ExportPkcs8PrivateKeyPem(), "of the tests"u8).Refusal?.Code);
+        Assert.Equal(RefusalCode.CertificateKey, TlsIdentity.FromPem(chain, key.ExportPkcs8PrivateKeyPem(), "of the tests"u8).Refusal?.Code);
         Assert.Equal(RefusalCode.InputMalformed, TlsIdentity.FromPem(chain, File.ReadAllText(issued.KeyFile), "wrong"u8).Refusal?.Code);
         var other = File.ReadAllText(fixture.Authorities.Client("other").KeyFile);
         Assert.Equal(RefusalCode.CertificateKey, TlsIdentity.FromPem(chain, other, "of the tests"u8).Refusal?.Code);

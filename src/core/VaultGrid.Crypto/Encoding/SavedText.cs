@@ -21,6 +21,10 @@ public static class SavedText
         return encoding.GetString(file[mark..]);
     }
 
+    /// <summary>The text in a buffer that can be wiped, of as many characters as the file has bytes.</summary>
+    /// <returns>Its length.</returns>
+    public static int CopyTo(ReadOnlySpan<byte> file, Span<char> text) => (EncodingOf(file, out var mark) ?? Encoding.UTF8).GetChars(file[mark..], text);
+
     // Null for UTF-8. Without a mark UTF-16 is known by its zeros: nothing that is read here begins with a character beyond U+00FF.
     private static Encoding? EncodingOf(ReadOnlySpan<byte> file, out int mark)
     {

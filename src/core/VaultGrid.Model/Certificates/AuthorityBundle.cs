@@ -14,45 +14,28 @@ namespace VaultGrid.Model.Certificates;
 public sealed record AuthorityBundle(ImmutableArray<ReadOnlyMemory<byte>> Certificates, ImmutableArray<ReadOnlyMemory<byte>> Lists)
 {
     /// <summary>The largest bundle that is read, in bytes: every CA of a grid with a long list.</summary>
-    public const int MaximumBytes = 32 << 20;
+    public const int MaximumBytes = CredentialFile.Limit;
 
     private const int FormatVersion = 1;
     private const string CertificateLabel = "CERTIFICATE";
     private const string ListLabel = "X509 CRL";
-    private const string Dashes = "-----";
-    private const string BlockBegin = "-----BEGIN";
-    private const string BlockEnd = "-----END";
 
     /// <summary>Reads a PEM file; text between the blocks is skipped, another kind of block is refused (a private key has no place here).</summary>
-    public static Outcome<AuthorityBundle> ParsePem(string pem) => ParsePem(pem, hasKey: false);
-
-    /// <summary>The same of a file in which people keep a certificate together with its private key, which is passed over.</summary>
-    public static Outcome<AuthorityBundle> ParsePemBesideKey(string pem) => ParsePem(pem, hasKey: true);
-
-    private static Outcome<AuthorityBundle> ParsePem(string pem, bool hasKey)
+    public static Outcome<AuthorityBundle> ParsePem(string pem)
     {
         ArgumentNullException.ThrowIfNull(pem);
-        if (pem.Length > MaximumBytes) return new Refusal(RefusalCode.InputTooLarge, $"a bundle has at most {MaximumBytes} bytes");
+        if (!CredentialFile.OfPem(pem, "the bundle").Is(out var file, out var refusal)) return refusal;
+        using (file) return Of(file);
+    }
 
-        var certificates = ImmutableArray.CreateBuilder<ReadOnlyMemory<byte>>();
-        var lists = ImmutableArray.CreateBuilder<ReadOnlyMemory<byte>>();
-        var rest = pem.AsSpan();
-        while (rest.IndexOf(BlockBegin) is >= 0 and var at)
-        {
-            // A block that is cut or damaged must not pass for text.
-            rest = rest[at..];
-            if (!TryCut(ref rest, out var block) || !PemEncoding.TryFind(block, out var fields) || fields.Location.Start.Value != 0)
-                return new Refusal(RefusalCode.InputMalformed, "the bundle has a damaged PEM block");
-            var der = Convert.FromBase64String(block[fields.Base64Data].ToString());
-            if (block[fields.Label] is CertificateLabel) certificates.Add(der);
-            else if (block[fields.Label] is ListLabel) lists.Add(der);
-            else if (!hasKey || !(block[fields.Label].EndsWith("PRIVATE KEY", StringComparison.Ordinal) || block[fields.Label] is "EC PARAMETERS"))
-                return new Refusal(RefusalCode.InputMalformed, "a bundle holds CERTIFICATE and X509 CRL blocks and nothing else");
-        }
-
-        return certificates.Count + lists.Count == 0
-            ? new Refusal(RefusalCode.InputMalformed, "the bundle has no PEM block")
-            : new AuthorityBundle(certificates.ToImmutable(), lists.ToImmutable());
+    /// <summary>The same of a file in PEM or DER.</summary>
+    public static Outcome<AuthorityBundle> Of(CredentialFile file)
+    {
+        ArgumentNullException.ThrowIfNull(file);
+        if (!file.Kinds.Any()) return file.Named(new Refusal(RefusalCode.InputMalformed, "it holds no certificate or revocation list in PEM or DER"));
+        return file.Kinds.All(kind => kind is CredentialKind.Certificate or CredentialKind.RevocationList)
+            ? new AuthorityBundle([.. file.All(CredentialKind.Certificate)], [.. file.All(CredentialKind.RevocationList)])
+            : file.Named(new Refusal(RefusalCode.InputMalformed, "a bundle holds CERTIFICATE and X509 CRL blocks and nothing else ('openssl pkcs12 -nokeys' and 'openssl pkcs7 -print_certs' convert)"));
     }
 
     /// <summary>Reads the DER form.</summary>
@@ -106,17 +89,6 @@ public sealed record AuthorityBundle(ImmutableArray<ReadOnlyMemory<byte>> Certif
         }
 
         return writer.Encode();
-    }
-
-    // Cuts off the block that a text begins with, up to the first end: where PemEncoding finds none it looks for one behind every beginning, which takes a hostile file minutes.
-    private static bool TryCut(ref ReadOnlySpan<char> text, out ReadOnlySpan<char> block)
-    {
-        block = default;
-        if (text.IndexOf(BlockEnd) is not (> 0 and var end)) return false;
-        if (text[(end + BlockEnd.Length)..].IndexOf(Dashes) is not (>= 0 and var label)) return false;
-        block = text[..(end + BlockEnd.Length + label + Dashes.Length)];
-        text = text[block.Length..];
-        return block[BlockBegin.Length..].IndexOf(BlockBegin) < 0;
     }
 
     private static ImmutableArray<ReadOnlyMemory<byte>> ReadEach(AsnReader values)

@@ -9,27 +9,54 @@ internal static class IdentityFiles
     /// <exception cref="RelayStartException">They don't; the message says which, and why.</exception>
     public static TlsIdentity Open(RelayOptions options, KnownAuthorities authorities, TimeProvider time)
     {
+        using var certificate = Load(options.CertificateFile);
+        using var key = Load(options.KeyFile);
+        if (key.IsEncrypted || certificate.HidesCertificates) Unlock(options, key, certificate);
+        var identity = Taken(TlsIdentity.Open(certificate, key));
+        if (authorities.Verify(identity.Certificate, CertificateRole.Relay, time.GetUtcNow(), OverdueLists.Tolerated).Is(out _, out var refusal)) return identity;
+
+        identity.Dispose();
+        throw new RelayStartException($"the certificate in {options.CertificateFile} doesn't count ({refusal})");
+    }
+
+    /// <summary>The certificate alone.</summary>
+    /// <exception cref="RelayStartException">It can't be read.</exception>
+    public static RoleCertificate Certificate(RelayOptions options)
+    {
+        using var file = Load(options.CertificateFile);
+        if (file.HidesCertificates) Unlock(options, file);
+        return Taken(HeldCertificate.In(file)).Certificate;
+    }
+
+    /// <summary>A file of CA certificates and lists as PEM, in whatever form it lies there.</summary>
+    /// <exception cref="RelayStartException">It can't be read.</exception>
+    public static string Read(string path)
+    {
+        using var file = Load(path);
+        return Taken(AuthorityBundle.Of(file)).ToPem();
+    }
+
+    private static CredentialFile Load(string path) => Taken(Contents(path, CredentialFile.Load));
+
+    private static void Unlock(RelayOptions options, params ReadOnlySpan<CredentialFile> files)
+    {
+        if (string.IsNullOrEmpty(options.PassphraseFile)) throw new RelayStartException($"{options.KeyFile} is encrypted, and {RelayOptions.Section}:{nameof(options.PassphraseFile)} is not set");
         var file = Contents(options.PassphraseFile, File.ReadAllBytes);
-        var passphrase = SavedText.ToUtf8(file);
+        var text = SavedText.ToUtf8(file);
         try
         {
-            if (!TlsIdentity.FromPem(Read(options.CertificateFile), Read(options.KeyFile), FirstLine(passphrase)).Is(out var identity, out var refusal))
-                throw new RelayStartException($"{options.CertificateFile} and {options.KeyFile} are refused ({refusal})");
-            if (authorities.Verify(identity.Certificate, CertificateRole.Relay, time.GetUtcNow(), OverdueLists.Tolerated).Is(out _, out refusal)) return identity;
-
-            identity.Dispose();
-            throw new RelayStartException($"the certificate in {options.CertificateFile} doesn't count ({refusal})");
+            foreach (var locked in files) locked.UsePassphrase(FirstLine(text));
         }
         finally
         {
-            // It never becomes a string: those can't be wiped.
-            CryptographicOperations.ZeroMemory(passphrase);
+            CryptographicOperations.ZeroMemory(text);
             CryptographicOperations.ZeroMemory(file);
         }
     }
 
-    /// <exception cref="RelayStartException">It can't be read.</exception>
-    public static string Read(string file) => Contents(file, File.ReadAllText);
+    private static T Taken<T>(Outcome<T> outcome)
+        where T : notnull =>
+        outcome.Is(out var value, out var refusal) ? value : throw new RelayStartException($"{refusal.Detail} ({refusal.Code.Name()})");
 
     private static T Contents<T>(string file, Func<string, T> read)
     {

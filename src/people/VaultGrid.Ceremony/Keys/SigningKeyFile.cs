@@ -4,7 +4,7 @@ using VaultGrid.Crypto;
 
 namespace VaultGrid.Ceremony.Keys;
 
-/// <summary>Private keys as PEM files: PKCS#8, encrypted by us always, read as <see cref="PrivateKeyPem"/> does.</summary>
+/// <summary>Private keys as files: written as encrypted PKCS#8 in PEM, read in every form of a <see cref="CredentialFile"/>.</summary>
 public static class SigningKeyFile
 {
     private const int LargestFile = 64 * 1024;
@@ -17,7 +17,7 @@ public static class SigningKeyFile
     }
 
     /// <summary>
-    /// Reads a key. <c>resource.unknown</c>: no such file; <c>input.malformed</c>, <c>input.unsupported</c>, <c>store.sealed</c>: as <see cref="PrivateKeyPem.Open"/> has them;
+    /// Reads a key. <c>resource.unknown</c>: no such file; <c>input.malformed</c>, <c>input.unsupported</c>, <c>store.sealed</c>: as <see cref="CredentialFile.OpenKey"/> has them;
     /// <c>certificate.weak</c>: neither P-256 nor RSA of at least 3072 bits.
     /// </summary>
     /// <param name="path">The file.</param>
@@ -28,18 +28,16 @@ public static class SigningKeyFile
         if (!file.Exists) return new Refusal(RefusalCode.ResourceUnknown, $"there is no key file {path}");
         if (file.Length > LargestFile) return new Refusal(RefusalCode.InputTooLarge, $"{path} is too large for a key file");
 
-        var bytes = File.ReadAllBytes(path);
-        var pem = SavedText.Read(bytes).ToCharArray();
-        try
-        {
-            var opened = passphrase is null ? PrivateKeyPem.Open(pem, default) : WithBytes(passphrase, known => PrivateKeyPem.Open(pem, known));
-            return opened.Is(out var key, out var refusal) ? SigningKey.Own(key) : refusal with { Detail = $"{path}: {refusal.Detail}" };
-        }
-        finally
-        {
-            CryptographicOperations.ZeroMemory(bytes);
-            CryptographicOperations.ZeroMemory(System.Runtime.InteropServices.MemoryMarshal.AsBytes(pem.AsSpan()));
-        }
+        if (!CredentialFile.Load(path).Is(out var loaded, out var refusal)) return refusal;
+        if (passphrase is not null) loaded.UsePassphrase(passphrase);
+        using (loaded) return Open(loaded);
+    }
+
+    /// <summary>The same of a file that is loaded.</summary>
+    public static Outcome<SigningKey> Open(CredentialFile file)
+    {
+        ArgumentNullException.ThrowIfNull(file);
+        return file.OpenKey().Then<SigningKey>(key => SigningKey.Own(key).Is(out var own, out var weak) ? own : file.Named(weak));
     }
 
     private static T WithBytes<T>(SecretBytes passphrase, Func<byte[], T> use)

@@ -21,7 +21,8 @@ internal static class ApprovalFile
             json = JsonNode.Parse(InputFile.Utf8(path, Limit)) as JsonObject;
             if (json is not { Count: 2 }) throw CommandEndedException.Refused(fault);
             if (Text(json, "certificate") is not { } pem || !Hex.TryDecode(Text(json, "signature"), out var signature)) throw CommandEndedException.Refused(fault);
-            return new Approval(CertificateFile.Parse(pem).OrEnd(path).Der, signature);
+            using var certificate = CredentialFile.OfPem(pem, path).OrEnd();
+            return new Approval(CertificateFile.In(certificate).Der, signature);
         }
         catch (Exception malformed) when (malformed is JsonException or ArgumentException)
         {

@@ -1,4 +1,3 @@
-
 namespace VaultGrid.Cli.Files;
 
 /// <summary>Reads what a command is given, never more than it can be.</summary>
@@ -25,11 +24,19 @@ internal static class InputFile
     /// <summary>The same as characters.</summary>
     public static string Text(string path, int limit = 1 << 20) => SavedText.Read(Bytes(path, limit));
 
-    private static Stream Open(string path)
+    /// <summary>A file of certificates or keys.</summary>
+    public static CredentialFile Credentials(string path)
+    {
+        using var stream = Open(path);
+        return CredentialFile.Load(stream, path).OrEnd();
+    }
+
+    /// <summary>The file without a buffer, in which a secret would stay behind.</summary>
+    public static Stream Open(string path)
     {
         if (path == "-") return Console.OpenStandardInput();
         if (Directory.Exists(path)) throw CommandEndedException.Usage($"{path} is a directory, not a file");
         if (!File.Exists(path)) throw CommandEndedException.Usage($"there is no file {path}");
-        return File.OpenRead(path);
+        return new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read, bufferSize: 0, FileOptions.SequentialScan);
     }
 }

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Client.Secrets;
@@ -39,7 +38,8 @@ internal sealed class GridDoor : IDisposable
             throw CommandEndedException.Usage($"'{address}' is not the address of a grid: expected https://host:port");
 
         var trusted = CertificateFile.ReadTrusted(settings.Authorities ?? throw Missing("the CA bundle", "--grid-authorities or VAULTGRID_AUTHORITIES"), run.Now);
-        var identity = ReadIdentity(settings);
+        using var own = Own(run, settings);
+        var identity = own.ForTls();
         var authorities = new KnownAuthorities(trusted);
         var options = new VaultGridClientOptions { Address = uri, Retries = 1, ConnectTimeout = TimeSpan.FromSeconds(5) };
         return new GridDoor(VaultGridClient.Create(options, identity, authorities, run.Time).OrEnd(), uri, identity, authorities, run.Time);
@@ -49,9 +49,9 @@ internal sealed class GridDoor : IDisposable
     /// <exception cref="CommandEndedException">Another certificate lies there, and it can't be taken; the one in use stays.</exception>
     public void Renew(Invocation run)
     {
-        var settings = GridSettings.Of(run);
-        if (settings.PassphraseFile is null || CertificateFile.Read(settings.ClientCertificate!).Equals(Identity.Certificate)) return;
-        var renewed = ReadIdentity(settings);
+        using var own = Own(run, GridSettings.Of(run));
+        if (!own.OpensUnattended || own.Certificate.Equals(Identity.Certificate)) return;
+        var renewed = own.ForTls();
         if (Identity.Renew(renewed) is not { } refusal) return;
         renewed.Dispose();
         throw CommandEndedException.Refused(refusal);
@@ -63,23 +63,11 @@ internal sealed class GridDoor : IDisposable
         Identity.Dispose();
     }
 
-    private static TlsIdentity ReadIdentity(GridSettings settings)
-    {
-        var certificate = InputFile.Text(settings.ClientCertificate ?? throw Missing("your certificate", "--client-cert or VAULTGRID_CLIENT_CERT"));
-        var keyPath = settings.ClientKey ?? throw Missing("your private key", "--client-key or VAULTGRID_CLIENT_KEY");
-        var key = InputFile.Text(keyPath);
-        using var passphrase = PassphraseSource.Read(settings.PassphraseFile, keyPath);
-        Span<byte> utf8 = stackalloc byte[passphrase.Length];
-        try
-        {
-            passphrase.CopyTo(utf8);
-            return TlsIdentity.FromPem(certificate, key, utf8).OrEnd(keyPath);
-        }
-        finally
-        {
-            CryptographicOperations.ZeroMemory(utf8);
-        }
-    }
+    private static OwnKey Own(Invocation run, GridSettings settings) => new(
+        run,
+        settings.ClientCertificate ?? throw Missing("your certificate", "--client-cert or VAULTGRID_CLIENT_CERT"),
+        settings.ClientKey ?? throw Missing("your private key", "--client-key or VAULTGRID_CLIENT_KEY"),
+        settings.PassphraseFile);
 
     private static CommandEndedException Missing(string what, string where) =>
         CommandEndedException.Usage($"{what} is not given", $"give it by {where}, or once by 'vaultgrid grid use'");

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using VaultGrid.Ceremony.Keys;
 using VaultGrid.Cli.Files;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Certificates;
@@ -27,13 +26,13 @@ internal sealed class PieceOpening
     /// <param name="node">Whose enclave restores.</param>
     public async Task<Report> OpenAsync(Invocation run, string path, Hash256 backup, byte[] header, IReadOnlyList<BackupPiece> pieces, int quorum, NodeId node)
     {
-        var certificate = CertificateFile.Read(run.Get(_certificate));
+        using var own = new OwnKey(run, run.Get(_certificate), run.Get(_key), run.Get(_passphrase));
+        var certificate = own.Certificate;
         var place = pieces.ToList().FindIndex(piece => piece.Admin == new Hash256(certificate.Key.SpkiHash.Span));
         if (place < 0) throw CommandEndedException.Refused(new Refusal(RefusalCode.ApprovalStranger, $"{path} has no piece for {certificate.Identity}"));
 
         var session = await SessionKeyAsync(run, node);
-        using var passphrase = run.Passphrase(_passphrase, run.Get(_key));
-        using var key = SigningKeyFile.Read(run.Get(_key), passphrase).OrEnd(run.Get(_key));
+        using var key = own.ForSigning();
         using var opened = key.Open(pieces[place].Sealed.Span, header).OrEnd("the piece");
         var recipient = P256PublicKey.Parse(session.PublicKey.Span).OrEnd("the session key");
         var piece = new OpenedPiece((byte)(place + 1), Hash256.Sha256(session.PublicKey.Span), SealedBox.Seal(recipient, header, header, opened));

@@ -19,12 +19,12 @@ internal static class CommonOptions
 
     public static readonly Option<string?> ClientCertificate = new("--client-cert")
     {
-        Description = "Your certificate with the client role, PEM (else VAULTGRID_CLIENT_CERT)", HelpName = "FILE", Recursive = true,
+        Description = "Your certificate with the client role: PEM, DER or PKCS#12 (else VAULTGRID_CLIENT_CERT)", HelpName = "FILE", Recursive = true,
     };
 
     public static readonly Option<string?> ClientKey = new("--client-key")
     {
-        Description = "Its private key, PEM (else VAULTGRID_CLIENT_KEY)", HelpName = "FILE", Recursive = true,
+        Description = "Its private key; it may be the same file (else VAULTGRID_CLIENT_KEY)", HelpName = "FILE", Recursive = true,
     };
 
     public static readonly Option<string?> PassphraseFile = new("--passphrase-file")

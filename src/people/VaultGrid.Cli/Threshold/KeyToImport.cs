@@ -13,7 +13,7 @@ internal sealed class KeyToImport
 
     public Option<string?> File { get; } = new("--import-key")
     {
-        Description = "Shard this private key instead of drawing one: 32 raw bytes, 64 hex digits, or PKCS#8 in PEM", HelpName = "FILE",
+        Description = "Shard this private key instead of drawing one: 32 raw bytes, 64 hex digits, PEM, DER or PKCS#12", HelpName = "FILE",
     };
 
     public IEnumerable<Option> All => [File, _passphrase, _chainCode];

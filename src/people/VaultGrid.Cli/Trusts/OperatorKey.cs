@@ -1,5 +1,4 @@
 using System.CommandLine;
-using VaultGrid.Ceremony.Keys;
 using VaultGrid.Ceremony.Trusts;
 using VaultGrid.Cli.Domains;
 using VaultGrid.Cli.Files;
@@ -27,11 +26,11 @@ internal sealed class OperatorKey
         if (given != 1) throw CommandEndedException.Usage("give one of --operator-key, --signature and --domain");
     }
 
-    public string Identity(Invocation run) => CertificateFile.Read(run.Get(_certificate)).Identity.Uri;
+    public OwnKey Open(Invocation run) => new(run, run.Get(_certificate), run.Get(_key) ?? run.Get(_certificate), run.Get(_passphrase));
 
-    public async Task<OperatorSignature> SignAsync(Invocation run, TrustBody trust)
+    public async Task<OperatorSignature> SignAsync(Invocation run, OwnKey own, TrustBody trust)
     {
-        var certificate = CertificateFile.Read(run.Get(_certificate));
+        var certificate = own.Certificate;
         if (run.Get(_signature) is { } file) return TrustSigner.TakeIn(trust, certificate, InputFile.Bytes(file, Approval.SignatureLimit)).OrEnd(file);
         if (run.Get(_domain) is { } domain)
         {
@@ -39,9 +38,7 @@ internal sealed class OperatorKey
             return TrustSigner.TakeIn(trust, certificate, signature).OrEnd($"the signature of Domain {domain}");
         }
 
-        var keyPath = run.Get(_key)!;
-        using var passphrase = PassphraseSource.Read(run.Get(_passphrase), keyPath);
-        using var key = SigningKeyFile.Read(keyPath, passphrase).OrEnd();
+        using var key = own.ForSigning();
         return TrustSigner.Sign(trust, certificate, key).OrEnd();
     }
 }

@@ -39,9 +39,10 @@ internal sealed class TrustSignCommand : LeafCommand
         if (trust.Seal is not null) throw CommandEndedException.Refused(new Refusal(RefusalCode.StateConflict, "an HSM has sealed this Trust: it takes no more signatures"));
         var before = (await _trust.PredecessorAsync(run, trust.Body))?.Body;
         _ = TrustReview.Check(trust.Body, before, _trust.Trusted(run), run.Now).OrEnd("don't sign this Trust");
-        Confirmation.Ask(run, TrustText.Report(trust, before), run.Get(_yes), $"sign as {_operator.Identity(run)}?");
+        using var own = _operator.Open(run);
+        Confirmation.Ask(run, TrustText.Report(trust, before), run.Get(_yes), $"sign as {own.Certificate.Identity.Uri}?");
 
-        var signature = await _operator.SignAsync(run, trust.Body);
+        var signature = await _operator.SignAsync(run, own, trust.Body);
         var signed = trust.With(signature).OrEnd();
         var json = new JsonObject
         {

@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 namespace VaultGrid.Dealing;
 
 /// <summary>
-/// A private key on secp256k1 that exists already and is to be sharded: 32 raw bytes, their hex digits, or PKCS#8 in PEM, encrypted or not. It moves into locked
+/// A private key on secp256k1 that exists already and is to be sharded: 32 raw bytes, their hex digits, or a <see cref="CredentialFile"/>. It moves into locked
 /// memory; what it was read from is wiped.
 /// </summary>
 /// <remarks>An encrypted file is opened by the platform's crypto library, which holds the key for a moment and wipes it.</remarks>
@@ -14,18 +14,21 @@ public static class ExistingKey
     /// <summary>The largest file, in bytes.</summary>
     public const int Limit = 16 * 1024;
 
-    private const string EncryptedLabel = "ENCRYPTED PRIVATE KEY";
-    private const string PlainLabel = "PRIVATE KEY";
+    private const string Name = "the key to import";
     private const string Secp256k1Oid = "1.3.132.0.10";
 
     /// <summary>True where the file can't be read without a passphrase.</summary>
-    public static bool IsEncrypted(ReadOnlySpan<byte> file) => file.IndexOf("-----BEGIN ENCRYPTED PRIVATE KEY-----"u8) >= 0;
+    public static bool IsEncrypted(ReadOnlySpan<byte> file)
+    {
+        if (file.Length == PrivateKey.Length || !CredentialFile.Of(file, Name).Is(out var read, out _)) return false;
+        using (read) return read.IsEncrypted;
+    }
 
     /// <summary>Reads a key and wipes the buffer that it came in.</summary>
     /// <param name="file">The file's bytes; zero afterwards.</param>
     /// <param name="passphrase">UTF-8; null where the file isn't encrypted.</param>
     /// <returns>
-    /// The key, or <c>input.malformed</c>: neither 32 bytes nor PKCS#8, or no key of secp256k1; <c>store.sealed</c>: a wrong or missing passphrase.
+    /// The key, or <c>input.malformed</c>: none of these forms, or no key of secp256k1; <c>store.sealed</c>: a wrong or missing passphrase.
     /// </returns>
     public static Outcome<PrivateKey> Take(Span<byte> file, SecretBytes? passphrase)
     {
@@ -33,7 +36,7 @@ public static class ExistingKey
         {
             if (file.Length == PrivateKey.Length) return PrivateKey.Take(file);
             Span<byte> key = stackalloc byte[PrivateKey.Length];
-            return TryHex(file, key) ? PrivateKey.Take(key) : FromPem(file, passphrase);
+            return TryHex(file, key) ? PrivateKey.Take(key) : FromCredential(file, passphrase);
         }
         finally
         {
@@ -44,68 +47,37 @@ public static class ExistingKey
     // As wallets export it: 64 hex digits of either case, perhaps 0x before them, blanks around them. No branch on a digit.
     private static bool TryHex(ReadOnlySpan<byte> file, Span<byte> key)
     {
-        var text = file.Trim(" \t\r\n"u8);
-        if (text.StartsWith("0x"u8) || text.StartsWith("0X"u8)) text = text[2..];
-        return text.Length == 2 * PrivateKey.Length && Convert.FromHexString(text, key, out _, out _) == System.Buffers.OperationStatus.Done;
+        if (file.Length > Limit) return false;
+        Span<char> room = stackalloc char[file.Length];
+        ReadOnlySpan<char> text = room[..SavedText.CopyTo(file, room)].Trim();
+        if (text.StartsWith("0x", StringComparison.OrdinalIgnoreCase)) text = text[2..];
+        var isHex = text.Length == 2 * PrivateKey.Length && Convert.FromHexString(text, key, out _, out _) == System.Buffers.OperationStatus.Done;
+        CryptographicOperations.ZeroMemory(System.Runtime.InteropServices.MemoryMarshal.AsBytes(room));
+        return isHex;
     }
 
-    private static Outcome<PrivateKey> FromPem(ReadOnlySpan<byte> file, SecretBytes? passphrase)
+    private static Outcome<PrivateKey> FromCredential(ReadOnlySpan<byte> bytes, SecretBytes? passphrase)
     {
-        var neither = new Refusal(RefusalCode.InputMalformed, "a key to import is a file of 32 raw bytes, 64 hex digits, or PKCS#8 in PEM (openssl pkcs8 -topk8 converts)");
-        if (file.Length > Limit) return neither;
-
-        // Pinned, so that the collector leaves no second copy behind.
-        var pem = GC.AllocateArray<char>(file.Length, pinned: true);
-        try
+        if (!CredentialFile.Of(bytes, Name).Is(out var file, out var refusal)) return refusal;
+        using (file)
         {
-            for (var i = 0; i < file.Length; i++) pem[i] = (char)file[i];
-            if (!PemEncoding.TryFind(pem, out var fields)) return neither;
-            return pem.AsSpan()[fields.Label] switch
-            {
-                PlainLabel => Import(key => key.ImportFromPem(pem.AsSpan()[fields.Location])),
-                EncryptedLabel when passphrase is null => new Refusal(RefusalCode.StoreSealed, "the key to import is encrypted: its passphrase is needed"),
-                EncryptedLabel => WithPassphrase(pem.AsMemory()[fields.Location], passphrase),
-                _ => neither,
-            };
-        }
-        finally
-        {
-            CryptographicOperations.ZeroMemory(System.Runtime.InteropServices.MemoryMarshal.AsBytes(pem.AsSpan()));
+            if (!file.Kinds.Any()) return new Refusal(RefusalCode.InputMalformed, "a key to import is a file of 32 raw bytes, 64 hex digits, or a private key in PEM, DER or PKCS#12");
+            if (passphrase is not null) file.UsePassphrase(passphrase);
+            if (!file.OpenKey().Is(out var key, out refusal)) return refusal;
+            using (key) return key is ECDsa curve ? Scalar(curve) : Foreign();
         }
     }
 
-    private static Outcome<PrivateKey> WithPassphrase(ReadOnlyMemory<char> pem, SecretBytes passphrase)
-    {
-        var bytes = GC.AllocateArray<byte>(passphrase.Length, pinned: true);
-        try
-        {
-            passphrase.CopyTo(bytes);
-            return Import(key => key.ImportFromEncryptedPem(pem.Span, bytes));
-        }
-        finally
-        {
-            CryptographicOperations.ZeroMemory(bytes);
-        }
-    }
+    private static Refusal Foreign() => new(RefusalCode.InputMalformed, $"{Name} is not one of secp256k1");
 
-    private static Outcome<PrivateKey> Import(Action<ECDsa> import)
+    private static Outcome<PrivateKey> Scalar(ECDsa platform)
     {
-        using var platform = ECDsa.Create();
-        try
-        {
-            import(platform);
-        }
-        catch (Exception refused) when (refused is CryptographicException or ArgumentException)
-        {
-            return new Refusal(RefusalCode.StoreSealed, "the key to import can't be opened: a wrong passphrase, or not an elliptic-curve key");
-        }
-
         var parameters = platform.ExportParameters(includePrivateParameters: true);
         try
         {
             return parameters.Curve.Oid?.Value == Secp256k1Oid || parameters.Curve.Oid?.FriendlyName == "secp256k1"
                 ? PrivateKey.Take(parameters.D)
-                : new Refusal(RefusalCode.InputMalformed, "the key to import is not one of secp256k1");
+                : Foreign();
         }
         finally
         {

@@ -11,8 +11,8 @@ public sealed class TlsIdentity : IDisposable
     private Held _held;
 
     // Offline: nothing is looked up or downloaded to complete the chain.
-    private TlsIdentity(X509Certificate2 certificate, X509Certificate2Collection authorities, RoleCertificate parsed) =>
-        _held = new Held(certificate, parsed, SslStreamCertificateContext.Create(certificate, authorities, offline: true));
+    private TlsIdentity(X509Certificate2 certificate, X509Certificate2Collection authorities, RoleCertificate parsed, string? warning) =>
+        _held = new Held(certificate, parsed, SslStreamCertificateContext.Create(certificate, authorities, offline: true), warning);
 
     /// <summary>The certificate, parsed.</summary>
     public RoleCertificate Certificate => Volatile.Read(ref _held).Parsed;
@@ -20,9 +20,26 @@ public sealed class TlsIdentity : IDisposable
     /// <summary>What an <see cref="SslStream"/> presents.</summary>
     public SslStreamCertificateContext Context => Volatile.Read(ref _held).Context;
 
-    /// <summary>Reads a certificate and its key.</summary>
+    /// <summary>What its owner is to be told where the private key lies there unencrypted; else null.</summary>
+    public string? Warning => Volatile.Read(ref _held).Warning;
+
+    /// <summary>Takes a certificate and its key from files in PEM, DER or PKCS#12, which were given their passphrase where they take one.</summary>
+    /// <param name="certificate">The certificate and the CAs under the root that issued it, in any order.</param>
+    /// <param name="key">The private key; it may be the same file.</param>
+    /// <returns>What <see cref="FromPem"/> returns; a refusal names the file that is at fault.</returns>
+    public static Outcome<TlsIdentity> Open(CredentialFile certificate, CredentialFile key)
+    {
+        ArgumentNullException.ThrowIfNull(certificate);
+        ArgumentNullException.ThrowIfNull(key);
+        if (!HeldCertificate.In(certificate).Is(out var held, out var refusal)) return refusal.Code == RefusalCode.StoreSealed ? refusal with { Code = RefusalCode.InputMalformed } : refusal;
+        if (!Load(held.Others).Is(out var authorities, out refusal)) return certificate.Named(refusal);
+        using var leaf = X509CertificateLoader.LoadCertificate(held.Certificate.Der.Span);
+        return Join(leaf, key).Then<TlsIdentity>(joined => new TlsIdentity(joined, authorities, held.Certificate, key.Warning));
+    }
+
+    /// <summary>Reads a certificate and its key from PEM texts.</summary>
     /// <param name="certificatePem">The certificate, then the CAs under the root that issued it.</param>
-    /// <param name="keyPem">The private key, encrypted; a key in the clear is refused. It may be the same file.</param>
+    /// <param name="keyPem">The private key; it may be the same text. A string can't be wiped: give a key that isn't encrypted to <see cref="Open"/>.</param>
     /// <param name="passphrase">What the key is encrypted under, UTF-8.</param>
     /// <returns>The identity, or <c>input.malformed</c>, <c>input.unsupported</c>, <c>certificate.key</c> (another certificate's key) and the
     /// refusals of <see cref="RoleCertificate.Parse"/>.</returns>
@@ -30,14 +47,11 @@ public sealed class TlsIdentity : IDisposable
     {
         ArgumentNullException.ThrowIfNull(certificatePem);
         ArgumentNullException.ThrowIfNull(keyPem);
-        if (!CertificatesIn(certificatePem).Is(out var bundle, out var refusal)) return refusal;
-        if (!RoleCertificate.Parse(bundle.Certificates[0].Span).Is(out var parsed, out refusal)) return refusal;
-        if (PrivateKeyPem.TryFind(keyPem, out _, out var isEncrypted) && !isEncrypted)
-            return new Refusal(RefusalCode.InputUnsupported, "the private key is in the clear: keys lie encrypted on disk ('openssl pkcs8 -topk8 -in OLD -out NEW')");
-
-        if (!Load(bundle.Certificates.Skip(1)).Is(out var authorities, out refusal)) return refusal;
-        using var leaf = X509CertificateLoader.LoadCertificate(bundle.Certificates[0].Span);
-        return Join(leaf, keyPem, passphrase).Then<TlsIdentity>(joined => new TlsIdentity(joined, authorities, parsed));
+        using var certificate = CredentialFile.OfPem(certificatePem, "the certificate's file").Is(out var read, out var unfit) ? read : null;
+        using var key = CredentialFile.OfPem(keyPem, "the key's file").Is(out read, out var damaged) ? read : null;
+        if (certificate is null || key is null) return unfit ?? damaged!;
+        key.UsePassphrase(passphrase);
+        return Open(certificate, key);
     }
 
     /// <summary>
@@ -87,16 +101,9 @@ public sealed class TlsIdentity : IDisposable
         }
     }
 
-    // The key may stand in the same file.
-    private static Outcome<AuthorityBundle> CertificatesIn(string pem)
+    private static Outcome<X509Certificate2> Join(X509Certificate2 leaf, CredentialFile file)
     {
-        if (!AuthorityBundle.ParsePemBesideKey(pem).Is(out var bundle, out var refusal)) return refusal;
-        return bundle.Certificates.IsEmpty || !bundle.Lists.IsEmpty ? new Refusal(RefusalCode.InputMalformed, "the file of the certificate holds no certificate, or revocation lists") : bundle;
-    }
-
-    private static Outcome<X509Certificate2> Join(X509Certificate2 leaf, string keyPem, ReadOnlySpan<byte> passphrase)
-    {
-        if (!PrivateKeyPem.Open(keyPem, passphrase).Is(out var key, out var refusal))
+        if (!file.OpenKey().Is(out var key, out var refusal))
             return refusal with { Code = refusal.Code == RefusalCode.StoreSealed ? RefusalCode.InputMalformed : RefusalCode.InputUnsupported };
         using (key)
         {
@@ -106,10 +113,10 @@ public sealed class TlsIdentity : IDisposable
             }
             catch (Exception other) when (other is ArgumentException or CryptographicException)
             {
-                return new Refusal(RefusalCode.CertificateKey, "the private key is not the certificate's");
+                return file.Named(new Refusal(RefusalCode.CertificateKey, "the private key is not the certificate's"));
             }
         }
     }
 
-    private sealed record Held(X509Certificate2 Certificate, RoleCertificate Parsed, SslStreamCertificateContext Context);
+    private sealed record Held(X509Certificate2 Certificate, RoleCertificate Parsed, SslStreamCertificateContext Context, string? Warning);
 }
