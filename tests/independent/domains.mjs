@@ -36,7 +36,7 @@ class Reader {
 const certificate = (der) => {
   const parsed = new X509Certificate(der);
   const spki = parsed.publicKey.export({ type: 'spki', format: 'der' });
-  return { parsed, spki, key: sha256(spki), identity: /URI:(vaultgrid:[^,]+)/.exec(parsed.subjectAltName)[1] };
+  return { parsed, spki, key: sha256(spki), identity: /URI:(vaultgrid:[^,]+)/.exec(parsed.subjectAltName)[1].replace('//vaultgrid.invalid/', '//') };
 };
 const same = (a, b) => a.identity === b.identity && a.key.equals(b.key);
 

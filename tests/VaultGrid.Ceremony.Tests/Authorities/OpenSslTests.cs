@@ -65,7 +65,7 @@ public class OpenSslTests
         using var grid = new TestGrid();
         var device = grid.CertifyDevice(NodeId.Parse("2/7"));
         var text = OpenSsl.Succeeds("x509", "-in", grid.Files.Write("leaf.pem", device.FullChainPem), "-noout", "-text");
-        Assert.Contains("URI:vaultgrid://cluster/2/node/7", text, StringComparison.Ordinal);
+        Assert.Contains("URI:vaultgrid://vaultgrid.invalid/cluster/2/node/7", text, StringComparison.Ordinal);
         Assert.Contains($"Policy: {VaultGridOid.Roles}.11.2", text, StringComparison.Ordinal);
         Assert.Contains("X509v3 Certificate Policies: critical", text, StringComparison.Ordinal);
         Assert.Contains("CA:FALSE", text, StringComparison.Ordinal);

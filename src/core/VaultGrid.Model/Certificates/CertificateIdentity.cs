@@ -1,7 +1,7 @@
 namespace VaultGrid.Model.Certificates;
 
 /// <summary>
-/// Who a certificate speaks for: its role and, as the URI in subjectAltName, its name. One text for one identity:
+/// Who a certificate speaks for: its role and its name. One text for one identity, whichever form the URI in subjectAltName has:
 /// <c>vaultgrid://admin/3</c>, <c>vaultgrid://operator/5</c>, <c>vaultgrid://client/{name}</c>, <c>vaultgrid://relay/{name}</c>,
 /// <c>vaultgrid://cluster/1/node/2</c>; for CAs <c>vaultgrid://ca/{root|admin|operator|relay|device}</c> and <c>vaultgrid://ca/cluster/1</c>.
 /// </summary>

@@ -57,12 +57,13 @@ public static class RoleProfile
     };
 
     /// <summary>subjectAltName: the identity's URI, then a relay's DNS names and addresses (at least one for a relay, none for others).</summary>
-    public static byte[] SubjectAltName(CertificateIdentity identity, IReadOnlyList<string> dnsNames, IReadOnlyList<IPAddress> addresses)
+    /// <remarks>A URI that <paramref name="isQualified"/> has the host that RFC 5280 asks for; version 0.1.0 reads only the other form.</remarks>
+    public static byte[] SubjectAltName(CertificateIdentity identity, IReadOnlyList<string> dnsNames, IReadOnlyList<IPAddress> addresses, bool isQualified = false)
     {
         ArgumentNullException.ThrowIfNull(identity);
         ArgumentNullException.ThrowIfNull(dnsNames);
         ArgumentNullException.ThrowIfNull(addresses);
-        return SubjectNames.Write(identity, dnsNames, addresses);
+        return SubjectNames.Write(identity, dnsNames, addresses, isQualified);
     }
 
     private static byte[] Purposes(params ReadOnlySpan<string> oids)

@@ -6,6 +6,9 @@ namespace VaultGrid.Model.Certificates;
 /// <summary>A subjectAltName: exactly one VaultGrid URI, and for relays the DNS names and addresses that TLS clients look for.</summary>
 internal sealed record SubjectNames(CertificateIdentity Identity, int ServerNames)
 {
+    // RFC 5280 §4.2.1.6 wants a fully qualified host in a URI, which "admin" is not. This one is nobody's and never resolves (RFC 6761 §6.4).
+    private const string Qualified = CertificateIdentity.Scheme + "vaultgrid.invalid/";
+
     private const int MostNames = 32;
     private const int LongestDnsName = 253;
 
@@ -37,9 +40,11 @@ internal sealed record SubjectNames(CertificateIdentity Identity, int ServerName
     }
 
     private static CertificateIdentity ReadIdentity(AsnReader names) =>
-        CertificateIdentity.Parse(names.ReadCharacterString(UniversalTagNumber.IA5String, Uri)).Is(out var identity, out _)
+        CertificateIdentity.Parse(Unqualified(names.ReadCharacterString(UniversalTagNumber.IA5String, Uri))).Is(out var identity, out _)
             ? identity
             : throw new AsnContentException("A URI that isn't VaultGrid's.");
+
+    private static string Unqualified(string uri) => uri.StartsWith(Qualified, StringComparison.Ordinal) ? CertificateIdentity.Scheme + uri[Qualified.Length..] : uri;
 
     private static void ReadDnsName(AsnReader names)
     {
@@ -54,12 +59,12 @@ internal sealed record SubjectNames(CertificateIdentity Identity, int ServerName
     }
 
     /// <summary>Writes what <see cref="Read"/> reads; the identity comes first.</summary>
-    public static byte[] Write(CertificateIdentity identity, IEnumerable<string> dnsNames, IEnumerable<IPAddress> addresses)
+    public static byte[] Write(CertificateIdentity identity, IEnumerable<string> dnsNames, IEnumerable<IPAddress> addresses, bool isQualified)
     {
         var writer = new AsnWriter(AsnEncodingRules.DER);
         using (writer.PushSequence())
         {
-            writer.WriteCharacterString(UniversalTagNumber.IA5String, identity.Uri, Uri);
+            writer.WriteCharacterString(UniversalTagNumber.IA5String, isQualified ? Qualified + identity.Uri[CertificateIdentity.Scheme.Length..] : identity.Uri, Uri);
             foreach (var name in dnsNames) writer.WriteCharacterString(UniversalTagNumber.IA5String, name, DnsName);
             foreach (var address in addresses) writer.WriteOctetString(address.GetAddressBytes(), Address);
         }

@@ -35,6 +35,7 @@ internal sealed class CertificateIssuer(X500DistinguishedName name, SigningKey k
         CertificateKey subjectKey,
         X500DistinguishedName subject,
         ServerNames names,
+        bool qualifiesUri,
         CertificateSerial serial,
         DateTimeOffset notBefore,
         DateTimeOffset notAfter,
@@ -48,7 +49,7 @@ internal sealed class CertificateIssuer(X500DistinguishedName name, SigningKey k
         Add("2.5.29.19", RoleProfile.BasicConstraints(role), critical: true);
         Add("2.5.29.15", RoleProfile.KeyUsage(role), critical: true);
         Add("2.5.29.32", RoleProfile.Policies(role, identity.Cluster), critical: true);
-        Add("2.5.29.17", RoleProfile.SubjectAltName(identity, names.Dns, names.Addresses), critical: false);
+        Add("2.5.29.17", RoleProfile.SubjectAltName(identity, names.Dns, names.Addresses, qualifiesUri), critical: false);
         if (RoleProfile.ExtendedKeyUsage(role) is { } purposes) Add("2.5.29.37", purposes, critical: false);
         if (claims is not null) request.CertificateExtensions.Add(claims.ToExtension());
 

@@ -23,6 +23,7 @@ public sealed partial class GridAuthorities
 
     private Refusal? CreateAll(IEnumerable<ClusterId> clusters, SecretBytes passphrase)
     {
+        QualifyUris();
         var root = CreateRoot(passphrase);
         if (root is not null) return root;
 
@@ -37,7 +38,7 @@ public sealed partial class GridAuthorities
         var identity = CertificateIdentity.Authority(CertificateRole.Root);
         var name = CertificateIssuer.NameOf(identity, _options.Organization);
         var der = new CertificateIssuer(name, key)
-            .Issue(identity, key.Public, name, ServerNames.None, CertificateIssuer.DrawSerial(), Now, Now + _options.RootValidity);
+            .Issue(identity, key.Public, name, ServerNames.None, QualifiesUris, CertificateIssuer.DrawSerial(), Now, Now + _options.RootValidity);
         if (!RoleCertificate.Parse(der).Is(out var certificate, out var refusal)) return refusal;
 
         return Establish(certificate, key, passphrase).Refusal;

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using VaultGrid.Ceremony.Files;
 using VaultGrid.Crypto;
 using VaultGrid.Model;
 using VaultGrid.Model.Certificates;
@@ -8,6 +9,17 @@ namespace VaultGrid.Ceremony.Authorities;
 /// <content>Certificates for admins, operators, relays, clients and devices.</content>
 public sealed partial class GridAuthorities
 {
+    /// <summary>
+    /// True where the URIs of new certificates have the host that RFC 5280 asks for. Version 0.1.0 can't read those, and a CA can't know what runs in its grid: CAs of that version wait for
+    /// <see cref="QualifyUris"/>.
+    /// </summary>
+    public bool QualifiesUris => File.Exists(QualifiedMark);
+
+    private string QualifiedMark => Path.Combine(_path, "qualified-uris");
+
+    /// <summary>Has all certificates from now on conform. Identities, and what was issued, stay as they are.</summary>
+    public void QualifyUris() => AtomicFile.Write(QualifiedMark, "");
+
     /// <summary>
     /// Certifies an admin's, operator's, relay's or client's public key. <c>certificate.role</c>: the identity is a CA's or a device's, or server
     /// names are given to another than a relay, or claims to another than a client; <c>certificate.key</c>: the key has a certificate under another identity.
@@ -91,7 +103,7 @@ public sealed partial class GridAuthorities
             folder.Record(new LedgerEntry.Issued(serial, notAfter, key.Fingerprint, identity));
 
             var subject = CertificateIssuer.NameOf(identity, _options.Organization);
-            var der = new CertificateIssuer(folder.Name, signer).Issue(identity, key, subject, names, serial, Since(issuer), notAfter, claims);
+            var der = new CertificateIssuer(folder.Name, signer).Issue(identity, key, subject, names, QualifiesUris, serial, Since(issuer), notAfter, claims);
 
             // What leaves is read back as everyone else will read it.
             if (!RoleCertificate.Parse(der).Is(out var certificate, out refusal)) return refusal;

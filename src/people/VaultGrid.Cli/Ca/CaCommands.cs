@@ -8,5 +8,5 @@ internal static class CaCommands
         "ca",
         "Certificate authorities of a grid: a ceremony on a machine of your own, without network",
         new CaInitCommand(), new CaAddClusterCommand(), new CaIssueCommand(), new CaAdminsCommand(), new CaSignDeviceCommand(), new CaRevokeCommand(),
-        new CaRefreshListsCommand(), new CaBundleCommand(), new CaShowCommand());
+        new CaRefreshListsCommand(), new CaBundleCommand(), new CaShowCommand(), new CaUpgradeCommand());
 }

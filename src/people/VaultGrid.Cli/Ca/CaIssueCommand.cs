@@ -49,6 +49,7 @@ internal sealed class CaIssueCommand : LeafCommand
 
         if (key is not null) SigningKeyFile.Write(keyPath!, key, keyPassphrase!, run.Get(_fast) ? KeyProtection.UnsafeFast : KeyProtection.Standard);
         new OutputFiles().Add(certificatePath, issued.FullChainPem).Write();
+        if (!authorities.QualifiesUris) run.Screen.Progress("note: its URI has the form that version 0.1.0 reads; once all programs of the grid are newer, run 'vaultgrid ca upgrade'");
         return Task.FromResult(Issued.Report(issued.Certificate, certificatePath, keyPath));
     }
 
