@@ -133,7 +133,7 @@ public class GridAuthoritiesTests
 
         var after = before.TryAdd(grid.Grid.Bundle(), grid.Time.Now).Value;
         Assert.Equal(3ul, after.ListNumber(CertificateRole.ClusterCa, new ClusterId(1), grid.Time.Now));
-        Assert.Equal(TestGrid.Start.AddDays(6), after.HighestSignedTime);
+        Assert.Equal(TestGrid.Start.AddDays(6).AddMinutes(-10), after.HighestSignedTime);
         Assert.Equal(RefusalCode.RevocationsStale, after.TryAdd(before.ToBundle(), grid.Time.Now).Refusal?.Code);
     }
 

@@ -60,6 +60,18 @@ public class OpenSslTests
     }
 
     [Fact]
+    public void New_CAs_and_their_lists_count_where_a_clock_is_some_minutes_behind()
+    {
+        using var grid = new TestGrid();
+        var admin = grid.Issue(CertificateIdentity.Admin(1));
+        var behind = TestGrid.Start.AddMinutes(-5).ToUnixTimeSeconds().ToString(System.Globalization.CultureInfo.InvariantCulture);
+        OpenSsl.Succeeds("verify", "-attime", behind, "-crl_check_all", "-CAfile", grid.Files.Write("all.pem", grid.Grid.Bundle().ToPem()), grid.Files.Write("admin.pem", admin.FullChainPem));
+
+        var early = ChainVerifier.Verify(admin.Certificate, CertificateRole.Admin, grid.Grid.Trusted().Value, TestGrid.Start.AddHours(-1));
+        Assert.Contains("isn't valid yet: it counts from 2026-03-01 11:50:00Z", early.Refusal?.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Openssl_reads_certificates_and_lists_as_meant()
     {
         using var grid = new TestGrid();

@@ -97,8 +97,10 @@ public static class ChainVerifier
         return list.Revoked.TryGetValue(step.Serial, out var since) && since <= recordTime ? Revoked(step, since) : null;
     }
 
-    private static Refusal Expired(RoleCertificate step, DateTimeOffset time) =>
-        new(RefusalCode.CertificateExpired, $"{step} is valid from {step.NotBefore:u} to {step.NotAfter:u}, not at {time:u}");
+    // The time itself isn't told: it may be the highest that a CA has signed, which no clock here shows.
+    private static Refusal Expired(RoleCertificate step, DateTimeOffset time) => new(
+        RefusalCode.CertificateExpired,
+        time < step.NotBefore ? $"{step} isn't valid yet: it counts from {step.NotBefore:u}; compare the clocks here and at the CA" : $"{step} expired at {step.NotAfter:u}");
 
     private static Refusal Missing(RoleCertificate step) =>
         new(RefusalCode.RevocationsMissing, $"no revocation list of the CA that issued {step} is known");

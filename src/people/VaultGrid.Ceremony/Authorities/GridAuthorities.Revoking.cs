@@ -87,8 +87,10 @@ public sealed partial class GridAuthorities
 
     private Outcome<RevocationList> WriteList(AuthorityFolder folder, SigningKey key)
     {
-        var (number, thisUpdate) = (folder.Ledger.LastNumber + 1, Now);
-        folder.Record(new LedgerEntry.Listed(number, thisUpdate));
+        // It counts from some minutes ago, but from no earlier than what it tells of, or than the list before was made.
+        var thisUpdate = folder.Ledger.Revoked.Select(entry => entry.Since).Append(Since(folder.Certificate)).Append(folder.Ledger.LastUpdate ?? default).Max();
+        var number = folder.Ledger.LastNumber + 1;
+        folder.Record(new LedgerEntry.Listed(number, Now));
 
         if (!MakeList(folder, key, folder.Ledger.Revoked, number, thisUpdate).Is(out var list, out var refusal)) return refusal;
         folder.Publish(list);
@@ -99,7 +101,7 @@ public sealed partial class GridAuthorities
     {
         var longest = folder.Certificate.Role.LongestIssued();
         var kept = revoked.Where(entry => !RevocationList.MayForget(entry.Since, thisUpdate, longest));
-        var der = new CertificateIssuer(folder.Name, key).List(number, kept, thisUpdate, thisUpdate + _options.ListValidity);
+        var der = new CertificateIssuer(folder.Name, key).List(number, kept, thisUpdate, Now + _options.ListValidity);
         return der.Length <= RevocationList.MaximumBytes
             ? RevocationList.Parse(der)
             : new Refusal(RefusalCode.InputTooLarge, $"the list of {folder.Certificate} is full: have another CA take its place, and revoke this one");

@@ -18,7 +18,7 @@ internal sealed record Ledger(ImmutableArray<LedgerEntry> Entries)
 
     public ulong LastNumber => Entries.OfType<LedgerEntry.Listed>().LastOrDefault()?.Number ?? 0;
 
-    public DateTimeOffset? LastUpdate => Entries.OfType<LedgerEntry.Listed>().LastOrDefault()?.ThisUpdate;
+    public DateTimeOffset? LastUpdate => Entries.OfType<LedgerEntry.Listed>().LastOrDefault()?.Made;
 
     public IEnumerable<LedgerEntry.Issued> Issued => Entries.OfType<LedgerEntry.Issued>();
 
@@ -56,7 +56,7 @@ internal sealed record Ledger(ImmutableArray<LedgerEntry> Entries)
     {
         LedgerEntry.Issued e => $"issued {e.Serial} {Time(e.NotAfter)} {e.KeyFingerprint} {e.Identity}",
         LedgerEntry.Revoked e => $"revoked {e.Serial} {Time(e.Since)} {((int)e.Reason).ToString(CultureInfo.InvariantCulture)}",
-        LedgerEntry.Listed e => $"listed {e.Number.ToString(CultureInfo.InvariantCulture)} {Time(e.ThisUpdate)}",
+        LedgerEntry.Listed e => $"listed {e.Number.ToString(CultureInfo.InvariantCulture)} {Time(e.Made)}",
         _ => throw new ArgumentOutOfRangeException(nameof(entry)),
     };
 

@@ -14,5 +14,5 @@ internal abstract record LedgerEntry
     public sealed record Revoked(CertificateSerial Serial, DateTimeOffset Since, RevocationReason Reason) : LedgerEntry;
 
     /// <summary>A list's number given away: recorded before the list exists.</summary>
-    public sealed record Listed(ulong Number, DateTimeOffset ThisUpdate) : LedgerEntry;
+    public sealed record Listed(ulong Number, DateTimeOffset Made) : LedgerEntry;
 }
