@@ -63,16 +63,20 @@ public sealed partial class GridAuthorities : IDisposable
         var partial = path + ".partial";
         if (Directory.Exists(partial)) Directory.Delete(partial, recursive: true);
         AtomicFile.CreateDirectory(partial);
-        using (var draft = new GridAuthorities(partial, options, time, Lock(partial)))
+        try
         {
-            if (draft.CreateAll(clusters, passphrase) is { } refusal)
+            using (var draft = new GridAuthorities(partial, options, time, Lock(partial)))
             {
-                Directory.Delete(partial, recursive: true);
-                return refusal;
+                if (draft.CreateAll(clusters, passphrase) is { } refusal) return refusal;
             }
+
+            Directory.Move(partial, path);
+        }
+        finally
+        {
+            if (Directory.Exists(partial)) Directory.Delete(partial, recursive: true);
         }
 
-        Directory.Move(partial, path);
         DirectorySync.Flush(Path.GetDirectoryName(path)!);
         return Open(path, options, time);
     }

@@ -10,10 +10,13 @@ public static class SigningKeyFile
     private const int LargestFile = 64 * 1024;
 
     /// <summary>Writes the key, encrypted, readable by its owner alone.</summary>
-    public static void Write(string path, SigningKey key, SecretBytes passphrase, KeyProtection protection)
+    public static void Write(string path, SigningKey key, SecretBytes passphrase, KeyProtection protection) => AtomicFile.Write(path, ToPem(key, passphrase, protection));
+
+    /// <summary>What such a file holds.</summary>
+    public static string ToPem(SigningKey key, SecretBytes passphrase, KeyProtection protection)
     {
         ArgumentNullException.ThrowIfNull(key);
-        AtomicFile.Write(path, WithBytes(passphrase, bytes => key.ExportEncrypted(bytes, protection)) + "\n");
+        return WithBytes(passphrase, bytes => key.ExportEncrypted(bytes, protection)) + "\n";
     }
 
     /// <summary>

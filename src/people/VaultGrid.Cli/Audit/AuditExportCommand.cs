@@ -20,7 +20,7 @@ internal sealed class AuditExportCommand : LeafCommand
     {
         var path = OutputFiles.Check(run.Get(_out));
         var source = await AuditSource.AskAsync(run, run.Get(_cluster));
-        var entries = await AuditFile.WriteAsync(path, source);
+        var entries = await AuditFile.WriteAsync(path, source, run.Cancellation);
         return new Report(new JsonObject { ["file"] = path, ["entries"] = entries, ["root"] = source.Log.Root.ToString() })
             .Line($"{entries} entries in {path}")
             .Field("root", source.Log.Root);

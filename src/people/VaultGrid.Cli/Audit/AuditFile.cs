@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Client.Json;
 
@@ -13,11 +14,11 @@ internal static class AuditFile
 
     /// <summary>Writes an export; the file appears when it is whole.</summary>
     /// <returns>How many entries it has.</returns>
-    public static async Task<ulong> WriteAsync(string path, AuditSource source)
+    public static async Task<ulong> WriteAsync(string path, AuditSource source, CancellationToken cancellationToken)
     {
-        var partial = path + ".part";
+        await using var output = OutputData.Open(path);
         var entries = 0ul;
-        await using (var file = new StreamWriter(new FileStream(partial, FileMode.Create, FileAccess.Write, FileShare.None), new UTF8Encoding(false)))
+        await using (var file = new StreamWriter(output.Stream, new UTF8Encoding(false), bufferSize: 1 << 16, leaveOpen: true))
         {
             await LineAsync(file, "log", JsonSerializer.SerializeToNode(source.Log, VaultGridJson.Answers.AuditLogStatus)!);
             foreach (var end in source.Ends)
@@ -35,7 +36,7 @@ internal static class AuditFile
             }
         }
 
-        File.Move(partial, path, overwrite: false);
+        await output.CommitAsync(cancellationToken);
         return entries;
     }
 

@@ -12,7 +12,7 @@ internal sealed class CaIssueCommand : LeafCommand
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Argument<string> _role = new Argument<string>("ROLE") { Description = "admin, operator, client or relay" }.Among("admin", "operator", "client", "relay");
     private readonly Argument<string> _name = new("NAME") { Description = "Number of an admin or operator, name of a client or relay" };
-    private readonly Option<string?> _publicKey = new("--public-key") { Description = "Certify this public key (PEM) instead of making a key here", HelpName = "FILE" };
+    private readonly Option<string?> _publicKey = new("--public-key") { Description = "Certify this public key instead of making a key here", HelpName = "FILE" };
     private readonly Option<string> _out = new("--out") { Description = "Where the certificate goes (PEM, with the CAs above it)", HelpName = "FILE", Required = true };
     private readonly Option<string?> _keyOut = new("--key-out") { Description = "Where the new private key goes (PEM, encrypted)", HelpName = "FILE" };
     private readonly Option<string?> _keyPassphrase = new("--key-passphrase-file") { Description = "File with the new key's passphrase (else asked for)", HelpName = "FILE" };
@@ -47,8 +47,9 @@ internal sealed class CaIssueCommand : LeafCommand
         using var passphrase = CaDirectory.Passphrase(run);
         var issued = authorities.Issue(identity, key?.Public ?? CertificateFile.ReadPublicKey(run.Get(_publicKey)!), names, passphrase, claims).OrEnd();
 
-        if (key is not null) SigningKeyFile.Write(keyPath!, key, keyPassphrase!, run.Get(_fast) ? KeyProtection.UnsafeFast : KeyProtection.Standard);
-        new OutputFiles().Add(certificatePath, issued.FullChainPem).Write();
+        var files = new OutputFiles().Add(certificatePath, issued.FullChainPem);
+        if (key is not null) files.Add(keyPath!, SigningKeyFile.ToPem(key, keyPassphrase!, run.Get(_fast) ? KeyProtection.UnsafeFast : KeyProtection.Standard));
+        files.Write();
         if (!authorities.QualifiesUris) run.Screen.Progress("note: its URI has the form that version 0.1.0 reads; once all programs of the grid are newer, run 'vaultgrid ca upgrade'");
         return Task.FromResult(Issued.Report(issued.Certificate, certificatePath, keyPath));
     }

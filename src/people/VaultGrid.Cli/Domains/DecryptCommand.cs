@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Domains;
 
@@ -22,14 +23,14 @@ internal sealed class DecryptCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var (inPath, outPath) = (run.Get(_input), run.Get(_output));
-        DataStreams.CheckOutput(outPath);
-        await using var input = DataStreams.OpenInput(inPath);
+        _ = OutputFiles.Check(outPath);
+        await using var input = InputFile.Open(inPath);
         var header = (await FileHeader.ReadAsync(input, run.Cancellation)).OrEnd(inPath);
         var id = new DomainId(header.Domain);
         var domain = await DomainInput.ReadAsync(run, run.Get(_domain) ?? id.ToString());
         using var fileKey = await run.Domains.UnwrapAsync(domain, header, run.Cancellation).OrEnd();
 
-        using var progress = new ProgressLine("decrypting", DataStreams.LengthOf(input), run.Screen.ShowsProgress);
+        using var progress = new ProgressLine("decrypting", input.CanSeek ? input.Length : null, run.Screen.ShowsProgress);
         await using var output = OutputData.Open(outPath);
         var outcome = await FileEncryption.DecryptAsync(fileKey, header, input, output.Stream, progress, run.Cancellation);
         progress.Dispose();
@@ -41,7 +42,7 @@ internal sealed class DecryptCommand : LeafCommand
     // The chunks before are good: a transfer can be taken up behind them, whatever became of the rest.
     private static CommandEndedException Failed(Refusal refusal, long good, string output)
     {
-        var written = output == "-" ? "what was written is a true beginning, but not the file" : "nothing was written";
+        var written = OutputFiles.IsStream(output) ? "what was written is a true beginning, but not the file" : "nothing was written";
         var hint = string.Create(
             CultureInfo.InvariantCulture,
             $"{written}; the file's first {FileHeader.Length + good} bytes are whole: fetch it again from there ('curl -C {FileHeader.Length + good}'), then decrypt again");

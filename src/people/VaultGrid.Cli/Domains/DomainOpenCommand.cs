@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Security.Cryptography;
-using VaultGrid.Ceremony.Files;
 using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Domains;
@@ -21,8 +20,7 @@ internal sealed class DomainOpenCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var target = run.Get(_out);
-        if (target != "-") _ = OutputFiles.Check(target);
+        var target = OutputFiles.Check(run.Get(_out));
         var ciphertext = InputFile.Bytes(run.Get(_ciphertext), DomainParameters.CiphertextLimit);
         var domain = await DomainInput.ReadAsync(run, run.Get(_domain));
         using var plaintext = await run.Domains.DecryptAsync(domain, 0, ciphertext, run.Cancellation).OrEnd();
@@ -30,8 +28,9 @@ internal sealed class DomainOpenCommand : LeafCommand
         try
         {
             plaintext.CopyTo(bytes);
-            if (target == "-") await Console.OpenStandardOutput().WriteAsync(bytes, run.Cancellation);
-            else AtomicFile.Write(target, bytes);
+            await using var output = OutputData.Open(target);
+            await output.Stream.WriteAsync(bytes, run.Cancellation);
+            await output.CommitAsync(run.Cancellation);
         }
         finally
         {

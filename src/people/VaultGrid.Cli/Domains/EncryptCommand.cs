@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Domains;
 
@@ -21,15 +22,15 @@ internal sealed class EncryptCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var (inPath, outPath) = (run.Get(_input), run.Get(_output));
-        DataStreams.CheckOutput(outPath);
-        await using var input = DataStreams.OpenInput(inPath);
+        _ = OutputFiles.Check(outPath);
+        await using var input = InputFile.Open(inPath);
         var domain = await DomainInput.ReadAsync(run, run.Get(_domain));
         var current = domain.Keys.Current;
         if (current.Kind != MasterKeyKind.Aes256) throw CommandEndedException.Refused(new Refusal(RefusalCode.DomainUse, "files are encrypted for Domains of kind aes-256; this one has a key pair"));
 
         using var fileKey = SecretBytes.Random(FileKeyWrap.KeyLength);
         var header = await run.Domains.WrapAsync(domain, FileHeader.NewStreamPart(), fileKey, run.Cancellation).OrEnd();
-        using var progress = new ProgressLine("encrypting", DataStreams.LengthOf(input), run.Screen.ShowsProgress);
+        using var progress = new ProgressLine("encrypting", input.CanSeek ? input.Length : null, run.Screen.ShowsProgress);
         await using var output = OutputData.Open(outPath);
         await FileEncryption.EncryptAsync(fileKey, header, input, output.Stream, progress, run.Cancellation);
         await output.CommitAsync(run.Cancellation);

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Domains;
 
@@ -7,7 +8,7 @@ internal static class FileReport
 {
     public static Report Of(Invocation run, string output, JsonObject json, string line)
     {
-        if (output != "-")
+        if (!OutputFiles.IsStandardOutput(output))
         {
             json["file"] = output;
             return new Report(json).Line($"{line}: {output}");

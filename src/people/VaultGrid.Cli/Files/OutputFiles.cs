@@ -7,8 +7,13 @@ internal sealed class OutputFiles
 {
     private readonly List<(string Path, byte[] Bytes)> _files = [];
 
-    /// <summary>True for what isn't a file of its own: <c>-</c> for standard output, and devices such as <c>/dev/stdout</c>.</summary>
-    public static bool IsStream(string path) => path == "-" || path.StartsWith("/dev/", StringComparison.Ordinal);
+    public static bool IsStandardOutput(string path) => path is "-" or "/dev/stdout" or "/dev/fd/1" or "/proc/self/fd/1";
+
+    /// <summary>True for what isn't a file of its own: standard output, devices, and a shell's pipes. Files in <c>/dev/shm</c> are files.</summary>
+    public static bool IsStream(string path) => IsStandardOutput(path) || Path.GetDirectoryName(path) is "/dev" or "/dev/fd" or "/proc/self/fd";
+
+    /// <summary>Standard output is not opened anew: a file that it appends to would be written from its start.</summary>
+    public static Stream OpenStream(string path) => IsStandardOutput(path) ? Console.OpenStandardOutput() : new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
 
     /// <summary>Ends the command if the file is there or can't come to be.</summary>
     public static string Check(string path)
@@ -21,24 +26,35 @@ internal sealed class OutputFiles
 
     public OutputFiles Add(string path, ReadOnlySpan<byte> bytes)
     {
+        if (!IsStream(path) && _files.Exists(file => Path.GetFullPath(file.Path) == Path.GetFullPath(path))) throw CommandEndedException.Usage($"{path} is named for two files");
         _files.Add((Check(path), bytes.ToArray()));
         return this;
     }
 
     public OutputFiles Add(string path, string text) => Add(path, System.Text.Encoding.UTF8.GetBytes(text));
 
+    /// <summary>Writes all or none; streams last, since nothing is taken back from them.</summary>
     public void Write()
     {
-        foreach (var (path, bytes) in _files)
+        var written = new List<string>();
+        try
         {
-            if (!IsStream(path))
+            foreach (var (path, bytes) in _files.Where(file => !IsStream(file.Path)))
             {
                 AtomicFile.Write(path, bytes);
-                continue;
+                written.Add(path);
             }
 
-            using var stream = path == "-" ? Console.OpenStandardOutput() : new FileStream(path, FileMode.Open, FileAccess.Write);
-            stream.Write(bytes);
+            foreach (var (path, bytes) in _files.Where(file => IsStream(file.Path)))
+            {
+                using var stream = OpenStream(path);
+                stream.Write(bytes);
+            }
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            written.ForEach(File.Delete);
+            throw;
         }
     }
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Client.Json;
 using VaultGrid.Client.Secrets;
@@ -11,8 +12,8 @@ namespace VaultGrid.Cli.Hsm;
 internal abstract class HsmFileCommand : LeafCommand
 {
     private readonly SharedKeyInput _key = new();
-    private readonly Option<FileInfo> _in = new("--in") { Description = "The file to read", HelpName = "FILE", Required = true };
-    private readonly Option<FileInfo> _out = new("--out") { Description = "The file to write; it must not exist", HelpName = "FILE", Required = true };
+    private readonly Option<string> _in = new("--in") { Description = "The file to read", HelpName = "FILE", Required = true };
+    private readonly Option<string> _out = new("--out") { Description = "The file to write; it must not exist", HelpName = "FILE", Required = true };
     private readonly Transform _transform;
 
     protected HsmFileCommand(string name, string description, string example, Transform transform)
@@ -27,28 +28,14 @@ internal abstract class HsmFileCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var (input, output) = (run.Get(_in), run.Get(_out));
-        if (output.Exists) throw CommandEndedException.Usage($"{output} exists");
+        var output = OutputFiles.Check(run.Get(_out));
+        await using var from = InputFile.Open(run.Get(_in));
         var (key, caller) = await _key.VerifyAsync(run);
-        var partial = output.FullName + ".part";
-        IReadOnlyList<Blame> blamed;
-        try
-        {
-            await using (var from = input.OpenRead())
-            await using (var to = new FileStream(partial, FileMode.CreateNew, FileAccess.Write))
-            {
-                blamed = await _transform(caller, key, from, to, run.Cancellation).OrEnd();
-                to.Flush(flushToDisk: true);
-            }
+        await using var to = OutputData.Open(output);
+        var blamed = await _transform(caller, key, from, to.Stream, run.Cancellation).OrEnd();
+        await to.CommitAsync(run.Cancellation);
 
-            File.Move(partial, output.FullName);
-        }
-        finally
-        {
-            File.Delete(partial);
-        }
-
-        var json = new JsonObject { ["file"] = output.ToString(), ["blamed"] = new JsonArray([.. blamed.Select(blame => JsonSerializer.SerializeToNode(blame, VaultGridJson.Answers.Blame))]) };
+        var json = new JsonObject { ["file"] = output, ["blamed"] = new JsonArray([.. blamed.Select(blame => JsonSerializer.SerializeToNode(blame, VaultGridJson.Answers.Blame))]) };
         return HsmText.Blamed(new Report(json).Line($"wrote {output}"), blamed);
     }
 }

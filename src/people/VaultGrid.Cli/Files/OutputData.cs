@@ -1,6 +1,6 @@
 using VaultGrid.Ceremony.Files;
 
-namespace VaultGrid.Cli.Domains;
+namespace VaultGrid.Cli.Files;
 
 /// <summary>
 /// Where a command's data go: beside the file that they will be, readable by their owner alone, renamed when they are whole; so a run that fails leaves nothing. On standard output what was
@@ -18,7 +18,7 @@ internal sealed class OutputData : IAsyncDisposable
 
     public static OutputData Open(string path)
     {
-        if (path == "-") return new OutputData(path, null, Console.OpenStandardOutput());
+        if (OutputFiles.IsStream(path)) return new OutputData(path, null, OutputFiles.OpenStream(path));
         var partial = $"{path}.{Guid.NewGuid():N}.partial";
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, Share = FileShare.None, BufferSize = 0, Options = FileOptions.Asynchronous };
         if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
@@ -39,8 +39,7 @@ internal sealed class OutputData : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (_stream is null) return;
-        await _stream.DisposeAsync();
+        if (_stream is not null) await _stream.DisposeAsync();
         _stream = null;
         if (_partial is not null) File.Delete(_partial);
     }
