@@ -1,6 +1,7 @@
 using System.CommandLine;
 using VaultGrid.Ceremony.Authorities;
 using VaultGrid.Ceremony.Keys;
+using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Ca;
 
@@ -22,7 +23,16 @@ internal static class CaDirectory
     public static GridAuthorities Open(Invocation run, Argument<string> directory, AuthorityOptions? options = null) =>
         GridAuthorities.Open(run.Get(directory), options ?? new AuthorityOptions(), run.Time).OrEnd();
 
-    public static SecretBytes Passphrase(Invocation run) => run.Passphrase(CommonOptions.PassphraseFile, "the CA");
+    public static SecretBytes Passphrase(Invocation run) => PassphraseSource.Read(PassphraseFile(run), "the CA");
+
+    /// <summary>The option, else the variable, which may have been set for a client's key and so is named; never what <c>grid use</c> keeps, which was.</summary>
+    public static string? PassphraseFile(Invocation run)
+    {
+        if (run.Get(CommonOptions.PassphraseFile) is { } given) return given;
+        if (Environment.GetEnvironmentVariable("VAULTGRID_PASSPHRASE_FILE") is not { Length: > 0 } file) return null;
+        run.Screen.Progress($"the CA's passphrase is taken from {file} (VAULTGRID_PASSPHRASE_FILE)");
+        return file;
+    }
 
     public static Option<T> Among<T>(this Option<T> option, params string[] values)
     {

@@ -32,7 +32,7 @@ internal sealed class CaInitCommand : LeafCommand
             KeyKind = CaDirectory.ParseKind(run.Get(_kind)),
             Protection = run.Get(_fast) ? KeyProtection.UnsafeFast : KeyProtection.Standard,
         };
-        using var passphrase = PassphraseSource.ReadNew(run.Get(CommonOptions.PassphraseFile), "the CA");
+        using var passphrase = PassphraseSource.ReadNew(CaDirectory.PassphraseFile(run), "the CA");
         var clusters = Enumerable.Range(1, count).Select(number => new ClusterId((uint)number)).ToList();
         using var authorities = GridAuthorities.Create(directory, clusters, options, passphrase, run.Time).OrEnd();
 

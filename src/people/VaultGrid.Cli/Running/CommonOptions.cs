@@ -29,7 +29,7 @@ internal static class CommonOptions
 
     public static readonly Option<string?> PassphraseFile = new("--passphrase-file")
     {
-        Description = "File with the passphrase of the private key in use: the client's, or the CA's in 'ca' (else asked for)", HelpName = "FILE", Recursive = true,
+        Description = "File with the passphrase of the private key in use: the client's, or the CA's in 'ca' (else VAULTGRID_PASSPHRASE_FILE, else asked for)", HelpName = "FILE", Recursive = true,
     };
 
     /// <summary>The options that say which grid is meant and who calls.</summary>

@@ -67,9 +67,6 @@ internal sealed class Invocation : IDisposable
         where T : class =>
         _parsed.GetValue(option) ?? throw CommandEndedException.Usage($"{option.Name} is missing: {why}");
 
-    /// <summary>The passphrase of the private key in use, from the file named or from the terminal.</summary>
-    public SecretBytes Passphrase(Option<string?> file, string of) => PassphraseSource.Read(Get(file), of);
-
     public void Dispose()
     {
         if (_door.IsValueCreated) _door.Value.Dispose();
