@@ -54,7 +54,7 @@ public sealed class CommandTests(RelayFixture fixture) : IClassFixture<RelayFixt
         var (code, output) = await RunAsync("run", "--config", file);
         Assert.Equal(1, code);
         Assert.StartsWith($"vaultgrid-relay: error: {file} can't be read (", output, StringComparison.Ordinal);
-        Assert.Contains("LineNumber: 2", output, StringComparison.Ordinal);
+        Assert.Contains("(line 3, character 3: ", output, StringComparison.Ordinal);
     }
 
     [Theory]

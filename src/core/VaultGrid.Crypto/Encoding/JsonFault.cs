@@ -5,6 +5,29 @@ namespace VaultGrid.Crypto;
 /// <summary>What is wrong with a text that should be JSON, as the person who saved it can mend it. Never the text itself.</summary>
 public static class JsonFault
 {
+    /// <summary>What keeps a text from being JSON at all; null where nothing does.</summary>
+    public static string? Of(ReadOnlySpan<byte> utf8)
+    {
+        try
+        {
+            var reader = new Utf8JsonReader(utf8);
+            while (reader.Read()) reader.Skip();
+            return null;
+        }
+        catch (JsonException fault)
+        {
+            return Describe(utf8, fault);
+        }
+    }
+
+    /// <summary>Line and reason of a configuration file that was refused. The parser counts from 0, editors from 1.</summary>
+    public static string InConfiguration(Exception fault)
+    {
+        ArgumentNullException.ThrowIfNull(fault);
+        var cause = fault.GetBaseException();
+        return cause is JsonException { LineNumber: { } line, BytePositionInLine: var place } ? $"line {line + 1}, character {place + 1}: {cause.Message.Split(" LineNumber:")[0]}" : cause.Message;
+    }
+
     /// <summary>Says it: <c>it is empty</c>, <c>it has a comment in line 3, …</c>.</summary>
     /// <param name="utf8">The text.</param>
     /// <param name="fault">What the parser said.</param>

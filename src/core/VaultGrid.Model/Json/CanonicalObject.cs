@@ -58,7 +58,7 @@ internal sealed class CanonicalObject
         }
         catch (Exception fault) when (fault is JsonException or InvalidOperationException or FormatException)
         {
-            return new Refusal(code, $"{what} is not a document in canonical JSON: {Reason(fault)}");
+            return new Refusal(code, $"{what} is not a document in canonical JSON: {Reason(utf8, fault)}");
         }
 
         return isCanonical
@@ -66,10 +66,9 @@ internal sealed class CanonicalObject
             : new Refusal(code, $"{what} is not in canonical form (RFC 8785: sorted members, no white space, shortest escapes)");
     }
 
-    // A JsonException repeats the input in places; its position is all that is worth telling.
-    private static string Reason(Exception fault) => fault switch
+    private static string Reason(ReadOnlySpan<byte> utf8, Exception fault) => fault switch
     {
-        JsonException { BytePositionInLine: { } at } => $"malformed at byte {at}",
+        JsonException json => JsonFault.Describe(utf8, json),
         FormatException => fault.Message,
         _ => "malformed text",
     };

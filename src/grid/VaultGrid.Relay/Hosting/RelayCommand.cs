@@ -80,8 +80,7 @@ internal static class RelayCommand
         }
         catch (InvalidDataException fault)
         {
-            // The line is known to the innermost alone.
-            throw new RelayStartException($"{file.FullName} can't be read ({fault.GetBaseException().Message})");
+            throw new RelayStartException($"{file.FullName} can't be read ({JsonFault.InConfiguration(fault)})");
         }
     }
 

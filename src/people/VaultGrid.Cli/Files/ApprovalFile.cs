@@ -18,7 +18,7 @@ internal static class ApprovalFile
         JsonObject? json;
         try
         {
-            json = JsonNode.Parse(InputFile.Utf8(path, Limit)) as JsonObject;
+            json = JsonNode.Parse(InputFile.Json(path, "an approval", fault.Code, Limit)) as JsonObject;
             if (json is not { Count: 2 }) throw CommandEndedException.Refused(fault);
             if (Text(json, "certificate") is not { } pem || !Hex.TryDecode(Text(json, "signature"), out var signature)) throw CommandEndedException.Refused(fault);
             using var certificate = CredentialFile.OfPem(pem, path).OrEnd();

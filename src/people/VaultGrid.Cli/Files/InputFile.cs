@@ -24,6 +24,13 @@ internal static class InputFile
     /// <summary>The same as characters.</summary>
     public static string Text(string path, int limit = 1 << 20) => SavedText.Read(Bytes(path, limit));
 
+    /// <summary>A text file that has to be JSON, without the white space around it; else the command ends with this code and the cause.</summary>
+    public static byte[] Json(string path, string what, RefusalCode code, int limit = 1 << 20)
+    {
+        var utf8 = Utf8(path, limit);
+        return JsonFault.Of(utf8) is { } fault ? throw CommandEndedException.Refused(new Refusal(code, $"{path} is not {what}: {fault}")) : utf8.AsSpan().Trim(" \t\r\n"u8).ToArray();
+    }
+
     /// <summary>A file of certificates or keys.</summary>
     public static CredentialFile Credentials(string path)
     {

@@ -76,8 +76,12 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
         _ => throw new InvalidOperationException("An unlisted action."),
     };
 
-    private static byte[] Decode(Request request, byte[] file, string path) =>
-        request is BootstrapTrustRequest ? DocumentFile.Read(TrustBodyKind, file).OrEnd(path) : file;
+    private static byte[] Decode(Request request, byte[] file, string path) => request switch
+    {
+        BootstrapTrustRequest => DocumentFile.Read(TrustBodyKind, SavedText.ToUtf8(file).AsSpan().TrimEnd("\r\n"u8)).OrEnd(path),
+        CreateKeyRequest or GenerateKeyRequest or ChangePolicyRequest or ChangeAdminsRequest or ChangeMembershipRequest => SavedText.ToUtf8(file),
+        _ => file,
+    };
 
     private static NamedDocument PolicyNamed(Hash256 hash) => new("policy", hash, utf8 => KeyPolicy.Parse(utf8).Then<Hash256>(policy => policy.Hash()));
 }

@@ -69,13 +69,14 @@ internal sealed record GridSettings
     private static GridSettings ReadContext()
     {
         if (!File.Exists(ContextPath)) return new GridSettings();
+        var utf8 = Files.InputFile.Utf8(ContextPath);
         try
         {
-            return JsonSerializer.Deserialize<GridSettings>(File.ReadAllText(ContextPath), Format) ?? new GridSettings();
+            return JsonSerializer.Deserialize<GridSettings>(utf8, Format) ?? new GridSettings();
         }
-        catch (JsonException)
+        catch (JsonException fault)
         {
-            throw CommandEndedException.Usage($"the context file {ContextPath} is damaged", "remove it and write it anew with 'vaultgrid grid use'");
+            throw CommandEndedException.Usage($"the context file {ContextPath} is damaged: {JsonFault.Of(utf8) ?? $"{fault.Path} in line {fault.LineNumber + 1} is no setting"}", "remove it and write it anew with 'vaultgrid grid use'");
         }
     }
 }

@@ -21,7 +21,7 @@ internal static class BackupFile
     {
         var reader = new WireReader(InputFile.Bytes(path, SigningSubject.Document.Limit));
         var statement = SignedStatement.Read(ref reader);
-        return reader.End("a backup", out var refusal) ? statement : throw CommandEndedException.Refused(refusal);
+        return reader.End("a backup", out var refusal) ? statement : throw CommandEndedException.Refused(refusal with { Detail = $"{path}: {refusal.Detail}" });
     }
 
     public static byte[] Piece(Hash256 backup, OpenedPiece piece) =>

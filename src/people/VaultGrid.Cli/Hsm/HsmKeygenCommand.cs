@@ -60,6 +60,7 @@ internal sealed class HsmKeygenCommand : LeafCommand
             Holders = holders,
             FirstPolicy = policy.Hash(),
         };
+        await FreeName.CheckAsync(run, policy.KeyId, holders.Nodes);
         return _request.Write(run, request, policy.ToUtf8());
     }
 }

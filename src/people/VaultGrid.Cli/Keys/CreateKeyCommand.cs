@@ -57,6 +57,7 @@ internal sealed class CreateKeyCommand : LeafCommand
             Node = run.Get(_node),
             FirstPolicy = policy.Hash(),
         };
+        await FreeName.CheckAsync(run, policy.KeyId, [new NodeId(cluster, request.Node)]);
         return _request.Write(run, request, policy.ToUtf8());
     }
 }

@@ -51,6 +51,9 @@ internal sealed class Invocation : IDisposable
     /// <summary>True where an address of a grid is known, so that what is missing can be asked for.</summary>
     public bool HasGrid => Grids.GridSettings.Of(this).Address is not null;
 
+    /// <summary>True once the command has gone to the grid: one that was given all it needs stays away from it.</summary>
+    public bool HasAskedGrid => _door.IsValueCreated;
+
     private Model.Certificates.TrustedAuthorities OwnAuthorities() => Grids.GridSettings.Of(this).Authorities is { } path
         ? CertificateFile.ReadTrusted(path, Now)
         : throw CommandEndedException.Usage("no CA bundle is given", "give --grid-authorities FILE or VAULTGRID_AUTHORITIES: certificates are verified under your own copy of the root");

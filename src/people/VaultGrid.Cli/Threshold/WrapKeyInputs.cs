@@ -16,7 +16,7 @@ internal sealed class WrapKeyInputs
     public IReadOnlyList<VerifiedWrapKey> Read(Invocation run, KeyId key, TrustedAuthorities authorities) =>
     [
         .. run.Get(Files)
-            .Select(file => WrapKeyFile.Parse(InputFile.Utf8(file, WrapKeyFile.Limit)).Then(said => VerifiedWrapKey.Verify(said, key, authorities, run.Now)).OrEnd(file))
+            .Select(file => WrapKeyFile.Parse(InputFile.Json(file, "a wrap key", RefusalCode.InputMalformed, WrapKeyFile.Limit)).Then(said => VerifiedWrapKey.Verify(said, key, authorities, run.Now)).OrEnd(file))
             .OrderBy(wrapKey => wrapKey.Statement.Node.Cluster.Number),
     ];
 }

@@ -21,5 +21,5 @@ internal static class TrustFile
     /// <summary>The document of a file, with the line end that text files have.</summary>
     public static byte[] ToFile(string kind, ReadOnlySpan<byte> document) => [.. DocumentFile.Write(kind, document), (byte)'\n'];
 
-    private static byte[] Document(string kind, string path) => DocumentFile.Read(kind, InputFile.Utf8(path, Limit)).OrEnd(path);
+    private static byte[] Document(string kind, string path) => DocumentFile.Read(kind, InputFile.Json(path, $"a file of kind '{kind}'", RefusalCode.InputMalformed, Limit)).OrEnd(path);
 }

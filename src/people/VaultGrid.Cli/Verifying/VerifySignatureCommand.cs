@@ -52,7 +52,7 @@ internal sealed class VerifySignatureCommand : LeafCommand
     {
         try
         {
-            return JsonSerializer.Deserialize(InputFile.Utf8(path), VaultGridJson.Answers.SignatureStatus) ?? throw Malformed(path);
+            return JsonSerializer.Deserialize(InputFile.Json(path, "a signature", RefusalCode.InputMalformed), VaultGridJson.Answers.SignatureStatus) ?? throw Malformed(path);
         }
         catch (JsonException)
         {
