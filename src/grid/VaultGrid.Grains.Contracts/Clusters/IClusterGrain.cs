@@ -22,7 +22,7 @@ public interface IClusterGrain : IGrainWithStringKey
     [Alias("down"), AlwaysInterleave]
     Task ReportDownAsync(NodeId node, CancellationToken cancellationToken);
 
-    /// <summary>Keys in order of name.</summary>
+    /// <summary>Keys in order of name; for the first page every attached node is asked.</summary>
     /// <param name="after">The name before the first wanted; null from the start.</param>
     /// <param name="limit">How many at most.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>

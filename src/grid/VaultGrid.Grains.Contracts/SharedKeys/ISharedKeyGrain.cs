@@ -27,6 +27,10 @@ public interface ISharedKeyGrain : IGrainWithStringKey
     [Alias("sign")]
     Task<Answer<MessageSignatureReport>> SignAsync(SignMessage command, CancellationToken cancellationToken);
 
+    /// <summary>How many requests and calls it has signed through this grid.</summary>
+    [Alias("signatures")]
+    Task<long> CountSignaturesAsync(CancellationToken cancellationToken);
+
     /// <summary>Collects partial evaluations for the caller of a signed call.</summary>
     [Alias("evaluate")]
     Task<Answer<EvaluationsReport>> EvaluateAsync(EvaluateKey command, CancellationToken cancellationToken);

@@ -50,10 +50,12 @@ internal sealed partial class ClusterGrain(
         return Task.CompletedTask;
     }
 
-    public Task<ClusterKeys> ListKeysAsync(string? after, int limit, CancellationToken cancellationToken)
+    public async Task<ClusterKeys> ListKeysAsync(string? after, int limit, CancellationToken cancellationToken)
     {
+        // Shared keys come, move and go without a check of this cluster, so a listing begins with one: as a call, since only whole turns write.
+        if (after is null) _ = await this.AsReference<IClusterGrain>().GetAsync(cancellationToken);
         var rest = kept.State.Keys.Where(key => after is null || string.CompareOrdinal(key.KeyId.ToString(), after) > 0).Take(limit + 1).ToList();
-        return Task.FromResult(new ClusterKeys([.. rest.Take(limit)], rest.Count > limit));
+        return new ClusterKeys([.. rest.Take(limit)], rest.Count > limit);
     }
 
     public Task<Answer<ClusterKey>> GetKeyAsync(KeyId key, CancellationToken cancellationToken) =>

@@ -31,6 +31,8 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
     public async Task<Answer<KeyReport>> GetAsync(CancellationToken cancellationToken)
     {
         if (!(await RefreshAsync(cancellationToken)).Is(out var report, out var refusal)) return refusal;
+        if (KeyKinds.TryParse(report.Kind, out var kind) && kind is not (KeyKind.Bip32 or KeyKind.ThresholdEcdsa))
+            return report with { Signatures = await GrainFactory.GetGrain<ISharedKeyGrain>(report.Key.ToString()).CountSignaturesAsync(cancellationToken) };
 
         // A signature of several clusters is counted under the first that its request names.
         ImmutableArray<ClusterId> clusters = report.Threshold is { } threshold ? threshold.Clusters : [_cluster];

@@ -41,7 +41,11 @@ internal sealed partial class SharedKeyGrain
         }
     }
 
-    private Task TickAsync(CancellationToken cancellationToken) => _isTending || ++_rested < _rest ? Task.CompletedTask : TendAsync(cancellationToken);
+    private async Task TickAsync(CancellationToken cancellationToken)
+    {
+        await KeepCountAsync(cancellationToken);
+        if (!_isTending && ++_rested >= _rest) await TendAsync(cancellationToken);
+    }
 
     // True where nothing was to be done.
     private async Task<bool> TendOnceAsync(CancellationToken cancellationToken)

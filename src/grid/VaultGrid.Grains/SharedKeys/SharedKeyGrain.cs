@@ -1,12 +1,13 @@
 using Orleans.Concurrency;
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Approvals;
 
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <summary>One shared key. Signatures and evaluations run side by side; what is written down is written one after the other.</summary>
 [Reentrant]
 internal sealed partial class SharedKeyGrain(
-    [Kept("shared-key")] Kept<SharedKeyState> kept, SharedKeyDesk desk, ILogger<SharedKeyGrain> logger) : Grain, ISharedKeyGrain, IRemindable
+    [Kept("shared-key")] Kept<SharedKeyState> kept, SharedKeyDesk desk, IRequestHistory history, ILogger<SharedKeyGrain> logger) : Grain, ISharedKeyGrain, IRemindable
 {
     private const string Watch = "watch";
     private static readonly TimeSpan ReminderPeriod = TimeSpan.FromMinutes(1);
@@ -23,6 +24,7 @@ internal sealed partial class SharedKeyGrain(
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
+        _signedCalls = kept.State.SignedCalls;
         var every = desk.Options.TendEvery;
         // Of a key that is just being made its ceremony says where not all is well.
         if (kept.State.Certified.IsEmpty) _rest = LongestRest;
@@ -101,6 +103,7 @@ internal sealed partial class SharedKeyGrain(
             while (outcome.Refusal is { } stale && MayBeStale(stale.Code) && desk.Time.GetElapsedTime(started) < desk.Options.Deadline
                 && await FindNewerAsync(key, cancellationToken) && InUse().Is(out key, out _))
                 outcome = await SignAsync(key, wish, protocol, command, stock, cancellationToken);
+            if (outcome.Refusal is null && CallDocument.Is(command.Request.Span)) _signedCalls++;
             desk.Instruments.OnSigned(wish.Subject.Algorithm.Name(), outcome.Is(out var made, out refusal) && made.IsPooled, refusal?.Code, desk.Time.GetElapsedTime(started));
             return outcome;
         }

@@ -41,6 +41,9 @@ internal sealed record SharedKeyState
     /// <summary>The refresh or resharing of the version in force whose turn it is; null before one began.</summary>
     [Id(10)] public CeremonyOrder? InTurn { get; init; }
 
+    /// <summary>How many calls it has signed; requests are counted by their history.</summary>
+    [Id(11)] public long SignedCalls { get; init; }
+
     /// <summary>True once nothing is left to be done for a deleted key.</summary>
     public bool IsOver => IsDeleted && Pending.IsEmpty && Former.All(holder => holder.IsTold);
 

@@ -16,7 +16,7 @@ internal sealed record HistoryRow(
         report.Caller,
         report.Changed.UtcTicks,
         report.Expires.UtcTicks,
-        report.Signature is null ? null : report.Key?.ToArray(),
+        HasSigned(report) ? report.Key?.ToArray() : null,
         serializer.Serialize(report with { Request = default, Document = default }).ToArray());
 
     /// <summary>The clusters besides its first under which a request stands.</summary>
@@ -28,4 +28,7 @@ internal sealed record HistoryRow(
 
     public static RequestReport Read(byte[] report, IGrainStorageSerializer serializer) =>
         serializer.Deserialize<RequestReport>(new BinaryData(report)) ?? throw new InvalidOperationException("A row of the request history is empty.");
+
+    // A document has some of its signatures before it is done.
+    private static bool HasSigned(RequestReport report) => report is { Signature: not null } or { Message: not null } or { State: RequestState.Done, Signatures.IsDefaultOrEmpty: false };
 }
