@@ -13,17 +13,20 @@ public sealed class GridUpTests : IDisposable
     [Fact]
     public async Task A_grid_whose_starter_is_killed_leaves_no_process_and_goes_on_when_it_is_started_again()
     {
-        string address, accounts;
-        await using (var first = await GridUp.StartAsync(Grid, "--nodes", "1", "--port", "0"))
+        string address, accounts, chain;
+        await using (var first = await GridUp.StartAsync(Grid, "--nodes", "1", "--port", "0", "--bootstrap-trust"))
         {
             using var enclave = first.Enclave(0);
             address = first.Environment["VAULTGRID_GRID"];
             accounts = (await CommandRun.OfAsync(_directory, Accounts, first.Environment)).Output;
+            chain = first.Document.GetProperty("bootstrapChain").GetString()!;
             await first.EndAsync("KILL");
             await enclave.WaitForExitAsync(TestContext.Current.CancellationToken);
         }
 
-        await using var second = await GridUp.StartAsync(Grid);
+        await using var second = await GridUp.StartAsync(Grid, "--bootstrap-trust");
+        Assert.NotEmpty(chain);
+        Assert.Equal(chain, second.Document.GetProperty("bootstrapChain").GetString());
         Assert.Equal(address, second.Environment["VAULTGRID_GRID"]);
         Assert.NotEmpty(accounts);
         Assert.Equal(accounts, (await CommandRun.OfAsync(_directory, Accounts, second.Environment)).Output);

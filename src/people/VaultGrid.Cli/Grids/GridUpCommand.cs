@@ -35,11 +35,12 @@ internal sealed class GridUpCommand : LeafCommand
     };
 
     private readonly Option<KeyId> _key = Inputs.KeyOption("--key", "Name of the key made in each cluster", "treasury");
+    private readonly Option<bool> _bootstrap = new("--bootstrap-trust") { Description = "Make the Bootstrap Trust for operators' own keys, of the nodes of cluster 1, unless there is one" };
 
     public GridUpCommand()
         : base("up", "Bring up a development grid on this machine; Ctrl-C stops it", "vaultgrid grid up --clusters 3 --nodes 3 --directory .grid")
     {
-        foreach (var option in new Option[] { _clusters, _nodes, _port, _directory, _key, _adapter, _metricsPort, _collector }) Options.Add(option);
+        foreach (var option in new Option[] { _clusters, _nodes, _port, _directory, _key, _bootstrap, _adapter, _metricsPort, _collector }) Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -53,9 +54,10 @@ internal sealed class GridUpCommand : LeafCommand
             var options = Asked(run, out var isLeft);
             KeyId? key = isLeft && !run.IsGiven(_key) ? null : run.Get(_key);
             await using var grid = await LocalVaultGrid.BringUpAsync(options, key, run.Time, run.Cancellation);
+            TrustId? chain = run.Get(_bootstrap) ? await LocalTrusts.BootstrapAsync(grid, run.Cancellation) : null;
 
             // Shown now, because the command's end is the grid's.
-            run.Screen.Show(Ready(grid, key ?? await FirstKeyAsync(grid, run.Cancellation)));
+            run.Screen.Show(Ready(grid, key ?? await FirstKeyAsync(grid, run.Cancellation), chain));
             await StayAsync(run, grid);
             return Report.ShownAlready;
         }
@@ -99,7 +101,7 @@ internal sealed class GridUpCommand : LeafCommand
         }
     }
 
-    private static Report Ready(LocalVaultGrid grid, KeyId key)
+    private static Report Ready(LocalVaultGrid grid, KeyId key, TrustId? chain)
     {
         var ceremony = grid.Ceremony;
         var settings = new JsonObject
@@ -118,6 +120,7 @@ internal sealed class GridUpCommand : LeafCommand
             ["nodes"] = new JsonArray([.. grid.Nodes.Select(node => (JsonNode)new JsonObject { ["node"] = node.Id.ToString(), ["socket"] = node.Socket, ["process"] = node.Process.Id })]),
             ["admins"] = new JsonArray([.. ceremony.Admins.Select(admin => (JsonNode)new JsonObject { ["certificate"] = admin.CertificateFile, ["key"] = admin.KeyFile })]),
             ["adminsPolicy"] = ceremony.AdminsPolicyFile,
+            ["bootstrapChain"] = chain?.ToString(),
             ["environment"] = settings,
         };
         var report = new Report(json)
@@ -130,6 +133,7 @@ internal sealed class GridUpCommand : LeafCommand
             .Field("REST", grid.Address.GetLeftPart(UriPartial.Authority))
             .Field("admins", string.Join(", ", ceremony.Admins.Select(admin => Path.GetFileName(admin.CertificateFile))) + $" in {ceremony.Directory}")
             .Field("passphrase", $"of every key: {ceremony.PassphraseFile} (development only)")
+            .AddAll(chain is null ? [] : [new Report.Part.Field("bootstrap", $"chain {chain}")])
             .Table(["node", "process", "socket"], grid.Nodes.Select(node => new[]
             {
                 node.Id.ToString(), node.Process.Id.ToString(System.Globalization.CultureInfo.InvariantCulture), node.Socket,

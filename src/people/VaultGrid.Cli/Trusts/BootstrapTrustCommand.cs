@@ -1,5 +1,7 @@
 using System.CommandLine;
+using System.Security.Cryptography;
 using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Trusts;
@@ -7,16 +9,22 @@ namespace VaultGrid.Cli.Trusts;
 /// <summary>Writes the request by which the administrators begin a grid's first chain, or end its bootstrap.</summary>
 internal sealed class BootstrapTrustCommand : LeafCommand
 {
-    private readonly Argument<string> _trust = new("TRUST") { Description = "File of the Bootstrap Trust, or of its successor" };
+    private readonly Argument<string?> _trust = new("TRUST")
+    {
+        Description = "File of the Bootstrap Trust, or of its successor [default: a new Bootstrap Trust of the cluster's nodes]", Arity = ArgumentArity.ZeroOrOne,
+    };
+
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
     private readonly Option<string?> _admins = AdminsInForce.Option();
     private readonly RequestOptions _request = new();
 
     public BootstrapTrustCommand()
-        : base(
-            "bootstrap-trust",
-            "Write the request by which administrators approve a Bootstrap Trust, or its first successor",
-            "vaultgrid request new bootstrap-trust bootstrap.json --cluster 1 --purpose 'first start' --out bootstrap-request.json")
+        : this("bootstrap-trust", "vaultgrid request new bootstrap-trust trust-2.json --cluster 1 --purpose 'operators take over' --out second.json")
+    {
+    }
+
+    public BootstrapTrustCommand(string name, string example)
+        : base(name, "Write the request by which administrators approve a Bootstrap Trust, or its first successor", example)
     {
         Arguments.Add(_trust);
         foreach (var option in new Option[] { _cluster, _admins }.Concat(_request.All)) Options.Add(option);
@@ -24,14 +32,13 @@ internal sealed class BootstrapTrustCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var body = TrustFile.Read(run.Get(_trust)).Body;
+        var (cluster, terms) = (run.Get(_cluster), await _request.ReadAsync(run));
+        var body = run.Get(_trust) is { } path ? TrustFile.Read(path).Body : await BeginAsync(run, cluster);
         if (body.Number > 2 || (body.Number == 1 && !body.IsBootstrap))
             throw CommandEndedException.Refused(new Refusal(RefusalCode.TrustBootstrap, "administrators approve the Bootstrap Trust and its first successor, nothing else"));
-        var cluster = run.Get(_cluster);
         if (body.Hsms.All(hsm => hsm.Certificate.Identity is { Role: CertificateRole.Device } identity && identity.Cluster != cluster))
             throw CommandEndedException.Refused(new Refusal(RefusalCode.RequestCluster, $"the Trust names no HSM of cluster {cluster}: name the cluster of the HSM that is to seal it"));
 
-        var terms = await _request.ReadAsync(run);
         var request = new BootstrapTrustRequest
         {
             Id = terms.Id,
@@ -44,5 +51,17 @@ internal sealed class BootstrapTrustCommand : LeafCommand
             Replaces = body.Predecessor,
         };
         return _request.Write(run, request, body.Bytes.ToArray());
+    }
+
+    private static async Task<TrustBody> BeginAsync(Invocation run, ClusterId cluster)
+    {
+        var trusts = await run.Trusts.ListTrustsAsync(new TrustQuery { State = "signed", Limit = PageQuery.LimitMax }, run.Cancellation).OrEnd();
+        if (trusts.Items.FirstOrDefault(trust => trust.Operators.Count == 0) is { } begun)
+            throw new CommandEndedException(ExitCode.Refused, RefusalCode.TrustBootstrap.Name(), $"the grid has its Bootstrap Trust, in chain {begun.Chain}: there is never a second");
+
+        var chain = TrustId.FromRandom(RandomNumberGenerator.GetBytes(16));
+        var nodes = (await run.Grid.GetClusterAsync(cluster, run.Cancellation).OrEnd()).Nodes.Where(node => node.Phase == "member");
+        var keys = await Task.WhenAll(nodes.Select(node => TrustHsmKeyCommand.AskAsync(run, chain, node.Node, "p256")));
+        return TrustBody.Create(null, chain, keys.Select(key => key.Hsm), [], 0).OrEnd($"the members of cluster {cluster}");
     }
 }

@@ -22,15 +22,21 @@ internal sealed class TrustHsmKeyCommand : LeafCommand
         foreach (var option in new Option[] { _chain, _kind, _out }) Options.Add(option);
     }
 
+    /// <summary>A node's keys for a chain, signed by it.</summary>
+    public static async Task<HsmKey> AskAsync(Invocation run, TrustId chain, NodeId node, string kind)
+    {
+        var status = await run.Trusts.NewHsmKeyAsync(chain, new HsmKeyRequest(node, kind), run.Cancellation).OrEnd();
+        var key = HsmKey.Parse(status.Document.Span, new CertificateCache()).OrEnd("the grid's answer");
+        return key.Chain == chain && key.Hsm.Certificate.Identity == CertificateIdentity.Device(node) && key.Hsm.IsSigned(chain)
+            ? key
+            : throw CommandEndedException.Refused(new Refusal(RefusalCode.TrustSignature, "the grid's answer is not this node's key for this chain"));
+    }
+
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var path = OutputFiles.Check(run.Get(_out));
         var chain = run.Get(_chain) ?? TrustId.FromRandom(RandomNumberGenerator.GetBytes(16));
-        var status = await run.Trusts.NewHsmKeyAsync(chain, new HsmKeyRequest(run.Get(_node), run.Get(_kind)), run.Cancellation).OrEnd();
-        var key = HsmKey.Parse(status.Document.Span, new CertificateCache()).OrEnd("the grid's answer");
-        if (key.Chain != chain || key.Hsm.Certificate.Identity != CertificateIdentity.Device(run.Get(_node)) || !key.Hsm.IsSigned(chain))
-            throw CommandEndedException.Refused(new Refusal(RefusalCode.TrustSignature, "the grid's answer is not this node's key for this chain"));
-
+        var key = await AskAsync(run, chain, run.Get(_node), run.Get(_kind));
         new OutputFiles().Add(path, TrustFile.ToFile(HsmKey.Kind, key.ToBytes())).Write();
         var json = TrustText.Json(key.Hsm);
         json["chain"] = chain.ToString();

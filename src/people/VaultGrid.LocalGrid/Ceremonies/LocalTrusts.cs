@@ -16,6 +16,32 @@ public sealed class LocalTrusts
     /// <summary>The id of a new Domain.</summary>
     public static DomainId NewDomain() => DomainId.FromRandom(RandomNumberGenerator.GetBytes(16));
 
+    /// <summary>The chain of a grid's Bootstrap Trust, for the operators' own keys; where it has none, its administrators approve one of the first cluster's nodes.</summary>
+    /// <exception cref="LocalGridException">It was refused.</exception>
+    public static async Task<TrustId> BootstrapAsync(LocalVaultGrid grid, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(grid);
+        var query = new TrustQuery { State = "signed" };
+        do
+        {
+            var page = Steps.Done(await grid.Client.Trusts.ListTrustsAsync(query, cancellationToken).ConfigureAwait(false), "the Trusts");
+            if (page.Items.FirstOrDefault(trust => trust.Operators.Count == 0) is { } begun) return begun.Chain;
+            query = query with { After = page.Next };
+        }
+        while (query.After is not null);
+
+        var (chain, cluster, admins) = (NewChain(), grid.Nodes[0].Id.Cluster, grid.Ceremony.AdminsPolicy);
+        var hsms = await Task.WhenAll(grid.Nodes.Where(node => node.Id.Cluster == cluster).Select(node => grid.Trusts.HsmAsync(chain, node.Id, cancellationToken))).ConfigureAwait(false);
+        var body = Write(null, chain, hsms, [], 0);
+        var request = RequestDocument.Of(new BootstrapTrustRequest
+        {
+            Id = LocalRequests.NewId(), Cluster = cluster, Policy = admins.Hash(), Revocations = grid.Requests.Revocations, Expires = grid.Requests.Expires, Purpose = "first start",
+            Trust = body.Hash, Replaces = null,
+        });
+        _ = await grid.Requests.DoAsync(request, body.Bytes.ToArray(), admins.Quorum, cancellationToken).ConfigureAwait(false);
+        return chain;
+    }
+
     /// <summary>A node's public keys for a chain.</summary>
     public async Task<TrustHsm> HsmAsync(TrustId chain, NodeId node, CancellationToken cancellationToken)
     {
