@@ -4,11 +4,12 @@ using VaultGrid.Client.Secrets;
 
 namespace VaultGrid.LocalGrid;
 
-/// <summary>How long keys of one (n, f) take on this machine, one caller, the whole way: administrators' approvals, silo, enclave processes, verification by the caller.</summary>
+/// <summary>How long keys of one (n, f) take on this machine, the whole way: administrators' approvals, silo, enclave processes, verification by the caller.</summary>
 /// <param name="keys">The grid's keys.</param>
 /// <param name="caller">Whose calls are measured: over REST, or at the grains.</param>
 /// <param name="holders">Who holds the keys.</param>
-public sealed class SharedKeyFigures(LocalSharedKeys keys, SharedKeyCaller caller, HolderSet holders)
+/// <param name="callers">How many calls are under way at a time.</param>
+public sealed class SharedKeyFigures(LocalSharedKeys keys, SharedKeyCaller caller, HolderSet holders, int callers = 1)
 {
     private const int WarmUp = 300;
 
@@ -47,22 +48,19 @@ public sealed class SharedKeyFigures(LocalSharedKeys keys, SharedKeyCaller calle
     public async Task<Figure> SignatureAsync(VerifiedKey key, int count, bool? pooled, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(key);
-        var (times, made, warmUp) = (new List<double>(), 0, Math.Min(count, WarmUp));
-        for (var attempt = 0; times.Count < count && attempt < (20 * count) + 100; attempt++)
+        return await SampleAsync(count, Math.Min(count, WarmUp), (20 * count) + 100, TimeAsync, cancellationToken).ConfigureAwait(false);
+
+        async Task<TimeSpan?> TimeAsync(int attempt)
         {
-            await PauseAsync(attempt, warmUp, cancellationToken).ConfigureAwait(false);
             var message = RandomNumberGenerator.GetBytes(32);
             var started = Stopwatch.GetTimestamp();
             var signed = await SignAsync(key, message, cancellationToken).ConfigureAwait(false);
-            var elapsed = Stopwatch.GetElapsedTime(started).TotalMilliseconds;
-            made++;
-            if (attempt >= warmUp && (pooled is null || signed.Pooled == pooled)) times.Add(elapsed);
+            if (pooled is null || signed.Pooled == pooled) return Stopwatch.GetElapsedTime(started);
 
             // Nonces are prepared while nobody signs: who wants prepared ones leaves a moment for it.
-            if (pooled == true && !signed.Pooled) await Task.Delay(50, cancellationToken).ConfigureAwait(false);
+            if (pooled == true) await Task.Delay(50, cancellationToken).ConfigureAwait(false);
+            return null;
         }
-
-        return Figure.Of(times, made);
     }
 
     /// <summary>Verifications of one signature, on this machine.</summary>
@@ -114,25 +112,41 @@ public sealed class SharedKeyFigures(LocalSharedKeys keys, SharedKeyCaller calle
 
     private KeyId NewName(KeyKind kind) => KeyId.Parse($"bench-{kind.Name()}-{holders.Nodes.Length}-{_made++}-{Environment.ProcessId}");
 
-    private static async Task<Figure> MeasureAsync(int count, Func<int, Task> operation, CancellationToken cancellationToken, int? before = null)
+    private Task<Figure> MeasureAsync(int count, Func<int, Task> operation, CancellationToken cancellationToken, int? before = null)
     {
-        var warmUp = before ?? Math.Min(count, WarmUp);
-        var times = new List<double>(count);
-        for (var at = 0; at < count + warmUp; at++)
+        return SampleAsync(count, before ?? Math.Min(count, WarmUp), count, TimeAsync, cancellationToken);
+
+        async Task<TimeSpan?> TimeAsync(int at)
         {
-            cancellationToken.ThrowIfCancellationRequested();
-            await PauseAsync(at, warmUp, cancellationToken).ConfigureAwait(false);
             var started = Stopwatch.GetTimestamp();
             await operation(at).ConfigureAwait(false);
-            if (at >= warmUp) times.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
+            return Stopwatch.GetElapsedTime(started);
+        }
+    }
+
+    // An operation that answers no time doesn't count, and is made again as long as attempts are left.
+    private async Task<Figure> SampleAsync(int count, int warmUp, int attempts, Func<int, Task<TimeSpan?>> operation, CancellationToken cancellationToken)
+    {
+        for (var at = 0; at < warmUp; at++)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            _ = await operation(at).ConfigureAwait(false);
+            await PauseAsync(at + 1, warmUp, cancellationToken).ConfigureAwait(false);
         }
 
-        return Figure.Of(times, count + warmUp);
+        var (times, made, started) = (new TimeSpan?[count], 0, Stopwatch.GetTimestamp());
+        await Parallel.ForAsync(0, count, new ParallelOptions { MaxDegreeOfParallelism = callers, CancellationToken = cancellationToken }, async (at, _) =>
+        {
+            while (times[at] is null && Interlocked.Increment(ref made) is var attempt && attempt <= attempts) times[at] = await operation(warmUp + attempt - 1).ConfigureAwait(false);
+        }).ConfigureAwait(false);
+        var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
+        var figure = Figure.Of([.. times.OfType<TimeSpan>().Select(time => time.TotalMilliseconds)], warmUp + Math.Min(made, attempts));
+        return figure with { PerSecond = figure.Count / seconds };
     }
 
     // In equal parts of the warm-up, and after it.
     private static Task PauseAsync(int at, int warmUp, CancellationToken cancellationToken) =>
-        at > 0 && at <= warmUp && at % Math.Max(1, warmUp / Pauses) == 0 ? Task.Delay(Pause, cancellationToken) : Task.CompletedTask;
+        at % Math.Max(1, warmUp / Pauses) == 0 ? Task.Delay(Pause, cancellationToken) : Task.CompletedTask;
 }
 
 /// <summary>What was measured, in milliseconds.</summary>
@@ -144,6 +158,9 @@ public sealed class SharedKeyFigures(LocalSharedKeys keys, SharedKeyCaller calle
 /// <param name="Times">Each of them.</param>
 public sealed record Figure(double Mean, double Deviation, double Median, int Count, int Made, IReadOnlyList<double> Times)
 {
+    /// <summary>Operations that count, of all callers together, in a second.</summary>
+    public double PerSecond { get; init; } = double.NaN;
+
     /// <summary>The figure of some times.</summary>
     /// <param name="times">The times.</param>
     /// <param name="made">How many operations were made for them.</param>
