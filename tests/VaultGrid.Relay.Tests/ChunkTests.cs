@@ -24,6 +24,7 @@ public sealed class ChunkTests
         }
 
         Assert.Equal(message.ToBytes(), whole?.ToBytes());
+        Assert.Empty(assembler.Missing);
         Assert.All(lines, line => Assert.Matches("^[0-9A-Z$%*+./: -]+$", line));
     }
 

@@ -1,70 +1,91 @@
-using System.Text;
-using VaultGrid.Channels;
+using System.Diagnostics;
+using System.Text.Json;
 using VaultGrid.Cli.Tests.Scripts;
-using VaultGrid.Client;
-using VaultGrid.Crypto;
-using VaultGrid.Model;
-using VaultGrid.Model.Certificates;
+using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Cli.Tests.Commands;
 
-/// <summary>A signature across an air gap: messages leave as pictures or lines, are read by an ordinary reader, carried out by the internal relay, and come back.</summary>
-public sealed class AirGapTests(LiveGrid live)
+/// <summary>Signatures across an air gap: an external relay's messages leave as pictures or lines, are read by an ordinary reader, carried out by the internal relay, and come back.</summary>
+public sealed class AirGapTests(LiveGrid live) : IDisposable
 {
-    [Theory, InlineData(true), InlineData(false)]
-    public async Task A_signature_is_carried_over_the_gap_by_hand(bool pictures)
+    private const string Payment = """
+        {"chainId":1,"nonce":3,"maxPriorityFeePerGas":"1500000000","maxFeePerGas":"30000000000","gas":21000,"to":"0x70997970C51812dc3A010C7d01b50e0d17dc79C8","value":"1000"}
+        """;
+
+    private readonly string _directory = Directory.CreateTempSubdirectory("vg-gap-").FullName;
+    private readonly int _port = FreePort.Take();
+    private Process? _relay;
+
+    [Fact]
+    public async Task A_signature_takes_at_most_ten_pictures_there_and_back_and_the_next_one_fewer()
     {
-        if (pictures && !File.Exists("/usr/bin/zbarimg")) Assert.Skip("zbarimg (zbar-tools) is not installed");
-        var directory = Directory.CreateTempSubdirectory("vg-gap-").FullName;
-        try
-        {
-            await RunAsync(directory, "cp -r \"$C/ca\" ca && for name in outer hand; do vaultgrid ca issue ca relay $name --out $name.pem --dns localhost --key-out $name.key --key-passphrase-file \"$C/passphrase\" --passphrase-file \"$C/passphrase\" --unsafe-fast-passphrase; done");
-            using var identity = Identity(directory, "outer");
-            var options = new ChannelOptions { Peer = "vaultgrid://relay/hand", Patience = TimeSpan.Zero };
-            var handler = new ChannelHandler(new ChannelDirectory(Path.Combine(directory, "outside")), options, identity, new KnownAuthorities(live.Grid.Ceremony.Trusted()), TimeProvider.System);
-            using var client = VaultGridClient.Over(new VaultGridClientOptions { Address = new Uri("https://channel.invalid"), Retries = 0 }, handler, TimeProvider.System).Value;
-            var outside = client.OnBehalfOf(CertificateIdentity.Client("local").Value);
+        if (!File.Exists("/usr/bin/zbarimg")) Assert.Skip("zbarimg (zbar-tools) is not installed");
+        await StartRelayAsync();
 
-            var key = (await live.Grid.Client.GetKeyAsync(new ClusterId(1), KeyId.Parse("treasury"), TestContext.Current.CancellationToken)).Value;
-            var digest = Hash256.Sha256(Guid.NewGuid().ToByteArray());
-            var request = live.Grid.Requests.Sign(key, DerivationPath.Parse("m/44'/60'/0'/0/0").Value, new SigningSubject.Digest(digest), "over the gap");
-            // Approvals are made once: ECDSA signatures of the same request differ, and another call would be another message.
-            var call = live.Grid.Requests.Approve(request, 2).Select(approval => new RequestApproval(approval.Certificate, approval.Signature)).ToList();
-            Task<Outcome<RequestStatus>> AgainAsync() => outside.ExecuteApprovedAsync(new RequestSubmission(request.Utf8), call, TestContext.Current.CancellationToken);
-            Assert.Equal(RefusalCode.ChannelWaiting, (await AgainAsync()).Refusal?.Code);
-
-            await CarryAsync(directory, "outside", "inside", "", pictures);
-            const string Serve = "vaultgrid relay serve inside --memory answered --peer vaultgrid://relay/outer --client-cert hand.pem --client-key hand.key --once";
-            Assert.Contains("1 messages served", await RunAsync(directory, Serve), StringComparison.Ordinal);
-            await CarryAsync(directory, "inside", "outside", " --answers", pictures);
-
-            var status = (await AgainAsync()).Value;
-            Assert.Equal("done", status.State);
-            Assert.Equal(digest, status.Signature!.Digest);
-            Assert.Contains("vaultgrid://relay/hand", status.Caller, StringComparison.Ordinal);
-        }
-        finally
-        {
-            Directory.Delete(directory, recursive: true);
-        }
+        // The first walk also brings the relay all CAs and their lists.
+        var first = await SignAsync("--qr carried", "zbarimg -q --raw carried/*.png");
+        var next = await SignAsync("--gif carried.gif", "{ zbarimg -q --raw carried.gif | tee seen; head -1 seen; }");
+        var unpacked = await SignAsync("--out carried", "{ echo 10034512; sort -r carried; }");
+        TestContext.Current.TestOutputHelper!.WriteLine($"pictures: {first}, then {next}; lines: {unpacked}");
+        Assert.InRange(first, 2, 10);
+        Assert.InRange(next, 2, 4);
+        Assert.Contains("vaultgrid://client/local via vaultgrid://relay/hand", await RunAsync("vaultgrid request list --cluster 1 --json"), StringComparison.Ordinal);
     }
 
-    private async Task CarryAsync(string directory, string from, string to, string what, bool pictures)
+    public void Dispose()
     {
-        var name = $"{from}-to-{to}";
-        await RunAsync(directory, pictures
-            ? $"vaultgrid relay export {from}{what} --qr {name} && zbarimg -q --raw {name}/*.png > {name}.txt && vaultgrid relay import {to} {name}.txt"
-            : $"vaultgrid relay export {from}{what} --out {name}.txt && {{ echo 10034512; sort -r {name}.txt; }} | vaultgrid relay import {to} -");
+        _relay?.Kill();
+        _relay?.WaitForExit();
+        _relay?.Dispose();
+        Directory.Delete(_directory, recursive: true);
     }
 
-    private async Task<string> RunAsync(string directory, string shell)
+    private async Task StartRelayAsync()
     {
-        var run = await CommandRun.OfAsync(directory, shell, GridEnvironment.Of(live.Grid));
+        await RunAsync($$"""
+            cp -r "$C/ca" ca
+            for name in outer hand; do vaultgrid ca issue ca relay $name --out $name.pem --dns localhost --key-out $name.key --key-passphrase-file "$C/passphrase" --unsafe-fast-passphrase; done
+            echo '{{Payment}}' > payment.json
+            cat > relay.json << END
+            { "VaultGrid": { "Relay": { "Listen": "127.0.0.1", "Port": {{_port}}, "CertificateFile": "outer.pem", "KeyFile": "outer.key", "PassphraseFile": "$C/passphrase",
+              "RootFile": "{{live.Grid.Ceremony.RootFile}}", "AuthoritiesFile": "$VAULTGRID_AUTHORITIES", "Channel": { "Directory": "outside", "Peer": "vaultgrid://relay/hand", "Patience": "00:00:00" } } } }
+            END
+            """);
+        _relay = Process.Start(new ProcessStartInfo(LocalProgram.Find(LocalProgram.Relay), ["run", "--config", "relay.json"]) { WorkingDirectory = _directory, RedirectStandardError = true })!;
+        for (var said = ""; !said.Contains("listening on", StringComparison.Ordinal);)
+            said += await _relay.StandardError.ReadLineAsync(TestContext.Current.CancellationToken) ?? throw new InvalidOperationException($"The relay has ended: {said}");
+    }
+
+    private async Task<int> SignAsync(string export, string read)
+    {
+        var sign = $"vaultgrid sign pay.json --approval pay.1 --approval pay.2 --grid https://localhost:{_port} --json";
+        Assert.Contains("channel.waiting", await RunAsync($"""
+            rm -f pay.*
+            vaultgrid request new sign-ethereum --cluster 1 --key treasury --path m/44h/60h/0h/0/0 --transaction payment.json --purpose 'over the gap' --out pay.json
+            for i in 1 2; do vaultgrid approve pay.json --admin-cert "$C/admin-$i.pem" --admin-key "$C/admin-$i.key" --admin-passphrase-file "$C/passphrase" --out pay.$i --yes; done
+            ! {sign}
+            """), StringComparison.Ordinal);
+
+        var there = await CarryAsync($"outside {export}", read, "inside");
+        await RunAsync("vaultgrid relay serve inside --memory answered --peer vaultgrid://relay/outer --client-cert hand.pem --client-key hand.key --once");
+        var back = await CarryAsync($"inside --answers {export}", read, "outside");
+        Assert.Contains("rawTransaction", await RunAsync(sign), StringComparison.Ordinal);
+
+        // Pictures bring no answer of an earlier walk again.
+        if (!export.StartsWith("--out", StringComparison.Ordinal)) Assert.Equal(there.Messages, back.Messages);
+        return there.Parts + back.Parts;
+    }
+
+    private async Task<(int Messages, int Parts)> CarryAsync(string export, string read, string to)
+    {
+        using var told = JsonDocument.Parse(await RunAsync($"rm -rf carried*; vaultgrid relay export {export} --json && {read} > read.txt && vaultgrid relay import {to} read.txt >&2"));
+        return (told.RootElement.GetProperty("messages").GetArrayLength(), told.RootElement.GetProperty("parts").GetInt32());
+    }
+
+    private async Task<string> RunAsync(string shell)
+    {
+        var run = await CommandRun.OfAsync(_directory, shell, GridEnvironment.Of(live.Grid));
         Assert.True(run.ExitCode == 0, $"{shell}\n{run.Output}\n{run.Error}");
         return run.Output;
     }
-
-    private TlsIdentity Identity(string directory, string name) => TlsIdentity.FromPem(
-        File.ReadAllText(Path.Combine(directory, name + ".pem")), File.ReadAllText(Path.Combine(directory, name + ".key")),
-        Encoding.UTF8.GetBytes(File.ReadAllText(live.Grid.Ceremony.PassphraseFile).Trim())).Value;
 }

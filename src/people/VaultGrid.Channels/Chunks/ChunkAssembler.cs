@@ -9,7 +9,12 @@ public sealed class ChunkAssembler
     public const int MostMessages = 256;
 
     private readonly Dictionary<string, Parts> _open = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _whole = new(StringComparer.Ordinal);
+    private readonly List<byte[]> _parcels = [];
     private long _held;
+
+    /// <summary>The parcels that are whole, to be unpacked.</summary>
+    public IReadOnlyList<byte[]> Parcels => _parcels;
 
     /// <summary>Messages of which parts are missing, with their numbers.</summary>
     public IReadOnlyList<(string Message, IReadOnlyList<int> Missing)> Missing =>
@@ -18,7 +23,7 @@ public sealed class ChunkAssembler
 
     /// <summary>Takes a line; what a reader of QR codes writes before it (<c>QR-Code:</c>) is left out.</summary>
     /// <param name="line">The line.</param>
-    /// <param name="whole">The message, where this was its last part; null where some are missing.</param>
+    /// <param name="whole">The message, where this was its last part; null where some are missing, and for a parcel.</param>
     /// <returns>Done, or <c>input.malformed</c>: no part of a message, or a damaged one; <c>input.too-large</c>: too many at a time.</returns>
     public Outcome<Done> Take(string line, out ChannelMessage? whole)
     {
@@ -28,9 +33,11 @@ public sealed class ChunkAssembler
         if (text.StartsWith("QR-Code:", StringComparison.Ordinal)) text = text["QR-Code:".Length..];
         if (!TryRead(text, out var name, out var part, out var count, out var payload)) return Malformed("a line is not a part of a message, or was damaged on its way");
 
+        // A camera goes on reading a moving picture when it has all of it.
+        if (_whole.Contains(name)) return default(Done);
         if (!_open.TryGetValue(name, out var parts))
         {
-            if (_open.Count >= MostMessages) return new Refusal(RefusalCode.InputTooLarge, $"at most {MostMessages} messages are put together at a time");
+            if (_open.Count + _parcels.Count >= MostMessages) return new Refusal(RefusalCode.InputTooLarge, $"at most {MostMessages} messages are put together at a time");
             _open.Add(name, parts = new Parts(count));
         }
 
@@ -40,28 +47,32 @@ public sealed class ChunkAssembler
         if ((_held += payload.Length) > 4L * ChannelMessage.Limit) return new Refusal(RefusalCode.InputTooLarge, "too much is being put together at a time");
         parts.Got.Add(part, payload);
         if (parts.Got.Count < count) return default(Done);
-        if (!Whole(name, parts).Is(out whole, out var refusal)) return refusal;
+        if (!Whole(name, parts).Is(out var bytes, out var refusal)) return refusal;
+        if (!text.StartsWith(ChunkText.ParcelPrefix, StringComparison.Ordinal)) return ChannelMessage.Parse(bytes).Is(out whole, out refusal) ? default(Done) : refusal;
+        _parcels.Add(bytes);
+        _held += bytes.Length;
         return default(Done);
     }
 
-    private Outcome<ChannelMessage> Whole(string name, Parts parts)
+    private Outcome<byte[]> Whole(string name, Parts parts)
     {
         _open.Remove(name);
         byte[] bytes = [.. Enumerable.Range(1, parts.Count).SelectMany(part => parts.Got[part])];
         _held -= bytes.Length;
         if (Base32.Encode(ChunkText.NameOf(bytes)) != name) return Malformed("the parts of a message do not make the one that they name");
-        return ChannelMessage.Parse(bytes);
+        if (_whole.Count < ChannelDirectory.MostFiles) _whole.Add(name);
+        return bytes;
     }
 
     private static bool TryRead(string text, out string name, out int part, out int count, out byte[] payload)
     {
         (name, part, count, payload) = ("", 0, 0, []);
-        if (text.Split(':') is not [ChunkText.Prefix, var message, var place, var checksum, var body]) return false;
+        if (text.Split(':') is not [(ChunkText.Prefix or ChunkText.ParcelPrefix) and var prefix, var message, var place, var checksum, var body]) return false;
         if (place.Split('/') is not [var first, var second] || !TryNumber(first, out part) || !TryNumber(second, out count) || part > count) return false;
         name = message;
         return Base32.TryDecode(message, out var named) && named.Length == ChunkText.NameLength
-            && Base32.TryDecode(body, out payload) && payload.Length is > 0 and <= ChunkText.PayloadLength
-            && Base32.TryDecode(checksum, out var claimed) && PublicBytes.Equal(claimed, ChunkText.Checksum($"{ChunkText.Prefix}:{message}:{place}", payload));
+            && Base32.TryDecode(body, out payload) && payload.Length > 0 && payload.Length <= (prefix == ChunkText.Prefix ? ChunkText.PayloadLength : ChunkText.ParcelPayloadLength)
+            && Base32.TryDecode(checksum, out var claimed) && PublicBytes.Equal(claimed, ChunkText.Checksum($"{prefix}:{message}:{place}", payload));
     }
 
     private static bool TryNumber(string text, out int number) =>

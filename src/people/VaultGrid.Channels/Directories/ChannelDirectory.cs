@@ -45,10 +45,7 @@ public sealed class ChannelDirectory
     public void Put(Hash256 subject, ChannelMessage message)
     {
         ArgumentNullException.ThrowIfNull(message);
-        var file = File(message.IsAnswer ? _answers : _requests, subject);
-        var partial = $"{file}.{RandomNumberGenerator.GetHexString(16, lowercase: true)}{Partial}";
-        System.IO.File.WriteAllBytes(partial, message.ToBytes());
-        System.IO.File.Move(partial, file, overwrite: true);
+        WriteWhole(File(message.IsAnswer ? _answers : _requests, subject), message.ToBytes());
     }
 
     /// <summary>Reads a request; null where there is none.</summary>
@@ -91,6 +88,22 @@ public sealed class ChannelDirectory
     {
         var answers = List(_answers).ToDictionary(file => file.Subject, file => file.Written);
         return [.. List(_requests).Select(file => (file.Subject, (file.Written, answers.GetValueOrDefault(file.Subject))))];
+    }
+
+    /// <summary>Writes a file that appears whole or not at all.</summary>
+    internal static void WriteWhole(string file, byte[] bytes)
+    {
+        var partial = $"{file}.{RandomNumberGenerator.GetHexString(16, lowercase: true)}{Partial}";
+        try
+        {
+            System.IO.File.WriteAllBytes(partial, bytes);
+            System.IO.File.Move(partial, file, overwrite: true);
+        }
+        catch (IOException)
+        {
+            System.IO.File.Delete(partial);
+            throw;
+        }
     }
 
     private static string File(string directory, Hash256 subject) => System.IO.Path.Combine(directory, subject.ToString()[2..] + Extension);

@@ -13,40 +13,45 @@ internal sealed class RelayExportCommand : LeafCommand
     private readonly Option<bool> _answers = new("--answers") { Description = "What goes back: answers instead of requests" };
     private readonly Option<string?> _out = new("--out") { Description = "Where lines of text go", HelpName = "FILE" };
     private readonly Option<string?> _pictures = new("--qr") { Description = "A new directory for pictures, one for each line", HelpName = "DIR" };
+    private readonly Option<string?> _moving = new("--gif") { Description = "Where one moving picture of all goes, for a camera", HelpName = "FILE" };
+    private readonly Option<bool> _whole = new("--whole") { Description = "Leave out nothing that pictures have carried before: for a side that has lost it" };
+    private readonly Option<bool> _unpacked = new("--unpacked") { Description = "Pictures that version 0.1.0 reads: several times as many" };
 
     public RelayExportCommand()
         : base("export", "Write a channel's messages as text or QR pictures, to be carried by hand", "vaultgrid relay export channel --qr pictures")
     {
         Arguments.Add(_channel);
-        foreach (var option in new Option[] { _answers, _out, _pictures }) Options.Add(option);
+        foreach (var option in new Option[] { _answers, _out, _pictures, _moving, _whole, _unpacked }) Options.Add(option);
     }
 
     protected override Task<Report> RunAsync(Invocation run)
     {
-        var (file, pictures) = (run.Get(_out), run.Get(_pictures));
-        if (file is null == pictures is null) throw CommandEndedException.Usage("give --out FILE or --qr DIR");
-        if (file is not null) _ = OutputFiles.Check(file);
-        if (pictures is not null && Path.Exists(pictures)) throw CommandEndedException.Usage($"{pictures} exists already", "give a new directory: pictures of two exports are not to be mixed up");
+        var (file, pictures, moving) = (run.Get(_out), run.Get(_pictures), run.Get(_moving));
+        if (new[] { file, pictures, moving }.OfType<string>().ToList() is not [var target]) throw CommandEndedException.Usage("give one of --out FILE, --qr DIR and --gif FILE");
+        if (pictures is null) _ = OutputFiles.Check(target);
+        else if (Path.Exists(pictures)) throw CommandEndedException.Usage($"{pictures} exists already", "give a new directory: pictures of two exports are not to be mixed up");
+        if (!Directory.Exists(run.Get(_channel))) throw CommandEndedException.Usage($"there is no directory {run.Get(_channel)}");
 
-        var lines = Messages(run).SelectMany(message => Lines(message.Subject, message.Message)).ToList();
-        if (file is not null) new OutputFiles().Add(file, string.Concat(lines.Select(line => line.Text + "\n"))).Write();
-        if (pictures is not null) Draw(pictures, lines);
+        var channel = new ChannelDirectory(run.Get(_channel));
+        var messages = Messages(run, channel).ToList();
+        var lines = file is not null || run.Get(_unpacked) || messages.Count == 0
+            ? [.. messages.SelectMany(each => ChunkText.Split(each.Message.ToBytes()))]
+            : ChunkText.SplitParcel(Parcel.Pack(channel, [.. messages.Select(each => each.Message)], run.Get(_whole)).OrEnd());
+        if (file is not null) new OutputFiles().Add(file, string.Concat(lines.Select(line => line + "\n"))).Write();
+        else if (pictures is not null) Draw(pictures, lines);
+        else if (lines.Count > 0) new OutputFiles().Add(target, QrPicture.Gif(lines)).Write();
 
-        var messages = lines.Select(line => line.Subject).Distinct().ToList();
         var report = new Report(new JsonObject
         {
-            ["messages"] = new JsonArray([.. messages.Select(subject => (JsonNode)subject.ToString())]), ["parts"] = lines.Count, ["file"] = file ?? pictures,
+            ["messages"] = new JsonArray([.. messages.Select(each => (JsonNode)each.Subject.ToString())]), ["parts"] = lines.Count, ["file"] = target,
         }).Line($"{messages.Count} messages in {lines.Count} parts");
-        return Task.FromResult(lines.Count == 0 ? report : report.Field(file is null ? "pictures" : "lines", file ?? pictures));
+        return Task.FromResult(lines.Count == 0 ? report : report.Field(file is null ? "pictures" : "lines", target));
     }
 
-    private IEnumerable<(Hash256 Subject, ChannelMessage Message)> Messages(Invocation run)
+    private IEnumerable<(Hash256 Subject, ChannelMessage Message)> Messages(Invocation run, ChannelDirectory channel)
     {
-        var path = run.Get(_channel);
-        if (!Directory.Exists(path)) throw CommandEndedException.Usage($"there is no directory {path}");
-        var channel = new ChannelDirectory(path);
         var answers = run.Get(_answers);
-        foreach (var subject in answers ? channel.Answers : channel.Requests)
+        foreach (var subject in answers ? channel.Answers : channel.Requests.Where(subject => !Delivered.IsAnswered(channel, subject)))
         {
             if ((answers ? channel.Answer(subject) : channel.Request(subject)) is not { } outcome) continue;
             if (outcome.Is(out var message, out var refusal)) yield return (subject, message);
@@ -54,19 +59,18 @@ internal sealed class RelayExportCommand : LeafCommand
         }
     }
 
-    private static IEnumerable<(Hash256 Subject, int Part, int Parts, string Text)> Lines(Hash256 subject, ChannelMessage message)
-    {
-        var lines = ChunkText.Split(message.ToBytes());
-        return lines.Select((line, i) => (subject, i + 1, lines.Count, line));
-    }
-
-    private static void Draw(string directory, IReadOnlyList<(Hash256 Subject, int Part, int Parts, string Text)> lines)
+    private static void Draw(string directory, IReadOnlyList<string> lines)
     {
         Directory.CreateDirectory(directory);
-        foreach (var (subject, part, parts, text) in lines)
+        try
         {
-            var name = string.Create(CultureInfo.InvariantCulture, $"{subject.ToString()[2..14]}-{part:0000}-of-{parts:0000}.png");
-            File.WriteAllBytes(Path.Combine(directory, name), QrPicture.Png(text));
+            foreach (var (index, line) in lines.Index())
+                File.WriteAllBytes(Path.Combine(directory, string.Create(CultureInfo.InvariantCulture, $"{index + 1:0000}-of-{lines.Count:0000}.png")), QrPicture.Png(line));
+        }
+        catch (IOException)
+        {
+            Directory.Delete(directory, recursive: true);
+            throw;
         }
     }
 }

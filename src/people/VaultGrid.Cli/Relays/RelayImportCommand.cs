@@ -33,10 +33,13 @@ internal sealed class RelayImportCommand : LeafCommand
         foreach (var line in parts.Count > 0 ? parts : lines)
         {
             _ = assembler.Take(line, out var message).OrEnd();
-            if (message is null) continue;
-            var subject = message.Subject().OrEnd();
-            channel.Put(subject, message);
-            taken.Add(subject);
+            if (message is not null) taken.Add(Put(channel, message));
+        }
+
+        foreach (var messages in assembler.Parcels.Select(parcel => Unpack(channel, parcel)))
+        {
+            taken.AddRange(messages.Select(message => Put(channel, message)));
+            Delivered.DropOthers(channel, messages);
         }
 
         var missing = assembler.Missing;
@@ -54,5 +57,16 @@ internal sealed class RelayImportCommand : LeafCommand
         report.Line($"{taken.Count} messages taken");
         foreach (var (message, numbers) in missing) report.Field($"missing of {message}", string.Join(", ", numbers));
         return Task.FromResult(report);
+    }
+
+    private static List<ChannelMessage> Unpack(ChannelDirectory channel, byte[] parcel) => Parcel.Unpack(channel, parcel).Is(out var messages, out var refusal)
+        ? messages
+        : throw new CommandEndedException(ExitCode.Refused, refusal.Code.Name(), refusal.Detail, "have the other side export them anew, with --whole");
+
+    private static Hash256 Put(ChannelDirectory channel, ChannelMessage message)
+    {
+        var subject = message.Subject().OrEnd();
+        channel.Put(subject, message);
+        return subject;
     }
 }
