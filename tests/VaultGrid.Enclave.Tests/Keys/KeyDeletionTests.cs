@@ -190,16 +190,10 @@ public sealed class KeyDeletionTests
         for (var i = 0; i < 200; i++) openings.Add((await TestSession.PlanAsync(grid, deal, ["1/1", "2/1"], null)).Opening);
         var deletion = grid.Grid.Approved(grid.Grid.DeleteKey(deal.Key, deal.Policy, ClusterSet.Of(1, 2)));
         var opened = 0;
-        var deleted = Task.Run(async () =>
-        {
-            while (Volatile.Read(ref opened) < 20) await Task.Yield();
-            await grid["1/1"].AskAsync(deletion);
-        });
         await Parallel.ForEachAsync(openings, new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (opening, _) =>
         {
-            if ((await grid["1/1"].TryAsync(opening)).Refusal is null) Interlocked.Increment(ref opened);
+            if ((await grid["1/1"].TryAsync(opening)).Refusal is null && Interlocked.Increment(ref opened) == 20) await grid["1/1"].AskAsync(deletion);
         });
-        await deleted;
         Assert.InRange(opened, 20, openings.Count);
         Assert.Equal(0u, (await grid["1/1"].StatusAsync()).Sessions);
     }

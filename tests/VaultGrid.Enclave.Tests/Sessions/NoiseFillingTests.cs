@@ -9,6 +9,7 @@ public sealed class NoiseFillingTests
     private const int Capacity = 3;
 
     private static readonly RandomNumberGenerator Random = RandomNumberGenerator.Create();
+    private static readonly Lazy<PaillierPrivateKey> Paillier = new(() => PaillierPrivateKey.Generate(Random, PaillierModulusSize.UnsafeBits2048));
 
     [Fact]
     public void Idle_time_fills_every_stock_and_a_session_that_used_some_has_it_filled_again()
@@ -71,7 +72,7 @@ public sealed class NoiseFillingTests
 
     private static List<Leased<OpenShare>> Shares()
     {
-        using var paillier = PaillierPrivateKey.Generate(Random, PaillierModulusSize.UnsafeBits2048);
+        var paillier = Paillier.Value;
         using var deal = Dealer.Draw(ShareTable.Of([1, 2], 2).Value, paillier, Random).Value;
         return [.. deal.Shares.Select(set =>
         {

@@ -47,7 +47,7 @@ public sealed class ThresholdSigningTests() : AccountSessions(clusters: 3, thres
     {
         await using var grid = new ThresholdGrid(clusters: 2, nodesPerCluster: 2);
         await grid.StartAsync();
-        var deal = await grid.DealAsync(threshold: 2, policy: name => Accounts(grid.Grid, name));
+        var deal = await grid.PlantAsync(threshold: 2, policy: name => Accounts(grid.Grid, name));
         foreach (var cluster in new[] { 1, 2 }) await grid[$"{cluster}/2"].CopyKeyAsync(grid.First(cluster), "shared");
         var digest = Hash256.Sha256([7]);
         var request = grid.Grid.Approved(grid.Grid.Sign(deal.Key, deal.Policy, new SigningSubject.Digest(digest), Account) with { Clusters = ClusterSet.Of(1, 2) });
