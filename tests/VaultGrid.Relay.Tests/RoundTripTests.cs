@@ -16,6 +16,7 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
     internal static readonly Dictionary<string, Call> Calls = new(StringComparer.Ordinal)
     {
         [nameof(IVaultGrid.GetGridAsync)] = async grid => (await grid.GetGridAsync(default).Value(), []),
+        [nameof(IVaultGrid.GetRightsAsync)] = async grid => (await grid.GetRightsAsync(default).Value(), []),
         [nameof(IVaultGrid.GetClusterAsync)] = async grid => (await grid.GetClusterAsync(Cluster, default).Value(), [Cluster]),
         [nameof(IVaultGrid.GetNodeAsync)] = async grid => (await grid.GetNodeAsync(Node, default).Value(), [Node]),
         [nameof(IVaultGrid.ProvisionNodeAsync)] = async grid =>

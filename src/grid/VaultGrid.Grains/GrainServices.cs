@@ -23,6 +23,7 @@ public static class GrainServices
         services.AddMetrics();
         services.AddSingleton<IAttributeToFactoryMapper<KeptAttribute>, KeptMapper>();
         services.AddSingleton<AuthoritiesView>();
+        services.AddSingleton<RightsView>();
         services.AddSingleton<PolicyView>();
         services.AddSingleton<ApprovalScreen>();
         services.AddSingleton<BridgeAdmission>();

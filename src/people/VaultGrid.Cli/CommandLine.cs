@@ -14,6 +14,7 @@ using VaultGrid.Cli.Operators;
 using VaultGrid.Cli.Policies;
 using VaultGrid.Cli.Relays;
 using VaultGrid.Cli.Requests;
+using VaultGrid.Cli.Rights;
 using VaultGrid.Cli.Threshold;
 using VaultGrid.Cli.Trusts;
 using VaultGrid.Cli.Verifying;
@@ -45,7 +46,7 @@ internal static class CommandLine
     private static IEnumerable<Command> Groups() =>
     [
         CaCommands.Group(), NodeCommands.Group(), ClusterCommands.Group(), KeyCommands.Group(), PolicyCommands.Group(), RequestCommands.Group(),
-        ThresholdCommands.Group(), AuditCommands.Group(),
+        RightsCommands.Group(), ThresholdCommands.Group(), AuditCommands.Group(),
         new ApproveCommand(), new SignCommand(), VerifyCommands.Group(), TrustCommands.Group(), OperatorCommands.Group(), DomainCommands.Group(),
         new EncryptCommand(), new DecryptCommand(), HsmCommands.Group(), RelayCommands.Group(), GridCommands.Group(),
     ];

@@ -3,7 +3,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Client.Grains;
 
 /// <summary>A vault grid over its grains: inside a silo, or through a client of the grain engine. It speaks for one caller.</summary>
-/// <remarks>Whoever holds this is inside: it authenticates nobody. A relay makes one for each caller whose certificate it has verified.</remarks>
+/// <remarks>Whoever holds this is inside: it authenticates nobody and asks for no rights. Callers from outside come through a <see cref="RightsGate"/>.</remarks>
 public sealed class GrainVaultGrid : IVaultGrid
 {
     private readonly IGrainFactory _grains;
@@ -114,11 +114,13 @@ public sealed class GrainVaultGrid : IVaultGrid
         GrainDoor.AskAsync(() => Grid.GetRequestAsync(request, cancellationToken), RequestMapping.Status);
 
     /// <inheritdoc/>
-    public async Task<Outcome<Page<RequestStatus>>> ListRequestsAsync(RequestQuery query, CancellationToken cancellationToken)
+    public Task<Outcome<Page<RequestStatus>>> ListRequestsAsync(RequestQuery query, CancellationToken cancellationToken) => ListRequestsAsync(query, [], cancellationToken);
+
+    internal async Task<Outcome<Page<RequestStatus>>> ListRequestsAsync(RequestQuery query, ImmutableArray<ClusterId> among, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(query);
         if (!RequestMapping.Query(query).Is(out var message, out var refusal)) return refusal;
-        return await GrainDoor.AskAsync(() => Grid.ListRequestsAsync(message, cancellationToken), RequestMapping.Page).ConfigureAwait(false);
+        return await GrainDoor.AskAsync(() => Grid.ListRequestsAsync(message with { Among = among }, cancellationToken), RequestMapping.Page).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>

@@ -13,6 +13,10 @@ public interface IVaultGrid
     /// <summary>The grid: its engine, its clusters and whether they serve.</summary>
     Task<Outcome<GridStatus>> GetGridAsync(CancellationToken cancellationToken);
 
+    /// <summary>Who may see and do what; <c>resource.unknown</c> through a door that enforces no rights.</summary>
+    Task<Outcome<RightsStatus>> GetRightsAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<RightsStatus>>(new Refusal(RefusalCode.ResourceUnknown, "this door enforces no rights"));
+
     /// <summary>One cluster: its nodes and keys in short.</summary>
     Task<Outcome<ClusterStatus>> GetClusterAsync(ClusterId cluster, CancellationToken cancellationToken);
 
@@ -74,7 +78,7 @@ public interface IVaultGrid
     /// <summary>The journal of a signing session of several clusters.</summary>
     Task<Outcome<SessionStatus>> GetSessionAsync(Hash256 session, CancellationToken cancellationToken);
 
-    /// <summary>Assigns a cluster to a customer, with a limit of keys; or takes it back.</summary>
+    /// <summary>Assigns a cluster to a customer, with a limit of keys; or takes it back. Only in a grid that is open: elsewhere its rights say it.</summary>
     Task<Outcome<ClusterAssignment>> AssignClusterAsync(ClusterId cluster, ClusterAssignment assignment, CancellationToken cancellationToken);
 
     /// <summary>Begins an audit of a cluster's keys, or joins the one under way; it goes on by itself.</summary>

@@ -82,6 +82,7 @@ public abstract class RequestHistoryTests
         Assert.Equal(Numbers(i => i % 4 is 1 or 3), await PagedAsync(history, new HistoryQuery(null, 1, new ClusterId(3), null, null)));
         Assert.Equal([3], await PagedAsync(history, new HistoryQuery(null, 10, new ClusterId(3), RequestState.Done, null)));
         Assert.Empty(await PagedAsync(history, new HistoryQuery(null, 10, new ClusterId(4), null, null)));
+        Assert.Equal(Numbers(i => i % 4 is 0 or 1 or 3), await PagedAsync(history, new HistoryQuery(null, 4, null, null, null) { Among = [new ClusterId(1), new ClusterId(3)] }));
         Assert.Equal(20, (await history.ListOpenAsync(new ClusterId(1), DateTimeOffset.MaxValue, 100, Cancellation)).Count);
         Assert.Equal(19, (await history.ListOpenAsync(new ClusterId(3), DateTimeOffset.MaxValue, 100, Cancellation)).Count);
     }

@@ -12,6 +12,7 @@ using VaultGrid.Grains.Grid;
 using VaultGrid.Grains.KeyAudits;
 using VaultGrid.Grains.Nodes;
 using VaultGrid.Grains.Rewraps;
+using VaultGrid.Grains.Rights;
 using VaultGrid.Grains.Sessions;
 using VaultGrid.Grains.SharedKeys;
 using VaultGrid.Grains.Trusts;
@@ -27,7 +28,7 @@ internal sealed class CallOrder : IOutgoingGrainCallFilter, IIncomingGrainCallFi
     // Grains whose calls take turns: each waits only for those behind it. Reentrant ones wait for nobody's turn and keep nobody waiting.
     private static readonly Type[] Order =
     [
-        typeof(ApprovalRequestGrain), typeof(CeremonyGrain), typeof(CustomersGrain), typeof(SynchronisationGrain), typeof(KeyAuditGrain), typeof(SigningSessionGrain),
+        typeof(ApprovalRequestGrain), typeof(CeremonyGrain), typeof(CustomersGrain), typeof(RightsGrain), typeof(SynchronisationGrain), typeof(KeyAuditGrain), typeof(SigningSessionGrain),
         typeof(ClusterGrain), typeof(TrustChainGrain), typeof(RewrapGrain), typeof(DomainGrain), typeof(TrustGrain), typeof(NodeGrain), typeof(AuthoritiesGrain),
         typeof(SharedKeyListGrain), typeof(AuditLogGrain), typeof(GridGrain),
     ];

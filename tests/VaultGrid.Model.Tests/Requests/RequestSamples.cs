@@ -42,6 +42,11 @@ internal static class RequestSamples
             NextPolicy = Other, Replaces = Policy,
             Id = Id, Cluster = Cluster, Policy = Policy, Revocations = 1, Expires = Expires, Purpose = "",
         },
+        ["change-rights"] = new ChangeRightsRequest
+        {
+            Rights = Other, Replaces = Key,
+            Id = Id, Cluster = Cluster, Policy = Policy, Revocations = 1, Expires = Expires, Purpose = "an auditor",
+        },
         ["change-membership-first"] = Membership(null),
         ["change-membership-next"] = Membership(Policy),
         ["retire-node"] = new RetireNodeRequest

@@ -42,6 +42,8 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
 
         public Task<Outcome<GridStatus>> GetGridAsync(CancellationToken cancellationToken) => grid.ReplyAsync<GridStatus>(caller, [], cancellationToken);
 
+        public Task<Outcome<RightsStatus>> GetRightsAsync(CancellationToken cancellationToken) => grid.ReplyAsync<RightsStatus>(caller, [], cancellationToken);
+
         public Task<Outcome<ClusterStatus>> GetClusterAsync(ClusterId cluster, CancellationToken cancellationToken) =>
             grid.ReplyAsync<ClusterStatus>(caller, [cluster], cancellationToken);
 

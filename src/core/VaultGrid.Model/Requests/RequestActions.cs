@@ -16,6 +16,7 @@ public static class RequestActions
             [ChangePolicyRequest.Name] = reader => new ChangePolicyRequest(reader),
             [ChangeAdminsRequest.Name] = reader => new ChangeAdminsRequest(reader),
             [ChangeMembershipRequest.Name] = reader => new ChangeMembershipRequest(reader),
+            [ChangeRightsRequest.Name] = reader => new ChangeRightsRequest(reader),
             [RetireNodeRequest.Name] = reader => new RetireNodeRequest(reader),
             [RestoreNodeRequest.Name] = reader => new RestoreNodeRequest(reader),
             [RefreshKeyRequest.Name] = reader => new RefreshKeyRequest(reader),

@@ -40,6 +40,9 @@ public abstract record Performed
     /// <param name="Alarms">The hash of those that are left.</param>
     public sealed record AlarmsCleared(Hash256 Alarms) : Performed;
 
+    /// <summary>The administrators in force approved what the grid carries out, and the audit log says so (<c>change-rights</c>).</summary>
+    public sealed record Endorsed : Performed;
+
     /// <summary>Writes it in VaultGrid's binary encoding.</summary>
     public static void Write(WireWriter writer, Performed performed)
     {
@@ -67,6 +70,9 @@ public abstract record Performed
             case Moved moved:
                 writer.U8(4).U8((byte)moved.Phase);
                 break;
+            case Endorsed:
+                writer.U8(8);
+                break;
             case TrustSealed sealedTrust:
                 writer.U8(10).Bytes(sealedTrust.Trust.Span);
                 break;
@@ -90,6 +96,7 @@ public abstract record Performed
             case 5: return new MessageSigned(reader.Memory(XOnlyPublicKey.Length), reader.Memory(SchnorrKeyPair.SignatureLength));
             case 6: return new PartsSigned(reader.List(SigningReading.PartLimit, ReadSignature));
             case 7: return new KeyBackedUp(SignedStatement.Read(ref reader));
+            case 8: return new Endorsed();
             case 10: return new TrustSealed(reader.Memory(Trust.ByteLimit));
             case 20: return new AlarmsCleared(reader.Hash());
             default:

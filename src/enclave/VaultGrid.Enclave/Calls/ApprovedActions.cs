@@ -36,6 +36,7 @@ internal sealed class ApprovedActions(Standing standing, RequestCheck requests, 
             ChangePolicyRequest change => ChangePolicy(document, change, call, state),
             ChangeAdminsRequest change => ChangeAdmins(document, change, call, state),
             ChangeMembershipRequest change => ChangeMembership(document, change, call, state),
+            ChangeRightsRequest => Endorse(document, call, state),
             RetireNodeRequest retire => Retire(document, retire, call, state),
             BootstrapTrustRequest bootstrap => trusts.Bootstrap(document, bootstrap, call, state),
             RestoreNodeRequest restore => Restore(document, restore, call, state),
@@ -46,6 +47,10 @@ internal sealed class ApprovedActions(Standing standing, RequestCheck requests, 
 
     // What other holders of a key show that they did to it concerns all: a resharing may have brought it to clusters that the request doesn't name.
     private static bool IsCarriedOut(Request request, PerformCall call) => request is DeleteKeyRequest or RepairShareRequest && !call.Document.IsEmpty;
+
+    private Outcome<Step<Performed>> Endorse(RequestDocument document, PerformCall call, VaultState state) => standing.Member(state)
+        .Then(_ => requests.Approved(document, call.Approvals, state.Admins!, state))
+        .Then<Step<Performed>>(_ => new Step<Performed>(state, new Performed.Endorsed()) { Note = AuditNote.Of(document, call.Approvals) });
 
     private Outcome<Step<Performed>> CreateKey(RequestDocument document, CreateKeyRequest request, PerformCall call, VaultState state)
     {

@@ -11,7 +11,7 @@ internal static class PhaseTable
 
     private const string CreateKey = "create-key", ChangePolicy = "change-policy", ChangeAdmins = "change-admins",
         ChangeMembership = "change-membership", RetireNode = "retire-node", RestoreNode = "restore-node", BootstrapTrust = "bootstrap-trust", ClearAlarms = "alarm-clear",
-        RepairShare = "repair-share", RestoreShare = "restore-share", DeleteKey = "delete-key", BackupKey = "backup-key", RestoreKey = "restore-key";
+        RepairShare = "repair-share", RestoreShare = "restore-share", DeleteKey = "delete-key", BackupKey = "backup-key", RestoreKey = "restore-key", ChangeRights = "change-rights";
 
     /// <summary>True where a phase answers a call.</summary>
     public static bool Answers(EnclavePhase phase, EnclaveCallKind call) => (phase, call) switch
@@ -41,7 +41,7 @@ internal static class PhaseTable
     {
         (Certified, ChangeAdmins or ChangeMembership or RetireNode) => true,
         (Member, Sign or CreateKey or ChangePolicy or ChangeAdmins or ChangeMembership or RetireNode or BootstrapTrust or ClearAlarms) => true,
-        (Member, RepairShare or RestoreShare or DeleteKey or BackupKey or RestoreKey) => true,
+        (Member, RepairShare or RestoreShare or DeleteKey or BackupKey or RestoreKey or ChangeRights) => true,
         (Held, RestoreNode or RetireNode) => true,
         _ => false,
     };

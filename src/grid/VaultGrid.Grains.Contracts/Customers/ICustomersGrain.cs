@@ -3,13 +3,13 @@ using Orleans.Concurrency;
 namespace VaultGrid.Grains;
 
 /// <summary>
-/// Which clusters are assigned to which customer, and how many keys each may have (key <see cref="IGridGrain.Key"/>). An order of the service's operator, not
-/// of administrators: it protects capacity and accounts, no key.
+/// Which clusters are assigned to which customer, and how many keys each may have (key <see cref="IGridGrain.Key"/>). The grid's rights say it; a grid that is
+/// open keeps it here.
 /// </summary>
 [Alias("vg.customers.v1")]
 public interface ICustomersGrain : IGrainWithStringKey
 {
-    /// <summary>Assigns a cluster, changes its limit, or takes it back.</summary>
+    /// <summary>Assigns a cluster, changes its limit, or takes it back; <c>caller.refused</c> unless the grid is open.</summary>
     [Alias("assign")]
     Task<Answer<AssignedCluster>> AssignAsync(AssignedCluster command, CancellationToken cancellationToken);
 

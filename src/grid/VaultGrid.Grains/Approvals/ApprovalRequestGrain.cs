@@ -219,6 +219,12 @@ internal sealed partial class ApprovalRequestGrain(
             return made.Is(out var attempt, out var refusal) ? attempt : new Attempt(refusal, []);
         }
 
+        if (request is ChangeRightsRequest)
+        {
+            var changed = await GrainFactory.GetGrain<IRightsGrain>(IGridGrain.Key).ChangeAsync(new PerformApproved(report.Request, approvals, report.Document, null), cancellationToken);
+            return new Attempt(changed.ToOutcome().Then<Carried>(done => new Carried(done.Node, null, null)), []);
+        }
+
         return request is BootstrapTrustRequest ? Attempt.Of(await BootstrapSealing.PerformAsync(GrainFactory, Call(report, approvals), report.Caller, cancellationToken), request, report)
             : request.Clusters is null ? Attempt.Of(
                 await KeyAllowance.WithinAsync(

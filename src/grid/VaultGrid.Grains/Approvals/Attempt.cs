@@ -47,7 +47,7 @@ internal sealed record Carried(NodeId Node, SignatureReport? Signature, Hash256?
                 ((SignRequest)request).Algorithm.Name(), signed.Signature, signed.PublicKey, ((SignRequest)request).Path.ToString(), Version: 1, [served.Node], [], IsPooled: false),
         },
         Performed.KeyCreated created => new(served.Node, null, Hash256.Of("birth-record", created.Evidence.Birth.Document.Span)),
-        Performed.Recorded => new(served.Node, null, RequestKeys.Changed(request)),
+        Performed.Recorded => new(served.Node, null, request.ExistingKey()),
         Performed.Moved or Performed.TrustSealed => new(served.Node, null, null),
         Performed.AlarmsCleared => new(served.Node, null, ((ClearAlarmsRequest)request).Key),
         _ => throw new InvalidOperationException("An unlisted result."),

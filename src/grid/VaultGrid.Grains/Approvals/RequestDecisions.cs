@@ -99,6 +99,7 @@ internal static class RequestDecisions
             ChangePolicyRequest change => (change.NextPolicy, "policy"),
             ChangeAdminsRequest change => (change.NextPolicy, "policy"),
             ChangeMembershipRequest change => (change.Membership, "membership"),
+            ChangeRightsRequest change => (change.Rights, "rights"),
             BootstrapTrustRequest bootstrap => (bootstrap.Trust, "trust"),
             SignRequest or RetireNodeRequest or RestoreNodeRequest or ClearAlarmsRequest or
                 RefreshKeyRequest or ReshareKeyRequest or RepairShareRequest or DeleteKeyRequest => null,

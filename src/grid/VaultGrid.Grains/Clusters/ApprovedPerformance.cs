@@ -12,6 +12,7 @@ internal sealed class ApprovedPerformance(IGrainFactory grains, ClusterId cluste
     public async Task<Outcome<PerformedApproved>> PerformAsync(PerformApproved command, CancellationToken cancellationToken)
     {
         if (!RequestDocument.ParseAsked(command.Request.Span).Is(out var document, out var refusal)) return refusal;
+        if (document.Request is ChangeRightsRequest) return new Refusal(RefusalCode.RequestAction, "rights are changed by a request that is filed in their own grid");
         return await KeyAllowance.WithinAsync(grains, cluster, document.Request, () => CarryOutAsync(document, command, cancellationToken), cancellationToken);
     }
 
@@ -42,7 +43,7 @@ internal sealed class ApprovedPerformance(IGrainFactory grains, ClusterId cluste
     private static Hash256? KeyOf(Performed performed, Request request) => performed switch
     {
         Performed.KeyCreated created => Hash256.Of("birth-record", created.Evidence.Birth.Document.Span),
-        Performed.Recorded => RequestKeys.Changed(request),
+        Performed.Recorded => request.ExistingKey(),
         Performed.AlarmsCleared => ((ClearAlarmsRequest)request).Key,
         Performed.Signed or Performed.MessageSigned or Performed.Moved or Performed.TrustSealed => null,
         _ => throw new InvalidOperationException("An unlisted result."),

@@ -21,7 +21,7 @@ internal static class NodeRoute
         RetireNodeRequest retire => [new NodeId(request.Cluster, retire.Node)],
         ClearAlarmsRequest clear => [new NodeId(request.Cluster, clear.Node)],
         RestoreNodeRequest restore => [new NodeId(request.Cluster, restore.Node)],
-        ChangeAdminsRequest or ChangeMembershipRequest or BootstrapTrustRequest => Order(reports, report => report.Phase switch
+        ChangeAdminsRequest or ChangeMembershipRequest or ChangeRightsRequest or BootstrapTrustRequest => Order(reports, report => report.Phase switch
         {
             NodeReport.Member => 0,
             NodeReport.Certified => 1,

@@ -1,7 +1,7 @@
 namespace VaultGrid.Grains.Customers;
 
 /// <summary>Keeps assignments, and counts keys that are being made beside those that a cluster has, so that two at once can't pass a limit together.</summary>
-internal sealed class CustomersGrain([Kept("customers")] Kept<CustomersState> kept, TimeProvider time) : Grain, ICustomersGrain
+internal sealed class CustomersGrain([Kept("customers")] Kept<CustomersState> kept, RightsView rights, TimeProvider time) : Grain, ICustomersGrain
 {
     /// <summary>The largest limit that can be set: what enclaves hold at most.</summary>
     private const int LimitMax = VaultGrid.Enclave.Contracts.EnclaveLimits.Keys;
@@ -17,7 +17,9 @@ internal sealed class CustomersGrain([Kept("customers")] Kept<CustomersState> ke
             return new Refusal(RefusalCode.InputMalformed, "a customer's name is 1 to 64 of a-z, 0-9 and '-', starting with a letter");
         if (command.MaxKeys is < 0 or > LimitMax) return new Refusal(RefusalCode.InputMalformed, $"a limit of keys is 0 to {LimitMax}");
         if (command is { Customer: null, MaxKeys: not null }) return new Refusal(RefusalCode.InputMalformed, "a limit of keys is set for a customer");
-        if (Find(command.Cluster) == command) return command;
+        if (!(await rights.GetAsync(cancellationToken)).IsOpen)
+            return new Refusal(RefusalCode.CallerRefused, "assignments stand in the grid's rights, which its administrators approve");
+        if (await FindAsync(command.Cluster, cancellationToken) == command) return command;
 
         var others = kept.State.Clusters.Where(known => known.Cluster != command.Cluster);
         ImmutableArray<AssignedCluster> clusters = [.. (command.Customer is null ? others : others.Append(command)).OrderBy(known => known.Cluster.Number)];
@@ -25,14 +27,15 @@ internal sealed class CustomersGrain([Kept("customers")] Kept<CustomersState> ke
         return command;
     }
 
-    public Task<AssignedCluster> FindAsync(ClusterId cluster, CancellationToken cancellationToken) => Task.FromResult(Find(cluster));
+    public async Task<AssignedCluster> FindAsync(ClusterId cluster, CancellationToken cancellationToken) =>
+        (await AllAsync(cancellationToken)).FirstOrDefault(known => known.Cluster == cluster) ?? new AssignedCluster(cluster, null, null);
 
-    public Task<AssignedCustomers> OfAsync(AssignedClusters clusters, CancellationToken cancellationToken) => Task.FromResult(
-        new AssignedCustomers([.. kept.State.Clusters.Where(known => clusters.Clusters.Contains(known.Cluster)).Select(known => known.Customer!).Distinct().Order(StringComparer.Ordinal)]));
+    public async Task<AssignedCustomers> OfAsync(AssignedClusters clusters, CancellationToken cancellationToken) => new(
+        [.. (await AllAsync(cancellationToken)).Where(known => clusters.Clusters.Contains(known.Cluster)).Select(known => known.Customer!).Distinct().Order(StringComparer.Ordinal)]);
 
     public async Task<Answer<Nothing>> EnterAsync(KeyPlace place, CancellationToken cancellationToken)
     {
-        if (Find(place.Cluster).MaxKeys is not { } most) return Nothing.Value;
+        if (await FindAsync(place.Cluster, cancellationToken) is not { MaxKeys: { } most } assigned) return Nothing.Value;
         var cluster = GrainFactory.GetGrain<IClusterGrain>(place.Cluster.ToString());
         if ((await cluster.GetKeyAsync(place.Key, cancellationToken)).Refusal is null) return Nothing.Value;
 
@@ -46,7 +49,7 @@ internal sealed class CustomersGrain([Kept("customers")] Kept<CustomersState> ke
         var told = report.Nodes.SelectMany(node => node.Keys).Select(key => key.KeyId).ToHashSet();
         var underWay = entered.Union(_places.Keys).Count(other => other.Cluster == place.Cluster && other != place && !told.Contains(other.Key));
         if (Math.Max(report.Keys, told.Count) + underWay >= most)
-            return new Refusal(RefusalCode.KeyLimit, $"cluster {place.Cluster} is assigned to {Find(place.Cluster).Customer} with at most {most} keys, and has them");
+            return new Refusal(RefusalCode.KeyLimit, $"cluster {place.Cluster} is assigned to {assigned.Customer} with at most {most} keys, and has them");
         _places[place] = time.GetUtcNow();
         return Nothing.Value;
     }
@@ -57,6 +60,7 @@ internal sealed class CustomersGrain([Kept("customers")] Kept<CustomersState> ke
         return Task.CompletedTask;
     }
 
-    private AssignedCluster Find(ClusterId cluster) =>
-        kept.State.Clusters.FirstOrDefault(known => known.Cluster == cluster) ?? new AssignedCluster(cluster, null, null);
+    private async ValueTask<IEnumerable<AssignedCluster>> AllAsync(CancellationToken cancellationToken) => (await rights.GetAsync(cancellationToken)).Document is { } document
+        ? document.Assignments.Select(assigned => new AssignedCluster(assigned.Cluster, assigned.Customer.ToString(), assigned.MaxKeys))
+        : kept.State.Clusters;
 }

@@ -7,7 +7,7 @@ internal static class KeyAllowance
     public static async Task<Outcome<T>> WithinAsync<T>(IGrainFactory grains, ClusterId cluster, Request request, Func<Task<Outcome<T>>> carryOut, CancellationToken cancellationToken)
         where T : notnull
     {
-        if (NewKey(request) is not { } key) return await carryOut();
+        if (request.NewKey() is not { } key) return await carryOut();
         var place = new KeyPlace(cluster, request.Id, key);
         var customers = grains.GetGrain<ICustomersGrain>(IGridGrain.Key);
         if ((await customers.EnterAsync(place, cancellationToken)).Refusal is { } refused) return refused.ToRefusal();
@@ -27,12 +27,4 @@ internal static class KeyAllowance
         where T : notnull => clusters is [var first, .. var others]
         ? WithinAsync(grains, first, request, () => WithinAllAsync(grains, others, request, carryOut, cancellationToken), cancellationToken)
         : carryOut();
-
-    private static KeyId? NewKey(Request request) => request switch
-    {
-        CreateKeyRequest create => create.KeyId,
-        DealKeyRequest deal => deal.KeyId,
-        GenerateKeyRequest generate => generate.KeyId,
-        _ => null,
-    };
 }

@@ -28,13 +28,13 @@ internal sealed class CallerCheck(KnownAuthorities authorities, TimeProvider tim
     {
         if (presented is null) return Unauthenticated("a client certificate is needed");
         if (!Parse(presented).Is(out var certificate, out var refusal)) return Unauthenticated(refusal.ToString());
-        if (certificate.Role is not (CertificateRole.Client or CertificateRole.Relay))
-            return Refused($"{certificate.Identity} has the role {certificate.Role.Name()}: callers have a client certificate");
+        if (certificate.Role is not (CertificateRole.Client or CertificateRole.Operator or CertificateRole.Relay))
+            return Refused($"{certificate.Identity} has the role {certificate.Role.Name()}: callers have a client's or an operator's certificate");
         if (!authorities.Verify(certificate, certificate.Role, time.GetUtcNow(), overdue).Is(out _, out refusal)) return Unauthenticated(refusal.ToString());
 
-        return certificate.Role == CertificateRole.Client
-            ? OfClient(certificate.Identity, forwarded)
-            : OfRelay(certificate.Identity, forwarded, isOpenToRelays);
+        return certificate.Role == CertificateRole.Relay
+            ? OfRelay(certificate.Identity, forwarded, isOpenToRelays)
+            : OfClient(certificate.Identity, forwarded);
     }
 
     private static Outcome<Caller> OfClient(CertificateIdentity client, Forwarded forwarded) =>
@@ -43,8 +43,8 @@ internal sealed class CallerCheck(KnownAuthorities authorities, TimeProvider tim
     private static Outcome<Caller> OfRelay(CertificateIdentity relay, Forwarded forwarded, bool isOpenToRelays)
     {
         if (forwarded.IsAbsent) return isOpenToRelays ? new Caller(relay, Relay: null) : Refused($"a relay names its caller in {GridHeaders.Caller}");
-        if (forwarded.Caller.Count != 1 || !CertificateIdentity.Parse(forwarded.Caller[0] ?? "").Is(out var caller, out _) || caller.Role != CertificateRole.Client)
-            return Refused($"{GridHeaders.Caller} names one client by its identity");
+        if (forwarded.Caller.Count != 1 || !CertificateIdentity.Parse(forwarded.Caller[0] ?? "").Is(out var caller, out _) || caller.Role is not (CertificateRole.Client or CertificateRole.Operator))
+            return Refused($"{GridHeaders.Caller} names one client or operator by its identity");
 
         return forwarded.Number is { } hops
             ? new Caller(caller, relay, hops)

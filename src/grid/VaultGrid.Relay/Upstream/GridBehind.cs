@@ -1,5 +1,4 @@
 using Orleans.Configuration;
-using VaultGrid.Client.Grains;
 using VaultGrid.Grains;
 
 namespace VaultGrid.Relay;
@@ -42,10 +41,5 @@ internal static class GridBehind
             if (isTraced) client.AddOutgoingGrainCallFilter<OutgoingTrace>();
         });
         builder.Services.AddSingleton<IVaultGridProvider, GrainGridProvider>();
-    }
-
-    private sealed class GrainGridProvider(IGrainFactory grains) : IVaultGridProvider
-    {
-        public IVaultGrid For(Caller caller) => GrainVaultGrid.For(grains, caller.ToString());
     }
 }

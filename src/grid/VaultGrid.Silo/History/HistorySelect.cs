@@ -9,27 +9,35 @@ namespace VaultGrid.Silo.History;
 /// </summary>
 internal static class HistorySelect
 {
+    // SQLite joins 500 statements at most.
+    private const int MostClusters = 200;
+
     /// <param name="query">The query.</param>
     /// <param name="mark">What a parameter's name starts with: <c>$</c> or <c>@</c>.</param>
     public static string Sql(HistoryQuery query, char mark)
     {
         var rest = Rest(query, mark);
-        var ofCluster = $"cluster = {mark}cluster";
-        var asOther = $"other.cluster = {mark}cluster";
         if (query.Customer is not null)
         {
             var within = query.Cluster is null
                 ? ""
-                : $" AND ({ofCluster} OR EXISTS (SELECT 1 FROM request_cluster other WHERE {asOther} AND other.position = request_history.position))";
+                : $" AND (cluster = {mark}cluster OR EXISTS (SELECT 1 FROM request_cluster other WHERE other.cluster = {mark}cluster AND other.position = request_history.position))";
             return Page("request_customer own JOIN request_history USING (position)", $" AND own.customer = {mark}customer{within}{rest}", mark);
         }
 
-        if (query.Cluster is null) return Page("request_history", rest, mark);
+        string[] clusters = query.Cluster is not null ? [$"{mark}cluster"]
+            : query.Among is { IsDefault: false, Length: <= MostClusters } among ? [.. among.Select(cluster => cluster.ToString())]
+            : [];
+        if (clusters.Length == 0) return Page("request_history", rest, mark);
 
-        // A request of several clusters stands under its first; to the others leads a table that is empty for all else. A page of each, then of both.
-        var first = Page("request_history", $" AND {ofCluster}{rest}", mark);
-        var others = Page("request_cluster other JOIN request_history USING (position)", $" AND {asOther}{rest}", mark);
-        return $"SELECT position, report FROM (SELECT * FROM ({first}) one UNION ALL SELECT * FROM ({others}) two) found ORDER BY position DESC LIMIT {mark}limit";
+        // A request of several clusters stands under its first; to the others leads a table that is empty for all else. A page of each, then of all.
+        var pages = clusters.SelectMany(cluster => (string[])
+        [
+            Page("request_history", $" AND cluster = {cluster}{rest}", mark),
+            Page("request_cluster other JOIN request_history USING (position)", $" AND other.cluster = {cluster}{rest}", mark),
+        ]);
+        var all = string.Join(clusters.Length == 1 ? " UNION ALL " : " UNION ", pages.Select(page => $"SELECT * FROM ({page}) part"));
+        return $"SELECT position, report FROM ({all}) found ORDER BY position DESC LIMIT {mark}limit";
     }
 
     public static List<(string Name, object Value)> Parameters(HistoryQuery query, long below)

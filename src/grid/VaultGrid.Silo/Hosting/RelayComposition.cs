@@ -1,5 +1,3 @@
-using VaultGrid.Client;
-using VaultGrid.Client.Grains;
 using VaultGrid.Grains.Sessions;
 using VaultGrid.Relay;
 using VaultGrid.Silo.Gateways;
@@ -24,9 +22,4 @@ internal static class RelayComposition
     }
 
     public static void Use(WebApplication app) => app.UseVaultGridRelay();
-
-    private sealed class GrainGridProvider(IGrainFactory grains) : IVaultGridProvider
-    {
-        public IVaultGrid For(Caller caller) => GrainVaultGrid.For(grains, caller.ToString());
-    }
 }

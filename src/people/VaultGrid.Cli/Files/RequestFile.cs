@@ -2,6 +2,7 @@ using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Rights;
 
 namespace VaultGrid.Cli.Files;
 
@@ -70,6 +71,7 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
         ChangePolicyRequest change => PolicyNamed(change.NextPolicy),
         ChangeAdminsRequest change => PolicyNamed(change.NextPolicy),
         ChangeMembershipRequest change => new NamedDocument("membership record", change.Membership, utf8 => MembershipRecord.Parse(utf8).Then<Hash256>(record => record.Hash())),
+        ChangeRightsRequest change => new NamedDocument("rights document", change.Rights, utf8 => GridRights.Parse(utf8).Then<Hash256>(rights => rights.Hash())),
         BootstrapTrustRequest bootstrap => new NamedDocument("Trust", bootstrap.Trust, bytes => TrustBody.Parse(bytes, new CertificateCache()).Then<Hash256>(body => body.Hash)),
         SignRequest { Subject: SigningSubject.Document subject } => new NamedDocument("document", subject.Hash, bytes => Hash256.Sha256(bytes)),
         SignRequest or RetireNodeRequest or RestoreNodeRequest or ClearAlarmsRequest or RefreshKeyRequest or ReshareKeyRequest or RepairShareRequest or DeleteKeyRequest or BackupKeyRequest => null,

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using VaultGrid.Cli.Rights;
 using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Grids;
@@ -17,6 +18,7 @@ internal sealed class GridStatusCommand : LeafCommand
         return new Report(JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.GridStatus)!)
             .Field("engine", status.Engine)
             .Field("version", status.Version)
+            .Field("rights", RightsCommands.Words(status.Rights))
             .Table(["cluster", "nodes", "serving"], status.Clusters.Select(cluster => new[]
             {
                 cluster.Cluster.ToString(), cluster.Nodes.ToString(CultureInfo.InvariantCulture), cluster.Serving.ToString(CultureInfo.InvariantCulture),

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Keys;
 
@@ -7,7 +8,17 @@ internal sealed class KeyListCommand : LeafCommand
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
 
     public KeyListCommand()
-        : base("list", "List the keys of a cluster", "vaultgrid key list --cluster 1") => Options.Add(_cluster);
+        : base("list", "List the keys that you have rights on, of one cluster or of all", "vaultgrid key list --cluster 1")
+    {
+        _cluster.Required = false;
+        Options.Add(_cluster);
+    }
 
-    protected override async Task<Report> RunAsync(Invocation run) => KeyText.Report(await KeyText.AllAsync(run, run.Get(_cluster)));
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var clusters = run.IsGiven(_cluster) ? [run.Get(_cluster)] : (await run.Grid.GetGridAsync(run.Cancellation).OrEnd()).Clusters.Select(line => line.Cluster);
+        var keys = new List<KeyStatus>();
+        foreach (var cluster in clusters) keys.AddRange(await KeyText.AllAsync(run, cluster));
+        return KeyText.Report(keys);
+    }
 }

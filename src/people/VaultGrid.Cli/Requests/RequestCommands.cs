@@ -2,6 +2,7 @@ using System.CommandLine;
 using VaultGrid.Cli.Clusters;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Keys;
+using VaultGrid.Cli.Rights;
 using VaultGrid.Cli.Trusts;
 
 namespace VaultGrid.Cli.Requests;
@@ -22,7 +23,7 @@ internal static class RequestCommands
         new ChangePolicyCommand("change-policy", "vaultgrid request new change-policy treasury --cluster 1 --quorum 2 --admin admin-1.pem --admin admin-2.pem --purpose 'admin 3 left' --out policy.json"),
         new DeleteKeyCommand("delete-key", "vaultgrid request new delete-key treasury --cluster 1 --purpose 'moved to treasury-2' --out delete.json"),
         new BackupKeyCommand(), new KeyRestoreCommand("restore-key", "vaultgrid request new restore-key treasury.backup --node 1/1 --piece 1.piece --piece 2.piece --purpose 'all nodes were lost' --out restore.json"),
-        new ChangeAdminsCommand(), new ChangeMembershipCommand(),
+        new ChangeAdminsCommand(), new ChangeMembershipCommand(), new ChangeRightsCommand("change-rights", "vaultgrid request new change-rights"),
         new RetireNodeCommand("retire-node", "vaultgrid request new retire-node 1/3 --purpose 'hardware replaced' --out retire.json"),
         new RestoreNodeCommand("restore-node", "vaultgrid request new restore-node 1/3 --purpose 'restored from backup' --out restore.json"),
         new HsmReplaceCommand("vaultgrid request new repair-share"),

@@ -2,11 +2,13 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
+using VaultGrid.Cli.Rights;
 using VaultGrid.Cli.Threshold;
 using VaultGrid.Dealing;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
+using VaultGrid.Model.Rights;
 
 namespace VaultGrid.Cli.Requests;
 
@@ -127,6 +129,10 @@ internal static class RequestText
             case ChangeMembershipRequest change:
                 Add("replaces record", change.Replaces);
                 AddMembership(file.Document, Add);
+                break;
+            case ChangeRightsRequest change:
+                Add("replaces rights", change.Replaces);
+                RightsChange.Show(GridRights.Parse(file.Document).OrEnd(), Add);
                 break;
             case RetireNodeRequest retire:
                 Add("node", $"{retire.Cluster}/{retire.Node}");

@@ -4,7 +4,11 @@ namespace VaultGrid.Client;
 /// <param name="Engine">What runs the grains: <c>orleans</c>.</param>
 /// <param name="Version">The software version.</param>
 /// <param name="Clusters">Its clusters, in order.</param>
-public sealed record GridStatus(string Engine, string Version, IReadOnlyList<ClusterSummary> Clusters);
+public sealed record GridStatus(string Engine, string Version, IReadOnlyList<ClusterSummary> Clusters)
+{
+    /// <summary>As <see cref="RightsStatus.State"/>; null from a grid that knows no rights.</summary>
+    public string? Rights { get; init; }
+}
 
 /// <summary>A cluster in one line.</summary>
 /// <param name="Cluster">Its number.</param>

@@ -27,6 +27,7 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(CertificateRequest))]
 [JsonSerializable(typeof(NodeCertification))]
 [JsonSerializable(typeof(DeviceStatement))]
+[JsonSerializable(typeof(RightsStatus))]
 [JsonSerializable(typeof(AuthorityFile))]
 [JsonSerializable(typeof(AuthoritiesPublished))]
 [JsonSerializable(typeof(RequestSubmission))]

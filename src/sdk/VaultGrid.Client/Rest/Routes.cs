@@ -4,6 +4,7 @@ namespace VaultGrid.Client;
 internal static class Routes
 {
     public const string Grid = "v1/grid";
+    public const string Rights = "v1/rights";
     public const string Authorities = "v1/authorities";
     public const string Requests = "v1/requests";
     public const string Trusts = "v1/trusts";

@@ -99,6 +99,10 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
         _http.GetAsync(Routes.Grid, Answers.GridStatus, _forwarding, cancellationToken);
 
     /// <inheritdoc/>
+    public Task<Outcome<RightsStatus>> GetRightsAsync(CancellationToken cancellationToken) =>
+        _http.GetAsync(Routes.Rights, Answers.RightsStatus, _forwarding, cancellationToken);
+
+    /// <inheritdoc/>
     public Task<Outcome<ClusterStatus>> GetClusterAsync(ClusterId cluster, CancellationToken cancellationToken) =>
         _http.GetAsync(Routes.Cluster(cluster), Answers.ClusterStatus, _forwarding, cancellationToken);
 

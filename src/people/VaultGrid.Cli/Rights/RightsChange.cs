@@ -1,0 +1,47 @@
+using System.CommandLine;
+using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
+using VaultGrid.Model.Rights;
+
+namespace VaultGrid.Cli.Rights;
+
+/// <summary>Writes the request to replace a grid's rights and, beside it, their next document.</summary>
+internal sealed class RightsChange
+{
+    private readonly Option<string?> _admins = AdminsInForce.Option();
+
+    public RequestOptions Request { get; } = new();
+
+    public IEnumerable<Option> All => Request.All.Append(_admins);
+
+    /// <param name="run">The command's options.</param>
+    /// <param name="inForce">What is replaced.</param>
+    /// <param name="lines">All lines of the next document; who approves stays where they don't say it.</param>
+    public async Task<Report> WriteAsync(Invocation run, RightsStatus inForce, List<RightsLine> lines)
+    {
+        var cluster = RightsFile.Approving(inForce);
+        var next = GridRights.Create(inForce.Number + 1, lines.OfType<RightsLine.Administrators>().Any() ? lines : [.. lines, new RightsLine.Administrators(cluster)]).OrEnd();
+        var terms = await Request.ReadAsync(run);
+        var request = new ChangeRightsRequest
+        {
+            Id = terms.Id,
+            Cluster = cluster,
+            Policy = await AdminsInForce.HashAsync(run, _admins, cluster),
+            Revocations = terms.Revocations,
+            Expires = terms.Expires,
+            Purpose = terms.Purpose,
+            Rights = next.Hash(),
+            Replaces = inForce.Rights,
+        };
+        return Request.Write(run, request, next.ToUtf8());
+    }
+
+    /// <summary>A document as approvers see it.</summary>
+    public static void Show(GridRights rights, Action<string, object?> add)
+    {
+        add("document", $"number {rights.Number}: what it doesn't grant is denied");
+        foreach (var line in rights.Lines) add("rights", line);
+        var named = rights.Lines.OfType<RightsLine.Grant>().Select(grant => grant.Scope).OfType<RightsScope.OfCustomer>().Select(scope => scope.Customer);
+        foreach (var customer in named.Except(rights.Assignments.Select(assigned => assigned.Customer))) add("warning", $"no cluster is assigned to {customer}: rights on this customer give nothing");
+    }
+}

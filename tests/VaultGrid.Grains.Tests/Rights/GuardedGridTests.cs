@@ -1,0 +1,151 @@
+using System.Reflection;
+using VaultGrid.Relay.Tests.Grid;
+
+namespace VaultGrid.Grains.Tests;
+
+/// <summary>What callers of two customers get of one grid.</summary>
+public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : IClassFixture<GuardedGridTests.Customers>
+{
+    private static readonly ClusterId Acme = new(1), Nova = new(2);
+    private static readonly string[] Public = [nameof(IVaultGrid.GetGridAsync), nameof(IVaultGrid.GetRightsAsync), nameof(IVaultGrid.GetAuthoritiesAsync)];
+
+    private static CancellationToken Cancellation => VaultSite.Cancellation;
+
+    private VaultSite Site => customers.Site;
+
+    [Theory]
+    [InlineData("client/stranger", "")]
+    [InlineData("client/nova", "ListRequests List")]
+    [InlineData("client/see", "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode List Get GetEvidence GetCeremony FindKey GetHolders GetSessionKey")]
+    [InlineData("client/file", "GetWrapKey Submit Approve")]
+    [InlineData("client/execute", "Execute BackupKey Sign Evaluate Call Perform")]
+    [InlineData("client/audit", "StartKeyAudit GetKeyAudit AuditSign GetAuditLog ListAudit ProveAudit GetAuditHead")]
+    [InlineData("client/operate", "ProvisionNode CertifyNode Synchronise Backup Refresh Repair")]
+    [InlineData("client/archive", "GetTrust VerifyTrust GetChain StoreDomain GetDomain ListDomains GetSessionKey RetireDomain CallDomain VerifyDomain")]
+    [InlineData("operator/7", "FileTrust GetTrust ListTrusts SignTrust ApproveTrust SealTrust VerifyTrust GetChain NewHsmKey ListHsmKeys RetireHsm StartRewrap GetRewrap ListOperators RegisterOperator StoreDomain GetDomain ListDomains VerifyDomain")]
+    public async Task Of_all_calls_about_one_customers_things_a_right_opens_its_own(string caller, string open)
+    {
+        var (grid, passed) = (Site.As(caller), new List<string>());
+        (Type Face, object Door)[] doors = [(typeof(IVaultGrid), grid), (typeof(ISharedKeyGrid), grid.SharedKeys), (typeof(IClusterDoors), grid.Doors), (typeof(ITrustGrid), grid.Trusts)];
+        foreach (var (face, door) in doors)
+        {
+            // Sessions are tried where there are some.
+            foreach (var method in face.GetMethods().Where(method => !method.IsSpecialName && !Public.Contains(method.Name) && method.Name != nameof(IVaultGrid.GetSessionAsync)))
+            {
+                Refusal? refusal = (await (dynamic)method.Invoke(door, [.. method.GetParameters().Select(Argument)])!).Refusal;
+                if (refusal?.Detail.StartsWith("the grid's rights don't grant", StringComparison.Ordinal) is not true) passed.Add(method.Name[..^"Async".Length]);
+            }
+        }
+
+        Assert.Equal(open, string.Join(' ', passed));
+    }
+
+    [Fact]
+    public async Task A_desk_sees_and_uses_its_customers_clusters_alone()
+    {
+        var nova = Site.As("client/nova");
+        Assert.Equal([Nova], (await nova.GetGridAsync(Cancellation)).Value.Clusters.Select(line => line.Cluster));
+        Assert.Null((await nova.GetRightsAsync(Cancellation)).Value.Document);
+        Assert.Empty((await nova.SharedKeys.ListAsync(new SharedKeyQuery(), Cancellation)).Value.Items);
+        var own = Site.Admins.KeyPolicy();
+        var made = (await Site.ExecuteAsAsync("client/nova", Site.Admins.CreateKey(own, cluster: 2), own.ToUtf8())).EnsureDone();
+        var history = (await nova.ListRequestsAsync(new RequestQuery(), Cancellation)).Value.Items;
+        Assert.Contains(history, request => request.RequestId == made.RequestId);
+        Assert.All(history, request => Assert.Contains(Nova, request.Clusters ?? [request.Cluster]));
+
+        // Naming one's own cluster makes no other's key one's own, and one's own key gives no work to another's cluster.
+        Request[] foreign =
+        [
+            Site.SignRequest() with { Clusters = ClusterSet.Of(1, 2) },
+            Site.SignShared(customers.Shared.Key!.Value, customers.SharedPolicy) with { Cluster = Nova },
+            Site.Admins.Sign(made.Key!.Value, own) with { Clusters = ClusterSet.Of(1, 2) },
+        ];
+        foreach (var request in foreign) Assert.Equal(RefusalCode.CallerRefused, (await Site.ExecuteAsAsync("client/nova", request)).Code());
+    }
+
+    [Fact]
+    public async Task The_desk_of_the_approving_cluster_neither_reads_nor_files_everybodys_rights()
+    {
+        var change = (await Site.Grid.ListRequestsAsync(new RequestQuery(), Cancellation)).Value.Items.Single(request => request.Action == "change-rights");
+        Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/see").GetRequestAsync(change.RequestId, Cancellation)).Code());
+        var (request, document) = await Site.NextRightsAsync();
+        Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/file").SubmitAsync(Site.Approved(request, document).Submission, Cancellation)).Code());
+        Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/file").ExecuteApprovedAsync(Site.Approved(request, document).Submission, [], Cancellation)).Code());
+    }
+
+    [Fact]
+    public async Task Rights_on_one_key_tell_nothing_of_its_neighbours_not_even_in_a_mark()
+    {
+        var payouts = Site.As("client/payouts");
+        var keys = (await payouts.ListKeysAsync(Acme, new PageQuery { Limit = 1 }, Cancellation)).Value;
+        Assert.Equal(("treasury", "treasury"), (keys.Items.Single().KeyId.ToString(), keys.Next));
+        var cluster = (await payouts.GetClusterAsync(Acme, Cancellation)).Value;
+        Assert.Equal(1, cluster.Keys);
+        Assert.All(cluster.Nodes, node => Assert.Equal(Site.Key, node.Keys.Single().Key));
+
+        var signed = new List<RequestId>();
+        for (var n = 0; n < 5; n++)
+        {
+            signed.Insert(0, (await Site.ExecuteAsAsync(n % 2 == 0 ? "client/payouts" : "client/ops", Site.SignRequest(n))).EnsureDone().RequestId);
+            var other = Site.SignShared(customers.Shared.Key!.Value, customers.SharedPolicy);
+            Assert.Equal(RefusalCode.CallerRefused, (await Site.ExecuteAsAsync("client/payouts", other)).Code());
+            await Site.DoAsync(other);
+        }
+
+        var first = (await payouts.ListRequestsAsync(new RequestQuery { Limit = 3 }, Cancellation)).Value;
+        var second = (await payouts.ListRequestsAsync(new RequestQuery { Limit = 2, After = first.Next }, Cancellation)).Value;
+        Assert.Equal(signed, first.Items.Concat(second.Items).Select(request => request.RequestId));
+    }
+
+    [Fact]
+    public async Task A_key_of_several_clusters_is_used_by_a_right_in_one_of_them()
+    {
+        var signed = (await Site.ExecuteAsAsync("client/joint", Site.SignTogether(await Site.DealAsync(2, "joint")))).EnsureDone();
+        Assert.Null((await Site.As("client/joint").GetSessionAsync(signed.Session!.Value, Cancellation)).Refusal);
+        Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/payouts").GetSessionAsync(signed.Session.Value, Cancellation)).Code());
+    }
+
+    private object? Argument(ParameterInfo parameter)
+    {
+        var (submission, approvals) = customers.Filed;
+        object[] real =
+        [
+            Acme, new NodeId(Acme, 1), VaultSite.Treasury, DerivationPath.Master, Cancellation, submission, new ApprovedSubmission(submission.Request, approvals),
+            RequestDocument.Parse(submission.Request.Span).Value.Request.Id, (parameter.Name == "ceremony" ? customers.Shared.Ceremony : customers.Shared.Key)!.Value,
+        ];
+        return real.FirstOrDefault(parameter.ParameterType.IsInstanceOfType) ?? (parameter.ParameterType.IsAssignableTo(typeof(PageQuery))
+            ? Activator.CreateInstance(parameter.ParameterType)
+            : typeof(Filled).GetMethod(nameof(Filled.Of))!.MakeGenericMethod(parameter.ParameterType).Invoke(null, []));
+    }
+
+    /// <summary>Acme's cluster with three keys of its own, a shared one and a request; Nova's beside it.</summary>
+    public sealed class Customers : IAsyncLifetime
+    {
+        internal VaultSite Site { get; private set; } = null!;
+
+        internal RequestStatus Shared { get; private set; } = null!;
+
+        internal KeyPolicy SharedPolicy { get; private set; } = null!;
+
+        internal (RequestSubmission Submission, IReadOnlyList<RequestApproval> Approvals) Filed { get; private set; }
+
+        public async ValueTask InitializeAsync()
+        {
+            Site = await VaultSite.StartClustersAsync(2, 3);
+            await Site.MakeKeyAsync();
+            foreach (var policy in (KeyPolicy[])[Site.Admins.KeyPolicy("alpha"), Site.Admins.KeyPolicy("zeta")]) await Site.DoAsync(Site.Admins.CreateKey(policy), policy.ToUtf8());
+            (var generate, SharedPolicy) = Site.GenerateShared("shared", KeyKind.Ed25519, [.. Site.Enclaves.Take(3).Select(enclave => enclave.Node)]);
+            Shared = await Site.DoAsync(generate, SharedPolicy.ToUtf8());
+            Filed = Site.Approved(Site.SignRequest());
+            Assert.Null((await Site.Grid.SubmitAsync(Filed.Submission, Cancellation)).Refusal);
+            await Site.ChangeRightsAsync(
+            [
+                "assign cluster 1 to acme", "assign cluster 2 to nova", "grant desk to client/nova on customer nova", "grant requester to client/payouts on key 1/treasury",
+                "grant requester to client/joint on key 2/joint", "grant execute to client/archive on domains", "grant operator to operator/* on trusts",
+                .. "see file execute audit operate".Split(' ').Select(right => $"grant {right} to client/{right} on customer acme"),
+            ]);
+        }
+
+        public ValueTask DisposeAsync() => Site.DisposeAsync();
+    }
+}
