@@ -56,6 +56,63 @@ public sealed class CeremonyTurnTests
     }
 
     [Fact]
+    public async Task Members_that_were_restarted_between_two_calls_are_brought_everything_again()
+    {
+        var lost = new LostMessages();
+        await using var site = await VaultSite.StartClustersAsync(1, 4, lost.Attach, Impatient[1], ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:00.500"));
+        var refresh = site.RefreshShared(await site.VersionAsync((await site.MakeSharedAsync("forgetful")).Key));
+
+        // As if they had forgotten the votes. Nobody has a call for who waits for votes, so none fails.
+        lost.Loses = (_, message) => message.Kind == CeremonyMessageKind.Vote;
+        await VaultSite.UntilAsync("all have sealed their shares", async () => (await site.ExecuteAsync(refresh)).Refusal!.Detail.Contains("4 voting", StringComparison.Ordinal));
+        Assert.NotNull((await site.ExecuteAsync(refresh)).Refusal);
+        lost.Loses = null;
+        foreach (var enclave in site.Enclaves)
+        {
+            await enclave.KillAsync();
+            await enclave.StartAsync();
+        }
+
+        _ = await site.DoAsync(refresh);
+    }
+
+    [Fact]
+    public async Task A_former_holder_that_is_away_when_a_resharing_to_it_begins_takes_part_once_it_is_back()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 5, null, Impatient[1], ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:00.500"));
+        var (key, _) = await site.MakeSharedAsync("returning");
+        _ = await site.DoAsync(site.ReshareShared(await site.VersionAsync(key), [.. Enumerable.Range(2, 4).Select(LeavingTests.Node)]));
+        await site.Grains.GetGrain<ISharedKeyGrain>(key.ToString()).TendAsync(Cancellation);
+        _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
+
+        await Task.WhenAll(site.Enclave("1/1").KillAsync(), site.Enclave("1/2").KillAsync());
+        var back = site.ReshareShared(await site.VersionAsync(key), [.. Enumerable.Range(1, 4).Select(LeavingTests.Node)]);
+        Assert.Equal(RefusalCode.GridUnavailable, (await site.ExecuteAsync(back)).Code());
+        await site.Enclave("1/1").StartAsync();
+        _ = await site.DoAsync(back);
+    }
+
+    [Fact]
+    public async Task A_member_that_was_away_ends_a_refresh_although_the_silo_died_and_a_dealer_says_nothing_again()
+    {
+        var lost = new LostMessages();
+        await using var site = await VaultSite.StartClustersAsync(1, 4, lost.Attach, Impatient[1], ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:00.500"));
+        var (key, policy) = await site.MakeSharedAsync("deserted");
+        var refresh = site.RefreshShared(await site.VersionAsync(key));
+        await site.Enclave("1/4").KillAsync();
+        lost.Loses = (_, message) => message.Kind == CeremonyMessageKind.Vote;
+        await VaultSite.UntilAsync("three have sealed their shares", async () => (await site.ExecuteAsync(refresh)).Refusal!.Detail.Contains("3 voting", StringComparison.Ordinal));
+
+        await site.StopSiloAsync();
+        await site.Enclave("1/2").KillAsync();
+        await site.Enclave("1/4").StartAsync();
+        lost.Loses = (_, message) => message is { Kind: CeremonyMessageKind.Vote, From: 1 };
+        await site.StartSiloAsync();
+        _ = await site.DoAsync(refresh);
+        _ = await site.DoAsync(site.SignShared(key, policy));
+    }
+
+    [Fact]
     public async Task A_refresh_goes_on_after_the_silo_and_all_members_were_restarted_at_once()
     {
         var lost = new LostMessages();

@@ -65,8 +65,8 @@ public sealed class LeavingTests
         var first = await site.VersionAsync(key);
         lost.Loses = (_, message) => message.Kind == CeremonyMessageKind.Vote;
         var reshare = site.ReshareShared(first, Node(3), Node(4), Node(5), Node(6));
-        await VaultSite.UntilAsync("they vote", async () => (await site.ExecuteAsync(reshare)).Code() == RefusalCode.GridUnavailable);
-        Assert.Null((await site.AskAsync(Node(6), new BindingCeremonyCall(key, null))).Refusal);
+        await VaultSite.UntilAsync("they vote", async () =>
+            (await site.ExecuteAsync(reshare)).Code() == RefusalCode.GridUnavailable && (await site.AskAsync(Node(6), new BindingCeremonyCall(key, null))).Refusal is null);
 
         _ = await site.DoAsync(site.DeleteShared(key, policy));
         await VaultSite.UntilAsync("all have deleted the key", async () => (await Task.WhenAll(Enumerable.Range(1, 6).Select(index => StateAsync(site, key, index)))).All(state => state == ShareState.Deleted));

@@ -30,13 +30,29 @@ public sealed class ProposalTests
         Assert.Equal(Everybody, Proposed(proposals, members));
     }
 
+    [Fact]
+    public void A_member_that_has_sealed_its_share_is_not_left_alone_with_it()
+    {
+        // It had heard all four acknowledge all four dealings. Now a liar says that it holds three.
+        var post = new CeremonyPost(_plan);
+        foreach (var place in Everybody) _ = post.Take(place, [Acknowledgement(place, place == 3 ? 3 : 4)]);
+        CeremonyMember[] members = [.. Everybody.Select(place => new CeremonyMember(place, _plan.Members[place].Node) { IsOpen = true, Stage = CeremonyStage.Acknowledging })];
+        members[0].Stage = CeremonyStage.Voting;
+        var proposals = new CeremonyProposals(_plan, 1, post, ProposedDealers.None);
+        Assert.Equal(Everybody, Proposed(proposals, members));
+
+        // However long the other two honest ones are away.
+        members[1].IsOpen = members[2].IsOpen = false;
+        for (var again = 0; again < 50; again++) Assert.Equal(Everybody, Proposed(proposals, members));
+    }
+
     private static IReadOnlyList<byte> Proposed(CeremonyProposals proposals, CeremonyMember[] members)
     {
         proposals.Consider(members);
         return proposals.For(CeremonyStage.Acknowledging).Dealers;
     }
 
-    // Of all four dealings, by their numbers.
-    private static CeremonyMessage Acknowledgement(byte from) =>
-        new(CeremonyMessageKind.Acknowledgement, from, CeremonyMessage.All, (byte[])[(byte)(from + 1), 4, .. Everybody.SelectMany(dealer => (byte[])[(byte)(dealer + 1), .. Hash256.Sha256([dealer]).ToArray()])]);
+    // Of the first so many dealings, by their numbers.
+    private static CeremonyMessage Acknowledgement(byte from, int dealings = 4) =>
+        new(CeremonyMessageKind.Acknowledgement, from, CeremonyMessage.All, (byte[])[(byte)(from + 1), (byte)dealings, .. Everybody.Take(dealings).SelectMany(dealer => (byte[])[(byte)(dealer + 1), .. Hash256.Sha256([dealer]).ToArray()])]);
 }

@@ -40,6 +40,31 @@ public sealed class OneVoteTests
     }
 
     [Fact]
+    public void Acknowledgements_that_are_brought_again_and_again_leave_room_for_later_ones()
+    {
+        PartyIndex[] three = [new(1), new(2), new(3)];
+        var members = three.ToDictionary(party => party, party => DealingMember.Start(_ceremony, party, party, _old[party], _keys.Of(party)));
+        var pairs = three.SelectMany(from => three.Where(to => to != from), (from, to) => (From: from, To: to)).ToList();
+        void Bring(DealingProposal proposal)
+        {
+            foreach (var (from, to) in pairs)
+            {
+                foreach (var said in members[from].Said) members[to].Receive(from, said.Kind, said.Body);
+            }
+
+            foreach (var member in members.Values) member.Advance(proposal);
+        }
+
+        // Each holds its own share alone for a long while.
+        for (var again = 0; again < 8; again++) Bring(new DealingProposal.Acknowledge());
+        foreach (var (from, to) in pairs) members[to].ReceiveShare(from, members[from].ShareFor(to));
+        Bring(new DealingProposal.Acknowledge());
+        Bring(new DealingProposal.Version(three));
+        Assert.All(members.Values, member => Assert.NotNull(member.Result));
+        foreach (var member in members.Values) member.Dispose();
+    }
+
+    [Fact]
     public void Two_transcripts_can_not_both_be_certified()
     {
         // f = 1 votes for both, the three honest once each: whichever way they split, at most one reaches three votes.

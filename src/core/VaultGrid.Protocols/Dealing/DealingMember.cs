@@ -131,7 +131,7 @@ public sealed partial class DealingMember : IDisposable
                 else AddDealing(dealing);
                 break;
             case DealingOutputKind.Acknowledgement when Acknowledgement.Parse(body).Is(out var ack, out _) && ack.From == from:
-                if (_acknowledgements.Count(known => known.From == ack.From) < _ceremony.Dealers.Parameters.Parties && ack.IsSigned(_ceremony)) _acknowledgements.Add(ack);
+                AddAcknowledgement(ack);
                 break;
             case DealingOutputKind.Complaint when SignedMessage.Parse(body).Is(out var complaint, out _) && complaint.From == from:
                 if (_revealed is { } dealer && dealer.Open(complaint, _signer).Is(out var opened, out _)) Say(DealingOutputKind.Opening, opened.ToBytes());
@@ -374,29 +374,5 @@ public sealed partial class DealingMember : IDisposable
                 if (!_receiver.TakeShare(dealer, share) && _complained.Add(dealer)) Say(DealingOutputKind.Complaint, _receiver.Complain(dealer, _signer).ToBytes());
             }
         }
-    }
-
-    private void Acknowledge(bool afterDeadline)
-    {
-        var held = _receiver!.Holding.Count;
-
-        // After the first time at once: what it says it holds is what it holds.
-        if (Result is not null || held <= _acknowledged || !_receiver.HaveEnoughDealt || (!afterDeadline && _acknowledged == 0 && !Expected.All(_receiver.Holds))) return;
-        _acknowledged = held;
-        if (_progress == DealingProgress.None) _progress = DealingProgress.Gathered;
-        var acknowledgement = _receiver.Acknowledge(_signer);
-        _acknowledgements.Add(acknowledgement);
-        Say(DealingOutputKind.Acknowledgement, acknowledgement.ToBytes());
-    }
-
-    private void Conclude(DealingProposal? proposal)
-    {
-        if (Result is not null) return;
-        var all = Expected;
-        var everybody = _ceremony.Receivers.Parameters.Parties;
-        var dealers = all.All(dealer => _receiver!.IsAcknowledged(dealer, _acknowledgements, everybody)) ? all : (proposal as DealingProposal.Version)?.Dealers;
-        if (dealers is null) return;
-        if (_receiver!.Conclude(dealers, _acknowledgements).Is(out var share, out var fault)) (Result, Starved, _progress) = (share, null, DealingProgress.Decided);
-        else if (proposal is DealingProposal.Version) Starved = fault is ProtocolFault.Missing && _receiver.Agree(dealers, _acknowledgements).Is(out var key, out _) ? key : null;
     }
 }

@@ -15,6 +15,16 @@ internal sealed partial class CeremonyCourier
     private Task _helping = Task.CompletedTask;
     private int _helped;
 
+    private void Recall(CeremonyMinutes minutes)
+    {
+        foreach (var said in minutes.Keys)
+        {
+            if (SessionKeyStatement.Parse(said.Statement.Span, said.Signature).Is(out var key, out _) && Members.FirstOrDefault(member => member.Node == key.Node) is { } member) Know(member, said);
+        }
+
+        foreach (var message in minutes.Messages) _ = _post.Take(message.From, [message]);
+    }
+
     // Members that rest are tried again, and those that wait are told whom to go on without.
     private void Propose(CancellationToken cancellationToken)
     {
@@ -82,9 +92,10 @@ internal sealed partial class CeremonyCourier
 
     private async Task RepairAsync(CeremonyMember starved, List<CeremonyMember> voters, CancellationToken cancellationToken)
     {
-        var blamed = Blames.ToReports().Select(blame => blame.Node).ToHashSet();
+        // Whoever was blamed helps last, every other time: an honest member is blamed for having been away, and a liar may never be.
+        var (turn, isWary) = (_helped / 2 % voters.Count, _helped++ % 2 == 0);
+        var blamed = Blames.ToReports().Where(_ => isWary).Select(blame => blame.Node).ToHashSet();
         byte[] order = [.. plan.Receivers];
-        var turn = _helped++ % voters.Count;
         var helpers = voters.Skip(turn).Concat(voters.Take(turn)).OrderBy(member => blamed.Contains(member.Node)).Take(plan.Faulty + 1)
             .OrderBy(member => Array.IndexOf(order, member.Place)).ToList();
         var repair = plan with

@@ -45,6 +45,9 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
     /// <summary>Writes down what is proposed, before anybody hears of it.</summary>
     public Func<ProposedDealers, Task>? Remember { get; init; }
 
+    /// <summary>Has members brought up to the version in force: one that was away may refuse for want of it, or of its share.</summary>
+    public Func<Task>? CatchUp { get; init; }
+
     /// <summary>Who was blamed.</summary>
     public Blames Blames { get; } = new();
 
@@ -117,6 +120,7 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
 
         // Of a plan that isn't new another courier may have opened the parts, before members lost their session keys.
         foreach (var member in Members) (member.WasOpened, member.MayHaveVoted) = (!_isNew, !Proposed.Version.IsEmpty);
+        Recall(CeremonyMinutes.Of(Proposed.Minutes.Span));
         await LearnKeysAsync(anew: !areKeysFresh, cancellationToken);
         var quiet = false;
         while (!cancellationToken.IsCancellationRequested)
@@ -130,8 +134,9 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
             quiet = await BecomesQuietAsync(cancellationToken);
             if (!quiet) continue;
             await LearnKeysAsync(anew: true, cancellationToken);
+            if (CatchUp is not null && Members.Any(member => member.Refusal?.Code is RefusalCode.StateConflict or RefusalCode.KeyUnknown)) await CatchUp();
             Propose(cancellationToken);
-            if (_proposals is not null && Remember is not null) await Remember(_proposals.Now);
+            if (_proposals is not null && Remember is not null) await Remember(_proposals.Now with { Minutes = new CeremonyMinutes([.. _keys.Values], _post.Public).ToBytes() });
             if (IsRepair && ++_quiet > RepairPatience) return false;
         }
 
@@ -280,5 +285,8 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
         if (!isNew && PublicBytes.Equal(known!.Statement.Span, statement.Statement.Span)) return;
         _keys[member.Node] = statement;
         _directory.Add(statement);
+
+        // It was restarted, perhaps between two calls of which none failed, and has forgotten what it had not written down.
+        if (!isNew && !member.IsDone) (member.Brought, member.Answered, member.Told) = (0, 0, 0);
     }
 }

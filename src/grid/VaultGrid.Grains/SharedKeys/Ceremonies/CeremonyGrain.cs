@@ -178,6 +178,7 @@ internal sealed partial class CeremonyGrain(
         var courier = _courier = new CeremonyCourier(desk, GrainFactory, plan, opening, DealersFaulty(plan, state.Document))
         {
             Proposed = state.Proposed ?? ProposedDealers.None,
+            CatchUp = plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare ? () => CatchUpAsync(order) : null,
             Remember = proposed => kept.WriteAsync(known => proposed.IsSame(known.Proposed ?? ProposedDealers.None) ? known : known with { Proposed = proposed }, CancellationToken.None),
         };
         if (plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare && await OtherInTurnAsync(order) is { } other)
@@ -206,6 +207,13 @@ internal sealed partial class CeremonyGrain(
         var named = order.Request.IsEmpty ? order with { Plan = kept.State.Plan } : order;
         var turn = (await GrainFactory.GetGrain<ISharedKeyGrain>(order.Key!.Value.ToString()).TakeTurnAsync(named, _stopping.Token)).Value;
         return turn is null || PublicBytes.Equal(turn.Request.Span, order.Request.Span) ? null : turn;
+    }
+
+    // Holders are tended; whoever held a share once and is to hold one again is told with the turn.
+    private async Task CatchUpAsync(CeremonyOrder order)
+    {
+        GrainFactory.GetGrain<ISharedKeyGrain>(order.Key!.Value.ToString()).TendAsync(CancellationToken.None).Ignore();
+        _ = await OtherInTurnAsync(order);
     }
 
     // A resharing's old holders have an f of their own: it stands in the version that new holders are brought.

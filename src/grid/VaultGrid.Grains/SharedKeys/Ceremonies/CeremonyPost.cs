@@ -16,6 +16,10 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
     /// <summary>How many messages there are.</summary>
     public int Count => _messages.Count;
 
+    /// <summary>What was said to all, of each member and kind no more than an honest one has to say.</summary>
+    public IReadOnlyList<CeremonyMessage> Public =>
+        [.. _messages.Where(message => message.To == CeremonyMessage.All).GroupBy(message => (message.Kind, message.From)).SelectMany(said => said.Take(plan.Members.Count))];
+
     /// <summary>Takes what a member said.</summary>
     /// <returns>Whether any of it is new, and whether any was dropped: what it says in another's name, or to one member where it is for all.</returns>
     public (bool IsNew, bool IsWrong) Take(byte from, IReadOnlyList<CeremonyMessage> messages)

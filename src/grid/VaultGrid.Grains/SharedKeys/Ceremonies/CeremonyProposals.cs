@@ -64,6 +64,9 @@ internal sealed class CeremonyProposals(CeremonyPlan plan, int dealersFaulty, Ce
         var receivers = plan.Receivers.Select(place => members[place]).ToList();
         var voters = receivers.Count(member => member.Stage >= CeremonyStage.Voting);
         var unsure = receivers.Count(member => !(member.Stage >= CeremonyStage.Voting) && member.MayHaveVoted);
+
+        // While too few are there to end it nothing shows that what was proposed is no good.
+        if (_version.Count > 0 && voters + unsure > 0 && receivers.Count(member => member.IsOpen) < DealerChoice.QuorumOf(receivers.Count, plan.Faulty)) return;
         if (_version.Count > 0 && (voters > plan.Faulty || (voters + unsure > 0 && ++_versionTries < Patience))) return;
         if (_version.Count > 0) _turn = post.Count == _heard ? _turn + 1 : 0;
         (_heard, _versionTries) = (post.Count, 0);
@@ -71,8 +74,21 @@ internal sealed class CeremonyProposals(CeremonyPlan plan, int dealersFaulty, Ce
         // An acknowledgement that more members were brought and still wait for than can lie is not signed by its sender.
         var all = post.Acknowledged();
         var good = all.Where(said => members.Count(member => LacksAcknowledgement(member, said.Key, all)) <= plan.Faulty).ToDictionary();
+        if (_version.Count == 0 && voters > 0 && Unasked(good) is { } everybody)
+        {
+            _version = everybody;
+            return;
+        }
+
         var minimum = DealerChoice.MinimumOf(plan.Dealers.Count, dealersFaulty);
         _version = DealerChoice.Of(plan, good, minimum, _turn) is { Count: > 0 } chosen ? chosen : DealerChoice.Of(plan, all, minimum, _turn);
+    }
+
+    // Whoever has sealed a share before anything was proposed has taken all dealings, and every honest receiver has acknowledged them: whatever a liar acknowledges by now.
+    private IReadOnlyList<byte>? Unasked(Dictionary<byte, IReadOnlySet<byte>> acknowledged)
+    {
+        var dealers = _list.Length > 0 ? _list : plan.Dealers;
+        return acknowledged.Count(said => !said.Value.IsSupersetOf(dealers)) <= plan.Faulty ? dealers : null;
     }
 
     // Whoever holds the other's dealing, or can't, waits for its acknowledgement alone.

@@ -9,6 +9,9 @@ internal sealed record ProposedDealers([property: Id(0)] ReadOnlyMemory<byte> Li
     /// <summary>Nothing was proposed.</summary>
     public static readonly ProposedDealers None = new(default, default);
 
+    /// <summary>What had been said to all by then (<see cref="CeremonyMinutes"/>).</summary>
+    [Id(2)] public ReadOnlyMemory<byte> Minutes { get; init; }
+
     /// <summary>True where both are the same.</summary>
-    public bool IsSame(ProposedDealers other) => List.Span.SequenceEqual(other.List.Span) && Version.Span.SequenceEqual(other.Version.Span);
+    public bool IsSame(ProposedDealers other) => List.Span.SequenceEqual(other.List.Span) && Version.Span.SequenceEqual(other.Version.Span) && Minutes.Span.SequenceEqual(other.Minutes.Span);
 }
