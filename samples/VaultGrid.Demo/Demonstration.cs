@@ -19,7 +19,13 @@ internal static class Demonstration
             var transaction = Stage.Must(TransactionJson.Parse(await File.ReadAllBytesAsync(transactionFile.FullName, cancellationToken)), $"{transactionFile}").Transaction;
             narrator.Say($"VaultGrid: {Clusters} clusters of {Nodes} vault nodes on this machine, and {SmallClusters} of one; each node an enclave process of its own");
             narrator.Act("Certificates: a Root CA, the CAs under it, three administrators of whom two must approve");
-            var options = new LocalGridOptions { Clusters = Clusters, Nodes = Nodes, SmallClusters = SmallClusters, Quorum = Stage.Quorum, Progress = narrator, Between = (node, socket) => node == SharedKeyAct.Liar ? socket + ".d" : socket };
+            var options = new LocalGridOptions
+            {
+                Clusters = Clusters, Nodes = Nodes, SmallClusters = SmallClusters, Quorum = Stage.Quorum, Progress = narrator, Between = (node, socket) => node == SharedKeyAct.Liar ? socket + ".d" : socket,
+
+                // No network lies between these nodes: one that says nothing for so long is dead.
+                Settings = new Dictionary<string, string> { ["VaultGrid:Grains:SharedKeys:CeremonyPatience"] = "00:00:00.300" },
+            };
             await using var grid = LocalVaultGrid.Prepare(options, TimeProvider.System);
             narrator.Done($"{grid.Ceremony.Trusted().Authorities.Length} CAs, each with its revocation list; keys encrypted on disk");
 

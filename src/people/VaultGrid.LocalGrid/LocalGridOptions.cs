@@ -63,6 +63,10 @@ public sealed record LocalGridOptions
     /// <value>No.</value>
     public bool OneCallerForMany { get; init; }
 
+    /// <summary>Further settings of every silo, such as <c>VaultGrid:Grains:CheckEvery</c>.</summary>
+    /// <value>None.</value>
+    public IReadOnlyDictionary<string, string> Settings { get; init; } = new Dictionary<string, string>();
+
     /// <summary>How long any single step may take before the grid is given up.</summary>
     /// <value>60 seconds.</value>
     public TimeSpan StepTimeout { get; init; } = TimeSpan.FromSeconds(60);

@@ -160,6 +160,7 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
         AtomicFile.CreateDirectory(directory);
         var file = Path.Combine(directory, $"{name}.json");
         AtomicFile.Write(file, configuration);
-        return new LocalProcess(name, LocalProgram.Find(program), ["run", "--config", file], Path.Combine(directory, $"{name}.log"));
+        var settings = _options.Settings.ToDictionary(setting => setting.Key.Replace(":", "__", StringComparison.Ordinal), setting => setting.Value);
+        return new LocalProcess(name, LocalProgram.Find(program), ["run", "--config", file], Path.Combine(directory, $"{name}.log"), settings);
     }
 }

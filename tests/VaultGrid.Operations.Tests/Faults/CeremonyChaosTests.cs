@@ -12,14 +12,20 @@ namespace VaultGrid.Operations.Tests.Faults;
 /// </summary>
 public sealed class CeremonyChaosTests(ITestOutputHelper output)
 {
-    private const int UsualRounds = 2;
+    private const int UsualRounds = 20;
     private const int MostQuestionsBeforeAFault = 60;
 
-    // Of the kinds of faults.
-    private const int FirstWithDatabase = 4;
+    // Four times as long as these ceremonies wait before they go on without a member.
+    private const int LongestOutageMilliseconds = 800;
+
+    // Shuffled and dealt round by round, so that an ordinary run meets each kind. Enclaves have the shares, and are back in a moment; a silo takes seconds.
+    private static readonly Fault[] Faults =
+        [.. Enumerable.Repeat(Fault.Enclave, 10), .. Enumerable.Repeat(Fault.TwoEnclaves, 6), Fault.Silo, Fault.Silos, Fault.Database, Fault.Everything];
 
     private static readonly NodeId Liar = NodeId.Parse("1/2");
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+
+    private enum Fault { Enclave, TwoEnclaves, Silo, Silos, Database, Everything }
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -36,6 +42,7 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
         var options = new LocalGridOptions
         {
             Nodes = 5, Silos = 2, Database = await database.CreateDatabaseAsync("grid"), StepTimeout = TimeSpan.FromMinutes(2), Between = (node, socket) => node == Liar ? socket + ".d" : socket,
+            Settings = new Dictionary<string, string> { ["VaultGrid:Grains:SharedKeys:CeremonyPatience"] = "00:00:00.200" },
         };
         await using var grid = LocalVaultGrid.Prepare(options, TimeProvider.System);
         await using var door = new LyingDoor(grid.Node(Liar).Door, grid.Node(Liar).Socket);
@@ -49,19 +56,21 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
         ];
 
         door.Lie();
-        var started = Stopwatch.GetTimestamp();
+        var (faults, started) = (Faults.ToArray(), Stopwatch.GetTimestamp());
         for (var round = 0; round < rounds; round++)
         {
+            if (round % faults.Length == 0) random.Shuffle(faults);
             RequestDocument[] requests = [.. keys.Select(key => Next(grid, key, random))];
             var running = requests.Select(request => ExecuteAsync(grid, request)).ToList();
             for (var questions = random.Next(MostQuestionsBeforeAFault); questions > 0; questions--) _ = await grid.Client.SharedKeys.GetCeremonyAsync(requests[0].Hash, Token);
-            var kind = random.Next(6);
+            var kind = faults[round % faults.Length];
             await KillAsync(grid, database, kind, random.Next(grid.Nodes.Count), random.Next(grid.Silos.Count));
-            await Task.WhenAll(running);
+            await Task.WhenAny(Task.WhenAll(running), Task.Delay(random.Next(LongestOutageMilliseconds), Token));
 
-            if (kind >= FirstWithDatabase) await database.StartAgainAsync();
+            if (kind is Fault.Database or Fault.Everything) await database.StartAgainAsync();
             await Task.WhenAll(grid.Nodes.Select(node => grid.RestartAsync(node.Id, Token)));
             await grid.StartSiloAsync(Token);
+            await Task.WhenAll(running);
             for (var i = 0; i < keys.Length; i++)
             {
                 await UntilAsync($"round {round}: {requests[i].Request.Purpose}", async () => (await ExecuteAsync(grid, requests[i])).Refusal);
@@ -69,6 +78,8 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
                 Assert.Equal((uint)round + 2, keys[i].Certified.Version.Number);
                 _ = await grid.SharedKeys.SignAsync(keys[i], "in between"u8.ToArray(), Token);
             }
+
+            output.WriteLine($"round {round}, {kind}: {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s");
         }
 #pragma warning restore CA5394
 
@@ -108,13 +119,13 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
 
     private static Task<Outcome<RequestStatus>> ExecuteAsync(LocalVaultGrid grid, RequestDocument request) => grid.Requests.ExecuteAsync(request, null, grid.Requests.Approve(request, 2), Token);
 
-    private static Task KillAsync(LocalVaultGrid grid, PostgresServer database, int kind, int node, int silo) => kind switch
+    private static Task KillAsync(LocalVaultGrid grid, PostgresServer database, Fault kind, int node, int silo) => kind switch
     {
-        0 => grid.Nodes[node].Process.KillAsync(),
-        1 => Task.WhenAll(grid.Nodes[node].Process.KillAsync(), grid.Nodes[(node + 1) % grid.Nodes.Count].Process.KillAsync()),
-        2 => grid.Silos[silo].KillAsync(),
-        3 => Task.WhenAll(grid.Silos.Select(each => each.KillAsync())),
-        FirstWithDatabase => database.CrashAsync(),
+        Fault.Enclave => grid.Nodes[node].Process.KillAsync(),
+        Fault.TwoEnclaves => Task.WhenAll(grid.Nodes[node].Process.KillAsync(), grid.Nodes[(node + 1) % grid.Nodes.Count].Process.KillAsync()),
+        Fault.Silo => grid.Silos[silo].KillAsync(),
+        Fault.Silos => Task.WhenAll(grid.Silos.Select(each => each.KillAsync())),
+        Fault.Database => database.CrashAsync(),
         _ => Task.WhenAll([database.CrashAsync(), .. grid.Silos.Select(each => each.KillAsync()), .. grid.Nodes.Select(each => each.Process.KillAsync())]),
     };
 
@@ -123,6 +134,9 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
     {
         var started = Stopwatch.GetTimestamp();
         while (await isMissing() is { } missing)
+        {
             Assert.True(missing.Code.IsRetriable() && Stopwatch.GetElapsedTime(started) < Patience, $"{what}: {missing}");
+            await Task.Delay(TimeSpan.FromMilliseconds(50), Token);
+        }
     }
 }
