@@ -6,7 +6,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT := 1
 export DOTNET_NOLOGO := 1
 export CONFIGURATION
 
-.PHONY: help build demo test chaos silos fuzz mutate bench up install packages clean setup
+.PHONY: help build programs demo test chaos silos fuzz mutate bench up install packages clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -18,12 +18,16 @@ setup:
 build: setup ## build everything; launchers land in bin/
 	@eng/build
 
-demo: build ## three clusters of three nodes: certify, make a key, refuse, sign (TX=file for your own transaction)
+programs: setup
+	@eng/build eng/programs.slnf
+
+demo: programs ## three clusters of three nodes: certify, make a key, refuse, sign (TX=file for your own transaction)
 	@bin/vaultgrid-demo --transaction "$(TX)"
 
 test: ## run every test; SOAK=1 makes the long ones long
 	@eng/setup test
 	@eng/build
+	@eng/precompile
 	@eng/test
 
 ROUNDS ?= 200
@@ -32,6 +36,7 @@ HOURS ?= 1
 chaos: ## kill enclaves, silo, everything under load, ROUNDS times (200)
 	@eng/setup test
 	@eng/build
+	@eng/precompile
 	@VAULTGRID_CHAOS_ROUNDS=$(ROUNDS) eng/only VaultGrid.Operations.Tests -class '*ChaosTests'
 
 silos: ## kill, add and replace silos under load, into a version with other messages
@@ -53,7 +58,7 @@ bench: build ## measure against raw cryptography; results land in benchmarks/res
 
 ADAPTER ?= software
 
-up: build ## a development grid that stays up until Ctrl-C (ADAPTER=pkcs11|tpm: on SoftHSM2 or swtpm)
+up: programs ## a development grid that stays up until Ctrl-C (ADAPTER=pkcs11|tpm: on SoftHSM2 or swtpm)
 	@bin/vaultgrid grid up --adapter $(ADAPTER)
 
 PREFIX ?= /usr/local

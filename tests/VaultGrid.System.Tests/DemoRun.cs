@@ -21,8 +21,8 @@ public sealed class DemoRun : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         Result = await Command.RunAsync(
-            Repository.PathOf("bin", "vaultgrid-demo"),
-            ["--transaction", Repository.PathOf("samples", "ethereum-transfer.json"), "--out", Report]);
+            "env",
+            ["VAULTGRID_BIN=", Repository.PathOf("bin", "vaultgrid-demo"), "--transaction", Repository.PathOf("samples", "ethereum-transfer.json"), "--out", Report]);
         Assert.True(Result.ExitCode == 0, $"the demo ended with {Result.ExitCode}:\n{Result.Output}\n{Result.Error}");
         Root = JsonDocument.Parse(await File.ReadAllBytesAsync(Report)).RootElement;
     }

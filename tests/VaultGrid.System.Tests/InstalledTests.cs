@@ -84,7 +84,8 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
 
         public async Task MakeAsync(params string[] arguments)
         {
-            var made = await Command.RunAsync("make", arguments, _folder);
+            // The build of these tests has analysed the same code.
+            var made = await Command.RunAsync("make", [.. arguments, "RunAnalyzers=false"], _folder);
             Assert.True(made.ExitCode == 0, made.Output + made.Error);
         }
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
+using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Grains.Tests;
 
@@ -62,7 +63,7 @@ internal sealed class EnclaveProcess : IAsyncDisposable
     public async Task StartAsync()
     {
         var start = new ProcessStartInfo(
-            RecordsNonces ? Programs.PathOf("VaultGrid.WitnessedEnclave", "vaultgrid-witnessed-enclave") : Programs.PathOf("VaultGrid.Enclave", "vaultgrid-enclave"),
+            RecordsNonces ? Programs.PathOf("VaultGrid.WitnessedEnclave", "vaultgrid-witnessed-enclave") : LocalProgram.Find(LocalProgram.Enclave),
             [.. RecordsNonces ? [Nonces] : (string[])[], "run", "--store", Path.Combine(_directory, "store"), "--socket", Socket, "--sealing-key-file", Path.Combine(_directory, "key"), .. Witnesses ? (string[])[] : ["--without-witnesses"]])
         {
             RedirectStandardOutput = true,

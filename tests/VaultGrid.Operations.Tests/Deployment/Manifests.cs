@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 
 namespace VaultGrid.Operations.Tests.Deployment;
@@ -7,12 +8,13 @@ internal static class Manifests
 {
     private static readonly string Folder = Repository.PathOf("tests", "kubernetes");
     private static readonly Lazy<Task> Installed = new(InstallAsync);
+    private static readonly ConcurrentDictionary<string, Task<(int Code, string Output, string Error)>> Checked = new(StringComparer.Ordinal);
 
     /// <summary>Renders and checks a folder; what doesn't fit is in the second part.</summary>
     public static async Task<(IReadOnlyList<JsonObject> Objects, string Problems)> RenderAsync(string path)
     {
         await Installed.Value;
-        var (code, output, error) = await Tool.RunAsync("node", ["check.mjs", path], Folder);
+        var (code, output, error) = await Checked.GetOrAdd(path, _ => Tool.RunAsync("node", ["check.mjs", path], Folder));
         return code == 0 ? ([.. JsonNode.Parse(output)!.AsArray().Select(item => item!.AsObject())], "") : ([], error);
     }
 

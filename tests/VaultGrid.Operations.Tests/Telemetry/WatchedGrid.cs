@@ -4,7 +4,7 @@ using System.Net.Sockets;
 namespace VaultGrid.Operations.Tests.Telemetry;
 
 /// <summary>The classes that share the grid.</summary>
-[CollectionDefinition(WatchedGrid.Name)]
+[CollectionDefinition(WatchedGrid.Name, DisableParallelization = true)]
 public sealed class SharedWatchedGrid : ICollectionFixture<WatchedGrid>;
 
 /// <summary>A grid whose silo and relay, each a program of its own, meet in a PostgreSQL.</summary>
