@@ -57,7 +57,7 @@ public sealed class SiloOptionsTests
             File.WriteAllText(file, "{\n  \"VaultGrid\": { \"Name\": \"a\"\n    \"Storage\": {} }\n}\n");
             var fault = Assert.Throws<SiloStartException>(() => SiloHost.Build(file, new Dictionary<string, string?>()));
             Assert.Contains(file, fault.Message, StringComparison.Ordinal);
-            Assert.Contains("LineNumber: 2", fault.Message, StringComparison.Ordinal);
+            Assert.Contains("(line 3, ", fault.Message, StringComparison.Ordinal);
         }
         finally
         {

@@ -25,7 +25,7 @@ internal sealed partial class AuthorityRefresh(
 
     private async Task<Refusal?> RefreshAsync(CancellationToken cancellationToken)
     {
-        await ReadFileAsync(cancellationToken);
+        ReadFile();
         renewal.Look();
         try
         {
@@ -40,13 +40,13 @@ internal sealed partial class AuthorityRefresh(
     }
 
     // A file that is gone or damaged keeps nothing out that the grid has.
-    private async Task ReadFileAsync(CancellationToken cancellationToken)
+    private void ReadFile()
     {
         try
         {
-            intake.Take(new AuthorityFile(await File.ReadAllTextAsync(options.AuthoritiesFile, cancellationToken)));
+            intake.Take(new AuthorityFile(IdentityFiles.Read(options.AuthoritiesFile)));
         }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        catch (RelayStartException failure)
         {
             Broken(logger, failure);
         }

@@ -24,16 +24,15 @@ public sealed class RelayOptions
     [Range(0, 65535)]
     public int? HealthPort { get; set; }
 
-    /// <summary>The file of the relay's certificate (role relay, naming the host), PEM, followed by the Relay CA's.</summary>
+    /// <summary>The file of the relay's certificate (role relay, naming the host) and the Relay CA's: PEM, DER or PKCS#12.</summary>
     [Required(AllowEmptyStrings = false)]
     public string CertificateFile { get; set; } = "";
 
-    /// <summary>The file of its private key, encrypted PKCS#8, PEM.</summary>
+    /// <summary>The file of its private key, which may be the same.</summary>
     [Required(AllowEmptyStrings = false)]
     public string KeyFile { get; set; } = "";
 
-    /// <summary>The file whose first line is the passphrase of that key.</summary>
-    [Required(AllowEmptyStrings = false)]
+    /// <summary>The file whose first line is the passphrase of that key, where it is encrypted.</summary>
     public string PassphraseFile { get; set; } = "";
 
     /// <summary>The file of the Root CA's certificate, PEM.</summary>

@@ -62,8 +62,7 @@ internal static class SiloHost
         }
         catch (InvalidDataException fault)
         {
-            // The line is known to the innermost alone.
-            throw new SiloStartException($"{file} can't be read ({fault.GetBaseException().Message})");
+            throw new SiloStartException($"{file} can't be read ({Crypto.JsonFault.InConfiguration(fault)})");
         }
     }
 

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Approvals;
-using VaultGrid.Ceremony.Keys;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 
@@ -66,13 +65,11 @@ internal sealed class ApproveCommand : LeafCommand
 
     private Approval Make(Invocation run, RequestFile file)
     {
-        var certificatePath = run.Need(_adminCertificate, "it says who approves");
-        var keyPath = run.Need(_adminKey, "it signs the approval");
-        var certificate = CertificateFile.Read(certificatePath);
+        using var own = new OwnKey(run, run.Need(_adminCertificate, "it says who approves"), run.Need(_adminKey, "it signs the approval"), run.Get(_adminPassphrase));
+        var certificate = own.Certificate;
         Confirmation.Ask(run, new Report(new JsonObject()).AddAll(RequestText.Lines(file, run.Now, _names.Read(run, file.Request))), run.Get(_yes), $"approve as {certificate.Identity}?");
 
-        using var passphrase = PassphraseSource.Read(run.Get(_adminPassphrase), keyPath);
-        using var key = SigningKeyFile.Read(keyPath, passphrase).OrEnd();
+        using var key = own.ForSigning();
         return Approver.Approve(file.Request, certificate, key).OrEnd();
     }
 
