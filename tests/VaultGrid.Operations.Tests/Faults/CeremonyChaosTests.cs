@@ -76,7 +76,7 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
                 await UntilAsync($"round {round}: {requests[i].Request.Purpose}", async () => (await ExecuteAsync(grid, requests[i])).Refusal);
                 keys[i] = await grid.SharedKeys.VerifyAsync(keys[i].Key, Token);
                 Assert.Equal((uint)round + 2, keys[i].Certified.Version.Number);
-                _ = await grid.SharedKeys.SignAsync(keys[i], "in between"u8.ToArray(), Token);
+                await UntilAsync($"round {round}: a signature", async () => (await grid.SharedKeys.TrySignAsync(keys[i], "in between"u8.ToArray(), Token)).Refusal);
             }
 
             output.WriteLine($"round {round}, {kind}: {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s");

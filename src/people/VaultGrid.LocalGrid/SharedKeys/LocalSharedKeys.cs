@@ -137,12 +137,16 @@ public sealed class LocalSharedKeys
     }
 
     /// <summary>Has a message signed by the local client's signed call, at the key itself.</summary>
-    public async Task<MessageSignatureStatus> SignAsync(VerifiedKey key, ReadOnlyMemory<byte> message, CancellationToken cancellationToken)
+    public async Task<MessageSignatureStatus> SignAsync(VerifiedKey key, ReadOnlyMemory<byte> message, CancellationToken cancellationToken) =>
+        Steps.Done(await TrySignAsync(key, message, cancellationToken).ConfigureAwait(false), $"a signature of '{key.Birth.KeyId}'");
+
+    /// <summary>The same where it may be refused.</summary>
+    public Task<Outcome<MessageSignatureStatus>> TrySignAsync(VerifiedKey key, ReadOnlyMemory<byte> message, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(key);
         var algorithm = key.Birth.Kind.Algorithm() ?? throw new LocalGridException($"a key of kind '{key.Birth.Kind.Name()}' signs nothing");
         var subject = new SigningSubject.Message(algorithm, message, algorithm == SigningAlgorithm.Taproot ? TaprootTweak.None : null);
-        return Steps.Done(await Caller.SignAsync(key, new SignParameters(subject, DerivationPath.Master), cancellationToken).ConfigureAwait(false), $"a signature of '{key.Birth.KeyId}'");
+        return Caller.SignAsync(key, new SignParameters(subject, DerivationPath.Master), cancellationToken);
     }
 
     private static (ClusterId Cluster, ClusterSet? Clusters) Scope(IReadOnlyList<ClusterId> clusters) =>

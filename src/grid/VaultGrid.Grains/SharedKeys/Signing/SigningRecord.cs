@@ -47,9 +47,10 @@ internal sealed class SigningRecord(int faulty)
         }
     }
 
-    /// <summary>What tells most of why there is no signature.</summary>
+    /// <summary>What tells most of why there is no signature. What holders say that have just started, or lag a version behind, passes: the caller is told to come again.</summary>
     public Refusal Telling(int needed, int left) =>
-        _said.Values.FirstOrDefault(refusal => IsOfTheRequest(refusal.Code)) ?? _said.Values.FirstOrDefault(refusal => refusal.Code != RefusalCode.EnclaveDetached)
+        _said.Values.FirstOrDefault(refusal => refusal.Code == RefusalCode.EnclaveBusy)
+        ?? _said.Values.Where(refusal => refusal.Code is not (RefusalCode.EnclaveDetached or RefusalCode.SessionUnknown or RefusalCode.SessionMismatch)).MaxBy(refusal => IsOfTheRequest(refusal.Code))
         ?? new Refusal(RefusalCode.GridUnavailable, $"{needed} holders of the key use it together, and {left} can");
 
     // Whatever speaks of the request, the call or the key's policy would be said by every honest holder; all else may be one node's own trouble.
