@@ -81,7 +81,7 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
     private static byte[] Decode(Request request, byte[] file, string path) => request switch
     {
         BootstrapTrustRequest => DocumentFile.Read(TrustBodyKind, SavedText.ToUtf8(file).AsSpan().TrimEnd("\r\n"u8)).OrEnd(path),
-        CreateKeyRequest or GenerateKeyRequest or ChangePolicyRequest or ChangeAdminsRequest or ChangeMembershipRequest => SavedText.ToUtf8(file),
+        CreateKeyRequest or GenerateKeyRequest or ChangePolicyRequest or ChangeAdminsRequest or ChangeMembershipRequest or ChangeRightsRequest => SavedText.ToUtf8(file),
         _ => file,
     };
 
