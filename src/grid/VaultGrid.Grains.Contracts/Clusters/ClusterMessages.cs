@@ -16,7 +16,11 @@ public sealed record ClusterReport(
     [property: Id(3)] ImmutableArray<NodeReport> Nodes,
     [property: Id(4)] int Keys,
     [property: Id(5)] string? Customer = null,
-    [property: Id(6)] int? MaxKeys = null);
+    [property: Id(6)] int? MaxKeys = null)
+{
+    /// <summary>Names of its keys that were deleted.</summary>
+    [Id(7)] public ImmutableArray<KeyId> Deleted { get; init; } = [];
+}
 
 /// <summary>The nodes' reports after a check.</summary>
 /// <param name="Nodes">Every attached node.</param>

@@ -7,6 +7,7 @@ namespace VaultGrid.Grains.Clusters;
 /// <summary>What is known of one cluster. Reads interleave with a check that is under way; only whole turns write.</summary>
 internal sealed partial class ClusterGrain(
     [Kept("cluster")] Kept<ClusterState> kept,
+    [Kept("cluster-deleted")] Kept<DeletedNames> deleted,
     SessionHolderBook holders,
     ILogger<ClusterGrain> logger) : Grain, IClusterGrain
 {
@@ -23,7 +24,7 @@ internal sealed partial class ClusterGrain(
     public async Task<ClusterReport> GetAsync(CancellationToken cancellationToken)
     {
         await TakeAsync(await AskAllAsync(cancellationToken), cancellationToken);
-        return new ClusterReport(_cluster, kept.State.Membership, kept.State.MembershipNumber, _nodes, kept.State.Keys.Length);
+        return new ClusterReport(_cluster, kept.State.Membership, kept.State.MembershipNumber, _nodes, kept.State.Keys.Length) { Deleted = deleted.State.Names };
     }
 
     public async Task<NodeReports> GetNodesAsync(CancellationToken cancellationToken)
@@ -116,8 +117,15 @@ internal sealed partial class ClusterGrain(
         if (gone.Count == 0) return keys;
         var shared = await GrainFactory.GetGrain<ISharedKeyListGrain>(IGridGrain.Key).ListAsync(null, null, int.MaxValue - 1, cancellationToken);
         var left = shared.Keys.Select(entry => entry.Key).Where(gone.Contains).ToHashSet();
-        if (left.Count < gone.Count) left.UnionWith(await DeletedAsync(cancellationToken));
-        return keys.RemoveAll(key => gone.Contains(key.Key) && left.Contains(key.Key));
+        if (left.Count < gone.Count)
+        {
+            var destroyed = gone.Except(left).Intersect(await DeletedAsync(cancellationToken)).ToHashSet();
+            var names = keys.Where(key => destroyed.Contains(key.Key)).Select(key => key.KeyId);
+            await deleted.WriteAsync(state => state with { Names = [.. state.Names.Union(names)] }, cancellationToken);
+            left.UnionWith(destroyed);
+        }
+
+        return keys.RemoveAll(key => left.Contains(key.Key));
     }
 
     private async Task<IEnumerable<Hash256>> DeletedAsync(CancellationToken cancellationToken)

@@ -11,6 +11,7 @@ internal static class FreeName
         foreach (var cluster in makers.Select(node => node.Cluster).Distinct())
         {
             if ((await run.Grid.GetKeyAsync(cluster, name, run.Cancellation)).Is(out var key, out _) && key.Holders.Any(makers.Contains)) throw Taken(name, $"in cluster {cluster}");
+            if ((await run.Grid.GetClusterAsync(cluster, run.Cancellation)).Is(out var status, out _) && status.DeletedKeys?.Contains(name) is true) throw Taken(name, $"by a deleted key of cluster {cluster}");
         }
 
         if (!(await run.Grid.SharedKeys.ListAsync(new SharedKeyQuery { Name = name }, run.Cancellation)).Is(out var shared, out _)) return;

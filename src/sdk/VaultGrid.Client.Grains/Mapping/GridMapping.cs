@@ -13,7 +13,7 @@ internal static class GridMapping
 
     public static Outcome<ClusterStatus> Cluster(ClusterReport report) => new ClusterStatus(
         report.Cluster, report.Membership, report.MembershipNumber, [.. report.Nodes.Select(NodeMapping.ToStatus)], report.Keys,
-        report.Customer is null ? null : new ClusterAssignment(report.Customer, report.MaxKeys));
+        report.Customer is null ? null : new ClusterAssignment(report.Customer, report.MaxKeys)) { DeletedKeys = report.Deleted.IsDefaultOrEmpty ? null : report.Deleted };
 
     public static Outcome<ClusterAssignment> Assignment(AssignedCluster assigned) => new ClusterAssignment(assigned.Customer, assigned.MaxKeys);
 

@@ -27,7 +27,7 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
     {
         if (rights.Has(Right.See, new OfCluster(cluster.Cluster))) return cluster;
         List<NodeStatus> nodes = [.. cluster.Nodes.Select(Seen)];
-        return cluster with { Nodes = nodes, Keys = nodes.SelectMany(node => node.Keys).DistinctBy(key => key.Key).Count(), Assignment = null };
+        return cluster with { Nodes = nodes, Keys = nodes.SelectMany(node => node.Keys).DistinctBy(key => key.Key).Count(), Assignment = null, DeletedKeys = null };
     }
 
     /// <summary>A key by its hash: a shared one, or one of these clusters'.</summary>
