@@ -72,6 +72,18 @@ public sealed class Pkcs11AdapterTests : AdapterConformance
         using var key = adapter.SealingKey(parameters).Value;
     }
 
+    [Theory, InlineData("utf-8"), InlineData("utf-16"), InlineData("utf-16BE")]
+    public void A_PIN_that_Windows_saved_costs_no_try(string encoding)
+    {
+        var file = Path.Combine(SoftHsm.Instance.NewFolder(), "pin");
+        File.WriteAllText(file, "123456\r\n", System.Text.Encoding.GetEncoding(encoding));
+        File.SetUnixFileMode(file, UnixFileMode.UserRead);
+        using var pin = PinFile.Read(file).Value;
+        var read = new byte[pin.Length];
+        pin.CopyTo(read);
+        Assert.Equal("123456"u8, read);
+    }
+
     [Theory]
     [InlineData(DeviceKeyAlgorithm.P256, 0x11)]
     [InlineData(DeviceKeyAlgorithm.Rsa3072, 0x123)]

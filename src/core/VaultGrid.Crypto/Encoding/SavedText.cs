@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
 using System.Text;
 
 namespace VaultGrid.Crypto;
@@ -24,6 +26,27 @@ public static class SavedText
     /// <summary>The text in a buffer that can be wiped, of as many characters as the file has bytes.</summary>
     /// <returns>Its length.</returns>
     public static int CopyTo(ReadOnlySpan<byte> file, Span<char> text) => (EncodingOf(file, out var mark) ?? Encoding.UTF8).GetChars(file[mark..], text);
+
+    /// <summary>A passphrase or PIN: the text in UTF-8 without one line end at its end; null where that leaves nothing.</summary>
+    /// <param name="file">The file, a short one.</param>
+    public static SecretBytes? Secret(ReadOnlySpan<byte> file)
+    {
+        var (characters, room) = (GC.AllocateArray<char>(file.Length, pinned: true), GC.AllocateArray<byte>(3 * file.Length, pinned: true));
+        try
+        {
+            var length = file.Length;
+            if (EncodingOf(file, out var mark) is null) file.Slice(mark, length -= mark).CopyTo(room);
+            else length = Encoding.UTF8.GetBytes(characters.AsSpan(0, CopyTo(file, characters)), room);
+            if (length > 0 && room[length - 1] == '\n') length--;
+            if (length > 0 && room[length - 1] == '\r') length--;
+            return length > 0 ? SecretBytes.Take(room.AsSpan(0, length)) : null;
+        }
+        finally
+        {
+            CryptographicOperations.ZeroMemory(MemoryMarshal.AsBytes(characters.AsSpan()));
+            CryptographicOperations.ZeroMemory(room);
+        }
+    }
 
     // Null for UTF-8. Without a mark UTF-16 is known by its zeros: nothing that is read here begins with a character beyond U+00FF.
     private static Encoding? EncodingOf(ReadOnlySpan<byte> file, out int mark)

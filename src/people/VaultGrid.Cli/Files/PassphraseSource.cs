@@ -25,17 +25,12 @@ internal static class PassphraseSource
     private static SecretBytes FromFile(string path)
     {
         var file = InputFile.Bytes(path, 2 * Longest);
-        var bytes = SavedText.ToUtf8(file);
         try
         {
-            var length = bytes.Length;
-            if (length > 0 && bytes[length - 1] == '\n') length--;
-            if (length > 0 && bytes[length - 1] == '\r') length--;
-            return length > 0 ? SecretBytes.Take(bytes.AsSpan(0, length)) : throw CommandEndedException.Usage($"{path} holds no passphrase");
+            return SavedText.Secret(file) ?? throw CommandEndedException.Usage($"{path} holds no passphrase");
         }
         finally
         {
-            CryptographicOperations.ZeroMemory(bytes);
             CryptographicOperations.ZeroMemory(file);
         }
     }

@@ -9,11 +9,6 @@ internal static class PinFile
     public static Outcome<SecretBytes> Read(string path)
     {
         if (!PrivateFile.Read(path, "the PIN", Longest).Is(out var file, out var refusal)) return refusal;
-        using (file)
-        {
-            var length = file.Length;
-            if (file.Span[length - 1] == (byte)'\n') length--;
-            return length > 0 ? file.Slice(0, length) : new Refusal(RefusalCode.StoreSealed, $"the PIN in {path} is empty");
-        }
+        using (file) return SavedText.Secret(file.Span) is { } pin ? pin : new Refusal(RefusalCode.StoreSealed, $"the PIN in {path} is empty");
     }
 }
