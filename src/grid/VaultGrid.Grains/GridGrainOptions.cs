@@ -43,9 +43,9 @@ public sealed class GridGrainOptions
     [Range(typeof(TimeSpan), "00:00:00.001", "00:00:25")]
     public TimeSpan SigningPatience { get; set; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>Opens a grid whose administrators have approved no rights, until they do: every client sees and files everything.</summary>
-    /// <value>No: a new grid is closed to all but who sets it up.</value>
-    public bool OpenUntilApproved { get; set; }
+    /// <summary>Who has rights where administrators have not said it, or can't any more.</summary>
+    [ValidateObjectMembers]
+    public RightsOptions Rights { get; set; } = new();
 
     /// <summary>How sessions of several clusters are coordinated, and what is prepared for them.</summary>
     [ValidateObjectMembers]

@@ -16,12 +16,13 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
     [Theory]
     [InlineData("client/stranger", "")]
     [InlineData("client/nova", "ListRequests List")]
-    [InlineData("client/see", "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode List Get GetEvidence GetCeremony FindKey GetHolders GetSessionKey")]
+    [InlineData("client/see", "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode List Get GetEvidence GetCeremony GetSessionKey")]
     [InlineData("client/file", "GetWrapKey Submit Approve")]
-    [InlineData("client/execute", "Execute BackupKey Sign Evaluate Call Perform")]
+    [InlineData("client/execute", "Execute BackupKey Sign Evaluate")]
+    [InlineData("relay/far", "Execute BackupKey Sign Evaluate Call Perform")]
     [InlineData("client/audit", "StartKeyAudit GetKeyAudit AuditSign GetAuditLog ListAudit ProveAudit GetAuditHead")]
     [InlineData("client/operate", "ProvisionNode CertifyNode Synchronise Backup Refresh Repair")]
-    [InlineData("client/archive", "GetTrust VerifyTrust GetChain StoreDomain GetDomain ListDomains GetSessionKey RetireDomain CallDomain VerifyDomain")]
+    [InlineData("client/archive", "GetTrust VerifyTrust GetChain StoreDomain GetDomain GetSessionKey RetireDomain CallDomain VerifyDomain")]
     [InlineData("operator/7", "FileTrust GetTrust ListTrusts SignTrust ApproveTrust SealTrust VerifyTrust GetChain NewHsmKey ListHsmKeys RetireHsm StartRewrap GetRewrap ListOperators RegisterOperator StoreDomain GetDomain ListDomains VerifyDomain")]
     public async Task Of_all_calls_about_one_customers_things_a_right_opens_its_own(string caller, string open)
     {
@@ -52,6 +53,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         var history = (await nova.ListRequestsAsync(new RequestQuery(), Cancellation)).Value.Items;
         Assert.Contains(history, request => request.RequestId == made.RequestId);
         Assert.All(history, request => Assert.Contains(Nova, request.Clusters ?? [request.Cluster]));
+        Assert.Equal(RefusalCode.CallerRefused, (await nova.ListRequestsAsync(new RequestQuery { Customer = "acme" }, Cancellation)).Code());
 
         // Naming one's own cluster makes no other's key one's own, and one's own key gives no work to another's cluster.
         Request[] foreign =
@@ -71,6 +73,16 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         var (request, document) = await Site.NextRightsAsync();
         Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/file").SubmitAsync(Site.Approved(request, document).Submission, Cancellation)).Code());
         Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/file").ExecuteApprovedAsync(Site.Approved(request, document).Submission, [], Cancellation)).Code());
+        Assert.Equal(RefusalCode.CallerRefused, (await Site.ExecuteAsAsync("client/nova", request, document)).Code());
+    }
+
+    [Fact]
+    public async Task Whoever_had_a_key_deleted_can_ask_again()
+    {
+        var delete = Site.Admins.DeleteKey((await Site.Grid.GetKeyAsync(Acme, KeyId.Parse("alpha"), Cancellation)).Value.Key, Site.Admins.KeyPolicy("alpha"));
+        (await Site.ExecuteAsAsync("client/alpha", delete)).EnsureDone();
+        (await Site.ExecuteAsAsync("client/alpha", delete)).EnsureDone();
+        Assert.Equal(RefusalCode.CallerRefused, (await Site.ExecuteAsAsync("client/payouts", delete)).Code());
     }
 
     [Fact]
@@ -142,6 +154,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
             [
                 "assign cluster 1 to acme", "assign cluster 2 to nova", "grant desk to client/nova on customer nova", "grant requester to client/payouts on key 1/treasury",
                 "grant requester to client/joint on key 2/joint", "grant execute to client/archive on domains", "grant operator to operator/* on trusts",
+                "grant execute to relay/far on cluster 1", "grant requester to client/alpha on key 1/alpha",
                 .. "see file execute audit operate".Split(' ').Select(right => $"grant {right} to client/{right} on customer acme"),
             ]);
         }

@@ -5,6 +5,8 @@ namespace VaultGrid.Grains.Tests;
 /// <summary>How a grid comes by its rights, and who changes them.</summary>
 public sealed class RightsChangeTests
 {
+    private const string Open = "VaultGrid:Grains:Rights:OpenUntilApproved";
+
     private static readonly ClusterId One = new(1), Two = new(2);
 
     private static CancellationToken Cancellation => VaultSite.Cancellation;
@@ -12,30 +14,37 @@ public sealed class RightsChangeTests
     [Fact]
     public async Task A_new_grid_is_its_founders_and_one_that_lost_its_database_nobodys()
     {
-        await using var site = await VaultSite.StartAsync(1);
+        await using var site = await VaultSite.StartAsync(2);
         var (node, provisioning) = (site.Enclaves[0].Node, new NodeProvisioning("p256", site.Admins.Root.Der, [site.Admins.AdminPolicy.ToUtf8()]));
         Assert.Equal("closed", await StateAsync(site));
         Assert.Equal(RefusalCode.CallerRefused, (await site.As("operator/1").ProvisionNodeAsync(node, provisioning, Cancellation)).Code());
         Assert.Null((await site.As("client/ops").ProvisionNodeAsync(node, provisioning, Cancellation)).Refusal);
         Assert.Equal(RefusalCode.CallerRefused, (await site.As("client/second").ProvisionNodeAsync(node, provisioning, Cancellation)).Code());
-        await site.CertifyAllAsync();
+        await site.CertifyAsync(node);
         await site.MakeMembersAsync(1);
         await site.MakeKeyAsync();
         Assert.Equal("founded", await StateAsync(site));
         Assert.Equal((true, false), (await SeesAsync(site.As("client/ops")), await SeesAsync(site.As("client/second"))));
         Assert.Equal(RefusalCode.CallerRefused, (await site.As("client/ops").AssignClusterAsync(One, new ClusterAssignment("acme"), Cancellation)).Code());
 
+        // The node with the keys is away, and a spare one is fresh.
+        var (request, document) = await site.NextRightsAsync("grant all to client/second on grid");
+        await site.Enclaves[0].KillAsync();
         await site.RestartSiloAsync(isLost: true);
+        Assert.Equal(RefusalCode.EnclaveDetached, (await site.As("client/second").PublishAuthoritiesAsync(VaultSite.Pem(site.Authorities), Cancellation)).Code());
+        await site.Enclaves[0].StartAsync();
         Assert.Equal(RefusalCode.CallerRefused, (await site.As("client/second").PublishAuthoritiesAsync(VaultSite.Pem(site.Authorities), Cancellation)).Code());
+        Assert.Equal(RefusalCode.CallerRefused, (await site.ExecuteAsAsync("client/second", request, document)).Code());
         Assert.Empty((await site.As("client/second").GetNodeAsync(node, Cancellation)).Value.Keys);
-        var (request, document) = await site.NextRightsAsync();
-        (await site.ExecuteAsAsync("client/second", request, document)).EnsureDone();
-        Assert.Equal((true, false), (await SeesAsync(site.As("client/ops")), await SeesAsync(site.As("client/second"))));
 
-        await site.RestartSiloAsync(isLost: false, ("VaultGrid:Grains:OpenUntilApproved", "true"));
-        Assert.Equal("approved", await StateAsync(site));
-        await site.RestartSiloAsync(isLost: true);
+        await site.RestartSiloAsync(isLost: false, (Open, "true"));
         Assert.Equal("open", await StateAsync(site));
+        await site.RestartSiloAsync(isLost: false, (Open, "false"), ("VaultGrid:Grains:Rights:Founder", "ops"));
+        Assert.Null((await site.As("client/ops").PublishAuthoritiesAsync(VaultSite.Pem(site.Authorities), Cancellation)).Refusal);
+        Assert.Equal((true, false), (await SeesAsync(site.As("client/ops")), await SeesAsync(site.As("client/second"))));
+        (await site.ExecuteAsAsync("client/ops", request, document)).EnsureDone();
+        await site.RestartSiloAsync(isLost: false, (Open, "true"));
+        Assert.Equal("approved", await StateAsync(site));
     }
 
     [Fact]
@@ -49,7 +58,7 @@ public sealed class RightsChangeTests
         Assert.Null((await site.As("operator/1").Trusts.ListTrustsAsync(new TrustQuery(), Cancellation)).Refusal);
         Assert.False(await SeesAsync(site.As("operator/1")));
 
-        var (request, document) = await site.NextRightsAsync("assign cluster 1 to acme max-keys 1", "administrators of cluster 2");
+        var (request, document) = await site.NextRightsAsync("assign cluster 1 to acme max-keys 1", "administrators of cluster 2", "grant operate to client/lists on grid");
         var (rival, nowhere) = (await site.NextRightsAsync("grant all to client/* on grid"), await site.NextRightsAsync("administrators of cluster 9"));
         var (submission, approvals) = site.Approved(request, document);
         Assert.Equal(RefusalCode.ApprovalQuorum, (await anybody.ExecuteApprovedAsync(submission, [approvals[0]], Cancellation)).Code());
@@ -70,6 +79,12 @@ public sealed class RightsChangeTests
         Assert.Null((await site.Grid.GetClusterAsync(Two, Cancellation)).Value.Assignment);
         (request, document) = await site.NextRightsAsync();
         Assert.Equal(RefusalCode.RequestCluster, (await site.ExecuteAsync(request with { Cluster = One }, document)).Code());
+
+        // The approving cluster is lost.
+        await site.Enclave("2/1").KillAsync();
+        await site.RestartSiloAsync(isLost: false, ("VaultGrid:Grains:Rights:ApprovingCluster", "1"));
+        (request, document) = await site.NextRightsAsync();
+        (await site.ExecuteAsAsync("client/lists", request, document)).EnsureDone();
     }
 
     [Fact]

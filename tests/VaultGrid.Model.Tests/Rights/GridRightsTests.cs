@@ -82,6 +82,16 @@ public sealed class GridRightsTests
         Assert.EndsWith("file to client/ops on cluster 2", rights.Check(Right.See | Right.File, Scope("cluster 2"))?.Detail, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_relay_gains_nothing_by_calling_through_another()
+    {
+        var rights = Create([.. Least, "grant all to relay/outer on grid", "grant see to relay/* on cluster 2"]).Value;
+        Assert.True(rights.For(Identity("client/ops"), Identity("relay/outer"), hops: 1).Has(Right.See, RightsScope.Grid));
+        var behind = rights.For(Identity("client/ops"), Identity("relay/outer"), hops: 2);
+        Assert.Equal([new ClusterId(2)], behind.Clusters);
+        Assert.EndsWith("see to relay/* on grid", behind.Check(Right.See, RightsScope.Grid)?.Detail, StringComparison.Ordinal);
+    }
+
     private static Outcome<GridRights> Create(string[] lines) => GridRights.Create(3, lines.Select(line => RightsLine.Understand(line).Value));
 
     private static CertificateIdentity Identity(string name) => CertificateIdentity.Parse(CertificateIdentity.Scheme + name).Value;

@@ -10,10 +10,10 @@ public sealed class CallerRights
 {
     internal static readonly Grant OfOperators = new(Right.See | Right.Operate, Every(CertificateRole.Operator), Trusts);
 
-    private readonly CertificateIdentity _caller;
+    private readonly string _caller;
     private readonly CallerRights? _relay;
 
-    internal CallerRights(CertificateIdentity caller, ImmutableArray<Grant> grants, CallerRights? relay) => (_caller, Grants, _relay) = (caller, grants, relay);
+    internal CallerRights(string caller, ImmutableArray<Grant> grants, CallerRights? relay) => (_caller, Grants, _relay) = (caller, grants, relay);
 
     /// <summary>The caller's grants; in a customer's place stand its clusters.</summary>
     public ImmutableArray<Grant> Grants { get; }
@@ -21,17 +21,17 @@ public sealed class CallerRights
     /// <summary>The clusters of which the caller sees something, where that isn't the whole grid.</summary>
     public IEnumerable<ClusterId> Clusters => Scopes.Where(scope => Has(Right.See, scope)).Select(ClusterOf).OfType<ClusterId>().Distinct();
 
-    private IEnumerable<RightsScope> Scopes => Grants.Concat(_relay?.Grants ?? []).Select(grant => grant.Scope);
+    private IEnumerable<RightsScope> Scopes => Grants.Select(grant => grant.Scope).Concat(_relay?.Scopes ?? []);
 
     /// <summary>In a grid that is open: everything, and for operators what is theirs.</summary>
     public static CallerRights Open(CertificateIdentity caller)
     {
         ArgumentNullException.ThrowIfNull(caller);
-        return new CallerRights(caller, [caller.Role == CertificateRole.Operator ? OfOperators : new Grant(Right.All, Every(caller.Role), Grid)], null);
+        return new CallerRights(NameOf(caller), [caller.Role == CertificateRole.Operator ? OfOperators : new Grant(Right.All, Every(caller.Role), Grid)], null);
     }
 
     /// <summary>Nothing.</summary>
-    public static CallerRights None(CertificateIdentity caller) => new(caller, [], null);
+    public static CallerRights None(CertificateIdentity caller) => new(NameOf(caller), [], null);
 
     /// <summary>True where the caller has all of these rights on something.</summary>
     public bool Has(Right rights, RightsScope on) => On(on).HasFlag(rights);
@@ -45,7 +45,7 @@ public sealed class CallerRights
         : Lacks(rights & ~Own(on), $"{on}");
 
     /// <summary>The refusal for something of which the caller is to learn nothing, such as <c>this request</c>.</summary>
-    public Refusal Lacks(Right rights, string on) => new(RefusalCode.CallerRefused, $"the grid's rights don't grant {rights.Name()} to {NameOf(_caller)} on {on}");
+    public Refusal Lacks(Right rights, string on) => new(RefusalCode.CallerRefused, $"the grid's rights don't grant {rights.Name()} to {_caller} on {on}");
 
     private static ClusterId? ClusterOf(RightsScope scope) => (scope as OfCluster)?.Cluster ?? (scope as OfKey)?.Cluster;
 

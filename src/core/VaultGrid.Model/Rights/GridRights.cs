@@ -77,13 +77,20 @@ public sealed class GridRights
     /// <summary>What a caller may do.</summary>
     /// <param name="caller">Who calls.</param>
     /// <param name="relay">The relay that says so, if one does: it passes on no more than it has itself.</param>
-    public CallerRights For(CertificateIdentity caller, CertificateIdentity? relay = null)
+    /// <param name="hops">How many relays the call has passed. Only the last is known, so those before it count with what every relay has.</param>
+    public CallerRights For(CertificateIdentity caller, CertificateIdentity? relay = null, int hops = 1)
     {
         ArgumentNullException.ThrowIfNull(caller);
-        var grants = _grants[NameOf(caller)].Concat(_grants[Every(caller.Role)]).SelectMany(grant => grant.Scope is RightsScope.OfCustomer of
+        var unknown = hops > 1 ? Of(Every(CertificateRole.Relay), CertificateRole.Relay, null) : null;
+        return Of(NameOf(caller), caller.Role, relay is null ? null : Of(NameOf(relay), relay.Role, unknown));
+    }
+
+    private CallerRights Of(string caller, CertificateRole role, CallerRights? relay)
+    {
+        var grants = _grants[caller].Concat(_grants[Every(role)]).SelectMany(grant => grant.Scope is RightsScope.OfCustomer of
             ? _clusters[of.Customer].Select(cluster => grant with { Scope = new RightsScope.OfCluster(cluster) })
             : [grant]);
-        return new CallerRights(caller, [.. grants], relay is null ? null : For(relay));
+        return new CallerRights(caller, [.. grants], relay);
     }
 
     private string? Fault()

@@ -10,7 +10,7 @@ public interface IRightsGrain : IGrainWithStringKey
     [Alias("get"), AlwaysInterleave]
     Task<RightsReport> GetAsync(CancellationToken cancellationToken);
 
-    /// <summary>Gives a closed grid none of whose nodes is provisioned to the client that begins to set it up. Changes nothing where rights are in force.</summary>
+    /// <summary>Gives a closed grid all of whose nodes are fresh to the client that begins to set it up. Changes nothing where rights are in force.</summary>
     /// <param name="founder">The client's identity.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     [Alias("found")]
@@ -24,5 +24,6 @@ public interface IRightsGrain : IGrainWithStringKey
 /// <summary>The rights in force.</summary>
 /// <param name="IsOpen">Whether every client may do everything, for want of a document.</param>
 /// <param name="Document">The document; empty for none.</param>
+/// <param name="Substitute">The cluster that approves the next document by the silos' settings, whatever this one says.</param>
 [GenerateSerializer, Immutable, Alias("vg.rights.report.v1")]
-public sealed record RightsReport([property: Id(0)] bool IsOpen, [property: Id(1)] ReadOnlyMemory<byte> Document);
+public sealed record RightsReport([property: Id(0)] bool IsOpen, [property: Id(1)] ReadOnlyMemory<byte> Document, [property: Id(2)] ClusterId? Substitute);

@@ -23,7 +23,7 @@ public sealed class RightsView(IGrainFactory grains, TimeProvider time)
         var document = report.Document.IsEmpty ? null
             : known is not null && PublicBytes.Equal(known.Bytes.Span, report.Document.Span) ? known.Rights.Document
             : GridRights.Parse(report.Document.Span).Value;
-        return (_copy = new Copy(new RightsInForce(report.IsOpen, document), report.Document, asked)).Rights;
+        return (_copy = new Copy(new RightsInForce(report.IsOpen, document, report.Substitute), report.Document, asked)).Rights;
     }
 
     private sealed record Copy(RightsInForce Rights, ReadOnlyMemory<byte> Bytes, long Asked);
@@ -32,7 +32,8 @@ public sealed class RightsView(IGrainFactory grains, TimeProvider time)
 /// <summary>A <see cref="RightsReport"/>, read.</summary>
 /// <param name="IsOpen">Whether every client may do everything, for want of a document.</param>
 /// <param name="Document">The document, if there is one.</param>
-public sealed record RightsInForce(bool IsOpen, GridRights? Document)
+/// <param name="Substitute">The cluster that approves the next document by the silos' settings, whatever this one says.</param>
+public sealed record RightsInForce(bool IsOpen, GridRights? Document, ClusterId? Substitute)
 {
     /// <summary>True where nobody has rights yet.</summary>
     public bool IsClosed => !IsOpen && Document is null;

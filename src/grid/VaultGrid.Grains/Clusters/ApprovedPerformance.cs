@@ -12,7 +12,7 @@ internal sealed class ApprovedPerformance(IGrainFactory grains, ClusterId cluste
     public async Task<Outcome<PerformedApproved>> PerformAsync(PerformApproved command, CancellationToken cancellationToken)
     {
         if (!RequestDocument.ParseAsked(command.Request.Span).Is(out var document, out var refusal)) return refusal;
-        if (document.Request is ChangeRightsRequest) return new Refusal(RefusalCode.RequestAction, "rights are changed by a request that is filed in their own grid");
+        if (document.Request is ChangeRightsRequest or BootstrapTrustRequest) return new Refusal(RefusalCode.RequestAction, $"a '{document.Request.Action}' request is filed in the grid that it is about");
         return await KeyAllowance.WithinAsync(grains, cluster, document.Request, () => CarryOutAsync(document, command, cancellationToken), cancellationToken);
     }
 

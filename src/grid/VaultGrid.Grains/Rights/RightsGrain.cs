@@ -9,34 +9,40 @@ namespace VaultGrid.Grains.Rights;
 /// <summary>Keeps the rights in force. Whether administrators approved the next is an enclave's to say: it knows who they are now, and writes it into its audit log.</summary>
 internal sealed class RightsGrain([Kept("rights")] Kept<RightsState> kept, IOptions<GridGrainOptions> options, TimeProvider time) : Grain, IRightsGrain
 {
+    private RightsOptions Settings => options.Value.Rights;
+
+    private ClusterId? Substitute => Settings.ApprovingCluster is { } number ? new ClusterId(number) : null;
+
+    private bool IsClosed => kept.State is { IsOpen: false, Document.IsEmpty: true };
+
     public async Task<RightsReport> GetAsync(CancellationToken cancellationToken)
     {
-        if (options.Value.OpenUntilApproved)
-        {
-            await kept.WriteAsync(state => state is { Request: null, IsOpen: not true } ? new RightsState { IsOpen = true } : state, cancellationToken);
-        }
-        else if (kept.State.IsOpen is null)
+        if (kept.State.IsOpen is null)
         {
             // CAs come through a door, which asks here first: a grid that has some already is older than rights are.
             var isOlder = (await GrainFactory.GetGrain<IAuthoritiesGrain>(IGridGrain.Key).GetAsync(cancellationToken)).Value is not null;
             await kept.WriteAsync(state => state.IsOpen is null ? state with { IsOpen = isOlder } : state, cancellationToken);
         }
 
-        return new RightsReport(kept.State.IsOpen is true, kept.State.Document);
+        if (Settings.OpenUntilApproved && kept.State.Request is null) return new RightsReport(IsOpen: true, default, Substitute);
+        if (IsClosed && Settings.Founder is { } founder && await NodesAsync(cancellationToken) is [var first, ..])
+            return new RightsReport(IsOpen: false, GridRights.Founding(CertificateIdentity.Client(founder).Value, Substitute ?? first.Cluster).ToUtf8(), Substitute);
+        return new RightsReport(kept.State.IsOpen is true, kept.State.Document, Substitute);
     }
 
     public async Task<Answer<Nothing>> FoundAsync(string founder, CancellationToken cancellationToken)
     {
-        if (await GetAsync(cancellationToken) is not { IsOpen: false, Document.IsEmpty: true }) return Nothing.Value;
+        if (!IsClosed || Settings.Founder is not null) return Nothing.Value;
         if (!CertificateIdentity.Parse(founder).Is(out var client, out _) || client.Role != CertificateRole.Client)
             return new Refusal(RefusalCode.CallerRefused, "a grid is set up under a client's certificate");
 
-        // A database that was lost must not hand a grid with keys to whoever comes first.
+        // A database that was lost must not hand a grid with keys to whoever comes first: every node has to say that it is fresh.
+        const string WayOut = "name the client that sets it up in the silos' VaultGrid:Grains:Rights:Founder";
         var nodes = await NodesAsync(cancellationToken);
         var reports = await Task.WhenAll(nodes.Select(node => GrainFactory.GetGrain<INodeGrain>(node.ToString()).GetAsync(cancellationToken)));
-        if (reports.Any(report => report.Admins is not null))
-            return new Refusal(RefusalCode.CallerRefused, "this grid has provisioned nodes and no rights: its administrators approve some, or its silos are started with VaultGrid:Grains:OpenUntilApproved");
-        if (reports.All(report => report.Phase == NodeReport.Detached)) return new Refusal(RefusalCode.EnclaveDetached, "no enclave of the grid answers");
+        if (reports.Any(report => report.Admins is not null)) return new Refusal(RefusalCode.CallerRefused, $"this grid has provisioned nodes and no rights: {WayOut}");
+        if (nodes.IsEmpty || reports.Any(report => report.Phase == NodeReport.Detached))
+            return new Refusal(RefusalCode.EnclaveDetached, $"not every enclave of this new grid answers: start them, or {WayOut}");
 
         await kept.WriteAsync(state => state with { Document = GridRights.Founding(client, nodes[0].Cluster).ToUtf8() }, cancellationToken);
         return Nothing.Value;
@@ -69,7 +75,7 @@ internal sealed class RightsGrain([Kept("rights")] Kept<RightsState> kept, IOpti
         if (request.Replaces != (inForce is { Number: > 0 } ? inForce.Hash() : null) || next.Number != (inForce?.Number ?? 0) + 1)
             return new Refusal(RefusalCode.StateConflict, "the request replaces other rights than those in force");
 
-        var approving = inForce?.Approving ?? (await NodesAsync(cancellationToken)).FirstOrDefault().Cluster;
+        var approving = Substitute ?? inForce?.Approving ?? (await NodesAsync(cancellationToken)).FirstOrDefault().Cluster;
         if (request.Cluster != approving) return new Refusal(RefusalCode.RequestCluster, $"rights are approved by the administrators of cluster {approving}");
         if (next.Approving == approving) return null;
         var heirs = await GrainFactory.GetGrain<IClusterGrain>(next.Approving.ToString()).GetAsync(cancellationToken);

@@ -4,7 +4,7 @@ namespace VaultGrid.Grains.Rights;
 [GenerateSerializer, Alias("vg.rights.state.v1")]
 internal sealed record RightsState
 {
-    /// <summary>Whether every client may do everything; null until the grid is first asked.</summary>
+    /// <summary>Whether the grid is older than rights and has approved none; null until the grid is first asked.</summary>
     [Id(0)] public bool? IsOpen { get; init; }
 
     /// <summary>The document; empty for none.</summary>

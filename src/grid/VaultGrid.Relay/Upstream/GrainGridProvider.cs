@@ -8,5 +8,5 @@ public sealed class GrainGridProvider(IGrainFactory grains, TimeProvider time) :
     private readonly RightsGate _gate = new(grains, time);
 
     /// <inheritdoc/>
-    public IVaultGrid For(Caller caller) => _gate.For(caller.Identity, caller.Relay, caller.ToString());
+    public IVaultGrid For(Caller caller) => _gate.For(caller.Identity, caller.Relay, caller.Hops, caller.ToString());
 }

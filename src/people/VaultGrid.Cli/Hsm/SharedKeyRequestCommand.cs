@@ -31,7 +31,7 @@ internal abstract class SharedKeyRequestCommand : LeafCommand
     {
         var key = await _key.ReadAsync(run);
         var terms = await _request.ReadAsync(run);
-        var admins = await AdminsInForce.HashAsync(run, _admins, key.Holders[0].Node.Cluster);
+        var admins = await AdminsInForce.HashAsync(run, _admins, [.. ClustersOf(key).Distinct()]);
         return _request.Write(run, await MakeAsync(run, key, terms, admins), document: null);
     }
 }

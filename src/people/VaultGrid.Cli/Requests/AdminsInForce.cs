@@ -8,13 +8,16 @@ internal static class AdminsInForce
 {
     public static Option<string?> Option() => new("--admins") { Description = "The administrators' policy in force (else its hash is asked of the grid)", HelpName = "FILE" };
 
-    public static async Task<Hash256> HashAsync(Invocation run, Option<string?> option, ClusterId cluster)
+    /// <summary>From the option, else from the first of the acting clusters that the caller sees.</summary>
+    public static async Task<Hash256> HashAsync(Invocation run, Option<string?> option, params IReadOnlyList<ClusterId> clusters)
     {
         if (run.Get(option) is { } path) return Read(path).Hash();
         if (!run.HasGrid) throw CommandEndedException.Usage("neither --admins nor --grid is given", "a request names the policy under which it is approved");
 
-        var status = await run.Grid.GetClusterAsync(cluster, run.Cancellation).OrEnd();
-        var known = status.Nodes.Select(node => node.Admins).OfType<Hash256>().Distinct().ToList();
+        var cluster = clusters[0];
+        var told = await run.Grid.GetClusterAsync(cluster, run.Cancellation);
+        if (told.Refusal?.Code == RefusalCode.CallerRefused && clusters.Count > 1) return await HashAsync(run, option, [.. clusters.Skip(1)]);
+        var known = told.OrEnd().Nodes.Select(node => node.Admins).OfType<Hash256>().Distinct().ToList();
         return known switch
         {
             [var one] => one,

@@ -31,5 +31,5 @@ internal sealed class ChangeRightsCommand : LeafCommand
         return await _change.WriteAsync(run, inForce, lines);
     }
 
-    private static RightsStatus Approved(GridRights rights) => new("approved", [], rights.Number, rights.Hash(), rights.Approving);
+    private static RightsStatus Approved(GridRights rights) => new("approved", [], rights.Number, rights.Hash(), rights.Approving, rights.ToUtf8());
 }

@@ -21,7 +21,7 @@ internal static class RightsFile
     {
         if (status.Document is { } document) return [.. GridRights.Parse(document.Span).OrEnd("the grid's rights").Lines];
         if (status.State is not ("open" or "closed") || run.Identity.Certificate.Role != Model.Certificates.CertificateRole.Client)
-            throw CommandEndedException.Refused(new Refusal(RefusalCode.CallerRefused, "the grid's rights are shown whole to who has see on grid"));
+            throw CommandEndedException.Refused(new Refusal(RefusalCode.CallerRefused, "a change of the rights is written from the whole document, which takes see on grid"));
 
         List<RightsLine> lines = [.. GridRights.Founding(run.Identity.Certificate.Identity, Approving(status)).Lines];
         foreach (var cluster in (await run.Grid.GetGridAsync(run.Cancellation).OrEnd()).Clusters.Select(line => line.Cluster))

@@ -19,7 +19,7 @@ internal static class CommonOptions
 
     public static readonly Option<string?> ClientCertificate = new("--client-cert")
     {
-        Description = "Your certificate with the client role: PEM, DER or PKCS#12 (else VAULTGRID_CLIENT_CERT)", HelpName = "FILE", Recursive = true,
+        Description = "Your certificate, as a client, an operator or a relay: PEM, DER or PKCS#12 (else VAULTGRID_CLIENT_CERT)", HelpName = "FILE", Recursive = true,
     };
 
     public static readonly Option<string?> ClientKey = new("--client-key")

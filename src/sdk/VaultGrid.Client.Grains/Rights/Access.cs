@@ -14,6 +14,9 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
     /// <summary>Whether the caller sees a cluster's nodes. Of a closed grid everybody does: whoever sets it up has to.</summary>
     public bool SeesNodes(ClusterId cluster) => inForce.IsClosed || rights.SeesInto(cluster);
 
+    /// <summary>Whether the caller sees something of a customer's clusters.</summary>
+    public bool SeesInto(string customer) => inForce.Document?.Assignments.Any(assigned => assigned.Customer.ToString() == customer && rights.SeesInto(assigned.Cluster)) is true;
+
     /// <summary>A node without the keys that the caller doesn't see.</summary>
     public NodeStatus Seen(NodeStatus node)
     {
@@ -27,7 +30,7 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
     {
         if (rights.Has(Right.See, new OfCluster(cluster.Cluster))) return cluster;
         List<NodeStatus> nodes = [.. cluster.Nodes.Select(Seen)];
-        return cluster with { Nodes = nodes, Keys = nodes.SelectMany(node => node.Keys).DistinctBy(key => key.Key).Count(), Assignment = null, DeletedKeys = null };
+        return cluster with { Nodes = nodes, Keys = nodes.SelectMany(node => node.Keys).DistinctBy(key => key.Key).Count(), Assignment = cluster.Assignment is { } assigned ? new ClusterAssignment(assigned.Customer) : null, DeletedKeys = null };
     }
 
     /// <summary>A key by its hash: a shared one, or one of these clusters'.</summary>
@@ -43,7 +46,7 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
     {
         if (SeesAll || clusters.Any(cluster => rights.Has(Right.See, new OfCluster(cluster)))) return null;
         if (key is not { } hash) return rights.Lacks(Right.See, what);
-        return await KeyAsync(Right.See, hash, rights.Clusters, cancellationToken).ConfigureAwait(false);
+        return await KeyAsync(Right.See, hash, clusters, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>A request that was filed. Whoever filed it sees it as long as they see into its cluster, also before its key is made and after it is gone.</summary>
@@ -62,6 +65,9 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
         if (rights.Has(right, Grid)) return null;
         if (!RequestDocument.ParseAsked(asked.Span).Is(out var document, out var refusal)) return refusal;
         var request = document.Request;
+
+        // Every document has somebody operate the grid, so administrators can't shut themselves out.
+        if (request is ChangeRightsRequest && rights.Has(Right.Operate, Grid)) return null;
         if (Beyond(request.Action) is { } scope) return rights.Check(right, scope);
 
         var (clusters, name) = (ClustersOf(request), request.NewKey());

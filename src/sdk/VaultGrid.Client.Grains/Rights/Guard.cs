@@ -3,7 +3,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Client.Grains;
 
 /// <summary>Stands before each call of one caller. Where the rights can't be learned, nothing passes.</summary>
-internal sealed class Guard(IGrainFactory grains, RightsView view, KeyRegister keys, CertificateIdentity caller, CertificateIdentity? relay, string name)
+internal sealed class Guard(IGrainFactory grains, RightsView view, KeyRegister keys, CertificateIdentity caller, CertificateIdentity? relay, int hops, string name)
 {
     /// <summary>Who calls.</summary>
     public CertificateIdentity Caller => caller;
@@ -40,5 +40,5 @@ internal sealed class Guard(IGrainFactory grains, RightsView view, KeyRegister k
         cancellationToken);
 
     private Access AccessUnder(RightsInForce inForce) =>
-        new(inForce, inForce.Document?.For(caller, relay) ?? (inForce.IsOpen ? CallerRights.Open(caller) : CallerRights.None(caller)), keys, name);
+        new(inForce, inForce.Document?.For(caller, relay, hops) ?? (inForce.IsOpen ? CallerRights.Open(caller) : CallerRights.None(caller)), keys, name);
 }

@@ -1,4 +1,4 @@
-using static VaultGrid.Model.Rights.RightsScope;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Client.Grains;
 
@@ -6,14 +6,21 @@ namespace VaultGrid.Client.Grains;
 internal sealed class GuardedDoors(IClusterDoors inner, Guard guard) : IClusterDoors
 {
     public Task<Outcome<KeyStatus>> FindKeyAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken) =>
-        guard.OnAsync(Right.See, new OfCluster(cluster), () => inner.FindKeyAsync(cluster, key, cancellationToken), cancellationToken);
+        RelayAsync(Right.See, cluster, () => inner.FindKeyAsync(cluster, key, cancellationToken), cancellationToken);
 
     public Task<Outcome<ServingNodes>> GetHoldersAsync(ClusterId cluster, Hash256 key, bool fresh, CancellationToken cancellationToken) =>
-        guard.OnAsync(Right.See, new OfCluster(cluster), () => inner.GetHoldersAsync(cluster, key, fresh, cancellationToken), cancellationToken);
+        RelayAsync(Right.See, cluster, () => inner.GetHoldersAsync(cluster, key, fresh, cancellationToken), cancellationToken);
 
     public Task<Outcome<SessionCallAnswer>> CallAsync(NodeId node, SessionCall call, CancellationToken cancellationToken) =>
-        guard.OnAsync(Right.Execute, new OfCluster(node.Cluster), () => inner.CallAsync(node, call, cancellationToken), cancellationToken);
+        RelayAsync(Right.Execute, node.Cluster, () => inner.CallAsync(node, call, cancellationToken), cancellationToken);
 
     public Task<Outcome<PartDone>> PerformAsync(ClusterId cluster, PartOrder order, CancellationToken cancellationToken) =>
-        guard.OnAsync(Right.Execute, new OfCluster(cluster), () => inner.PerformAsync(cluster, order, cancellationToken), cancellationToken);
+        RelayAsync(Right.Execute, cluster, () => inner.PerformAsync(cluster, order, cancellationToken), cancellationToken);
+
+    // What comes through here is in the history of the other grid alone.
+    private Task<Outcome<T>> RelayAsync<T>(Right right, ClusterId cluster, Func<Task<Outcome<T>>> call, CancellationToken cancellationToken)
+        where T : notnull => guard.UnlessAsync(
+        access => new(guard.Caller.Role == CertificateRole.Relay ? access.Rights.Check(right, new RightsScope.OfCluster(cluster)) : access.Rights.Lacks(right, "the doors of other grids' relays")),
+        call,
+        cancellationToken);
 }

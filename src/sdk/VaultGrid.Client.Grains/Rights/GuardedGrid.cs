@@ -19,8 +19,8 @@ internal sealed class GuardedGrid(GrainVaultGrid inner, Guard guard) : IVaultGri
         cancellationToken);
 
     public Task<Outcome<RightsStatus>> GetRightsAsync(CancellationToken cancellationToken) => guard.WithAsync(
-        async access => access.InForce.Document is { } document
-            ? RightsMapping.Status(access, document.Approving)
+        async access => (access.InForce.Substitute ?? access.InForce.Document?.Approving) is { } approving
+            ? RightsMapping.Status(access, approving)
             : (await inner.GetGridAsync(cancellationToken).ConfigureAwait(false)).Then(grid => RightsMapping.Status(access, grid.Clusters is [var first, ..] ? first.Cluster : null)),
         cancellationToken);
 
@@ -60,9 +60,10 @@ internal sealed class GuardedGrid(GrainVaultGrid inner, Guard guard) : IVaultGri
     public Task<Outcome<RequestStatus>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
         FiledAsync(Right.Execute, request, () => inner.ExecuteAsync(request, cancellationToken), cancellationToken);
 
-    public Task<Outcome<RequestStatus>> ExecuteApprovedAsync(RequestSubmission submission, IReadOnlyList<RequestApproval> approvals, CancellationToken cancellationToken) => guard.UnlessAsync(
-        async access => await access.RequestAsync(Right.File | Right.Execute, submission.Request, cancellationToken).ConfigureAwait(false) is { } denied && !BringsRights(submission, approvals) ? denied : null,
-        () => inner.ExecuteApprovedAsync(submission, approvals, cancellationToken),
+    public Task<Outcome<RequestStatus>> ExecuteApprovedAsync(RequestSubmission submission, IReadOnlyList<RequestApproval> approvals, CancellationToken cancellationToken) => guard.WithAsync(
+        async access => await access.RequestAsync(Right.File | Right.Execute, submission.Request, cancellationToken).ConfigureAwait(false) is { } denied
+            ? await DoneAsync(submission, cancellationToken).ConfigureAwait(false) is { } done ? done : denied
+            : await inner.ExecuteApprovedAsync(submission, approvals, cancellationToken).ConfigureAwait(false),
         cancellationToken);
 
     public Task<Outcome<RequestStatus>> GetRequestAsync(RequestId request, CancellationToken cancellationToken) =>
@@ -74,6 +75,7 @@ internal sealed class GuardedGrid(GrainVaultGrid inner, Guard guard) : IVaultGri
             if (access.SeesAll) return await inner.ListRequestsAsync(query, cancellationToken).ConfigureAwait(false);
             ImmutableArray<ClusterId> among = [.. access.Rights.Clusters.Where(cluster => cluster == (query.Cluster ?? cluster))];
             if (among.IsEmpty) return access.Rights.Lacks(Right.See, query.Cluster is { } asked ? $"cluster {asked}" : "any cluster");
+            if (query.Customer is { } customer && !access.SeesInto(customer)) return access.Rights.Lacks(Right.See, "this customer");
             return await SeenPages.FillAsync(
                 query,
                 (after, limit) => inner.ListRequestsAsync(query with { After = after, Limit = limit }, among, cancellationToken),
@@ -135,9 +137,10 @@ internal sealed class GuardedGrid(GrainVaultGrid inner, Guard guard) : IVaultGri
     public Task<Outcome<DeviceStatement>> AttestNodeAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken) =>
         guard.OnAsync(Right.See, new OfCluster(node.Cluster), () => inner.AttestNodeAsync(node, nonce, cancellationToken), cancellationToken);
 
-    // Administrators can't shut themselves out: anybody may carry what they approved about rights.
-    private static bool BringsRights(RequestSubmission submission, IReadOnlyList<RequestApproval> approvals) =>
-        approvals.Count > 0 && RequestDocument.Parse(submission.Request.Span).Is(out var document, out _) && document.Request is ChangeRightsRequest;
+    // A deletion takes the key away that its caller had rights on; whoever lost the answer asks again all the same.
+    private async Task<RequestStatus?> DoneAsync(RequestSubmission submission, CancellationToken cancellationToken) =>
+        RequestDocument.Parse(submission.Request.Span).Is(out var document, out _)
+        && (await GetRequestAsync(document.Request.Id, cancellationToken).ConfigureAwait(false)).Is(out var filed, out _) && filed.State == "done" && filed.Hash == document.Hash ? filed : null;
 
     private Task<Outcome<T>> NodesAsync<T>(ClusterId cluster, Func<Task<Outcome<T>>> read, Func<Access, T, T> seen, CancellationToken cancellationToken)
         where T : notnull => guard.WithAsync(

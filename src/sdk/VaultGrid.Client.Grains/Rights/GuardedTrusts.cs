@@ -56,11 +56,8 @@ internal sealed class GuardedTrusts(ITrustGrid inner, Guard guard) : ITrustGrid
     public Task<Outcome<DomainStatus>> GetDomainAsync(DomainId domain, CancellationToken cancellationToken) =>
         OrUserAsync(Right.See, () => inner.GetDomainAsync(domain, cancellationToken), cancellationToken);
 
-    public Task<Outcome<Page<DomainStatus>>> ListDomainsAsync(DomainQuery query, CancellationToken cancellationToken) => guard.WithAsync(
-        async access => access.Rights.Check(Right.See, Domains) is not { } denied ? await inner.ListDomainsAsync(query, cancellationToken).ConfigureAwait(false)
-            : !access.Rights.Has(Right.Execute, Domains) || (query.Owner ?? guard.Caller.Uri) != guard.Caller.Uri ? denied
-            : await inner.ListDomainsAsync(query with { Owner = guard.Caller.Uri }, cancellationToken).ConfigureAwait(false),
-        cancellationToken);
+    public Task<Outcome<Page<DomainStatus>>> ListDomainsAsync(DomainQuery query, CancellationToken cancellationToken) =>
+        guard.OnAsync(Right.See, Domains, () => inner.ListDomainsAsync(query, cancellationToken), cancellationToken);
 
     public Task<Outcome<SessionKeyStatus>> GetSessionKeyAsync(NodeId node, CancellationToken cancellationToken) =>
         guard.UnlessAsync(access => new(access.Rights.SeesInto(node.Cluster) ? null : access.Rights.Check(Right.Execute, Domains)), () => inner.GetSessionKeyAsync(node, cancellationToken), cancellationToken);

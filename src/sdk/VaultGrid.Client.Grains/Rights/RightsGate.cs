@@ -13,7 +13,8 @@ public sealed class RightsGate(IGrainFactory grains, TimeProvider time)
     /// <summary>The grid for a caller whose certificate was verified.</summary>
     /// <param name="caller">Who calls.</param>
     /// <param name="relay">The relay that says so; null where the caller is connected here.</param>
+    /// <param name="hops">How many relays the call has passed.</param>
     /// <param name="name">What the request history calls the two.</param>
-    public IVaultGrid For(CertificateIdentity caller, CertificateIdentity? relay, string name) =>
-        new GuardedGrid(GrainVaultGrid.For(grains, name), new Guard(grains, _rights, _keys, caller, relay, name));
+    public IVaultGrid For(CertificateIdentity caller, CertificateIdentity? relay, int hops, string name) =>
+        new GuardedGrid(GrainVaultGrid.For(grains, name), new Guard(grains, _rights, _keys, caller, relay, hops, name));
 }
