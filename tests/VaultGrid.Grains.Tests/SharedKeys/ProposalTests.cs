@@ -46,6 +46,15 @@ public sealed class ProposalTests
         for (var again = 0; again < 50; again++) Assert.Equal(Everybody, Proposed(proposals, members));
     }
 
+    [Fact]
+    public void Whatever_a_liar_gets_carried_is_in_the_minutes_and_has_an_end()
+    {
+        var post = new CeremonyPost(_plan);
+        Assert.True(post.Take(3, [.. Enumerable.Range(0, 100).Select(n => new CeremonyMessage(CeremonyMessageKind.Dealing, 3, CeremonyMessage.All, new[] { (byte)n }))]).IsWrong);
+        Assert.Equal(post.For(0, 0, 100).Messages, post.Public);
+        Assert.Equal(16, post.Count);
+    }
+
     private static IReadOnlyList<byte> Proposed(CeremonyProposals proposals, CeremonyMember[] members)
     {
         proposals.Consider(members);

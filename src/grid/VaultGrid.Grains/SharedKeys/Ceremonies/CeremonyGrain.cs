@@ -297,7 +297,7 @@ internal sealed partial class CeremonyGrain(
             _isMade.TrySetResult();
         }
 
-        await kept.WriteAsync(state => state with { Report = report, Avoid = avoid }, CancellationToken.None);
+        await kept.WriteAsync(state => state with { Report = report, Avoid = avoid, Proposed = null }, CancellationToken.None);
         desk.Instruments.OnCeremony(report.Kind, report.State, report.Elapsed);
         foreach (var blame in report.Blamed) desk.Instruments.OnBlamed(blame.Node, blame.Why);
         LogEnded(logger, report.Ceremony, report.Kind, report.State, report.Elapsed.TotalMilliseconds, report.Blamed.Length);

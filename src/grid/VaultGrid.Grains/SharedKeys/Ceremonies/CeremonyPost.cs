@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Wire;
 
@@ -10,18 +11,18 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
     private readonly HashSet<Hash256> _seen = [];
     private readonly Dictionary<(CeremonyMessageKind Kind, byte From, byte To), int> _last = [];
     private readonly Dictionary<byte, Dictionary<Hash256, HashSet<byte>>> _acknowledged = [];
+    private readonly Dictionary<(CeremonyMessageKind Kind, byte From), int> _said = [];
     private readonly HashSet<CeremonyMessageKind> _closed = [];
     private readonly List<CeremonyMessage> _kept = [];
 
     /// <summary>How many messages there are.</summary>
     public int Count => _messages.Count;
 
-    /// <summary>What was said to all, of each member and kind no more than an honest one has to say.</summary>
-    public IReadOnlyList<CeremonyMessage> Public =>
-        [.. _messages.Where(message => message.To == CeremonyMessage.All).GroupBy(message => (message.Kind, message.From)).SelectMany(said => said.Take(plan.Members.Count))];
+    /// <summary>What members decide on: all that was said to all, up to the votes.</summary>
+    public IReadOnlyList<CeremonyMessage> Public => _messages.FindAll(IsPublic);
 
     /// <summary>Takes what a member said.</summary>
-    /// <returns>Whether any of it is new, and whether any was dropped: what it says in another's name, or to one member where it is for all.</returns>
+    /// <returns>Whether any of it is new, and whether any was dropped: what it says in another's name, to one member where it is for all, or without end.</returns>
     public (bool IsNew, bool IsWrong) Take(byte from, IReadOnlyList<CeremonyMessage> messages)
     {
         var (news, wrong) = (false, false);
@@ -34,6 +35,14 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
             }
 
             if (!_seen.Add(HashOf(message))) continue;
+
+            // Nothing is carried that the minutes have no room for. An honest member says one of a kind for each other member at most, a few again after restarts.
+            if (IsPublic(message) && ++CollectionsMarshal.GetValueRefOrAddDefault(_said, (message.Kind, from), out _) > 4 * plan.Members.Count)
+            {
+                wrong = true;
+                continue;
+            }
+
             if (_closed.Contains(message.Kind))
             {
                 _kept.Add(message);
@@ -108,6 +117,8 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
         _messages.Add(message);
         if (message.Kind == CeremonyMessageKind.Acknowledgement) Acknowledge(message.From, message.Body.Span);
     }
+
+    private static bool IsPublic(CeremonyMessage message) => message is { To: CeremonyMessage.All, Kind: not CeremonyMessageKind.Vote };
 
     private bool IsAddressed(CeremonyMessage message) => message.Kind is CeremonyMessageKind.Share or CeremonyMessageKind.RepairPart or CeremonyMessageKind.RepairSum
         ? message.To < plan.Members.Count
