@@ -10,6 +10,25 @@ public sealed class KeyLimitTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task A_resharing_takes_a_key_neither_into_a_full_cluster_nor_to_a_node_that_has_its_name()
+    {
+        await using var site = await VaultSite.StartClustersAsync(2, 3);
+        NodeId[] nodes = [.. site.Enclaves.Select(enclave => enclave.Node)];
+        var own = site.Admins.KeyPolicy("twin");
+        _ = await site.DoAsync(site.Admins.CreateKey(own, cluster: 2), own.ToUtf8());
+        async Task<Request> SpreadAsync(string name) =>
+            site.ReshareShared(await site.VersionAsync((await site.MakeSharedAsync(name, nodes[..3])).Key), nodes[..4]) with { Clusters = ClusterSet.Of(1, 2) };
+        Assert.Equal(RefusalCode.KeyExists, (await site.ExecuteAsync(await SpreadAsync("twin"))).Code());
+
+        var spread = await SpreadAsync("other");
+        await AssignAsync(site, 2);
+        Assert.Null((await site.Grid.AssignClusterAsync(nodes[3].Cluster, new ClusterAssignment("nova", 1), Cancellation)).Refusal);
+        Assert.Equal(RefusalCode.KeyLimit, (await site.ExecuteAsync(spread)).Code());
+        Assert.Null((await site.Grid.AssignClusterAsync(nodes[3].Cluster, new ClusterAssignment("nova", 2), Cancellation)).Refusal);
+        _ = await site.DoAsync(spread);
+    }
+
+    [Fact]
     public async Task A_key_that_is_made_while_nodes_tell_of_theirs_counts()
     {
         HeldAnswers answers = null!;

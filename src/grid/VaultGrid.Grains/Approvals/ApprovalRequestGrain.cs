@@ -213,9 +213,8 @@ internal sealed partial class ApprovalRequestGrain(
     {
         if (await SharedKeyExecution.TakesAsync(GrainFactory, request, cancellationToken))
         {
-            ImmutableArray<ClusterId> clusters = report.Clusters.IsDefaultOrEmpty ? [report.Cluster] : report.Clusters;
-            var made = await KeyAllowance.WithinAllAsync<Attempt>(
-                GrainFactory, clusters, request, async () => await SharedKeyExecution.PerformAsync(GrainFactory, report, request, approvals, options.Value.SigningPatience, cancellationToken), cancellationToken);
+            var made = await KeyAllowance.WithinHoldersAsync<Attempt>(
+                GrainFactory, request, async () => await SharedKeyExecution.PerformAsync(GrainFactory, report, request, approvals, options.Value.SigningPatience, cancellationToken), cancellationToken);
             return made.Is(out var attempt, out var refusal) ? attempt : new Attempt(refusal, []);
         }
 

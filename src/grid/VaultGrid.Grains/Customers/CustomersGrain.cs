@@ -47,6 +47,7 @@ internal sealed class CustomersGrain([Kept("customers")] Kept<CustomersState> ke
         var entered = _places.Keys.ToList();
         var report = await cluster.GetAsync(cancellationToken);
         var told = report.Nodes.SelectMany(node => node.Keys).Select(key => key.KeyId).ToHashSet();
+        if (told.Contains(place.Key)) return Nothing.Value;
         var underWay = entered.Union(_places.Keys).Count(other => other.Cluster == place.Cluster && other != place && !told.Contains(other.Key));
         if (Math.Max(report.Keys, told.Count) + underWay >= most)
             return new Refusal(RefusalCode.KeyLimit, $"cluster {place.Cluster} is assigned to {assigned.Customer} with at most {most} keys, and has them");

@@ -1,3 +1,4 @@
+using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
 
@@ -21,14 +22,15 @@ internal sealed class HsmReshareCommand : SharedKeyRequestCommand
             holders.All) =>
         _holders = holders;
 
-    protected override Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms, Hash256 admins)
+    protected override async Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms, Hash256 admins)
     {
         var holders = _holders.Read(run);
+        await FreeName.CheckAsync(run, key.KeyId, holders.Nodes, key.Key);
         var (cluster, clusters) = HolderOptions.Scope(ClustersOf(key).Concat(holders.Clusters));
-        return Task.FromResult<Request>(new ReshareKeyRequest
+        return new ReshareKeyRequest
         {
             Id = terms.Id, Cluster = cluster, Clusters = clusters, Policy = admins, Revocations = terms.Revocations, Expires = terms.Expires, Purpose = terms.Purpose,
             Key = key.Key, Holders = holders, Replaces = key.VersionHash,
-        });
+        };
     }
 }
