@@ -93,9 +93,9 @@ public sealed class LimitPartTests
         using var cluster = new WitnessCluster(2);
         await cluster.FormAsync();
         var (key, _) = await KeyAsync(cluster, 0);
-        cluster.Time.Advance(TimeSpan.FromHours(1));
+        cluster.Time.Advance(TimeSpan.FromMinutes(1));
         var request = new CorePort(cluster.Core(1)).State.Identity!.Request;
-        await cluster.Nodes[1].AskAsync(new CertifyCall(cluster.Grid.Device(request.Span, cluster.Time.GetUtcNow()).Der, cluster.Grid.Bundle(lists: [])));
+        await cluster.Nodes[1].AskAsync(new CertifyCall(cluster.Grid.Device(request.Span, cluster.Time.GetUtcNow().AddMinutes(-10)).Der, cluster.Grid.Bundle(lists: [])));
         await cluster.Nodes[1].CopyKeyAsync(cluster.Nodes[0]);
         Assert.Equal(RefusalCode.PolicyRules, Ask(cluster, 1, key, 1, 1)?.Code);
         cluster.Time.Advance(Day + TimeSpan.FromSeconds(1));

@@ -14,6 +14,9 @@ public sealed class RoleCertificate : IEquatable<RoleCertificate>
     // The key whose signature on this certificate was found good: what verified once verifies always, the bytes don't change.
     private CertificateKey? _signedBy;
 
+    /// <summary>How far clocks of a grid's machines may differ: a certificate counts from so long before it is made.</summary>
+    public static TimeSpan ClockDifference { get; } = TimeSpan.FromMinutes(10);
+
     internal RoleCertificate(ReadOnlyMemory<byte> der, CertificateFields fields, CertificateIdentity identity)
     {
         (Der, Fields, Identity) = (der, fields, identity);

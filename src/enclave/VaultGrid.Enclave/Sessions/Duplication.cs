@@ -75,7 +75,7 @@ internal sealed class Duplication(EnclaveClock clock, CertificateGate certificat
             var next = state with { Keys = state.Keys.With(taken) };
 
             // Another device may have been this node, and have signed with the key, unless this one is older than the key.
-            var isFirst = state.Certificate!.NotBefore <= taken.Evidence.Birth.Time;
+            var isFirst = state.Certificate!.NotBefore + RoleCertificate.ClockDifference <= taken.Evidence.Birth.Time;
             return new Step<HeldKey>(isFirst ? next : next with { Limits = state.Limits.Forgot(taken.Hash, clock.NowInSeconds) }, taken.Held);
         }
 

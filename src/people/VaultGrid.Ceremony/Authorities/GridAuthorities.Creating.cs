@@ -37,7 +37,7 @@ public sealed partial class GridAuthorities
         using var key = SigningKey.Generate(_options.KeyKind);
         var identity = CertificateIdentity.Authority(CertificateRole.Root);
         var name = CertificateIssuer.NameOf(identity, _options.Organization);
-        var since = Now - ClockDifference;
+        var since = Now - RoleCertificate.ClockDifference;
         var der = new CertificateIssuer(name, key)
             .Issue(identity, key.Public, name, ServerNames.None, QualifiesUris, CertificateIssuer.DrawSerial(), since, since + _options.RootValidity);
         if (!RoleCertificate.Parse(der).Is(out var certificate, out var refusal)) return refusal;

@@ -79,7 +79,7 @@ public sealed partial class GridAuthorities
     }
 
     // A certificate counts at once also where a clock is some minutes behind this one.
-    private DateTimeOffset Since(RoleCertificate issuer) => Now - ClockDifference > issuer.NotBefore ? Now - ClockDifference : issuer.NotBefore;
+    private DateTimeOffset Since(RoleCertificate issuer) => Now - RoleCertificate.ClockDifference > issuer.NotBefore ? Now - RoleCertificate.ClockDifference : issuer.NotBefore;
 
     private Outcome<RoleCertificate> Certify(
         CertificateIdentity identity,

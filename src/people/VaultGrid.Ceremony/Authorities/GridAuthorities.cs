@@ -11,9 +11,6 @@ namespace VaultGrid.Ceremony.Authorities;
 /// </summary>
 public sealed partial class GridAuthorities : IDisposable
 {
-    // How far clocks of a grid's machines may differ.
-    private static readonly TimeSpan ClockDifference = TimeSpan.FromMinutes(10);
-
     private readonly string _path;
     private readonly AuthorityOptions _options;
     private readonly TimeProvider _time;
