@@ -58,7 +58,7 @@ public static class ChainVerifier
         if (certificate.Role != expected) return new(RefusalCode.CertificateRole, $"{certificate} is a {certificate.Role.Name()}: a {expected.Name()} is needed");
         if (certificate.Equals(authorities.Root)) return null;
         if (certificate.Role == CertificateRole.Root || authorities.IssuerOf(certificate) is not { } issuer)
-            return new(RefusalCode.CertificateUntrusted, $"{certificate} doesn't chain to the pinned root");
+            return new(RefusalCode.CertificateUntrusted, $"{certificate} doesn't chain to the pinned root by the CAs that are known here");
         if (IssuingRules.Check(certificate, issuer) is { } broken) return broken;
 
         return !certificate.Role.IsAuthority() && authorities.IsAuthorityKey(certificate.Key)

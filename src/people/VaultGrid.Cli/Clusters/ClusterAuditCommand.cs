@@ -45,7 +45,7 @@ internal sealed class ClusterAuditCommand : LeafCommand
         {
             var status = await run.Grid.GetKeyAuditAsync(cluster, run.Cancellation).OrEnd();
             if (status.Finished is not null) return status;
-            if (status.Keys.Count != told) run.Screen.Progress($"cluster {cluster}: {(told = status.Keys.Count).ToString(CultureInfo.InvariantCulture)} keys audited");
+            if (status.Keys.Count != told) run.Screen.Progress($"cluster {cluster}: {(told = status.Keys.Count).ToString(CultureInfo.InvariantCulture)} keys audited so far");
             await Task.Delay(Poll, run.Time, run.Cancellation);
         }
     }

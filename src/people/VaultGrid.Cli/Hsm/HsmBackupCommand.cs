@@ -22,6 +22,7 @@ internal sealed class HsmBackupCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
+        if (OutputFiles.IsStream(run.Get(_out).ToString())) throw CommandEndedException.Usage("backups are several files: give --out the name of a folder");
         var key = await _key.ReadAsync(run);
         var policy = KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd("the key's policy");
         var order = PolicyAdministrators.Order(run.Get(_admins), policy);

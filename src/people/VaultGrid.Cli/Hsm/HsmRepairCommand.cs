@@ -20,6 +20,7 @@ internal sealed class HsmRepairCommand : LeafCommand
     {
         if (!NodeId.TryParse(run.Get(_node), out var node)) throw CommandEndedException.Usage($"'{run.Get(_node)}' is not a node: expected cluster/node, such as 1/2");
         var key = await _key.ReadAsync(run);
+        if (key.Holders.Any(holder => holder.Node == node && holder.State == "held")) run.Screen.Progress($"note: node {node} says that it has its share: there is nothing to repair");
         return HsmText.Ceremony(await run.Grid.SharedKeys.RepairAsync(key.Key, node, run.Cancellation).OrEnd());
     }
 }

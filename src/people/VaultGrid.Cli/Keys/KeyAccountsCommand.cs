@@ -58,7 +58,7 @@ internal sealed class KeyAccountsCommand : LeafCommand
             if (run.Get(_wallets) && await key.WalletAsync(path, extended, network) is { } wallet) wallets.Add(wallet);
         }
 
-        if (found.TrueForAll(entry => entry.Address is null)) throw CommandEndedException.Refused(refused[0].Refusal);
+        if (found.TrueForAll(entry => entry.Address is null)) throw CommandEndedException.Refused(refused.MinBy(entry => entry.Refusal.Code == RefusalCode.InputUnsupported).Refusal);
         var json = new JsonObject
         {
             ["key"] = run.Get(_key).ToString(),
