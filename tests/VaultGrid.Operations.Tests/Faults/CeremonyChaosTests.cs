@@ -74,7 +74,9 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
             for (var i = 0; i < keys.Length; i++)
             {
                 await UntilAsync($"round {round}: {requests[i].Request.Purpose}", async () => (await ExecuteAsync(grid, requests[i])).Refusal);
-                keys[i] = await grid.SharedKeys.VerifyAsync(keys[i].Key, Token);
+                Outcome<VerifiedKey> next = default;
+                await UntilAsync($"round {round}: its version", async () => (next = await grid.SharedKeys.Caller.VerifyAsync(keys[i].Key, Token)).Refusal);
+                keys[i] = next.Value;
                 Assert.Equal((uint)round + 2, keys[i].Certified.Version.Number);
                 await UntilAsync($"round {round}: a signature", async () => (await grid.SharedKeys.TrySignAsync(keys[i], "in between"u8.ToArray(), Token)).Refusal);
             }

@@ -14,11 +14,15 @@ internal static class VersionCheck
         if (HolderSet.Of(version.Holders.Select(holder => holder.Node), f).Refusal is not null) return Proves("it names no holders that could share a key");
 
         var devices = Stated(version, statements, authorities, now);
-        if (devices.Count <= f) return Proves($"{devices.Count} holders state it now, and {f + 1} must");
-
         var quorum = n >= (3 * f) + 1 ? n - f : n;
         var voters = certified.Votes.Where(vote => Holds(vote, version, devices, authorities, now)).Select(vote => vote.Share).Distinct().Count();
-        return voters >= quorum ? default(Done) : Proves($"{voters} holders voted for it, and {quorum} must have");
+        if (voters < quorum) return Proves($"{voters} holders voted for it, and {quorum} must have");
+        if (devices.Count > f) return default(Done);
+
+        // Holders that are away, or have yet to hear of a version that is just certified, contradict nothing.
+        var behind = statements.Count(said => ShareStatement.Parse(said.Statement.Span).Is(out var statement, out _) && statement.Certified.Version.Number < version.Number);
+        var few = $"{devices.Count} holders state it now, and {f + 1} must";
+        return devices.Count + behind == statements.Count ? new Refusal(RefusalCode.GridUnavailable, $"the key's version can't be verified yet: {few}") : Proves(few);
     }
 
     // Holders that say now, under a certificate that counts, that this is their version.
