@@ -20,7 +20,7 @@ internal static class GrainDoor
         {
             return new Refusal(RefusalCode.GridUnavailable, "the grid did not answer in time; the call may still take effect, and may be repeated");
         }
-        catch (OrleansException failure)
+        catch (Exception failure) when (failure.MayPass())
         {
             return new Refusal(RefusalCode.GridUnavailable, $"the grid could not take the call ({failure.GetType().Name}); it may be repeated");
         }

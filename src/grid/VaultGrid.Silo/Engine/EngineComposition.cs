@@ -8,6 +8,7 @@ using Orleans.Metadata;
 using Orleans.Placement;
 using Orleans.Providers;
 using Orleans.Runtime.Hosting;
+using Orleans.Serialization;
 using Orleans.Storage;
 using VaultGrid.Silo.Engine.Placement;
 
@@ -61,6 +62,9 @@ public static class EngineComposition
     {
         silo.ConfigureEndpoints(options.Address, options.SiloPort, options.GatewayPort, listenOnAnyHostAddress: false);
         NoticeWhoHangs(silo);
+
+        // An answer whose exception Orleans can't write is dropped, and its caller waits for the whole timeout.
+        silo.Configure<ExceptionSerializationOptions>(exceptions => exceptions.SupportedNamespacePrefixes.Add(nameof(Npgsql)));
         silo.UseAdoNetClustering(store => store.Configure<NpgsqlDataSource>((adoNet, source) => (adoNet.Invariant, adoNet.DataSource) = (Invariant, source)));
         silo.UseAdoNetReminderService(store => store.Configure<NpgsqlDataSource>((adoNet, source) => (adoNet.Invariant, adoNet.DataSource) = (Invariant, source)));
 
