@@ -63,6 +63,9 @@ public static class EngineComposition
         silo.ConfigureEndpoints(options.Address, options.SiloPort, options.GatewayPort, listenOnAnyHostAddress: false);
         NoticeWhoHangs(silo);
 
+        // Nobody gossips with a silo that joins: after all were killed at once it would probe a neighbour's dead predecessor for the minute until it reads the table again.
+        silo.Configure<ClusterMembershipOptions>(membership => membership.TableRefreshTimeout = TimeSpan.FromSeconds(2));
+
         // An answer whose exception Orleans can't write is dropped, and its caller waits for the whole timeout.
         silo.Configure<ExceptionSerializationOptions>(exceptions => exceptions.SupportedNamespacePrefixes.Add(nameof(Npgsql)));
         silo.UseAdoNetClustering(store => store.Configure<NpgsqlDataSource>((adoNet, source) => (adoNet.Invariant, adoNet.DataSource) = (Invariant, source)));
