@@ -273,7 +273,7 @@ internal sealed partial class CeremonyGrain(
     private static OpenCeremonyCall OpeningOf(CeremonyOrder order) =>
         new(order.Plan, [], order.Request, [.. order.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))], order.Document);
 
-    // Those that failed in this try and in those before, as long as there may be others.
+    // Who failed last is asked last: an honest helper that was away once comes before one that fails every time.
     private ImmutableArray<NodeId> Avoid(CeremonyCourier courier, CeremonyPlan plan)
     {
         ImmutableArray<NodeId> now =
@@ -281,8 +281,7 @@ internal sealed partial class CeremonyGrain(
             .. courier.Members.Where(member => member.Refusal is not null).Select(member => member.Node).Concat(courier.Blames.ToReports().Select(blame => blame.Node))
                 .Where(node => node != plan.Members[0].Node).Distinct(),
         ];
-        ImmutableArray<NodeId> all = [.. kept.State.Avoid.Union(now)];
-        return all.Length <= plan.Faulty + 1 ? all : now;
+        return [.. kept.State.Avoid.Except(now), .. now];
     }
 
     private async Task EndAsync(CeremonyCourier courier, CeremonyReport report, ImmutableArray<NodeId> avoid)

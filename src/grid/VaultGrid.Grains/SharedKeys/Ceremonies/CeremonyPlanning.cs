@@ -65,7 +65,7 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
 
         var others = holders.Where(holder => holder != lost).ToList();
         var answering = await Task.WhenAll(others.Select(async holder => (Holder: holder, Answers: (await desk.SessionKeyAsync(grains, holder.Node, cancellationToken)).Refusal is null)));
-        var helpers = answering.OrderBy(entry => avoid.Contains(entry.Holder.Node)).ThenByDescending(entry => entry.Answers).Select(entry => entry.Holder).Take(version.Faulty + 1)
+        var helpers = answering.OrderBy(entry => avoid.IndexOf(entry.Holder.Node)).ThenByDescending(entry => entry.Answers).Select(entry => entry.Holder).Take(version.Faulty + 1)
             .OrderBy(helper => others.IndexOf(helper)).ToList();
         List<KeyHolder> members = [lost, .. helpers];
         return (Plan(CeremonyKind.Repair, version, default, members, [.. helpers.Select(helper => (byte)members.IndexOf(helper))], [0], version.Faulty), []);

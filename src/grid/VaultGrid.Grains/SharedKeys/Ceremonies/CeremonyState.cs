@@ -16,7 +16,7 @@ internal sealed record CeremonyState
     /// <summary>How far it has come.</summary>
     [Id(3)] public CeremonyReport? Report { get; init; }
 
-    /// <summary>Nodes that failed in earlier plans of the same ceremony: a repair goes on with other helpers.</summary>
+    /// <summary>Nodes that failed in earlier plans of the same ceremony, the latest last: a repair goes on with other helpers.</summary>
     [Id(4)] public ImmutableArray<NodeId> Avoid { get; init; } = [];
 
     /// <summary>What was proposed to the members; null for nothing.</summary>
