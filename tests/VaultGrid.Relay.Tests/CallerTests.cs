@@ -159,7 +159,7 @@ public sealed class CallerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
         relay.Grid.Authorities = authorities.BundlePem;
 
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (await stolen.GetGridAsync(limit.Token).Code() is null) await Task.Yield();
+        while (await stolen.GetGridAsync(limit.Token).Code() is null) await Task.Delay(20, limit.Token);
         Assert.Equal(RefusalCode.CallerUnauthenticated, await stolen.GetGridAsync(default).Code());
     }
 

@@ -47,6 +47,6 @@ public sealed class HealthTests(RelayFixture fixture) : IClassFixture<RelayFixtu
     private static async Task UntilAsync(HttpClient probe, HttpStatusCode status)
     {
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while ((await probe.GetAsync("/health/ready", limit.Token)).StatusCode != status) await Task.Yield();
+        while ((await probe.GetAsync("/health/ready", limit.Token)).StatusCode != status) await Task.Delay(20, limit.Token);
     }
 }

@@ -73,7 +73,7 @@ public sealed class OverdueTests : IDisposable
         await using var relay = await TestRelay.StartAsync(_authorities, options => options.HealthPort = 0);
         using var probe = new HttpClient { BaseAddress = relay.HealthAddress };
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (!(await probe.GetStringAsync(new Uri("/health/live", UriKind.Relative), limit.Token)).Contains("live", StringComparison.Ordinal)) await Task.Yield();
+        while (!(await probe.GetStringAsync(new Uri("/health/live", UriKind.Relative), limit.Token)).Contains("live", StringComparison.Ordinal)) await Task.Delay(20, limit.Token);
         string reason;
         do
         {
@@ -86,7 +86,7 @@ public sealed class OverdueTests : IDisposable
         // It doesn't wait for its next refresh, a minute away.
         _authorities.RefreshLists();
         relay.Grid.Authorities = _authorities.BundlePem;
-        while ((await probe.GetAsync(new Uri("/health/ready", UriKind.Relative), limit.Token)).StatusCode != HttpStatusCode.OK) await Task.Yield();
+        while ((await probe.GetAsync(new Uri("/health/ready", UriKind.Relative), limit.Token)).StatusCode != HttpStatusCode.OK) await Task.Delay(20, limit.Token);
     }
 
     public void Dispose() => _authorities.Dispose();

@@ -105,7 +105,7 @@ public sealed class RenewalTests : IDisposable
         // The connection that it has still speaks of the old one, so it must not last.
         Assert.Null(identity.Renew(_authorities.Client("backend").Open()));
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (await client.GetGridAsync(limit.Token).Code() is not null) await Task.Yield();
+        while (await client.GetGridAsync(limit.Token).Code() is not null) await Task.Delay(20, limit.Token);
     }
 
     public void Dispose() => _authorities.Dispose();

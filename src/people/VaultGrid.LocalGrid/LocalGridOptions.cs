@@ -1,3 +1,5 @@
+using System.Collections.ObjectModel;
+
 namespace VaultGrid.LocalGrid;
 
 /// <summary>What a grid on this machine looks like.</summary>
@@ -65,7 +67,7 @@ public sealed record LocalGridOptions
 
     /// <summary>Further settings of every silo, such as <c>VaultGrid:Grains:CheckEvery</c>.</summary>
     /// <value>None.</value>
-    public IReadOnlyDictionary<string, string> Settings { get; init; } = new Dictionary<string, string>();
+    public IReadOnlyDictionary<string, string> Settings { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 
     /// <summary>How long any single step may take before the grid is given up.</summary>
     /// <value>60 seconds.</value>

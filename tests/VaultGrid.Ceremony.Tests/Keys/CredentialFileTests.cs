@@ -48,7 +48,6 @@ public sealed class CredentialFileTests : IDisposable
 
     [Theory]
     [InlineData("openssl genpkey -algorithm ed25519 -aes256 -pass pass:x", "neither ECDSA nor RSA")]
-    [InlineData(Ec + Pkcs8 + "-v2 bf-cbc -provider legacy -provider default -passout pass:x", "openssl pkcs8 -topk8")]
     [InlineData(Ec + Pkcs12 + "-keypbe camellia-256-cbc -passout pass:x", "openssl pkcs12 -in")]
     [InlineData(Ec + Pkcs12 + "-nokeys -passout pass:x", "no private key")]
     [InlineData(Ec + Certified + "cat cert", "no private key")]
@@ -56,6 +55,14 @@ public sealed class CredentialFileTests : IDisposable
     {
         using var file = Made(command);
         Assert.Contains(cause, Open(file, "x"u8).Refusal?.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Blowfish_opens_where_the_process_has_loaded_old_ciphers_and_elsewhere_the_way_out_is_told()
+    {
+        using var file = Made(Ec + Pkcs8 + "-v2 bf-cbc -provider legacy -provider default -passout pass:x");
+        if (Open(file, "x"u8).Is(out var key, out var refusal)) key.Dispose();
+        else Assert.Contains("openssl pkcs8 -topk8", refusal.Detail, StringComparison.Ordinal);
     }
 
     [Theory, InlineData("-passout pass:\uFEFFold"), InlineData("-v1 PBE-MD5-DES -provider legacy -provider default -passout pass:old")]

@@ -38,7 +38,7 @@ public sealed class HsmLossTests
         Assert.Equal(3, backup.GetProperty("backups").GetArrayLength());
         await LoseAsync(grid, 3);
         await grid.Nodes[1].Process.KillAsync();
-        Assert.Equal(1, (await TryAsync(grid, files, "vaultgrid hsm replace vault --node 1/3 --purpose 'lost again' --out no.json")).ExitCode);
+        Assert.Equal(3, (await TryAsync(grid, files, "vaultgrid hsm replace vault --node 1/3 --purpose 'lost again' --out no.json")).ExitCode);
         await RunAsync(grid, files, "vaultgrid hsm replace vault --node 1/3 --backup backups/vault-v2-share-1.backup --purpose 'lost again' --out again.json");
         await ApproveAsync(grid, files, "again", isDone: false);
         Assert.Equal("missing", await StateAsync(grid, files, 3));

@@ -114,6 +114,9 @@ internal sealed class DividedGrid : IAsyncDisposable
         var port = FreePort();
         Far = new Uri(string.Create(CultureInfo.InvariantCulture, $"https://127.0.0.1:{port}"));
         (far["VaultGrid"]!["Relay"]!["Port"], far["VaultGrid"]!["Storage"]!["Directory"]) = (port, Path.Combine(Folder, "far"));
+
+        // Its database is new and its enclaves are not, so nobody can found it by calling first.
+        far["VaultGrid"]!["Grains"] = new JsonObject { ["Rights"] = new JsonObject { ["Founder"] = "local" } };
         var farFile = Path.Combine(Folder, "far.json");
         await File.WriteAllTextAsync(farFile, far.ToJsonString(), cancellationToken);
         Start(LocalProgram.Find(LocalProgram.Silo), "run", "--config", farFile);

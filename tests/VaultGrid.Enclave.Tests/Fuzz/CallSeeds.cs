@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Rights;
 using VaultGrid.Protocols;
 using VaultGrid.Protocols.Frost;
 using VaultGrid.Protocols.Sessions;
@@ -70,7 +71,7 @@ internal sealed class CallSeeds
         List<byte[]> documents =
         [
             [], .. grid.Authorities.Select(ca => ca.Der.ToArray()), .. grid.Admins.Select(admin => admin.Der.ToArray()), .. grid.Authorities.Select(ca => ca.List(1, grid.Start)),
-            grid.Bundle(), members.ToUtf8(), policy.ToUtf8(), next.ToUtf8(), grid.AdminPolicy.ToUtf8(),
+            grid.Bundle(), members.ToUtf8(), policy.ToUtf8(), next.ToUtf8(), grid.AdminPolicy.ToUtf8(), GridRights.Founding(CertificateIdentity.Client("ops").Value, new ClusterId(1)).ToUtf8(),
             .. seeds._passed.SelectMany(call => (byte[][])[call.Body, call.Answer]),
         ];
         foreach (var folder in (string[])["tests/VaultGrid.Model.Tests/frozen", "tests/VaultGrid.Enclave.Tests/frozen", "samples"])

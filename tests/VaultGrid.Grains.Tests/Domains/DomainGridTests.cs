@@ -36,7 +36,7 @@ public sealed class DomainGridTests(TrustGridFixture fixture) : IClassFixture<Tr
             var second = (await domains.GetAsync(id, Cancellation)).Value;
             Assert.Equal(2UL, second.Keys.Revision);
             using var again = (await domains.UnwrapAsync(second, header, Cancellation)).Value;
-            Assert.Equal(2UL, (await client.Trusts.ListDomainsAsync(new DomainQuery { Chain = trust.Body.Id }, Cancellation)).Value.Items.Single().Revision);
+            Assert.Equal(2UL, (await fixture.Grid.Client.Trusts.ListDomainsAsync(new DomainQuery { Chain = trust.Body.Id }, Cancellation)).Value.Items.Single().Revision);
         }
     }
 

@@ -32,7 +32,7 @@ internal sealed class TrippedSite : IAsyncDisposable
     public async Task FillAsync(int depth)
     {
         var pool = Site.Grains.GetGrain<IPresignPoolGrain>(Key.Key.ToString());
-        while ((await pool.GetDepthAsync(VaultSite.Cancellation)).Ready < depth) await Task.Yield();
+        await VaultSite.UntilAsync("sessions are prepared", async () => (await pool.GetDepthAsync(VaultSite.Cancellation)).Ready >= depth);
     }
 
     /// <summary>Lets nothing be opened any more, gives back what was prepared, and waits until no enclave holds a session.</summary>

@@ -223,6 +223,22 @@ public sealed class CeremonyTurnTests
     }
 
     [Fact]
+    public async Task A_repair_comes_back_to_a_helper_that_failed_once_where_another_always_does()
+    {
+        var lost = new LostMessages();
+        await using var site = await VaultSite.StartClustersAsync(1, 4, lost.Attach, [.. Impatient, ("VaultGrid:Grains:SharedKeys:TendEvery", "01:00:00")]);
+        var (key, _) = await site.MakeSharedAsync("helped");
+        await site.Enclave("1/4").KillAsync();
+        _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
+
+        byte[]? missed = null;
+        lost.LosesOpening = (node, opening) => node.Index == 1 || (node.Index == 3 && PublicBytes.Equal(missed ??= opening.Plan.ToArray(), opening.Plan.Span));
+        await site.Enclave("1/4").StartAsync();
+        await VaultSite.UntilAsync("it is repaired", async () => (await site.Grid.SharedKeys.RepairAsync(key, LeavingTests.Node(4), Cancellation)).Is(out var repair, out _) && repair.State == "done");
+        Assert.True(await site.CanSignAsync(await site.VersionAsync(key), LeavingTests.Node(1), LeavingTests.Node(4)));
+    }
+
+    [Fact]
     public async Task A_fresh_device_takes_its_place_in_several_keys_at_once()
     {
         await using var site = await VaultSite.StartClustersAsync(1, 4, null, ("VaultGrid:Grains:SharedKeys:TendEvery", "00:00:00.100"));

@@ -103,6 +103,7 @@ internal sealed partial class VaultSite
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         deadline.CancelAfter(TimeSpan.FromSeconds(40));
-        while (!await isSo()) Assert.False(deadline.IsCancellationRequested, $"not in time: {what}");
+        using var pace = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
+        while (!await isSo() && await pace.WaitForNextTickAsync(Cancellation)) Assert.False(deadline.IsCancellationRequested, $"not in time: {what}");
     }
 }

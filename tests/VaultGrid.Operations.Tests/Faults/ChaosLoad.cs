@@ -12,9 +12,9 @@ internal sealed class ChaosLoad(LocalVaultGrid grid, KeyStatus treasury, KeyId l
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    /// <summary>Runs every caller until it is cut off; whatever it is told then has to be worth trying again.</summary>
-    public Task RunAsync() => Task.WhenAll(
-        [.. Enumerable.Range(0, Signers).Select(_ => Until(SignAsync)), Until(ApproveInStepsAsync), Until(MakeKeyAsync), Until(ChangePolicyAsync)]);
+    /// <summary>Runs every caller until it is cut off or stopped; a refusal has to be worth trying again.</summary>
+    public Task RunAsync(CancellationToken stop) => Task.WhenAll(
+        [.. Enumerable.Range(0, Signers).Select(_ => Until(SignAsync, stop)), Until(ApproveInStepsAsync, stop), Until(MakeKeyAsync, stop), Until(ChangePolicyAsync, stop)]);
 
     /// <summary>Asks again for everything that was never answered: the same bytes, so it is done once.</summary>
     public async Task RepeatAsync()
@@ -31,18 +31,16 @@ internal sealed class ChaosLoad(LocalVaultGrid grid, KeyStatus treasury, KeyId l
         _policy = null;
     }
 
-    private static async Task Until(Func<VaultGridClient, Task<Refusal?>> step, LocalVaultGrid grid)
+    private async Task Until(Func<VaultGridClient, Task<Refusal?>> step, CancellationToken stop)
     {
         using var client = grid.NewClient(retries: 0);
-        while (true)
+        while (!stop.IsCancellationRequested)
         {
             if (await step(client) is not { } refusal) continue;
             Assert.True(refusal.Code.IsRetriable(), $"a caller was told {refusal}");
             return;
         }
     }
-
-    private Task Until(Func<VaultGridClient, Task<Refusal?>> step) => Until(step, grid);
 
     private RequestDocument Payment() => grid.Requests.Sign(
         treasury, DerivationPath.Parse("m/84'/0'/0'/0/0").Value, new SigningSubject.Digest(Hash256.Sha256(Guid.CreateVersion7().ToByteArray())), "a payment");

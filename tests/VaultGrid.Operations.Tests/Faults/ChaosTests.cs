@@ -38,18 +38,19 @@ public sealed class ChaosTests(ITestOutputHelper output)
         {
             var victims = Victims(grid, random.Next(6), random.Next(grid.Nodes.Count));
             var before = acknowledged.Count;
-            var running = load.RunAsync();
+            using var stop = new CancellationTokenSource();
+            var running = load.RunAsync(stop.Token);
             var moment = acknowledged.UntilAsync(before + 1 + random.Next(MostAnswersBeforeAFault), Token);
             await await Task.WhenAny(moment, running.ContinueWith(_ => { }, TaskScheduler.Default));
             await Task.WhenAll(victims.Select(victim => victim.KillAsync()));
 
-            // An enclave that is gone is passed over, so the load goes on; with the silo gone everybody is cut off.
-            if (!victims.Contains(grid.Silo)) await grid.Silo.KillAsync();
-            kills += victims.Union([grid.Silo]).Count();
+            // An enclave that is gone is passed over, so the load would go on.
+            await stop.CancelAsync();
+            kills += victims.Count;
             await running;
 
             await Task.WhenAll(grid.Nodes.Select(node => grid.RestartAsync(node.Id, Token)));
-            await grid.StartSiloAsync(Token);
+            if (victims.Contains(grid.Silo)) await grid.StartSiloAsync(Token);
             await CheckAsync(grid, acknowledged, audit, isChecked);
             await load.RepeatAsync();
         }

@@ -43,7 +43,7 @@ public sealed class VerifiedKey
     /// <param name="evidence">What the grid answered.</param>
     /// <param name="authorities">CAs and lists to go by.</param>
     /// <param name="now">The time.</param>
-    /// <returns>The key; <c>key.unknown</c> for evidence of another, <c>session.mismatch</c> for evidence that proves nothing.</returns>
+    /// <returns>The key; <c>key.unknown</c> for evidence of another, <c>session.mismatch</c> for evidence that proves nothing, <c>grid.unavailable</c> where too few holders answered.</returns>
     public static Outcome<VerifiedKey> Verify(Hash256 key, SharedKeyEvidence evidence, TrustedAuthorities authorities, DateTimeOffset now)
     {
         ArgumentNullException.ThrowIfNull(evidence);
