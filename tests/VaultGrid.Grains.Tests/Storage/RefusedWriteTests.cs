@@ -87,6 +87,9 @@ public sealed class RefusedWriteTests
         var cluster = site.Grains.GetGrain<IClusterGrain>("1");
         await Assert.ThrowsAnyAsync<Exception>(() => cluster.GetNodesAsync(Cancellation));
         storage.Heal();
+
+        // A call may still join a check that began before; a failure that was kept would never end.
+        await VaultSite.UntilAsync("it asks again", async () => await Record.ExceptionAsync(() => cluster.GetNodesAsync(Cancellation)) is null);
         Assert.Equal(NodeReport.Member, Assert.Single((await cluster.GetNodesAsync(Cancellation)).Nodes).Phase);
 
         // An audit whose end could not be written down doesn't count as running for ever.
