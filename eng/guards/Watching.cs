@@ -5,35 +5,36 @@ using Mono.Cecil.Rocks;
 namespace VaultGrid.Guards;
 
 /// <summary>
-/// Changes a built assembly, for tests alone: wherever a refusal becomes an answer it is noted that this was reached, and where a condition led there it can be left out, as if the check stood
+/// Changes a built assembly, for tests alone: wherever a refusal is made or becomes an answer the tests are told, and where a condition led there it can be left out, as if the check stood
 /// nowhere. What stands where is written beside the assembly: number, file, line and source, behind tabs.
 /// </summary>
 internal static class Watching
 {
-    public const string Type = "Guards", Namespace = "VaultGrid.Enclave";
+    public const string Type = "Guards", Namespace = "VaultGrid.Watched";
 
-    public static int Run(string path, string[] folders)
+    public static int Run(string path)
     {
         using var resolver = new DefaultAssemblyResolver();
         resolver.AddSearchDirectory(Path.GetDirectoryName(Path.GetFullPath(path)));
         resolver.AddSearchDirectory(Path.GetDirectoryName(typeof(object).Assembly.Location));
+        foreach (var web in Directory.GetDirectories(Path.Combine(typeof(object).Assembly.Location, "../../../Microsoft.AspNetCore.App"))) resolver.AddSearchDirectory(Path.GetFullPath(web));
         var reading = new ReaderParameters { ReadSymbols = true, InMemory = true, AssemblyResolver = resolver };
         using var assembly = AssemblyDefinition.ReadAssembly(path, reading);
         var module = assembly.MainModule;
         if (module.GetType(Namespace, Type) is not null) return 0;
 
-        var (state, refuses) = Define(module);
+        var (state, refuses, reach) = Define(module);
         var sites = new List<string>();
         foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody && method.DebugInformation.HasSequencePoints).ToArray())
         {
             var file = method.DebugInformation.SequencePoints[0].Document.Url.Replace('\\', '/');
-            if (!folders.Any(folder => file.Contains($"/{folder}/", StringComparison.Ordinal))) continue;
             var found = Sites(method).ToArray();
             if (found.Length == 0) continue;
             method.Body.SimplifyMacros();
             foreach (var site in found)
             {
-                Insert(method.Body, site, sites.Count, refuses);
+                Insert(method.Body, site.Call, sites.Count, Instruction.Create(OpCodes.Call, reach));
+                if (site.Otherwise is { } way) Insert(method.Body, site.Start, sites.Count, Instruction.Create(OpCodes.Call, refuses), Instruction.Create(OpCodes.Brfalse, way));
                 sites.Add(string.Join('\t', sites.Count, Short(file), site.Line, Text(file, site.Line), site.Otherwise is null ? "always" : "guard"));
             }
 
@@ -52,11 +53,11 @@ internal static class Watching
         return 0;
     }
 
-    // Where a refusal is made an outcome; the instruction from which on nothing but that happens; and where the way goes on if it doesn't.
+    // Where a refusal is made or handed on; the instruction from which on nothing but that happens; and where the way goes on if it doesn't.
     private static IEnumerable<Site> Sites(MethodDefinition method)
     {
         var points = method.DebugInformation.SequencePoints.Where(point => !point.IsHidden).ToArray();
-        foreach (var call in method.Body.Instructions.Where(IsRefusal))
+        foreach (var call in method.Body.Instructions.Where(instruction => IsRefusal(instruction) && !IsRefusal(instruction.Next)))
         {
             var point = points.LastOrDefault(point => point.Offset <= call.Offset) ?? points[0];
             var first = method.Body.Instructions.Last(instruction => instruction.Offset <= point.Offset);
@@ -64,12 +65,20 @@ internal static class Watching
             // A statement that a condition falls into is the refusal's own; in any other one the refusal is a part, behind its own condition.
             var (start, otherwise) = (first, Over(first));
             for (var at = call; otherwise is null && at != first; at = at.Previous) (start, otherwise) = (at, Otherwise(method, at) is { } way && !Leads(way, call) ? way : null);
-            yield return new Site(otherwise is null ? call : start, otherwise, point.StartLine);
+            yield return new Site(call, start, otherwise, point.StartLine);
         }
     }
 
-    private static bool IsRefusal(Instruction instruction) => instruction.OpCode == OpCodes.Call
-        && instruction.Operand is MethodReference { Name: "op_Implicit", DeclaringType.Name: "Outcome`1", Parameters: [{ ParameterType.Name: "Refusal" }] };
+    private static bool IsRefusal(Instruction instruction) => instruction.OpCode.Code is Code.Call or Code.Newobj && instruction.Operand switch
+    {
+        MethodReference { Name: "op_Implicit", DeclaringType.Name: "Outcome`1", Parameters: [{ ParameterType.Name: "Refusal" }] } => true,
+        MethodReference { Name: ".ctor", DeclaringType.Name: "Refusal" or "ProblemResult" or "RelayStartException" } => true,
+        MethodReference { Name: "Problem", Parameters: [{ ParameterType.Name: "Refusal" }] } => true,
+
+        // One that words refusals for several checks; one that may answer null is a check itself.
+        MethodDefinition { ReturnType.Name: "Refusal", HasBody: true, Body.Instructions: var body } => body.Any(one => one.OpCode == OpCodes.Newobj) && body.All(one => one.OpCode != OpCodes.Ldnull),
+        _ => false,
+    };
 
     // A condition that only chooses the refusal's words is no check: both its ways end there.
     private static bool Leads(Instruction way, Instruction call)
@@ -85,55 +94,55 @@ internal static class Watching
     private static Instruction? Otherwise(MethodDefinition method, Instruction start) =>
         Over(start) ?? method.Body.Instructions.LastOrDefault(instruction => instruction.OpCode.FlowControl == FlowControl.Cond_Branch && instruction.Operand == start)?.Next;
 
-    private static void Insert(MethodBody body, Site site, int number, MethodReference refuses)
+    // Whoever jumps to the instruction now comes to what stands before it.
+    private static void Insert(MethodBody body, Instruction before, int number, params Instruction[] withNumber)
     {
-        // Whoever jumps to the first instruction now comes to the question before it.
         var moved = Instruction.Create(OpCodes.Nop);
-        (moved.OpCode, moved.Operand) = (site.Start.OpCode, site.Start.Operand);
-        (site.Start.OpCode, site.Start.Operand) = (OpCodes.Ldc_I4, number);
-        Instruction[] question = site.Otherwise is { } otherwise
-            ? [Instruction.Create(OpCodes.Call, refuses), Instruction.Create(OpCodes.Brfalse, otherwise), moved]
-            : [Instruction.Create(OpCodes.Call, refuses), Instruction.Create(OpCodes.Pop), moved];
-        var at = body.Instructions.IndexOf(site.Start);
-        foreach (var instruction in question) body.Instructions.Insert(++at, instruction);
+        (moved.OpCode, moved.Operand) = (before.OpCode, before.Operand);
+        (before.OpCode, before.Operand) = (OpCodes.Ldc_I4, number);
+        var at = body.Instructions.IndexOf(before);
+        foreach (var instruction in withNumber.Append(moved)) body.Instructions.Insert(++at, instruction);
     }
 
-    // public static byte[] State;   1: reached, 2: left out
-    // public static bool Refuses(int n) { State[n] |= 1; return (State[n] & 2) == 0; }
-    private static (FieldDefinition State, MethodDefinition Refuses) Define(ModuleDefinition module)
+    // public static byte[] State;   not 0: left out
+    // public static Action<int> Told;
+    // public static bool Refuses(int n) => State[n] == 0;
+    // public static void Reach(int n) => Told?.Invoke(n);
+    private static (FieldDefinition State, MethodDefinition Refuses, MethodDefinition Reach) Define(ModuleDefinition module)
     {
         var type = new TypeDefinition(Namespace, Type, TypeAttributes.Public | TypeAttributes.Abstract | TypeAttributes.Sealed | TypeAttributes.Class, module.TypeSystem.Object);
         module.Types.Add(type);
         var state = new FieldDefinition("State", FieldAttributes.Public | FieldAttributes.Static, new ArrayType(module.TypeSystem.Byte));
+        var told = new FieldDefinition("Told", FieldAttributes.Public | FieldAttributes.Static, module.ImportReference(typeof(Action<int>)));
         type.Fields.Add(state);
-        var refuses = new MethodDefinition("Refuses", MethodAttributes.Public | MethodAttributes.Static | MethodAttributes.HideBySig, module.TypeSystem.Boolean);
-        refuses.Parameters.Add(new ParameterDefinition("n", ParameterAttributes.None, module.TypeSystem.Int32));
-        type.Methods.Add(refuses);
-        var il = refuses.Body.GetILProcessor();
-        foreach (var load in (bool[])[true, false])
-        {
-            il.Emit(OpCodes.Ldsfld, state);
-            il.Emit(OpCodes.Ldarg_0);
-            if (load)
-            {
-                il.Emit(OpCodes.Ldsfld, state);
-                il.Emit(OpCodes.Ldarg_0);
-            }
+        type.Fields.Add(told);
 
-            il.Emit(OpCodes.Ldelem_U1);
-            il.Emit(load ? OpCodes.Ldc_I4_1 : OpCodes.Ldc_I4_2);
-            il.Emit(load ? OpCodes.Or : OpCodes.And);
-            if (load)
-            {
-                il.Emit(OpCodes.Conv_U1);
-                il.Emit(OpCodes.Stelem_I1);
-            }
-        }
-
+        var refuses = Method("Refuses", module.TypeSystem.Boolean, out var il);
+        il.Emit(OpCodes.Ldsfld, state);
+        il.Emit(OpCodes.Ldarg_0);
+        il.Emit(OpCodes.Ldelem_U1);
         il.Emit(OpCodes.Ldc_I4_0);
         il.Emit(OpCodes.Ceq);
         il.Emit(OpCodes.Ret);
-        return (state, refuses);
+
+        var reach = Method("Reach", module.TypeSystem.Void, out il);
+        var end = Instruction.Create(OpCodes.Ret);
+        il.Emit(OpCodes.Ldsfld, told);
+        il.Emit(OpCodes.Brfalse, end);
+        il.Emit(OpCodes.Ldsfld, told);
+        il.Emit(OpCodes.Ldarg_0);
+        il.Emit(OpCodes.Callvirt, module.ImportReference(typeof(Action<int>).GetMethod(nameof(Action.Invoke))));
+        il.Append(end);
+        return (state, refuses, reach);
+
+        MethodDefinition Method(string name, TypeReference answers, out ILProcessor body)
+        {
+            var method = new MethodDefinition(name, MethodAttributes.Public | MethodAttributes.Static | MethodAttributes.HideBySig, answers);
+            method.Parameters.Add(new ParameterDefinition("n", ParameterAttributes.None, module.TypeSystem.Int32));
+            type.Methods.Add(method);
+            body = method.Body.GetILProcessor();
+            return method;
+        }
     }
 
     private static void Begin(ModuleDefinition module, FieldDefinition state, int count)
@@ -158,8 +167,9 @@ internal static class Watching
         return text.StartsWith("return", StringComparison.Ordinal) && line > 1 && lines[line - 2].Trim() is ['i' or '|', 'f' or '|', .., not ';'] ? $"{lines[line - 2].Trim()} {text}" : text;
     }
 
+    /// <param name="Call">What makes the refusal or hands it on.</param>
     /// <param name="Start">From here on nothing happens but the refusal.</param>
     /// <param name="Otherwise">Where the way goes on where the check doesn't refuse; null where no check led here.</param>
     /// <param name="Line">The source line.</param>
-    private sealed record Site(Instruction Start, Instruction? Otherwise, int Line);
+    private sealed record Site(Instruction Call, Instruction Start, Instruction? Otherwise, int Line);
 }

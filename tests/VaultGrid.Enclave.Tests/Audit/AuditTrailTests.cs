@@ -57,7 +57,7 @@ public sealed class AuditTrailTests : IDisposable
         foreach (var batch in batches) Assert.Null(batch.Follow(chain).Refusal);
     }
 
-    [Fact]
+    [Fact, ByChance]
     public void Read_page_by_page_from_anywhere_the_log_is_whole_however_long_a_page_is()
     {
         var last = 0UL;
@@ -181,7 +181,7 @@ public sealed class AuditTrailTests : IDisposable
         Assert.Equal([1, 1], _trail.Read(1, int.MaxValue).Value.Select(batch => batch.Entries.Count));
     }
 
-    [Fact]
+    [Fact, ByChance]
     public async Task However_calls_come_together_each_is_answered_and_each_entry_comes_to_disk()
     {
         const int Callers = 8, Each = 400;

@@ -89,7 +89,7 @@ public sealed class LyingDealerTests
         Assert.Equal(grid.All, ceremony.Done);
     }
 
-    [Fact]
+    [Fact, ByChance]
     public async Task What_the_coordinator_makes_up_displaces_nothing_and_blames_nobody()
     {
         await using var grid = await SharedGrid.StartAsync();

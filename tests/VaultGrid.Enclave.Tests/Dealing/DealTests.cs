@@ -40,7 +40,7 @@ public sealed class DealTests : IAsyncLifetime
         Assert.Empty(Stored("1/1").WrapKeys);
     }
 
-    [Fact]
+    [Fact, ByChance]
     public async Task Imports_and_copies_at_the_same_moment_take_the_key_once()
     {
         var deal = await Draw();

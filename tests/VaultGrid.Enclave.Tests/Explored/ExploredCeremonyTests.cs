@@ -6,7 +6,7 @@ public sealed class ExploredCeremonyTests
     // So many refreshes in an ordinary run; with VAULTGRID_LONG as many as it says.
     private static readonly int Refreshes = int.TryParse(Environment.GetEnvironmentVariable("VAULTGRID_LONG"), out var many) ? Math.Max(many, 1000) : 30;
 
-    [Fact]
+    [Fact, ByChance]
     public async Task Whatever_happens_to_two_refreshes_at_once_one_version_comes_of_them()
     {
         var random = Seeded.New(out var seed);

@@ -14,7 +14,7 @@ public sealed class ExploredWitnessTests
         TestContext.Current.SendDiagnosticMessage($"{graph.Count} states");
     }
 
-    [Fact]
+    [Fact, ByChance]
     public async Task A_disk_that_is_put_back_never_serves_and_time_is_what_a_CA_has_signed()
     {
         var random = Seeded.New(out var seed);

@@ -5,6 +5,7 @@ using VaultGrid.Model.Tests.Properties;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Every message of the wire format, found by itself: whatever its fields hold, what is written is read, or refused, and written again in the same bytes.</summary>
+[ByChance]
 public sealed class EncodingPropertyTests
 {
     [Fact]

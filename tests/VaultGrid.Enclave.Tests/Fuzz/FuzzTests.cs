@@ -7,6 +7,7 @@ namespace VaultGrid.Enclave.Tests.Fuzz;
 /// Bytes that nobody meant, at every parser that meets bytes from outside. Some of each in an ordinary run; `make fuzz HOURS=8` goes on, and keeps what led somewhere new
 /// in tests/fuzz/corpus. VAULTGRID_FUZZ_SEED repeats a run.
 /// </summary>
+[ByChance]
 public sealed class FuzzTests(ITestOutputHelper output)
 {
     private const int UsualInputs = 150;

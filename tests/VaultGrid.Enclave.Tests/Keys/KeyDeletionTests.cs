@@ -181,7 +181,7 @@ public sealed class KeyDeletionTests
         Assert.Null(Births.Room(VaultState.Fresh with { Deleted = DeletedKeys.None }).Refusal);
     }
 
-    [Fact]
+    [Fact, ByChance]
     public async Task A_session_that_opens_while_its_key_is_deleted_keeps_nothing_of_it()
     {
         await using var grid = await StartAsync(clusters: 2);

@@ -17,7 +17,7 @@ public sealed class NodeCacheTests
         }
     }
 
-    [Fact]
+    [Fact, ByChance]
     public void More_nodes_than_it_keeps_are_still_right_from_many_threads()
     {
         using var cache = new NodeCache();

@@ -62,7 +62,7 @@ public sealed class LimitFormatTests
     }
 
     /// <summary>Whatever is signed and whenever the enclave falls, no window has more than the limit; and what a restart reads is never less than what was signed.</summary>
-    [Fact]
+    [Fact, ByChance]
     public void A_count_that_only_knows_what_the_store_said_allows_no_more_than_the_limit()
     {
         var random = Testing.Seeded.New(out var seed);

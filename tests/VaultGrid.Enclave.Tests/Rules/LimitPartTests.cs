@@ -29,7 +29,7 @@ public sealed class LimitPartTests
         Assert.Equal(policy.Hash(), new CorePort(cluster.Core(2)).State.Keys.Find(key).Value.Policies.CurrentHash);
     }
 
-    [Fact]
+    [Fact, ByChance]
     public async Task Limits_hold_while_nodes_come_go_and_are_killed()
     {
         var random = Testing.Seeded.New(out var seed);

@@ -153,7 +153,7 @@ public sealed class RuleGateTests : IAsyncLifetime
         Assert.NotNull(Port.Ask(key, Ruled.Pay(1, 1), Two));
     }
 
-    [Fact]
+    [Fact, ByChance]
     public async Task A_limit_holds_whatever_comes_at_once_and_however_often_the_enclave_is_killed()
     {
         const ulong Limit = 1000;

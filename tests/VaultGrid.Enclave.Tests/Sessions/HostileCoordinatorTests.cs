@@ -104,7 +104,7 @@ public sealed class HostileCoordinatorTests() : AccountSessions(clusters: 3, thr
         Assert.NotNull(await (await Plan(Request())).SignAsync());
     }
 
-    [Fact]
+    [Fact, ByChance]
     public async Task Openings_at_the_same_moment_never_pass_the_limit_together()
     {
         // As the last participant of prepared sessions: nothing is computed at the opening, so many are quick.

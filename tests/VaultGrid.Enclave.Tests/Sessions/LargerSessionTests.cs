@@ -30,7 +30,7 @@ public sealed class LargerSessionTests() : AccountSessions(clusters: 5, threshol
         }
     }
 
-    [Fact]
+    [Fact, ByChance]
     public async Task Sessions_of_one_key_run_beside_each_other()
     {
         var signed = await Task.WhenAll(Enumerable.Range(0, 8).Select(turn => Task.Run(async () =>

@@ -66,7 +66,7 @@ public sealed class LargeTrustTests : IAsyncLifetime
         Assert.DoesNotContain(chains, chain => chain.Id == Id(1));
     }
 
-    [Fact]
+    [Fact, ByChance]
     public async Task Domains_are_used_on_all_sides_while_their_chain_grows()
     {
         var trust = await _grid.FirstAsync(1, 2);

@@ -1,9 +1,9 @@
 using System.Reflection;
 using Xunit.v3;
 
-[assembly: VaultGrid.Enclave.Tests.NoteRefusals]
+[assembly: VaultGrid.Testing.Guards.NoteRefusals]
 
-namespace VaultGrid.Enclave.Tests;
+namespace VaultGrid.Testing.Guards;
 
 /// <summary>Writes down which refusals each test reaches, where eng/guards asks for it; tests run one after the other then.</summary>
 [AttributeUsage(AttributeTargets.Assembly)]

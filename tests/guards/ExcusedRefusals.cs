@@ -1,4 +1,4 @@
-namespace VaultGrid.Enclave.Tests;
+namespace VaultGrid.Testing.Guards;
 
 /// <summary>Holds the refusals that no test reached against the lines of <c>unreached.txt</c>.</summary>
 internal static class ExcusedRefusals
