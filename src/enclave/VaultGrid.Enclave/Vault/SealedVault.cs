@@ -72,7 +72,10 @@ internal sealed partial class SealedVault : IDisposable
             if (!StoreSealing.Create(adapter).Is(out var created, out refusal)) return refusal;
             var fresh = new SealedVault(
                 directory, new StoreFiles(directory.StorePath, created, probe), adapter, guard, 0, VaultState.Fresh with { IsGuarded = guard is not null }, time, probe, witnesses);
-            return fresh.OpenTrail(audit) is { } cut ? fresh.Closed(cut) : fresh;
+
+            // Without a D key there is no log that could be wrong.
+            fresh._trail = AuditTrail.Open(directory.AuditPath, fresh._state, fresh.Clock, audit ?? AuditSpace.Unlimited).Value;
+            return fresh;
         }
 
         if (!StoreFiles.Open(directory.StorePath, adapter, probe).Is(out var opened, out refusal)) return refusal;
@@ -118,7 +121,9 @@ internal sealed partial class SealedVault : IDisposable
             else
             {
                 var waiting = _step;
-                if (waiting is not null && IsStep(step.Next)) return Waits();
+
+                // Nor does a held enclave learn while its restoration waits: that takes effect as it was written, and the news would be forgotten.
+                if (waiting is not null && (step.Next.IsHeld ? !_files.IsSame(step.Next, _state) : IsStep(step.Next))) return Waits();
                 if (!TryKeep(step.Next, step.Note, step.After, call?.Entries)) return Broken();
 
                 // It takes effect, and is cleaned up after, once its witnesses have said so.
