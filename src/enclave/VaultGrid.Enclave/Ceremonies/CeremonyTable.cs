@@ -65,8 +65,8 @@ internal sealed partial class CeremonyTable(
         if (!Find(call.Ceremony, state).Is(out var live, out var refusal)) return refusal;
         var answer = live.Step(call, state, context);
 
-        // Others may vote for what was acknowledged: from here on there is no way back to those that were set aside.
-        if (live is LiveDealing { HasAcknowledged: true } dealing)
+        // Others may vote for what was acknowledged: from here on there is no way back to those that were set aside. A late step of one that has given way itself ends no other.
+        if (answer.Refusal is null && live is LiveDealing { HasAcknowledged: true } dealing)
         {
             lock (_gate) LeaveOthers(dealing);
         }
