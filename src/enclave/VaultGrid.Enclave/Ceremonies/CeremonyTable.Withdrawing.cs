@@ -29,29 +29,40 @@ internal sealed partial class CeremonyTable
             if (parts.Length == 0 && !_withdrawn.ContainsKey(name) && !gate.Check(call.Opening, isApproved: false, state).Is(out _, out refusal)) return refusal;
 
             // By its own plan: that of the call may name anybody as a receiver.
-            foreach (var part in parts)
-            {
-                var said = gate.Standings(part.Plan, call.Said, state);
-                var isOver = ThresholdParameters.Of(part.Plan.Receivers.Count, part.Plan.Faulty).Is(out var receivers, out _) && VersionChoice.IsOver(receivers, said.Values.Count(version => version == default));
-                if (isOver ? TryDrop(part, evenIfBound: true) : !part.IsReceiver && part.TrySetAside()) continue;
-                if (!part.IsReceiver) return new Refusal(RefusalCode.StateConflict, "this enclave has dealt its share in the ceremony, and too few of its receivers have withdrawn");
-                if (part.Withdraw(version => said.Count(other => part.Plan.Members[other.Key].Node != state.Node && other.Value != version)) is { } stands)
-                    return Signed(CeremonyStanding.Of(plan, stands), state);
-            }
+            var said = parts.ToDictionary(part => part, part => gate.Standings(part.Plan, call.Said, state));
+            var over = Array.FindAll(parts, part =>
+                ThresholdParameters.Of(part.Plan.Receivers.Count, part.Plan.Faulty).Is(out var receivers, out _) && VersionChoice.IsOver(receivers, said[part].Values.Count(version => version == default)));
+            foreach (var part in over) said.Remove(part);
+            var answer = WithdrawNeedsLock(call.Opening, plan, said, state);
 
-            // On disk before anybody hears of it.
-            if (!_withdrawn.ContainsKey(name))
-            {
-                if (!TakeJournal().Is(out var journal, out refusal)) return refusal;
-                using var nothing = new SavedState([1], SecretBytes.Random(1));
-                using var snapshot = CeremonySnapshot.Write(call.Opening, clock.NowInSeconds, [], nothing);
-                _withdrawn[name] = journal;
-                journal.Append(snapshot, isDurable: true);
-            }
-
-            foreach (var part in parts) TryDrop(part);
-            return Signed(CeremonyStanding.Of(plan, default), state);
+            // After the withdrawal is written: with neither on disk it could be opened anew, and this enclave would deal twice in it.
+            foreach (var part in over) TryDrop(part, evenIfBound: true);
+            return answer;
         }
+    }
+
+    private Outcome<SignedStatement> WithdrawNeedsLock(OpenCeremonyCall opening, CeremonyPlan plan, Dictionary<LiveDealing, IReadOnlyDictionary<byte, Hash256>> parts, VaultState state)
+    {
+        foreach (var (part, said) in parts)
+        {
+            if (!part.IsReceiver && part.TrySetAside()) continue;
+            if (!part.IsReceiver) return new Refusal(RefusalCode.StateConflict, "this enclave has dealt its share in the ceremony, and too few of its receivers have withdrawn");
+            if (part.Withdraw(version => said.Count(other => part.Plan.Members[other.Key].Node != state.Node && other.Value != version)) is { } stands)
+                return Signed(CeremonyStanding.Of(plan, stands), state);
+        }
+
+        // On disk before anybody hears of it.
+        if (!_withdrawn.ContainsKey(NameOf(plan)))
+        {
+            if (!TakeJournal().Is(out var journal, out var refusal)) return refusal;
+            using var nothing = new SavedState([1], SecretBytes.Random(1));
+            using var snapshot = CeremonySnapshot.Write(opening, clock.NowInSeconds, [], nothing);
+            _withdrawn[NameOf(plan)] = journal;
+            journal.Append(snapshot, isDurable: true);
+        }
+
+        foreach (var part in parts.Keys) TryDrop(part);
+        return Signed(CeremonyStanding.Of(plan, default), state);
     }
 
     private static (CeremonySubject Subject, Hash256 Request) NameOf(CeremonyPlan plan) => (new CeremonySubject(plan.Key, plan.Version, null), plan.Request);
