@@ -69,7 +69,10 @@ internal static class BodyReader
             var reader = new Utf8JsonReader(body, new JsonReaderOptions { MaxDepth = VaultGridJson.DepthMax });
             var value = JsonSerializer.Deserialize(ref reader, type);
             if (value is null) return Malformed("it is null");
-            return reader.Read() ? Malformed("something follows the JSON text") : value;
+
+            // Throws where anything follows the JSON text.
+            _ = reader.Read();
+            return value;
         }
         catch (WireFormatException failure)
         {
