@@ -81,9 +81,13 @@ public abstract class AdapterConformance : IDisposable
             Assert.False(key.PublicKey.VerifiesStatement([.. statement, 0], key.Sign(statement)));
         }
 
-        using var other = Handle(algorithm, 2);
-        using var second = Adapter.OpenDeviceKey(algorithm, other).Value;
-        Assert.NotEqual(key.PublicKey, second.PublicKey);
+        // An RSA key takes a second to draw.
+        if (algorithm == DeviceKeyAlgorithm.P256 || Soak.IsOn)
+        {
+            using var other = Handle(algorithm, 2);
+            using var second = Adapter.OpenDeviceKey(algorithm, other).Value;
+            Assert.NotEqual(key.PublicKey, second.PublicKey);
+        }
 
         using var garbage = SecretBytes.Random(77);
         Assert.Equal(RefusalCode.StoreSealed, Adapter.OpenDeviceKey(algorithm, garbage).Refusal?.Code);

@@ -3,6 +3,7 @@ using VaultGrid.Testing.Hardware;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A whole enclave on a PKCS#11 token, as its own process.</summary>
+[Collection(SoftHsmTokens.Name)]
 public sealed class Pkcs11ProcessTests : IAsyncLifetime
 {
     private readonly EnclaveProcess _enclave = new();
@@ -22,6 +23,7 @@ public sealed class Pkcs11ProcessTests : IAsyncLifetime
     [InlineData(DeviceKeyAlgorithm.Rsa3072)]
     public async Task It_serves_a_cluster_and_comes_back_after_a_kill(DeviceKeyAlgorithm algorithm)
     {
+        _enclave.MayBeNative = algorithm == DeviceKeyAlgorithm.Rsa3072;
         _enclave.Adapter = Adapter("vault");
         await _enclave.StartAsync();
         var node = new TestNode(_grid, NodeId.Parse("1/1"), _enclave.Connection);

@@ -3,6 +3,7 @@ using VaultGrid.Testing.Hardware;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>The D key of a node that retires leaves the token, whatever happens in between; on SoftHSM2.</summary>
+[Collection(SoftHsmTokens.Name)]
 public sealed class RetiredKeyTests : IDisposable
 {
     private readonly TestGrid _grid = new(DateTimeOffset.UtcNow.AddDays(-1));

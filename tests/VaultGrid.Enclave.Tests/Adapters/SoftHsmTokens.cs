@@ -1,6 +1,6 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Tests that log in to the same tokens from this process, one after another: a log-in is the whole process's, and hides a wrong PIN.</summary>
+/// <summary>Tests that use the same tokens, one after another: a log-in is the whole process's and hides a wrong PIN, and so are the sessions that a test closes and the files that it moves.</summary>
 [CollectionDefinition(Name)]
 public sealed class SoftHsmTokens
 {

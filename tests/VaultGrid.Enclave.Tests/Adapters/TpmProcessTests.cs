@@ -34,6 +34,7 @@ public sealed class TpmProcessTests : IAsyncLifetime
         // A TPM has room for three objects; each kill leaves two behind.
         for (var kill = 0; kill < 4; kill++)
         {
+            _enclave.MayBeNative = kill > 0;
             await _enclave.KillAsync();
             await _enclave.StartAsync();
             Assert.Equal(EnclavePhase.Member, (await node.StatusAsync()).Phase);

@@ -8,7 +8,7 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>The log under many callers at a time: batches, the D key's speed, and what an entry costs.</summary>
 public sealed class AuditTrailTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("vg-").FullName;
+    private readonly string _folder = Scratch.NewFolder();
     private readonly SoftwareAdapter _adapter;
     private readonly GatedKey _key;
     private readonly AuditTrail _trail;
@@ -49,7 +49,7 @@ public sealed class AuditTrailTests : IDisposable
         _key.Gate.Set();
         Assert.True(_trail.Wait(first + 500));
         Assert.Equal(2, _key.Signatures);
-        SpinWait.SpinUntil(() => Volatile.Read(ref kept) == 500, TimeSpan.FromSeconds(10));
+        SpinWait.SpinUntil(() => Volatile.Read(ref kept) == 500, TimeSpan.FromMinutes(3));
         Assert.Equal(500, kept);
         var chain = new AuditChain(NodeId.Parse("1/1"), _key.PublicKey);
         var batches = _trail.Read(1, int.MaxValue).Value;
@@ -149,7 +149,7 @@ public sealed class AuditTrailTests : IDisposable
         call.WaitForNone(isNeeded: false);
         Assert.Equal(0ul, call.Awaited);
         _trail.Announce(call.Urgency);
-        Assert.True(SpinWait.SpinUntil(() => _trail.Kept.Number == first, TimeSpan.FromSeconds(30)));
+        Assert.True(SpinWait.SpinUntil(() => _trail.Kept.Number == first, TimeSpan.FromMinutes(3)));
 
         call = new CallEntries();
         _trail.Write(new AuditNote("session.open"), call);
@@ -196,7 +196,7 @@ public sealed class AuditTrailTests : IDisposable
             if (call.Awaited == 0) done.Set();
             else _trail.WhenKept(call.Awaited, _ => done.Set());
             _trail.Announce(call.Urgency);
-            if (done.Wait(TimeSpan.FromSeconds(60))) Interlocked.Increment(ref answered);
+            if (done.Wait(TimeSpan.FromMinutes(3))) Interlocked.Increment(ref answered);
         }
 
         await Task.WhenAll(Enumerable.Range(0, Callers).Select(caller => Task.Factory.StartNew(
@@ -207,7 +207,7 @@ public sealed class AuditTrailTests : IDisposable
             },
             TestContext.Current.CancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
         Assert.Equal(Callers * Each, answered);
-        Assert.True(SpinWait.SpinUntil(() => _trail.Kept.Number == Callers * Each, TimeSpan.FromSeconds(30)));
+        Assert.True(SpinWait.SpinUntil(() => _trail.Kept.Number == Callers * Each, TimeSpan.FromMinutes(3)));
     }
 
     [Fact]

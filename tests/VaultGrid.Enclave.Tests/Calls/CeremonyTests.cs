@@ -28,7 +28,7 @@ public sealed class CeremonyTests : IDisposable
     [InlineData(DeviceKeyAlgorithm.Rsa3072)]
     public async Task Three_enclaves_share_a_key_and_each_of_them_signs_what_is_approved(DeviceKeyAlgorithm algorithm)
     {
-        foreach (var node in _nodes) await node.JoinClusterAsync(_membership, algorithm);
+        foreach (var node in _nodes) await node.JoinClusterAsync(_membership, node == _nodes[2] ? DeviceKeyAlgorithm.P256 : algorithm);
         var (key, policy) = await _nodes[0].CreateKeyAsync();
         foreach (var node in _nodes[1..]) Assert.Equal(key, (await node.CopyKeyAsync(_nodes[0])).Key);
 

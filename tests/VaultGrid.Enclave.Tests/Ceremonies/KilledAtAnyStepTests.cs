@@ -7,9 +7,6 @@ public sealed class KilledAtAnyStepTests
 {
     private static readonly string[] Four = ["1/1", "1/2", "2/1", "2/2"], Seven = ["1/1", "1/2", "1/3", "1/4", "2/1", "2/2", "2/3"], Others = ["1/2", "1/3", "2/2", "2/3"];
 
-    // Every so many steps one dies; with VAULTGRID_LONG at each, and each of the holders in turn.
-    private static readonly bool IsLong = Environment.GetEnvironmentVariable("VAULTGRID_LONG") is { Length: > 0 };
-
     public static TheoryData<CeremonyKind, int> Ceremonies => new()
     {
         { CeremonyKind.Generate, 1 }, { CeremonyKind.Refresh, 1 }, { CeremonyKind.Reshare, 1 }, { CeremonyKind.Repair, 1 }, { CeremonyKind.Generate, 2 }, { CeremonyKind.Refresh, 2 },
@@ -24,7 +21,7 @@ public sealed class KilledAtAnyStepTests
         var first = await grid.Generate(KeyKind.Ed25519, faulty, grid.Policy(KeyKind.Ed25519, permissions: ops.May(KeyOperations.Sign)), holders).RunAsync();
         var current = first.Certified;
         var steps = await StepsAsync();
-        for (var (at, turn) = (0, 0); at < steps; at += IsLong ? 1 : Math.Max(1, steps / 6), turn++)
+        for (var (at, turn) = (0, 0); at < steps; at += Soak.IsOn ? 1 : Math.Max(1, steps / 6), turn++)
         {
             holders = [.. current.Version.Holders.Select(holder => holder.Node.ToString())];
             string[] victims = [.. Enumerable.Range(turn, faulty).Select(i => holders[i % holders.Length])];

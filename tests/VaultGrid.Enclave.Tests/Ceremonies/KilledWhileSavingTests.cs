@@ -55,7 +55,9 @@ public sealed class KilledWhileSavingTests
         var current = (await grid.Generate(KeyKind.FrostSecp256k1).RunAsync()).Certified;
         var moments = Enum.GetValues<SaveStep>();
         var turn = 0;
-        foreach (var order in Orders([.. grid.All]))
+
+        // Four of them have each enclave first once, and each moment.
+        foreach (var order in Orders([.. grid.All]).Where((_, number) => Soak.IsOn || number % 7 == 0))
         {
             var (old, moment) = (current.Version.Hash(), moments[turn++ % moments.Length]);
             var refresh = grid.Refresh(current, grid.RefreshRequest(current));

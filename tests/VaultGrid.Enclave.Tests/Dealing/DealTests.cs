@@ -16,7 +16,10 @@ public sealed class DealTests : IAsyncLifetime
     public async Task A_dealt_key_has_one_name_in_every_cluster_and_survives_copies_and_restarts()
     {
         var deal = await _grid.DealAsync(threshold: 2);
-        foreach (var cluster in Enumerable.Range(1, 3))
+        foreach (var cluster in Enumerable.Range(1, 3)) Assert.Equal(deal.Key, Assert.Single((await _grid.First(cluster).StatusAsync()).Keys).Key);
+
+        // Each copy and each start proves both primes again.
+        foreach (var cluster in Soak.IsOn ? (int[])[1, 2, 3] : [2])
         {
             await _grid[$"{cluster}/2"].CopyKeyAsync(_grid.First(cluster), "shared");
             foreach (var id in new[] { $"{cluster}/1", $"{cluster}/2" })
@@ -31,8 +34,9 @@ public sealed class DealTests : IAsyncLifetime
     [Fact]
     public async Task The_same_import_again_is_answered_again_and_its_wrap_key_is_gone()
     {
-        var deal = await _grid.DealAsync(threshold: 2);
+        var deal = await Draw();
         var node = _grid.First(1);
+        await node.AskAsync(deal.Import(One));
         var before = await node.StatusAsync();
         Assert.IsType<Performed.KeyCreated>(await node.AskAsync(deal.Import(One)));
         Statuses.Same(before, await node.StatusAsync());

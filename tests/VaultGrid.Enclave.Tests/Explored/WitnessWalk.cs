@@ -14,7 +14,7 @@ internal sealed class WitnessWalk(Random random, string seed) : IDisposable
     private static readonly TimeSpan FloorStep = TimeSpan.FromMinutes(10);
 
     private readonly WitnessCluster _cluster = new(3);
-    private readonly List<WitnessCluster.Disk> _disks = [];
+    private readonly List<TestStore.Disk> _disks = [];
     private readonly Dictionary<(int Node, ulong Version), Hash256> _inForce = [];
     private readonly Dictionary<(int Witness, int Of), ulong> _recorded = [];
     private readonly ulong[] _highest = new ulong[3];

@@ -20,7 +20,7 @@ public sealed class FuzzTests(ITestOutputHelper output)
         new(async () => ParserDiscovery.TakeApart([.. (await CallSeeds.Recorded.Value).All, .. ParserDiscovery.All().SelectMany(Kept)]));
 
     private static int Seed { get; } =
-        int.TryParse(Environment.GetEnvironmentVariable("VAULTGRID_FUZZ_SEED"), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var seed) ? seed : Environment.TickCount;
+        int.TryParse(Environment.GetEnvironmentVariable("VAULTGRID_FUZZ_SEED"), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var seed) ? seed : Seeded.New(out _).Next();
 
     [Fact]
     public async Task No_parser_is_broken_by_any_bytes()

@@ -33,7 +33,9 @@ internal sealed class Pieces
         if (value is Protocols.Sessions.RoundMessage message) Keep(message.Body.ToArray());
         if (value is SessionPacket { Receiver: SessionPacket.Coordinator } packet) Keep(new WireReader(packet.Body.Span).Bytes(packet.Body.Length).ToArray());
         foreach (var parser in (string[])["x.Read", "x.Parse"]) Try(() => WrittenBack.Of(value, parser));
-        Try(() => System.Text.Encoding.UTF8.GetBytes(value.ToString()!));
+
+        // What the compiler prints of a record is no document.
+        Try(() => value.ToString() is { } text && !text.StartsWith($"{type.Name} {{", StringComparison.Ordinal) ? System.Text.Encoding.UTF8.GetBytes(text) : null);
         foreach (var property in type.GetProperties(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic))
         {
             if (property.GetIndexParameters().Length == 0 && property.PropertyType is { IsByRefLike: false, IsPointer: false }) Try(() => Inside(property, value, depth));

@@ -10,7 +10,7 @@ internal sealed class TestStore : IDisposable
     public TestStore(TimeProvider? time = null, bool guarded = false)
     {
         _time = time ?? TimeProvider.System;
-        Root = Directory.CreateTempSubdirectory("vg-").FullName;
+        Root = Scratch.NewFolder();
         KeyFile = Path.Combine(Root, "key");
         File.WriteAllBytes(KeyFile, RandomNumberGenerator.GetBytes(32));
         File.SetUnixFileMode(KeyFile, UnixFileMode.UserRead | UnixFileMode.UserWrite);
@@ -76,9 +76,29 @@ internal sealed class TestStore : IDisposable
         Core = null;
     }
 
+    /// <summary>Ends the enclave as a kill does: it writes nothing more.</summary>
+    public void Kill()
+    {
+        if (Core is null) return;
+        using (Moment.Of(new CorePort(Core).Services.Vault, "_broken", true)) Stop();
+    }
+
+    /// <summary>The whole disk as it is now; the enclave must be stopped.</summary>
+    public Disk Copy() => new(Directory.GetFiles(StoreFolder, "*", SearchOption.AllDirectories).ToDictionary(file => file, File.ReadAllBytes));
+
+    /// <summary>Ends the enclave and puts an older disk back.</summary>
+    public void PutBack(Disk disk)
+    {
+        Kill();
+        foreach (var file in Directory.GetFiles(StoreFolder, "*", SearchOption.AllDirectories)) File.Delete(file);
+        foreach (var (file, content) in disk.Files) File.WriteAllBytes(file, content);
+    }
+
     public void Dispose()
     {
-        Stop();
+        Kill();
         Directory.Delete(Root, recursive: true);
     }
+
+    internal sealed record Disk(IReadOnlyDictionary<string, byte[]> Files);
 }

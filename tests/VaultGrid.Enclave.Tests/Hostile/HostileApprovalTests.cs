@@ -4,7 +4,7 @@ using VaultGrid.Model.Tests.Certificates;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A hostile silo with real approvals in its hands, at the enclave's own socket: typed refusals, and nothing changes.</summary>
-public sealed class HostileApprovalTests(ProcessGrid grid) : IClassFixture<ProcessGrid>
+public sealed class HostileApprovalTests(OneProcessGrid grid) : IClassFixture<OneProcessGrid>
 {
     private TestGrid Ceremony => grid.Grid;
 

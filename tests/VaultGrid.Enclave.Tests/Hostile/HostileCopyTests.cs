@@ -3,7 +3,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A hostile silo, a foreign node and a member that lies, between joiner and holder at the real sockets.</summary>
-public sealed class HostileCopyTests(ProcessGrid grid) : IClassFixture<ProcessGrid>
+public sealed class HostileCopyTests(OneProcessGrid grid) : IClassFixture<OneProcessGrid>
 {
     private static readonly KeyId Treasury = KeyId.Parse("treasury");
 

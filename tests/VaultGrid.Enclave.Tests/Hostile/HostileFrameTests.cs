@@ -5,7 +5,7 @@ using VaultGrid.Enclave.Contracts.Framing;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Bytes that are no calls, at the real socket.</summary>
-public sealed class HostileFrameTests(ProcessGrid grid, ITestOutputHelper output) : IClassFixture<ProcessGrid>
+public sealed class HostileFrameTests(OneProcessGrid grid, ITestOutputHelper output) : IClassFixture<OneProcessGrid>
 {
     [Theory]
     [InlineData(0u, 1, "frame.malformed")]
@@ -52,10 +52,8 @@ public sealed class HostileFrameTests(ProcessGrid grid, ITestOutputHelper output
     [Fact]
     public async Task Random_frames_and_bodies_change_nothing_and_stop_nothing()
     {
-        var seed = Environment.TickCount;
-        output.WriteLine($"seed {seed}");
-#pragma warning disable CA5394, RS0030 // a reproducible fuzzer, not a secret
-        var random = new Random(seed);
+        var random = Seeded.New(out var seed);
+        output.WriteLine(seed);
         var before = await grid.One.StatusAsync();
         for (var i = 0; i < 400; i++)
         {
@@ -79,11 +77,13 @@ public sealed class HostileFrameTests(ProcessGrid grid, ITestOutputHelper output
             var body = writer.ToArray();
             for (var flips = random.Next(1, 4); flips > 0; flips--) body[random.Next(body.Length)] ^= (byte)(1 << random.Next(8));
             if (i % 5 == 0) body = body[..random.Next(body.Length)];
+
+            // The same bit twice is no damage.
+            if (writer.Written.SequenceEqual(body)) continue;
             var outcome = await grid.One.Port.CallAsync(EnclaveCallKind.Perform, body, TestContext.Current.CancellationToken);
             Assert.NotNull(outcome.Refusal);
             Assert.True(outcome.Refusal.Code is not RefusalCode.EnclaveFault and not RefusalCode.EnclaveDetached, outcome.Refusal.ToString());
         }
-#pragma warning restore CA5394, RS0030
 
         Statuses.Same(before, await grid.One.StatusAsync());
         Assert.Equal("", grid.Log.Trim());

@@ -40,12 +40,12 @@ public sealed class SlowCallerTests : IAsyncLifetime
     public async Task Dripping_bytes_do_not_prolong_it()
     {
         using var socket = await ConnectAsync();
+        await socket.SendAsync(new byte[] { 0, 0, 1, 0, 1, 1 }, SocketFlags.None, TestContext.Current.CancellationToken);
         var drip = Task.Run(async () =>
         {
             using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
             while (await timer.WaitForNextTickAsync(TestContext.Current.CancellationToken)) await socket.SendAsync(new byte[] { 0 }, SocketFlags.None);
         });
-        await socket.SendAsync(new byte[] { 0, 0, 1, 0, 1, 1 }, SocketFlags.None, TestContext.Current.CancellationToken);
         Assert.Equal(0, await ReceivedAsync(socket));
         await Assert.ThrowsAsync<SocketException>(() => drip);
     }

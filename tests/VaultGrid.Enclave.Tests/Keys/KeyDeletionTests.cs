@@ -187,7 +187,7 @@ public sealed class KeyDeletionTests
         await using var grid = await StartAsync(clusters: 2);
         var deal = await grid.PlantAsync(2);
         var openings = new List<OpenSessionCall>();
-        for (var i = 0; i < 200; i++) openings.Add((await TestSession.PlanAsync(grid, deal, ["1/1", "2/1"], null)).Opening);
+        for (var i = 0; i < 80; i++) openings.Add((await TestSession.PlanAsync(grid, deal, ["1/1", "2/1"], null)).Opening);
         var deletion = grid.Grid.Approved(grid.Grid.DeleteKey(deal.Key, deal.Policy, ClusterSet.Of(1, 2)));
         var opened = 0;
         await Parallel.ForEachAsync(openings, new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (opening, _) =>

@@ -5,7 +5,7 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>The socket client and the server at both ends of one connection.</summary>
 public sealed class ConnectionTests : IAsyncDisposable
 {
-    private readonly EnclaveProcess _enclave = new();
+    private readonly EnclaveProcess _enclave = new() { MayBeNative = true };
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -64,6 +64,7 @@ public sealed class ConnectionTests : IAsyncDisposable
     [Fact]
     public async Task Asked_to_stop_it_stops_and_leaves_no_socket()
     {
+        _enclave.MayBeNative = false;
         await _enclave.StartAsync();
         await _enclave.Connection.AskAsync(new PingCall(), Token);
         Assert.Equal(ExitCodes.Done, await _enclave.StopAsync());
@@ -74,7 +75,7 @@ public sealed class ConnectionTests : IAsyncDisposable
     public async Task A_second_enclave_gets_neither_the_store_nor_the_socket()
     {
         await _enclave.StartAsync();
-        await using var second = new EnclaveProcess();
+        await using var second = new EnclaveProcess { MayBeNative = true };
         second.Arguments = ["--store", _enclave.Store];
         Assert.Equal(ExitCodes.Refused, await second.TryStartAsync());
         await second.SaidAsync("enclave.busy");

@@ -9,6 +9,8 @@ internal sealed class EnclaveProcess : IAsyncDisposable
     public IEnclavePort Connection { get; private set; } = null!;
 
     /// <summary>What a process would have said on standard error.</summary>
+    public bool MayBeNative { get; set; }
+
     public string Log => "";
 
     public Task StartAsync()

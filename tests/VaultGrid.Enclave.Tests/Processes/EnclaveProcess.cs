@@ -6,7 +6,9 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>A real enclave: its own process, store and socket; it can be killed at any moment and started again.</summary>
 internal sealed class EnclaveProcess : IAsyncDisposable
 {
-    private static readonly string Executable = Path.Combine(AppContext.BaseDirectory, "vaultgrid-enclave");
+    /// <summary>The program as it was built: the tests' own copy is changed by eng/guards, and so is not compiled ahead of time.</summary>
+    public static readonly string Executable =
+        Path.GetFullPath($"../../VaultGrid.Enclave/{new DirectoryInfo(AppContext.BaseDirectory).Name}/vaultgrid-enclave", AppContext.BaseDirectory);
 
     private readonly List<string> _log = [];
     private readonly SemaphoreSlim _logged = new(0);
@@ -38,6 +40,9 @@ internal sealed class EnclaveProcess : IAsyncDisposable
 
     /// <summary>More switches.</summary>
     public IReadOnlyList<string> Arguments { get; set; } = [];
+
+    /// <summary>True where a test is not about the runtime in its sandbox: an ordinary run takes the native file of eng/precompile then, which starts many times faster.</summary>
+    public bool MayBeNative { get; set; }
 
     public int Id => _process!.Id;
 
@@ -74,7 +79,7 @@ internal sealed class EnclaveProcess : IAsyncDisposable
     public async Task SaidAsync(string text)
     {
         while (!Log.Contains(text, StringComparison.Ordinal))
-            Assert.True(await _logged.WaitAsync(TimeSpan.FromSeconds(20)), $"the enclave never said '{text}', but: {Log}");
+            Assert.True(await _logged.WaitAsync(TimeSpan.FromMinutes(3)), $"the enclave never said '{text}', but: {Log}");
     }
 
     /// <summary>Waits until it ends by itself; the exit code.</summary>
@@ -110,7 +115,8 @@ internal sealed class EnclaveProcess : IAsyncDisposable
 
     private Process Start(IEnumerable<string> arguments)
     {
-        var start = new ProcessStartInfo(Executable, arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
+        var program = MayBeNative && !Soak.IsOn && Environment.GetEnvironmentVariable("VAULTGRID_BIN") is { Length: > 0 } native ? Path.Combine(native, "vaultgrid-enclave") : Executable;
+        var start = new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
         start.Environment.Remove("DOTNET_EnableDiagnostics");
         start.Environment.Remove("VAULTGRID_ENCLAVE_HARDENED");
         foreach (var (name, value) in Variables) start.Environment[name] = value;

@@ -5,7 +5,7 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>What the host can do to a running enclave short of killing it: a clear state, and a clear way out of it.</summary>
 public sealed class FaultTests : IAsyncDisposable
 {
-    private readonly EnclaveProcess _enclave = new();
+    private readonly EnclaveProcess _enclave = new() { MayBeNative = true };
     private readonly TestGrid _grid = new(DateTimeOffset.UtcNow.AddDays(-1));
     private string? _mounted;
 
@@ -54,6 +54,7 @@ public sealed class FaultTests : IAsyncDisposable
     [Fact]
     public async Task A_socket_that_was_taken_away_is_made_anew()
     {
+        _enclave.MayBeNative = false;
         await _enclave.StartAsync();
         var node = await MemberAsync();
         File.Delete(_enclave.Socket);

@@ -86,7 +86,7 @@ public sealed class HardeningTests : IAsyncLifetime
         // Past the file's mode, the kernel's word on who connects decides.
         File.SetUnixFileMode(_enclave.Socket, (UnixFileMode)0b110_110_110);
         File.SetUnixFileMode(_enclave.Root, (UnixFileMode)0b111_101_101);
-        const string Script = "import socket,sys; s=socket.socket(socket.AF_UNIX); s.connect(sys.argv[1]); s.settimeout(5); s.sendall(bytes([0,0,0,10,1,14]+[0]*8)); sys.exit(7 if s.recv(99) else 8)";
+        const string Script = "import socket,sys; s=socket.socket(socket.AF_UNIX); s.connect(sys.argv[1]); s.settimeout(180); s.sendall(bytes([0,0,0,10,1,14]+[0]*8)); sys.exit(7 if s.recv(99) else 8)";
         Assert.NotEqual(7, await RunAsync("/", "setpriv", [.. Nobody, "/usr/bin/python3", "-c", Script, _enclave.Socket]));
         Assert.Equal(7, await RunAsync("/", "/usr/bin/python3", "-c", Script, _enclave.Socket));
         await _enclave.SaidAsync("refused a connection of user 65534");
@@ -98,7 +98,7 @@ public sealed class HardeningTests : IAsyncLifetime
         var folder = Directory.CreateTempSubdirectory("vg-").FullName;
         File.Copy(_enclave.KeyFile, Path.Combine(folder, "key"));
         Assert.Equal(0, await RunAsync(folder, "chown", "-R", "65534:65534", folder));
-        return (folder, Path.Combine(AppContext.BaseDirectory, "vaultgrid-enclave"));
+        return (folder, EnclaveProcess.Executable);
     }
 
     private static async Task<int> RunAsync(string folder, string program, params string[] arguments)

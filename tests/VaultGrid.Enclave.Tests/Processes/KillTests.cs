@@ -3,18 +3,15 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>kill -9 at random moments: what was answered is there afterwards, and what is there is whole.</summary>
 public sealed class KillTests(ITestOutputHelper output)
 {
-    private const int Rounds = 15;
+    private static readonly int Rounds = Soak.IsOn ? 100 : 10;
 
     [Fact]
     public async Task Nothing_that_was_answered_is_lost_when_the_enclave_is_killed()
     {
-        var seed = Environment.TickCount;
-        output.WriteLine($"seed {seed}");
-#pragma warning disable CA5394, RS0030 // reproducible moments, not a secret
-        var random = new Random(seed);
-#pragma warning restore RS0030
+        var random = Seeded.New(out var seed);
+        output.WriteLine(seed);
         var grid = new TestGrid(DateTimeOffset.UtcNow.AddDays(-1));
-        await using var enclave = new EnclaveProcess { Arguments = [] };
+        await using var enclave = new EnclaveProcess { MayBeNative = true };
         enclave.Arguments = ["--version-guard", Path.Combine(enclave.Root, "guard")];
         await enclave.StartAsync();
         var node = new TestNode(grid, NodeId.Parse("1/1"), enclave.Connection);
@@ -24,6 +21,9 @@ public sealed class KillTests(ITestOutputHelper output)
         var answered = new HashSet<string> { "treasury" };
         for (var round = 0; round < Rounds; round++)
         {
+            // A process that has just started takes longer for its first key than the kill waits.
+            await node.CreateKeyAsync($"k{round}");
+            answered.Add($"k{round}");
             using var killed = new CancellationTokenSource();
             var work = WorkAsync(node, grid, key, policy, $"k{round}", answered, killed.Token);
             await Task.Delay(random.Next(0, 60), TestContext.Current.CancellationToken);
@@ -45,7 +45,6 @@ public sealed class KillTests(ITestOutputHelper output)
             Assert.IsType<Performed.Signed>(await node.AskAsync(grid.Approved(grid.Sign(key, policy))));
             answered.UnionWith(held);
         }
-#pragma warning restore CA5394
 
         output.WriteLine($"{answered.Count} keys, policy {policy.Number}");
     }

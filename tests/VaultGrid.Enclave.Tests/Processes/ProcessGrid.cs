@@ -1,9 +1,10 @@
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Real enclaves behind real sockets: cluster 1 with three members, of which the first two have the key; cluster 2 with one member and a key.</summary>
-public sealed class ProcessGrid : IAsyncLifetime
+public class ProcessGrid : IAsyncLifetime
 {
     private readonly List<EnclaveProcess> _processes = [];
+    private readonly List<TestStore> _stores = [];
 
     internal TestGrid Grid { get; } = new(DateTimeOffset.UtcNow.AddDays(-1));
 
@@ -39,16 +40,32 @@ public sealed class ProcessGrid : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         foreach (var process in _processes) await process.DisposeAsync();
+        foreach (var store in _stores) store.Dispose();
+        GC.SuppressFinalize(this);
     }
 
     /// <summary>What all enclaves said on standard error.</summary>
     internal string Log => string.Join('\n', _processes.Select(process => process.Log));
 
+    private protected virtual int MostProcesses => int.MaxValue;
+
     private async Task<TestNode> StartAsync(string id)
     {
-        var process = new EnclaveProcess();
+        if (_processes.Count == MostProcesses)
+        {
+            _stores.Add(new TestStore());
+            return _stores[^1].Start(Grid, id);
+        }
+
+        var process = new EnclaveProcess { MayBeNative = MostProcesses == 1 };
         _processes.Add(process);
         await process.StartAsync();
         return new TestNode(Grid, NodeId.Parse(id), process.Connection);
     }
+}
+
+/// <summary>The same where only the first is a process, and the others are in this one.</summary>
+public sealed class OneProcessGrid : ProcessGrid
+{
+    private protected override int MostProcesses => 1;
 }

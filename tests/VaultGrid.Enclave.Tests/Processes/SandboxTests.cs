@@ -100,7 +100,7 @@ public sealed class SandboxTests : IAsyncDisposable
     private async Task<(int Code, string Output)> CheckAsync(string[] more, string home)
     {
         string[] arguments = ["check-sandbox", "--store", _enclave.Store, "--socket", _enclave.Socket, "--sealing-key-file", _enclave.KeyFile, .. more];
-        var start = new ProcessStartInfo(Path.Combine(AppContext.BaseDirectory, "vaultgrid-enclave"), arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo(EnclaveProcess.Executable, arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
         start.Environment["HOME"] = home;
         start.Environment.Remove("DOTNET_EnableDiagnostics");
         start.Environment.Remove("VAULTGRID_ENCLAVE_HARDENED");

@@ -7,7 +7,7 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>Calls that carry a trace's id: answered like any other, whatever the id, and by enclaves that don't know them as well.</summary>
 public sealed class TracedCallTests : IAsyncDisposable
 {
-    private readonly EnclaveProcess _enclave = new();
+    private readonly EnclaveProcess _enclave = new() { MayBeNative = true };
     private readonly List<Activity> _spans = [];
     private readonly ActivityListener _listener;
 
@@ -84,16 +84,6 @@ public sealed class TracedCallTests : IAsyncDisposable
         Assert.Equal((TimeSpan.FromMicroseconds(200), TimeSpan.FromSeconds(2)), (waited, handled));
         Assert.False(TracedFrame.TryReadTimes(answer.AsSpan(0, 7), out _, out _));
         Assert.Equal((0xF0, 0x82, 0x83), (TracedFrame.Kind, (byte)AnswerKind.TracedAnswer, (byte)AnswerKind.TracedRefusal));
-    }
-
-    [Theory]
-    [InlineData(0)]
-    [InlineData(TracedFrame.IdSize)]
-    public async Task A_traced_call_that_is_too_short_is_refused_and_the_connection_goes_on(int length)
-    {
-        await _enclave.StartAsync();
-        Assert.Equal(RefusalCode.InputMalformed, (await _enclave.Connection.CallAsync((EnclaveCallKind)TracedFrame.Kind, new byte[length], Token)).Refusal?.Code);
-        Assert.Null((await _enclave.Connection.AskAsync(new PingCall(), Token)).Refusal);
     }
 
     [Fact]

@@ -85,6 +85,7 @@ public sealed class NoiseFillingTests
 
     private static void Until(Leased<OpenShare> share, int count)
     {
+        var waiting = default(SpinWait);
         while (true)
         {
             Assert.True(share.TryTake(out var lease));
@@ -94,7 +95,7 @@ public sealed class NoiseFillingTests
             }
 
             TestContext.Current.CancellationToken.ThrowIfCancellationRequested();
-            Thread.Yield();
+            waiting.SpinOnce();
         }
     }
 }

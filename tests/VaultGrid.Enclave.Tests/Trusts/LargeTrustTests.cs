@@ -76,7 +76,7 @@ public sealed class LargeTrustTests : IAsyncLifetime
         var users = Enumerable.Range(0, 4).Select(_ => Task.Run(async () =>
         {
             var uses = 0;
-            for (; uses < 5 || !grown.IsCancellationRequested; uses++) Assert.Equal(fileKey, await _grid.DecryptAsync(1, domain, header));
+            for (; uses < 5 || (uses < 200 && !grown.IsCancellationRequested); uses++) Assert.Equal(fileKey, await _grid.DecryptAsync(1, domain, header));
             return uses;
         })).ToList();
         for (var n = 0; n < 8; n++) trust = await _grid.NextAsync(trust, sealer: 1, 1, 2);

@@ -25,9 +25,13 @@ public sealed class TrustSealingTests : IAsyncLifetime
         _grid.Restart(1);
         Assert.Equal(entry.ToBytes(), (await _grid.EntryAsync(1, kind: kind)).ToBytes());
 
-        var other = await _grid.EntryAsync(1, new TrustId(Guid.Empty), kind);
-        Assert.NotEqual(entry.WrapKey, other.WrapKey);
-        Assert.NotEqual(entry.WrapKey, (await _grid.EntryAsync(2, kind: kind)).WrapKey);
+        // An RSA key takes a second to draw.
+        if (kind == WrapKeyKind.P256 || Soak.IsOn)
+        {
+            Assert.NotEqual(entry.WrapKey, (await _grid.EntryAsync(1, new TrustId(Guid.Empty), kind)).WrapKey);
+            Assert.NotEqual(entry.WrapKey, (await _grid.EntryAsync(2, kind: kind)).WrapKey);
+        }
+
         await _grid[1].RefusesAsync(RefusalCode.StateConflict, new ChainKeyCall(_grid.Chain, kind == WrapKeyKind.P256 ? WrapKeyKind.Rsa3072 : WrapKeyKind.P256));
         await _grid[1].RefusesAsync(RefusalCode.InputUnsupported, new ChainKeyCall(new TrustId(Guid.NewGuid()), (WrapKeyKind)9));
     }

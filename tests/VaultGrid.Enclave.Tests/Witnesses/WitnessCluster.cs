@@ -60,28 +60,14 @@ internal sealed class WitnessCluster : IDisposable
 
     public Refusal? Start(int index) => _stores[index].TryStart().Refusal;
 
-    /// <summary>The node's whole disk as it is now; the node must be stopped.</summary>
-    public Disk Copy(int index)
-    {
-        var files = Directory.GetFiles(_stores[index].StoreFolder, "*", SearchOption.AllDirectories).Where(file => Path.GetFileName(file) != "lock");
-        return new Disk(files.ToDictionary(file => file, File.ReadAllBytes));
-    }
+    public void Kill(int index) => _stores[index].Kill();
 
-    /// <summary>Puts an older disk back; the node must be stopped.</summary>
-    public void PutBack(int index, Disk disk)
-    {
-        Directory.Delete(_stores[index].StoreFolder, recursive: true);
-        foreach (var (file, content) in disk.Files)
-        {
-            Directory.CreateDirectory(Path.GetDirectoryName(file)!);
-            File.WriteAllBytes(file, content);
-        }
-    }
+    public TestStore.Disk Copy(int index) => _stores[index].Copy();
+
+    public void PutBack(int index, TestStore.Disk disk) => _stores[index].PutBack(disk);
 
     public void Dispose()
     {
         foreach (var store in _stores) store.Dispose();
     }
-
-    internal sealed record Disk(IReadOnlyDictionary<string, byte[]> Files);
 }
