@@ -1,3 +1,4 @@
+using System.Reflection;
 using VaultGrid.Protocols.Frost;
 using VaultGrid.Protocols.Sessions;
 
@@ -38,11 +39,25 @@ public sealed class AggregationGuardTests(HolderSite site) : IClassFixture<Holde
         await MismatchAsync(good with { Packets = [good.Packets[0]] }, "too few");
     }
 
+    [Fact]
+    public async Task A_share_without_a_commitment_is_nobodys_fault()
+    {
+        var (key, two) = await SignedAsync(KeyKind.FrostSecp256k1, FrostProtocol.Name);
+        var (_, three) = await SignedAsync(KeyKind.FrostSecp256k1, FrostProtocol.Name, count: 3);
+        var messages = two.Packets.Append(three.Packets[^1]).Select(packet => RoundMessage.Parse(new WireReader(packet.Body.Span).Bytes(SessionPacket.Limit)).Value).ToList();
+        var (shared, asked) = (site.Holder.Inside.Key(key.Key).Shared!.Key, SessionApproval.Audited((SessionSubject.Audit)messages[0].Header.Subject));
+
+        // Past the check of headers: honest signers answer only for all of a session's commitments.
+        var frost = typeof(SharedAggregation).GetMethod("Frost", BindingFlags.Static | BindingFlags.NonPublic)!;
+        var outcome = frost.Invoke(null, [KeyKind.FrostSecp256k1.Suite(), shared, asked, messages, shared.Parameters.Indices.ToArray(), new List<SessionPeer>()]);
+        Refused.With(RefusalCode.SessionMismatch, (Outcome<AggregateAnswer>)outcome!, "a share no signer");
+    }
+
     private Task MismatchAsync(AggregateCall call, string saying) => site.Holder.RefusesAsync(RefusalCode.SessionMismatch, call, saying);
 
-    private async Task<(TestCeremony Key, AggregateCall Call)> SignedAsync(KeyKind kind, string protocol)
+    private async Task<(TestCeremony Key, AggregateCall Call)> SignedAsync(KeyKind kind, string protocol, int count = 2)
     {
-        var (key, signers) = (await site.Generate(kind).RunAsync(), HolderSite.Holders[..2]);
+        var (key, signers) = (await site.Generate(kind).RunAsync(), HolderSite.Holders[..count]);
         var session = await new SharedSession(site.Shared, key.Certified, protocol, signers).PlanAsync(SessionPurpose.Audit, new byte[1]);
         var packets = (await session.OpenAsync(default)).Commitments.ToList();
         foreach (var signer in protocol == FrostProtocol.Name ? signers : []) packets.AddRange((await site.Shared[signer].AskAsync(session.Step(signer, default))).Packets);

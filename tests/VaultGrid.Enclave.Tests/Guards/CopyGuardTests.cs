@@ -80,6 +80,21 @@ public sealed class CopyGuardTests(HolderSite site) : IClassFixture<HolderSite>
         ReleaseCall Saying(byte[] attestation) => new(device.Sign(new JoinStatement(device.Node, key.Hash, key.Birth.KeyId, device.Session(site.Grid.Now), attestation).ToBytes()));
     }
 
+    [Fact]
+    public async Task A_copy_does_not_replace_a_policy_by_another_of_its_number()
+    {
+        var key = await KeyAsync();
+        var first = key.Policies.Current;
+        await site.Outsider.AskAsync(new AcceptCall(await ReleasedAsync(key)));
+        foreach (var (node, path) in new[] { (site.Holder, "m/1"), (site.Outsider, "m/2") })
+        {
+            var next = TestGrid.Policy(first.KeyId, 2, site.Grid.Admins, first, path);
+            await node.AskAsync(site.Grid.Approved(site.Grid.ChangePolicy(key.Hash, first, next), next.ToUtf8()));
+        }
+
+        await site.Outsider.RefusesAsync(RefusalCode.StateConflict, new AcceptCall(await ReleasedAsync(key)), "different policies");
+    }
+
     private async Task<VaultKey> KeyAsync() => site.Holder.Inside.Key((await site.Holder.CreateKeyAsync(site.NextName())).Key);
 
     private async Task<SignedStatement> ReleasedAsync(VaultKey key) => await site.Holder.AskAsync(new ReleaseCall(await site.Outsider.AskAsync(new JoinCall(key.Birth.KeyId))));

@@ -139,6 +139,25 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
         Assert.Equal(before, Table.Live);
     }
 
+    [Fact]
+    public async Task There_is_room_for_so_many_sessions_at_once_and_in_an_hour()
+    {
+        var (key, port) = (await site.Generate().RunAsync(), site.Holder.Inside);
+        var (first, second) = (await AuditAsync(key), await AuditAsync(key));
+        Table.Sweep();
+        using (Moment.Of(Table, "_live", SessionTable.Capacity)) await RefusesAsync(RefusalCode.EnclaveBusy, first, "under way");
+        var opened = Enumerable.Range(0, SessionKey.MostSessions).Select(number => new Hash256([.. BitConverter.GetBytes(number), .. new byte[28]])).ToHashSet();
+        using (Moment.Of(port.Services.SessionKeys.Current(port.State.Identity!), "_sessions", opened)) await RefusesAsync(RefusalCode.EnclaveBusy, second, "in this hour");
+    }
+
+    [Fact]
+    public async Task What_an_enclave_said_to_all_is_no_message_to_itself()
+    {
+        var plan = await AuditAsync(await site.Generate().RunAsync());
+        var own = (await site.Holder.AskAsync(new OpenSessionCall(plan, default, []))).Packets;
+        await site.Holder.RefusesAsync(RefusalCode.SessionMismatch, new StepSessionCall(plan.Session, FrostProtocol.CommitmentRound, own, default, []), "this enclave's own");
+    }
+
     private SessionTable Table => CorePort.Field<SessionTable>(site.Holder.Inside.Module<SessionModule>(), "_table");
 
     private ConcurrentDictionary<Hash256, LiveSession> Kept => CorePort.Field<ConcurrentDictionary<Hash256, LiveSession>>(Table, "_sessions");

@@ -18,6 +18,10 @@ public sealed class ShareUseGuardTests(HolderSite site) : IClassFixture<HolderSi
     }
 
     [Fact]
+    public async Task A_version_of_an_unknown_key_comes_with_its_evidence() =>
+        await site.Outsider.RefusesAsync(RefusalCode.KeyUnknown, new LearnVersionCall((await site.Generate().RunAsync()).Certified, null, default, []));
+
+    [Fact]
     public async Task Only_a_holder_gets_another_device()
     {
         var key = await site.Generate().RunAsync();
