@@ -42,6 +42,7 @@ internal static class Watching
         }
 
         Begin(module, state, sites.Count);
+        if (module.GetType("VaultGrid.Enclave.DurableFile") is { } files) TellOfSyncs(files.Methods.Single(method => method.Name == "SyncData"), state.DeclaringType);
 
         // Whole or not at all: an assembly that is cut off would be taken for one that is built.
         var folder = Directory.CreateTempSubdirectory("guards-").FullName;
@@ -143,6 +144,16 @@ internal static class Watching
             body = method.Body.GetILProcessor();
             return method;
         }
+    }
+
+    // For simulated power failures it begins with: Synced?.Invoke(file);
+    private static void TellOfSyncs(MethodDefinition sync, TypeDefinition guards)
+    {
+        var synced = new FieldDefinition("Synced", FieldAttributes.Public | FieldAttributes.Static, sync.Module.ImportReference(typeof(Action<object>)));
+        guards.Fields.Add(synced);
+        var (il, first, invoke) = (sync.Body.GetILProcessor(), sync.Body.Instructions[0], sync.Module.ImportReference(typeof(Action<object>).GetMethod(nameof(Action.Invoke))));
+        Instruction[] telling = [il.Create(OpCodes.Ldsfld, synced), il.Create(OpCodes.Brfalse, first), il.Create(OpCodes.Ldsfld, synced), il.Create(OpCodes.Ldarg_0), il.Create(OpCodes.Callvirt, invoke)];
+        foreach (var instruction in telling) il.InsertBefore(first, instruction);
     }
 
     private static void Begin(ModuleDefinition module, FieldDefinition state, int count)

@@ -3,15 +3,19 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>The witness rule in whatever order everything happens: a disk that is put back alone never serves, and everybody else always comes back.</summary>
 public sealed class ExploredWitnessTests
 {
-    private static readonly int Walks = int.TryParse(Environment.GetEnvironmentVariable("VAULTGRID_LONG"), out var many) ? Math.Max(many, 1000) : 12;
+    private static readonly int Walks = Soak.Rounds(usually: 6);
 
     [Fact]
-    public void Of_all_that_can_happen_in_a_few_steps_nothing_lets_an_older_store_serve_or_keeps_a_newest_from_it()
+    public async Task Of_all_that_can_happen_in_a_few_steps_nothing_lets_an_older_store_serve_or_keeps_a_newest_from_it()
     {
-        var graph = new WitnessGraph(steps: Environment.GetEnvironmentVariable("VAULTGRID_LONG") is { Length: > 0 } ? 5 : 3);
+        var graph = new WitnessGraph(steps: Soak.IsOn ? 5 : 3);
         var wrong = graph.Explore();
         Assert.True(wrong is null, wrong);
-        TestContext.Current.SendDiagnosticMessage($"{graph.Count} states");
+        using var enclaves = new WitnessReplay();
+        await enclaves.BeginAsync();
+        var ways = graph.Ways(isFine: Soak.IsOn).ToList();
+        foreach (var way in ways) await enclaves.FollowAsync(way);
+        TestContext.Current.SendDiagnosticMessage($"{graph.Count} states, {ways.Count} ways of {ways.Sum(way => way.Count)} events");
     }
 
     [Fact, ByChance]

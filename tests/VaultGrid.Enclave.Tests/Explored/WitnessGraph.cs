@@ -4,7 +4,7 @@ namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
 /// Everything that can become of one node of three under the witness rule, with a few steps: words come late, in part or never, it stops at any moment, and older copies of its disk are put back as often as
-/// somebody likes. What is counted and recorded is left to the enclave's own <see cref="WaitingVersion"/> and <see cref="WitnessBook"/>; what the store does between them is written down here again.
+/// somebody likes. What is counted and recorded is left to the enclave's own <see cref="WaitingVersion"/> and <see cref="WitnessBook"/>; that whole enclaves do the rest as it is written here shows <see cref="WitnessReplay"/>.
 /// </summary>
 /// <param name="steps">How many steps and restores there are.</param>
 internal sealed class WitnessGraph(int steps)
@@ -16,9 +16,26 @@ internal sealed class WitnessGraph(int steps)
     private static readonly ImmutableArray<uint> Witnesses = [2, 3];
 
     private readonly Dictionary<World, int> _known = [];
-    private readonly List<(World World, int From, string Event)> _worlds = [];
+    private readonly List<(World World, int From, Event By)> _worlds = [];
 
-    private enum Mode
+    public enum Act
+    {
+        Starts,
+        Crashes,
+        GetsDiskBack,
+
+        /// <summary>A revocation list: a step where it serves, kept in memory while it is held.</summary>
+        IsToldNews,
+
+        /// <summary>The time floor rises, and a step that waits is written again.</summary>
+        IsToldTheTime,
+        IsRestored,
+        Asks,
+        Hears,
+        WitnessCrashes,
+    }
+
+    public enum Mode
     {
         Stopped,
 
@@ -43,20 +60,49 @@ internal sealed class WitnessGraph(int steps)
     /// <summary>Walks all of it; null, or the way to what must not be.</summary>
     public string? Explore()
     {
-        Add(World.First, -1, "it serves");
+        Add(World.First, -1, default);
         for (var at = 0; at < _worlds.Count; at++)
         {
             var world = _worlds[at].World;
-            if (Wrong(world) is { } wrong) return $"{wrong}\n{WayTo(at)}";
+            if (Wrong(world) is { } wrong) return $"{wrong}\n{Told(WayTo(at))}";
             foreach (var (next, what) in Events(world)) Add(next, at, what);
         }
 
         return null;
     }
 
+    /// <summary>Ways from the first state that hold every kind of move, once it is explored.</summary>
+    /// <param name="isFine">False where moves are alike whichever witness they concern, and whatever the other has said.</param>
+    public IEnumerable<IReadOnlyList<(Event By, World World)>> Ways(bool isFine)
+    {
+        var moves = _worlds.SelectMany((from, at) => Events(from.World).Select(next => (Kind: KindOf(from.World, next.By, next.World, isFine), At: at, Last: (next.By, next.World))));
+        var covered = new HashSet<object>();
+
+        // The longest first: they hold shorter ones.
+        foreach (var (_, at, last) in moves.DistinctBy(move => move.Kind).Reverse().Where(move => !covered.Contains(move.Kind)))
+        {
+            (Event By, World World)[] way = [.. WayTo(at), last];
+            covered.UnionWith(way.Select((move, index) => KindOf(index == 0 ? World.First : way[index - 1].World, move.By, move.World, isFine)));
+            yield return way;
+        }
+    }
+
+    public static string Told(IEnumerable<(Event By, World World)> way) => string.Join('\n', way.Select(move => $"{move.By.Act} {move.By.Which}: {move.World}"));
+
+    // An enclave knows of another store only whether it is its own, older, newer or another of the same number.
+    private static object KindOf(World from, Event by, World to, bool isFine)
+    {
+        var concerned = by.Act switch { Act.Asks => from.Recorded(by.Which), Act.Hears or Act.WitnessCrashes => from.Word(by.Which), Act.GetsDiskBack => by.Which, _ => from.Newest };
+        var heard = by.Act == Act.Hears ? (from.Heard >> by.Which & 1, from.Heard >> (1 - by.Which) & 1) : default;
+        var node = by.Act == Act.WitnessCrashes ? default : (from.Mode, from.HasNews, from.KeepsNews, to.Mode);
+        return (node, by.Act, Beside(concerned), heard, isFine ? (by.Which, from.Heard, Beside(from.Word(0)), Beside(from.Word(1)), Beside(from.Recorded(0)), Beside(from.Recorded(1))) : default);
+
+        (bool IsOwn, int Order)? Beside(int? store) => store is { } other ? (other == from.Disk, from.VersionOf(other).CompareTo(from.VersionOf(from.Disk))) : null;
+    }
+
     private static Hash256 PartOf(int store) => Hash256.Sha256([1, (byte)store]);
 
-    private void Add(World world, int from, string what)
+    private void Add(World world, int from, Event what)
     {
         if (_known.TryAdd(world, _worlds.Count)) _worlds.Add((world, from, what));
     }
@@ -79,32 +125,34 @@ internal sealed class WitnessGraph(int steps)
         return later.Mode == mode ? "it waits though both others answer" : null;
     }
 
-    private IEnumerable<(World, string)> Events(World world)
+    private IEnumerable<(World World, Event By)> Events(World world)
     {
         if (world.Mode == Mode.Stopped)
         {
-            yield return (world with { Mode = Mode.Starting, Served = 0, Seen = 0 }, "starts");
+            yield return (world with { Mode = Mode.Starting, Served = 0, Seen = 0 }, new(Act.Starts));
             for (var store = 0; store < world.Stores; store++)
             {
-                if ((world.Copies >> store & 1) == 1 && store != world.Disk) yield return (world with { Disk = store, WasPutBack = true }, $"gets disk {store} back");
+                if ((world.Copies >> store & 1) == 1 && store != world.Disk) yield return (world with { Disk = store, WasPutBack = true }, new(Act.GetsDiskBack, store));
             }
 
             yield break;
         }
 
         // Whoever owns the machine copies the disk whenever it stops.
-        yield return (world.Quiet() with { Mode = Mode.Stopped, Copies = world.Copies | (1 << world.Disk), Served = 0, Seen = 0 }, "stops");
+        yield return (world.Quiet() with { Mode = Mode.Stopped, Copies = world.Copies | (1 << world.Disk), Served = 0, Seen = 0, HasNews = false, KeepsNews = false }, new(Act.Crashes));
         var mayStep = world.Stores <= steps;
-        if (world.Mode == Mode.Serving && mayStep) yield return (Save(world) with { Mode = Mode.Waiting }, "takes a step");
-        if (world.Mode == Mode.FoundOut && mayStep) yield return (Save(world) with { Mode = Mode.Restoring }, "is restored");
-
-        // The time floor has risen meanwhile.
-        if (world.Mode == Mode.Waiting && mayStep) yield return (Save(world with { Seen = Math.Max(world.Seen, world.VersionOf(world.Disk)) }, isSameQuestion: true), "writes its step again");
+        if (world.Mode == Mode.Serving && mayStep) yield return (Save(world) with { Mode = Mode.Waiting }, new(Act.IsToldNews));
+        if (world.Mode == Mode.FoundOut && mayStep) yield return (Save(world) with { Mode = Mode.Restoring }, new(Act.IsRestored));
+        if (world.Mode is Mode.Starting or Mode.FoundOut && mayStep) yield return (world with { HasNews = true }, new(Act.IsToldNews));
+        if (world.Mode is Mode.Waiting or Mode.Restoring) yield return (world, new(Act.IsToldNews));
+        if (world.Mode == Mode.Waiting && mayStep) yield return (Save(world, isSameQuestion: true), new(Act.IsToldTheTime));
         if (world.Mode is not (Mode.Starting or Mode.Waiting or Mode.Restoring)) yield break;
         for (var witness = 0; witness < 2; witness++)
         {
-            yield return (Ask(world, witness), $"asks {witness + 2}");
-            if (world.Word(witness) is not null) yield return (Hear(world, witness), $"hears {witness + 2}");
+            yield return (Ask(world, witness), new(Act.Asks, witness));
+            if (world.Word(witness) is null) continue;
+            yield return (Hear(world, witness), new(Act.Hears, witness));
+            yield return (world, new(Act.WitnessCrashes, witness));
         }
     }
 
@@ -112,9 +160,9 @@ internal sealed class WitnessGraph(int steps)
     private static World Save(World world, bool isSameQuestion = false)
     {
         var isRestored = world.Mode is Mode.FoundOut or Mode.Restoring;
-        var version = Math.Max(Math.Max(world.VersionOf(isRestored ? world.Disk : world.Served), world.Seen) + 1, isRestored ? world.Stores * Later : 0);
+        var version = Math.Max(Math.Max(world.VersionOf(world.Disk), world.Seen) + 1, isRestored ? world.Stores * Later : 0);
         var next = (isSameQuestion ? world with { Heard = 0 } : world.Quiet()).WithStore(version);
-        return next with { Disk = next.Stores - 1 };
+        return next with { Disk = next.Stores - 1, HasNews = false };
     }
 
     private static World Ask(World world, int witness)
@@ -123,13 +171,13 @@ internal sealed class WitnessGraph(int steps)
         var book = WitnessBook.None.With(new WitnessBook.Record(Key, (ulong)world.VersionOf(recorded), PartOf(recorded))).Value
             .With(new WitnessBook.Record(Key, (ulong)world.VersionOf(world.Disk), PartOf(world.Disk))).Value;
         var held = book.Find(Key)!.Part == PartOf(recorded) ? recorded : world.Disk;
-        return world.Record(witness, held).Say(witness, held);
+        return world.Record(witness, held).Say(witness, held) with { Heard = world.Word(witness) == held ? world.Heard : world.Heard & ~(1 << witness) };
     }
 
     private static World Hear(World world, int witness)
     {
         world = world with { Heard = world.Heard | (1 << witness) };
-        var quorum = new WitnessRule.Quorum(Witnesses, world.Mode == Mode.Starting ? 2 : 1);
+        var quorum = new WitnessRule.Quorum(Witnesses, world is { Mode: Mode.Starting, KeepsNews: false } ? 2 : 1);
         var waiting = new WaitingVersion(VaultState.Fresh with { Version = (ulong)world.VersionOf(world.Disk), VersionedPart = PartOf(world.Disk) }, [quorum]);
         for (var other = 0; other < 2; other++)
         {
@@ -142,26 +190,30 @@ internal sealed class WitnessGraph(int steps)
             var seen = world with { Seen = Math.Max(world.Seen, (int)waiting.Ahead) };
             return world.Mode switch
             {
-                Mode.Starting => seen.Quiet() with { Mode = Mode.FoundOut },
+                Mode.Starting => seen.Quiet() with { Mode = Mode.FoundOut, KeepsNews = false },
                 Mode.Restoring => Save(seen),
                 _ => seen.Quiet() with { Mode = Mode.Broken },
             };
         }
 
         if (!waiting.IsWitnessed) return world;
+        if (world.HasNews) return Save(world) with { KeepsNews = true };
         var isNewer = world.VersionOf(world.Disk) > world.VersionOf(world.Newest);
-        return world.Quiet() with { Mode = Mode.Serving, Served = world.Disk, Newest = isNewer ? world.Disk : world.Newest };
+        return world.Quiet() with { Mode = Mode.Serving, KeepsNews = false, Served = world.Disk, Newest = isNewer ? world.Disk : world.Newest };
     }
 
-    private string WayTo(int world)
+    private ImmutableStack<(Event By, World World)> WayTo(int world)
     {
-        var way = ImmutableStack<string>.Empty;
-        for (var at = world; at >= 0; at = _worlds[at].From) way = way.Push($"{_worlds[at].Event}: {_worlds[at].World}");
-        return string.Join("\n", way);
+        var way = ImmutableStack<(Event, World)>.Empty;
+        for (var at = world; at > 0; at = _worlds[at].From) way = way.Push((_worlds[at].By, _worlds[at].World));
+        return way;
     }
+
+    /// <summary>What happens, and with which witness or store.</summary>
+    public readonly record struct Event(Act Act, int Which = 0);
 
     /// <summary>One state: stores have numbers, and each has a version.</summary>
-    private readonly record struct World
+    public readonly record struct World
     {
         private const int Bits = 4, VersionBits = 8, None = 15;
 
@@ -191,6 +243,12 @@ internal sealed class WitnessGraph(int steps)
         public int Heard { get; init; }
 
         public bool WasPutBack { get; init; }
+
+        /// <summary>It has learned something while it is held, in memory alone.</summary>
+        public bool HasNews { get; init; }
+
+        /// <summary>Its start waits for the step that keeps such news.</summary>
+        public bool KeepsNews { get; init; }
 
         private ulong Versions { get; init; }
 

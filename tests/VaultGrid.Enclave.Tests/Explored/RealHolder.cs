@@ -1,0 +1,176 @@
+using VaultGrid.Protocols;
+
+namespace VaultGrid.Enclave.Tests;
+
+/// <summary>A whole enclave that holds a share of a key (4, 1), with two approved ceremonies for its next version. It takes inputs through its calls, and can begin anew.</summary>
+internal sealed class RealHolder : IAsyncDisposable
+{
+    private const string Name = "1/1";
+
+    private readonly SharedGrid _grid;
+    private readonly OtherHolders[] _others;
+    private readonly TestStore.Disk _first;
+    private SimulatedDisk _disk = null!;
+
+    private RealHolder(SharedGrid grid, OtherHolders[] others, TestStore.Disk first) => (_grid, _others, _first) = (grid, others, first);
+
+    /// <summary>How often the last input wrote to a journal durably.</summary>
+    public int Writes { get; private set; }
+
+    public HolderState State
+    {
+        get
+        {
+            var share = Port.Key(_others[0].Plan.Key).Shared!;
+            if (share.VersionHash != _others[0].Plan.Version) return new HolderState(default, default, share.State);
+            Assert.Equal(ShareState.Held, share.State);
+            return new HolderState(DeedsIn(_others[0]), DeedsIn(_others[1]));
+        }
+    }
+
+    private TestStore Store => _grid.Enclaves.Store(Name);
+
+    private CorePort Port => _grid[Name].Inside;
+
+    public static async Task<RealHolder> StartAsync(params CeremonyKind[] kinds)
+    {
+        var grid = await SharedGrid.StartAsync();
+        var key = await grid.Generate(KeyKind.FrostSecp256k1).RunAsync();
+        foreach (var node in grid.All) grid.Enclaves.Store(node).Stop();
+        var disks = grid.All.ToDictionary(node => node, node => grid.Enclaves.Store(node).Copy());
+        var others = new List<OtherHolders>();
+        foreach (var kind in kinds)
+        {
+            foreach (var (node, disk) in disks)
+            {
+                grid.Enclaves.Store(node).PutBack(disk);
+                grid.Enclaves.Restart(node);
+            }
+
+            var ceremony = kind == CeremonyKind.Refresh ? grid.Refresh(key.Certified, grid.RefreshRequest(key.Certified)) : grid.Reshare(key.Certified, key.Routes.Evidence!, grid.All, 1);
+            others.Add(await OtherHolders.RecordAsync(grid, ceremony));
+        }
+
+        return new RealHolder(grid, [.. others], disks[Name]);
+    }
+
+    public bool IsReshare(int which) => _others[which].Plan.Kind == CeremonyKind.Reshare;
+
+    /// <summary>It has heard of neither ceremony.</summary>
+    public void BeginAnew()
+    {
+        var journals = Path.Combine(Store.StoreFolder, "ceremonies");
+        _disk = new SimulatedDisk(journals);
+        if (State.Next is not null)
+        {
+            Store.PutBack(_first);
+            _grid.Enclaves.Restart(Name);
+            Port.Ceremonies.Recall();
+        }
+
+        // Until a version is in force all of a ceremony is in the table and its journals, and a start takes ten times as long as emptying these.
+        Port.Ceremonies.Dispose();
+        foreach (var file in Directory.GetFiles(journals)) File.Delete(file);
+        _ = Moment.Of(Port.Ceremonies, "_journals", Port.Services.Vault.Journals());
+    }
+
+    /// <returns>What it says in answer.</returns>
+    public Deeds Take(HolderInput input) => _disk.Under(() =>
+    {
+        var before = _disk.Writes;
+        var said = Answer(input, _others[input.Which]);
+        Writes = _disk.Writes - before;
+        return input.Cut > 0 ? Restart(before + input.Cut) : said;
+    });
+
+    public ValueTask DisposeAsync()
+    {
+        foreach (var others in _others) others.Dispose();
+        return _grid.DisposeAsync();
+    }
+
+    private Deeds Answer(HolderInput input, OtherHolders others)
+    {
+        return input.Act switch
+        {
+            HolderAct.Open => Ask(others.Opening, Said),
+            HolderAct.OpenAlone => Ask(others.Opening with { Directory = [] }, Said),
+            HolderAct.Close => Ask(new CloseCeremonyCall(others.Plan.Id), _ => Deeds.None),
+            HolderAct.Dealings => Step(others.Dealings(input.Others, Itself()), new CeremonyProposal(CeremonyProposalKind.Acknowledge, [])),
+            HolderAct.Acknowledgements => Step(others.Said(Deeds.Acknowledged, input.Others), OtherHolders.Version),
+            HolderAct.OtherDealers => Step([.. others.Dealings(3, Itself()), .. others.Said(Deeds.Acknowledged, 3)], OtherHolders.Version with { Dealers = [1, 3] }),
+            HolderAct.Seals => Step([.. others.Said(Deeds.Sealed, input.Others), .. others.SealedAnother(input.Against)], CeremonyProposal.None),
+            HolderAct.Votes => Step(others.Said(Deeds.Voted, input.Others), CeremonyProposal.None),
+            HolderAct.Withdrawals => Withdraw(input, others),
+            HolderAct.Certificate => Ask(new LearnVersionCall(others.Certified, null, default, []), _ => Deeds.None),
+            HolderAct.Deadline => PassDeadline(),
+            HolderAct.Crash => Restart(null),
+            HolderAct.PowerFailure => Restart(_disk.Writes),
+            _ => throw new InvalidOperationException("An unlisted act."),
+        };
+
+        Deeds Step(IEnumerable<CeremonyMessage> messages, CeremonyProposal proposal) => Ask(new StepCeremonyCall(others.Plan.Id, [.. messages], others.Opening.Directory, proposal), Said);
+    }
+
+    // Its own word counts too, once it has given it.
+    private Deeds Withdraw(HolderInput input, OtherHolders others)
+    {
+        SignedStatement[] said = [.. others.Withdrawn[(DeedsIn(others).HasFlag(Deeds.Withdrawn) ? 0 : 1)..(input.Others + 1)], .. others.Against[^input.Against..]];
+        return Ask(new WithdrawCeremonyCall(others.Opening with { Directory = [] }, said), stands => CeremonyStanding.Parse(stands.Statement.Span).Value.IsWithdrawn ? Deeds.Withdrawn : Deeds.Sealed);
+    }
+
+    // The clock stays, or approvals would run out too.
+    private Deeds PassDeadline()
+    {
+        foreach (var live in _others.Select(others => Port.FindCeremony(others.Plan.Id)).OfType<LiveCeremony>())
+            typeof(LiveCeremony).GetProperty(nameof(LiveCeremony.Heard))!.SetValue(live, Port.Clock.Now - (2 * CeremonyTable.Patience));
+        Port.Ceremonies.Sweep();
+        return Deeds.None;
+    }
+
+    private Deeds Restart(int? writesThatStay)
+    {
+        Store.Kill();
+        if (writesThatStay is { } writes) _disk.Fail(writes);
+        _grid.Enclaves.Restart(Name);
+        return Ask(new PingCall(), _ => Deeds.None);
+    }
+
+    private static Deeds Said(CeremonyAnswer answer)
+    {
+        Assert.Empty(answer.Faults);
+        return answer.Messages.Aggregate(Deeds.None, (all, message) => all | OtherHolders.DeedOf(message));
+    }
+
+    // A port in this process answers at once, on this thread.
+    private Deeds Ask<T>(EnclaveCall<T> call, Func<T, Deeds> said)
+        where T : notnull
+    {
+        var before = State;
+        if (_grid[Name].TryAsync(call).GetAwaiter().GetResult().Is(out var answer, out var refusal)) return said(answer);
+        Assert.True(refusal.Code is RefusalCode.StateConflict or RefusalCode.SessionUnknown, refusal.ToString());
+        Assert.True(before.Awake() == State.Awake(), $"a call that is refused leads from {before} to {State}");
+        return Deeds.None;
+    }
+
+    private CeremonyDirectory.Member Itself()
+    {
+        var (state, key) = (Port.State, Port.Services.SessionKeys.Current(Port.State.Identity!));
+        var said = new SignedStatement(key.Statement.ToBytes(), state.Certificate!.Der, key.Statement.Signature);
+        return new(state.Certificate.Key, said.Certificate, P256PublicKey.Parse(key.Statement.PublicKey.Span).Value, key.Name, key.Statement.From, said);
+    }
+
+    private Deeds DeedsIn(OtherHolders others)
+    {
+        var withdrawn = CorePort.Field<Dictionary<(CeremonySubject Subject, Hash256 Request), CeremonyJournal>>(Port.Ceremonies, "_withdrawn");
+        var ceremony = Port.FindCeremony(others.Plan.Id);
+        var deeds = If(withdrawn.Keys.Any(name => name.Request == others.Plan.Request), Deeds.Withdrawn) | If(ceremony is LeftCeremony, Deeds.Left);
+        if (ceremony is not LiveDealing live) return deeds;
+        var member = CorePort.Field<DealingMember>(live, "_member");
+        if (member.Result is { } share) Assert.Equal(others.Certified.Version.Shared.ToArray(), share.Key.ToBytes());
+        return deeds | Deeds.Opened | If(member.HasDealt, Deeds.Dealt) | If(live.HasAcknowledged, Deeds.Acknowledged) | If(member.Result is not null, Deeds.Sealed)
+            | If(CorePort.VotedFor(live) is not null, Deeds.Voted) | If(live.IsSetAside, Deeds.SetAside) | If(live.Binding is not null, Deeds.Bound);
+
+        static Deeds If(bool isDone, Deeds deed) => isDone ? deed : Deeds.None;
+    }
+}
