@@ -60,7 +60,9 @@ internal sealed class WitnessReplay : IDisposable
                 _cluster.PutBack(0, _copies[what.Which]);
                 break;
             case Act.IsToldNews:
-                if (await TakesAsync(Grid.RelayCa.List(++_lists, Grid.Start))) _taken = _lists;
+                var isTaken = await TakesAsync(Grid.RelayCa.List(++_lists, Grid.Start));
+                Assert.True(isTaken == after.HasNews, $"the enclave {(isTaken ? "takes" : "refuses")} news in {after}");
+                if (isTaken) _taken = _lists;
                 break;
             case Act.IsToldTheTime:
                 await TakesAsync(Grid.OperatorCa.List(++_lists, Grid.Start.AddMinutes(10 * _lists)));
