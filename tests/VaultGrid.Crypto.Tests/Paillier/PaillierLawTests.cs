@@ -179,6 +179,18 @@ public sealed class PaillierLawTests
         foreach (var each in taken) Key.Encrypt(one, each);
     }
 
+    [Fact]
+    public void A_stock_of_noise_grows_with_its_use_up_to_its_capacity()
+    {
+        using var pool = new PaillierNoisePool(Key, 6);
+        foreach (var stock in (int[])[4, 5, 6, 6])
+        {
+            while (pool.FillOne(PaillierKeys.Random)) { }
+            Assert.Equal(stock, pool.Count);
+            pool.Take(PaillierKeys.Random).Dispose();
+        }
+    }
+
     private static BigInteger N => Unsigned(Key.Modulus);
 
     private static BigInteger Order => Unsigned(Convert.FromHexString("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141"));

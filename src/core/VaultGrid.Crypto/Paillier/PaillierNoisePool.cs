@@ -10,6 +10,9 @@ namespace VaultGrid.Crypto;
 [DebuggerDisplay("PaillierNoisePool(redacted)")]
 public sealed class PaillierNoisePool : IDisposable
 {
+    // Enough for two signatures. The stock grows with every use: of a thousand keys most wait, and each noise takes milliseconds and locked memory.
+    private const int First = 4;
+
     private readonly Lock _gate = new();
 
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
@@ -18,6 +21,7 @@ public sealed class PaillierNoisePool : IDisposable
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     private readonly Stack<PaillierNoise> _stock = new();
 
+    private int _wanted;
     private bool _closed;
 
     /// <param name="key">Whose noise; it outlives the pool and is not disposed of with it.</param>
@@ -26,7 +30,7 @@ public sealed class PaillierNoisePool : IDisposable
     {
         ArgumentNullException.ThrowIfNull(key);
         ArgumentOutOfRangeException.ThrowIfNegative(capacity);
-        (_key, Capacity) = (key, capacity);
+        (_key, Capacity, _wanted) = (key, capacity, Math.Min(First, capacity));
     }
 
     /// <summary>How many are kept at most.</summary>
@@ -46,6 +50,7 @@ public sealed class PaillierNoisePool : IDisposable
     {
         lock (_gate)
         {
+            _wanted = Math.Min(_wanted + 1, Capacity);
             if (_stock.TryPop(out var ready)) return ready;
         }
         return _key.DrawNoise(random);
@@ -57,13 +62,13 @@ public sealed class PaillierNoisePool : IDisposable
     {
         lock (_gate)
         {
-            if (_closed || _stock.Count >= Capacity) return false;
+            if (_closed || _stock.Count >= _wanted) return false;
         }
 
         var noise = _key.DrawNoise(random);
         lock (_gate)
         {
-            if (!_closed && _stock.Count < Capacity)
+            if (!_closed && _stock.Count < _wanted)
             {
                 _stock.Push(noise);
                 return true;
