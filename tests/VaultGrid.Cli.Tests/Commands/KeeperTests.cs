@@ -29,7 +29,7 @@ public sealed class KeeperTests
         {
             // Time passes in the pauses alone.
             if (time.TimersSet > 0) time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Yield();
+            await Task.Delay(1);
         }
 
         var given = await Assert.ThrowsAsync<LocalGridException>(() => kept);

@@ -25,13 +25,20 @@ internal sealed record CommandRun(string Directory, int ExitCode, string Output,
         }
     }
 
+    /// <summary>Leaves a process none of the machine's settings but where the programs are.</summary>
+    public static void ForgetSettings(ProcessStartInfo start)
+    {
+        foreach (var name in start.Environment.Keys.Where(name => name.StartsWith("VAULTGRID_", StringComparison.Ordinal) && name != LocalProgram.DirectoryVariable).ToList())
+            start.Environment.Remove(name);
+    }
+
     /// <summary><c>vaultgrid</c> in it is the program, started anew each time.</summary>
     public static async Task<CommandRun> OfProgramAsync(string directory, string shell, IReadOnlyDictionary<string, string>? environment = null, TimeSpan? within = null)
     {
         var start = new ProcessStartInfo("/bin/sh") { WorkingDirectory = directory, RedirectStandardOutput = true, RedirectStandardError = true, RedirectStandardInput = true };
         start.ArgumentList.Add("-c");
         start.ArgumentList.Add(shell);
-        foreach (var name in start.Environment.Keys.Where(name => name.StartsWith("VAULTGRID_", StringComparison.Ordinal)).ToList()) start.Environment.Remove(name);
+        ForgetSettings(start);
         start.Environment["PATH"] = $"{Path.GetDirectoryName(LocalProgram.Find(LocalProgram.Cli))}:{start.Environment["PATH"]}";
         start.Environment["VAULTGRID_CONTEXT"] = Path.Combine(directory, "context.json");
         foreach (var (name, value) in environment ?? new Dictionary<string, string>()) start.Environment[name] = value;

@@ -52,7 +52,7 @@ internal sealed class WarmProgram : IDisposable
         var pipes = Directory.CreateTempSubdirectory("vg-warm-").FullName;
         using (var making = Process.Start("mkfifo", [Path.Combine(pipes, "order"), Path.Combine(pipes, "exit")])) making.WaitForExit();
         var start = new ProcessStartInfo("/bin/sh", ["-c", "exec \"$2\" \"$1\" >/dev/null 2>\"$1/log\"", "sh", pipes, PathOf()]) { RedirectStandardInput = true };
-        foreach (var name in start.Environment.Keys.Where(name => name.StartsWith("VAULTGRID_", StringComparison.Ordinal)).ToList()) start.Environment.Remove(name);
+        CommandRun.ForgetSettings(start);
         return new WarmProgram(pipes, Process.Start(start)!);
     }
 

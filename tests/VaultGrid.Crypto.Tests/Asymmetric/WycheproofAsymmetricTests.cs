@@ -6,14 +6,19 @@ public sealed class WycheproofAsymmetricTests
 {
     [Theory]
     [InlineData(false), InlineData(true)]
-    public void P256_signatures_are_accepted_and_refused_as_published_with_a_table_and_without(bool prepared) =>
+    public void P256_signatures_are_accepted_and_refused_as_published_with_a_table_and_without(bool prepared)
+    {
+        var keys = new Dictionary<string, P256PublicKey>();
         WycheproofFile.RunAll("ecdsa_secp256r1_sha256_test.json", vector =>
         {
-            var key = P256PublicKey.ParseSubjectPublicKeyInfo(Convert.FromHexString(vector.Group.GetProperty("publicKeyDer").GetString()!)).Value;
+            var der = vector.Group.GetProperty("publicKeyDer").GetString()!;
+            if (!keys.TryGetValue(der, out var key)) keys[der] = key = P256PublicKey.ParseSubjectPublicKeyInfo(Convert.FromHexString(der)).Value;
             if (prepared) key.Prepare();
+            Assert.Equal(prepared, key.IsPrepared);
             var accepted = key.Verify(vector.Bytes("msg"), vector.Bytes("sig"));
             return accepted == vector.IsValid ? null : $"accepted = {accepted}";
         });
+    }
 
     [Fact]
     public void Ed25519_signatures_are_accepted_and_refused_as_published() =>

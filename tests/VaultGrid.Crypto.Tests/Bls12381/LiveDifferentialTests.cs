@@ -1,6 +1,7 @@
 using System.Text.Json;
 using VaultGrid.Crypto.Bls12381;
 using VaultGrid.Crypto.HashToCurve;
+using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests.Bls12381;
 
@@ -10,13 +11,13 @@ public sealed class LiveDifferentialTests
     private readonly SeededBytes _random = new();
 
     [Fact]
-    public async Task Thousands_of_random_cases_agree_with_another_library()
+    public async Task Random_cases_agree_with_another_library()
     {
         var cases = new List<(object Asked, object Ours)>();
-        for (var i = 0; i < 800; i++) cases.Add(Multiply(i % 4 == 0));
-        for (var i = 0; i < 800; i++) cases.Add(Add(i % 2 == 0));
-        for (var i = 0; i < 500; i++) cases.Add(Hash(i));
-        for (var i = 0; i < 30; i++) cases.Add(Verify(i));
+        for (var i = 0; i < Soak.Cases(800); i++) cases.Add(Multiply(i % 4 == 0));
+        for (var i = 0; i < Soak.Cases(800); i++) cases.Add(Add(i % 2 == 0));
+        for (var i = 0; i < Soak.Cases(500); i++) cases.Add(Hash(i));
+        for (var i = 0; i < Soak.Cases(30); i++) cases.Add(Verify(i));
 
         var answers = await OtherLibrary.AskAsync("bls-live.mjs", "@noble/curves", [.. cases.Select(c => c.Asked)], TestContext.Current.CancellationToken);
         for (var i = 0; i < answers.Length; i++)

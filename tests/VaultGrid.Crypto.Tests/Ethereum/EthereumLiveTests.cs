@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests;
 
@@ -9,7 +10,7 @@ public sealed class EthereumLiveTests
 {
     private readonly SeededBytes _random = new();
 
-    private const int Cases = 2000;
+    private static readonly int Cases = Soak.Cases(2000);
 
     [Fact]
     public async Task Transactions_are_those_of_other_libraries_in_bytes_and_in_json()

@@ -76,11 +76,8 @@ public sealed class TurnTests(SharedSilo silo)
         var grain = silo.Grains.GetGrain<IWorkerGrain>(Random.Shared.NextInt64());
         var works = Enumerable.Range(0, 3).Select(i => grain.Work(key + i)).ToArray();
         var inside = Enumerable.Range(0, 3).Select(i => stage.Until("in:" + key + i)).ToArray();
-        await await Task.WhenAny(inside);
-        while (inside.Count(task => task.IsCompletedSuccessfully) < 2)
-        {
-            await await Task.WhenAny(inside.Where(task => !task.IsCompleted));
-        }
+        var first = await Task.WhenAny(inside);
+        await Task.WhenAll(first, await Task.WhenAny(inside.Where(task => task != first)));
 
         var third = Array.FindIndex(inside, task => !task.IsCompleted);
         Assert.True(third >= 0, "three calls are inside a worker of two");

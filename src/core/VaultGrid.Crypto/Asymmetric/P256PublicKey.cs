@@ -66,7 +66,7 @@ public sealed class P256PublicKey : IEquatable<P256PublicKey>
     internal bool IsPrepared => Volatile.Read(ref _table) is not null;
 
     /// <summary>Makes the table now.</summary>
-    internal void Prepare() => _table ??= P256Table.TryMake(_uncompressed);
+    internal void Prepare() => _table ??= P256Table.Make(_uncompressed);
 
     /// <inheritdoc/>
     public bool Equals(P256PublicKey? other) => other is not null && PublicBytes.Equal(_uncompressed, other._uncompressed);

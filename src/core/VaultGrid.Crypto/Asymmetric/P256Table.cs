@@ -17,12 +17,14 @@ internal sealed unsafe class P256Table
     private static int _count;
     private static int _making;
 
-    private P256Table(nint group) => Group = group;
+    private readonly bool _isCounted;
+
+    private P256Table(nint group, bool isCounted) => (Group, _isCounted) = (group, isCounted);
 
     ~P256Table()
     {
         OpenSsl.FreeGroup(Group);
-        Interlocked.Decrement(ref _count);
+        if (_isCounted) Interlocked.Decrement(ref _count);
     }
 
     /// <summary>The group whose generator is the key; only read. Valid while this object is reachable.</summary>
@@ -49,12 +51,13 @@ internal sealed unsafe class P256Table
             null);
     }
 
-    /// <summary>Makes a table.</summary>
+    /// <summary>Makes a table beside those that are counted; null if this library makes none.</summary>
     /// <param name="point">The key (<see cref="P256Curve.IsPoint"/>).</param>
-    /// <returns>The table; null if there are enough, or if this library makes none.</returns>
-    public static P256Table? TryMake(ReadOnlySpan<byte> point)
+    public static P256Table? Make(ReadOnlySpan<byte> point) => Compute(point) is var group and not 0 ? new(group, isCounted: false) : null;
+
+    private static P256Table? TryMake(ReadOnlySpan<byte> point)
     {
-        if (Interlocked.Increment(ref _count) <= Most && Compute(point) is var group and not 0) return new(group);
+        if (Interlocked.Increment(ref _count) <= Most && Compute(point) is var group and not 0) return new(group, isCounted: true);
         Interlocked.Decrement(ref _count);
         return null;
     }
