@@ -26,6 +26,8 @@ public static class GrainServices
         services.AddSingleton<RightsView>();
         services.AddSingleton<PolicyView>();
         services.AddSingleton<ApprovalScreen>();
+        services.AddSingleton<RequestRecords>();
+        services.AddSingleton<RequestDesk>();
         services.AddSingleton<BridgeAdmission>();
         services.AddSingleton<EnclaveInstruments>();
         services.AddSingleton<ClusterInstruments>();
@@ -33,7 +35,7 @@ public static class GrainServices
         services.AddSingleton<JointExecution>();
         services.TryAddSingleton<IClusterGateways, BridgeGateways>();
         services.AddSingleton<SessionKeyBook>();
-        services.AddSingleton<SessionHolderBook>();
+        services.AddSingleton<HolderBook>();
         services.AddSingleton<SessionKeyView>();
         services.AddSingleton<SessionGrudges>();
         services.AddSingleton<SessionLoad>();

@@ -55,7 +55,7 @@ public sealed class NodeTests
 
         // Nobody asks for a synchronisation: only the timer can do it. Each look is a real question to the node.
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while ((await site.Grid.GetNodeAsync(site.Enclaves[1].Node, deadline.Token)).Value.Keys.Count < 2) deadline.Token.ThrowIfCancellationRequested();
+        while ((await site.Grid.GetNodeAsync(site.Enclaves[1].Node, deadline.Token)).Value.Keys.Count < 2) await Task.Delay(20, deadline.Token);
     }
 
     [Fact]

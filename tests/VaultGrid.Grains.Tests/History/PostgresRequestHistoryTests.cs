@@ -52,7 +52,7 @@ public sealed class PostgresRequestHistoryTests : RequestHistoryTests, IAsyncDis
 
     internal override async Task<IRequestHistory> UpgradeAsync()
     {
-        await using (var command = _source!.CreateCommand("DROP TABLE request_cluster, request_customer; DELETE FROM vaultgrid_migration WHERE number >= 9"))
+        await using (var command = _source!.CreateCommand(ReleasedRequests.OlderPostgres))
             await command.ExecuteNonQueryAsync(TestContext.Current.CancellationToken);
         await PostgresMigrations.ApplyAsync(_source, TestContext.Current.CancellationToken);
         return new PostgresRequestHistory(_source, new GridStateSerializer(GrainAssemblies.All));

@@ -27,10 +27,7 @@ public abstract class RequestHistoryTests
     {
         var history = await OpenAsync();
         const int Count = 10_000;
-        await Parallel.ForAsync(0, Count / 100, Cancellation, async (batch, cancellation) =>
-        {
-            for (var i = 0; i < 100; i++) await history.SaveAsync(Report((batch * 100) + i), cancellation);
-        });
+        await Task.WhenAll(Enumerable.Range(0, Count).Select(number => PutAsync(history, Report(number))));
 
         var seen = new List<RequestId>();
         string? after = null;
@@ -45,7 +42,7 @@ public abstract class RequestHistoryTests
         Assert.Equal(Count, seen.Distinct().Count());
 
         // What comes later stands before what came earlier.
-        await history.SaveAsync(Report(Count), Cancellation);
+        await PutAsync(history, Report(Count));
         var newest = (await history.ListAsync(new HistoryQuery(null, 1, null, null, null), Cancellation)).Value;
         Assert.Equal(Report(Count).RequestId, Assert.Single(newest.Requests).RequestId);
         Assert.NotNull(newest.Next);
@@ -57,8 +54,8 @@ public abstract class RequestHistoryTests
         var history = await OpenAsync();
         for (var i = 0; i < 60; i++)
         {
-            await history.SaveAsync(
-                Report(i) with { Cluster = new ClusterId((uint)((i % 2) + 1)), State = (RequestState)(i % 3), Caller = $"caller {i % 5}" }, Cancellation);
+            await PutAsync(
+                history, Report(i) with { Cluster = new ClusterId((uint)((i % 2) + 1)), State = (RequestState)(i % 3), Caller = $"caller {i % 5}" });
         }
 
         Assert.Equal(30, await CountAsync(history, new HistoryQuery(null, 100, new ClusterId(1), null, null)));
@@ -72,10 +69,10 @@ public abstract class RequestHistoryTests
     public async Task A_request_of_several_clusters_stands_under_each_of_them_in_its_place_once()
     {
         var history = await OpenAsync();
-        for (var i = 0; i < 40; i++) await history.SaveAsync(OfSeveral(i), Cancellation);
+        for (var i = 0; i < 40; i++) await PutAsync(history, OfSeveral(i));
 
         // Written anew, as every request is whose state moves: nothing is listed twice.
-        await history.SaveAsync(OfSeveral(3) with { State = RequestState.Done, Changed = Start.AddSeconds(1) }, Cancellation);
+        await PutAsync(history, OfSeveral(3) with { State = RequestState.Done, Changed = Start.AddSeconds(1) });
 
         Assert.Equal(Numbers(i => i % 4 is 0 or 1), await PagedAsync(history, new HistoryQuery(null, 3, new ClusterId(1), null, null)));
         Assert.Equal(Numbers(i => i % 4 is 1 or 2 or 3), await PagedAsync(history, new HistoryQuery(null, 7, new ClusterId(2), null, null)));
@@ -91,10 +88,10 @@ public abstract class RequestHistoryTests
     public async Task Rows_of_a_program_of_before_stand_under_each_of_their_clusters_too()
     {
         var history = await OpenAsync();
-        for (var i = 0; i < 8; i++) await history.SaveAsync(OfSeveral(i), Cancellation);
+        for (var i = 0; i < 8; i++) await PutAsync(history, OfSeveral(i));
         history = await UpgradeAsync();
         Assert.Equal([7, 5, 3, 1], await PagedAsync(history, new HistoryQuery(null, 10, new ClusterId(3), null, null)));
-        await history.SaveAsync(OfSeveral(9), Cancellation);
+        await PutAsync(history, OfSeveral(9));
         Assert.Equal([9, 7, 5, 3, 1], await PagedAsync(history, new HistoryQuery(null, 2, new ClusterId(3), null, null)));
     }
 
@@ -102,8 +99,8 @@ public abstract class RequestHistoryTests
     public async Task A_customer_s_requests_are_those_that_were_so_when_they_were_filed()
     {
         var history = await OpenAsync();
-        for (var i = 0; i < 40; i++) await history.SaveAsync(OfSeveral(i) with { Customers = i % 3 == 0 ? ["acme", "zenith"] : i % 3 == 1 ? ["acme"] : [] }, Cancellation);
-        await history.SaveAsync(OfSeveral(1) with { Customers = ["acme"], State = RequestState.Done, Changed = Start.AddSeconds(1) }, Cancellation);
+        for (var i = 0; i < 40; i++) await PutAsync(history, OfSeveral(i) with { Customers = i % 3 == 0 ? ["acme", "zenith"] : i % 3 == 1 ? ["acme"] : [] });
+        await PutAsync(history, OfSeveral(1) with { Customers = ["acme"], State = RequestState.Done, Changed = Start.AddSeconds(1) });
 
         Assert.Equal(Numbers(i => i % 3 is 0), await PagedAsync(history, new HistoryQuery(null, 4, null, null, null, "zenith")));
         Assert.Equal(Numbers(i => i % 3 is 0 or 1), await PagedAsync(history, new HistoryQuery(null, 4, null, null, null, "acme")));
@@ -112,14 +109,13 @@ public abstract class RequestHistoryTests
     }
 
     [Fact]
-    public async Task A_row_keeps_its_place_and_its_newest_report_and_no_bytes()
+    public async Task A_row_keeps_its_place_and_is_listed_without_bytes()
     {
         var history = await OpenAsync();
-        await history.SaveAsync(Report(1), Cancellation);
-        await history.SaveAsync(Report(2), Cancellation);
+        await PutAsync(history, Report(1));
+        await PutAsync(history, Report(2));
         var done = Report(1) with { State = RequestState.Done, Changed = Start.AddSeconds(5), Request = new byte[] { 1 }, Document = new byte[] { 2 } };
-        await history.SaveAsync(done, Cancellation);
-        await history.SaveAsync(Report(1), Cancellation);
+        await PutAsync(history, done);
 
         var page = (await history.ListAsync(new HistoryQuery(null, 10, null, null, null), Cancellation)).Value;
         Assert.Equal([Report(2).RequestId, Report(1).RequestId], page.Requests.Select(request => request.RequestId));
@@ -129,17 +125,37 @@ public abstract class RequestHistoryTests
     }
 
     [Fact]
+    public async Task A_record_comes_back_whole_and_of_all_that_were_made_of_it_one_is_written()
+    {
+        var history = await OpenAsync();
+        var (report, node) = (Report(1) with { Request = new byte[] { 1 }, Document = new byte[2 << 20] }, new NodeId(new ClusterId(1), 2));
+        for (var round = 0; round < 2; round++)
+        {
+            var read = await history.FindAsync(report.RequestId, Cancellation);
+            var rivals = Enumerable.Range(0, 4).Select(number => read with { Report = report, Tried = node, Approvals = read.Approvals.Add(new GivenApproval(new[] { (byte)number }, default)) });
+            var written = Assert.Single((await Task.WhenAll(rivals.Select(history.SaveAsync))).OfType<RequestRecord>());
+            Assert.Null(await history.SaveAsync(read with { Report = report with { State = RequestState.Done, Key = Key, Signature = Signature() } }));
+
+            var found = await history.FindAsync(report.RequestId, Cancellation);
+            Assert.Equal((written.Version, node, 1, 2 << 20), (found.Version, found.Tried, found.Report!.Request.Length, found.Report.Document.Length));
+            Assert.Equal(written.Approvals.Select(given => given.Certificate.Span[0]), found.Approvals.Select(given => given.Certificate.Span[0]));
+        }
+
+        Assert.Equal(0, await history.CountSignaturesAsync(report.Cluster, Key, Cancellation));
+    }
+
+    [Fact]
     public async Task A_signing_is_counted_once_however_often_its_row_is_written()
     {
         var history = await OpenAsync();
         var cluster = new ClusterId(1);
         var signed = Report(1) with { State = RequestState.Done, Key = Key, Signature = Signature(), Changed = Start.AddSeconds(1) };
-        await history.SaveAsync(Report(1) with { Key = Key }, Cancellation);
+        await PutAsync(history, Report(1) with { Key = Key });
         Assert.Equal(0, await history.CountSignaturesAsync(cluster, Key, Cancellation));
-        await history.SaveAsync(signed, Cancellation);
-        await history.SaveAsync(signed, Cancellation);
-        await history.SaveAsync(signed with { RequestId = Report(2).RequestId }, Cancellation);
-        Assert.Equal(2, await history.CountSignaturesAsync(cluster, Key, Cancellation));
+        await PutAsync(history, signed);
+        await PutAsync(history, signed);
+        await Task.WhenAll(Enumerable.Range(2, 99).Select(number => PutAsync(history, signed with { RequestId = Report(number).RequestId })));
+        Assert.Equal(100, await history.CountSignaturesAsync(cluster, Key, Cancellation));
         Assert.Equal(0, await history.CountSignaturesAsync(new ClusterId(2), Key, Cancellation));
     }
 
@@ -147,7 +163,7 @@ public abstract class RequestHistoryTests
     public async Task Open_requests_are_found_by_their_expiry()
     {
         var history = await OpenAsync();
-        for (var i = 0; i < 10; i++) await history.SaveAsync(Report(i) with { Expires = Start.AddMinutes(10 - i), State = i == 9 ? RequestState.Done : RequestState.Open }, Cancellation);
+        for (var i = 0; i < 10; i++) await PutAsync(history, Report(i) with { Expires = Start.AddMinutes(10 - i), State = i == 9 ? RequestState.Done : RequestState.Open });
         var late = await history.ListOpenAsync(new ClusterId(1), Start.AddMinutes(4), 10, Cancellation);
         Assert.Equal([Report(8).RequestId, Report(7).RequestId], late);
         Assert.Equal(9, (await history.ListOpenAsync(new ClusterId(1), DateTimeOffset.MaxValue, 100, Cancellation)).Count);
@@ -172,7 +188,7 @@ public abstract class RequestHistoryTests
     {
         var history = await OpenAsync();
         for (var i = 0; i < 20; i++)
-            await history.SaveAsync(OfSeveral(i) with { Expires = Start.AddDays(i), State = RequestState.Done, Signature = Signature(), Key = Key, Customers = ["acme"] }, Cancellation);
+            await PutAsync(history, OfSeveral(i) with { Expires = Start.AddDays(i), State = RequestState.Done, Signature = Signature(), Key = Key, Customers = ["acme"] });
         var signed = await history.CountSignaturesAsync(new ClusterId(1), Key, Cancellation);
         Assert.Empty(await history.ListExpiredAsync(Start, 100, Cancellation));
         Assert.Equal(3, (await history.ListExpiredAsync(Start.AddDays(15), 3, Cancellation)).Count);
@@ -190,11 +206,14 @@ public abstract class RequestHistoryTests
     {
         const int Others = 50_000;
         var history = await OpenAsync();
-        await history.SaveAsync(OfSeveral(1) with { Customers = ["acme"] }, Cancellation);
+        await PutAsync(history, OfSeveral(1) with { Customers = ["acme"] });
         await FillAsync(Others);
         Assert.InRange(await ReadWhileAsync(() => history.RemoveAsync(OfSeveral(1).RequestId, Cancellation)), 0, Others / 10);
         Assert.Equal(0, await CountAsync(history, new HistoryQuery(null, 10, new ClusterId(3), null, null)));
     }
+
+    private static async Task PutAsync(IRequestHistory history, RequestReport report) =>
+        Assert.NotNull(await history.SaveAsync(await history.FindAsync(report.RequestId, Cancellation) with { Report = report }));
 
     private static async Task<int> CountAsync(IRequestHistory history, HistoryQuery query) => (await history.ListAsync(query, Cancellation)).Value.Requests.Length;
 

@@ -1,9 +1,6 @@
 using Microsoft.Extensions.Logging.Abstractions;
-using Npgsql;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Silo.History;
-using VaultGrid.Silo.Hosting;
-using VaultGrid.Silo.Storage.Sqlite;
 
 namespace VaultGrid.Grains.Tests.History;
 
@@ -38,11 +35,14 @@ public sealed class RetentionTests
     {
         await using var site = await VaultSite.StartWithKeyAsync(1, onPostgres ? [VaultSite.OnPostgres] : []);
         var done = (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
-        Assert.InRange(await RecordsAsync(site), 1, 10);
+        await site.StoreAsReleasedAsync(done.RequestId);
+        var states = onPostgres ? "SELECT count(*) FROM OrleansStorage WHERE GrainTypeString = 'request'" : "SELECT count(*) FROM grain_state WHERE name = 'request'";
+        Assert.Equal(1L, await site.SqlAsync(states));
         using var retention = new HistoryRetention(
             site.Grains, site.Service<IRequestHistory>(), TimeSpan.FromDays(1), TimeProvider.System, NullLogger<HistoryRetention>.Instance);
         Assert.InRange(await retention.RemoveAsync(done.Expires.AddDays(8), VaultSite.Cancellation), 1, 10);
-        Assert.Equal(0, await RecordsAsync(site));
+        Assert.Equal(0L, await site.SqlAsync(states));
+        Assert.Equal(0L, await site.SqlAsync("SELECT count(*) FROM request_history"));
     }
 
     [Fact]
@@ -51,30 +51,10 @@ public sealed class RetentionTests
         await using var site = await VaultSite.StartWithKeyAsync(1);
         var damaged = (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
         var sound = (await site.ExecuteAsync(site.SignRequest(1))).EnsureDone();
-        var directory = site.Service<SiloOptions>().Storage.Directory!;
-        await site.StopSiloAsync();
-        await using (var database = SqliteDatabase.Open(Path.Combine(directory, "grains.db")))
-        {
-            Assert.Equal(1, await database.WriteAsync(session => session.Change(
-                "UPDATE grain_state SET payload = x'7b' WHERE name = 'request' AND grain LIKE '%' || ?1", damaged.RequestId.ToString())));
-        }
-
-        await site.StartSiloAsync();
+        await site.SqlAsync($"UPDATE request_history SET papers = x'7b' WHERE request_id = '{damaged.RequestId.Value}'");
         using var retention = new HistoryRetention(
             site.Grains, site.Service<IRequestHistory>(), TimeSpan.FromDays(1), TimeProvider.System, NullLogger<HistoryRetention>.Instance);
         Assert.InRange(await retention.RemoveAsync(sound.Expires.AddDays(8), VaultSite.Cancellation), 1, 10);
         Assert.Equal(damaged.RequestId, Assert.Single((await site.Grid.ListRequestsAsync(new Client.RequestQuery(), VaultSite.Cancellation)).Value.Items).RequestId);
-    }
-
-    private static async Task<long> RecordsAsync(VaultSite site)
-    {
-        if (site.Service<SiloOptions>().Storage.Directory is { } directory)
-        {
-            await using var database = SqliteDatabase.Open(Path.Combine(directory, "grains.db"));
-            return database.Read(session => (long)session.Command("SELECT count(*) FROM grain_state WHERE name = 'request'").ExecuteScalar()!);
-        }
-
-        await using var command = site.Service<NpgsqlDataSource>().CreateCommand("SELECT count(*) FROM OrleansStorage WHERE GrainTypeString = 'request'");
-        return (long)(await command.ExecuteScalarAsync(VaultSite.Cancellation))!;
     }
 }

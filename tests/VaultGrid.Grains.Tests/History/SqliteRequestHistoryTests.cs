@@ -69,7 +69,7 @@ public sealed class SqliteRequestHistoryTests : RequestHistoryTests, IAsyncDispo
         await using (var database = SqliteDatabase.Open(File))
         {
             await database.WriteAsync(session => session.Command(
-                "DROP TABLE request_cluster; DROP TABLE request_customer; UPDATE schema_version SET version = 2 WHERE component = 'request_history'").ExecuteNonQuery());
+                $"{ReleasedRequests.OlderTables} UPDATE schema_version SET version = 2 WHERE component = 'request_history'").ExecuteNonQuery());
         }
 
         return await OpenAsync();

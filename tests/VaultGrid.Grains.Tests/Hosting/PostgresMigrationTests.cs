@@ -4,6 +4,8 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using VaultGrid.Client.Grains;
+using VaultGrid.Grains.Approvals;
+using VaultGrid.Grains.Tests.History;
 using VaultGrid.Silo.Engine.State;
 using VaultGrid.Silo.History;
 using VaultGrid.Silo.Hosting;
@@ -39,10 +41,10 @@ public sealed class PostgresMigrationTests
         await PostgresMigrations.ApplyAsync(source, Cancellation);
         await FillAsync(source, 1_200_000);
 
-        // As it is, then as it was before the last script.
+        // As it is, then as it was before the last scripts.
         await StartTogetherAsync(connection);
         await using var other = await source.OpenConnectionAsync(Cancellation);
-        await RunAsync(other, "DROP TABLE request_cluster, request_customer; DELETE FROM vaultgrid_migration WHERE number >= 9");
+        await RunAsync(other, ReleasedRequests.OlderPostgres);
         await StartTogetherAsync(connection);
         await using var count = source.CreateCommand("SELECT count(*) FROM request_cluster");
         Assert.Equal(600_000L, await count.ExecuteScalarAsync(Cancellation));
@@ -64,12 +66,12 @@ public sealed class PostgresMigrationTests
             Changed = DateTimeOffset.UnixEpoch,
             Expires = DateTimeOffset.UnixEpoch,
         };
-        await history.SaveAsync(report, Cancellation);
-        await history.SaveAsync(report with { RequestId = RequestId.FromRandom([.. Enumerable.Repeat((byte)1, 16)]), Clusters = [new ClusterId(1), new ClusterId(2)] }, Cancellation);
+        await history.SaveAsync(new RequestRecord { Report = report });
+        await history.SaveAsync(new RequestRecord { Report = report with { RequestId = RequestId.FromRandom([.. Enumerable.Repeat((byte)1, 16)]), Clusters = [new ClusterId(1), new ClusterId(2)] } });
         await using var fill = source.CreateCommand(
             """
-            INSERT INTO request_history (request_id, cluster, state, caller, changed, expires, report)
-            SELECT gen_random_uuid(), cluster, state, caller, changed, expires, report FROM request_history, generate_series(1, @more)
+            INSERT INTO request_history (request_id, cluster, state, caller, version, expires, report)
+            SELECT gen_random_uuid(), cluster, state, caller, version, expires, report FROM request_history, generate_series(1, @more)
             """);
         fill.CommandTimeout = 0;
         fill.Parameters.Add(new NpgsqlParameter<int>("more", (requests / 2) - 1));

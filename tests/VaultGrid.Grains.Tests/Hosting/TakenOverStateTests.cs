@@ -2,7 +2,9 @@ using System.Globalization;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using VaultGrid.Client.Grains;
+using VaultGrid.Grains.Tests.History;
 using VaultGrid.Silo.Hosting;
+using VaultGrid.Silo.Storage.Postgres;
 using VaultGrid.Silo.Storage.Sqlite;
 
 namespace VaultGrid.Grains.Tests.Hosting;
@@ -26,6 +28,7 @@ public sealed class TakenOverStateTests
     {
         await using var site = await VaultSite.StartWithKeyAsync(1);
         var done = (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
+        await site.StoreAsReleasedAsync(done.RequestId);
         var directory = site.Service<SiloOptions>().Storage.Directory!;
         await site.StopSiloAsync();
         var connection = await SharedPostgres.CreateDatabaseAsync();
@@ -59,6 +62,9 @@ public sealed class TakenOverStateTests
     {
         await using (var make = source.CreateCommand(Tables)) await make.ExecuteNonQueryAsync(Cancellation);
         await using var database = SqliteDatabase.Open(file);
+        await PostgresMigrations.ApplyAsync(source, Cancellation);
+        const string Columns = "request_id, cluster, state, caller, version, expires, report";
+        await CopyAsync(database, source, $"SELECT {Columns} FROM request_history", $"INSERT INTO request_history ({Columns}) VALUES ($1::uuid, $2, $3, $4, $5, $6, $7)");
         await CopyAsync(database, source, "SELECT grain, name, version, payload FROM grain_state", "INSERT INTO vaultgrid_state VALUES ('vaultgrid', $1, $2, $3, $4)");
         return await CopyAsync(
             database, source, "SELECT grain, name, version, start_ticks, period_ticks FROM reminder", "INSERT INTO vaultgrid_reminder VALUES ('vaultgrid', $1, $2, $3, $4, $5)");

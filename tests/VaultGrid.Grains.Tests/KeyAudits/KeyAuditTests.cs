@@ -80,7 +80,7 @@ public sealed class KeyAuditTests
         {
             var status = (await site.Grid.GetKeyAuditAsync(cluster, Cancellation)).Value;
             if (status.Finished is not null) return status;
-            await Task.Yield();
+            await Task.Delay(20, Cancellation);
         }
     }
 }

@@ -32,7 +32,7 @@ public sealed class RuleTests
     public void Equal_nodes_take_turns()
     {
         ImmutableArray<NodeReport> nodes = [Report(1, NodeReport.Member, true), Report(2, NodeReport.Member, true), Report(3, NodeReport.Member, true)];
-        var first = Enumerable.Range(0, 30).Select(_ => NodeRoute.For(_grid.Sign(Key, _grid.AdminPolicy), nodes)[0].Index).ToHashSet();
+        var first = Enumerable.Range(0, 1000).Select(_ => NodeRoute.For(_grid.Sign(Key, _grid.AdminPolicy), nodes)[0].Index).ToHashSet();
         Assert.Equal([1U, 2U, 3U], first.Order());
     }
 

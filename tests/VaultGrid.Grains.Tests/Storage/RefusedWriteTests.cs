@@ -97,7 +97,7 @@ public sealed class RefusedWriteTests
         storage.RefuseWrites("key-audit");
         var begun = await audit.StartAsync(new StartKeyAudit("first", Everything: false), Cancellation);
         Assert.Equal("first", begun.By);
-        while ((await audit.StartAsync(new StartKeyAudit("second", Everything: false), Cancellation)).By == "first") await Task.Yield();
+        while ((await audit.StartAsync(new StartKeyAudit("second", Everything: false), Cancellation)).By == "first") await Task.Delay(20, Cancellation);
         Assert.True(storage.Heal() > 0);
     }
 }

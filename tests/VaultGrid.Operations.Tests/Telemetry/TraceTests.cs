@@ -32,7 +32,7 @@ public sealed class TraceTests(WatchedGrid watched)
         for (var span = inEnclave; span is not null; span = trace.FirstOrDefault(parent => parent.Id == span.Parent)) names.Add(span.Name);
         Assert.Equal(
         [
-            "enclave handles Perform", "enclave Perform", "IEnclaveGrain.CallAsync", "IApprovalRequestGrain.ExecuteApprovedAsync",
+            "enclave handles Perform", "enclave Perform", "IEnclaveGrain.CallAsync",
             "IClusterBridgeGrain.ExecuteApprovedAsync", "POST /v1/requests/execute-approved",
         ], names);
 

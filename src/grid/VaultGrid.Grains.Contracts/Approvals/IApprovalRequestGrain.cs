@@ -1,5 +1,3 @@
-using Orleans.Concurrency;
-
 namespace VaultGrid.Grains;
 
 /// <summary>One request for approval (key: its id): what is asked, by whom, the approvals gathered, what came of it. Every command may be repeated.</summary>
@@ -22,15 +20,11 @@ public interface IApprovalRequestGrain : IGrainWithStringKey
     [Alias("execute-approved")]
     Task<Answer<RequestReport>> ExecuteApprovedAsync(ExecuteRequest command, CancellationToken cancellationToken);
 
-    /// <summary>The request; <c>request.unknown</c>.</summary>
-    [Alias("get"), AlwaysInterleave]
-    Task<Answer<RequestReport>> GetAsync(CancellationToken cancellationToken);
-
-    /// <summary>Removes the request, its row in the history and its session's journal, if it expired before a moment: nobody can have it carried out any more.</summary>
+    /// <summary>Removes the request and its session's journal, if it expired before a moment: nobody can have it carried out any more.</summary>
     [Alias("forget")]
     Task ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken);
 
-    /// <summary>Notices that it expired, and brings the history up to date.</summary>
+    /// <summary>Notices that it expired, or has to go on.</summary>
     [Alias("settle")]
     Task SettleAsync(CancellationToken cancellationToken);
 }

@@ -1,10 +1,14 @@
 namespace VaultGrid.Grains.Approvals;
 
-/// <summary>The history of requests: a table of its own, because it only ever grows. What it lists is what request grains wrote last.</summary>
+/// <summary>Requests, a row for each: a table of its own, because it only ever grows and is listed.</summary>
 public interface IRequestHistory
 {
-    /// <summary>Writes a request's row, or writes it anew; an older report than the row's changes nothing. The bytes of request and document are left out.</summary>
-    Task SaveAsync(RequestReport request, CancellationToken cancellationToken);
+    /// <summary>A request's record; <see cref="RequestRecord.None"/> where there is none.</summary>
+    ValueTask<RequestRecord> FindAsync(RequestId request, CancellationToken cancellationToken);
+
+    /// <summary>Puts a record in the place of the one that it was made of, and counts its signature.</summary>
+    /// <returns>The record, once it is on the disk; null where another one has taken that place, and nothing was written.</returns>
+    Task<RequestRecord?> SaveAsync(RequestRecord record);
 
     /// <summary>A page, newest first; <c>page.invalid</c> where the mark or the limit is none.</summary>
     Task<Outcome<HistoryPage>> ListAsync(HistoryQuery query, CancellationToken cancellationToken);

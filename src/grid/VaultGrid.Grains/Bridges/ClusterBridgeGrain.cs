@@ -1,5 +1,6 @@
 using Orleans.Concurrency;
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Audit;
 using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Enclaves;
@@ -8,7 +9,7 @@ namespace VaultGrid.Grains.Bridges;
 
 /// <summary>Lets calls into a cluster that exists, as many as it can take. On every silo as often as needed.</summary>
 [StatelessWorker, Reentrant]
-internal sealed class ClusterBridgeGrain(BridgeAdmission admission, IAuditStore audit, TimeProvider time) : Grain, IClusterBridgeGrain
+internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk requests, IAuditStore audit, TimeProvider time) : Grain, IClusterBridgeGrain
 {
     // Whoever asks for clusters that don't exist shares one door: each door is counted by its name, and there are as many names as anybody can think of.
     private const string Nowhere = "unknown";
@@ -81,7 +82,7 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, IAuditStore 
         EnterAsync(() => RequestGrain(request).SubmitAsync(command, cancellationToken), cancellationToken);
 
     public Task<Answer<RequestReport>> ExecuteApprovedAsync(RequestId request, ExecuteRequest command, CancellationToken cancellationToken) =>
-        EnterAsync(() => RequestGrain(request).ExecuteApprovedAsync(command, cancellationToken), cancellationToken);
+        EnterAsync(() => requests.ExecuteApprovedAsync(request, command, cancellationToken), cancellationToken);
 
     public Task<Answer<KeyPage>> ListKeysAsync(string? after, int limit, CancellationToken cancellationToken) => EnterAsync<KeyPage>(
         async () =>

@@ -5,7 +5,7 @@ namespace VaultGrid.Grains.Bridges;
 
 /// <summary>The grid's own door. On every silo as often as needed.</summary>
 [StatelessWorker, Reentrant]
-internal sealed class GridBridgeGrain(BridgeAdmission admission, IRequestHistory history) : Grain, IGridBridgeGrain
+internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk requests, IRequestHistory history) : Grain, IGridBridgeGrain
 {
     private IAuthoritiesGrain Authorities => GrainFactory.GetGrain<IAuthoritiesGrain>(IGridGrain.Key);
 
@@ -23,13 +23,13 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, IRequestHistory
         EnterAsync(() => Authorities.PublishAsync(bundle, cancellationToken));
 
     public Task<Answer<RequestReport>> GetRequestAsync(RequestId request, CancellationToken cancellationToken) =>
-        EnterAsync(() => RequestGrain(request).GetAsync(cancellationToken));
+        EnterAsync(async () => (await requests.OpenAsync(request, cancellationToken)).Get());
 
     public Task<Answer<RequestReport>> SubmitAsync(RequestId request, SubmitRequest command, CancellationToken cancellationToken) =>
         EnterAsync(() => RequestGrain(request).SubmitAsync(command, cancellationToken));
 
     public Task<Answer<RequestReport>> ExecuteApprovedAsync(RequestId request, ExecuteRequest command, CancellationToken cancellationToken) =>
-        EnterAsync(() => RequestGrain(request).ExecuteApprovedAsync(command, cancellationToken));
+        EnterAsync(() => requests.ExecuteApprovedAsync(request, command, cancellationToken));
 
     public Task<Answer<SessionReport>> GetSessionAsync(Hash256 session, CancellationToken cancellationToken) =>
         EnterAsync(() => GrainFactory.GetGrain<ISigningSessionGrain>(session.ToString()).GetAsync(cancellationToken));

@@ -1,6 +1,5 @@
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Enclaves;
-using VaultGrid.Grains.Sessions;
 
 namespace VaultGrid.Grains.Clusters;
 
@@ -8,7 +7,7 @@ namespace VaultGrid.Grains.Clusters;
 internal sealed partial class ClusterGrain(
     [Kept("cluster")] Kept<ClusterState> kept,
     [Kept("cluster-deleted")] Kept<DeletedNames> deleted,
-    SessionHolderBook holders,
+    HolderBook holders,
     ILogger<ClusterGrain> logger) : Grain, IClusterGrain
 {
     private ClusterId _cluster;

@@ -4,7 +4,7 @@ namespace VaultGrid.Grains.Clusters;
 internal static class NodeRoute
 {
     // So many calls in a row start at the same node: those of a busy moment then share a batch of its audit log, with one signature, one fsync and one answer on the wire.
-    private const uint Together = 8;
+    private const uint Together = 128;
 
     private static uint _turn;
 
@@ -32,13 +32,16 @@ internal static class NodeRoute
     };
 
     /// <summary>Members that hold a key, then members that may have got it since, then nodes that may be back.</summary>
-    public static ImmutableArray<NodeId> Holding(ImmutableArray<NodeReport> reports, Func<HeldKeyReport, bool> wanted) => Order(
+    public static ImmutableArray<NodeId> Holding(ImmutableArray<NodeReport> reports, Func<HeldKeyReport, bool> wanted) => Holding(reports, report => report.Keys.Any(wanted), _ => true);
+
+    /// <summary>The same, with those holders first that are reached without another silo.</summary>
+    public static ImmutableArray<NodeId> Holding(ImmutableArray<NodeReport> reports, Func<NodeReport, bool> holds, Func<NodeId, bool> isAttached) => Order(
         reports,
-        report => (report.Phase, report.Keys.Any(wanted)) switch
+        report => (report.Phase, holds(report)) switch
         {
-            (NodeReport.Member, true) => 0,
-            (NodeReport.Member, false) => 1,
-            (NodeReport.Detached, true) => 2,
+            (NodeReport.Member, true) => isAttached(report.Node) ? 0 : 1,
+            (NodeReport.Member, false) => 2,
+            (NodeReport.Detached, true) => 3,
             _ => null,
         });
 

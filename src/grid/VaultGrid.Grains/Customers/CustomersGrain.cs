@@ -30,8 +30,8 @@ internal sealed class CustomersGrain([Kept("customers")] Kept<CustomersState> ke
     public async Task<AssignedCluster> FindAsync(ClusterId cluster, CancellationToken cancellationToken) =>
         (await AllAsync(cancellationToken)).FirstOrDefault(known => known.Cluster == cluster) ?? new AssignedCluster(cluster, null, null);
 
-    public async Task<AssignedCustomers> OfAsync(AssignedClusters clusters, CancellationToken cancellationToken) => new(
-        [.. (await AllAsync(cancellationToken)).Where(known => clusters.Clusters.Contains(known.Cluster)).Select(known => known.Customer!).Distinct().Order(StringComparer.Ordinal)]);
+    public async Task<AssignedCustomers> OfAsync(AssignedClusters clusters, CancellationToken cancellationToken) =>
+        new(Assignments.CustomersOf(await AllAsync(cancellationToken), clusters.Clusters));
 
     public async Task<Answer<Nothing>> EnterAsync(KeyPlace place, CancellationToken cancellationToken)
     {
@@ -62,6 +62,6 @@ internal sealed class CustomersGrain([Kept("customers")] Kept<CustomersState> ke
     }
 
     private async ValueTask<IEnumerable<AssignedCluster>> AllAsync(CancellationToken cancellationToken) => (await rights.GetAsync(cancellationToken)).Document is { } document
-        ? document.Assignments.Select(assigned => new AssignedCluster(assigned.Cluster, assigned.Customer.ToString(), assigned.MaxKeys))
+        ? Assignments.In(document)
         : kept.State.Clusters;
 }

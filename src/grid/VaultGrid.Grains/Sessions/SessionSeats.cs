@@ -1,11 +1,12 @@
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Clusters;
 
 namespace VaultGrid.Grains.Sessions;
 
 /// <summary>Who can take part in sessions of a key, and the way to them.</summary>
 internal sealed class SessionSeats
 {
-    private readonly SessionHolderBook _holders;
+    private readonly HolderBook _holders;
     private readonly Dictionary<ClusterId, IClusterGateway> _gateways;
     private readonly ImmutableArray<NodeId> _only;
     private ImmutableArray<SessionBench> _benches;

@@ -1,9 +1,12 @@
+using Orleans.Placement;
+
 namespace VaultGrid.Grains.Sessions;
 
 /// <summary>
 /// One session, one activation: sessions of one key do not wait for each other. It is written once, when it has ended, and beside what its caller writes; a silo
 /// that dies before loses a journal and no more, and whoever asked asks again under a new id.
 /// </summary>
+[PreferLocalPlacement]
 internal sealed partial class SigningSessionGrain(
     [Kept("session")] Kept<SigningSessionState> kept,
     SessionCoordination coordination,

@@ -38,6 +38,7 @@ internal static class GridBehind
             client.Services.AddSingleton<LostGateways>();
             client.Services.AddSingleton<IClusterConnectionStatusObserver>(services => services.GetRequiredService<LostGateways>());
             client.Services.AddSingleton<IOutgoingGrainCallFilter>(services => services.GetRequiredService<LostGateways>());
+            InterfaceNames.Remember(client.Services);
             if (isTraced) client.AddOutgoingGrainCallFilter<OutgoingTrace>();
         });
         builder.Services.AddSingleton<IVaultGridProvider, GrainGridProvider>();

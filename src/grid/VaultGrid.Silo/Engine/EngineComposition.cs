@@ -10,8 +10,8 @@ using Orleans.Providers;
 using Orleans.Runtime.Hosting;
 using Orleans.Serialization;
 using Orleans.Storage;
+using VaultGrid.Grains;
 using VaultGrid.Silo.Engine.Placement;
-
 using VaultGrid.Silo.Engine.State;
 using VaultGrid.Silo.Storage;
 using VaultGrid.Silo.Storage.Postgres;
@@ -43,6 +43,7 @@ public static class EngineComposition
             else StandTogether(silo, options);
             ConfigureLimits(silo, options);
             AddEnclavePlacement(silo, options);
+            InterfaceNames.Remember(silo.Services);
             configure?.Invoke(silo);
         });
         return builder;

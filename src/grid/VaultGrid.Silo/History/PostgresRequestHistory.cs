@@ -2,29 +2,13 @@ using Npgsql;
 using Orleans.Storage;
 using VaultGrid.Grains;
 using VaultGrid.Grains.Approvals;
+using VaultGrid.Silo.Storage;
 
 namespace VaultGrid.Silo.History;
 
 /// <summary>The request history in PostgreSQL (<c>silo-config/postgres</c> has the table).</summary>
 internal sealed class PostgresRequestHistory(NpgsqlDataSource source, IGrainStorageSerializer serializer) : IRequestHistory
 {
-    // The row that was there is locked before it is replaced, so that a signing is counted once.
-    private const string SaveSql =
-        """
-        WITH before AS (SELECT state FROM request_history WHERE request_id = @id FOR UPDATE),
-        written AS (
-            INSERT INTO request_history (request_id, cluster, state, caller, changed, expires, report)
-            VALUES (@id, @cluster, @state, @caller, @changed, @expires, @report)
-            ON CONFLICT (request_id) DO UPDATE SET state = excluded.state, changed = excluded.changed, report = excluded.report
-            WHERE excluded.changed >= request_history.changed
-            RETURNING position),
-        others AS (INSERT INTO request_cluster (cluster, position) SELECT other, position FROM written, unnest(@others) other ON CONFLICT DO NOTHING),
-        owners AS (INSERT INTO request_customer (customer, position) SELECT customer, position FROM written, unnest(@customers) customer ON CONFLICT DO NOTHING)
-        INSERT INTO key_usage (cluster, key, signatures)
-        SELECT @cluster, @key, 1 FROM written WHERE @key IS NOT NULL AND NOT EXISTS (SELECT 1 FROM before WHERE state = @done)
-        ON CONFLICT (cluster, key) DO UPDATE SET signatures = key_usage.signatures + 1
-        """;
-
     private const string OpenSql =
         """
         SELECT request_id FROM request_history
@@ -33,23 +17,13 @@ internal sealed class PostgresRequestHistory(NpgsqlDataSource source, IGrainStor
         ORDER BY expires LIMIT @limit
         """;
 
-    public async Task SaveAsync(RequestReport request, CancellationToken cancellationToken)
-    {
-        var row = HistoryRow.Of(request, serializer);
-        await using var command = source.CreateCommand(SaveSql);
-        command.Parameters.Add(new NpgsqlParameter<Guid>("id", row.RequestId));
-        command.Parameters.Add(new NpgsqlParameter<long>("cluster", row.Cluster));
-        command.Parameters.Add(new NpgsqlParameter<long[]>("others", row.Others));
-        command.Parameters.Add(new NpgsqlParameter<string[]>("customers", row.Customers));
-        command.Parameters.Add(new NpgsqlParameter<int>("state", row.State));
-        command.Parameters.Add(new NpgsqlParameter<string>("caller", row.Caller));
-        command.Parameters.Add(new NpgsqlParameter<long>("changed", row.Changed));
-        command.Parameters.Add(new NpgsqlParameter<long>("expires", row.Expires));
-        command.Parameters.Add(new NpgsqlParameter<byte[]>("report", row.Report));
-        command.Parameters.Add(new NpgsqlParameter("key", NpgsqlTypes.NpgsqlDbType.Bytea) { Value = row.SignedWith ?? (object)DBNull.Value });
-        command.Parameters.Add(new NpgsqlParameter<int>("done", (int)RequestState.Done));
-        await command.ExecuteNonQueryAsync(cancellationToken);
-    }
+    private readonly Grouped<Guid, FoundRow?> _finder = new(requests => FindAsync(source, requests));
+    private readonly RequestWriter _writer = new(serializer, rows => WriteAsync(source, rows));
+
+    public async ValueTask<RequestRecord> FindAsync(RequestId request, CancellationToken cancellationToken) =>
+        (await _finder.AskAsync(request.Value).WaitAsync(cancellationToken))?.ToRecord(serializer) ?? RequestRecord.None;
+
+    public Task<RequestRecord?> SaveAsync(RequestRecord record) => _writer.SaveAsync(record);
 
     public async Task<Outcome<HistoryPage>> ListAsync(HistoryQuery query, CancellationToken cancellationToken)
     {
@@ -108,6 +82,41 @@ internal sealed class PostgresRequestHistory(NpgsqlDataSource source, IGrainStor
         command.Parameters.Add(new NpgsqlParameter<long>("cluster", cluster.Number));
         command.Parameters.Add(new NpgsqlParameter<byte[]>("key", key.ToArray()));
         return await command.ExecuteScalarAsync(cancellationToken) is long count ? count : 0;
+    }
+
+    private static async Task<FoundRow?[]> FindAsync(NpgsqlDataSource source, IReadOnlyList<Guid> requests)
+    {
+        await using var command = source.CreateCommand("SELECT * FROM find_requests($1)");
+        command.Parameters.Add(new NpgsqlParameter<Guid[]> { TypedValue = [.. requests] });
+        await using var reader = await command.ExecuteReaderAsync();
+        var found = new Dictionary<Guid, FoundRow?>();
+        while (await reader.ReadAsync()) found.Add(reader.GetGuid(0), new FoundRow(reader.GetInt64(1), reader.GetFieldValue<byte[]>(2), reader.GetValue(3) as byte[]));
+        return [.. requests.Select(request => found.GetValueOrDefault(request))];
+    }
+
+    private static async Task<HashSet<Guid>> WriteAsync(NpgsqlDataSource source, List<HistoryRow> rows)
+    {
+        await using var command = source.CreateCommand("SELECT write_requests($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)");
+        Add(row => row.RequestId);
+        Add(row => row.Cluster);
+        Add(row => row.State);
+        Add(row => row.Caller);
+        Add(row => row.Version);
+        Add(row => row.Expires);
+        Add(row => row.Report);
+        Add(row => row.Papers);
+        Add(row => row.SignedWith?.ToArray());
+        Add(row => string.Join(',', row.Others));
+        Add(row => string.Join(',', row.Customers));
+        await using var reader = await command.ExecuteReaderAsync();
+        await reader.ReadAsync();
+        HashSet<Guid> written = [.. reader.GetFieldValue<Guid[]>(0)];
+
+        // The result is sent before the commit is: that one is heard of, well or badly, behind it.
+        await reader.NextResultAsync();
+        return written;
+
+        void Add<T>(Func<HistoryRow, T> column) => command.Parameters.Add(new NpgsqlParameter<T[]> { TypedValue = [.. rows.Select(column)] });
     }
 
     private static async Task<IReadOnlyList<RequestId>> RequestsAsync(NpgsqlCommand command, CancellationToken cancellationToken)

@@ -64,6 +64,12 @@ internal sealed class SqliteRequestHistory(string file, IGrainStorageSerializer 
         DROP INDEX request_open;
         CREATE INDEX request_open ON request_history (expires) WHERE state = 0;
         """,
+
+        // The row is all that is kept of a request. Those that are there have their papers in grain state.
+        """
+        ALTER TABLE request_history RENAME COLUMN changed TO version;
+        ALTER TABLE request_history ADD COLUMN papers BLOB;
+        """,
     ];
 
     private const string OpenSql =
@@ -74,11 +80,16 @@ internal sealed class SqliteRequestHistory(string file, IGrainStorageSerializer 
         ORDER BY expires LIMIT $limit
         """;
 
-    public Task SaveAsync(RequestReport request, CancellationToken cancellationToken)
-    {
-        var row = HistoryRow.Of(request, serializer);
-        return Database.WriteAsync(session => Save(session, row));
-    }
+    private RequestWriter? _writer;
+
+    public ValueTask<RequestRecord> FindAsync(RequestId request, CancellationToken cancellationToken) => new(
+        Database.Read(session => session.First(
+            "SELECT version, report, papers FROM request_history WHERE request_id = ?1",
+            static row => new FoundRow(row.Number(0), row.Bytes(1)!, row.Bytes(2)),
+            request.Value.ToString("D")))?.ToRecord(serializer) ?? RequestRecord.None);
+
+    public Task<RequestRecord?> SaveAsync(RequestRecord record) =>
+        LazyInitializer.EnsureInitialized(ref _writer, () => new RequestWriter(serializer, rows => Database.WriteAsync(session => Write(session, rows)))).SaveAsync(record);
 
     public Task<Outcome<HistoryPage>> ListAsync(HistoryQuery query, CancellationToken cancellationToken)
     {
@@ -129,43 +140,32 @@ internal sealed class SqliteRequestHistory(string file, IGrainStorageSerializer 
         return found;
     });
 
-    private static bool Save(SqliteSession session, HistoryRow row)
+    private static HashSet<Guid> Write(SqliteSession session, List<HistoryRow> rows)
     {
-        var id = row.RequestId.ToString("D");
-
-        // Most rows are new, and nothing is looked for before.
-        long? before = null;
-        var written = session.Change(
-            """
-            INSERT INTO request_history (request_id, cluster, state, caller, changed, expires, report)
-            VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7) ON CONFLICT (request_id) DO NOTHING
-            """,
-            id, row.Cluster, row.State, row.Caller, row.Changed, row.Expires, row.Report);
-        if (written == 1)
-        {
-            foreach (var other in row.Others) session.Change("INSERT INTO request_cluster (cluster, position) SELECT ?2, position FROM request_history WHERE request_id = ?1", id, other);
-            foreach (var customer in row.Customers) session.Change("INSERT INTO request_customer (customer, position) SELECT ?2, position FROM request_history WHERE request_id = ?1", id, customer);
-        }
-        else
-        {
-            before = (long?)session.Command("SELECT state FROM request_history WHERE request_id = $id", ("$id", id)).ExecuteScalar();
-            written = session.Change(
-                "UPDATE request_history SET state = ?2, changed = ?3, report = ?4 WHERE request_id = ?1 AND ?3 >= changed",
-                id, row.State, row.Changed, row.Report);
-        }
-
-        // Counted once, by the row's own move: writing the same row again counts nothing.
-        if (written == 1 && row.SignedWith is { } key && before != (long)RequestState.Done)
+        var written = rows.FindAll(row => Write(session, row));
+        foreach (var ((cluster, key), signatures) in written.Where(row => row.SignedWith is not null).CountBy(row => (row.Cluster, row.SignedWith!.Value)))
         {
             session.Change(
-                """
-                INSERT INTO key_usage (cluster, key, signatures) VALUES (?1, ?2, 1)
-                ON CONFLICT (cluster, key) DO UPDATE SET signatures = signatures + 1
-                """,
-                row.Cluster, key);
+                "INSERT INTO key_usage (cluster, key, signatures) VALUES (?1, ?2, ?3) ON CONFLICT (cluster, key) DO UPDATE SET signatures = signatures + ?3",
+                cluster, key.ToArray(), signatures);
         }
 
-        return written == 1;
+        return [.. written.Select(row => row.RequestId)];
+    }
+
+    private static bool Write(SqliteSession session, HistoryRow row)
+    {
+        var id = row.RequestId.ToString("D");
+        var written = session.Change(
+            """
+            INSERT INTO request_history (request_id, cluster, state, caller, version, expires, report, papers) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)
+            ON CONFLICT (request_id) DO UPDATE SET state = ?3, version = ?5, report = ?7, papers = ?8 WHERE version = ?5 - 1
+            """,
+            id, row.Cluster, row.State, row.Caller, row.Version, row.Expires, row.Report, row.Papers);
+        if (written == 0) return false;
+        foreach (var other in row.Others) session.Change("INSERT OR IGNORE INTO request_cluster (cluster, position) SELECT ?2, position FROM request_history WHERE request_id = ?1", id, other);
+        foreach (var customer in row.Customers) session.Change("INSERT OR IGNORE INTO request_customer (customer, position) SELECT ?2, position FROM request_history WHERE request_id = ?1", id, customer);
+        return true;
     }
 
     private readonly record struct Found(long Position, byte[] Report);

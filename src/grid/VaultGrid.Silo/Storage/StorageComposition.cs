@@ -25,7 +25,8 @@ internal static class StorageComposition
     private static void AddPostgres(IServiceCollection services, string connection)
     {
         // One for the whole process, Orleans' providers too: so that Maximum Pool Size means what it says.
-        services.AddSingleton(_ => NpgsqlDataSource.Create(connection));
+        // Nothing is left behind in a session, and to reset it would cost a statement each time and all its plans.
+        services.AddSingleton(_ => NpgsqlDataSource.Create(new NpgsqlConnectionStringBuilder(connection) { NoResetOnClose = true }));
         services.AddHostedService<PostgresMigrationService>();
         services.AddSingleton<IRequestHistory, PostgresRequestHistory>();
         services.AddSingleton<ITrustCatalogue, PostgresTrustCatalogue>();
@@ -36,7 +37,7 @@ internal static class StorageComposition
     {
         services.AddHostedService(_ => new DirectoryLease(directory));
 
-        // One file for all that changes with a request: its state and its row then share a commit.
+        // One file for all that changes with a request: its row and its session's journal then share a commit.
         var grains = Path.Combine(directory, "grains.db");
         services.AddTables(_ => new GrainTables(grains));
         services.AddTables(provider => new SqliteRequestHistory(grains, provider.GetRequiredService<IGrainStorageSerializer>()));

@@ -1,21 +1,33 @@
 using System.Collections.Concurrent;
+using VaultGrid.Grains.Enclaves;
+using VaultGrid.Grains.Sessions;
 
-namespace VaultGrid.Grains.Sessions;
+namespace VaultGrid.Grains.Clusters;
 
 /// <summary>
-/// Which nodes serve with a key in each cluster, so that not every session asks all clusters for it. A hint, known for a moment: a cluster on this silo that sees its nodes
+/// Which nodes serve with a key in each cluster, so that not every signature asks its clusters for it. A hint, known for a moment: a cluster on this silo that sees its nodes
 /// change, and a session that was spoiled, have it asked anew.
 /// </summary>
-internal sealed class SessionHolderBook(TimeProvider time)
+internal sealed class HolderBook(IEnclaveAttachments attachments, TimeProvider time)
 {
     private const int Limit = 4096;
 
     private static readonly TimeSpan KnownFor = TimeSpan.FromSeconds(1);
 
     private readonly ConcurrentDictionary<(ClusterId Cluster, Hash256 Key), (ImmutableArray<NodeId> Nodes, DateTimeOffset At)> _known = new();
+    private readonly ConcurrentDictionary<ClusterId, (Task<SigningRoutes> Routes, DateTimeOffset At, int Changes)> _routes = new();
     private int _changes;
 
-    /// <summary>The nodes that may serve, in the order in which the cluster would have them serve.</summary>
+    /// <summary>The nodes that a signature of one cluster of this grid is brought to. Those who come while the cluster is asked share its answer.</summary>
+    public async ValueTask<ImmutableArray<NodeId>> RouteAsync(IGrainFactory grains, SignRequest request, CancellationToken cancellationToken)
+    {
+        var (now, changes) = (time.GetUtcNow(), Volatile.Read(ref _changes));
+        if (!_routes.TryGetValue(request.Cluster, out var known) || known.Changes != changes || !now.IsWithin(KnownFor, known.At) || known.Routes.IsFaulted)
+            _routes[request.Cluster] = known = (AskAsync(grains, request.Cluster), now, changes);
+        return (await known.Routes.WaitAsync(cancellationToken)).For(request.Key);
+    }
+
+    /// <summary>The nodes that may serve in a session, in the order in which the cluster would have them serve.</summary>
     /// <param name="cluster">The cluster.</param>
     /// <param name="gateway">The way to it.</param>
     /// <param name="key">The hash of the key's birth record.</param>
@@ -42,4 +54,7 @@ internal sealed class SessionHolderBook(TimeProvider time)
         Interlocked.Increment(ref _changes);
         _known.Clear();
     }
+
+    private async Task<SigningRoutes> AskAsync(IGrainFactory grains, ClusterId cluster) =>
+        new((await grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(CancellationToken.None)).Nodes, node => attachments.Find(node) is not null);
 }

@@ -1,0 +1,67 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.Options;
+using Orleans.Storage;
+using VaultGrid.Grains.Clusters;
+using VaultGrid.Grains.Customers;
+
+namespace VaultGrid.Grains.Approvals;
+
+/// <summary>Where a silo takes requests. A grain keeps order among the commands on one; reading it, and a signature that is filed and done in one call, need none.</summary>
+internal sealed class RequestDesk(
+    IGrainFactory grains, RequestRecords records, ApprovalScreen screen, JointExecution joint, HolderBook holders, RightsView rights,
+    IOptions<GridGrainOptions> options, TimeProvider time, ApprovalInstruments instruments, ILogger<ApprovalRequestGrain> logger)
+{
+    // Signatures under way without a grain: a repetition waits for the first instead of signing beside it.
+    private readonly ConcurrentDictionary<RequestId, Task> _underWay = new();
+
+    public IGrainFactory Grains => grains;
+
+    public RequestRecords Records => records;
+
+    public ApprovalScreen Screen => screen;
+
+    public JointExecution Joint => joint;
+
+    public HolderBook Holders => holders;
+
+    public GridGrainOptions Options => options.Value;
+
+    public TimeProvider Time => time;
+
+    public ApprovalInstruments Instruments => instruments;
+
+    public ILogger Logger => logger;
+
+    /// <summary>Reads a request's record, for one command.</summary>
+    public async ValueTask<RequestHandling> OpenAsync(RequestId request, CancellationToken cancellationToken) => new(this, request, await records.FindAsync(request, cancellationToken));
+
+    /// <summary>Files, approves and executes.</summary>
+    public async Task<Answer<RequestReport>> ExecuteApprovedAsync(RequestId request, ExecuteRequest command, CancellationToken cancellationToken)
+    {
+        var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        while (_underWay.GetOrAdd(request, ended.Task) is var first && first != ended.Task) await first.WaitAsync(cancellationToken);
+        try
+        {
+            // Looked for first, though nearly every id is new: to sign a repetition again would count it against another node's part of a limit.
+            var handling = await OpenAsync(request, cancellationToken);
+            if (handling.NeedsNoOrder(command.Submission)) return await handling.ExecuteApprovedAsync(command, cancellationToken);
+        }
+        catch (InconsistentStateException)
+        {
+            // Filed elsewhere meanwhile: what stands there counts.
+        }
+        finally
+        {
+            _underWay.TryRemove(request, out _);
+            ended.SetResult();
+        }
+
+        return await grains.GetGrain<IApprovalRequestGrain>(request.ToString()).ExecuteApprovedAsync(command, cancellationToken);
+    }
+
+    /// <summary>The customers whom a request's clusters are assigned to now.</summary>
+    public async ValueTask<ImmutableArray<string>> CustomersAsync(ImmutableArray<ClusterId> clusters, CancellationToken cancellationToken) =>
+        (await rights.GetAsync(cancellationToken)).Document is { } document
+            ? Assignments.CustomersOf(Assignments.In(document), clusters)
+            : (await grains.GetGrain<ICustomersGrain>(IGridGrain.Key).OfAsync(new AssignedClusters(clusters), cancellationToken)).Customers;
+}

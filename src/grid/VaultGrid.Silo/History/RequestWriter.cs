@@ -1,0 +1,27 @@
+using Orleans.Storage;
+using VaultGrid.Grains.Approvals;
+using VaultGrid.Silo.Storage;
+
+namespace VaultGrid.Silo.History;
+
+/// <summary>A silo's one writer of requests: one commit for all that wait, and each is answered after it.</summary>
+/// <param name="serializer">Encodes them.</param>
+/// <param name="commit">Writes rows of different requests, each unless its request has moved past the version before it, and counts their signatures. Says which it wrote.</param>
+internal sealed class RequestWriter(IGrainStorageSerializer serializer, Func<List<HistoryRow>, Task<HashSet<Guid>>> commit)
+{
+    // Of two for one request the first wins, as it would have a moment earlier.
+    private readonly Grouped<HistoryRow, bool> _rows = new(async rows =>
+    {
+        var written = await commit([.. rows.DistinctBy(row => row.RequestId)]);
+        return [.. rows.Select(row => written.Remove(row.RequestId))];
+    });
+
+    /// <inheritdoc cref="IRequestHistory.SaveAsync"/>
+    public async Task<RequestRecord?> SaveAsync(RequestRecord record)
+    {
+        var row = HistoryRow.After(record, serializer);
+        return await _rows.AskAsync(row, row.Report.Length + row.Papers.Length)
+            ? record with { Version = row.Version, IsCounted = record.IsCounted || row.SignedWith is not null, IsListingOnly = false }
+            : null;
+    }
+}
