@@ -126,7 +126,7 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
 
         // Its place is free as soon as the relay has seen that it is gone.
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (await AskAsync(relay) == "") limit.Token.ThrowIfCancellationRequested();
+        while (await AskAsync(relay) == "") await Task.Delay(20, limit.Token);
     }
 
     [Theory]

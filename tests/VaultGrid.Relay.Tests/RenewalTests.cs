@@ -27,7 +27,7 @@ public sealed class RenewalTests : IDisposable
         for (var i = 0; i < 3; i++) Assert.Equal(first.Certificate.Der.ToArray(), await PresentedAsync(relay));
         File.Copy(second.KeyFile, options.KeyFile, overwrite: true);
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (!(await PresentedAsync(relay)).AsSpan().SequenceEqual(second.Certificate.Der.Span)) limit.Token.ThrowIfCancellationRequested();
+        while (!(await PresentedAsync(relay)).AsSpan().SequenceEqual(second.Certificate.Der.Span)) await Task.Delay(20, limit.Token);
         Assert.Null(await relay.Connect(_authorities.Client("backend")).GetGridAsync(default).Code());
     }
 

@@ -5,8 +5,9 @@ internal readonly struct Admission : IDisposable
 {
     private readonly IDisposable? _own;
     private readonly IDisposable? _all;
+    private readonly IDisposable? _backlog;
 
-    public Admission(IDisposable own, IDisposable all) => (_own, _all) = (own, all);
+    public Admission(IDisposable own, IDisposable all, IDisposable? backlog) => (_own, _all, _backlog) = (own, all, backlog);
 
     public Admission(Refusal refusal, TimeSpan retryAfter) => (Refusal, RetryAfter) = (refusal, retryAfter);
 
@@ -16,6 +17,7 @@ internal readonly struct Admission : IDisposable
 
     public void Dispose()
     {
+        _backlog?.Dispose();
         _all?.Dispose();
         _own?.Dispose();
     }

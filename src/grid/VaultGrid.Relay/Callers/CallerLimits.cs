@@ -4,17 +4,19 @@ namespace VaultGrid.Relay;
 
 /// <summary>
 /// How much is admitted: at once and by rate for each caller (<c>caller.rate</c>), and at once for all (<c>grid.overloaded</c>). Nothing is queued:
-/// whoever is too much is told so at once, with a time to come back.
+/// whoever is too much is told so at once, with a time to come back. Calls that only read are counted apart from those that give the grid work, so they pass by them.
 /// </summary>
 internal sealed class CallerLimits : IDisposable
 {
-    private readonly ConcurrencyLimiter _all;
+    private readonly PartitionedRateLimiter<bool> _all;
     private readonly PartitionedRateLimiter<string> _rate;
-    private readonly PartitionedRateLimiter<string> _atOnce;
+    private readonly PartitionedRateLimiter<(string Account, bool IsWork)> _atOnce;
+    private readonly Backlog _backlog;
 
-    public CallerLimits(RelayLimits limits)
+    public CallerLimits(RelayLimits limits, TimeProvider time)
     {
-        _all = new(new ConcurrencyLimiterOptions { PermitLimit = limits.ConcurrentRequests, QueueLimit = 0 });
+        _backlog = new Backlog(limits, time);
+        _all = AtOnce<bool>(limits.ConcurrentRequests);
         _rate = PartitionedRateLimiter.Create<string, string>(account => RateLimitPartition.GetTokenBucketLimiter(account, _ => new()
         {
             TokenLimit = limits.BurstPerCaller,
@@ -22,14 +24,10 @@ internal sealed class CallerLimits : IDisposable
             ReplenishmentPeriod = TimeSpan.FromSeconds(1),
             QueueLimit = 0,
         }));
-        _atOnce = PartitionedRateLimiter.Create<string, string>(account => RateLimitPartition.GetConcurrencyLimiter(account, _ => new()
-        {
-            PermitLimit = limits.ConcurrentRequestsPerCaller,
-            QueueLimit = 0,
-        }));
+        _atOnce = AtOnce<(string, bool)>(limits.ConcurrentRequestsPerCaller);
     }
 
-    public Admission Admit(Caller caller)
+    public Admission Admit(Caller caller, bool isWork)
     {
         var account = caller.ToString();
         var rate = _rate.AttemptAcquire(account);
@@ -41,15 +39,16 @@ internal sealed class CallerLimits : IDisposable
         }
 
         rate.Dispose();
-        var own = _atOnce.AttemptAcquire(account);
+        var own = _atOnce.AttemptAcquire((account, isWork));
         if (!own.IsAcquired)
         {
             own.Dispose();
             return new Admission(new Refusal(RefusalCode.CallerRate, "this caller has too many requests under way: wait for some to end"), TimeSpan.FromSeconds(1));
         }
 
-        var all = _all.AttemptAcquire();
-        if (all.IsAcquired) return new Admission(own, all);
+        var all = _all.AttemptAcquire(isWork);
+        if (all.IsAcquired && !isWork) return new Admission(own, all, null);
+        if (all.IsAcquired && _backlog.Enter(account) is { } place) return new Admission(own, all, place);
 
         all.Dispose();
         own.Dispose();
@@ -62,4 +61,8 @@ internal sealed class CallerLimits : IDisposable
         _rate.Dispose();
         _atOnce.Dispose();
     }
+
+    private static PartitionedRateLimiter<TKey> AtOnce<TKey>(int limit)
+        where TKey : notnull =>
+        PartitionedRateLimiter.Create<TKey, TKey>(key => RateLimitPartition.GetConcurrencyLimiter(key, _ => new() { PermitLimit = limit, QueueLimit = 0 }));
 }

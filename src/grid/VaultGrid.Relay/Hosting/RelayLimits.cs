@@ -15,7 +15,7 @@ public sealed class RelayLimits
     [Range(4 << 10, 64 << 10)]
     public int RequestHeaders { get; set; } = 16 << 10;
 
-    /// <summary>How many requests of one caller may be under way.</summary>
+    /// <summary>How many requests of one caller may be under way: so many that read (GET), and so many others.</summary>
     /// <value>128.</value>
     [Range(1, 100_000)]
     public int ConcurrentRequestsPerCaller { get; set; } = 128;
@@ -30,10 +30,20 @@ public sealed class RelayLimits
     [Range(1, 1_000_000)]
     public int BurstPerCaller { get; set; } = 2000;
 
-    /// <summary>How many requests of all callers may be under way.</summary>
+    /// <summary>How many requests of all callers may be under way: so many that read, and so many others.</summary>
     /// <value>1024.</value>
     [Range(1, 100_000)]
     public int ConcurrentRequests { get; set; } = 1024;
+
+    /// <summary>Requests that give the grid work are refused once more are under way than it has lately got done in this time.</summary>
+    /// <value>0.1 seconds.</value>
+    [Range(typeof(TimeSpan), "00:00:00.01", "01:00:00")]
+    public TimeSpan Backlog { get; set; } = TimeSpan.FromSeconds(0.1);
+
+    /// <summary>So many of them may be under way however slow the grid is.</summary>
+    /// <value>128: less than a second of the dearest signatures on two cores.</value>
+    [Range(1, 100_000)]
+    public int BacklogRequests { get; set; } = 128;
 
     /// <summary>How many connections may be open.</summary>
     /// <value>2048.</value>

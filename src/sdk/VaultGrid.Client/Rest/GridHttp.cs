@@ -11,6 +11,7 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
     private const int AnswerMax = 16 << 20;
 
     private readonly RetryPlan _plan = new(options);
+    private readonly Restraint _restraint = new(time);
 
     public Task<Outcome<T>> GetAsync<T>(string route, JsonTypeInfo<T> answer, Forwarding? forwarding, CancellationToken cancellationToken)
         where T : notnull =>
@@ -24,17 +25,18 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
     public Task<Outcome<T>> PostAsync<TBody, T>(
         string route, TBody body, JsonTypeInfo<TBody> bodyType, JsonTypeInfo<T> answer, Forwarding? forwarding, Repeating repeating, CancellationToken cancellationToken)
         where T : notnull =>
-        RepeatAsync(HttpMethod.Post, route, JsonSerializer.SerializeToUtf8Bytes(body, bodyType), answer, forwarding, repeating, cancellationToken);
+        RepeatAsync(HttpMethod.Post, route, () => JsonSerializer.SerializeToUtf8Bytes(body, bodyType), answer, forwarding, repeating, cancellationToken);
 
     private async Task<Outcome<T>> RepeatAsync<T>(
-        HttpMethod method, string route, byte[]? body, JsonTypeInfo<T> answer, Forwarding? forwarding, Repeating repeating, CancellationToken cancellationToken)
+        HttpMethod method, string route, Func<byte[]>? body, JsonTypeInfo<T> answer, Forwarding? forwarding, Repeating repeating, CancellationToken cancellationToken)
         where T : notnull
     {
         using var trace = GridTracing.Source.StartActivity($"vaultgrid {method}", ActivityKind.Client);
         trace?.SetTag("url.path", route.Split('?')[0]);
         for (var number = 0; ; number++)
         {
-            var attempt = await TryAsync(method, route, body, answer, forwarding, cancellationToken);
+            // A relay speaks for many, of whom one's flood must not hold back the others.
+            var attempt = await (method == HttpMethod.Get || forwarding is not null ? AttemptAsync() : _restraint.WithinAsync(AttemptAsync));
             trace?.SetTag("vaultgrid.attempts", number + 1);
             trace?.SetTag("vaultgrid.refusal", attempt.Outcome.Refusal?.Code.Name());
             if (attempt.Outcome.Refusal is not { } refusal) return attempt.Outcome;
@@ -43,6 +45,8 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
             if (_plan.Wait(refusal, number, mayRepeat, attempt.RetryAfter) is not { } wait) return attempt.Outcome;
             await Task.Delay(wait, time, cancellationToken);
         }
+
+        Task<Attempt<T>> AttemptAsync() => TryAsync(method, route, body?.Invoke(), answer, forwarding, cancellationToken);
     }
 
     private async Task<Attempt<T>> TryAsync<T>(
