@@ -5,7 +5,7 @@ internal static class Suite
 {
     /// <summary>Groups that are measured in one process: rows of one are peers of another's, or they share a grid.</summary>
     public static readonly IReadOnlyList<IReadOnlyList<string>> Parts =
-        [["raw", "softhsm"], ["bls"], ["paillier"], ["engine"], ["files"], ["domains"], ["threshold"], ["hsm"], ["orleans"], ["log", "soak", "signing", "accounts"]];
+        [["raw", "softhsm"], ["bls"], ["paillier"], ["engine"], ["files"], ["domains"], ["threshold"], ["hsm"], ["transit"], ["orleans"], ["overload", "soak"], ["log", "signing", "accounts"]];
 
     public static readonly IReadOnlyCollection<string> Groups = [.. Parts.SelectMany(part => part)];
 
@@ -53,15 +53,23 @@ internal static class Suite
             }
         }
 
-        if (groups.Contains("orleans")) await OrleansRows.MeasureAsync(report, effort, cancellationToken);
-        string[] ofSigning = ["log", "soak", "signing", "accounts"];
+        if (groups.Contains("transit")) await TransitRows.MeasureAsync(report, effort, cancellationToken);
+        if (groups.Contains("orleans")) await PostgresRows.MeasureAsync(report, effort, cancellationToken);
+        if (groups.Contains("overload") || groups.Contains("soak"))
+        {
+            await using var loaded = await PostgresRows.BringUpAsync(1, cancellationToken);
+            await new Signer(effort, loaded, loaded.Rest, cancellationToken).WarmUpAsync();
+            if (groups.Contains("overload")) await OverloadRows.MeasureAsync(report, effort, loaded, cancellationToken);
+            if (groups.Contains("soak")) await SoakRows.MeasureAsync(report, effort, loaded, soak ?? effort.Count(SoakRows.Usual), cancellationToken);
+        }
+
+        string[] ofSigning = ["log", "signing", "accounts"];
         if (!ofSigning.Any(groups.Contains)) return;
 
         Progress.Say("bringing up one cluster of three nodes");
         await using var grid = await SigningGrid.BringUpAsync(cancellationToken);
         var log = new AuditLogRows(grid);
         if (groups.Contains("log")) await log.BeginAsync(report, effort, cancellationToken);
-        if (groups.Contains("soak")) await SoakRows.MeasureAsync(report, grid, soak ?? effort.Count(SoakRows.Usual), cancellationToken);
         if (groups.Contains("signing")) await SigningRows.MeasureAsync(report, effort, grid, cancellationToken);
         if (groups.Contains("accounts")) await AccountRows.MeasureAsync(report, effort, grid, cancellationToken);
         if (groups.Contains("log")) await log.EndAsync(report, effort, cancellationToken);

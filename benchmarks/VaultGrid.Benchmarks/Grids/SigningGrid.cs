@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Client.Grains;
@@ -14,6 +14,9 @@ namespace VaultGrid.Benchmarks;
 internal sealed class SigningGrid : IAsyncDisposable
 {
     private const string Caller = "vaultgrid://client/local";
+
+    // A silo's own default; the local grid's is for developers.
+    private static readonly Dictionary<string, string> Quiet = new() { ["Logging:LogLevel:Default"] = "Warning" };
 
     private readonly LocalVaultGrid _grid;
     private WebApplication? _silo;
@@ -31,9 +34,14 @@ internal sealed class SigningGrid : IAsyncDisposable
     /// <summary>The grid through its grains, in this process.</summary>
     public IVaultGrid Grains { get; private set; } = null!;
 
+    /// <summary>The way to its PostgreSQL.</summary>
+    public string Database => (string)JsonNode.Parse(File.ReadAllText(Configuration))!["VaultGrid"]!["Storage"]!["Connection"]!;
+
+    private string Configuration => Path.Combine(_grid.Directory, "silo", "silo.json");
+
     public static async Task<SigningGrid> BringUpAsync(CancellationToken cancellationToken, LocalGridOptions? options = null)
     {
-        var asked = (options ?? new LocalGridOptions()) with { StepTimeout = TimeSpan.FromMinutes(2), OneCallerForMany = true };
+        var asked = (options ?? new LocalGridOptions()) with { StepTimeout = TimeSpan.FromMinutes(2), OneCallerForMany = true, Settings = Quiet };
         var grid = await LocalVaultGrid.BringUpAsync(asked, null, TimeProvider.System, cancellationToken);
         try
         {
@@ -55,18 +63,31 @@ internal sealed class SigningGrid : IAsyncDisposable
     public EnclaveConnection Enclave() => new(_grid.Nodes[0].Socket);
 
     /// <summary>Processor time that the enclave processes have used.</summary>
-    public TimeSpan EnclaveTime() => _grid.Nodes.Aggregate(TimeSpan.Zero, (sum, node) => sum + TimeOf(node.Process.Id));
+    public TimeSpan EnclaveTime() => Usage.Time(_grid.Nodes.Select(node => node.Process.Id));
 
-    /// <summary>Resident bytes of the silo's process and of the enclaves' together. Before <see cref="MoveSiloInsideAsync"/>.</summary>
-    public (long Silo, long Enclaves) Memory() => (MemoryOf(_grid.Silo.Id), _grid.Nodes.Sum(node => MemoryOf(node.Process.Id)));
+    /// <summary>Another way over REST, which repeats nothing.</summary>
+    public VaultGridClient NewClient() => _grid.NewClient(retries: 0);
+
+    /// <summary>Processor time that each part of the grid has used, and this process.</summary>
+    public Dictionary<string, TimeSpan> ProcessorTimes()
+    {
+        var times = Parts().ToDictionary(part => part.Name, part => Usage.Time(part.Processes));
+        times[_silo is null ? "caller" : "silo and caller"] = Rate.ProcessorTime();
+        if (_grid.Database is { } database) times["PostgreSQL"] = Usage.TimeWithChildren(database.Id);
+        return times;
+    }
+
+    /// <summary>Resident bytes of each part.</summary>
+    public IEnumerable<(string Part, long Bytes)> Memory() => Parts().Select(part => (part.Name, part.Processes.Sum(Usage.Memory)));
+
+    /// <summary>Waits until the grid has done what it does behind its callers, such as compiling.</summary>
+    public Task SettleAsync(CancellationToken cancellationToken) => Usage.SettleAsync(() => ProcessorTimes().Values.Aggregate((sum, part) => sum + part), cancellationToken);
 
     public async Task MoveSiloInsideAsync(CancellationToken cancellationToken)
     {
         await _grid.Silo.DisposeAsync();
-        var configuration = Path.Combine(_grid.Directory, "silo", "silo.json");
-
-        // A silo's own default; the local grid's is for developers.
-        _silo = SiloHost.Build(configuration, new Dictionary<string, string?> { ["Logging:LogLevel:Default"] = "Warning" });
+        if (_grid.Relay != _grid.Silo) await _grid.Relay.DisposeAsync();
+        _silo = SiloHost.Build(Configuration, Quiet.ToDictionary(setting => setting.Key, string? (setting) => setting.Value));
         await _silo.StartAsync(cancellationToken);
         Grains = GrainVaultGrid.For(_silo.Services.GetRequiredService<IGrainFactory>(), Caller);
     }
@@ -82,15 +103,11 @@ internal sealed class SigningGrid : IAsyncDisposable
         await _grid.DisposeAsync();
     }
 
-    private static long MemoryOf(int process)
+    private IEnumerable<(string Name, IEnumerable<int> Processes)> Parts()
     {
-        using var running = Process.GetProcessById(process);
-        return running.WorkingSet64;
-    }
-
-    private static TimeSpan TimeOf(int process)
-    {
-        using var running = Process.GetProcessById(process);
-        return running.TotalProcessorTime;
+        yield return ("enclaves", _grid.Nodes.Select(node => node.Process.Id));
+        if (_silo is not null) yield break;
+        yield return (_grid.Silos.Count == 1 ? "silo" : "silos", _grid.Silos.Select(silo => silo.Id));
+        if (_grid.Relay != _grid.Silo) yield return ("relay", [_grid.Relay.Id]);
     }
 }

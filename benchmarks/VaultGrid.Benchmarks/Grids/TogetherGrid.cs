@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
@@ -31,7 +30,7 @@ internal sealed class TogetherGrid : IAsyncDisposable
     public ApprovedRequests RequestsFor(KeyStatus key) => new(_grid.Ceremony, key);
 
     /// <summary>Processor time that the enclave processes have used.</summary>
-    public TimeSpan EnclaveTime() => _grid.Nodes.Aggregate(TimeSpan.Zero, (sum, node) => sum + TimeOf(node.Process.Id));
+    public TimeSpan EnclaveTime() => Usage.Time(_grid.Nodes.Select(node => node.Process.Id));
 
     public static async Task<TogetherGrid> BringUpAsync(CancellationToken cancellationToken)
     {
@@ -83,12 +82,6 @@ internal sealed class TogetherGrid : IAsyncDisposable
         await _silo.StopAsync();
         await _silo.DisposeAsync();
         _silo = null;
-    }
-
-    private static TimeSpan TimeOf(int process)
-    {
-        using var running = Process.GetProcessById(process);
-        return running.TotalProcessorTime;
     }
 
     private static KeyPolicy Policy(LocalVaultGrid grid, string name) => grid.Ceremony.Policy(

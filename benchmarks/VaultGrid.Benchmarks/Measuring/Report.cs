@@ -9,13 +9,23 @@ internal sealed class Report
 {
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
+    // The rows that decide, as latest.md begins with them.
+    private static readonly string[] First =
+    [
+        "approved B signature, 64 callers", "approved B signature on PostgreSQL, 64 callers", "approved B signature on PostgreSQL over REST, 64 callers",
+        "approved B signature on PostgreSQL over REST, three silos, 64 callers", "SoftHSM2 secp256k1 signature over PKCS#11, 2 callers",
+        "OpenBao transit P-256 signature over HTTP, 64 callers", "Vault transit P-256 signature over HTTP, 64 callers",
+        "approved B signature, idle caller, p50", "approved B signature on PostgreSQL over REST, idle caller, p50", "signatures at four times the limit",
+        "threshold ecdsa 2-of-3, prepared, idle caller, p50", "sign Schnorr (4,1)", "DKG Schnorr (4,1)", "rotation of 10,000 Domains over 3 HSMs, in the grid",
+    ];
+
     private readonly List<Row> _rows = [];
     private readonly Conditions _before = Conditions.Now();
 
-    /// <summary>Adds a row and says it.</summary>
-    public void Add(string name, string unit, Sample sample, string? peer = null)
+    /// <summary>Adds a row and says it. Its peer is an earlier row, or was measured beside it.</summary>
+    public void Add(string name, string unit, Sample sample, string? peer = null, Sample? beside = null)
     {
-        var row = new Row(name, unit, sample.Median, sample.Spread, peer, peer is null ? null : Value(peer));
+        var row = new Row(name, unit, sample.Median, sample.Spread, peer, peer is null ? null : beside?.Median ?? Value(peer));
         _rows.Add(row);
         Progress.Say($"  {name}: {Number(row.Value)} {unit}" + (row.Ratio is { } ratio ? $" ({Number(ratio)} of {peer})" : ""));
     }
@@ -55,13 +65,19 @@ internal sealed class Report
         var text = new StringBuilder("# Benchmark results\n\n");
         text.Append(CultureInfo.InvariantCulture, $"{_before}; {Conditions.Now().Load} at the end. Median of {effort.Rounds} rounds");
         text.Append(!effort.IsQuick ? ".\n" : "; a quick run, not to be quoted.\n");
-        text.Append("What the rows mean: [README](../README.md).\n\n| row | value | spread | peer | peer's value | ratio |\n|---|--:|--:|---|--:|--:|\n");
-        foreach (var row in _rows)
+        text.Append("What the rows mean: [README](../README.md).\n");
+        Table(text, "At a glance", First.SelectMany(name => _rows.Where(row => row.Name == name)));
+        Table(text, "All other rows", _rows.Where(row => !First.Contains(row.Name)));
+        return text.ToString();
+    }
+
+    private static void Table(StringBuilder text, string title, IEnumerable<Row> rows)
+    {
+        text.Append(CultureInfo.InvariantCulture, $"\n## {title}\n\n| row | value | spread | peer | peer's value | ratio |\n|---|--:|--:|---|--:|--:|\n");
+        foreach (var row in rows)
         {
             text.Append(CultureInfo.InvariantCulture, $"| {row.Name} | {Number(row.Value)} {row.Unit} | {row.Spread:P0} | {row.Peer} | ");
             text.Append(row.PeerValue is { } peer ? $"{Number(peer)} {row.Unit} | {Number(row.Ratio!.Value)} |\n" : "| |\n");
         }
-
-        return text.ToString();
     }
 }

@@ -5,7 +5,7 @@ namespace VaultGrid.Benchmarks;
 /// <summary>The library itself, with nothing of ours around it.</summary>
 internal static class Libsecp256k1
 {
-    private const string Library = "libsecp256k1.so.1";
+    private const string Library = "libsecp256k1";
     private const uint ContextNone = 1;
 
     // secp256k1_context *secp256k1_context_create(unsigned int flags)

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
@@ -62,7 +61,7 @@ internal sealed class SharedKeyGrid : IAsyncDisposable
     }
 
     /// <summary>Processor time that the enclave processes have used.</summary>
-    public TimeSpan EnclaveTime() => _grid.Nodes.Aggregate(TimeSpan.Zero, (sum, node) => sum + TimeOf(node.Process.Id));
+    public TimeSpan EnclaveTime() => Usage.Time(_grid.Nodes.Select(node => node.Process.Id));
 
     /// <summary>A key of one cluster that every node has whole, and approved requests to sign with it: the same service without sharing.</summary>
     public async Task<ApprovedRequests> WholeKeyAsync(CancellationToken cancellationToken)
@@ -77,12 +76,6 @@ internal sealed class SharedKeyGrid : IAsyncDisposable
     {
         await StopSiloAsync();
         await _grid.DisposeAsync();
-    }
-
-    private static TimeSpan TimeOf(int process)
-    {
-        using var running = Process.GetProcessById(process);
-        return running.TotalProcessorTime;
     }
 
     private async Task StopSiloAsync()

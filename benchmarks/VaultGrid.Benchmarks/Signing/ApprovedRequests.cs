@@ -44,17 +44,15 @@ internal sealed class ApprovedRequests(LocalCeremony ceremony, KeyStatus key)
 /// <summary>A request that nobody has seen yet, with its approvals.</summary>
 internal sealed record ApprovedRequest(RequestDocument Document, Hash256 Digest, IReadOnlyList<Approval> Approvals)
 {
+    /// <summary>Asks for it to be carried out.</summary>
+    public Task<Outcome<RequestStatus>> AskAsync(IVaultGrid grid, CancellationToken cancellationToken) => grid.ExecuteApprovedAsync(
+        new RequestSubmission(Document.Utf8, null), [.. Approvals.Select(approval => new RequestApproval(approval.Certificate, approval.Signature))], cancellationToken);
+
     /// <summary>Has it carried out and takes the signature.</summary>
-    public async Task<SignatureStatus> SignAsync(IVaultGrid grid, CancellationToken cancellationToken)
-    {
-        var outcome = await grid.ExecuteApprovedAsync(
-            new RequestSubmission(Document.Utf8, null),
-            [.. Approvals.Select(approval => new RequestApproval(approval.Certificate, approval.Signature))],
-            cancellationToken);
-        return outcome.Is(out var status, out var refusal) && status.Signature is { } signature
+    public async Task<SignatureStatus> SignAsync(IVaultGrid grid, CancellationToken cancellationToken) =>
+        (await AskAsync(grid, cancellationToken)).Is(out var status, out var refusal) && status.Signature is { } signature
             ? signature
             : throw new BenchmarkException($"a request was not carried out: {refusal}");
-    }
 
     /// <summary>The same at an enclave's own door.</summary>
     public async Task SignAsync(IEnclavePort enclave, CancellationToken cancellationToken)

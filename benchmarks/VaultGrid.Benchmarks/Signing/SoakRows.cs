@@ -1,39 +1,39 @@
+using Npgsql;
+
 namespace VaultGrid.Benchmarks;
 
-/// <summary>What memory the processes of a grid hold after so many approved signatures over REST: after the first tenth, in the middle, in the end.</summary>
+/// <summary>Whether what grows costs anything: a grid on PostgreSQL with a history of ten requests, and after a tenth, half and all of a soak over REST.</summary>
 internal static class SoakRows
 {
     /// <summary>How many, where nobody says.</summary>
-    public const int Usual = 20_000;
+    public const int Usual = 100_000;
 
-    private const int Clients = 32;
-    private const int Parts = 10;
+    private const int Few = 10;
+    private const int AtOnce = 5000;
     private const double MiB = 1 << 20;
 
-    public static async Task MeasureAsync(Report report, SigningGrid grid, int requests, CancellationToken cancellationToken)
+    public static async Task MeasureAsync(Report report, Effort effort, SigningGrid grid, int requests, CancellationToken cancellationToken)
     {
         Progress.Say($"a soak of {requests:N0} requests over REST");
-        var (each, done) = (requests / Parts, 0);
-        string? peer = null;
-        for (var part = 1; part <= Parts; part++)
-        {
-            for (var end = part == Parts ? requests : part * each; done < end;)
-            {
-                // A few at a time: requests that wait to be sent are this process's memory, and none of the grid's.
-                var batch = grid.Factory.Make(Math.Min(end - done, 5000), at => $"m/44'/60'/0'/0/{at}");
-                await Callers.RunAsync(Clients, batch.Length, async at => batch[at].Verify(await batch[at].SignAsync(grid.Rest, cancellationToken)));
-                done += batch.Length;
-            }
+        var signer = new Signer(effort, grid, grid.Rest, cancellationToken);
+        await using (var database = NpgsqlDataSource.Create(grid.Database))
+        await using (var empty = database.CreateCommand("TRUNCATE request_history")) await empty.ExecuteNonQueryAsync(cancellationToken);
 
-            if (part is not (1 or Parts / 2 or Parts)) continue;
-            var (silo, enclaves) = grid.Memory();
-            report.Add(Silo(done), "MiB", new Sample(silo / MiB, 0), peer is null ? null : Silo(each));
-            report.Add(Enclaves(done), "MiB", new Sample(enclaves / MiB, 0), peer is null ? null : Enclaves(each));
-            peer ??= Silo(each);
+        var (done, tenth) = (0, requests / 10);
+        foreach (var end in new[] { Few, tenth, requests / 2, requests }.Distinct())
+        {
+            for (; done < end; done += Math.Min(end - done, AtOnce)) await signer.RunAsync(Signer.Many, Math.Min(end - done, AtOnce));
+            await grid.SettleAsync(cancellationToken);
+            Add("soak, idle caller, p50,", "ms", await signer.IdleAsync(), Few);
+            Add($"soak, {Signer.Many} callers,", "1/s", (await signer.LoadAsync(Signer.Many)).Rate, Few);
+
+            // A heap grows to its working size first.
+            if (end < tenth) continue;
+            foreach (var (part, bytes) in grid.Memory()) Add($"memory of {part}", "MiB", new Sample(bytes / MiB, 0), tenth);
+
+            void Add(string name, string unit, Sample sample, int first) => report.Add(After(name, end), unit, sample, end == first ? null : After(name, first));
         }
     }
 
-    private static string Silo(int requests) => $"memory of the silo after {requests:N0} signatures";
-
-    private static string Enclaves(int requests) => $"memory of three enclaves after {requests:N0} signatures";
+    private static string After(string name, int requests) => $"{name} after {requests:N0} signatures";
 }

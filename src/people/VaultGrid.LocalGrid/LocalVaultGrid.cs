@@ -59,6 +59,9 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
     /// <summary>The process that serves the REST interface: where there is one silo, that silo itself.</summary>
     public LocalProcess Relay { get; }
 
+    /// <summary>The PostgreSQL server, where the grid has one of its own.</summary>
+    public LocalProcess? Database => _ownDatabase?.Server;
+
     /// <summary>The clusters.</summary>
     public IEnumerable<ClusterId> Clusters => Nodes.Select(node => node.Id.Cluster).Distinct();
 

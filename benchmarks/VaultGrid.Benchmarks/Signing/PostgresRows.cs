@@ -1,0 +1,31 @@
+namespace VaultGrid.Benchmarks;
+
+/// <summary>Approved signatures with a PostgreSQL that writes to the disk, as several machines make them.</summary>
+internal static class PostgresRows
+{
+    private const string Name = "approved B signature on PostgreSQL";
+
+    public static Task<SigningGrid> BringUpAsync(int silos, CancellationToken cancellationToken)
+    {
+        Progress.Say($"PostgreSQL: bringing up one cluster of three nodes on {silos} silo{(silos == 1 ? "" : "s")}");
+        return SigningGrid.BringUpAsync(cancellationToken, new LocalGridOptions { Silos = silos, Postgres = true, SafeDatabase = true });
+    }
+
+    public static async Task MeasureAsync(Report report, Effort effort, CancellationToken cancellationToken)
+    {
+        await using (var several = await BringUpAsync(3, cancellationToken))
+            await MeasureAsync(report, new Signer(effort, several, several.Rest, cancellationToken), $"{Name} over REST, three silos");
+
+        await using var grid = await BringUpAsync(1, cancellationToken);
+        await MeasureAsync(report, new Signer(effort, grid, grid.Rest, cancellationToken), $"{Name} over REST");
+        await grid.MoveSiloInsideAsync(cancellationToken);
+        await MeasureAsync(report, new Signer(effort, grid, grid.Grains, cancellationToken), Name);
+    }
+
+    private static async Task MeasureAsync(Report report, Signer signer, string name)
+    {
+        await signer.WarmUpAsync();
+        report.Add($"{name}, idle caller, p50", "ms", await signer.IdleAsync());
+        await signer.BesideBoundAsync(report, name);
+    }
+}
