@@ -12,6 +12,9 @@ internal static class Demonstration
 
     public static async Task<int> RunAsync(FileInfo transactionFile, FileInfo output, CancellationToken cancellationToken)
     {
+        // A dozen processes that live for half a minute: compiling their code a second and third time, and better, would take longer than all they do.
+        Environment.SetEnvironmentVariable("DOTNET_TieredPGO", "0");
+        Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "1000");
         var narrator = new Narrator(Console.Out, !Console.IsOutputRedirected && Environment.GetEnvironmentVariable("NO_COLOR") is null);
         try
         {
@@ -23,8 +26,8 @@ internal static class Demonstration
             {
                 Clusters = Clusters, Nodes = Nodes, SmallClusters = SmallClusters, Quorum = Stage.Quorum, Progress = narrator, Between = (node, socket) => node == SharedKeyAct.Liar ? socket + ".d" : socket,
 
-                // No network lies between these nodes: one that says nothing for so long is dead.
-                Settings = new Dictionary<string, string> { ["VaultGrid:Grains:SharedKeys:CeremonyPatience"] = "00:00:00.300" },
+                // No network lies between these nodes: one that says nothing for so long is dead. And few signatures are to come.
+                Settings = new Dictionary<string, string> { ["VaultGrid:Grains:SharedKeys:CeremonyPatience"] = "00:00:00.300", ["VaultGrid:Grains:Sessions:Presign"] = "2" },
             };
             await using var grid = LocalVaultGrid.Prepare(options, TimeProvider.System);
             narrator.Done($"{grid.Ceremony.Trusted().Authorities.Length} CAs, each with its revocation list; keys encrypted on disk");

@@ -30,29 +30,19 @@ internal static class ProjectReferences
 
     private static Dictionary<string, IReadOnlySet<string>> ReadAll()
     {
-        var projects = Directory.GetFiles(Repository.PathOf("src"), "*.csproj", SearchOption.AllDirectories);
-        return projects.AsParallel().WithDegreeOfParallelism(2)
-            .ToDictionary(path => Path.GetFileNameWithoutExtension(path), path => (IReadOnlySet<string>)Read(path), StringComparer.Ordinal);
-    }
-
-    private static HashSet<string> Read(string project)
-    {
-        var start = new ProcessStartInfo("dotnet", ["msbuild", project, "-getItem:ProjectReference", "-nologo"])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
+        var start = new ProcessStartInfo("dotnet", ["msbuild", Repository.PathOf("eng", "references.proj"), "-t:All", "-getItem:Referenced", "-nologo"]) { RedirectStandardOutput = true };
         using var process = Process.Start(start) ?? throw new InvalidOperationException("dotnet could not be started");
         var output = process.StandardOutput.ReadToEnd();
         process.WaitForExit();
-        Assert.True(process.ExitCode == 0, $"{project} could not be evaluated: {output}");
-
-        using var json = JsonDocument.Parse(output);
+        Assert.True(process.ExitCode == 0, $"the projects could not be evaluated: {output}");
 
         // What is only built before, to be started as a process, is none.
-        return json.RootElement.GetProperty("Items").GetProperty("ProjectReference").EnumerateArray()
+        using var json = JsonDocument.Parse(output);
+        var references = json.RootElement.GetProperty("Items").GetProperty("Referenced").EnumerateArray()
             .Where(item => !item.TryGetProperty("ReferenceOutputAssembly", out var isReferenced) || isReferenced.GetString() != "false")
-            .Select(item => item.GetProperty("Filename").GetString()!)
-            .ToHashSet(StringComparer.Ordinal);
+            .ToLookup(item => Path.GetFileNameWithoutExtension(item.GetProperty("MSBuildSourceProjectFile").GetString()), item => item.GetProperty("Filename").GetString()!);
+        Assert.NotEmpty(references);
+        return Directory.GetFiles(Repository.PathOf("src"), "*.csproj", SearchOption.AllDirectories).Select(path => Path.GetFileNameWithoutExtension(path))
+            .ToDictionary(project => project, project => (IReadOnlySet<string>)references[project].ToHashSet(StringComparer.Ordinal), StringComparer.Ordinal);
     }
 }

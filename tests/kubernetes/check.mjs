@@ -1,5 +1,5 @@
 // node check.mjs FOLDER: prints the rendered objects as JSON where they fit Kubernetes' schemas; else says what doesn't, and ends with 1.
-import * as client from "@kubernetes/client-node";
+import * as client from "@kubernetes/client-node/dist/gen/models/all.js";
 import { NetworkPolicy } from "kubernetes-models/networking.k8s.io/v1/NetworkPolicy";
 import { ConfigMap } from "kubernetes-models/v1/ConfigMap";
 import { Deployment } from "kubernetes-models/apps/v1/Deployment";

@@ -4,7 +4,7 @@ using System.Diagnostics;
 namespace VaultGrid.Operations.Tests.Silos;
 
 /// <summary>
-/// Callers who sign without a pause. What is refused in a way that is worth another attempt they ask again, with the same bytes, until it is done; any
+/// Callers who sign all the time. What is refused in a way that is worth another attempt they ask again, with the same bytes, until it is done; any
 /// other refusal ends the test.
 /// </summary>
 internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers)
@@ -18,6 +18,7 @@ internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers
     private long _began = Stopwatch.GetTimestamp();
     private long _last = Stopwatch.GetTimestamp();
     private int _answers;
+    private volatile bool _isCounting;
     private int _repeated;
     private TimeSpan _silence;
     private TimeSpan _slowest;
@@ -40,7 +41,8 @@ internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers
             Task news;
             lock (_gate)
             {
-                if (_served.Min() >= from && Acknowledged.Count - first >= answers) return Take(what);
+                _isCounting = Acknowledged.Count - first < answers;
+                if (_served.Min() >= from && !_isCounting) return Take(what);
                 news = _news.Task;
             }
 
@@ -54,6 +56,8 @@ internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers
         using var client = grid.NewClient(retries: 0);
         while (!stop.IsCancellationRequested)
         {
+            // Without a pause while answers are counted, and so up to each fault; in between that would only take the processors from silos that start.
+            if (!_isCounting) await Task.Delay(2 * Pause, CancellationToken.None);
             var request = grid.Requests.Sign(
                 key, DerivationPath.Parse("m/84'/0'/0'/0/0").Value, new SigningSubject.Digest(Hash256.Sha256(Guid.CreateVersion7().ToByteArray())), "a payment");
             var approvals = grid.Requests.Approve(request, 2).Select(approval => new RequestApproval(approval.Certificate, approval.Signature)).ToList();
