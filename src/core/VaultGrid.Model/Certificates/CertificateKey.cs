@@ -13,18 +13,17 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
 
     // .NET doesn't promise that one instance verifies from two threads.
     private readonly Lock _gate;
-    private readonly ECDsa? _p256;
     private readonly RSA? _rsa;
 
     // Approvals come often and at once: their signatures are read strictly, and without the gate.
-    private readonly P256PublicKey? _statements;
+    private readonly P256PublicKey? _p256;
 
     // The modulus of a device's RSA key: its signatures may have a salt of any length.
     private readonly byte[]? _device;
 
-    private CertificateKey(byte[] spki, ECDsa? p256, RSA? rsa, P256PublicKey? statements)
+    private CertificateKey(byte[] spki, RSA? rsa, P256PublicKey? p256)
     {
-        (_gate, _p256, _rsa, _statements) = (new(), p256, rsa, statements);
+        (_gate, _rsa, _p256) = (new(), rsa, p256);
         (Spki, SpkiHash) = (spki, SHA256.HashData(spki));
         Fingerprint = Convert.ToHexStringLower(SpkiHash.Span);
     }
@@ -55,8 +54,8 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
         {
             return SubjectPublicKeyInfo.Read(bytes) switch
             {
-                SubjectPublicKeyInfo.P256 => Import(bytes, ECDsa.Create()),
-                SubjectPublicKeyInfo.Rsa { ExponentIsF4: true, ModulusBits: >= SmallestModulusBits and <= LargestModulusBits } => Import(bytes, RSA.Create()),
+                SubjectPublicKeyInfo.P256 => OfP256(bytes),
+                SubjectPublicKeyInfo.Rsa { ExponentIsF4: true, ModulusBits: >= SmallestModulusBits and <= LargestModulusBits } => OfRsa(bytes),
                 SubjectPublicKeyInfo.Rsa rsa => new Refusal(RefusalCode.CertificateWeak,
                     $"an RSA key of {rsa.ModulusBits} bits: it must have {SmallestModulusBits} to {LargestModulusBits} and the exponent 65537"),
                 _ => new Refusal(RefusalCode.CertificateWeak, "the public key is neither P-256 nor RSA"),
@@ -64,7 +63,7 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
         }
         catch (Exception refused) when (Der.IsMalformed(refused))
         {
-            return new Refusal(RefusalCode.CertificateMalformed, "the public key is not valid DER or not on its curve");
+            return new Refusal(RefusalCode.CertificateMalformed, "the public key is not valid DER");
         }
     }
 
@@ -73,7 +72,7 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
     /// SHA-256 and a salt of 32 bytes, for a device's key of any length.
     /// </summary>
     public bool VerifiesStatement(ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>
-        _statements?.Verify(statement, signature)
+        _p256?.Verify(statement, signature)
         ?? (Verifies(SignatureAlgorithm.RsaPssSha256, statement, signature) || SaltLength(statement, signature) is not null);
 
     /// <summary>The same key as a device's, whose hardware chooses how long the salt of its RSA-PSS signatures is. Keys in devices' certificates are read so.</summary>
@@ -99,21 +98,27 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
     internal bool Verifies(SignatureAlgorithm algorithm, ReadOnlySpan<byte> data, ReadOnlySpan<byte> signature)
     {
         if (algorithm.IsRsa != IsRsa) return false;
-        lock (_gate)
+        if (_p256 is null)
         {
-            return _rsa is null
-                ? _p256!.VerifyData(data, signature, algorithm.Hash, DSASignatureFormat.Rfc3279DerSequence)
-                : _rsa.VerifyData(data, signature, algorithm.Hash, algorithm.Padding!);
+            lock (_gate) return _rsa!.VerifyData(data, signature, algorithm.Hash, algorithm.Padding!);
         }
+
+        if (algorithm.Hash == HashAlgorithmName.SHA256) return _p256.Verify(data, signature);
+
+        // Rare, and the platform takes longer to import a key than to verify with it.
+        using var key = ECDsa.Create();
+        key.ImportSubjectPublicKeyInfo(Spki.Span, out _);
+        return key.VerifyData(data, signature, algorithm.Hash, DSASignatureFormat.Rfc3279DerSequence);
     }
 
-    private static Outcome<CertificateKey> Import(byte[] spki, AsymmetricAlgorithm key)
+    private static Outcome<CertificateKey> OfP256(byte[] spki) => P256PublicKey.ParseSubjectPublicKeyInfo(spki).Is(out var key, out _)
+        ? new CertificateKey(spki, null, key)
+        : new Refusal(RefusalCode.CertificateMalformed, "a P-256 public key has one form: named curve, uncompressed point on its curve");
+
+    private static Outcome<CertificateKey> OfRsa(byte[] spki)
     {
+        var key = RSA.Create();
         key.ImportSubjectPublicKeyInfo(spki, out var read);
-        if (read != spki.Length) return new Refusal(RefusalCode.CertificateMalformed, "the public key is followed by more bytes");
-        if (key is not ECDsa) return new CertificateKey(spki, null, (RSA)key, null);
-        return P256PublicKey.ParseSubjectPublicKeyInfo(spki).Is(out var statements, out _)
-            ? new CertificateKey(spki, (ECDsa)key, null, statements)
-            : new Refusal(RefusalCode.CertificateMalformed, "a P-256 public key has one form: named curve, uncompressed point");
+        return read == spki.Length ? new CertificateKey(spki, key, null) : new Refusal(RefusalCode.CertificateMalformed, "the public key is followed by more bytes");
     }
 }
