@@ -25,8 +25,8 @@ demo: programs ## three clusters of three nodes: certify, make a key, refuse, si
 	@bin/vaultgrid-demo --transaction "$(TX)"
 
 test: ## run every test; SOAK=1 makes the long ones long
-	@eng/setup test
-	@eng/build
+	@eng/setup run
+	@eng/setup test & eng/build; built=$$?; wait $$! && exit $$built
 	@eng/precompile
 	@eng/test
 

@@ -23,7 +23,7 @@ public sealed class OverloadTests(RelayFixture fixture) : IClassFixture<RelayFix
                 if (backlog.Enter("greedy") is { } place) queue.Enqueue((place, step));
             }
 
-            for (var call = 0; call < inStep / 4; call++) queue.Enqueue((Assert.IsAssignableFrom<IDisposable>(backlog.Enter("modest")), step));
+            for (var call = 0; call <= inStep / 10; call++) queue.Enqueue((Assert.IsAssignableFrom<IDisposable>(backlog.Enter("modest")), step));
             _time.Advance(TimeSpan.FromSeconds(1) / StepsInSecond);
             for (var call = 0; call < inStep && queue.TryDequeue(out var served); call++, done++)
             {

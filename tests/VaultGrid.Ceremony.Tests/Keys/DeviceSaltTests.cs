@@ -8,6 +8,7 @@ namespace VaultGrid.Ceremony.Tests.Keys;
 /// <summary>RSA-PSS signatures of devices, whose hardware chooses the salt: OpenSSL signs with each length, and reads the request for a certificate.</summary>
 public sealed class DeviceSaltTests
 {
+    private static readonly SigningKey Key = SigningKey.Generate(SigningKeyKind.Rsa3072);
     private static readonly NodeId Node = NodeId.Parse("1/2");
 
     [Theory]
@@ -19,13 +20,12 @@ public sealed class DeviceSaltTests
     public void A_device_is_certified_and_believed_with_a_salt_of_any_length(string salt)
     {
         using var files = new TemporaryDirectory();
-        using var key = SigningKey.Generate(SigningKeyKind.Rsa3072);
         using var passphrase = TestGrid.Secret("device");
-        SigningKeyFile.Write(files["device.key"], key, passphrase, KeyProtection.UnsafeFast);
+        SigningKeyFile.Write(files["device.key"], Key, passphrase, KeyProtection.UnsafeFast);
         files.Write("pass", "device");
 
-        var device = key.Public.OfDevice();
-        Assert.Equal(key.Public, device);
+        var device = Key.Public.OfDevice();
+        Assert.Equal(Key.Public, device);
         var statement = DeviceRequest.Statement(Node, device, TestGrid.Pins);
         var signature = Sign(files, statement, salt);
         Assert.True(device.VerifiesStatement(statement, signature));

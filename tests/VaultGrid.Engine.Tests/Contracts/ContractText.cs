@@ -32,6 +32,12 @@ internal static class ContractText
             yield return $"state {name} of {grain.Name} : {Name(state)}";
         }
 
+        // What tables of their own hold is no grain's state.
+        foreach (var type in assemblies.SelectMany(assembly => assembly.GetTypes()).Where(type => !type.IsGenericType && CodecRules.IsAnnotated(type) && ContractRules.AliasOf(type) is not null))
+        {
+            codecs.Reach(type, string.Empty);
+        }
+
         foreach (var type in codecs.Annotated)
         {
             yield return $"type {Name(type)}{(type.BaseType is { } ancestor && CodecRules.IsAnnotated(ancestor) ? $" : {Name(ancestor)}" : string.Empty)}";

@@ -15,19 +15,19 @@ public abstract class TrustCatalogueTests
     internal abstract Task<ITrustCatalogue> OpenAsync();
 
     [Fact]
-    public async Task Ten_thousand_Domains_are_paged_each_once_and_counted_without_counting()
+    public async Task Thousands_of_Domains_are_paged_each_once_and_counted_without_counting()
     {
         var catalogue = await OpenAsync();
-        const int Count = 10_000;
-        await Parallel.ForAsync(0, Count / 100, Cancellation, async (batch, cancellation) =>
+        var count = Testing.Soak.Cases(10_000);
+        await Parallel.ForAsync(0, count / 100, Cancellation, async (batch, cancellation) =>
         {
             for (var i = 0; i < 100; i++) await catalogue.SaveDomainAsync(Domain((batch * 100) + i), cancellation);
         });
 
         var seen = await AllAsync(after => catalogue.ListDomainsAsync(new DomainListing(after, 500, Chain, null, null), Cancellation), page => (page.Domains.Select(domain => domain.Domain), page.Next));
-        Assert.Equal(Count, seen.Count);
-        Assert.Equal(Count, seen.Distinct().Count());
-        Assert.Equal((Count, Count), await catalogue.CountDomainsAsync(Chain, 2, Cancellation));
+        Assert.Equal(count, seen.Count);
+        Assert.Equal(count, seen.Distinct().Count());
+        Assert.Equal((count, count), await catalogue.CountDomainsAsync(Chain, 2, Cancellation));
 
         // A page costs the same wherever it begins: it is found by an index, not by walking there.
         Assert.Equal((0, 0), await catalogue.CountDomainsAsync(Other, 2, Cancellation));

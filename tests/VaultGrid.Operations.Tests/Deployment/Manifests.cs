@@ -7,13 +7,11 @@ namespace VaultGrid.Operations.Tests.Deployment;
 internal static class Manifests
 {
     private static readonly string Folder = Repository.PathOf("tests", "kubernetes");
-    private static readonly Lazy<Task> Installed = new(InstallAsync);
     private static readonly ConcurrentDictionary<string, Task<(int Code, string Output, string Error)>> Checked = new(StringComparer.Ordinal);
 
     /// <summary>Renders and checks a folder; what doesn't fit is in the second part.</summary>
     public static async Task<(IReadOnlyList<JsonObject> Objects, string Problems)> RenderAsync(string path)
     {
-        await Installed.Value;
         var (code, output, error) = await Checked.GetOrAdd(path, _ => Tool.RunAsync("node", ["check.mjs", path], Folder));
         return code == 0 ? ([.. JsonNode.Parse(output)!.AsArray().Select(item => item!.AsObject())], "") : ([], error);
     }
@@ -28,7 +26,6 @@ internal static class Manifests
     /// <summary>The objects of a YAML text.</summary>
     public static async Task<IReadOnlyList<JsonNode>> ParseAsync(string text)
     {
-        await Installed.Value;
         var file = Path.GetTempFileName();
         await File.WriteAllTextAsync(file, text);
         const string Script = "import fs from 'node:fs'; import {parseAllDocuments} from 'yaml'; console.log(JSON.stringify(parseAllDocuments(fs.readFileSync(process.argv[1],'utf8')).map(d=>d.toJS())))";
@@ -36,15 +33,5 @@ internal static class Manifests
         File.Delete(file);
         Assert.True(code == 0, error);
         return [.. JsonNode.Parse(output)!.AsArray().Select(item => item!.DeepClone())];
-    }
-
-    private static async Task InstallAsync()
-    {
-        // The lock file says what is installed; a folder that already matches it stays as it is.
-        var lockFile = Path.Combine(Folder, "package-lock.json");
-        var installed = Path.Combine(Folder, "node_modules", ".package-lock.json");
-        if (File.Exists(installed) && File.GetLastWriteTimeUtc(installed) >= File.GetLastWriteTimeUtc(lockFile)) return;
-        var (code, _, error) = await Tool.RunAsync("npm", ["ci", "--no-audit", "--no-fund", "--ignore-scripts"], Folder);
-        Assert.True(code == 0, $"npm ci failed in tests/kubernetes: {error}");
     }
 }

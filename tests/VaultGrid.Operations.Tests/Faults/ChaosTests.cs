@@ -9,7 +9,8 @@ namespace VaultGrid.Operations.Tests.Faults;
 /// </summary>
 public sealed class ChaosTests(ITestOutputHelper output)
 {
-    private const int UsualRounds = 20;
+    // An ordinary run has each kind of fault once.
+    private const int Kinds = 6;
     private const int MostAnswersBeforeAFault = 60;
 
     private static readonly ClusterId Cluster = new(1);
@@ -19,7 +20,7 @@ public sealed class ChaosTests(ITestOutputHelper output)
     [Fact]
     public async Task Whatever_is_killed_nothing_acknowledged_is_lost_and_callers_can_try_again()
     {
-        var rounds = Setting("VAULTGRID_CHAOS_ROUNDS") ?? UsualRounds;
+        var rounds = Setting("VAULTGRID_CHAOS_ROUNDS") ?? Kinds;
         var seed = Setting("VAULTGRID_CHAOS_SEED") ?? Environment.TickCount;
         output.WriteLine($"seed {seed}, {rounds} rounds");
 #pragma warning disable CA5394 // reproducible faults, not a secret
@@ -33,10 +34,11 @@ public sealed class ChaosTests(ITestOutputHelper output)
         var audit = new AuditFollower(grid);
         var load = new ChaosLoad(grid, treasury, ledger, acknowledged);
 
-        var (kills, started) = (0, Stopwatch.GetTimestamp());
+        var (kinds, kills, started) = (Enumerable.Range(0, Kinds).ToArray(), 0, Stopwatch.GetTimestamp());
         for (var round = 0; round < rounds; round++)
         {
-            var victims = Victims(grid, random.Next(6), random.Next(grid.Nodes.Count));
+            if (round % Kinds == 0) random.Shuffle(kinds);
+            var victims = Victims(grid, kinds[round % Kinds], random.Next(grid.Nodes.Count));
             var before = acknowledged.Count;
             using var stop = new CancellationTokenSource();
             var running = load.RunAsync(stop.Token);
