@@ -42,6 +42,33 @@ public sealed class OverloadTests(RelayFixture fixture) : IClassFixture<RelayFix
     }
 
     [Fact]
+    public void Calls_that_hang_at_one_cluster_take_no_places_from_those_to_others()
+    {
+        var backlog = new Backlog(new RelayLimits(), _time);
+        for (var call = 0; call < 3000; call++)
+        {
+            var place = backlog.Enter("desk");
+            Assert.NotNull(place);
+            _time.Advance(TimeSpan.FromMilliseconds(10));
+            if (call % 10 != 0) place.Dispose();
+        }
+    }
+
+    [Fact]
+    public void More_callers_than_there_is_room_for_wait_no_longer_than_few()
+    {
+        const int InSecond = 200;
+        var (backlog, queue) = (new Backlog(new RelayLimits(), _time), new Queue<IDisposable>());
+        for (var call = 1; call <= 40 * InSecond; call++)
+        {
+            if (backlog.Enter($"caller {call % 800}") is { } place) queue.Enqueue(place);
+            _time.Advance(TimeSpan.FromSeconds(1) / InSecond / 4);
+            if (call % 4 == 0) queue.Dequeue().Dispose();
+            Assert.InRange(queue.Count, 1, InSecond);
+        }
+    }
+
+    [Fact]
     public async Task Work_that_is_too_much_is_told_when_to_come_back_while_readings_and_others_pass()
     {
         await using var relay = await TestRelay.StartAsync(fixture.Authorities, options => (options.Limits.BacklogRequests, options.Limits.Backlog) = (2, TimeSpan.FromSeconds(0.01)));

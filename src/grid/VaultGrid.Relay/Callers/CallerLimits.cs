@@ -11,11 +11,13 @@ internal sealed class CallerLimits : IDisposable
     private readonly PartitionedRateLimiter<bool> _all;
     private readonly PartitionedRateLimiter<string> _rate;
     private readonly PartitionedRateLimiter<(string Account, bool IsWork)> _atOnce;
-    private readonly Backlog _backlog;
+    private readonly Backlog? _backlog;
 
-    public CallerLimits(RelayLimits limits, TimeProvider time)
+    public CallerLimits(RelayOptions options, TimeProvider time)
     {
-        _backlog = new Backlog(limits, time);
+        // A relay in front of another can't tell a long way from a busy grid: the last one does.
+        var limits = options.Limits;
+        _backlog = options is { Upstream: null, Channel: null } ? new Backlog(limits, time) : null;
         _all = AtOnce<bool>(limits.ConcurrentRequests);
         _rate = PartitionedRateLimiter.Create<string, string>(account => RateLimitPartition.GetTokenBucketLimiter(account, _ => new()
         {
@@ -47,8 +49,8 @@ internal sealed class CallerLimits : IDisposable
         }
 
         var all = _all.AttemptAcquire(isWork);
-        if (all.IsAcquired && !isWork) return new Admission(own, all, null);
-        if (all.IsAcquired && _backlog.Enter(account) is { } place) return new Admission(own, all, place);
+        if (all.IsAcquired && (!isWork || _backlog is null)) return new Admission(own, all, null);
+        if (all.IsAcquired && _backlog?.Enter(account) is { } place) return new Admission(own, all, place);
 
         all.Dispose();
         own.Dispose();

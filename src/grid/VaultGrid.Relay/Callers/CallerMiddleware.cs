@@ -22,7 +22,7 @@ internal sealed class CallerMiddleware(RequestDelegate next, CallerCheck check, 
             return;
         }
 
-        using var admission = limits.Admit(caller, isWork: !HttpMethods.IsGet(http.Request.Method));
+        using var admission = limits.Admit(caller, isWork: !HttpMethods.IsGet(http.Request.Method) && !Has<BringsLists>(http));
         if (admission.Refusal is { } tooMuch)
         {
             await new ProblemResult(tooMuch, admission.RetryAfter).ExecuteAsync(http);

@@ -1,13 +1,16 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Heeds a grid that says it is overloaded: for as long as it asks, no more work is under way than it has taken. The rest is refused here, since
+/// Heeds a grid that says it is overloaded: for a moment, no more work is under way than it has taken. The rest is refused here, since
 /// a refusal from there costs the grid a good part of what a signature does.
 /// </summary>
 internal sealed class Restraint(TimeProvider time)
 {
     // So few are no flood: the grid says itself what becomes of them.
     private const int Least = 32;
+
+    // The door that was full may be one of many: the grid is asked again soon, whatever it says.
+    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(1);
 
     private readonly Lock _gate = new();
     private int _underWay;
@@ -36,7 +39,7 @@ internal sealed class Restraint(TimeProvider time)
             lock (_gate)
             {
                 _underWay--;
-                if (asked is { } patience) _asked = (Math.Max(Least, _underWay), time.GetTimestamp(), patience);
+                if (asked is { } patience) _asked = (Math.Max(Least, _underWay), time.GetTimestamp(), patience < Longest ? patience : Longest);
             }
         }
     }
