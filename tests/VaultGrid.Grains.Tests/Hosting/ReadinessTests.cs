@@ -15,8 +15,7 @@ public sealed class ReadinessTests
     {
         await using var site = await VaultSite.StartWithKeyAsync(3, VaultSite.Witnessed);
         await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
-        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (await site.UnreadyAsync() is not null) await Task.Delay(20, deadline.Token);
+        await VaultSite.UntilAsync("it is ready", async () => await site.UnreadyAsync() is null);
 
         await site.Enclaves[0].KillAsync();
         Assert.Contains("node 1/1 is detached", (await site.UnreadyAsync())?.Detail, StringComparison.Ordinal);
@@ -29,7 +28,7 @@ public sealed class ReadinessTests
 
         await Task.WhenAll(site.Enclaves[1].StartAsync(), site.Enclaves[2].StartAsync());
         await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
-        while (await site.UnreadyAsync() is not null) await Task.Delay(20, deadline.Token);
+        await VaultSite.UntilAsync("it is ready", async () => await site.UnreadyAsync() is null);
         (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
     }
 

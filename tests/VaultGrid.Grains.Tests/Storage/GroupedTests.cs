@@ -10,7 +10,7 @@ public sealed class GroupedTests
     public async Task Who_comes_during_a_trip_is_in_the_next_as_far_as_it_has_room_and_hears_nothing_of_that_one_s_failure(int callers, int bytes, int[] groups)
     {
         var (sizes, begun, first) = (new List<int>(), new TaskCompletionSource(), new TaskCompletionSource<int[]>());
-        var grouped = new Grouped<int, int>(asked =>
+        var grouped = new Grouped<int, int>(new Testing.ManualTime(), asked =>
         {
             sizes.Add(asked.Count);
             return begun.TrySetResult() ? first.Task : Task.FromResult<int[]>([.. asked.Select(number => -number)]);

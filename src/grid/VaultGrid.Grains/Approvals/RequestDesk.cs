@@ -6,9 +6,9 @@ using VaultGrid.Grains.Customers;
 
 namespace VaultGrid.Grains.Approvals;
 
-/// <summary>Where a silo takes requests. A grain keeps order among the commands on one; reading it, and a signature that is filed and done in one call, need none.</summary>
+/// <summary>Where a silo takes requests. A grain keeps order among the commands on one; reading it, and a plain signature that is filed and done in one call, need none.</summary>
 internal sealed class RequestDesk(
-    IGrainFactory grains, RequestRecords records, ApprovalScreen screen, JointExecution joint, HolderBook holders, RightsView rights,
+    IGrainFactory grains, RequestRecords records, ApprovalScreen screen, PolicyView policies, JointExecution joint, HolderBook holders, RightsView rights,
     IOptions<GridGrainOptions> options, TimeProvider time, ApprovalInstruments instruments, ILogger<ApprovalRequestGrain> logger)
 {
     // Signatures under way without a grain: a repetition waits for the first instead of signing beside it.
@@ -19,6 +19,8 @@ internal sealed class RequestDesk(
     public RequestRecords Records => records;
 
     public ApprovalScreen Screen => screen;
+
+    public PolicyView Policies => policies;
 
     public JointExecution Joint => joint;
 
@@ -44,7 +46,7 @@ internal sealed class RequestDesk(
         {
             // Looked for first, though nearly every id is new: to sign a repetition again would count it against another node's part of a limit.
             var handling = await OpenAsync(request, cancellationToken);
-            if (handling.NeedsNoOrder(command.Submission)) return await handling.ExecuteApprovedAsync(command, cancellationToken);
+            if (await handling.NeedsNoOrderAsync(command.Submission, cancellationToken)) return await handling.ExecuteApprovedAsync(command, cancellationToken);
         }
         catch (InconsistentStateException)
         {

@@ -21,10 +21,11 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
 
     private Refusal Unknown => new(RefusalCode.RequestUnknown, $"there is no request {id}");
 
-    /// <summary>True where the request is closed, or a signature that nobody has filed.</summary>
-    public bool NeedsNoOrder(SubmitRequest command) => Report is { } filed
+    /// <summary>True where the request is closed, or a new signature that does no harm if another silo makes it too: it uses up no limit and leaves no session.</summary>
+    public async ValueTask<bool> NeedsNoOrderAsync(SubmitRequest command, CancellationToken cancellationToken) => Report is { } filed
         ? filed.State != RequestState.Open
-        : RequestDocument.ParseAsked(command.Request.Span).Is(out _document, out _) && _document.Request is SignRequest;
+        : RequestDocument.ParseAsked(command.Request.Span).Is(out _document, out _) && _document.Request is SignRequest { Clusters: null } sign
+            && await desk.Policies.FindAsync(desk.Grains, sign, cancellationToken) is { Rules: null };
 
     public Answer<RequestReport> Get() => Report is { } report ? RequestDecisions.At(report, Now) : Unknown;
 

@@ -15,7 +15,12 @@ internal sealed class RequestRecords(IRequestHistory history, IGrainFactory grai
         var record = await history.FindAsync(request, cancellationToken);
         if (!record.IsListingOnly) return record;
         var state = (await ReadStateAsync(request)).State ?? new ApprovalRequestState();
-        return record with { Report = state.Report, Approvals = state.Approvals, Tried = state.Tried };
+
+        // The two were written side by side at the end, and a crash may have left either behind.
+        var report = state.Report is { State: RequestState.Open } open && record.Report is { State: RequestState.Done } done
+            ? done with { Request = open.Request, Document = open.Document }
+            : state.Report;
+        return record with { Report = report, Approvals = state.Approvals, Tried = state.Tried };
     }
 
     /// <returns>The record as it is stored now.</returns>

@@ -17,7 +17,7 @@ internal sealed class PostgresRequestHistory(NpgsqlDataSource source, IGrainStor
         ORDER BY expires LIMIT @limit
         """;
 
-    private readonly Grouped<Guid, FoundRow?> _finder = new(requests => FindAsync(source, requests));
+    private readonly Grouped<Guid, FoundRow?> _finder = new(TimeProvider.System, requests => FindAsync(source, requests));
     private readonly RequestWriter _writer = new(serializer, rows => WriteAsync(source, rows));
 
     public async ValueTask<RequestRecord> FindAsync(RequestId request, CancellationToken cancellationToken) =>

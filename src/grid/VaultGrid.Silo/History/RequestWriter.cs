@@ -10,7 +10,7 @@ namespace VaultGrid.Silo.History;
 internal sealed class RequestWriter(IGrainStorageSerializer serializer, Func<List<HistoryRow>, Task<HashSet<Guid>>> commit)
 {
     // Of two for one request the first wins, as it would have a moment earlier.
-    private readonly Grouped<HistoryRow, bool> _rows = new(async rows =>
+    private readonly Grouped<HistoryRow, bool> _rows = new(TimeProvider.System, async rows =>
     {
         var written = await commit([.. rows.DistinctBy(row => row.RequestId)]);
         return [.. rows.Select(row => written.Remove(row.RequestId))];

@@ -4,11 +4,15 @@ namespace VaultGrid.Silo.Storage;
 /// Serves all who wait with one trip to the database. One group is under way at a time, and who comes meanwhile is in the next: a caller alone waits for nobody,
 /// and the more there are, the less each costs.
 /// </summary>
+/// <param name="time">Measures how long a trip takes.</param>
 /// <param name="serve">Answers a group, each in its place. What it throws, the whole group hears.</param>
-internal sealed class Grouped<TAsked, TAnswer>(Func<IReadOnlyList<TAsked>, Task<TAnswer[]>> serve) : IThreadPoolWorkItem
+internal sealed class Grouped<TAsked, TAnswer>(TimeProvider time, Func<IReadOnlyList<TAsked>, Task<TAnswer[]>> serve) : IThreadPoolWorkItem
 {
     private const int LargestGroup = 512;
     private const int MostBytes = 4 << 20;
+
+    // A trip that waits for a lock, or on a dead connection, holds up the others no longer.
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
     private readonly Lock _gate = new();
     private readonly Queue<Waiting> _waiting = new();
@@ -37,7 +41,18 @@ internal sealed class Grouped<TAsked, TAnswer>(Func<IReadOnlyList<TAsked>, Task<
 
     private async Task ServeAsync()
     {
-        var group = Take();
+        await AnswerAsync(Take()).WaitAsync(Patience, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        lock (_gate)
+        {
+            _isServing = _waiting.Count > 0;
+            if (!_isServing) return;
+        }
+
+        ServeNext();
+    }
+
+    private async Task AnswerAsync(List<Waiting> group)
+    {
         try
         {
             var answers = await serve(group.ConvertAll(waiting => waiting.Asked));
@@ -47,14 +62,6 @@ internal sealed class Grouped<TAsked, TAnswer>(Func<IReadOnlyList<TAsked>, Task<
         {
             foreach (var waiting in group) waiting.TrySetException(failure);
         }
-
-        lock (_gate)
-        {
-            _isServing = _waiting.Count > 0;
-            if (!_isServing) return;
-        }
-
-        ServeNext();
     }
 
     private List<Waiting> Take()
