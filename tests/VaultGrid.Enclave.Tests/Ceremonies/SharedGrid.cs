@@ -170,13 +170,14 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
         return said.Count(stands => CeremonyStanding.Parse(stands.Statement.Span).Value.IsWithdrawn) == ceremony.Plan.Members.Count;
     }
 
-    /// <summary>Whether the shares of these holders make a signature of a version that signs with FROST.</summary>
+    /// <summary>Whether the shares of these holders make a signature of a version that signs with FROST; no nonce may have come before in this grid.</summary>
     public async Task<bool> SignsAsync(KeyKind kind, CertifiedVersion version, params string[] signers)
     {
         byte[] asked = [1, 2, 3];
         var session = await new SharedSession(this, version, FrostProtocol.Name, signers).PlanAsync(SessionPurpose.Audit, asked);
         await session.OpenAsync(default);
-        Assert.True(session.Commitments.TrueForAll(packet => _nonces.Add(Hash256.Sha256(packet.Result().Value.Span))), "a nonce is used twice");
+        var nonces = session.Commitments.Select(packet => NonceCommitment.Parse(kind.Group(), packet.Result().Value.Span).Value).SelectMany(pair => new[] { pair.Hiding, pair.Binding });
+        Assert.True(nonces.All(nonce => _nonces.Add(Hash256.Sha256(nonce.Bytes))), "a nonce is used twice");
         return SharedSigningTests.Verifies(kind, await session.SignAsync(signers[0], default), AuditSignCall.DigestOf(asked).AsSpan().ToArray());
     }
 

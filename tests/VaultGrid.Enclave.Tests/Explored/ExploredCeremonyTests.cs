@@ -14,6 +14,8 @@ public sealed class ExploredCeremonyTests
     {
         await using var holder = await RealHolder.StartAsync(first, second);
         var moves = HolderMachine.Of(holder, cutsCalls: Soak.IsOn);
+        Assert.True(holder is { Signatures: > 1, Dealings: > 1 });
+        TestContext.Current.SendDiagnosticMessage($"{first}, {second}: {holder.Signatures} signatures, {holder.Dealings} dealings");
         foreach (var hasLiar in (bool[])[true, false])
         {
             var graph = new CeremonyGraph(moves, hasLiar, first == second);

@@ -5,17 +5,18 @@ public sealed class ExploredWitnessTests
 {
     private static readonly int Walks = Soak.Rounds(usually: 6);
 
-    [Fact]
-    public async Task Of_all_that_can_happen_in_a_few_steps_nothing_lets_an_older_store_serve_or_keeps_a_newest_from_it()
+    public static TheoryData<int, int> Clusters => new(new[] { (3, 1), (4, 1), (4, 2) }.Take(Soak.IsOn ? 3 : 1));
+
+    [Theory, MemberData(nameof(Clusters))]
+    public async Task Of_all_that_can_happen_in_a_few_steps_nothing_lets_an_older_store_serve_or_keeps_a_newest_from_it(int nodes, int writers)
     {
-        var graph = new WitnessGraph(steps: Soak.IsOn ? 5 : 3);
+        using var enclaves = new WitnessReplay(nodes);
+        var graph = new WitnessGraph(await enclaves.BeginAsync(writers), steps: !Soak.IsOn ? 3 : nodes == 3 ? 5 : 4);
         var wrong = graph.Explore();
         Assert.True(wrong is null, wrong);
-        using var enclaves = new WitnessReplay();
-        await enclaves.BeginAsync();
-        var ways = graph.Ways(isFine: Soak.IsOn).ToList();
+        var ways = graph.Ways(isFine: Soak.IsOn && nodes == 3).ToList();
         foreach (var way in ways) await enclaves.FollowAsync(way);
-        TestContext.Current.SendDiagnosticMessage($"{graph.Count} states, {ways.Count} ways of {ways.Sum(way => way.Count)} events");
+        TestContext.Current.SendDiagnosticMessage($"{nodes} nodes, w = {writers}: {graph.Count} states, {ways.Count} ways of {ways.Sum(way => way.Count)} events");
     }
 
     [Fact, ByChance]

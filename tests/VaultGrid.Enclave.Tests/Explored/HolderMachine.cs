@@ -65,13 +65,15 @@ internal sealed class HolderMachine
         if (IsSymmetric) _moves.Add(new Move(from.Mirrored(), input with { Which = 1 - input.Which }, move.Said, move.To.Mirrored()));
         _at = move.To == from && input.Cut == 0 ? from : null;
         if (move.To.Next is not null) return move.To;
-        if (!(IsSymmetric && _ways.ContainsKey(move.To.Mirrored())) && _ways.TryAdd(move.To, _ways[from].Add(input))) _open.Enqueue(move.To);
+        if (IsNew(move.To) && _ways.TryAdd(move.To, _ways[from].Add(input))) _open.Enqueue(move.To);
 
         // After the last write it is a power failure of its own, and an answer that nobody hears.
         var writes = input.IsFailure || !_cutsCalls ? 0 : _holder.Writes;
         for (var cut = 1; cut < writes; cut++) Try(from, input with { Cut = cut });
         return move.To;
     }
+
+    private bool IsNew(HolderState state) => !_ways.ContainsKey(state) && !(IsSymmetric && _ways.ContainsKey(state.Mirrored()));
 
     private Move Take(HolderState from, HolderInput input)
     {
@@ -84,7 +86,11 @@ internal sealed class HolderMachine
                 Assert.Equal(from, _holder.State);
             }
 
-            return new Move(from, input, _holder.Take(input), _holder.State);
+            var move = new Move(from, input, _holder.Take(input), _holder.State);
+
+            // The graph counts on the old share in every state, and on the new one wherever it is called held. After a failure a nonce could come again.
+            if (move.To.Next is { } share ? share == ShareState.Held : input.IsFailure || IsNew(move.To)) _holder.Sign();
+            return move;
         }
         catch (Xunit.Sdk.XunitException wrong)
         {

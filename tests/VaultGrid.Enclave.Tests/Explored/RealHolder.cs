@@ -10,9 +10,24 @@ internal sealed class RealHolder : IAsyncDisposable
     private readonly SharedGrid _grid;
     private readonly OtherHolders[] _others;
     private readonly TestStore.Disk _first;
+    private readonly Dictionary<Hash256, string> _partners;
+    private readonly HashSet<Hash256> _coefficients = [];
+    private readonly Dictionary<int, Hash256> _dealt = [];
+    private readonly DateTimeOffset _signed;
     private SimulatedDisk _disk = null!;
 
-    private RealHolder(SharedGrid grid, OtherHolders[] others, TestStore.Disk first) => (_grid, _others, _first) = (grid, others, first);
+    private RealHolder(SharedGrid grid, OtherHolders[] others, TestStore.Disk first)
+    {
+        (_grid, _others, _first) = (grid, others, first);
+        _partners = grid.All.Skip(1).ToDictionary(node => grid[node].Inside.Key(others[0].Plan.Key).Shared!.VersionHash);
+        _signed = grid.All.Max(node => grid[node].Inside.State.Certificate!.NotBefore);
+    }
+
+    /// <summary>How many different dealings have left it.</summary>
+    public int Dealings => _coefficients.Count;
+
+    /// <summary>How often it has signed.</summary>
+    public int Signatures { get; private set; }
 
     /// <summary>How often the last input wrote to a journal durably.</summary>
     public int Writes { get; private set; }
@@ -28,9 +43,11 @@ internal sealed class RealHolder : IAsyncDisposable
         }
     }
 
-    private TestStore Store => _grid.Enclaves.Store(Name);
+    public CorePort Port => _grid[Name].Inside;
 
-    private CorePort Port => _grid[Name].Inside;
+    public string Journals => Path.Combine(Store.StoreFolder, "ceremonies");
+
+    private TestStore Store => _grid.Enclaves.Store(Name);
 
     public static async Task<RealHolder> StartAsync(params CeremonyKind[] kinds)
     {
@@ -39,28 +56,40 @@ internal sealed class RealHolder : IAsyncDisposable
         foreach (var node in grid.All) grid.Enclaves.Store(node).Stop();
         var disks = grid.All.ToDictionary(node => node, node => grid.Enclaves.Store(node).Copy());
         var others = new List<OtherHolders>();
-        foreach (var kind in kinds)
+
+        // Of the three others one stays with each version, to sign with.
+        var partners = new Dictionary<string, TestStore.Disk> { [grid.All.Last()] = disks[grid.All.Last()] };
+        foreach (var (kind, partner) in kinds.Zip(grid.All.Skip(1)))
         {
-            foreach (var (node, disk) in disks)
+            PutBack(disks);
+            var ceremony = kind == CeremonyKind.Refresh ? grid.Refresh(key.Certified, grid.RefreshRequest(key.Certified)) : grid.Reshare(key.Certified, key.Routes.Evidence!, grid.All, 1);
+            others.Add(await OtherHolders.RecordAsync(grid, ceremony));
+            grid.Enclaves.Store(partner).Stop();
+            partners[partner] = grid.Enclaves.Store(partner).Copy();
+        }
+
+        PutBack(partners);
+        return new RealHolder(grid, [.. others], disks[Name]);
+
+        void PutBack(Dictionary<string, TestStore.Disk> which)
+        {
+            foreach (var (node, disk) in which)
             {
                 grid.Enclaves.Store(node).PutBack(disk);
                 grid.Enclaves.Restart(node);
             }
-
-            var ceremony = kind == CeremonyKind.Refresh ? grid.Refresh(key.Certified, grid.RefreshRequest(key.Certified)) : grid.Reshare(key.Certified, key.Routes.Evidence!, grid.All, 1);
-            others.Add(await OtherHolders.RecordAsync(grid, ceremony));
         }
-
-        return new RealHolder(grid, [.. others], disks[Name]);
     }
+
+    public OtherHolders Others(int which) => _others[which];
 
     public bool IsReshare(int which) => _others[which].Plan.Kind == CeremonyKind.Reshare;
 
     /// <summary>It has heard of neither ceremony.</summary>
     public void BeginAnew()
     {
-        var journals = Path.Combine(Store.StoreFolder, "ceremonies");
-        _disk = new SimulatedDisk(journals);
+        _dealt.Clear();
+        _disk = new SimulatedDisk(Journals);
         if (State.Next is not null)
         {
             Store.PutBack(_first);
@@ -70,7 +99,7 @@ internal sealed class RealHolder : IAsyncDisposable
 
         // Until a version is in force all of a ceremony is in the table and its journals, and a start takes ten times as long as emptying these.
         Port.Ceremonies.Dispose();
-        foreach (var file in Directory.GetFiles(journals)) File.Delete(file);
+        foreach (var file in Directory.GetFiles(Journals)) File.Delete(file);
         _ = Moment.Of(Port.Ceremonies, "_journals", Port.Services.Vault.Journals());
     }
 
@@ -80,8 +109,22 @@ internal sealed class RealHolder : IAsyncDisposable
         var before = _disk.Writes;
         var said = Answer(input, _others[input.Which]);
         Writes = _disk.Writes - before;
-        return input.Cut > 0 ? Restart(before + input.Cut) : said;
+        if (input.Cut > 0) said = Restart(before + input.Cut);
+        Assert.True(Port.Clock.Floor <= _signed && Port.Clock.Now <= _grid.Enclaves.Time.GetUtcNow(), $"its time is at least {Port.Clock.Floor:u}, and no CA has signed more than {_signed:u}");
+        return said;
     });
+
+    /// <summary>Signs with the share that is in force, with one other holder of that version, and with nonces that never came before.</summary>
+    public void Sign()
+    {
+        var share = Port.Key(_others[0].Plan.Key).Shared!;
+        string[] signers = [Name, _partners[share.VersionHash]];
+
+        // The clock stands still, so the rate of audit signatures would run out.
+        foreach (var signer in signers) _ = Moment.Of(_grid[signer].Inside.Services.Audits, "_tokens", double.MaxValue);
+        Assert.True(_grid.SignsAsync(KeyKind.FrostSecp256k1, share.Certified, signers).GetAwaiter().GetResult(), "its share does not sign");
+        Signatures++;
+    }
 
     public ValueTask DisposeAsync()
     {
@@ -108,6 +151,8 @@ internal sealed class RealHolder : IAsyncDisposable
             HolderAct.PowerFailure => Restart(_disk.Writes),
             _ => throw new InvalidOperationException("An unlisted act."),
         };
+
+        Deeds Said(CeremonyAnswer answer) => Hear(answer, input);
 
         Deeds Step(IEnumerable<CeremonyMessage> messages, CeremonyProposal proposal) => Ask(new StepCeremonyCall(others.Plan.Id, [.. messages], others.Opening.Directory, proposal), Said);
     }
@@ -136,9 +181,17 @@ internal sealed class RealHolder : IAsyncDisposable
         return Ask(new PingCall(), _ => Deeds.None);
     }
 
-    private static Deeds Said(CeremonyAnswer answer)
+    private Deeds Hear(CeremonyAnswer answer, HolderInput input)
     {
         Assert.Empty(answer.Faults);
+        foreach (var dealing in answer.Messages.Where(message => message.Kind == CeremonyMessageKind.Dealing && input.Cut == 0))
+        {
+            // At f = 1 all that is random in a dealing is its last point.
+            var coefficient = Hash256.Sha256(SignedMessage.Parse(dealing.Body.Span).Value.Body.Span[^33..]);
+            if (_dealt.TryAdd(input.Which, coefficient)) Assert.True(_coefficients.Add(coefficient), "it deals with randomness that it has dealt with before");
+            Assert.True(_dealt[input.Which] == coefficient, "it deals twice in one ceremony");
+        }
+
         return answer.Messages.Aggregate(Deeds.None, (all, message) => all | OtherHolders.DeedOf(message));
     }
 

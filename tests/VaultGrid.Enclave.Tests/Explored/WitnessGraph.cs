@@ -3,18 +3,19 @@ using System.Collections.Immutable;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
-/// Everything that can become of one node of three under the witness rule, with a few steps: words come late, in part or never, it stops at any moment, and older copies of its disk are put back as often as
+/// Everything that can become of one node of three or four under the witness rule, with a few steps: words come late, in part or never, it stops at any moment, and older copies of its disk are put back as often as
 /// somebody likes. What is counted and recorded is left to the enclave's own <see cref="WaitingVersion"/> and <see cref="WitnessBook"/>; that whole enclaves do the rest as it is written here shows <see cref="WitnessReplay"/>.
 /// </summary>
+/// <param name="members">The nodes, of which it is the first, and their quorums.</param>
 /// <param name="steps">How many steps and restores there are.</param>
-internal sealed class WitnessGraph(int steps)
+internal sealed class WitnessGraph(MembershipRecord members, int steps)
 {
     // A store that was rolled back gets a number of its time, and between two restorations there are fewer steps than that.
     private const int Later = 16;
 
     private static readonly Hash256 Key = Hash256.Sha256([0]);
-    private static readonly ImmutableArray<uint> Witnesses = [2, 3];
 
+    private readonly ImmutableArray<uint> _witnesses = members.Nodes[1..];
     private readonly Dictionary<World, int> _known = [];
     private readonly List<(World World, int From, Event By)> _worlds = [];
 
@@ -29,6 +30,9 @@ internal sealed class WitnessGraph(int steps)
 
         /// <summary>The time floor rises, and a step that waits is written again.</summary>
         IsToldTheTime,
+
+        /// <summary>A time that no CA of the grid has signed: nothing comes of it.</summary>
+        IsLiedTo,
         IsRestored,
         Asks,
         Hears,
@@ -72,7 +76,7 @@ internal sealed class WitnessGraph(int steps)
     }
 
     /// <summary>Ways from the first state that hold every kind of move, once it is explored.</summary>
-    /// <param name="isFine">False where moves are alike whichever witness they concern, and whatever the other has said.</param>
+    /// <param name="isFine">False where moves are alike whatever the witnesses have said that they don't concern.</param>
     public IEnumerable<IReadOnlyList<(Event By, World World)>> Ways(bool isFine)
     {
         var moves = _worlds.SelectMany((from, at) => Events(from.World).Select(next => (Kind: KindOf(from.World, next.By, next.World, isFine), At: at, Last: (next.By, next.World))));
@@ -90,12 +94,14 @@ internal sealed class WitnessGraph(int steps)
     public static string Told(IEnumerable<(Event By, World World)> way) => string.Join('\n', way.Select(move => $"{move.By.Act} {move.By.Which}: {move.World}"));
 
     // An enclave knows of another store only whether it is its own, older, newer or another of the same number.
-    private static object KindOf(World from, Event by, World to, bool isFine)
+    private object KindOf(World from, Event by, World to, bool isFine)
     {
         var concerned = by.Act switch { Act.Asks => from.Recorded(by.Which), Act.Hears or Act.WitnessCrashes => from.Word(by.Which), Act.GetsDiskBack => by.Which, _ => from.Newest };
-        var heard = by.Act == Act.Hears ? (from.Heard >> by.Which & 1, from.Heard >> (1 - by.Which) & 1) : default;
+        var heard = by.Act == Act.Hears ? (from.Heard >> by.Which & 1, int.PopCount(from.Heard)) : default;
         var node = by.Act == Act.WitnessCrashes ? default : (from.Mode, from.HasNews, from.KeepsNews, to.Mode);
-        return (node, by.Act, Beside(concerned), heard, isFine ? (by.Which, from.Heard, Beside(from.Word(0)), Beside(from.Word(1)), Beside(from.Recorded(0)), Beside(from.Recorded(1))) : default);
+        return (node, by.Act, Beside(concerned), heard, isFine ? string.Join(' ', Enumerable.Range(0, _witnesses.Length).Select(Witness).Order(StringComparer.Ordinal)) : null);
+
+        string Witness(int which) => $"{(by.Act >= Act.Asks && by.Which == which, from.Heard >> which & 1, Beside(from.Word(which)), Beside(from.Recorded(which)))}";
 
         (bool IsOwn, int Order)? Beside(int? store) => store is { } other ? (other == from.Disk, from.VersionOf(other).CompareTo(from.VersionOf(from.Disk))) : null;
     }
@@ -104,25 +110,25 @@ internal sealed class WitnessGraph(int steps)
 
     private void Add(World world, int from, Event what)
     {
-        if (_known.TryAdd(world, _worlds.Count)) _worlds.Add((world, from, what));
+        if (_known.TryAdd(world.Sorted(_witnesses.Length), _worlds.Count)) _worlds.Add((world, from, what));
     }
 
     // What serves is never older than what has served, nor another of the same number; and only a disk that was put back is ever found out.
-    private static string? Wrong(World world)
+    private string? Wrong(World world)
     {
         if (world.Mode is Mode.Serving or Mode.Waiting && world.VersionOf(world.Served) < world.VersionOf(world.Newest)) return "an older store serves";
         if (world.Mode is Mode.Serving or Mode.Waiting && world.VersionOf(world.Served) == world.VersionOf(world.Newest) && world.Served != world.Newest) return "two stores of one number have served";
         if (world.Mode is Mode.FoundOut or Mode.Broken && !world.WasPutBack) return "a disk that nobody put back is found out";
 
-        // Where both others answer nobody waits for ever.
+        // Where all others answer nobody waits for ever.
         if (world.Mode is not (Mode.Starting or Mode.Waiting or Mode.Restoring)) return null;
         var (later, mode) = (world, world.Mode);
         for (var round = 0; round < 4 && later.Mode == mode; round++)
         {
-            for (var witness = 0; witness < 2 && later.Mode == mode; witness++) later = Hear(Ask(later, witness), witness);
+            for (var witness = 0; witness < _witnesses.Length && later.Mode == mode; witness++) later = Hear(Ask(later, witness), witness);
         }
 
-        return later.Mode == mode ? "it waits though both others answer" : null;
+        return later.Mode == mode ? "it waits though all others answer" : null;
     }
 
     private IEnumerable<(World World, Event By)> Events(World world)
@@ -140,6 +146,7 @@ internal sealed class WitnessGraph(int steps)
 
         // Whoever owns the machine copies the disk whenever it stops.
         yield return (world.Quiet() with { Mode = Mode.Stopped, Copies = world.Copies | (1 << world.Disk), Served = 0, Seen = 0, HasNews = false, KeepsNews = false }, new(Act.Crashes));
+        if (world.Mode != Mode.Broken) yield return (world, new(Act.IsLiedTo));
         var mayStep = world.Stores <= steps;
         if (world.Mode == Mode.Serving && mayStep) yield return (Save(world) with { Mode = Mode.Waiting }, new(Act.IsToldNews));
         if (world.Mode == Mode.FoundOut && mayStep) yield return (Save(world) with { Mode = Mode.Restoring }, new(Act.IsRestored));
@@ -147,7 +154,7 @@ internal sealed class WitnessGraph(int steps)
         if (world.Mode is Mode.Waiting or Mode.Restoring) yield return (world, new(Act.IsToldNews));
         if (world.Mode == Mode.Waiting && mayStep) yield return (Save(world, isSameQuestion: true), new(Act.IsToldTheTime));
         if (world.Mode is not (Mode.Starting or Mode.Waiting or Mode.Restoring)) yield break;
-        for (var witness = 0; witness < 2; witness++)
+        for (var witness = 0; witness < _witnesses.Length; witness++)
         {
             yield return (Ask(world, witness), new(Act.Asks, witness));
             if (world.Word(witness) is null) continue;
@@ -174,15 +181,15 @@ internal sealed class WitnessGraph(int steps)
         return world.Record(witness, held).Say(witness, held) with { Heard = world.Word(witness) == held ? world.Heard : world.Heard & ~(1 << witness) };
     }
 
-    private static World Hear(World world, int witness)
+    private World Hear(World world, int witness)
     {
         world = world with { Heard = world.Heard | (1 << witness) };
-        var quorum = new WitnessRule.Quorum(Witnesses, world is { Mode: Mode.Starting, KeepsNews: false } ? 2 : 1);
+        var quorum = new WitnessRule.Quorum(_witnesses, world is { Mode: Mode.Starting, KeepsNews: false } ? Math.Max(members.ReadWitnesses, members.WriteWitnesses) : members.WriteWitnesses);
         var waiting = new WaitingVersion(VaultState.Fresh with { Version = (ulong)world.VersionOf(world.Disk), VersionedPart = PartOf(world.Disk) }, [quorum]);
-        for (var other = 0; other < 2; other++)
+        for (var other = 0; other < _witnesses.Length; other++)
         {
             if ((world.Heard >> other & 1) == 1 && world.Word(other) is { } said)
-                waiting.Count(new WitnessStatement(new NodeId(new ClusterId(1), Witnesses[other]), Key, (ulong)world.VersionOf(said), PartOf(said), waiting.Nonce));
+                waiting.Count(new WitnessStatement(new NodeId(new ClusterId(1), _witnesses[other]), Key, (ulong)world.VersionOf(said), PartOf(said), waiting.Nonce));
         }
 
         if (waiting.Ahead > 0)
@@ -215,9 +222,9 @@ internal sealed class WitnessGraph(int steps)
     /// <summary>One state: stores have numbers, and each has a version.</summary>
     public readonly record struct World
     {
-        private const int Bits = 4, VersionBits = 8, None = 15;
+        private const int Bits = 4, VersionBits = 8, None = 15, NoWords = 0xFFF;
 
-        public static World First => new World { Mode = Mode.Serving, Words = (None << Bits) | None }.WithStore(1);
+        public static World First => new World { Mode = Mode.Serving, Words = NoWords }.WithStore(1);
 
         public Mode Mode { get; init; }
 
@@ -269,7 +276,18 @@ internal sealed class WitnessGraph(int steps)
         public World Say(int witness, int store) => this with { Words = Put(Words, witness, store) };
 
         /// <summary>What was said answers a question that nobody asks any more.</summary>
-        public World Quiet() => this with { Words = (None << Bits) | None, Heard = 0 };
+        public World Quiet() => this with { Words = NoWords, Heard = 0 };
+
+        /// <summary>The same for all states that differ in the names of witnesses alone.</summary>
+        public World Sorted(int witnesses)
+        {
+            Span<int> all = stackalloc int[witnesses];
+            for (var i = 0; i < witnesses; i++) all[i] = ((Heard >> i & 1) << (2 * Bits)) | ((Word(i) ?? None) << Bits) | Recorded(i);
+            all.Sort();
+            var sorted = this with { Heard = 0 };
+            for (var i = 0; i < witnesses; i++) sorted = sorted.Record(i, all[i] & 15).Say(i, all[i] >> Bits & 15) with { Heard = sorted.Heard | (all[i] >> (2 * Bits) << i) };
+            return sorted;
+        }
 
         private static int Put(int all, int witness, int store) => (all & ~(15 << (witness * Bits))) | (store << (witness * Bits));
     }

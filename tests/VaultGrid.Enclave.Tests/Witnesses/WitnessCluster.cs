@@ -28,10 +28,12 @@ internal sealed class WitnessCluster : IDisposable
     public bool IsUp(int index) => _stores[index].Core is not null;
 
     /// <summary>All certified, then all members.</summary>
-    public async Task<MembershipRecord> FormAsync()
+    /// <param name="writers">How many witnesses a step needs; a start needs so many fewer than there are nodes.</param>
+    public async Task<MembershipRecord> FormAsync(int? writers = null)
     {
         foreach (var node in Nodes) await node.CertifyAsync();
         var record = TestGrid.Membership([.. Nodes.Select(node => node.Id.Index)]);
+        if (writers is { } write) record = record with { WriteWitnesses = write, ReadWitnesses = Nodes.Count - write };
         var change = Grid.Approved(Grid.ChangeMembership(record), record.ToUtf8());
         foreach (var node in Nodes) await node.AskAsync(change);
         return record;
