@@ -26,7 +26,13 @@ internal sealed partial class CeremonyTable
         {
             Wake(state);
             LiveDealing[] parts = [.. _ceremonies.Values.OfType<LiveDealing>().Where(live => NameOf(live.Plan) == name)];
-            if (parts.Length == 0 && !_withdrawn.ContainsKey(name) && !gate.Check(call.Opening, isApproved: false, state).Is(out _, out refusal)) return refusal;
+            if (parts.Length == 0 && !_withdrawn.ContainsKey(name))
+            {
+                // Only a request that is new here needs room: one that has a ceremony here can always be ended.
+                if (!gate.Check(call.Opening, isApproved: false, state).Is(out _, out refusal)) return refusal;
+                MakeRoom();
+                if (_journals.Full() is { } full) return full;
+            }
 
             // By its own plan: that of the call may name anybody as a receiver.
             var said = parts.ToDictionary(part => part, part => gate.Standings(part.Plan, call.Said, state));
@@ -35,7 +41,8 @@ internal sealed partial class CeremonyTable
             foreach (var part in over) said.Remove(part);
             var answer = WithdrawNeedsLock(call.Opening, plan, said, state);
 
-            // After the withdrawal is written: with neither on disk it could be opened anew, and this enclave would deal twice in it.
+            // Only once the withdrawal is written: with neither on disk it could be opened anew, and this enclave would deal twice in it.
+            if (!_withdrawn.ContainsKey(name)) return answer;
             foreach (var part in over) TryDrop(part, evenIfBound: true);
             return answer;
         }
@@ -54,11 +61,9 @@ internal sealed partial class CeremonyTable
         // On disk before anybody hears of it.
         if (!_withdrawn.ContainsKey(NameOf(plan)))
         {
-            if (!TakeJournal().Is(out var journal, out var refusal)) return refusal;
             using var nothing = new SavedState([1], SecretBytes.Random(1));
             using var snapshot = CeremonySnapshot.Write(opening, clock.NowInSeconds, [], nothing);
-            _withdrawn[NameOf(plan)] = journal;
-            journal.Append(snapshot, isDurable: true);
+            _withdrawn[NameOf(plan)] = _journals.Keep(snapshot);
         }
 
         foreach (var part in parts.Keys) TryDrop(part);

@@ -63,15 +63,21 @@ internal sealed partial class CeremonyTable(
     {
         var state = context.State;
         if (!Find(call.Ceremony, state).Is(out var live, out var refusal)) return refusal;
-        var answer = live.Step(call, state, context);
-
-        // Others may vote for what was acknowledged: from here on there is no way back to those that were set aside. A late step of one that has given way itself ends no other.
-        if (answer.Refusal is null && live is LiveDealing { HasAcknowledged: true } dealing)
+        long turn;
+        lock (_gate)
         {
-            lock (_gate) LeaveOthers(dealing);
+            turn = live.Turn;
+            if (live is LiveDealing dealing && Rivals(dealing) is { Length: > 0 } rivals)
+            {
+                // Others may vote for what was acknowledged: from here on there is no way back to those that were set aside. Under the gate, so that none is opened in between.
+                var answer = live.Step(call, turn, state, context);
+                if (answer.Refusal is null && dealing.HasAcknowledged) Array.ForEach(rivals, Leave);
+                return answer;
+            }
         }
 
-        return answer;
+        // Without a rival it ends none, and other keys need not wait. One that comes meanwhile comes after this step, or ends its turn.
+        return live.Step(call, turn, state, context);
     }
 
     /// <summary>Where a ceremony is.</summary>
@@ -200,14 +206,14 @@ internal sealed partial class CeremonyTable(
         foreach (var live in _ceremonies.Values.Where(which).ToArray()) TryDrop(live, evenIfBound);
     }
 
-    private void LeaveOthers(LiveDealing chosen)
+    private LiveDealing[] Rivals(LiveDealing of) => [.. _ceremonies.Values.OfType<LiveDealing>().Where(other => other != of && Competes(other, of.Subject))];
+
+    private void Leave(LiveDealing rival)
     {
-        foreach (var other in _ceremonies.Values.OfType<LiveDealing>().Where(other => other != chosen && Competes(other, chosen.Subject)).ToArray())
-        {
-            LeftCeremony? left = TakeJournal().Is(out var journal, out _) ? other.Leave(journal) : null;
-            if (!TryDrop(other)) left?.TryClose(evenIfBound: true);
-            else if (left is not null) _ceremonies[other.Plan.Id] = left;
-        }
+        if (!rival.TrySetAside()) return;
+        var left = rival.Leave(_journals);
+        TryDrop(rival);
+        _ceremonies[rival.Plan.Id] = left;
     }
 
     private bool TryDrop(LiveCeremony live, bool evenIfBound = false)
@@ -234,7 +240,8 @@ internal sealed partial class CeremonyTable(
 
         if (_withdrawn.ContainsKey(NameOf(opening.Plan))) return Withdrawn();
         if (TakeTurn(opening.Subject) is { } taken) return taken;
-        if (!TakeJournal().Is(out var journal, out refusal)) return refusal;
+        MakeRoom();
+        if (!_journals.Take().Is(out var journal, out refusal)) return refusal;
         LiveDealing? began = null;
         try
         {
@@ -273,11 +280,11 @@ internal sealed partial class CeremonyTable(
     }
 
     // What was set aside keeps its slot until another needs it, and then what was left.
-    private Outcome<CeremonyJournal> TakeJournal()
+    private void MakeRoom()
     {
-        if (_journals.Take().Is(out var journal, out var refusal)) return journal;
-        var oldest = _ceremonies.Values.Where(live => live is LiveDealing { IsSetAside: true, IsDone: false } or LeftCeremony).OrderBy(live => live is LeftCeremony).ThenBy(live => live.Heard).FirstOrDefault();
-        return oldest is not null && TryDrop(oldest, evenIfBound: oldest is LeftCeremony) ? _journals.Take() : refusal;
+        if (_journals.Full() is null) return;
+        LiveCeremony[] idle = [.. _ceremonies.Values.Where(live => live is LiveDealing { IsSetAside: true, IsDone: false } or LeftCeremony).OrderBy(live => live is LeftCeremony).ThenBy(live => live.Heard)];
+        foreach (var oldest in idle.TakeWhile(_ => _journals.Full() is not null)) TryDrop(oldest, evenIfBound: oldest is LeftCeremony);
     }
 
     // Once, at the first call: what was under way when the enclave stopped. What came to its end just then is over.

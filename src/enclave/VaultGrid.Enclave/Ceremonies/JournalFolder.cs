@@ -31,17 +31,33 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
         return found;
     }
 
+    /// <summary>Null where there is room for something new; else <c>enclave.busy</c>.</summary>
+    public Refusal? Full()
+    {
+        lock (_gate) return _made - _free.Count < Capacity ? null : new Refusal(RefusalCode.EnclaveBusy, $"{Capacity} ceremonies are under way");
+    }
+
     /// <summary>A slot for a new ceremony; <c>enclave.busy</c>.</summary>
     public Outcome<CeremonyJournal> Take()
     {
-        lock (_gate)
+        lock (_gate) return Full() is { } full ? full : Next();
+    }
+
+    /// <summary>
+    /// Writes durably what stays of a ceremony, beyond the capacity if need be: a full table must be able to end what it holds. Not into the ceremony's own journal, where its secrets would stay readable.
+    /// </summary>
+    public CeremonyJournal Keep(SecretBytes snapshot)
+    {
+        var (journal, isKept) = (Next(), false);
+        try
         {
-            if (_free.TryPop(out var journal)) return journal;
-            if (_made >= Capacity) return new Refusal(RefusalCode.EnclaveBusy, $"{Capacity} ceremonies are under way");
-            Directory.CreateDirectory(path, OwnerOnly);
-            journal = new CeremonyJournal(PathOf(_made++), keys, Free);
-            DurableFile.SyncDirectory(path);
+            journal.Append(snapshot, isDurable: true);
+            isKept = true;
             return journal;
+        }
+        finally
+        {
+            if (!isKept) journal.Release();
         }
     }
 
@@ -51,6 +67,21 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
         lock (_gate)
         {
             while (_free.TryPop(out var journal)) journal.Dispose();
+        }
+    }
+
+    private CeremonyJournal Next()
+    {
+        lock (_gate)
+        {
+            if (_free.TryPop(out var journal)) return journal;
+            Directory.CreateDirectory(path, OwnerOnly);
+            journal = new CeremonyJournal(PathOf(_made), keys, Free);
+
+            // Only once its file is there: a start reads no slot behind one that is missing.
+            _made++;
+            DurableFile.SyncDirectory(path);
+            return journal;
         }
     }
 

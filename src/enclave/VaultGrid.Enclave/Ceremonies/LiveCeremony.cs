@@ -17,6 +17,9 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     /// <summary>True while it takes no messages: it was given up, or gave way to another, before it had to be held to. Opened again it goes on where it was.</summary>
     public bool IsSetAside { get; private set; }
 
+    /// <summary>How often it was set aside, or went on again.</summary>
+    public long Turn { get; private set; }
+
     /// <summary>True once the ceremony is over here.</summary>
     public abstract bool IsDone { get; }
 
@@ -29,12 +32,12 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     /// <summary>True where others may build on what this enclave has said, so that nothing but a certificate ends its part.</summary>
     protected abstract bool IsBound { get; }
 
-    /// <summary>Takes what has come, and answers with what follows.</summary>
-    public Outcome<CeremonyAnswer> Step(StepCeremonyCall call, VaultState state, CallContext context)
+    /// <summary>Takes what has come, and answers with what follows; not where it has given way since the caller found it in this <see cref="Turn"/>.</summary>
+    public Outcome<CeremonyAnswer> Step(StepCeremonyCall call, long turn, VaultState state, CallContext context)
     {
         lock (Gate)
         {
-            if (!IsLive) return CeremonyTable.Unknown(Plan.Id);
+            if (!IsLive || turn != Turn) return CeremonyTable.Unknown(Plan.Id);
             Heard = clock.Now;
             return Take(call, state, context);
         }
@@ -53,6 +56,7 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
         lock (Gate)
         {
             if (isAside && IsBound) return false;
+            if (IsSetAside != isAside) Turn++;
             IsSetAside = isAside;
             return true;
         }

@@ -96,13 +96,11 @@ internal sealed partial class LiveDealing : LiveCeremony
     }
 
     /// <summary>What stays of it where this enclave leaves it for another one; on disk when this returns.</summary>
-    /// <param name="journal">An empty slot, which belongs to what is returned.</param>
-    public LeftCeremony Leave(CeremonyJournal journal)
+    public LeftCeremony Leave(JournalFolder journals)
     {
         using var nothing = new SavedState([], SecretBytes.Random(1));
         using var snapshot = CeremonySnapshot.Write(_call, _openedAt, [], nothing);
-        journal.Append(snapshot, isDurable: true);
-        return new LeftCeremony(Plan, Subject, _parts.Clock, journal);
+        return new LeftCeremony(Plan, Subject, _parts.Clock, journals.Keep(snapshot));
     }
 
     protected override Outcome<CeremonyAnswer> Take(StepCeremonyCall call, VaultState state, CallContext context)
