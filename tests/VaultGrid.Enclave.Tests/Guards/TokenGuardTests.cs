@@ -48,7 +48,7 @@ public sealed unsafe class TokenGuardTests
         using var hsm = new OtherHsm();
         using var adapter = Open(hsm).Value;
         using var handle = adapter.CreateDeviceKey(DeviceKeyAlgorithm.P256);
-        foreach (var (attribute, saying) in ((nuint, string)[])[(Cryptoki.AlwaysSensitive, "would give it away"), (Cryptoki.NeverExtractable, "would give it away"), (Cryptoki.EcPoint, "not on its curve")])
+        foreach (var (attribute, saying) in ((nuint, string)[])[(Cryptoki.AlwaysSensitive, "would give it away"), (Cryptoki.NeverExtractable, "would give it away"), (Cryptoki.EcPoint, "on its curve")])
         {
             hsm.Replace<AttributeFunction>(GetAttributeValue, own => (session, key, template, count) =>
             {

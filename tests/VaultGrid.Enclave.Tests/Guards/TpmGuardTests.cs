@@ -17,7 +17,7 @@ public sealed class TpmGuardTests
         Refuses(Flipped(0), "not a TPM's");
         Refuses(good[..^1], "its handle");
         Refuses([.. good], "of another kind", DeviceKeyAlgorithm.Rsa3072);
-        Refuses(Flipped(endOfPoint), "not on its curve");
+        Refuses(Flipped(endOfPoint), "on its curve");
         Refuses(Flipped(good.Length - 1), "TPM_RC_INTEGRITY");
 
         byte[] Flipped(int at) => [.. good[..at], (byte)(good[at] ^ 1), .. good[(at + 1)..]];
