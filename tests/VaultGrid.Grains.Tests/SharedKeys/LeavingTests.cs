@@ -38,6 +38,31 @@ public sealed class LeavingTests
     }
 
     [Fact]
+    public async Task A_store_that_is_put_back_keeps_no_share_of_a_key_that_was_deleted_or_went_to_others()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 5, null, Often, ("VaultGrid:Grains:CheckEvery", "00:00:00.200"));
+        var ((deleted, policy), (moved, _), enclave) = (await site.MakeSharedAsync("deleted"), await site.MakeSharedAsync("moved"), site.Enclave("1/1"));
+        var first = await site.VersionAsync(moved);
+        await enclave.KillAsync();
+        var old = enclave.Copy();
+        await enclave.StartAsync();
+        _ = await site.DoAsync(site.DeleteShared(deleted, policy));
+        _ = await site.DoAsync(site.ReshareShared(first, Node(2), Node(3), Node(4), Node(5)));
+        Assert.Equal(RefusalCode.StateConflict, (await site.ExecuteAsync(site.ReshareShared(first, Node(1), Node(3), Node(4), Node(5)))).Code());
+        await VaultSite.UntilAsync("its shares are destroyed", HoldsNoneAsync);
+
+        await enclave.KillAsync();
+        await site.StopSiloAsync();
+        enclave.PutBack(old);
+        await enclave.StartAsync();
+        await site.StartSiloAsync();
+        await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
+        await VaultSite.UntilAsync("they are destroyed again", HoldsNoneAsync);
+
+        async Task<bool> HoldsNoneAsync() => await StateAsync(site, deleted, 1) == ShareState.Deleted && await StateAsync(site, moved, 1) == ShareState.Released;
+    }
+
+    [Fact]
     public async Task A_holder_that_was_away_until_the_deletion_had_run_out_deletes_its_share_all_the_same()
     {
         await using var site = await VaultSite.StartClustersAsync(1, 4, null, Often);

@@ -59,4 +59,8 @@ public interface ISharedKeyGrain : IGrainWithStringKey
     /// <summary>Looks after the key: brings versions to holders that missed them, repairs lost shares, refreshes when it is due.</summary>
     [Alias("tend")]
     Task TendAsync(CancellationToken cancellationToken);
+
+    /// <summary>A node says that it holds the key. True where it may; else it is told again that the key was deleted, or went to others.</summary>
+    [Alias("found-at")]
+    Task<bool> FoundAtAsync(NodeId node, CancellationToken cancellationToken);
 }

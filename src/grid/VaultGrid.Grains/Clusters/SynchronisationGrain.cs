@@ -18,6 +18,8 @@ internal sealed partial class SynchronisationGrain(
     private const int SettledAtOnce = 500;
     private static readonly TimeSpan ReminderPeriod = TimeSpan.FromMinutes(1);
 
+    private readonly StrayShares _strays = new();
+    private Task? _finding;
     private ClusterId _cluster;
     private IGrainTimer? _timer;
     private string _lastProblems = "";
@@ -49,6 +51,7 @@ internal sealed partial class SynchronisationGrain(
         var report = await run.RunAsync(cancellationToken);
         await GrainFactory.GetGrain<IClusterGrain>(_cluster.ToString()).ReportAsync(run.Reports, cancellationToken);
         instruments.OnSynchronised(_cluster, report, time.GetElapsedTime(started));
+        _ = UnderWay.Share(ref _finding, () => FindStraysAsync(run.Reports));
         Tell(report);
         return report;
     }
@@ -72,7 +75,7 @@ internal sealed partial class SynchronisationGrain(
         }
     }
 
-    // Requests that nobody asks about expire too, and a history row that a dying silo left behind is written again. The first round looks at
+    // Requests that nobody asks about expire too, and a deletion that a dying silo left behind goes on. The first round looks at
     // every open request, later ones only at those whose time is up.
     private async Task SettleAsync(CancellationToken cancellationToken)
     {
@@ -94,6 +97,19 @@ internal sealed partial class SynchronisationGrain(
         catch (Exception exception) when (exception.MayPass())
         {
             LogFailed(logger, exception, _cluster);
+        }
+    }
+
+    // Nor this: after a start every shared key is asked.
+    private async Task FindStraysAsync(NodeReports reports)
+    {
+        try
+        {
+            await _strays.FindAsync(GrainFactory, reports, CancellationToken.None);
+        }
+        catch (Exception exception) when (exception.MayPass())
+        {
+            if (exception is not SiloUnavailableException) LogFailed(logger, exception, _cluster);
         }
     }
 

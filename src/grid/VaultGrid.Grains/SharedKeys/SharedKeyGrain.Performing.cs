@@ -40,6 +40,15 @@ internal sealed partial class SharedKeyGrain
         return new SharesPerformed(done, blames.ToReports());
     }
 
+    public async Task<bool> FoundAtAsync(NodeId node, CancellationToken cancellationToken)
+    {
+        if (!Known().Is(out var key, out _)) return false;
+        if (kept.State.Deletion is { } deletion) _ = await CarryOutLateAsync(deletion, node, key, cancellationToken);
+        else if (kept.State.Former.Any(former => former.Node == node)) await BringVersionsAsync(key, node, cancellationToken);
+        else return true;
+        return false;
+    }
+
     // The most telling of the refusals: silence says least.
     private static Refusal? Telling(IEnumerable<(NodeId Node, Outcome<HolderRecord> Outcome)> asked) =>
         asked.Select(pair => pair.Outcome.Refusal).OfType<Refusal>().OrderBy(refusal => refusal.Code == RefusalCode.EnclaveDetached).FirstOrDefault();

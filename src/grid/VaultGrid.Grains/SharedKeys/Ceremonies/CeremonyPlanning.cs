@@ -50,6 +50,8 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
     {
         if (!RequestDocument.Parse(order.Request.Span).Is(out var document, out var refusal)) return refusal;
         if (document.Request is not ReshareKeyRequest reshare) return new Refusal(RefusalCode.RequestAction, "this request asks for no resharing");
+        if (reshare.Replaces != certified.Version.Hash())
+            return new Refusal(RefusalCode.StateConflict, $"the request replaces another version than {certified.Version.Number}, which is in force: make a new one");
         if (!(await HoldersAsync(reshare.Holders, cancellationToken)).Is(out var receivers, out refusal)) return refusal;
         List<KeyHolder> members = [.. old, .. receivers.Where(receiver => !old.Contains(receiver))];
         var plan = Plan(
