@@ -23,4 +23,15 @@ public sealed class WitnessTests
         await site.Enclaves[0].StartAsync();
         Assert.Equal("held", (await site.Grid.GetNodeAsync(site.Enclaves[0].Node, VaultSite.Cancellation)).Value.Phase);
     }
+
+    [Fact]
+    public async Task Who_publishes_lists_hears_which_node_hangs_and_which_waits_for_it()
+    {
+        await using var site = await VaultSite.StartWithKeyAsync(2, VaultSite.Witnessed);
+        site.Enclaves[0].Pause();
+        var newer = site.Admins.Bundle(site.Admins.Clusters[0].List(2, DateTimeOffset.UtcNow.AddMinutes(-5)));
+        var published = await site.Grid.PublishAuthoritiesAsync(VaultSite.Pem(newer), VaultSite.Cancellation);
+        await site.Enclaves[0].KillAsync();
+        Assert.Equal(["enclave.detached", "witness.pending"], published.Value.Nodes.Select(node => node.Refusal?.Code));
+    }
 }

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Options;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Enclaves;
 
@@ -6,6 +7,7 @@ namespace VaultGrid.Grains.Authorities;
 /// <summary>Keeps the newest CAs and lists and brings them round. Whoever uses them verifies them again.</summary>
 internal sealed partial class AuthoritiesGrain(
     [Kept("authorities")] Kept<AuthoritiesState> kept,
+    IOptions<GridGrainOptions> options,
     TimeProvider time,
     ILogger<AuthoritiesGrain> logger) : Grain, IAuthoritiesGrain
 {
@@ -40,7 +42,15 @@ internal sealed partial class AuthoritiesGrain(
 
     private async Task<NodeVerdict> BringAsync(NodeId node, AuthoritiesBundle bundle, CancellationToken cancellationToken)
     {
-        var outcome = await GrainFactory.Enclave(node).AskAsync(new AddAuthoritiesCall(bundle.Bundle), cancellationToken);
-        return new NodeVerdict(node, outcome.Refusal is { } refusal ? Refused.Of(refusal) : null);
+        try
+        {
+            // A node asks a witness that hangs several times: longer than the publisher waits for all of them.
+            var outcome = await GrainFactory.Enclave(node).AskAsync(new AddAuthoritiesCall(bundle.Bundle), cancellationToken).WaitAsync(1.5 * options.Value.EnclaveTimeout, time, cancellationToken);
+            return new NodeVerdict(node, outcome.Refusal is { } refusal ? Refused.Of(refusal) : null);
+        }
+        catch (TimeoutException)
+        {
+            return new NodeVerdict(node, Refused.Of(new Refusal(RefusalCode.WitnessPending, "it waits for other members of its cluster, which don't answer")));
+        }
     }
 }

@@ -39,6 +39,8 @@ internal sealed class CaBundleCommand : LeafCommand
             ["node"] = node.Node.ToString(),
             ["refusal"] = Problems.Json(node.Refusal),
         })]);
+        if (published.Nodes.Count(node => node.Refusal is not null) is > 0 and var behind)
+            run.Screen.Progress($"warning: {behind} of {published.Nodes.Count} nodes have not taken the lists: until they have, what these revoke may still count there");
         return lines.Table(["node", "bundle"], published.Nodes.Select(node => new[] { node.Node.ToString(), node.Refusal is { } refusal ? $"{refusal.Code}: {refusal.Detail}" : "taken" }));
     }
 
