@@ -11,7 +11,7 @@ internal static class LoadCommand
     private static readonly Option<string> Mix = new("--mix") { Description = "shares of sign, audit and status calls", DefaultValueFactory = _ => "sign=90,audit=1,status=9" };
     private static readonly Option<DirectoryInfo> Output = new("--output") { Description = "where load.json and load.svg go", DefaultValueFactory = _ => new DirectoryInfo("artifacts/load") };
     private static readonly Option<string?> Grid = new("--grid") { Description = "a running grid on this machine, https://127.0.0.1:port; without it one is started (one cluster of three nodes)" };
-    private static readonly Option<int> Silos = new("--silos") { Description = "without --grid: so many silos; more than one needs a build on Orleans", DefaultValueFactory = _ => 1 };
+    private static readonly Option<int> Silos = new("--silos") { Description = "without --grid: so many silos; more than one needs PostgreSQL", DefaultValueFactory = _ => 1 };
     private static readonly Option<string?> ClientCertificate = new("--client-cert") { Description = "with --grid: the client's certificate, PEM" };
     private static readonly Option<string?> ClientKey = new("--client-key") { Description = "with --grid: its key, PEM, encrypted" };
     private static readonly Option<string?> PassphraseFile = new("--passphrase-file") { Description = "with --grid: the passphrase of all keys named here" };

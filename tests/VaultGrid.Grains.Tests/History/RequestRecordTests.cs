@@ -37,7 +37,10 @@ public sealed class RequestRecordTests
     {
         await using var site = await VaultSite.StartWithKeyAsync(2);
         var repeated = site.SignRequest();
-        var answers = await Task.WhenAll(Enumerable.Range(0, 16).Select(_ => site.ExecuteAsync(repeated)));
+        var (submission, approvals) = site.Approved(repeated);
+        var filed = site.Grid.SubmitAsync(submission, VaultSite.Cancellation);
+        var answers = await Task.WhenAll(Enumerable.Range(0, 16).Select(_ => site.Grid.ExecuteApprovedAsync(submission, approvals, VaultSite.Cancellation)));
+        Assert.Null((await filed).Refusal);
         Assert.Single(answers.DistinctBy(answer => answer.EnsureDone().Changed));
         _ = (await site.Grid.GetAuditLogAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value;
         Assert.Single((await site.Grid.ListAuditAsync(VaultSite.Cluster, new PageQuery { Limit = 100 }, VaultSite.Cancellation)).Value.Items, entry => entry.Request == answers[0].Value.Hash);

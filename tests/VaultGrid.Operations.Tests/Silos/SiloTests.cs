@@ -66,6 +66,11 @@ public sealed class SiloTests(ITestOutputHelper output)
 
             var hanging = grid.Silos[0];
             Signal(hanging, "STOP");
+
+            // Signatures may never come by it; its own node's status has to.
+            var since = Stopwatch.GetTimestamp();
+            await PhaseAsync(grid, grid.Nodes[0].Id, "detached");
+            Assert.InRange(Stopwatch.GetElapsedTime(since), TimeSpan.Zero, Noticed);
             var hung = await load.ServedAsync($"{hanging.Name} hangs", Answers, running, Token);
             output.WriteLine(hung.ToString());
             Signal(hanging, "KILL");

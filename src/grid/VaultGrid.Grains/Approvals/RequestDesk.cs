@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Microsoft.Extensions.Options;
 using Orleans.Storage;
 using VaultGrid.Grains.Clusters;
@@ -11,8 +10,8 @@ internal sealed class RequestDesk(
     IGrainFactory grains, RequestRecords records, ApprovalScreen screen, PolicyView policies, JointExecution joint, HolderBook holders, RightsView rights,
     IOptions<GridGrainOptions> options, TimeProvider time, ApprovalInstruments instruments, ILogger<ApprovalRequestGrain> logger)
 {
-    // Signatures under way without a grain: a repetition waits for the first instead of signing beside it.
-    private readonly ConcurrentDictionary<RequestId, Task> _underWay = new();
+    // Whoever files under an id waits for who is at it already, who may be signing without a grain.
+    private readonly RequestTurns _turns = new();
 
     public IGrainFactory Grains => grains;
 
@@ -37,29 +36,33 @@ internal sealed class RequestDesk(
     /// <summary>Reads a request's record, for one command.</summary>
     public async ValueTask<RequestHandling> OpenAsync(RequestId request, CancellationToken cancellationToken) => new(this, request, await records.FindAsync(request, cancellationToken));
 
+    /// <summary>Files a request.</summary>
+    public async Task<Answer<RequestReport>> SubmitAsync(RequestId request, SubmitRequest command, CancellationToken cancellationToken)
+    {
+        using var turn = await _turns.TakeAsync(request, cancellationToken);
+        return await GrainOf(request).SubmitAsync(command, cancellationToken);
+    }
+
     /// <summary>Files, approves and executes.</summary>
     public async Task<Answer<RequestReport>> ExecuteApprovedAsync(RequestId request, ExecuteRequest command, CancellationToken cancellationToken)
     {
-        var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        while (_underWay.GetOrAdd(request, ended.Task) is var first && first != ended.Task) await first.WaitAsync(cancellationToken);
+        using var turn = await _turns.TakeAsync(request, cancellationToken);
         try
         {
-            // Looked for first, though nearly every id is new: to sign a repetition again would count it against another node's part of a limit.
+            // Looked for first, though nearly every id is new: a repetition is not signed again, nor are other bytes under a known id.
             var handling = await OpenAsync(request, cancellationToken);
             if (await handling.NeedsNoOrderAsync(command.Submission, cancellationToken)) return await handling.ExecuteApprovedAsync(command, cancellationToken);
         }
         catch (InconsistentStateException)
         {
-            // Filed elsewhere meanwhile: what stands there counts.
-        }
-        finally
-        {
-            _underWay.TryRemove(request, out _);
-            ended.SetResult();
+            // Filed at another silo meanwhile: what stands there counts.
         }
 
-        return await grains.GetGrain<IApprovalRequestGrain>(request.ToString()).ExecuteApprovedAsync(command, cancellationToken);
+        return await GrainOf(request).ExecuteApprovedAsync(command, cancellationToken);
     }
+
+    /// <summary>The grain that keeps order among a request's commands.</summary>
+    public IApprovalRequestGrain GrainOf(RequestId request) => grains.GetGrain<IApprovalRequestGrain>(request.ToString());
 
     /// <summary>The customers whom a request's clusters are assigned to now.</summary>
     public async ValueTask<ImmutableArray<string>> CustomersAsync(ImmutableArray<ClusterId> clusters, CancellationToken cancellationToken) =>

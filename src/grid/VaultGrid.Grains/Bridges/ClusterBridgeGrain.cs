@@ -79,7 +79,7 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
         EnterAsync(node, grain => grain.GetWrapKeyAsync(key, cancellationToken), cancellationToken);
 
     public Task<Answer<RequestReport>> SubmitAsync(RequestId request, SubmitRequest command, CancellationToken cancellationToken) =>
-        EnterAsync(() => RequestGrain(request).SubmitAsync(command, cancellationToken), cancellationToken);
+        EnterAsync(() => requests.SubmitAsync(request, command, cancellationToken), cancellationToken);
 
     public Task<Answer<RequestReport>> ExecuteApprovedAsync(RequestId request, ExecuteRequest command, CancellationToken cancellationToken) =>
         EnterAsync(() => requests.ExecuteApprovedAsync(request, command, cancellationToken), cancellationToken);
@@ -177,8 +177,6 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
 
     private static bool IsOfSessions(EnclaveCallKind kind) =>
         kind is EnclaveCallKind.SessionKey or EnclaveCallKind.OpenSession or EnclaveCallKind.AnnounceRequest or EnclaveCallKind.StepSession or EnclaveCallKind.CloseSession;
-
-    private IApprovalRequestGrain RequestGrain(RequestId request) => GrainFactory.GetGrain<IApprovalRequestGrain>(request.ToString());
 
     private IKeyGrain KeyGrain(KeyId key) => GrainFactory.GetGrain<IKeyGrain>($"{_cluster}/{key}");
 

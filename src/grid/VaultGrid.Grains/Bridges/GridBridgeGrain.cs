@@ -26,7 +26,7 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
         EnterAsync(async () => (await requests.OpenAsync(request, cancellationToken)).Get());
 
     public Task<Answer<RequestReport>> SubmitAsync(RequestId request, SubmitRequest command, CancellationToken cancellationToken) =>
-        EnterAsync(() => RequestGrain(request).SubmitAsync(command, cancellationToken));
+        EnterAsync(() => requests.SubmitAsync(request, command, cancellationToken));
 
     public Task<Answer<RequestReport>> ExecuteApprovedAsync(RequestId request, ExecuteRequest command, CancellationToken cancellationToken) =>
         EnterAsync(() => requests.ExecuteApprovedAsync(request, command, cancellationToken));
@@ -35,15 +35,13 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
         EnterAsync(() => GrainFactory.GetGrain<ISigningSessionGrain>(session.ToString()).GetAsync(cancellationToken));
 
     public Task<Answer<RequestReport>> ApproveAsync(RequestId request, GivenApproval approval, CancellationToken cancellationToken) =>
-        EnterAsync(() => RequestGrain(request).ApproveAsync(approval, cancellationToken));
+        EnterAsync(() => requests.GrainOf(request).ApproveAsync(approval, cancellationToken));
 
     public Task<Answer<RequestReport>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
-        EnterAsync(() => RequestGrain(request).ExecuteAsync(cancellationToken));
+        EnterAsync(() => requests.GrainOf(request).ExecuteAsync(cancellationToken));
 
     public Task<Answer<HistoryPage>> ListRequestsAsync(HistoryQuery query, CancellationToken cancellationToken) =>
         EnterAsync<HistoryPage>(async () => await history.ListAsync(query, cancellationToken));
-
-    private IApprovalRequestGrain RequestGrain(RequestId request) => GrainFactory.GetGrain<IApprovalRequestGrain>(request.ToString());
 
     private async Task<ClusterLine> LineAsync(ClusterId cluster, CancellationToken cancellationToken)
     {

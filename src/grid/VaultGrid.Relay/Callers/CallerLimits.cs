@@ -9,7 +9,7 @@ namespace VaultGrid.Relay;
 internal sealed class CallerLimits : IDisposable
 {
     private readonly PartitionedRateLimiter<bool> _all;
-    private readonly PartitionedRateLimiter<string> _rate;
+    private readonly PartitionedRateLimiter<(string Account, bool IsWork)> _rate;
     private readonly PartitionedRateLimiter<(string Account, bool IsWork)> _atOnce;
     private readonly Backlog? _backlog;
 
@@ -19,7 +19,7 @@ internal sealed class CallerLimits : IDisposable
         var limits = options.Limits;
         _backlog = options is { Upstream: null, Channel: null } ? new Backlog(limits, time) : null;
         _all = AtOnce<bool>(limits.ConcurrentRequests);
-        _rate = PartitionedRateLimiter.Create<string, string>(account => RateLimitPartition.GetTokenBucketLimiter(account, _ => new()
+        _rate = PartitionedRateLimiter.Create<(string, bool), (string, bool)>(account => RateLimitPartition.GetTokenBucketLimiter(account, _ => new()
         {
             TokenLimit = limits.BurstPerCaller,
             TokensPerPeriod = limits.RequestsPerSecondPerCaller,
@@ -32,7 +32,7 @@ internal sealed class CallerLimits : IDisposable
     public Admission Admit(Caller caller, bool isWork)
     {
         var account = caller.ToString();
-        var rate = _rate.AttemptAcquire(account);
+        var rate = _rate.AttemptAcquire((account, isWork));
         if (!rate.IsAcquired)
         {
             var after = rate.TryGetMetadata(MetadataName.RetryAfter, out var asked) ? asked : TimeSpan.FromSeconds(1);

@@ -20,7 +20,7 @@ public sealed class RelayLimits
     [Range(1, 100_000)]
     public int ConcurrentRequestsPerCaller { get; set; } = 128;
 
-    /// <summary>How many requests of one caller are taken in a second, in the long run.</summary>
+    /// <summary>How many requests of one caller are taken in a second, in the long run: so many that read, and so many others.</summary>
     /// <value>1000.</value>
     [Range(1, 1_000_000)]
     public int RequestsPerSecondPerCaller { get; set; } = 1000;
