@@ -1,16 +1,17 @@
-using System.Net;
-using System.Net.Sockets;
+using System.Net.NetworkInformation;
+using System.Security.Cryptography;
 
 namespace VaultGrid.Testing;
 
-/// <summary>Ports of this machine.</summary>
+/// <summary>Ports of this machine, apart from those that the system and local grids hand out.</summary>
 public static class FreePort
 {
+    private const int First = 61_000;
+    private const int Count = 4500;
+
+    private static int _last = RandomNumberGenerator.GetInt32(Count);
+
     /// <summary>A port that nobody has just now.</summary>
-    public static int Take()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
+    public static int Take() => Enumerable.Range(0, Count).Select(_ => First + (Interlocked.Increment(ref _last) % Count))
+        .Except(IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Select(listener => listener.Port)).First();
 }

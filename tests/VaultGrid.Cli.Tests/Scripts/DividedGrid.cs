@@ -1,7 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
 using VaultGrid.Channels;
@@ -111,7 +109,7 @@ internal sealed class DividedGrid : IAsyncDisposable
         Keep(far, cluster => cluster != "1");
         Keep(near, cluster => cluster == "1");
 
-        var port = FreePort();
+        var port = FreePort.Take();
         Far = new Uri(string.Create(CultureInfo.InvariantCulture, $"https://127.0.0.1:{port}"));
         (far["VaultGrid"]!["Relay"]!["Port"], far["VaultGrid"]!["Storage"]!["Directory"]) = (port, Path.Combine(Folder, "far"));
 
@@ -179,12 +177,5 @@ internal sealed class DividedGrid : IAsyncDisposable
         var start = new ProcessStartInfo("/bin/sh", ["-c", "exec \"$@\" </dev/null >>log.txt 2>&1", "sh", program, .. arguments]) { WorkingDirectory = Folder };
         start.Environment["VAULTGRID_CONTEXT"] = Path.Combine(Folder, "context.json");
         _processes.Add(Process.Start(start)!);
-    }
-
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 }

@@ -47,7 +47,7 @@ internal sealed class TestGrid
     public IEnumerable<ForgedCertificate> Authorities => [Root, AdminCa, OperatorCa, RelayCa, DeviceCa, .. Clusters];
 
     /// <summary>All CAs with list 1, empty.</summary>
-    public byte[] Bundle() => [.. _bundle ??= Bundle([.. Authorities.Select(ca => ca.List(1, Start))])];
+    public byte[] Bundle() => [.. LazyInitializer.EnsureInitialized(ref _bundle, () => Bundle([.. Authorities.Select(ca => ca.List(1, Start))]))];
 
     /// <summary>All CAs with given lists.</summary>
     public byte[] Bundle(params byte[][] lists) => new AuthorityBundle(

@@ -66,7 +66,7 @@ internal sealed class ForgedCertificate
 
     public byte[] KeyId => SHA256.HashData(Spki)[..20];
 
-    public byte[] Der => _der ??= Write();
+    public byte[] Der => LazyInitializer.EnsureInitialized(ref _der, Write);
 
     private byte[]? _der;
 

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 
 namespace VaultGrid.Operations.Tests.Telemetry;
 
@@ -15,12 +14,7 @@ internal sealed class Collector : IAsyncDisposable
 
     public Collector()
     {
-        using (var probe = new TcpListener(IPAddress.Loopback, 0))
-        {
-            probe.Start();
-            Address = new Uri($"http://127.0.0.1:{((IPEndPoint)probe.LocalEndpoint).Port}");
-        }
-
+        Address = new Uri($"http://127.0.0.1:{FreePort.Take()}");
         _listener.Prefixes.Add(Address + "");
         _listener.Start();
         _taking = TakeAsync();

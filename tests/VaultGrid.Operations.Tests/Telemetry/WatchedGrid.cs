@@ -1,6 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
-
 namespace VaultGrid.Operations.Tests.Telemetry;
 
 /// <summary>The classes that share the grid.</summary>
@@ -33,12 +30,7 @@ public class WatchedGrid : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        using (var probe = new TcpListener(IPAddress.Loopback, 0))
-        {
-            probe.Start();
-            Metrics = new Uri($"http://127.0.0.1:{((IPEndPoint)probe.LocalEndpoint).Port}/metrics");
-        }
-
+        Metrics = new Uri($"http://127.0.0.1:{FreePort.Take()}/metrics");
         var options = _options with { Nodes = 2, Collector = Collector.Address, MetricsPort = Metrics.Port };
         Grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, TestContext.Current.CancellationToken);
         Assert.Equal("done", (await SignAsync(2)).Value.State);

@@ -21,8 +21,8 @@ internal sealed class FreePorts(IEnumerable<IPEndPoint> endpoints) : IHostedServ
         if (endpoint.Address.Equals(IPAddress.IPv6Any)) listener.DualMode = true;
         try
         {
+            // Without listening: a process that is being started has a copy of every socket for a moment, and would keep the port.
             listener.Bind(endpoint);
-            listener.Listen();
         }
         catch (SocketException refused)
         {

@@ -1,24 +1,26 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Security.Cryptography;
 
 namespace VaultGrid.LocalGrid;
 
 /// <summary>Loopback ports that nobody listens on right now.</summary>
 internal static class FreePort
 {
-    public static int Take()
-    {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
-    }
+    // Below those that the system hands out by itself: it would give a port to somebody else while its program starts, or starts again.
+    private const int First = 12_000;
+    private const int Count = 18_000;
+
+    private static int _last = RandomNumberGenerator.GetInt32(Count);
+
+    public static int Take() => Enumerable.Range(0, Count).Select(_ => First + (Interlocked.Increment(ref _last) % Count)).First(IsFree);
 
     public static bool IsFree(int port)
     {
-        using var probe = new TcpListener(IPAddress.Loopback, port);
+        using var probe = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         try
         {
-            probe.Start();
+            probe.Bind(new IPEndPoint(IPAddress.Loopback, port));
             return true;
         }
         catch (SocketException)
