@@ -30,7 +30,7 @@ public sealed class SiloTests(ITestOutputHelper output)
         Environment.GetEnvironmentVariable(AnswersVariable), NumberStyles.None, CultureInfo.InvariantCulture, out var answers) ? answers : UsualAnswers;
 
     [Fact]
-    public async Task Silos_are_killed_added_and_replaced_under_load_and_nothing_acknowledged_is_lost()
+    public async Task Silos_are_killed_added_replaced_and_hang_under_load_and_nothing_acknowledged_is_lost()
     {
         var options = new LocalGridOptions { Silos = 3, StepTimeout = TimeSpan.FromMinutes(2) };
         await using var grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, Token);
@@ -41,6 +41,7 @@ public sealed class SiloTests(ITestOutputHelper output)
         try
         {
             await DisturbAsync(grid, async what => output.WriteLine((await load.ServedAsync(what, Answers, running, Token)).ToString()));
+            await HangAsync(grid, load, running);
         }
         finally
         {
@@ -49,39 +50,6 @@ public sealed class SiloTests(ITestOutputHelper output)
 
         await running;
         await CheckAsync(grid, load);
-    }
-
-    [Fact]
-    public async Task A_silo_that_hangs_is_noticed_before_its_callers_give_up()
-    {
-        var options = new LocalGridOptions { Silos = 3, StepTimeout = TimeSpan.FromMinutes(2) };
-        await using var grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, Token);
-        var key = (await grid.Client.GetKeyAsync(Cluster, KeyId.Parse("treasury"), Token)).Value;
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(Token);
-        var load = new SteadyLoad(grid, key, Callers);
-        var running = load.RunAsync(stop.Token);
-        try
-        {
-            await load.ServedAsync("nothing", Answers, running, Token);
-
-            var hanging = grid.Silos[0];
-            Signal(hanging, "STOP");
-
-            // Signatures may never come by it; its own node's status has to.
-            var since = Stopwatch.GetTimestamp();
-            await PhaseAsync(grid, grid.Nodes[0].Id, "detached");
-            Assert.InRange(Stopwatch.GetElapsedTime(since), TimeSpan.Zero, Noticed);
-            var hung = await load.ServedAsync($"{hanging.Name} hangs", Answers, running, Token);
-            output.WriteLine(hung.ToString());
-            Signal(hanging, "KILL");
-            Assert.True(hung.Slowest < Noticed, hung.ToString());
-        }
-        finally
-        {
-            await stop.CancelAsync();
-        }
-
-        await running;
     }
 
     [Fact]
@@ -122,6 +90,19 @@ public sealed class SiloTests(ITestOutputHelper output)
         await ReplaceAsync(grid.Relay, LocalProgram.Relay, next);
         await grid.StartSiloAsync(Token);
         await tellAsync("relay replaced");
+    }
+
+    // It is noticed before its callers give up. Signatures may never come by it; its own node's status has to.
+    private async Task HangAsync(LocalVaultGrid grid, SteadyLoad load, Task running)
+    {
+        var (hanging, since) = (grid.Silos[1], Stopwatch.GetTimestamp());
+        Signal(hanging, "STOP");
+        await PhaseAsync(grid, grid.Nodes[1].Id, "detached");
+        Assert.InRange(Stopwatch.GetElapsedTime(since), TimeSpan.Zero, Noticed);
+        var hung = await load.ServedAsync($"{hanging.Name} hangs", Answers, running, Token);
+        output.WriteLine(hung.ToString());
+        await hanging.KillAsync();
+        Assert.True(hung.Slowest < Noticed, hung.ToString());
     }
 
     private static void Signal(LocalProcess process, string signal)

@@ -6,8 +6,8 @@ namespace VaultGrid.Protocols.Tests.ThresholdEcdsa;
 
 public sealed class SigningTests
 {
-    // Every ordered combination up to 60 of them; a sample of the rest, the reversed order among it.
-    private const int MostCombinations = 60;
+    // Every ordered combination up to so many; a sample of the rest, the reversed order among it.
+    private static readonly int MostCombinations = Soak.Cases(60);
 
     public static TheoryData<int, int> Sizes
     {
