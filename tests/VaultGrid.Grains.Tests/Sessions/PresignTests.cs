@@ -23,6 +23,16 @@ public sealed class PresignTests
         var prepared = tries.First(one => one.Prepared);
         Assert.Equal([0, 0, 1, 2, 4, 4], prepared.Steps.Select(step => step.Round));
         await tripped.FillAsync(3);
+
+        // A silo that stops calls nobody to give them back.
+        var closed = 0;
+        tripped.Gateways.Before = (_, called, _) =>
+        {
+            if (called == EnclaveCallKind.CloseSession) Interlocked.Increment(ref closed);
+            return Task.FromResult<Refusal?>(null);
+        };
+        await tripped.Site.StopSiloAsync();
+        Assert.Equal(0, closed);
     }
 
     [Fact]

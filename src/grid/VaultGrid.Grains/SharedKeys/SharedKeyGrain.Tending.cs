@@ -16,6 +16,8 @@ internal sealed partial class SharedKeyGrain
     private int _rest = 1;
     private int _rested;
 
+    private bool IsStopping => silo.ApplicationStopping.IsCancellationRequested;
+
     public async Task TendAsync(CancellationToken cancellationToken)
     {
         // Whoever asks while it is under way knows of something new: once more, then.
@@ -24,7 +26,7 @@ internal sealed partial class SharedKeyGrain
         _isTending = true;
         try
         {
-            while (_isWanted)
+            while (_isWanted && !IsStopping)
             {
                 _isWanted = false;
                 _rest = await TendOnceAsync(cancellationToken) ? Math.Min(2 * _rest, LongestRest) : 1;
@@ -98,7 +100,7 @@ internal sealed partial class SharedKeyGrain
     {
         try
         {
-            while (_stock.Count < desk.Options.Pool && InUse().Is(out var key, out _))
+            while (!IsStopping && _stock.Count < desk.Options.Pool && InUse().Is(out var key, out _))
             {
                 // A caller that signs one message after the other isn't quiet between two: it takes what there is without anything beside it.
                 if (_signing > 0 || desk.Time.GetElapsedTime(_signed) < Quiet)

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Hosting;
 using Orleans.Concurrency;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Approvals;
@@ -7,7 +8,7 @@ namespace VaultGrid.Grains.SharedKeys;
 /// <summary>One shared key. Signatures and evaluations run side by side; what is written down is written one after the other.</summary>
 [Reentrant]
 internal sealed partial class SharedKeyGrain(
-    [Kept("shared-key")] Kept<SharedKeyState> kept, SharedKeyDesk desk, IRequestHistory history, ILogger<SharedKeyGrain> logger) : Grain, ISharedKeyGrain, IRemindable
+    [Kept("shared-key")] Kept<SharedKeyState> kept, SharedKeyDesk desk, IRequestHistory history, IHostApplicationLifetime silo, ILogger<SharedKeyGrain> logger) : Grain, ISharedKeyGrain, IRemindable
 {
     private const string Watch = "watch";
     private static readonly TimeSpan ReminderPeriod = TimeSpan.FromMinutes(1);

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Hosting;
 using Orleans.Concurrency;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Wire;
@@ -9,7 +10,7 @@ namespace VaultGrid.Grains.Sessions;
 /// taken out is gone, even where it then fails.
 /// </summary>
 [Reentrant]
-internal sealed partial class PresignPoolGrain(SessionCoordination coordination, ILogger<PresignPoolGrain> logger) : Grain, IPresignPoolGrain
+internal sealed partial class PresignPoolGrain(SessionCoordination coordination, IHostApplicationLifetime silo, ILogger<PresignPoolGrain> logger) : Grain, IPresignPoolGrain
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
 
@@ -21,6 +22,9 @@ internal sealed partial class PresignPoolGrain(SessionCoordination coordination,
     private bool _filling;
 
     private SessionOptions Options => coordination.Options;
+
+    // A silo that leaves can place no call any more, and Orleans logs an error for each.
+    private bool IsStopping => silo.ApplicationStopping.IsCancellationRequested;
 
     private string Protocol => _key?.Kind ?? "";
 
@@ -56,7 +60,7 @@ internal sealed partial class PresignPoolGrain(SessionCoordination coordination,
         _filling = true;
         try
         {
-            while (!cancellationToken.IsCancellationRequested && coordination.Load.IsIdle(Options.PresignAfter) && await PrepareOneAsync(key, cancellationToken)) { }
+            while (!cancellationToken.IsCancellationRequested && !IsStopping && coordination.Load.IsIdle(Options.PresignAfter) && await PrepareOneAsync(key, cancellationToken)) { }
         }
         finally
         {
@@ -123,6 +127,7 @@ internal sealed partial class PresignPoolGrain(SessionCoordination coordination,
     {
         if (sessions.Count == 0) return;
         coordination.Instruments.OnDepth(Protocol, -sessions.Count);
+        if (IsStopping) return;
         var flow = SessionFlows.Of(_key!.Kind)!;
         var seats = Seats(_key, flow);
         foreach (var session in sessions)
