@@ -41,7 +41,7 @@ public sealed class RelayLimits
     public TimeSpan Backlog { get; set; } = TimeSpan.FromSeconds(0.1);
 
     /// <summary>So many of them may be under way however slow the grid is.</summary>
-    /// <value>128: less than a second of the dearest signatures on two cores.</value>
+    /// <value>128: enough to keep the grid busy while it commits.</value>
     [Range(1, 100_000)]
     public int BacklogRequests { get; set; } = 128;
 

@@ -33,6 +33,7 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
     {
         using var trace = GridTracing.Source.StartActivity($"vaultgrid {method}", ActivityKind.Client);
         trace?.SetTag("url.path", route.Split('?')[0]);
+        byte[]? bytes = null;
         for (var number = 0; ; number++)
         {
             // A relay speaks for many, of whom one's flood must not hold back the others.
@@ -46,7 +47,7 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
             await Task.Delay(wait, time, cancellationToken);
         }
 
-        Task<Attempt<T>> AttemptAsync() => TryAsync(method, route, body?.Invoke(), answer, forwarding, cancellationToken);
+        Task<Attempt<T>> AttemptAsync() => TryAsync(method, route, bytes ??= body?.Invoke(), answer, forwarding, cancellationToken);
     }
 
     private async Task<Attempt<T>> TryAsync<T>(
