@@ -10,6 +10,7 @@ namespace VaultGrid.Operations.Tests.Silos;
 internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
 
     private readonly Lock _gate = new();
     private readonly long[] _served = new long[callers];
@@ -47,7 +48,7 @@ internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers
             }
 
             // A caller that met a refusal which must not be is heard at once.
-            if (await Task.WhenAny(news, running).WaitAsync(cancellationToken) == running) await running;
+            if (await Task.WhenAny(news, running).WaitAsync(Patience, cancellationToken) == running) await running;
         }
     }
 

@@ -6,6 +6,7 @@ namespace VaultGrid.Operations.Tests.Telemetry;
 internal sealed class Collector : IAsyncDisposable
 {
     private readonly HttpListener _listener = new();
+    private readonly CancellationTokenSource _stop = new();
     private readonly List<Span> _spans = [];
     private readonly HashSet<(string Service, string Metric)> _metrics = [];
     private readonly List<byte[]> _bodies = [];
@@ -43,8 +44,11 @@ internal sealed class Collector : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        _listener.Close();
+        // In this order: a listener that is closed while it is being asked for its next request may never answer.
+        await _stop.CancelAsync();
         await _taking;
+        _listener.Close();
+        _stop.Dispose();
     }
 
     private async Task<IReadOnlyList<T>> UntilAsync<T>(
@@ -76,20 +80,20 @@ internal sealed class Collector : IAsyncDisposable
 
     private async Task TakeAsync()
     {
-        while (true)
+        while (!_stop.IsCancellationRequested)
         {
             try
             {
-                var context = await _listener.GetContextAsync();
+                var context = await _listener.GetContextAsync().WaitAsync(_stop.Token);
                 using var body = new MemoryStream();
-                await context.Request.InputStream.CopyToAsync(body);
+                await context.Request.InputStream.CopyToAsync(body).WaitAsync(_stop.Token);
                 Take(context.Request.Url!.AbsolutePath, body.ToArray());
                 context.Response.StatusCode = 200;
                 context.Response.Close();
             }
-            catch (Exception ended) when (ended is HttpListenerException or ObjectDisposedException)
+            catch (Exception ended) when (ended is HttpListenerException or ObjectDisposedException or OperationCanceledException)
             {
-                if (!_listener.IsListening) return;
+                // The sender went away, or the test is over.
             }
         }
     }
