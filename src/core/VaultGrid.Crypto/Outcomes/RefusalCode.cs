@@ -106,4 +106,13 @@ public enum RefusalCode
     KeyLimit,
     PolicyRules,
     PolicyWaiting,
+    ChainUnavailable,
+    ChainDisputed,
+    ChainMismatch,
+    ChainRefused,
+    ChainReverted,
+    ChainProof,
+    ChainFunds,
+    ChainFee,
+    ChainUnknown,
 }

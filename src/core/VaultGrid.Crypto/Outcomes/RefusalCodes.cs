@@ -114,6 +114,15 @@ public static class RefusalCodes
         RefusalCode.KeyLimit => "key.limit",
         RefusalCode.PolicyRules => "policy.rules",
         RefusalCode.PolicyWaiting => "policy.waiting",
+        RefusalCode.ChainUnavailable => "chain.unavailable",
+        RefusalCode.ChainDisputed => "chain.disputed",
+        RefusalCode.ChainMismatch => "chain.mismatch",
+        RefusalCode.ChainRefused => "chain.refused",
+        RefusalCode.ChainReverted => "chain.reverted",
+        RefusalCode.ChainProof => "chain.proof",
+        RefusalCode.ChainFunds => "chain.funds",
+        RefusalCode.ChainFee => "chain.fee",
+        RefusalCode.ChainUnknown => "chain.unknown",
         _ => throw new ArgumentOutOfRangeException(nameof(code), code, "Not a refusal code."),
     };
 
@@ -123,5 +132,6 @@ public static class RefusalCodes
     /// <summary>True where the same call may go through later, or on another node, without any change to it.</summary>
     public static bool IsRetriable(this RefusalCode code) => code is
         RefusalCode.EnclaveDetached or RefusalCode.EnclaveBusy or RefusalCode.WitnessPending or RefusalCode.AuditRate or
-        RefusalCode.GridOverloaded or RefusalCode.GridUnavailable or RefusalCode.CallerRate or RefusalCode.SessionAborted;
+        RefusalCode.GridOverloaded or RefusalCode.GridUnavailable or RefusalCode.CallerRate or RefusalCode.SessionAborted or
+        RefusalCode.ChainUnavailable or RefusalCode.ChainDisputed;
 }

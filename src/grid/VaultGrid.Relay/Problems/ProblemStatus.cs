@@ -20,6 +20,11 @@ internal static class ProblemStatus
             or RefusalCode.ResourceUnknown or RefusalCode.TrustUnknown or RefusalCode.DomainUnknown or RefusalCode.SessionUnknown
             or RefusalCode.AuditUnknown => StatusCodes.Status404NotFound,
 
+        RefusalCode.ChainUnknown => StatusCodes.Status404NotFound,
+        RefusalCode.ChainReverted or RefusalCode.ChainFunds or RefusalCode.ChainFee => StatusCodes.Status422UnprocessableEntity,
+        RefusalCode.ChainMismatch or RefusalCode.ChainRefused or RefusalCode.ChainProof => StatusCodes.Status502BadGateway,
+        RefusalCode.ChainUnavailable or RefusalCode.ChainDisputed => StatusCodes.Status503ServiceUnavailable,
+
         RefusalCode.InputTimeout => StatusCodes.Status408RequestTimeout,
 
         RefusalCode.RequestConflict or RefusalCode.ApprovalDuplicate or RefusalCode.PolicySuperseded or RefusalCode.PolicyWaiting or RefusalCode.StateStale
