@@ -17,6 +17,9 @@ internal sealed class LostMessages
     /// <summary>Whether enclaves' answers get lost that tell of a ceremony's end.</summary>
     public bool LosesEnds { get; set; }
 
+    /// <summary>What a call waits for on its way, by the node that it is for.</summary>
+    public Func<NodeId, EnclaveCallKind, Task>? Holds { get; set; }
+
     /// <summary>Stands before the attachments that the silo was composed with.</summary>
     public void Attach(IServiceCollection services) =>
         services.AddSingleton<IEnclaveAttachments>(provider => new Attachments(this, provider.GetRequiredService<SocketAttachments>()));
@@ -30,6 +33,7 @@ internal sealed class LostMessages
     {
         public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(EnclaveCallKind kind, ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
         {
+            if (owner.Holds is { } holds) await holds(node, kind).WaitAsync(cancellationToken);
             if (kind == EnclaveCallKind.OpenCeremony && owner.LosesOpening is { } isLost && isLost(node, Opening(body))) return new Refusal(RefusalCode.EnclaveDetached, "the call was lost");
             var answer = await inner.CallAsync(kind, kind == EnclaveCallKind.StepCeremony && owner.Loses is { } loses ? Without(body, loses) : body, cancellationToken);
             return owner.LosesEnds && kind is EnclaveCallKind.OpenCeremony or EnclaveCallKind.StepCeremony && answer.Is(out var said, out _) && IsEnd(said)

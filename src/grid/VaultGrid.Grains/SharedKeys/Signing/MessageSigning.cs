@@ -54,7 +54,6 @@ internal sealed class MessageSigning(
 
     private ImmutableArray<BlameReport> Told()
     {
-        foreach (var late in _underWay.SelectMany(one => one.Waiting)) _record.Blames.Add(late, Late);
         var blamed = _record.Blames.ToReports();
         foreach (var blame in blamed) standing.Hold(blame.Node, desk.Options.Grudge);
         return blamed;
@@ -111,6 +110,8 @@ internal sealed class MessageSigning(
             packets = packets.AddRange(sent.Packets);
         }
 
+        // Tries that began after this one have had less time: nobody in them is late.
+        foreach (var late in _underWay.TakeWhile(earlier => earlier != one).SelectMany(earlier => earlier.Waiting)) _record.Blames.Add(late, Late);
         _underWay.Remove(one);
         return await AggregateAsync(one, [.. packets.Where(packet => packet.Receiver == SessionPacket.Coordinator)], cancellationToken);
     }
