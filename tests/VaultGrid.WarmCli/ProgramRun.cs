@@ -13,6 +13,7 @@ internal static class ProgramRun
     public static int Do(Order order, string output, string error)
     {
         Directory.SetCurrentDirectory(order.Directory);
+        var before = order.Settings.Keys.ToDictionary(name => name, Environment.GetEnvironmentVariable);
         foreach (var (name, value) in order.Settings) Environment.SetEnvironmentVariable(name, value);
         using var said = new StreamWriter(output);
         using var complained = new StreamWriter(error);
@@ -30,6 +31,7 @@ internal static class ProgramRun
         finally
         {
             Directory.SetCurrentDirectory("/");
+            foreach (var (name, value) in before) Environment.SetEnvironmentVariable(name, value);
         }
     }
 }

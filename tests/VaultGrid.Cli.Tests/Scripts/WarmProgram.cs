@@ -34,7 +34,7 @@ internal sealed class WarmProgram : IDisposable
     public string Pipes { get; }
 
     /// <summary>One that nobody uses.</summary>
-    public static WarmProgram Rent() => Idle.TryTake(out var idle) ? idle : Start();
+    public static WarmProgram Rent() => Idle.TryTake(out var idle) ? idle : Start([]);
 
     /// <summary>For the next command; not where a command did not end.</summary>
     public void Return() => Idle.Add(this);
@@ -47,12 +47,13 @@ internal sealed class WarmProgram : IDisposable
     }
 
     // The pipes are there before anybody writes to them. The process ends when this one does, and its standard input with it.
-    private static WarmProgram Start()
+    public static WarmProgram Start(Dictionary<string, string> environment)
     {
         var pipes = Directory.CreateTempSubdirectory("vg-warm-").FullName;
         using (var making = Process.Start("mkfifo", [Path.Combine(pipes, "order"), Path.Combine(pipes, "exit")])) making.WaitForExit();
         var start = new ProcessStartInfo("/bin/sh", ["-c", "exec \"$2\" \"$1\" >/dev/null 2>\"$1/log\"", "sh", pipes, PathOf()]) { RedirectStandardInput = true };
         CommandRun.ForgetSettings(start);
+        foreach (var (name, value) in environment) start.Environment[name] = value;
         return new WarmProgram(pipes, Process.Start(start)!);
     }
 

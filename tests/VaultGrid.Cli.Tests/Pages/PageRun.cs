@@ -1,0 +1,124 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using VaultGrid.Cli.Tests.Scripts;
+using VaultGrid.LocalGrid;
+using VaultGrid.Model;
+using VaultGrid.Testing;
+
+namespace VaultGrid.Cli.Tests.Pages;
+
+/// <summary>Follows a page, and those that continue it, as a reader would.</summary>
+internal sealed class PageRun(Page first, Action<string>? transcript = null)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Where the page and the product first differ; null where they don't.</summary>
+    public async Task<string?> FirstFaultAsync()
+    {
+        var folder = Directory.CreateTempSubdirectory("vg-page-");
+        try
+        {
+            return await FirstFaultAsync(folder);
+        }
+        finally
+        {
+            _ = await Command.RunAsync("rm", ["-rf", folder.FullName]);
+        }
+    }
+
+    private static async Task<LocalVaultGrid> BringUpAsync(string[] needs)
+    {
+        var settings = needs.Select(need => need.Split('=', 2)).ToDictionary(need => need[0], need => need[1]);
+        int Take(string name) => settings.Remove(name, out var count) ? int.Parse(count, CultureInfo.InvariantCulture) : 1;
+        var options = new LocalGridOptions { Clusters = Take("clusters"), Nodes = Take("nodes"), Settings = settings };
+        var grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, TestContext.Current.CancellationToken);
+        File.Copy(Repository.PathOf("samples", "ethereum-transfer.json"), Path.Combine(grid.Ceremony.Directory, "transfer.json"));
+        return grid;
+    }
+
+    private static async Task<Dictionary<string, string>> MovedClockAsync(string folder)
+    {
+        var (library, days) = (Path.Combine(folder, "clock.so"), Path.Combine(folder, "days"));
+        var compiled = await Command.RunAsync("gcc", ["-shared", "-fPIC", "-o", library, Shell.Source("clock.c")]);
+        Assert.True(compiled.ExitCode == 0, compiled.Error);
+        await File.WriteAllTextAsync(days, "0000");
+        return new() { ["LD_PRELOAD"] = library, ["MOVED_CLOCK"] = days };
+    }
+
+    private static async Task<string?> FaultOfAsync(Block block, Shell shell)
+    {
+        if (block.Words.TryGetValue("file", out var file)) return await shell.WriteAsync(file, block.Text) ? null : "can't be written";
+
+        var started = Stopwatch.StartNew();
+        string? Differs() => ShownOutput.Missing(block.Output, shell.Printed) is { } line ? $"doesn't print '{line}'" : null;
+        if (block.Has("background"))
+        {
+            _ = await shell.StartAsync(block.Text);
+            while (Differs() is not null && started.Elapsed < Patience && await shell.IsRunningAsync()) await Task.Delay(Pause);
+            return Differs();
+        }
+
+        while (true)
+        {
+            var succeeded = block.Has("fails") || block.Has("retry") ? await shell.TryAsync(block.Text) : await shell.RunAsync(block.Text);
+            var fault = succeeded != block.Has("fails") ? Differs() : succeeded ? "doesn't fail" : "fails";
+            if (fault is null || !block.Has("retry") || started.Elapsed > Patience) return fault;
+            await Task.Delay(Pause);
+        }
+    }
+
+    private async Task<string?> FirstFaultAsync(DirectoryInfo folder)
+    {
+        var pages = WithFreePorts();
+        var blocks = pages.SelectMany(page => page.Blocks()).Where(block => block.Runs || block.Has("file")).ToList();
+        await using var grid = pages[0].Needs("grid") is { } needs ? await BringUpAsync(needs) : null;
+        if (grid is not null) blocks.InsertRange(0, Page.Named("development.md").Blocks().Where(block => block.Has("prelude")));
+
+        var clock = first.Needs("clock") is null ? null : await MovedClockAsync(folder.FullName);
+        var warm = clock is null ? WarmProgram.Rent() : WarmProgram.Start(clock);
+        var environment = new Dictionary<string, string>(grid is null ? clock ?? [] : GridEnvironment.Of(grid)) { ["WARM"] = warm.Pipes };
+        var isReusable = false;
+        try
+        {
+            await using var shell = new Shell(folder.FullName, grid?.Ceremony.Directory ?? folder.CreateSubdirectory("home").FullName, environment);
+            var fault = await FollowAsync(blocks, shell);
+            isReusable = fault is null && clock is null;
+            return fault;
+        }
+        finally
+        {
+            if (isReusable) warm.Return();
+            else warm.Dispose();
+        }
+    }
+
+    private async Task<string?> FollowAsync(List<Block> blocks, Shell shell)
+    {
+        foreach (var block in blocks)
+        {
+            string? fault;
+            try
+            {
+                fault = await FaultOfAsync(block, shell);
+            }
+            catch (TimeoutException)
+            {
+                fault = "doesn't end";
+            }
+
+            if (fault is not null) return $"{block.Place} {fault}\n{block.Text}--- printed:\n{shell.Printed}";
+            transcript?.Invoke($"--- {block.Place}\n{shell.Printed}");
+        }
+
+        return null;
+    }
+
+    private List<Page> WithFreePorts()
+    {
+        var ports = first.WithSequels().SelectMany(page => page.Needs("ports") ?? []).Distinct()
+            .ToDictionary(port => port, _ => Testing.FreePort.Take().ToString(CultureInfo.InvariantCulture));
+        return [.. first.WithSequels().Select(page => page with { Text = Regex.Replace(page.Text, @"\b\d{4,5}\b", number => ports.GetValueOrDefault(number.Value, number.Value)) })];
+    }
+}

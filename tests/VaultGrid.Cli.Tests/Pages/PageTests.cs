@@ -1,0 +1,21 @@
+namespace VaultGrid.Cli.Tests.Pages;
+
+/// <summary>The manual's commands work as they are written, and print what it shows. <c>VAULTGRID_PAGE=rights,audit</c> runs some pages, with a transcript.</summary>
+public sealed class PageTests(ITestOutputHelper output)
+{
+    private static readonly string[]? Chosen = Environment.GetEnvironmentVariable("VAULTGRID_PAGE")?.Split(',');
+
+    public static TheoryData<string> Pages =>
+    [
+        .. from page in Page.All
+           where page.Needs("continues") is null
+           where Chosen is null || page.WithSequels().Any(each => Chosen.Contains(Path.GetFileNameWithoutExtension(each.Name)))
+           select page.Name,
+    ];
+
+    [Theory, MemberData(nameof(Pages))]
+    public async Task Page_works_as_written(string name)
+    {
+        if (await new PageRun(Page.Named(name), Chosen is null ? null : output.WriteLine).FirstFaultAsync() is { } fault) Assert.Fail(fault);
+    }
+}
