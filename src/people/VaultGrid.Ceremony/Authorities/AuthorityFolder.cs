@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using VaultGrid.Ceremony.Files;
@@ -7,7 +8,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Ceremony.Authorities;
 
-/// <summary>One CA on disk: <c>key.pem</c> (encrypted), <c>certificate.pem</c>, <c>list.pem</c>, <c>ledger</c> and <c>issued/{serial}.pem</c>.</summary>
+/// <summary>One CA on disk: <c>key.pem</c> (encrypted), <c>certificate.pem</c>, <c>list.pem</c>, <c>ledger</c>, perhaps <c>list-lifetime</c> (seconds), and <c>issued/{serial}.pem</c>.</summary>
 internal sealed class AuthorityFolder
 {
     private readonly string _path;
@@ -21,6 +22,9 @@ internal sealed class AuthorityFolder
 
     /// <summary>The newest list; null only where a crash kept the first from being written.</summary>
     public RevocationList? List { get; private set; }
+
+    /// <summary>How long its lists last; null where nobody chose that.</summary>
+    public TimeSpan? ListLifetime { get; private set; }
 
     /// <summary>The CA's subject as its certificate has it, whatever the options say today.</summary>
     public X500DistinguishedName Name
@@ -65,7 +69,7 @@ internal sealed class AuthorityFolder
         if (!Ledger.Parse(File.ReadAllText(ledgerPath)).Is(out var ledger, out refusal)) return refusal with { Detail = $"{name}: {refusal.Detail}" };
 
         var folder = new AuthorityFolder(path, certificate, ledger, null);
-        return folder.ReadList() is { } damaged ? damaged : folder;
+        return (folder.ReadList() ?? folder.ReadListLifetime()) is { } damaged ? damaged : folder;
     }
 
     public Outcome<SigningKey> OpenKey(SecretBytes passphrase)
@@ -78,14 +82,21 @@ internal sealed class AuthorityFolder
     }
 
     /// <summary>On disk before this returns: whatever the entry names may leave after.</summary>
-    public void Record(LedgerEntry entry)
+    public void Record(LedgerEntry entry) => Record(Ledger.With(entry));
+
+    public void Record(Ledger next)
     {
-        var next = Ledger.With(entry);
         AtomicFile.Write(LedgerPath, next.ToText());
         Ledger = next;
     }
 
     public void Keep(RoleCertificate issued) => AtomicFile.Write(Path.Combine(_path, "issued", $"{issued.Serial}.pem"), Pem(issued));
+
+    public void KeepListLifetime(TimeSpan lifetime)
+    {
+        AtomicFile.Write(ListLifetimePath, string.Create(CultureInfo.InvariantCulture, $"{(long)lifetime.TotalSeconds}\n"));
+        ListLifetime = lifetime;
+    }
 
     public void Publish(RevocationList list)
     {
@@ -100,6 +111,17 @@ internal sealed class AuthorityFolder
     private string CertificatePath => Path.Combine(_path, "certificate.pem");
 
     private string ListPath => Path.Combine(_path, "list.pem");
+
+    private string ListLifetimePath => Path.Combine(_path, "list-lifetime");
+
+    private Refusal? ReadListLifetime()
+    {
+        if (!File.Exists(ListLifetimePath)) return null;
+        if (!int.TryParse(File.ReadAllText(ListLifetimePath), CultureInfo.InvariantCulture, out var seconds) || seconds <= 0)
+            return new(RefusalCode.StoreTampered, $"{ListLifetimePath} holds no number of seconds");
+        ListLifetime = TimeSpan.FromSeconds(seconds);
+        return null;
+    }
 
     private Refusal? ReadList()
     {

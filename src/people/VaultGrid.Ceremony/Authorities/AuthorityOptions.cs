@@ -29,7 +29,15 @@ public sealed record AuthorityOptions
     /// <value>1 year of 365 days.</value>
     public TimeSpan LeafValidity { get; init; } = TimeSpan.FromDays(365);
 
-    /// <summary>How long a revocation list lasts until it is overdue.</summary>
+    /// <summary>How long a revocation list lasts until it is overdue, where no lifetime was chosen for its CA.</summary>
     /// <value>7 days.</value>
     public TimeSpan ListValidity { get; init; } = TimeSpan.FromDays(7);
+
+    /// <summary>A new lifetime for the lists of the CAs below the root. A CA that writes a list with it remembers it.</summary>
+    /// <value>None: each keeps its own.</value>
+    public TimeSpan? ListLifetime { get; init; }
+
+    /// <summary>The same for the root's list.</summary>
+    /// <value>None: it keeps its own.</value>
+    public TimeSpan? RootListLifetime { get; init; }
 }

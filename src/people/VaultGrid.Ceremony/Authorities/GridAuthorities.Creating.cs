@@ -57,6 +57,9 @@ public sealed partial class GridAuthorities
     {
         var folder = AuthorityFolder.Create(_path, certificate, key, passphrase, _options.Protection);
         _folders.Add(AuthorityFolder.NameOf(certificate.Identity), folder);
+
+        // A cluster that is added later goes by the schedule of the others.
+        if (certificate.Role == CertificateRole.ClusterCa && IssuerOf(certificate.Identity)?.ListLifetime is { } lifetime) folder.KeepListLifetime(lifetime);
         return WriteList(folder, key).Then<RoleCertificate>(_ => certificate);
     }
 }

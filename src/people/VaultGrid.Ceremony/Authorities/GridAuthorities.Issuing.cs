@@ -64,6 +64,25 @@ public sealed partial class GridAuthorities
         return IssueLeaf(CertificateIdentity.Device(node), request.Key, ServerNames.None, passphrase);
     }
 
+    /// <summary>
+    /// Issues a certificate again, also after it has expired: the same identity, key, server names and claims, so policies and rights stay as they are. <c>certificate.role</c>: it is a CA's;
+    /// <c>certificate.untrusted</c>: no CA here issued it; <c>certificate.revoked</c>: it was revoked, or another of its key was for a reason other than being superseded.
+    /// </summary>
+    public Outcome<IssuedCertificate> Renew(RoleCertificate certificate, SecretBytes passphrase)
+    {
+        ArgumentNullException.ThrowIfNull(certificate);
+        ArgumentNullException.ThrowIfNull(passphrase);
+        if (certificate.Role.IsAuthority()) return new Refusal(RefusalCode.CertificateRole, $"{certificate.Identity} is a CA: only certificates of people, relays and nodes are renewed");
+        if (IssuerOf(certificate.Identity) is not { } folder || !certificate.IsIssuedBy(folder.Certificate))
+            return new Refusal(RefusalCode.CertificateUntrusted, $"no CA here issued {certificate}");
+
+        Recall(certificate);
+        var ofKey = folder.Ledger.Issued.Where(entry => entry.KeyFingerprint == certificate.Key.Fingerprint).Select(entry => entry.Serial).ToHashSet();
+        if (folder.Ledger.Revoked.FirstOrDefault(entry => entry.Serial == certificate.Serial || (ofKey.Contains(entry.Serial) && entry.Reason != RevocationReason.Superseded)) is { } revoked)
+            return new Refusal(RefusalCode.CertificateRevoked, $"certificate {revoked.Serial} of {certificate.Identity}, with this key, is revoked since {revoked.Since:u}");
+        return IssueLeaf(certificate.Identity, certificate.Key, ServerNames.Of(certificate), passphrase, certificate.Claims.All.Any() ? certificate.Claims : null);
+    }
+
     private Outcome<IssuedCertificate> IssueLeaf(
         CertificateIdentity identity, CertificateKey key, ServerNames names, SecretBytes passphrase, ClientClaims? claims = null)
     {

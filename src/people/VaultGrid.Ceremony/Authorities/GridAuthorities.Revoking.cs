@@ -27,9 +27,9 @@ public sealed partial class GridAuthorities
     public Outcome<RevocationList> Revoke(RoleCertificate certificate, RevocationReason reason, SecretBytes passphrase)
     {
         ArgumentNullException.ThrowIfNull(certificate);
-        return certificate.Role == CertificateRole.Root
-            ? new Refusal(RefusalCode.CertificateRole, "a root can't be revoked: replace the grid's pins")
-            : Revoke(IssuerIdentity(certificate.Identity), certificate.Serial, reason, passphrase);
+        if (certificate.Role == CertificateRole.Root) return new Refusal(RefusalCode.CertificateRole, "a root can't be revoked: replace the grid's pins");
+        Recall(certificate);
+        return Revoke(IssuerIdentity(certificate.Identity), certificate.Serial, reason, passphrase);
     }
 
     /// <summary>Revokes every certificate that an identity has; <c>resource.unknown</c> where it has none.</summary>
@@ -87,6 +87,8 @@ public sealed partial class GridAuthorities
 
     private Outcome<RevocationList> WriteList(AuthorityFolder folder, SigningKey key)
     {
+        if ((folder.Certificate.Role == CertificateRole.Root ? _options.RootListLifetime : _options.ListLifetime) is { } chosen) folder.KeepListLifetime(chosen);
+
         // It counts from some minutes ago, but from no earlier than what it tells of, or than the list before was made.
         var thisUpdate = folder.Ledger.Revoked.Select(entry => entry.Since).Append(Since(folder.Certificate)).Append(folder.Ledger.LastUpdate ?? default).Max();
         var number = folder.Ledger.LastNumber + 1;
@@ -101,7 +103,7 @@ public sealed partial class GridAuthorities
     {
         var longest = folder.Certificate.Role.LongestIssued();
         var kept = revoked.Where(entry => !RevocationList.MayForget(entry.Since, thisUpdate, longest));
-        var der = new CertificateIssuer(folder.Name, key).List(number, kept, thisUpdate, Now + _options.ListValidity);
+        var der = new CertificateIssuer(folder.Name, key).List(number, kept, thisUpdate, Now + (folder.ListLifetime ?? _options.ListValidity));
         return der.Length <= RevocationList.MaximumBytes
             ? RevocationList.Parse(der)
             : new Refusal(RefusalCode.InputTooLarge, $"the list of {folder.Certificate} is full: have another CA take its place, and revoke this one");

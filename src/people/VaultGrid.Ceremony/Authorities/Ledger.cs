@@ -28,6 +28,21 @@ internal sealed record Ledger(ImmutableArray<LedgerEntry> Entries)
 
     public bool IsRevoked(CertificateSerial serial) => Revoked.Any(entry => entry.Serial == serial);
 
+    /// <summary>With the number and the revocations of a list of this CA; this same ledger where it knows them all. Of two dates for one revocation the earlier stays.</summary>
+    public Ledger CaughtUpWith(RevocationList list)
+    {
+        var known = Revoked.ToDictionary(entry => entry.Serial);
+        var entries = Entries.ToBuilder();
+        foreach (var (serial, since) in list.Revoked)
+        {
+            if (!known.TryGetValue(serial, out var entry)) entries.Add(new LedgerEntry.Revoked(serial, since, RevocationReason.Unspecified));
+            else if (since < entry.Since) entries.Replace(entry, entry with { Since = since });
+        }
+
+        if (list.Number > LastNumber) entries.Add(new LedgerEntry.Listed(list.Number, LastUpdate > list.ThisUpdate ? LastUpdate.Value : list.ThisUpdate));
+        return entries.SequenceEqual(Entries) ? this : new(entries.ToImmutable());
+    }
+
     /// <summary>Reads what <see cref="ToText"/> wrote; anything else is refused as a whole.</summary>
     public static Outcome<Ledger> Parse(string text)
     {

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
+using System.Security.Cryptography.X509Certificates;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Ceremony.Authorities;
 
@@ -10,4 +12,11 @@ public sealed record ServerNames(ImmutableArray<string> Dns, ImmutableArray<IPAd
 {
     /// <summary>For certificates of everyone but relays.</summary>
     public static ServerNames None { get; } = new([], []);
+
+    internal static ServerNames Of(RoleCertificate certificate)
+    {
+        using var loaded = X509CertificateLoader.LoadCertificate(certificate.Der.Span);
+        var names = loaded.Extensions.OfType<X509SubjectAlternativeNameExtension>().Single();
+        return new([.. names.EnumerateDnsNames()], [.. names.EnumerateIPAddresses()]);
+    }
 }

@@ -6,7 +6,7 @@ internal static class CaCommands
 {
     public static Command Group() => new GroupCommand(
         "ca",
-        "Certificate authorities of a grid: a ceremony on a machine of your own, without network",
+        "Certificate authorities: issue, renew and revoke certificates, offline",
         new CaInitCommand(), new CaAddClusterCommand(), new CaIssueCommand(), new CaAdminsCommand(), new CaSignDeviceCommand(), new CaRevokeCommand(),
-        new CaRefreshListsCommand(), new CaBundleCommand(), new CaShowCommand(), new CaUpgradeCommand());
+        new CaRenewCommand(), new CaRefreshListsCommand(), new CaBundleCommand(), new CaCatchUpCommand(), new CaShowCommand(), new CaUpgradeCommand());
 }

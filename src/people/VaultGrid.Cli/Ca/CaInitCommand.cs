@@ -13,12 +13,13 @@ internal sealed class CaInitCommand : LeafCommand
     private readonly Option<string> _organization = new("--organization") { Description = "Name in the certificates", DefaultValueFactory = _ => "VaultGrid" };
     private readonly Option<string> _kind = CaDirectory.KeyKind();
     private readonly Option<bool> _fast = CaDirectory.UnsafeFast();
+    private readonly ListLifetimeOptions _lifetimes = new();
 
     public CaInitCommand()
         : base("init", "Make the Root, Admin, Operator, Relay, Device and Cluster CAs, each with its first revocation list", "vaultgrid ca init ca --clusters 3 --passphrase-file ca.pass")
     {
         Arguments.Add(_directory);
-        foreach (var option in new Option[] { _clusters, _organization, _kind, _fast }) Options.Add(option);
+        foreach (var option in new Option[] { _clusters, _organization, _kind, _fast, _lifetimes.Others, _lifetimes.Root }) Options.Add(option);
     }
 
     protected override Task<Report> RunAsync(Invocation run)
@@ -26,7 +27,7 @@ internal sealed class CaInitCommand : LeafCommand
         var count = run.Get(_clusters);
         if (count is < 1 or > 1000) throw CommandEndedException.Usage("--clusters lies between 1 and 1000");
         var directory = OutputFiles.Check(run.Get(_directory));
-        var options = new AuthorityOptions
+        var options = _lifetimes.Read(run) with
         {
             Organization = run.Get(_organization),
             KeyKind = CaDirectory.ParseKind(run.Get(_kind)),

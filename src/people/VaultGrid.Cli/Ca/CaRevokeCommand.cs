@@ -40,6 +40,6 @@ internal sealed class CaRevokeCommand : LeafCommand
         using var passphrase = CaDirectory.Passphrase(run);
         var list = (certificate is not null ? authorities.Revoke(certificate, reason, passphrase) : authorities.Revoke(identity!, reason, passphrase)).OrEnd();
         return Task.FromResult(Lists.Report([list], authorities)
-            .Line("hand the new list out: vaultgrid ca bundle --publish"));
+            .Line("it takes effect when the list is published: 'vaultgrid ca bundle DIR --out FILE' here, then 'vaultgrid ca bundle FILE --publish'"));
     }
 }

@@ -8,15 +8,23 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaShowCommand : LeafCommand
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
+    private readonly Option<TimeSpan?> _expiring = Inputs.Span("--expiring", "List only certificates that expire within this time, such as 60d, and were neither renewed nor revoked");
 
     public CaShowCommand()
-        : base("show", "List the CAs, their revocation lists and what they certified", "vaultgrid ca show ca") => Arguments.Add(_directory);
+        : base("show", "List the CAs, their revocation lists and what they certified", "vaultgrid ca show ca")
+    {
+        Arguments.Add(_directory);
+        Options.Add(_expiring);
+    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {
         using var authorities = CaDirectory.Open(run, _directory);
         var trusted = authorities.Trusted().OrEnd();
         var cas = trusted.Authorities.Select(ca => (Ca: ca, List: trusted.ListOf(ca))).ToList();
+        var issued = run.Get(_expiring) is { } within
+            ? [.. authorities.Issued.Where(entry => entry.RevokedSince is null).OrderByDescending(entry => entry.NotAfter).DistinctBy(entry => entry.Identity).Where(entry => entry.NotAfter <= run.Now + within).Reverse()]
+            : authorities.Issued;
         var json = new JsonObject
         {
             ["root"] = Hex.Encode(authorities.Root.Thumbprint.Span),
@@ -27,7 +35,7 @@ internal sealed class CaShowCommand : LeafCommand
                 ["list"] = entry.List?.Number,
                 ["nextUpdate"] = entry.List is { } list ? UtcTime.Format(list.NextUpdate) : null,
             })]),
-            ["issued"] = new JsonArray([.. authorities.Issued.Select(entry => (JsonNode)new JsonObject
+            ["issued"] = new JsonArray([.. issued.Select(entry => (JsonNode)new JsonObject
             {
                 ["identity"] = entry.Identity.Uri,
                 ["issuer"] = entry.Authority.Uri,
@@ -43,7 +51,7 @@ internal sealed class CaShowCommand : LeafCommand
                 entry.Ca.Identity.Uri, UtcTime.Format(entry.Ca.NotAfter), entry.List?.Number.ToString(CultureInfo.InvariantCulture) ?? "none",
                 entry.List is { } list ? UtcTime.Format(list.NextUpdate) : "-",
             }))
-            .Table(["certified", "serial", "valid until", "revoked"], authorities.Issued.Select(entry => new[]
+            .Table(["certified", "serial", "valid until", "revoked"], issued.Select(entry => new[]
             {
                 entry.Identity.Uri, entry.Serial.ToString(), UtcTime.Format(entry.NotAfter), entry.RevokedSince is { } since ? UtcTime.Format(since) : "no",
             })));

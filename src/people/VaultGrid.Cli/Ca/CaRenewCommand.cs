@@ -1,0 +1,30 @@
+using System.CommandLine;
+using VaultGrid.Cli.Files;
+
+namespace VaultGrid.Cli.Ca;
+
+internal sealed class CaRenewCommand : LeafCommand
+{
+    private readonly Argument<string> _directory = CaDirectory.Argument();
+    private readonly Option<string> _certificate = new("--certificate") { Description = "The certificate of an admin, operator, client, relay or node; it may have expired", HelpName = "FILE", Required = true };
+    private readonly Option<string> _out = new("--out") { Description = "Where the new certificate goes", HelpName = "FILE", Required = true };
+
+    public CaRenewCommand()
+        : base("renew", "Issue a certificate again for a year, with the same key, names and claims", "vaultgrid ca renew ca --certificate admin-1.pem --out admin-1.new.pem --passphrase-file ca.pass")
+    {
+        Arguments.Add(_directory);
+        Options.Add(_certificate);
+        Options.Add(_out);
+    }
+
+    protected override Task<Report> RunAsync(Invocation run)
+    {
+        var path = OutputFiles.Check(run.Get(_out));
+        var certificate = CertificateFile.Read(run.Get(_certificate));
+        using var authorities = CaDirectory.Open(run, _directory);
+        using var passphrase = CaDirectory.Passphrase(run);
+        var issued = authorities.Renew(certificate, passphrase).OrEnd();
+        new OutputFiles().Add(path, issued.FullChainPem).Write();
+        return Task.FromResult(Issued.Report(issued.Certificate, path, null));
+    }
+}
