@@ -6,7 +6,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT := 1
 export DOTNET_NOLOGO := 1
 export CONFIGURATION
 
-.PHONY: help build programs demo test chaos silos fuzz mutate bench up install packages clean setup
+.PHONY: help build programs demo docs test chaos silos fuzz mutate bench up install packages clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -29,6 +29,9 @@ test: ## run every test; SOAK=1 makes the long ones long
 	@eng/setup test & eng/build; built=$$?; wait $$! && exit $$built
 	@eng/precompile
 	@eng/test
+
+docs: build ## write docs/commands.md and docs/codes.md from the code
+	@VAULTGRID_RECORD=docs eng/only VaultGrid.Cli.Tests -class '*.ReferenceTests'
 
 ROUNDS ?= 200
 HOURS ?= 1

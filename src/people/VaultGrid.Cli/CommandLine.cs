@@ -7,6 +7,7 @@ using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Clusters;
 using VaultGrid.Cli.Domains;
 using VaultGrid.Cli.Grids;
+using VaultGrid.Cli.Help;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Nodes;
@@ -26,6 +27,12 @@ internal static class CommandLine
 {
     public static async Task<int> RunAsync(string[] arguments)
     {
+        if (arguments.Length == 0)
+        {
+            await Console.Out.WriteAsync(Overview.Of(Root()));
+            return (int)ExitCode.Done;
+        }
+
         // No response files: an argument that starts with @ means itself.
         var parsed = Root().Parse(arguments, new ParserConfiguration { ResponseFileTokenReplacer = null });
         if (parsed.Action is ParseErrorAction || (parsed.Action is null && parsed.Errors.Count > 0)) return Misused(parsed);
@@ -40,6 +47,8 @@ internal static class CommandLine
         foreach (var option in CommonOptions.All) root.Options.Add(option);
         foreach (var option in root.Options.OfType<HelpOption>()) option.Action = new HelpWithExamples((HelpAction)option.Action!);
         foreach (var command in Groups()) root.Subcommands.Add(command);
+        root.Subcommands.Add(new CompletionCommand());
+        root.Subcommands.Add(new ManCommand());
         return root;
     }
 

@@ -51,7 +51,6 @@ public sealed class CommandTests
     }
 
     [Theory]
-    [InlineData("vaultgrid")]
     [InlineData("vaultgrid no-such-command")]
     [InlineData("vaultgrid request new")]
     [InlineData("vaultgrid cluster status one")]

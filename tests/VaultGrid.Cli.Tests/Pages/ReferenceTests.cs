@@ -1,0 +1,53 @@
+using System.Text.RegularExpressions;
+using VaultGrid.Cli.Running;
+using VaultGrid.LocalGrid;
+using VaultGrid.Testing;
+
+namespace VaultGrid.Cli.Tests.Pages;
+
+/// <summary>No command, option or refusal code is missing from the manual. Settings: <c>DocumentedSettingTests</c> of the engine.</summary>
+public sealed class ReferenceTests
+{
+    [Fact]
+    public void Every_command_and_option_is_in_the_reference() => AssertIsCurrent("commands.md", Reference.Commands());
+
+    [Fact]
+    public void Every_refusal_code_is_in_the_reference() => AssertIsCurrent("codes.md", Reference.Codes());
+
+    [Fact]
+    public void Every_refusal_code_has_a_meaning_and_a_way_out() =>
+        Assert.Equal("", string.Join(' ', Enum.GetValues<RefusalCode>().Where(code => Reference.MeaningOf(code) is null || Hints.For(code.Name()) is null)));
+
+    [Fact]
+    public void Hints_name_commands_and_options_that_exist() =>
+        Assert.All(Enum.GetValues<RefusalCode>().SelectMany(code => Regex.Matches(Hints.For(code.Name()) ?? "", "'vaultgrid ([^']+)'")), quoted =>
+        {
+            var words = quoted.Groups[1].Value.Split(' ');
+            var root = CommandLine.Root();
+            var parsed = root.Parse(words);
+            var command = parsed.CommandResult.Command;
+            Assert.True(command is LeafCommand || parsed.UnmatchedTokens.Count == 0, quoted.Value);
+            Assert.Empty(words.Where(word => word.StartsWith("--", StringComparison.Ordinal)).Except(command.Options.Concat(root.Options).Select(option => option.Name)));
+        });
+
+    [Theory]
+    [InlineData(LocalProgram.Enclave, "--help")]
+    [InlineData(LocalProgram.Silo, "run --help")]
+    [InlineData(LocalProgram.Relay, "run --help")]
+    public async Task Every_option_of_a_server_is_on_a_page(string program, string arguments)
+    {
+        var options = OptionsIn((await Command.RunAsync(LocalProgram.Find(program), arguments.Split(' '))).Output).ToList();
+
+        Assert.NotEmpty(options);
+        Assert.Empty(options.Except(Page.All.Where(page => page.Name != "commands.md").SelectMany(page => OptionsIn(page.Text))));
+    }
+
+    private static IEnumerable<string> OptionsIn(string text) => Regex.Matches(text, "--[a-z][a-z0-9-]*").Select(option => option.Value);
+
+    private static void AssertIsCurrent(string page, string text)
+    {
+        var path = Repository.PathOf("docs", page);
+        if (Environment.GetEnvironmentVariable("VAULTGRID_RECORD") == "docs") File.WriteAllText(path, text);
+        Assert.True(File.ReadAllText(path) == text, $"docs/{page} is behind the code: run 'make docs'");
+    }
+}
