@@ -26,7 +26,10 @@ internal sealed record NativeDependency(string ImportName, string DebianPackage,
     public static NativeDependency OpenSsl { get; } = new(
         Native.OpenSsl.Library, "libssl3", ["libcrypto.so.3", "libcrypto.so.1.1", "libcrypto.3.dylib"], ["EC_POINT_mul"]) { Debian13Package = "libssl3t64" };
 
-    public static IReadOnlyList<NativeDependency> All { get; } = [Secp256k1, Gmp, Sodium, OpenSsl];
+    public static NativeDependency Ssl { get; } = new(
+        Native.Ssl.Library, "libssl3", ["libssl.so.3", "libssl.3.dylib"], ["SSL_CTX_set_psk_server_callback"]) { Debian13Package = "libssl3t64" };
+
+    public static IReadOnlyList<NativeDependency> All { get; } = [Secp256k1, Gmp, Sodium, OpenSsl, Ssl];
 
     /// <summary>Loads the first file that is there and has what we need.</summary>
     /// <exception cref="NativeLibraryMissingException">There is none.</exception>

@@ -320,4 +320,40 @@ public enum RefusalCode
     ChainFunds,
     ChainFee,
     ChainUnknown,
+
+    /// <summary>The key registry lists no key for this identity.</summary>
+    DpkUnknown,
+
+    /// <summary>The device's entry in the key registry was revoked.</summary>
+    DpkRevoked,
+
+    /// <summary>The identity is listed already.</summary>
+    DpkTaken,
+
+    /// <summary>A token, registration or ticket is not signed by whoever has to sign it.</summary>
+    DpkForged,
+
+    /// <summary>A key is not the one that the registry lists for the identity.</summary>
+    DpkReplaced,
+
+    /// <summary>A token or ticket was used before, or is another device's.</summary>
+    DpkReplayed,
+
+    /// <summary>A token or ticket has run out.</summary>
+    DpkExpired,
+
+    /// <summary>The registration fee is not paid.</summary>
+    DpkUnpaid,
+
+    /// <summary>Control of the domain, address or SIM card is not proven.</summary>
+    DpkControl,
+
+    /// <summary>The peer did not prove that it is the device that was asked for.</summary>
+    DpkHandshake,
+
+    /// <summary>The registry doesn't let this gateway speak for the device.</summary>
+    DpkGateway,
+
+    /// <summary>A device or the key manager doesn't answer.</summary>
+    DpkUnreachable,
 }

@@ -123,6 +123,18 @@ public static class RefusalCodes
         RefusalCode.ChainFunds => "chain.funds",
         RefusalCode.ChainFee => "chain.fee",
         RefusalCode.ChainUnknown => "chain.unknown",
+        RefusalCode.DpkUnknown => "dpk.unknown",
+        RefusalCode.DpkRevoked => "dpk.revoked",
+        RefusalCode.DpkTaken => "dpk.taken",
+        RefusalCode.DpkForged => "dpk.forged",
+        RefusalCode.DpkReplaced => "dpk.replaced",
+        RefusalCode.DpkReplayed => "dpk.replayed",
+        RefusalCode.DpkExpired => "dpk.expired",
+        RefusalCode.DpkUnpaid => "dpk.unpaid",
+        RefusalCode.DpkControl => "dpk.control",
+        RefusalCode.DpkHandshake => "dpk.handshake",
+        RefusalCode.DpkGateway => "dpk.gateway",
+        RefusalCode.DpkUnreachable => "dpk.unreachable",
         _ => throw new ArgumentOutOfRangeException(nameof(code), code, "Not a refusal code."),
     };
 

@@ -25,6 +25,11 @@ internal static class ProblemStatus
         RefusalCode.ChainMismatch or RefusalCode.ChainRefused or RefusalCode.ChainProof => StatusCodes.Status502BadGateway,
         RefusalCode.ChainUnavailable or RefusalCode.ChainDisputed => StatusCodes.Status503ServiceUnavailable,
 
+        RefusalCode.DpkUnknown => StatusCodes.Status404NotFound,
+        RefusalCode.DpkRevoked or RefusalCode.DpkTaken or RefusalCode.DpkReplaced or RefusalCode.DpkReplayed => StatusCodes.Status409Conflict,
+        RefusalCode.DpkForged or RefusalCode.DpkExpired or RefusalCode.DpkUnpaid or RefusalCode.DpkControl or RefusalCode.DpkGateway => StatusCodes.Status403Forbidden,
+        RefusalCode.DpkHandshake or RefusalCode.DpkUnreachable => StatusCodes.Status502BadGateway,
+
         RefusalCode.InputTimeout => StatusCodes.Status408RequestTimeout,
 
         RefusalCode.RequestConflict or RefusalCode.ApprovalDuplicate or RefusalCode.PolicySuperseded or RefusalCode.PolicyWaiting or RefusalCode.StateStale
