@@ -18,7 +18,8 @@ setup:
 build: setup ## build everything; launchers land in bin/
 	@eng/build
 
-programs: setup
+programs:
+	@eng/setup chain
 	@eng/build eng/programs.slnf
 
 demo: programs ## three clusters of three nodes: certify, make a key, refuse, sign (TX=file for your own transaction)

@@ -10,6 +10,7 @@ public sealed class ReferenceTests
     {
         ["VaultGrid.Crypto"] = [],
         ["VaultGrid.Model"] = ["VaultGrid.Crypto"],
+        ["VaultGrid.Chain"] = ["VaultGrid.Model"],
         ["VaultGrid.Enclave.Contracts"] = ["VaultGrid.Model"],
         ["VaultGrid.Enclave"] = ["VaultGrid.Enclave.Contracts", "VaultGrid.Protocols"],
         ["VaultGrid.Protocols"] = ["VaultGrid.Crypto"],
@@ -25,7 +26,7 @@ public sealed class ReferenceTests
         ["VaultGrid.Channels"] = ["VaultGrid.Client"],
         ["VaultGrid.Relay"] = ["VaultGrid.Telemetry", "VaultGrid.Channels", "VaultGrid.Client", "VaultGrid.Client.Grains", "VaultGrid.Grains.Contracts"],
         ["VaultGrid.Silo"] = ["VaultGrid.Telemetry", "VaultGrid.Grains", "VaultGrid.Relay", "VaultGrid.Client.Grains", "VaultGrid.Enclave.Contracts"],
-        ["VaultGrid.LocalGrid"] = ["VaultGrid.Ceremony", "VaultGrid.Client", "VaultGrid.Client.Secrets", "VaultGrid.Dealer"], // it plays all parts on one machine, the dealer's too
+        ["VaultGrid.LocalGrid"] = ["VaultGrid.Chain", "VaultGrid.Ceremony", "VaultGrid.Client", "VaultGrid.Client.Secrets", "VaultGrid.Dealer"], // it plays all parts on one machine, the dealer's too
         ["VaultGrid.Cli"] = ["VaultGrid.Ceremony", "VaultGrid.Dealer", "VaultGrid.Channels", "VaultGrid.Client", "VaultGrid.LocalGrid", "VaultGrid.Client.Secrets"],
     };
 

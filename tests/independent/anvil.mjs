@@ -5,7 +5,7 @@ import { createServer } from "node:net";
 import { dirname, join } from "node:path";
 import { ethers } from "ethers";
 
-const require = createRequire(import.meta.url);
+const require = createRequire(new URL("../../eng/anvil/", import.meta.url));
 const platform = { x64: "amd64", arm64: "arm64" }[process.arch];
 const folder = dirname(require.resolve(`@foundry-rs/anvil-${process.platform}-${platform}/package.json`));
 const anvil = join(folder, "bin", "anvil");

@@ -3,6 +3,7 @@ using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Tests.Effects;
+using VaultGrid.Testing;
 
 namespace VaultGrid.NBitcoin.Tests;
 

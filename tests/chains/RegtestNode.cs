@@ -4,9 +4,8 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using VaultGrid.Testing;
 
-namespace VaultGrid.NBitcoin.Tests;
+namespace VaultGrid.Testing;
 
 /// <summary>
 /// A node with a chain of its own, on this machine's loopback alone: Debian's litecoind, a fork of Bitcoin Core. Its addresses have other prefixes, so tests give it scripts and descriptors.
@@ -20,25 +19,29 @@ public sealed class RegtestNode : IAsyncLifetime
     private readonly HttpClient _http = new();
     private Process? _node;
 
+    public Uri Url => new($"http://127.0.0.1:{_port}/");
+
+    /// <summary>The file with its <c>user:password</c>.</summary>
+    public string CookieFile => Path.Combine(_folder, "regtest", ".cookie");
+
     public async ValueTask InitializeAsync()
     {
         if (!(Environment.GetEnvironmentVariable("PATH") ?? "").Split(':').Any(path => File.Exists(Path.Combine(path, Program)))) return;
         string[] arguments =
         [
             "-regtest", $"-datadir={_folder}", "-listen=0", "-connect=0", "-dnsseed=0", "-rpcbind=127.0.0.1", "-rpcallowip=127.0.0.1", $"-rpcport={_port}",
-            "-fallbackfee=0.0001", "-printtoconsole=0",
+            "-fallbackfee=0.0001", "-printtoconsole=0", "-mempoolreplacement=1",
 
             // What Litecoin has beyond Bitcoin would begin at block 432.
             "-vbparams=mweb:9999999999:9999999999",
         ];
         _node = Process.Start(Program, arguments);
-        var cookie = Path.Combine(_folder, "regtest", ".cookie");
         for (var tries = 0; tries < 600 && !_node.HasExited; tries++)
         {
             // The node writes the cookie before it answers, and says so while it starts.
             await Task.Delay(100);
-            if (!File.Exists(cookie)) continue;
-            _http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Basic", Convert.ToBase64String(Encoding.ASCII.GetBytes(await File.ReadAllTextAsync(cookie))));
+            if (!File.Exists(CookieFile)) continue;
+            _http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Basic", Convert.ToBase64String(Encoding.ASCII.GetBytes(await File.ReadAllTextAsync(CookieFile))));
             if ((await AskAsync("", "getblockcount")).Error is null) return;
         }
 
@@ -77,7 +80,7 @@ public sealed class RegtestNode : IAsyncLifetime
         try
         {
             var body = new JsonObject { ["method"] = method, ["params"] = new JsonArray(parameters) };
-            using var answer = await _http.PostAsJsonAsync($"http://127.0.0.1:{_port}/{(wallet.Length > 0 ? $"wallet/{wallet}" : "")}", body);
+            using var answer = await _http.PostAsJsonAsync($"{Url}{(wallet.Length > 0 ? $"wallet/{wallet}" : "")}", body);
             var json = await answer.Content.ReadFromJsonAsync<JsonElement>();
             return json.GetProperty("error") is { ValueKind: not JsonValueKind.Null } error ? (default, error.ToString()) : (json.GetProperty("result"), null);
         }

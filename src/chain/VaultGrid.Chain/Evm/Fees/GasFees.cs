@@ -1,0 +1,29 @@
+namespace VaultGrid.Chain.Evm;
+
+/// <summary>What a transaction offers for each unit of gas.</summary>
+/// <param name="MaxFee">The most that it pays, the tip included.</param>
+/// <param name="Tip">The most that goes to the block's builder; null on a chain without EIP-1559.</param>
+public sealed record GasFees(GasPrice MaxFee, GasPrice? Tip)
+{
+    /// <summary>What a transaction offers.</summary>
+    public static GasFees Of(EthereumTransaction transaction) =>
+        new(new(transaction.GasPriceLimit), transaction is FeeMarketTransaction market ? new GasPrice(market.MaxPriorityFeePerGas) : null);
+}
+
+/// <summary>An amount of gas: a type of its own, so that it can't take the place of a price.</summary>
+/// <param name="Units">How much.</param>
+public readonly record struct Gas(ulong Units);
+
+/// <summary>The price of one unit of gas.</summary>
+/// <param name="Wei">The price in wei.</param>
+public readonly record struct GasPrice(UInt256 Wei)
+{
+    /// <summary>A price in gwei.</summary>
+    public static GasPrice FromGwei(decimal gwei) => new((ulong)(gwei * 1_000_000_000));
+
+    /// <summary>What so much gas costs, in wei.</summary>
+    public UInt256 Times(Gas gas) => Wei.Times(gas.Units);
+
+    /// <summary>Such as <c>1.5 gwei</c>.</summary>
+    public override string ToString() => $"{EtherAmount.ToGwei(Wei)} gwei";
+}

@@ -1,0 +1,13 @@
+namespace VaultGrid.Chain;
+
+/// <summary>One node gave nothing that can be used. It never leaves <see cref="NodeSet"/>.</summary>
+internal sealed class NodeException(RefusalCode code, string message, RpcError? error = null) : Exception(message)
+{
+    public RefusalCode Code => code;
+
+    /// <summary>The node's own error, where it gave one.</summary>
+    public RpcError? Error => error;
+
+    /// <summary>True where the same call may go through in a moment.</summary>
+    public bool IsTransient { get; init; }
+}

@@ -1,0 +1,118 @@
+namespace VaultGrid.Chain;
+
+/// <summary>
+/// Puts a question to all nodes of a chain at once and compares what they say. Once the answer is certain, slower nodes finish on their own: a transaction still reaches them, and their connections stay open.
+/// </summary>
+internal sealed class NodeSet : IDisposable
+{
+    private const int LongestAnswer = 32 * 1024 * 1024;
+
+    private readonly RpcNode[] _nodes;
+    private readonly HttpClient _http;
+    private readonly Func<RpcNode, Task> _identify;
+    private readonly ulong _maxLag;
+    private int _turn = -1;
+
+    /// <summary>The nodes of the settings; <paramref name="identify"/> throws for one that is on another chain.</summary>
+    public NodeSet(ChainSettings settings, Func<RpcNode, Task> identify, TimeProvider time)
+    {
+        if (settings.Fault() is { } fault) throw new ArgumentException(fault.Detail, nameof(settings));
+
+        // Without a propagator there are no HTTP traces, which would record the address with its API key.
+        var handler = new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false, ActivityHeadersPropagator = null, MaxConnectionsPerServer = 32, PooledConnectionLifetime = TimeSpan.FromMinutes(5) };
+        _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = LongestAnswer };
+        _nodes = [.. settings.Nodes.Select((node, index) => new RpcNode(node.Name ?? $"node {index + 1}", node, settings, _http, time))];
+        (_identify, _maxLag, Quorum) = (identify, (ulong)settings.MaxLag, settings.Quorum ?? (_nodes.Length / 2) + 1);
+    }
+
+    public int Quorum { get; }
+
+    /// <summary>The answer that a quorum gives. Answers are the same where their <paramref name="identity"/> is.</summary>
+    public async Task<Outcome<T>> AgreeAsync<T>(Func<RpcNode, Task<T>> question, Func<T, object> identity, CancellationToken cancellationToken)
+        where T : notnull
+    {
+        var poll = await PollAsync(question, (heard, _) => heard.Agreed(identity) is not null, cancellationToken);
+        return poll.Agreed(identity) ?? poll.Failure(identity);
+    }
+
+    /// <summary>Answers in which honest nodes may differ, such as fees: at least a quorum of them, and of all nodes that aren't silent unless a quorum says the same.</summary>
+    public async Task<Outcome<Poll<T>>> GatherAsync<T>(Func<RpcNode, Task<T>> question, CancellationToken cancellationToken)
+        where T : notnull
+    {
+        var poll = await PollAsync(question, (heard, open) => heard.Agreed(value => value) is not null || (heard.HasQuorum && open.All(node => node.IsSilent)), cancellationToken);
+        return poll.HasQuorum ? poll : poll.Agreed(value => value)?.Refusal ?? poll.Failure(_ => 0);
+    }
+
+    /// <summary>The highest block that a quorum has. Its nodes must be close to each other, or one of them could take the others back to an old state.</summary>
+    public async Task<Outcome<ulong>> HeightAsync(Func<RpcNode, Task<ulong>> question, CancellationToken cancellationToken)
+    {
+        if (!(await GatherAsync(question, cancellationToken)).Is(out var poll, out var refusal)) return refusal;
+        var heights = poll.Values.OrderDescending().ToList();
+        foreach (var (highest, lowest) in heights.Zip(heights.Skip(Quorum - 1)))
+            if (highest - lowest <= _maxLag)
+                return lowest;
+        return new Refusal(RefusalCode.ChainDisputed, $"the nodes are more than {_maxLag} blocks apart (MaxLag): at {string.Join(", ", heights)}");
+    }
+
+    /// <summary>Asks one node after the other, for an answer that proves itself. Each call begins with another node.</summary>
+    public async Task<Outcome<T>> AnyAsync<T>(Func<RpcNode, Task<T>> question, CancellationToken cancellationToken)
+        where T : notnull
+    {
+        var (poll, first) = (new Poll<T>(quorum: 1), (int)((uint)Interlocked.Increment(ref _turn) % _nodes.Length));
+        foreach (var node in _nodes[first..].Concat(_nodes[..first]).OrderBy(node => node.IsSilent))
+        {
+            var answer = await Task.Run(() => AskAsync(node, question), cancellationToken).WaitAsync(cancellationToken);
+            if (answer.Refusal is null) return answer;
+            poll.Add(node, answer);
+        }
+
+        return poll.Failure(value => value);
+    }
+
+    /// <summary>Asks all nodes, and listens until <paramref name="isEnough"/> says so of what was heard and who is still to answer.</summary>
+    public async Task<Poll<T>> PollAsync<T>(Func<RpcNode, Task<T>> question, Func<Poll<T>, IEnumerable<RpcNode>, bool> isEnough, CancellationToken cancellationToken)
+        where T : notnull
+    {
+        // On the thread pool, because a slow node may outlive the grain that asked.
+        var open = _nodes.ToDictionary(node => Task.Run(() => AskAsync(node, question), cancellationToken));
+        var poll = new Poll<T>(Quorum);
+        do
+        {
+            var answered = await Task.WhenAny(open.Keys).WaitAsync(cancellationToken);
+            poll.Add(open[answered], await answered);
+            open.Remove(answered);
+        }
+        while (open.Count > 0 && !isEnough(poll, open.Values));
+        return poll;
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    private async Task<Outcome<T>> AskAsync<T>(RpcNode node, Func<RpcNode, Task<T>> question)
+        where T : notnull
+    {
+        try
+        {
+            if (!node.IsIdentified)
+            {
+                await _identify(node);
+                node.IsIdentified = true;
+            }
+
+            return await question(node);
+        }
+        catch (NodeException failure)
+        {
+            return new Refusal(failure.Code, failure.Message);
+        }
+        catch (ObjectDisposedException)
+        {
+            return new Refusal(RefusalCode.ChainUnavailable, "the client was closed");
+        }
+        catch (Exception failure) when (failure is FormatException or InvalidOperationException or KeyNotFoundException or OverflowException or ArgumentException)
+        {
+            // How JsonElement and the constructors of hashes and addresses refuse a value of another shape.
+            return new Refusal(RefusalCode.ChainUnavailable, "its answer is malformed");
+        }
+    }
+}

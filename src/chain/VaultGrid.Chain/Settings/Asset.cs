@@ -1,0 +1,28 @@
+namespace VaultGrid.Chain;
+
+/// <summary>A chain's coin, or a token on it.</summary>
+/// <param name="Symbol">What people call it, such as <c>USDC</c>.</param>
+/// <param name="Decimals">One of it is ten to this power of its smallest unit.</param>
+/// <param name="Contract">The token's contract; null for the coin.</param>
+public sealed record Asset(string Symbol, int Decimals, EthereumAddress? Contract = null)
+{
+    internal const int MostDecimals = 77;
+
+    /// <summary>Reads an amount such as <c>1.5</c> into smallest units. Nothing is rounded, and a comma is refused: it has two meanings.</summary>
+    public Outcome<UInt256> ParseAmount(string? text)
+    {
+        var parts = (text ?? "").Trim().Split('.');
+        if (parts.Length > 2 || parts[^1].Length == 0 || !parts.All(part => part.All(char.IsAsciiDigit)))
+            return new Refusal(RefusalCode.InputMalformed, "an amount is digits with at most one point, such as 1500 or 1.5");
+
+        var fraction = parts.Length == 2 ? parts[1].TrimEnd('0') : "";
+        if (fraction.Length > Decimals) return new Refusal(RefusalCode.InputMalformed, $"an amount of {Symbol} has at most {Decimals} digits behind the point");
+        var digits = (parts[0] + fraction.PadRight(Decimals, '0')).TrimStart('0').PadLeft(1, '0');
+        return UInt256.TryParse(digits, out var units) ? units : new Refusal(RefusalCode.InputMalformed, $"the amount is more {Symbol} than there can be");
+    }
+
+    /// <summary>An amount in smallest units as people write it, without the symbol: <c>1.5</c>.</summary>
+    public string Format(UInt256 units) => EtherAmount.Scale(units, Decimals);
+
+    internal string Show(UInt256 units) => $"{Format(units)} {Symbol}";
+}

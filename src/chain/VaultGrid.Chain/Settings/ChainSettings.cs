@@ -1,0 +1,125 @@
+namespace VaultGrid.Chain;
+
+/// <summary>A chain and the nodes that are asked about it. It binds from configuration, and must not change once a client has it.</summary>
+public sealed class ChainSettings
+{
+    private const int MostNodes = 16;
+
+    /// <summary>The id of an EVM chain (EIP-155). A node that reports another one isn't used.</summary>
+    public ulong? ChainId { get; set; }
+
+    /// <summary>The network, where the chain is Bitcoin. A node that reports another one isn't used.</summary>
+    public BitcoinNetwork? Network { get; set; }
+
+    /// <summary>True for Bitcoin, false for an EVM chain.</summary>
+    public bool IsBitcoin => Network is not null;
+
+    /// <summary>The nodes, 1 to 16.</summary>
+    public IList<NodeSettings> Nodes { get; set; } = [];
+
+    /// <summary>How many nodes must give the same answer. With 1 the quickest is believed.</summary>
+    /// <value>More than half of them.</value>
+    public int? Quorum { get; set; }
+
+    /// <summary>After how many blocks, its own included, a transaction is final.</summary>
+    /// <value>On EVM chains the <c>finalized</c> block decides; on Bitcoin 6.</value>
+    public int? Confirmations { get; set; }
+
+    /// <summary>The symbol of the chain's coin.</summary>
+    /// <value>That of a well-known chain, else ETH.</value>
+    public string? Coin { get; set; }
+
+    /// <summary>The tokens of an EVM chain by their symbols.</summary>
+    public IDictionary<string, TokenSettings> Tokens { get; set; } = new Dictionary<string, TokenSettings>(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>The highest price that nodes can talk the client into: gwei for a unit of gas, or satoshi for a virtual byte.</summary>
+    public decimal MaxFeeRate { get; set; } = 500;
+
+    /// <summary>How long a node may take for one answer.</summary>
+    public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(15);
+
+    /// <summary>How often a call is repeated when its node is busy or the connection breaks.</summary>
+    public int Retries { get; set; } = 2;
+
+    /// <summary>The time between two looks at a transaction that is waited for.</summary>
+    public TimeSpan PollInterval { get; set; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>By how many blocks the nodes of a quorum may be apart.</summary>
+    public int MaxLag { get; set; } = 16;
+
+    /// <summary>EVM: the most blocks in a page of logs.</summary>
+    public int LogRange { get; set; } = 2000;
+
+    /// <summary>EVM: the contract whose <c>getL1Fee(bytes)</c> tells what a rollup charges for a transaction's data.</summary>
+    /// <value>The OP Stack's, where the chain has it.</value>
+    public string? DataFeeOracle { get; set; }
+
+    /// <summary>Bitcoin: how many receiving addresses of an account are watched, and as many for change.</summary>
+    public int Addresses { get; set; } = 1000;
+
+    /// <summary>Bitcoin: a time before the first payment to any account. A node searches the blocks from then on when it first hears of an account.</summary>
+    /// <value>The chain's beginning.</value>
+    public DateTimeOffset? ScanFrom { get; set; }
+
+    /// <summary>Bitcoin: satoshi for a virtual byte where a node has no estimate yet.</summary>
+    /// <value>None on the main network; on others the least that the node takes.</value>
+    public decimal? FallbackFeeRate { get; set; }
+
+    internal Asset CoinAsset => IsBitcoin ? new(Coin ?? "BTC", 8) : new(Coin ?? EthereumChain.Known(ChainId ?? 0)?.Coin ?? "ETH", 18);
+
+    /// <summary>An EVM chain with these nodes and all defaults.</summary>
+    public static ChainSettings Evm(ulong chainId, params IEnumerable<Uri> nodes) => new() { ChainId = chainId, Nodes = [.. nodes.Select(url => new NodeSettings { Url = url })] };
+
+    /// <summary>The coin, then the tokens.</summary>
+    public IReadOnlyList<Asset> Assets() =>
+        [CoinAsset, .. Tokens.Select(token => new Asset(token.Key, token.Value.Decimals.GetValueOrDefault(), EthereumAddress.Parse(token.Value.Address).Value))];
+
+    /// <summary>The asset with a symbol, in any case; the coin for null. <c>chain.unknown</c> where there is none.</summary>
+    public Outcome<Asset> AssetOf(string? symbol) => Assets().FirstOrDefault(asset => symbol is null || asset.Symbol.Equals(symbol, StringComparison.OrdinalIgnoreCase)) is { } found
+        ? found
+        : new Refusal(RefusalCode.ChainUnknown, $"the chain's settings have no such asset, only {string.Join(", ", Assets().Select(asset => asset.Symbol))}");
+
+    /// <summary>The first thing that is wrong with these settings, or null.</summary>
+    public Refusal? Fault() => NodeFaults().Concat(NumberFaults()).Concat(ContractFaults()).FirstOrDefault() is { } fault ? new Refusal(RefusalCode.InputMalformed, fault) : null;
+
+    private IEnumerable<string> NodeFaults()
+    {
+        if (ChainId is null == Network is null) yield return "a chain has either a ChainId (EVM) or a Network (Bitcoin)";
+        if (Network is { } network && !Enum.IsDefined(network)) yield return "Network is Mainnet, Testnet or Regtest";
+        if (Nodes.Count is 0 or > MostNodes) yield return $"a chain has 1 to {MostNodes} Nodes";
+        foreach (var (index, node) in Nodes.Index())
+        {
+            if (node.Url is not { IsAbsoluteUri: true, Scheme: "http" or "https" }) yield return $"the Url of node {index + 1} must begin with http:// or https://";
+            if (Nodes.Take(index).Any(other => other.Url == node.Url)) yield return $"node {index + 1} has the Url of an earlier one, which would count twice";
+            if (node.RequestsPerSecond < 1) yield return $"RequestsPerSecond of node {index + 1} is at least 1";
+        }
+
+        if (Quorum < 1 || Quorum > Nodes.Count) yield return $"Quorum is 1 to {Nodes.Count}, the number of nodes";
+    }
+
+    private IEnumerable<string> NumberFaults()
+    {
+        if (ChainId is 0 or > EthereumChain.MaxNumber) yield return $"ChainId is 1 to {EthereumChain.MaxNumber}";
+        if (Confirmations < 1) yield return "Confirmations is at least 1";
+        if (MaxFeeRate is <= 0 or > 1_000_000) yield return "MaxFeeRate is above 0 and at most 1000000, in gwei or sat/vB";
+        if (FallbackFeeRate <= 0 || FallbackFeeRate > MaxFeeRate) yield return "FallbackFeeRate is above 0 and at most MaxFeeRate";
+        if (Timeout.TotalHours is <= 0 or > 1) yield return "Timeout is a time of at most an hour, such as 00:00:15";
+        if (PollInterval.TotalHours is <= 0 or > 1) yield return "PollInterval is a time of at most an hour, such as 00:00:02";
+        if (Retries is < 0 or > 5) yield return "Retries is 0 to 5";
+        if (MaxLag < 0) yield return "MaxLag is at least 0";
+        if (LogRange < 1) yield return "LogRange is at least 1";
+        if (Addresses is < 1 or > 100_000) yield return "Addresses is 1 to 100000";
+    }
+
+    private IEnumerable<string> ContractFaults()
+    {
+        if (DataFeeOracle is not null && EthereumAddress.Parse(DataFeeOracle).Refusal is { } oracle) yield return $"DataFeeOracle: {oracle.Detail}";
+        if (IsBitcoin && Tokens.Count > 0) yield return "Bitcoin has no Tokens";
+        foreach (var (symbol, token) in Tokens)
+        {
+            if (symbol.Equals(CoinAsset.Symbol, StringComparison.OrdinalIgnoreCase)) yield return $"the token {symbol} has the symbol of the chain's coin";
+            if (EthereumAddress.Parse(token.Address).Refusal is { } address) yield return $"the Address of {symbol}: {address.Detail}";
+            if (token.Decimals is not (>= 0 and <= Asset.MostDecimals)) yield return $"{symbol} needs its Decimals, 0 to {Asset.MostDecimals}";
+        }
+    }
+}
