@@ -311,14 +311,32 @@ public enum RefusalCode
 
     /// <summary>The request is approved, but a rule delays it.</summary>
     PolicyWaiting,
+
+    /// <summary>Too few of a chain's nodes answered, or a transaction isn't as far yet as was waited for.</summary>
     ChainUnavailable,
+
+    /// <summary>A chain's nodes gave different answers, and none has a quorum.</summary>
     ChainDisputed,
+
+    /// <summary>A node, a token, an account or a transaction doesn't fit the chain's settings.</summary>
     ChainMismatch,
+
+    /// <summary>A chain's nodes answered with an error of their own.</summary>
     ChainRefused,
+
+    /// <summary>The call fails when it is simulated; the message has the contract's reason.</summary>
     ChainReverted,
+
+    /// <summary>A header, a state proof or a coin from a node doesn't verify.</summary>
     ChainProof,
+
+    /// <summary>The account can't pay the amount and the fee.</summary>
     ChainFunds,
+
+    /// <summary>The fee would be above the approved ceiling or the chain's MaxFeeRate, or can't be estimated.</summary>
     ChainFee,
+
+    /// <summary>There is no such chain, asset, contract or block.</summary>
     ChainUnknown,
 
     /// <summary>The key registry lists no key for this identity.</summary>
