@@ -6,7 +6,7 @@ using NBitcoin;
 using NBitcoin.Crypto;
 using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.Model;
-using VaultGrid.NBitcoin.Tests;
+using VaultGrid.Testing;
 using Script = NBitcoin.Script;
 
 namespace VaultGrid.Cli.Tests.Subjects;
