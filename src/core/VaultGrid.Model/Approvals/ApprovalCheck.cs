@@ -7,6 +7,7 @@ namespace VaultGrid.Model;
 /// <remarks>
 /// Administrators are distinct by identity and by public key. The signature's bytes distinguish nobody: ECDSA signatures are malleable, and an
 /// administrator may sign twice. One approval that does not count refuses the whole set, so that the answer does not depend on an order.
+/// Passkeys are left out of the count, and refuse nothing, while the own keys that the policy wants beside them are missing.
 /// </remarks>
 public static class ApprovalCheck
 {
@@ -27,9 +28,10 @@ public static class ApprovalCheck
         StatementVerifier? signatures = null)
     {
         if (!Count(request, approvals, policy, certificates, verify, signatures).Is(out var counted, out var refusal)) return refusal;
+        var waiting = counted.Length < approvals.Count ? $", and passkeys count once {policy.Passkeys!.Beside} approved with their own keys" : "";
         return counted.Length >= policy.Quorum
             ? counted
-            : new Refusal(RefusalCode.ApprovalQuorum, $"the policy of '{policy.KeyId}' asks for {policy.Quorum} of {policy.Admins.Length} administrators; {counted.Length} approved");
+            : new Refusal(RefusalCode.ApprovalQuorum, $"the policy of '{policy.KeyId}' asks for {policy.Quorum} of {policy.Admins.Length} administrators; {counted.Length} approved{waiting}");
     }
 
     /// <summary>The same without the quorum: who approved, where a policy's rules say how many it takes. The parameters are as those of <see cref="Check"/>.</summary>
@@ -53,10 +55,11 @@ public static class ApprovalCheck
         var counted = ImmutableArray.CreateBuilder<PolicyAdmin>(approvals.Count);
         foreach (var approval in approvals)
         {
-            if (!One(approval, statement, policy, certificates, verify, signatures ?? Verifies, counted).Is(out var admin, out var refusal)) return refusal;
+            if (!One(request, approval, statement, policy, certificates, verify, signatures ?? Verifies, counted).Is(out var admin, out var refusal)) return refusal;
             counted.Add(admin);
         }
 
+        if (policy.Passkeys is { } passkeys && counted.Count(policy.Admins.Contains) < passkeys.Beside) counted.RemoveAll(admin => !policy.Admins.Contains(admin));
         counted.Sort((a, b) => string.CompareOrdinal(a.Identity, b.Identity));
         return counted.ToImmutable();
     }
@@ -64,6 +67,7 @@ public static class ApprovalCheck
     private static bool Verifies(CertificateKey key, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) => key.VerifiesStatement(statement, signature);
 
     private static Outcome<PolicyAdmin> One(
+        RequestDocument request,
         Approval approval,
         byte[] statement,
         KeyPolicy policy,
@@ -75,10 +79,12 @@ public static class ApprovalCheck
         if (!certificates.Parse(approval.Certificate.Span).Then(verify).Is(out var certificate, out var refusal)) return refusal;
 
         var admin = PolicyAdmin.Of(certificate);
-        if (!policy.Admins.Contains(admin))
+        var passkey = policy.Passkeys?.Find(admin);
+        if (passkey is null && !policy.Admins.Contains(admin))
             return new Refusal(RefusalCode.ApprovalStranger, $"{admin.Identity} with this key is not among the administrators of '{policy.KeyId}'");
         if (counted.Any(other => other.Identity == admin.Identity || other.Key == admin.Key))
             return new Refusal(RefusalCode.ApprovalDuplicate, $"{admin.Identity} approved twice; each administrator counts once");
+        if (passkey is not null) return policy.Passkeys!.Check(request, passkey, certificate.Key, approval.Signature.Span).Is(out _, out refusal) ? admin : refusal;
         if (!signatures(certificate.Key, statement, approval.Signature.Span))
             return new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {admin.Identity} is not over this request");
         return admin;

@@ -22,6 +22,9 @@ public sealed record KeyPolicy
     /// <summary>The version for policies with rules: members <c>rules</c>, <c>tokens</c>, <c>addresses</c> and <c>groups</c>, and those of version 2.</summary>
     public const uint VersionWithRules = 3;
 
+    /// <summary>The version for policies that take passkeys: members <c>passkeys</c>, <c>passkeysBeside</c> and <c>passkeyKind</c>, those of version 2, and those of version 3 where it has rules.</summary>
+    public const uint VersionWithPasskeys = 4;
+
     /// <summary>The most clients that a policy may list.</summary>
     public const int PermissionLimit = 64;
 
@@ -69,12 +72,16 @@ public sealed record KeyPolicy
     /// <summary>What the key may do with what it signs; null where algorithms, paths and the quorum are all that is asked.</summary>
     public PolicyRules? Rules { get; init; }
 
+    /// <summary>Which WebAuthn approvals count; null where none does.</summary>
+    public PasskeyRules? Passkeys { get; init; }
+
     private bool NeedsPermissions => Permissions.Length > 0 || Refresh is not null;
 
     /// <summary>Writes it down; the hash of these bytes names it.</summary>
     public byte[] ToUtf8()
     {
-        var writer = new CanonicalWriter(Rules is not null ? VersionWithRules : NeedsPermissions ? VersionWithPermissions : Version)
+        var version = Passkeys is not null ? VersionWithPasskeys : Rules is not null ? VersionWithRules : NeedsPermissions ? VersionWithPermissions : Version;
+        var writer = new CanonicalWriter(version)
             .Add("keyId", KeyId)
             .Add("number", Number)
             .Add("predecessor", Predecessor)
@@ -82,9 +89,10 @@ public sealed record KeyPolicy
             .AddAll("admins", Admins)
             .AddAll("algorithms", Algorithms.Select(algorithm => algorithm.Name()))
             .AddAll("paths", Paths);
-        if (NeedsPermissions || Rules is not null) writer.AddAll("permissions", Permissions).Add("refresh", (object)RefreshText);
+        if (version >= VersionWithPermissions) writer.AddAll("permissions", Permissions).Add("refresh", (object)RefreshText);
         if (Rules is { } rules) writer.AddAll("rules", rules.Rules).AddAll("tokens", rules.Tokens).AddAll("addresses", rules.Addresses).AddAll("groups", rules.Groups);
         if (Rules is { Descriptors: { IsEmpty: false } descriptors }) writer.AddAll("descriptors", descriptors);
+        Passkeys?.AddTo(writer);
         return writer.ToUtf8();
     }
 
@@ -98,7 +106,7 @@ public sealed record KeyPolicy
     {
         if (!CanonicalObject.Parse(utf8, RefusalCode.PolicyMalformed, What).Is(out var document, out var refusal)) return refusal;
 
-        var reader = new DocumentReader(document, RefusalCode.PolicyMalformed, What, Version, VersionWithRules);
+        var reader = new DocumentReader(document, RefusalCode.PolicyMalformed, What, Version, VersionWithPasskeys);
         var policy = new KeyPolicy
         {
             KeyId = reader.Parsed<KeyId>("keyId", KeyId.TryParse),
@@ -110,7 +118,8 @@ public sealed record KeyPolicy
             Paths = reader.All<PathPattern>("paths", TryParsePath, PathLimit),
             Permissions = reader.Version >= VersionWithPermissions ? reader.All<KeyGrant>("permissions", KeyGrant.TryParse, PermissionLimit) : [],
             Refresh = reader.Version >= VersionWithPermissions && reader.Text("refresh") != DocumentReader.None ? TimeSpan.FromSeconds(Math.Min(reader.Number("refresh"), 1UL << 40)) : null,
-            Rules = reader.Version == VersionWithRules ? PolicyRules.Take(reader) : null,
+            Rules = reader.Version == VersionWithRules || (reader.Version == VersionWithPasskeys && reader.Has("rules")) ? PolicyRules.Take(reader) : null,
+            Passkeys = reader.Version == VersionWithPasskeys ? PasskeyRules.Take(reader) : null,
         };
         if (reader.Version == VersionWithPermissions && !policy.NeedsPermissions) reader.Fail("a policy without permissions and refresh is written in version 1");
         if (policy.Fault() is { } fault) reader.Fail(fault);
@@ -186,7 +195,7 @@ public sealed record KeyPolicy
         }
 
         if (Refresh is { } refresh && (refresh < ShortestRefresh || refresh > LongestRefresh)) return "shares are refreshed every minute at most, and every ten years at least";
-        if (Rules?.Misfit(this) is { } misfit) return misfit;
+        if ((Rules?.Misfit(this) ?? Passkeys?.Misfit(this)) is { } misfit) return misfit;
         if (KeyId == KeyId.Provisioning && NeedsPermissions) return "the provisioning policy permits clients nothing";
         if (KeyId == KeyId.Provisioning && (Algorithms.Length > 0 || Paths.Length > 0)) return "the provisioning policy signs nothing: no algorithms, no paths";
         return null;

@@ -31,14 +31,21 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
 
         var admin = PolicyAdmin.Of(certificate);
         if (gathered.Admins.Contains(admin)) return gathered;
+        var passkeys = policy?.Passkeys;
+        var before = gathered.Admins.Select(other => other.Identity).ToList().IndexOf(admin.Identity);
+
+        // What a passkey approved gives way to its holder's next approval: the passkey may be revoked, or the request may lack an own key.
+        if (before >= 0 && passkeys?.Find(gathered.Admins[before]) is not null) gathered = new Gathered(gathered.Approvals.RemoveAt(before), gathered.Admins.RemoveAt(before));
         if (gathered.Admins.Any(other => other.Identity == admin.Identity || other.Key == admin.Key))
             return new Refusal(RefusalCode.ApprovalDuplicate, $"{admin.Identity} approved already, or another administrator did with the same key");
-        if (policy is not null && !policy.Admins.Contains(admin))
+        var passkey = passkeys?.Find(admin);
+        if (passkey is null && policy is not null && !policy.Admins.Contains(admin))
             return new Refusal(RefusalCode.ApprovalStranger, $"{admin.Identity} with this key is not among the administrators of '{policy.KeyId}'");
         if (trusted is not null && Verify(certificate, trusted).Refusal is { } untrusted) return untrusted;
         if (gathered.Admins.Length >= Approval.Limit)
             return new Refusal(RefusalCode.ApprovalMalformed, $"a request gathers at most {Approval.Limit} approvals");
-        if (!certificate.Key.VerifiesStatement(ApprovalStatement.For(request.Hash), approval.Signature.Span))
+        if (passkey is not null && passkeys!.Check(request, passkey, certificate.Key, approval.Signature.Span).Refusal is { } unfit) return unfit;
+        if (passkey is null && !certificate.Key.VerifiesStatement(ApprovalStatement.For(request.Hash), approval.Signature.Span))
             return new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {admin.Identity} is not over this request");
         return new Gathered(gathered.Approvals.Add(approval), gathered.Admins.Add(admin));
     }

@@ -45,7 +45,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         if (Closed(report) is { } closed) return closed;
 
         if (!(await GatherAsync([approval], cancellationToken)).Is(out var gathered, out var refusal)) return refusal;
-        if (gathered.Approvals.Length > _record.Approvals.Length) await PersistAsync(report = With(report, gathered), gathered.Approvals);
+        if (gathered.Approvals != _record.Approvals) await PersistAsync(report = With(report, gathered), gathered.Approvals);
         return report;
     }
 
@@ -65,7 +65,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         if (tried is { Outcome.Refusal: null }) return Report!;
 
         if (!(await GatherAsync(command.Approvals, cancellationToken)).Is(out var gathered, out refusal)) return refusal;
-        if (Report is null || gathered.Approvals.Length > _record.Approvals.Length) await PersistAsync(report = With(report, gathered), gathered.Approvals);
+        if (Report is null || gathered.Approvals != _record.Approvals) await PersistAsync(report = With(report, gathered), gathered.Approvals);
 
         // What an enclave said of the same approvals holds; of fewer it would say something else.
         return await CarryOutAsync(report, gathered.Approvals.Length == command.Approvals.Length ? tried : null, cancellationToken);
