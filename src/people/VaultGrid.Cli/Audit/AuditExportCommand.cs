@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
+using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Audit;
 
@@ -19,7 +20,7 @@ internal sealed class AuditExportCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var path = OutputFiles.Check(run.Get(_out));
-        var source = await AuditSource.AskAsync(run, run.Get(_cluster));
+        var source = await AuditSource.AskAsync(run.Grid, run.Get(_cluster), run.Cancellation).OrEnd();
         var entries = await AuditFile.WriteAsync(path, source, run.Cancellation);
         return new Report(new JsonObject { ["file"] = path, ["entries"] = entries, ["root"] = source.Log.Root.ToString() })
             .Line($"{entries} entries in {path}")

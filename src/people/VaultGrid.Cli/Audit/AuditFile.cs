@@ -31,7 +31,7 @@ internal static class AuditFile
 
             await foreach (var entry in source.Entries)
             {
-                await LineAsync(file, "entry", JsonSerializer.SerializeToNode(entry, VaultGridJson.Answers.AuditEntryStatus)!);
+                await LineAsync(file, "entry", JsonSerializer.SerializeToNode(entry.OrEnd(), VaultGridJson.Answers.AuditEntryStatus)!);
                 entries++;
             }
         }
@@ -43,7 +43,7 @@ internal static class AuditFile
     /// <summary>Opens an export; its entries are read as they are asked for, so that it may have any length.</summary>
     public static AuditSource Read(string path)
     {
-        var ends = new List<AuditSource.SignedEnd>();
+        var ends = new List<SignedAuditEnd>();
         AuditLogStatus? log = null;
         foreach (var (kind, node) in Lines(path))
         {
@@ -56,7 +56,7 @@ internal static class AuditFile
         return new AuditSource(log ?? throw Damaged(path, "its first line is no log"), ends, EntriesAsync(path));
     }
 
-    private static async IAsyncEnumerable<AuditEntryStatus> EntriesAsync(string path)
+    private static async IAsyncEnumerable<Outcome<AuditEntryStatus>> EntriesAsync(string path)
     {
         var begun = false;
         foreach (var (kind, node) in Lines(path))
@@ -105,11 +105,11 @@ internal static class AuditFile
         }
     }
 
-    private static AuditSource.SignedEnd End(JsonNode node, string path)
+    private static SignedAuditEnd End(JsonNode node, string path)
     {
         if (node is JsonObject end && Hash256.TryParse(Text(end, "chain"), out var chain) && Hex.TryDecode(Text(end, "statement"), out var statement)
             && Hex.TryDecode(Text(end, "signature"), out var signature) && Hex.TryDecode(Text(end, "nonce"), out var nonce))
-            return new AuditSource.SignedEnd(chain, statement, signature, nonce);
+            return new SignedAuditEnd(chain, statement, signature, nonce);
         throw Damaged(path, "an end is none");
     }
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
-using VaultGrid.Model.Certificates;
+using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Audit;
 
@@ -31,47 +31,28 @@ internal sealed class AuditVerifyCommand : LeafCommand
         var bundle = run.Get(_authorities) ?? Grids.GridSettings.Of(run).Authorities
             ?? throw CommandEndedException.Usage("the CA bundle is not given", "give it by --authorities or --grid-authorities");
         var trusted = CertificateFile.ReadTrusted(bundle, run.Now);
-        var source = export is not null ? AuditFile.Read(export) : await AuditSource.AskAsync(run, cluster!.Value);
-        return await VerifyAsync(source, trusted);
+        var source = export is not null ? AuditFile.Read(export) : await AuditSource.AskAsync(run.Grid, cluster!.Value, run.Cancellation).OrEnd();
+        return Told(await source.VerifyAsync(trusted).OrEnd());
     }
 
-    private static async Task<Report> VerifyAsync(AuditSource source, TrustedAuthorities trusted)
+    private static Report Told(AuditVerdict verdict)
     {
-        var verifier = new AuditLogVerifier();
-        foreach (var chain in source.Log.Chains)
-        {
-            // As of its issue: what a node signed while its certificate counted stays signed.
-            var certificate = RoleCertificate.Parse(chain.Certificate.Span).OrEnd($"node {chain.Node}");
-            _ = ChainVerifier.VerifyAsOf(certificate, CertificateRole.Device, trusted, certificate.NotBefore).OrEnd($"node {chain.Node}");
-            _ = verifier.Add(certificate).OrEnd();
-        }
-
-        foreach (var end in source.Ends) _ = verifier.Expect(end.Chain, end.Statement.Span, end.Signature.Span, end.Nonce.Span).OrEnd();
-        await foreach (var entry in source.Entries)
-            _ = verifier.Take(entry.Position, entry.Chain, entry.ToEntry().ToBytes(), (entry.Signature ?? default).Span).OrEnd();
-        _ = verifier.End(source.Log.Size, source.Log.Root).OrEnd();
-        return Told(source, verifier);
-    }
-
-    private static Report Told(AuditSource source, AuditLogVerifier verifier)
-    {
-        var found = source.Log.Chains.Where(chain => chain.Finding is not null).Select(chain => $"node {chain.Node}: {chain.Finding}").ToList();
-        var open = source.Log.Chains.Where(chain => source.Ends.All(end => end.Chain != chain.Chain)).Select(chain => chain.Node.ToString()).ToList();
+        var (found, open) = (verdict.Findings, verdict.Unconfirmed);
         var report = new Report(new JsonObject
         {
             ["valid"] = found.Count == 0,
-            ["entries"] = verifier.Size,
-            ["root"] = verifier.Root.ToString(),
-            ["checkpoints"] = verifier.Checkpoints,
-            ["unconfirmed"] = new JsonArray([.. open.Select(node => (JsonNode)node)]),
+            ["entries"] = verdict.Entries,
+            ["root"] = verdict.Root.ToString(),
+            ["checkpoints"] = verdict.Checkpoints,
+            ["unconfirmed"] = new JsonArray([.. open.Select(node => (JsonNode)node.ToString())]),
             ["findings"] = new JsonArray([.. found.Select(finding => (JsonNode)finding)]),
         })
         {
             Exit = found.Count == 0 ? ExitCode.Done : ExitCode.Refused,
         };
-        report.Line(found.Count == 0 ? $"{verifier.Size} entries verified" : $"{verifier.Size} entries verified, but the grid could not follow every enclave:")
-            .Field("root", verifier.Root)
-            .Field("checkpoints that enclaves noted", verifier.Checkpoints);
+        report.Line(found.Count == 0 ? $"{verdict.Entries} entries verified" : $"{verdict.Entries} entries verified, but the grid could not follow every enclave:")
+            .Field("root", verdict.Root)
+            .Field("checkpoints that enclaves noted", verdict.Checkpoints);
         foreach (var finding in found) report.Line(finding);
         if (open.Count > 0) report.Line($"ends that no enclave confirmed now: {string.Join(", ", open)}");
         return report;

@@ -60,12 +60,14 @@ internal sealed class HsmPolicyCommand : LeafCommand
     private KeyPolicy Next(Invocation run, KeyPolicy before, KeyKind kind)
     {
         ImmutableArray<KeyGrant> permissions = run.Get(_nobody) ? [] : run.Get(_clients) is { Length: > 0 } clients ? PermitOption.Read(clients, kind) : before.Permissions;
+        var admins = run.Get(_keyAdmins) is { Length: > 0 } files ? PolicyInputs.ReadAdmins(files) : before.Admins;
         return before with
         {
             Number = before.Number + 1,
             Predecessor = before.Hash(),
             Quorum = run.Get(_quorum) ?? before.Quorum,
-            Admins = run.Get(_keyAdmins) is { Length: > 0 } admins ? PolicyInputs.ReadAdmins(admins) : before.Admins,
+            Admins = admins,
+            Passkeys = PolicyInputs.KeptPasskeys(before, admins),
             Algorithms = SharedAlgorithms.Read(run.Get(_algorithms), kind) ?? before.Algorithms,
             Paths = run.Get(_paths) is { Length: > 0 } paths ? PolicyInputs.ReadPaths(paths) : before.Paths,
             Permissions = permissions,

@@ -31,14 +31,16 @@ internal sealed class ChangePolicyCommand : LeafCommand
     {
         if (run.Get(_noRules) && run.Get(_rules) is not null) throw CommandEndedException.Usage("give --rules or --no-rules, not both");
         var (cluster, keyId) = (run.Get(_cluster), run.Get(_key));
-        var (key, inForce, clusters) = await _inForce.ReadAsync(run, cluster, keyId);
+        var key = await _inForce.ReadAsync(run, cluster, keyId);
+        var (inForce, admins) = (key.Policy, PolicyInputs.ReadAdmins(run.Get(_keyAdmins)));
         var next = PolicyInputs.Checked(new KeyPolicy
         {
             KeyId = keyId,
             Number = inForce.Number + 1,
             Predecessor = inForce.Hash(),
             Quorum = run.Get(_quorum),
-            Admins = PolicyInputs.ReadAdmins(run.Get(_keyAdmins)),
+            Admins = admins,
+            Passkeys = PolicyInputs.KeptPasskeys(inForce, admins),
             Algorithms = PolicyInputs.ReadAlgorithms(run.Get(_algorithms)),
             Paths = PolicyInputs.ReadPaths(run.Get(_paths)),
             Permissions = run.Get(_clients) is { Length: > 0 } clients ? PermitOption.Read(clients, KeyKind.Bip32) : run.Get(_noRules) ? [] : inForce.Permissions,
@@ -46,21 +48,7 @@ internal sealed class ChangePolicyCommand : LeafCommand
         });
         _ = next.CheckFollows(inForce).OrEnd();
         NoteLost(run, inForce, next);
-        var terms = await _request.ReadAsync(run);
-        var request = new ChangePolicyRequest
-        {
-            Id = terms.Id,
-            Cluster = clusters?.All[0] ?? cluster,
-            Clusters = clusters,
-            Policy = inForce.Hash(),
-            Revocations = terms.Revocations,
-            Expires = terms.Expires,
-            Purpose = terms.Purpose,
-            Key = key,
-            NextPolicy = next.Hash(),
-            Replaces = inForce.Hash(),
-        };
-        return _request.Write(run, request, next.ToUtf8());
+        return await _request.WriteChangeAsync(run, cluster, key, next);
     }
 
     // A policy is replaced as a whole: who only wanted to add an account would lock all others.

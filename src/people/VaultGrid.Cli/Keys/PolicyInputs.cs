@@ -59,6 +59,10 @@ internal static class PolicyInputs
             : throw CommandEndedException.Usage($"'{text}' is not a path pattern, such as m/44'/60'/*'/0/*")),
     ];
 
+    /// <summary>The passkeys of those who stay with the same key: a number with another key may be another person.</summary>
+    public static PasskeyRules? KeptPasskeys(KeyPolicy before, ImmutableArray<PolicyAdmin> admins) =>
+        before.Passkeys?.For(before.Passkeys.Keys.Where(passkey => before.Admins.Intersect(admins).Any(admin => admin.Identity == passkey.Holder.Identity)));
+
     /// <summary>The policy as everyone else will read it.</summary>
     public static KeyPolicy Checked(KeyPolicy policy) => KeyPolicy.Parse(policy.ToUtf8()).OrEnd();
 }

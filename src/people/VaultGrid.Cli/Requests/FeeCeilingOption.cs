@@ -23,10 +23,6 @@ internal static class FeeCeilingOption
             : throw CommandEndedException.Usage($"'{text}' is no amount in {CoinOf(algorithm)}, such as 0.01");
     }
 
-    /// <summary>For who approves it.</summary>
-    public static string Text(UInt256 ceiling, SigningAlgorithm algorithm) =>
-        $"{EtherAmount.Scale(ceiling, DecimalsOf(algorithm))} {CoinOf(algorithm)}: up to that fee it may be sped up or cancelled without new approvals";
-
     private static int DecimalsOf(SigningAlgorithm algorithm) => algorithm == SigningAlgorithm.BitcoinTransaction ? BitcoinDecimals : EtherDecimals;
 
     private static string CoinOf(SigningAlgorithm algorithm) => algorithm == SigningAlgorithm.BitcoinTransaction ? "BTC" : "ETH";

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using VaultGrid.Cli.Files;
+using VaultGrid.Client;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Cli.Requests;
 
@@ -25,7 +25,8 @@ internal sealed class NamesInput
         var policy = PolicyFile.Read(path);
         if (policy.Hash() != request.Request.Policy) throw CommandEndedException.Refused(new Refusal(RefusalCode.PolicySuperseded, $"{path} is not the policy that the request is for ({request.Request.Policy})"));
         var approved = policy.Rules?.Descriptors ?? [];
-        return new KnownNames((policy.Rules?.Book ?? TokenBook.BuiltIn).With(files.Select(file => Descriptor(file, approved))), policy.Rules?.Addresses ?? [], [.. (policy.Rules?.Tokens ?? []).Select(token => token.Chain).Distinct()]);
+        var names = KnownNames.Of(policy);
+        return names with { Book = names.Book.With(files.Select(file => Descriptor(file, approved))) };
     }
 
     private static ContractDescriptor Descriptor(string file, IReadOnlyCollection<Hash256> approved)
@@ -36,21 +37,4 @@ internal sealed class NamesInput
             ? ContractDescriptor.Parse(bytes).OrEnd(file)
             : throw CommandEndedException.Refused(new Refusal(RefusalCode.PolicyRules, $"the policy doesn't approve {file}: its rules need a line 'descriptor {hash}'"));
     }
-}
-
-/// <summary>Names for what a signature does.</summary>
-/// <param name="Book">Tokens and functions.</param>
-/// <param name="Addresses">The lists of the key's policy.</param>
-/// <param name="Chains">The chains that the policy names tokens of.</param>
-internal sealed record KnownNames(TokenBook Book, IReadOnlyCollection<Model.Rules.NamedAddress> Addresses, IReadOnlyCollection<string> Chains)
-{
-    public static readonly KnownNames Usual = new(TokenBook.BuiltIn, [], []);
-
-    /// <summary>Reads what is signed, and looks whether somebody is taken for a known one.</summary>
-    public Outcome<SigningReading> Read(SignRequest request, byte[]? document) => SigningReader.Read(request.Subject, request.Path, document, Book)
-        .Then<SigningReading>(reading => reading with { Warnings = [.. Lookalikes.Of(reading, Addresses), .. Elsewhere(reading), .. reading.Warnings] });
-
-    private IEnumerable<string> Elsewhere(SigningReading reading) => Chains.Count > 0 && reading.Chain.Length > 0 && !Chains.Contains(reading.Chain)
-        ? [$"it is for {reading.Chain}, and the key's policy names tokens of {string.Join(", ", Chains)} alone: check which network this is"]
-        : [];
 }

@@ -12,7 +12,7 @@ internal static class RequestCommands
     public static Command Group() => new GroupCommand(
         "request",
         "Requests for approval: write, look at, file, carry out",
-        New(), new RequestShowCommand(), new RequestSubmitCommand(), new RequestExecuteCommand(), new RequestStatusCommand(), new RequestListCommand());
+        New(), new RequestShowCommand(), new RequestSubmitCommand(), new RequestExecuteCommand(), new RequestStatusCommand(), new RequestFetchCommand(), new RequestListCommand());
 
     private static GroupCommand New() => new(
         "new",

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Security.Cryptography;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Keys;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Rules;
 
@@ -55,6 +56,26 @@ internal sealed class RequestOptions
         if (document is not null) json["documentFile"] = documentPath;
         var report = new Report(json).Line(document is null ? $"wrote {path}" : $"wrote {path} and {documentPath}").AddAll(RequestText.Lines(file, run.Now));
         return report;
+    }
+
+    /// <summary>Writes the request that gives a key its next policy.</summary>
+    public async Task<Report> WriteChangeAsync(Invocation run, ClusterId cluster, KeyTerms key, KeyPolicy next)
+    {
+        var terms = await ReadAsync(run);
+        var request = new ChangePolicyRequest
+        {
+            Id = terms.Id,
+            Cluster = key.Clusters?.All[0] ?? cluster,
+            Clusters = key.Clusters,
+            Policy = key.Policy.Hash(),
+            Revocations = terms.Revocations,
+            Expires = terms.Expires,
+            Purpose = terms.Purpose,
+            Key = key.Key,
+            NextPolicy = next.Hash(),
+            Replaces = key.Policy.Hash(),
+        };
+        return Write(run, request, next.ToUtf8());
     }
 
     private async Task<ulong> RevocationsAsync(Invocation run)

@@ -40,13 +40,4 @@ internal sealed class RightsChange
         };
         return Request.Write(run, request, next.ToUtf8());
     }
-
-    /// <summary>A document as approvers see it.</summary>
-    public static void Show(GridRights rights, Action<string, object?> add)
-    {
-        add("document", $"number {rights.Number}: what it doesn't grant is denied");
-        foreach (var line in rights.Lines) add("rights", line);
-        var named = rights.Lines.OfType<RightsLine.Grant>().Select(grant => grant.Scope).OfType<RightsScope.OfCustomer>().Select(scope => scope.Customer);
-        foreach (var customer in named.Except(rights.Assignments.Select(assigned => assigned.Customer))) add("warning", $"no cluster is assigned to {customer}: rights on this customer give nothing");
-    }
 }

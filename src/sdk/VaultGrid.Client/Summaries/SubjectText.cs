@@ -4,13 +4,17 @@ using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 
-namespace VaultGrid.Cli.Requests;
+namespace VaultGrid.Client;
 
 /// <summary>What a signature would do, for the person who is asked to approve it: effects in plain words, what deserves a second look, and the bytes that are signed.</summary>
-internal static class SubjectText
+public static class SubjectText
 {
+    /// <summary>Adds <c>effects</c>, <c>warnings</c> and what is signed to a JSON object.</summary>
     public static void AddTo(JsonObject json, SignRequest request, byte[]? document, KnownNames names)
     {
+        ArgumentNullException.ThrowIfNull(json);
+        ArgumentNullException.ThrowIfNull(request);
+        ArgumentNullException.ThrowIfNull(names);
         if (!names.Read(request, document).Is(out var reading, out var refusal))
         {
             json["effects"] = new JsonArray();
@@ -27,7 +31,7 @@ internal static class SubjectText
     }
 
     /// <summary>Labels and values: what happens first, then on which terms, warnings last.</summary>
-    public static IEnumerable<(string Label, string Value)> Lines(SignRequest request, byte[]? document, KnownNames names)
+    internal static IEnumerable<(string Label, string Value)> Lines(SignRequest request, byte[]? document, KnownNames names)
     {
         if (!names.Read(request, document).Is(out var reading, out var refusal)) return [(SummaryLine.WarningLabel, Unreadable(refusal))];
         return
@@ -41,7 +45,7 @@ internal static class SubjectText
     private static IEnumerable<(string Label, string Value)> Terms(SignRequest request, byte[]? document, SigningReading reading)
     {
         if (Transaction(request, document) is { } transaction) return TransactionSummary.Terms(transaction).Select(line => (line.Label, line.Value));
-        var terms = request.Algorithm == SigningAlgorithm.EthereumTypedData ? TypedDataTerms(TypedData.Parse(document!).OrEnd()) : BitcoinTerms(reading);
+        var terms = request.Algorithm == SigningAlgorithm.EthereumTypedData ? TypedDataTerms(TypedData.Parse(document!).Value) : BitcoinTerms(reading);
         return [.. terms, .. reading.Parts.Select(part => ("signs", $"{part.Digest} with {part.Path}"))];
     }
 

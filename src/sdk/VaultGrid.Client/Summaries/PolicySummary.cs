@@ -1,0 +1,45 @@
+using System.Globalization;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Client;
+
+/// <summary>A policy for people.</summary>
+public static class PolicySummary
+{
+    /// <summary>All that it says, warnings last.</summary>
+    public static IReadOnlyList<SummaryLine> Of(KeyPolicy policy)
+    {
+        ArgumentNullException.ThrowIfNull(policy);
+        var lines = new List<SummaryLine>
+        {
+            new("policy of", $"{policy.KeyId}, number {policy.Number.ToString(CultureInfo.InvariantCulture)}"),
+            new("policy hash", policy.Hash().ToString()),
+            new("approvals", $"{policy.Quorum} of {policy.Admins.Length}"),
+        };
+        lines.AddRange(policy.Admins.Select(admin => new SummaryLine("admin", admin.ToString())));
+        if (policy.KeyId == KeyId.Provisioning) return lines;
+        lines.Add(new SummaryLine("may sign", policy.Algorithms.IsEmpty ? "nothing" : string.Join(", ", policy.Algorithms.Select(algorithm => algorithm.Name()))));
+        lines.Add(new SummaryLine("at paths", policy.Paths.IsEmpty ? "none" : string.Join(", ", policy.Paths)));
+        lines.AddRange(policy.Permissions.Select(permission => new SummaryLine("without approvals", permission.ToString())));
+        if (policy.Refresh is { } refresh) lines.Add(new SummaryLine("refreshed every", refresh.ToString("c", CultureInfo.InvariantCulture)));
+        if (policy.Rules is { } rules)
+        {
+            lines.AddRange(rules.Rules.Select(rule => new SummaryLine("rule", rule.ToString())));
+            lines.AddRange(rules.Tokens.Select(token => new SummaryLine("token", token.ToString())));
+            lines.AddRange(rules.Addresses.GroupBy(named => named.List).Select(list => new SummaryLine($"list {list.Key}", string.Join(", ", list.Select(named => named.Address)))));
+            lines.AddRange(rules.Groups.Select(group => new SummaryLine("group", group.ToString())));
+            lines.AddRange(rules.Descriptors.Select(descriptor => new SummaryLine("descriptor", descriptor.ToString())));
+        }
+
+        if (policy.Passkeys is { } passkeys)
+        {
+            lines.AddRange(passkeys.Keys.Select(passkey => new SummaryLine("passkey", passkey.ToString())));
+            lines.Add(new SummaryLine("passkeys count", $"for signatures, once {passkeys.Beside} approved with their own keys{(passkeys.IsDeviceBound ? "; device-bound ones alone" : "")}"));
+            if (passkeys.Beside == 0) lines.Add(new SummaryLine("warning", "passkeys alone can approve: whoever serves the console can have them sign something else than it shows"));
+        }
+
+        if (policy.Algorithms.Contains(SigningAlgorithm.EcdsaSecp256k1))
+            lines.Add(new SummaryLine("warning", "raw digests are allowed: nobody can see what such a signature does"));
+        return lines;
+    }
+}
