@@ -53,6 +53,9 @@ public sealed record LocalGridOptions
     /// <value>None.</value>
     public int? MetricsPort { get; init; }
 
+    /// <summary>The port on localhost at which a browser without a certificate reaches the web console; 0 has one chosen, null opens none.</summary>
+    public int? ConsolePort { get; init; }
+
     /// <summary>A collector of traces and metrics (OTLP over HTTP), to which every call is traced; null for none.</summary>
     /// <value>None.</value>
     public Uri? Collector { get; init; }

@@ -22,6 +22,7 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
         (_options, _time, _directory) = (options, time, directory);
         if (directory.Left is { } left) Contradiction.Check(options, left);
         var port = ChoosePort();
+        if (options.ConsolePort is { } asked) _options = options with { ConsolePort = ConsoleAccess.ChoosePort(asked, IsLeft ? LeftGrid.ConsolePortIn(Directory) : null, port) };
         var ceremony = Path.Combine(Directory, "ceremony");
         Ceremony = IsLeft ? LocalCeremony.Reopen(ceremony, time) : LocalCeremony.Hold(ceremony, options, time);
         Nodes =
@@ -32,6 +33,7 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
                select new LocalNode(id, Path.Combine(Directory, $"node-{cluster}-{node}"), Path.Combine(directory.Sockets, $"{cluster}-{node}.sock"), options.Adapter) { Between = options.Between },
         ];
         Address = new Uri($"https://127.0.0.1:{port}");
+        if (_options.ConsolePort is { } console) ConsoleAddress = ConsoleAccess.Open(Ceremony, console);
         (_silos, Relay) = MakeProcesses(port);
     }
 
@@ -43,6 +45,9 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
 
     /// <summary>The relay's address.</summary>
     public Uri Address { get; }
+
+    /// <summary>The address of the web console with its token, where <see cref="LocalGridOptions.ConsolePort"/> asks for one.</summary>
+    public Uri? ConsoleAddress { get; }
 
     /// <summary>CAs, administrators and files.</summary>
     public LocalCeremony Ceremony { get; }

@@ -18,6 +18,9 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
     /// <summary>What comes before each answer: a refusal, an exception, a wait, or null for none.</summary>
     public Func<GridCall, CancellationToken, Task<Refusal?>> Before { get; set; } = (_, _) => Task.FromResult<Refusal?>(null);
 
+    /// <summary>Answers that are given in place of filled ones of their type.</summary>
+    public IReadOnlyList<object> Prepared { get; set; } = [];
+
     public IVaultGrid For(Caller caller) => new Seen(this, caller);
 
     private async Task<Outcome<T>> ReplyAsync<T>(Caller caller, object?[] arguments, CancellationToken cancellationToken, [CallerMemberName] string method = "")
@@ -27,6 +30,7 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         var isRefresh = caller.Identity.Role == CertificateRole.Relay && method == nameof(IVaultGrid.GetAuthoritiesAsync);
         if (!isRefresh) Calls.Enqueue(call);
         if (await Before(call, cancellationToken) is { } refusal) return refusal;
+        if (Prepared.FirstOrDefault(answer => answer is T) is T prepared) return prepared;
         return typeof(T) == typeof(AuthorityFile) ? (T)(object)new AuthorityFile(Authorities) : Sparse ? Filled.Sparse<T>() : Filled.Of<T>();
     }
 

@@ -4,17 +4,18 @@ using Microsoft.AspNetCore.Connections.Features;
 namespace VaultGrid.Relay;
 
 /// <summary>Lets nobody through to the resources who hasn't been verified, counted and given a time limit.</summary>
-internal sealed class CallerMiddleware(RequestDelegate next, CallerCheck check, CallerLimits limits, RelayLimits bounds, TimeProvider time)
+internal sealed class CallerMiddleware(RequestDelegate next, CallerCheck check, LocalConsoleDoor local, CallerLimits limits, RelayLimits bounds, TimeProvider time)
 {
     public async Task InvokeAsync(HttpContext http)
     {
-        if (IsOpen(http.Request.Path))
+        if (IsOpen(http.Request.Path) || Has<OpenToAll>(http))
         {
             await next(http);
             return;
         }
 
-        if (!check.Check(http.Connection.ClientCertificate, Forwarded.Of(http.Request.Headers), Has<OpenToRelays>(http), Overdue(http)).Is(out var caller, out var refusal))
+        var who = local.Serves(http) ? local.Check(http.Request) : check.Check(http.Connection.ClientCertificate, Forwarded.Of(http.Request.Headers), Has<OpenToRelays>(http), Overdue(http));
+        if (!who.Is(out var caller, out var refusal))
         {
             // A renewed certificate comes with a new connection, and this one would be refused for ever.
             http.Features.Get<IConnectionLifetimeNotificationFeature>()?.RequestClose();
@@ -70,6 +71,9 @@ internal sealed class CallerMiddleware(RequestDelegate next, CallerCheck check, 
         }
     }
 }
+
+/// <summary>Marks what holds nothing of a grid and needs no caller: a page has to load before it can say why its user is refused.</summary>
+internal sealed class OpenToAll;
 
 /// <summary>Marks what a relay may ask for itself: public data that it needs to do its work.</summary>
 internal sealed class OpenToRelays

@@ -58,7 +58,8 @@ internal static class IdentityFiles
         where T : notnull =>
         outcome.Is(out var value, out var refusal) ? value : throw new RelayStartException($"{refusal.Detail} ({refusal.Code.Name()})");
 
-    private static T Contents<T>(string file, Func<string, T> read)
+    /// <exception cref="RelayStartException">The file can't be read.</exception>
+    public static T Contents<T>(string file, Func<string, T> read)
     {
         try
         {

@@ -37,6 +37,7 @@ public static class RelayHosting
         services.AddSingleton(provider => provider.GetRequiredService<RelayTls>().Authorities);
         services.AddSingleton<IRemoteGrids, RemoteGrids>();
         services.AddSingleton<CallerCheck>();
+        services.AddSingleton<LocalConsoleDoor>();
         services.AddSingleton<CallerLimits>();
         services.AddSingleton<CallerConnections>();
         services.AddSingleton<IdentityRenewal>();
@@ -68,11 +69,14 @@ public static class RelayHosting
     {
         ArgumentNullException.ThrowIfNull(app);
         app.UseMiddleware<ProblemMiddleware>();
+        app.UseMiddleware<BrowserMiddleware>();
         app.UseMiddleware<CallerMiddleware>();
         app.UseMiddleware<PathMiddleware>();
         app.MapVaultGrid();
         app.MapOpenApi("/openapi/{documentName}.json");
         HealthResource.Map(app);
+        ConsoleSite.Map(app);
+        ConsoleResource.Map(app);
         return app;
     }
 

@@ -38,6 +38,7 @@ internal sealed class RelayListener(RelayOptions options, RelayTls tls, CallerCh
             listen.Use(connections.Count);
         });
         if (options.HealthPort is { } health) kestrel.Listen(address, health, listen => listen.Protocols = HttpProtocols.Http1);
+        if (options.LocalConsole is { } console) kestrel.ListenLocalhost(console.Port, listen => listen.Protocols = HttpProtocols.Http1);
     }
 
     private HttpsConnectionAdapterOptions Tls() => new()

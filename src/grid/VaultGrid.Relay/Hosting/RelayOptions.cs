@@ -24,6 +24,10 @@ public sealed class RelayOptions
     [Range(0, 65535)]
     public int? HealthPort { get; set; }
 
+    /// <summary>The web console for a browser on this machine that has no certificate; closed where null.</summary>
+    [ValidateObjectMembers]
+    public LocalConsole? LocalConsole { get; set; }
+
     /// <summary>The file of the relay's certificate (role relay, naming the host) and the Relay CA's: PEM, DER or PKCS#12.</summary>
     [Required(AllowEmptyStrings = false)]
     public string CertificateFile { get; set; } = "";

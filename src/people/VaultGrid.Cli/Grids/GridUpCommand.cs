@@ -11,6 +11,7 @@ internal sealed class GridUpCommand : LeafCommand
     private readonly Option<int> _clusters = new("--clusters") { Description = "How many clusters", DefaultValueFactory = _ => 1 };
     private readonly Option<int> _nodes = new("--nodes") { Description = "How many nodes in each", DefaultValueFactory = _ => 3 };
     private readonly Option<int> _port = new("--port") { Description = "Port of the relay; 0 takes a free one", DefaultValueFactory = _ => 8443 };
+    private readonly Option<int> _consolePort = new("--console-port") { Description = "Port of the web console on localhost [default: as before, 8444 beside 8443, or a free one]", HelpName = "PORT" };
     private readonly Option<string?> _directory = new("--directory")
     {
         Description = "Where the files go, and stay: a grid that was left there goes on [default: a temporary directory, removed at the end]", HelpName = "DIR",
@@ -40,7 +41,7 @@ internal sealed class GridUpCommand : LeafCommand
     public GridUpCommand()
         : base("up", "Bring up a development grid on this machine; Ctrl-C stops it", "vaultgrid grid up --clusters 3 --nodes 3 --directory .grid")
     {
-        foreach (var option in new Option[] { _clusters, _nodes, _port, _directory, _key, _bootstrap, _adapter, _metricsPort, _collector }) Options.Add(option);
+        foreach (var option in new Option[] { _clusters, _nodes, _port, _consolePort, _directory, _key, _bootstrap, _adapter, _metricsPort, _collector }) Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -48,6 +49,7 @@ internal sealed class GridUpCommand : LeafCommand
         var (clusters, nodes, port) = (run.Get(_clusters), run.Get(_nodes), run.Get(_port));
         if (clusters is < 1 or > 16 || nodes is < 1 or > 16) throw CommandEndedException.Usage("--clusters and --nodes are 1 to 16");
         if (port is < 0 or > 65535) throw CommandEndedException.Usage("--port is 0 to 65535");
+        if (run.Get(_consolePort) is < 0 or > 65535) throw CommandEndedException.Usage("--console-port is 0 to 65535");
         if (run.Get(_metricsPort) is < 1 or > 65535) throw CommandEndedException.Usage("--metrics-port is 1 to 65535");
         try
         {
@@ -80,6 +82,7 @@ internal sealed class GridUpCommand : LeafCommand
             Nodes = run.IsGiven(_nodes) ? run.Get(_nodes) : grid.Nodes,
             Adapter = run.IsGiven(_adapter) ? Enum.Parse<LocalAdapter>(run.Get(_adapter), ignoreCase: true) : grid.Adapter,
             Port = run.IsGiven(_port) ? run.Get(_port) : grid.Port,
+            ConsolePort = run.Get(_consolePort),
             MetricsPort = run.Get(_metricsPort),
             Collector = run.Get(_collector),
             Progress = new Lines(run.Screen),
@@ -115,6 +118,7 @@ internal sealed class GridUpCommand : LeafCommand
         var json = new JsonObject
         {
             ["grid"] = grid.Address.GetLeftPart(UriPartial.Authority),
+            ["console"] = grid.ConsoleAddress?.ToString(),
             ["directory"] = grid.Directory,
             ["key"] = key.ToString(),
             ["nodes"] = new JsonArray([.. grid.Nodes.Select(node => (JsonNode)new JsonObject { ["node"] = node.Id.ToString(), ["socket"] = node.Socket, ["process"] = node.Process.Id })]),
@@ -131,6 +135,7 @@ internal sealed class GridUpCommand : LeafCommand
         return report
             .Line("")
             .Field("REST", grid.Address.GetLeftPart(UriPartial.Authority))
+            .Field("console", grid.ConsoleAddress)
             .Field("admins", string.Join(", ", ceremony.Admins.Select(admin => Path.GetFileName(admin.CertificateFile))) + $" in {ceremony.Directory}")
             .Field("passphrase", $"of every key: {ceremony.PassphraseFile} (development only)")
             .AddAll(chain is null ? [] : [new Report.Part.Field("bootstrap", $"chain {chain}")])

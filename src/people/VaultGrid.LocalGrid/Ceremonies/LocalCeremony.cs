@@ -14,6 +14,8 @@ namespace VaultGrid.LocalGrid;
 /// </summary>
 public sealed partial class LocalCeremony : IDisposable
 {
+    internal const string ClientName = "local";
+
     private static readonly AuthorityOptions Terms = new() { Organization = "VaultGrid local", Protection = KeyProtection.UnsafeFast };
 
     private readonly TimeProvider _time;
@@ -204,7 +206,7 @@ public sealed partial class LocalCeremony : IDisposable
     private void MakeTls()
     {
         using var client = SigningKey.Generate(SigningKeyKind.P256);
-        _ = Issue(CertificateIdentity.Client("local").Value, client, ServerNames.None, ClientCertificateFile, ClientKeyFile);
+        _ = Issue(CertificateIdentity.Client(ClientName).Value, client, ServerNames.None, ClientCertificateFile, ClientKeyFile);
         using var relay = SigningKey.Generate(SigningKeyKind.P256);
         _ = Issue(CertificateIdentity.Relay("local").Value, relay, new ServerNames(["localhost"], [IPAddress.Loopback]), RelayCertificateFile, RelayKeyFile);
     }

@@ -39,6 +39,9 @@ public static class LeftGrid
     /// <summary>The port at which its relay was.</summary>
     internal static int? PortIn(string directory) => Setting(directory, "Relay", "Port")?.GetValue<int>();
 
+    /// <summary>The port at which its console was.</summary>
+    internal static int? ConsolePortIn(string directory) => Setting(directory, "Relay", "LocalConsole")?["Port"]?.GetValue<int>();
+
     /// <summary>Marks a directory as one where a grid is being made.</summary>
     internal static void Begin(string directory) => AtomicFile.Write(Path.Combine(directory, Unfinished), "");
 

@@ -70,6 +70,7 @@ internal static class SiloConfiguration
             ["RootFile"] = ceremony.RootFile,
             ["AuthoritiesFile"] = ceremony.AuthoritiesFile,
         };
+        if (options.ConsolePort is { } console) relay["LocalConsole"] = ConsoleAccess.Settings(ceremony, console);
         if (options.OneCallerForMany)
         {
             relay["Limits"] = new JsonObject

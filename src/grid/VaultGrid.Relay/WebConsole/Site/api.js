@@ -1,0 +1,65 @@
+// Calls to the relay that served the page.
+
+const PATIENCE_MS = 60_000;
+const PAGE = 500;
+
+/** A refusal, with its stable code. */
+export class Problem extends Error {
+  constructor(code, message, status) {
+    super(message);
+    Object.assign(this, { code, status });
+  }
+}
+
+/** Keeps the token of a local console's address, and takes it out of the address bar. */
+export function takeToken() {
+  const token = /^#token=(\w+)$/.exec(location.hash)?.[1];
+  if (!token) return;
+  localStorage.setItem('token', token);
+  history.replaceState(null, '', '#/');
+}
+
+async function call(method, path, body) {
+  const token = localStorage.getItem('token');
+  const headers = { ...(token && { Authorization: `Bearer ${token}` }), ...(body && { 'Content-Type': 'application/json' }) };
+  let response, answer;
+  try {
+    response = await fetch(path, { method, headers, body: JSON.stringify(body), cache: 'no-store', signal: AbortSignal.timeout(PATIENCE_MS) });
+    answer = await response.json();
+  } catch {
+    throw new Problem('grid.unavailable', 'The relay does not answer.');
+  }
+  if (!response.ok) throw new Problem(answer.code, answer.detail, response.status);
+  return answer;
+}
+
+/** A query string of the members that have a value. */
+export function search(query) {
+  const text = new URLSearchParams(Object.entries(query).filter(([, value]) => (value ?? '') !== '')).toString();
+  return text && `?${text}`;
+}
+
+export const get = (path, query = {}) => call('GET', path + search(query));
+export const post = (path, body) => call('POST', path, body);
+
+/** The items of a listing, of ten pages at most. */
+export async function all(path, query = {}) {
+  const items = [];
+  for (let pages = 0, after; pages < 10; pages++) {
+    const page = await get(path, { ...query, limit: PAGE, after });
+    items.push(...page.items);
+    if (!(after = page.next)) break;
+  }
+  return items;
+}
+
+/** Undefined for what isn't there, or isn't the caller's to see. */
+export const optional = asked => asked.catch(problem => {
+  if (problem.status !== 403 && problem.status !== 404) throw problem;
+});
+
+/** The clusters that the caller sees, with their nodes. */
+export async function clustersOf(grid) {
+  const clusters = await Promise.all(grid.clusters.map(({ cluster }) => optional(get(`/v1/clusters/${cluster}`))));
+  return clusters.filter(Boolean);
+}

@@ -1,0 +1,46 @@
+import { all, get, optional, post } from '../api.js';
+import { jsonOf } from '../bytes.js';
+import { badge, card, code, count, facts, hash, heading, link, row, summary, table, time } from '../parts.js';
+
+function approvals(key) {
+  if (key.policyDocument === '0x') return null;
+  const policy = jsonOf(key.policyDocument);
+  return row(`${policy.quorum} of ${policy.admins.length}`, policy.rules && badge(count(policy.rules.length, 'rule')), policy.passkeys && badge(count(policy.passkeys.length, 'passkey')));
+}
+
+const kindOf = key => key.threshold ? `${key.kind}, ${key.threshold.needed} of ${key.threshold.clusters.length} clusters` : key.kind;
+const holders = key => row(key.holders.map(holder => holder.state ? badge(`${holder.node} ${holder.state}`, holder.state === 'held' ? 'good' : 'warn') : badge(holder)));
+
+async function list() {
+  const { clusters } = await get('/v1/grid');
+  const paths = ['/v1/shared-keys', ...clusters.map(({ cluster }) => `/v1/clusters/${cluster}/keys`)];
+  const [shared, ...held] = await Promise.all(paths.map(async path => await optional(all(path)) ?? []));
+  const common = { Kind: kindOf, Approvals: approvals, Holders: holders };
+  return [
+    heading('Keys', 'Who holds each key, and who approves its use.'),
+    card('Keys of clusters', table('Keys of clusters', held.flat().filter(({ key }) => !shared.some(other => other.key === key)), {
+      Key: key => link(`keys/${key.cluster}/${key.keyId}`, key.keyId), Cluster: key => key.cluster, ...common, Created: key => time(key.created),
+    }, 'No keys yet. ‘vaultgrid key create’ asks for one.')),
+    card('Shared keys', table('Shared keys', shared, {
+      Key: key => link(`keys/shared/${key.key}`, key.keyId), State: key => [badge(key.state), key.isRefreshDue && badge('refresh due', 'warn')], ...common, Version: key => key.version,
+    }, 'No shared keys yet. ‘vaultgrid hsm keygen’ asks for one.')),
+  ];
+}
+
+async function one(place, name) {
+  const key = await get(place === 'shared' ? `/v1/shared-keys/${name}` : `/v1/clusters/${place}/keys/${name}`);
+  return [
+    heading(key.keyId, kindOf(key)),
+    card('Key', facts({ Hash: code(key.key), 'Public key': code(key.publicKey ?? key.threshold?.publicKey), Holders: holders(key), Created: time(key.created) })),
+    key.state !== 'deleted' && card('Policy in force', summary(await post('/console/api/policy', { document: key.policyDocument }))),
+    key.history && card('Versions of its shares', table('Versions', key.history, {
+      Version: version => version.number,
+      'Made by': version => version.made,
+      Holders: version => `${version.parties}, of which ${version.faulty} may fail`,
+      Hash: version => hash(version.hash),
+      Seen: version => time(version.seen),
+    })),
+  ];
+}
+
+export default ({ args }) => args.length > 0 ? one(...args) : list();

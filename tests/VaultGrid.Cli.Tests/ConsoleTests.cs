@@ -1,0 +1,39 @@
+using System.Globalization;
+using VaultGrid.Crypto;
+using VaultGrid.LocalGrid;
+using VaultGrid.Model;
+using VaultGrid.Testing;
+
+namespace VaultGrid.Cli.Tests;
+
+/// <summary>The web console in Chromium: this sets up a grid, and tests/browser uses it as people do.</summary>
+public sealed class ConsoleTests(ITestOutputHelper output)
+{
+    [Fact]
+    public async Task People_look_at_the_grid_and_approve_in_a_browser()
+    {
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(8));
+        var options = new LocalGridOptions { Nodes = 1, SmallClusters = 3, ConsolePort = 0 };
+        await using var grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, patience.Token);
+        await WorkTogetherAndFailAsync(grid, patience.Token);
+
+        string[] arguments = ["--test-reporter=spec", "console.mjs", grid.Ceremony.Directory, grid.Address.Port.ToString(CultureInfo.InvariantCulture), grid.ConsoleAddress!.ToString()];
+        var result = await Command.RunAsync("node", arguments, Repository.PathOf("tests", "browser")).WaitAsync(patience.Token);
+        output.WriteLine(result.Output);
+        Assert.True(result.ExitCode == 0, result.Error);
+    }
+
+    // A ceremony and two sessions that go well, then a ceremony that misses a node.
+    private static async Task WorkTogetherAndFailAsync(LocalVaultGrid grid, CancellationToken cancellationToken)
+    {
+        var policy = grid.DefaultPolicy(KeyId.Parse("joint")) with { Algorithms = [SigningAlgorithm.EcdsaSecp256k1], Paths = grid.SharedKeys.Policy(KeyId.Parse("joint"), KeyKind.Ed25519).Paths };
+        var joint = await grid.DealKeyAsync(policy, threshold: 2, [.. grid.Clusters.Take(2)], cancellationToken);
+        await grid.Requests.DoAsync(grid.Requests.Sign(joint, DerivationPath.Master, new SigningSubject.Digest(joint.Key), "a test of the key"), null, approvals: 2, cancellationToken);
+
+        var shared = await grid.SharedKeys.GenerateAsync(KeyId.Parse("reserve"), KeyKind.Ed25519, grid.SharedKeys.Holders(4, 1), cancellationToken);
+        var request = grid.SharedKeys.SignRequest(shared, new SigningSubject.Message(SigningAlgorithm.Ed25519, "reserves"u8.ToArray(), null), DerivationPath.Master, "proof of reserves");
+        await grid.Requests.DoAsync(request, null, approvals: 2, cancellationToken);
+        await grid.Nodes[^1].Process.KillAsync();
+        await grid.SharedKeys.RefreshAsync(shared, cancellationToken);
+    }
+}
