@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using VaultGrid.Chain.Bitcoin;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Model.Effects;

@@ -1,4 +1,6 @@
 using System.Security.Cryptography;
+using System.Text.Json.Nodes;
+using VaultGrid.Crypto;
 using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Chain.Tests;

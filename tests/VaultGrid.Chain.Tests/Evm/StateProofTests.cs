@@ -1,3 +1,5 @@
+using VaultGrid.Crypto;
+
 namespace VaultGrid.Chain.Tests;
 
 public sealed class StateProofTests(AnvilFixture anvil) : EvmTest(anvil)

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Chain.Tests;
