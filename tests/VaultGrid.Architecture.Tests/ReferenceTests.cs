@@ -17,7 +17,7 @@ public sealed class ReferenceTests
         ["VaultGrid.Ceremony"] = ["VaultGrid.Model"],
         ["VaultGrid.Dealer"] = ["VaultGrid.Ceremony", "VaultGrid.Protocols", "VaultGrid.Enclave.Contracts"],
         ["VaultGrid.Grains.Contracts"] = ["VaultGrid.Model"],
-        ["VaultGrid.Grains"] = ["VaultGrid.Grains.Contracts", "VaultGrid.Enclave.Contracts"],
+        ["VaultGrid.Grains"] = ["VaultGrid.Chain", "VaultGrid.Grains.Contracts", "VaultGrid.Enclave.Contracts"],
         ["VaultGrid.Client"] = ["VaultGrid.Model"],
         // The user's half of shared keys: it checks what enclaves sign and prove, and combines evaluations that are sealed to the user. No silo or relay reaches it.
         ["VaultGrid.Client.Secrets"] = ["VaultGrid.Client", "VaultGrid.Enclave.Contracts", "VaultGrid.Protocols"],

@@ -19,7 +19,7 @@ public sealed class OpenApiTests(RelayFixture fixture) : IClassFixture<RelayFixt
             .Where(endpoint => endpoint.RoutePattern.RawText!.StartsWith("/v1", StringComparison.Ordinal))
             .SelectMany(endpoint => endpoint.Metadata.GetMetadata<HttpMethodMetadata>()!.HttpMethods.Select(method => $"{method} {endpoint.RoutePattern.RawText}"));
         Assert.Equal(served.Order(), described.Order());
-        Assert.Equal(typeof(IVaultGrid).GetMethods().Count(method => !method.IsSpecialName) + typeof(ITrustGrid).GetMethods().Length + typeof(ISharedKeyGrid).GetMethods().Length + typeof(IClusterDoors).GetMethods().Length + 1, // holders and holders-now
+        Assert.Equal(typeof(IVaultGrid).GetMethods().Count(method => !method.IsSpecialName) + typeof(ITrustGrid).GetMethods().Length + typeof(IWallet).GetMethods().Length + typeof(ISharedKeyGrid).GetMethods().Length + typeof(IClusterDoors).GetMethods().Length + 1, // holders and holders-now
              described.Count());
     }
 

@@ -33,7 +33,7 @@ public sealed partial class ParameterGuardTests(RelayFixture fixture) : IClassFi
             async Task<HttpResponseMessage> AskAsync(string? wrong)
             {
                 var query = parameters.Where(one => one.Value && (one.Key == wrong || one.Key is "nonce" or "path")).Select(one => $"{one.Key}={(one.Key == wrong ? "%00" : Good(one.Key, path))}");
-                var filled = Parameter().Replace(path, found => found.Groups[1].Value == wrong ? "0" : Good(found.Groups[1].Value, path));
+                var filled = Parameter().Replace(path, found => found.Groups[1].Value == wrong ? wrong is "account" or "payment" ? "-" : "0" : Good(found.Groups[1].Value, path));
                 using var request = new HttpRequestMessage(method, $"{filled}?{string.Join('&', query)}".TrimEnd('?'));
                 return await (path.Contains("/door/", StringComparison.Ordinal) ? peer : client).SendAsync(request);
             }
@@ -44,6 +44,7 @@ public sealed partial class ParameterGuardTests(RelayFixture fixture) : IClassFi
     {
         "cluster" or "node" => "1",
         "path" => "m",
+        "account" or "payment" => "main",
         "request" or "chain" or "domain" => "0b5f3c1e-9a67-4c58-8e7f-1d2c3b4a5968",
         "key" when !path.Contains("/door/", StringComparison.Ordinal) && !path.Contains("/shared-keys/", StringComparison.Ordinal) => "main",
         _ => Hash256.Sha256([1]).ToString(),

@@ -15,6 +15,9 @@ public sealed class GrainVaultGrid : IVaultGrid
     public ISharedKeyGrid SharedKeys { get; }
 
     /// <inheritdoc/>
+    public IWallet Wallet => new GrainWallet(_grains, _caller);
+
+    /// <inheritdoc/>
     public IClusterDoors Doors => new GrainDoors(_grains);
 
     private IGridBridgeGrain Grid => _grains.GetGrain<IGridBridgeGrain>(IGridGrain.Key);

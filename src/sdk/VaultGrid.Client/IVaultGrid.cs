@@ -69,6 +69,10 @@ public interface IVaultGrid
     /// <summary>Keys that nodes generated together.</summary>
     ISharedKeyGrid SharedKeys { get; }
 
+    /// <summary>Accounts on chains, and their payments. Every door of this SDK has them.</summary>
+    /// <exception cref="NotSupportedException">The door is somebody else's, written before there was a wallet.</exception>
+    IWallet Wallet => throw new NotSupportedException("This door has no wallet.");
+
     /// <summary>What coordinators of other grids ask of this one's clusters; for relays.</summary>
     IClusterDoors Doors { get; }
 

@@ -34,7 +34,7 @@ internal sealed class CallOrder : IOutgoingGrainCallFilter, IIncomingGrainCallFi
     ];
 
     // Whoever has them done doesn't wait for them.
-    private static readonly string[] Aside = [nameof(ISharedKeyGrain.TendAsync), nameof(IApprovalRequestGrain.SettleAsync)];
+    private static readonly string[] Aside = [nameof(ISharedKeyGrain.TendAsync), nameof(IApprovalRequestGrain.SettleAsync), nameof(IWalletBridgeGrain.NoticeApprovalAsync)];
 
     private const string Waiting = "test.waiting";
     private const string At = "test.at";

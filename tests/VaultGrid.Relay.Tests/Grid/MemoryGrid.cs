@@ -134,6 +134,8 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<DeviceStatement>> AttestNodeAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken) =>
             grid.ReplyAsync<DeviceStatement>(caller, [node, nonce], cancellationToken);
 
+        public IWallet Wallet => new SeenWallet(grid, caller);
+
         public IClusterDoors Doors => new SeenDoors(grid, caller);
 
         public ISharedKeyGrid SharedKeys => new SeenShared(grid, caller);
@@ -152,6 +154,51 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
 
         public Task<Outcome<PartDone>> PerformAsync(ClusterId cluster, PartOrder order, CancellationToken cancellationToken) =>
             grid.ReplyAsync<PartDone>(caller, [cluster, order], cancellationToken);
+    }
+
+    private sealed class SeenWallet(MemoryGrid grid, Caller caller) : IWallet
+    {
+        public Task<Outcome<Page<WalletChain>>> ListChainsAsync(CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<WalletChain>>(caller, [], cancellationToken);
+
+        public Task<Outcome<WalletAccountStatus>> OpenAccountAsync(AccountOpening opening, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WalletAccountStatus>(caller, [opening], cancellationToken);
+
+        public Task<Outcome<Page<WalletAccountStatus>>> ListAccountsAsync(PageQuery page, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<WalletAccountStatus>>(caller, [page], cancellationToken);
+
+        public Task<Outcome<WalletAccountStatus>> GetAccountAsync(string account, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WalletAccountStatus>(caller, [account], cancellationToken);
+
+        public Task<Outcome<Page<AssetBalance>>> GetBalancesAsync(string account, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<AssetBalance>>(caller, [account], cancellationToken);
+
+        public Task<Outcome<Page<BookEntry>>> GetAddressBookAsync(string account, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<BookEntry>>(caller, [account], cancellationToken);
+
+        public Task<Outcome<PaymentStatus>> PreviewAsync(string account, PaymentOrder order, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<PaymentStatus>(caller, [account, order], cancellationToken);
+
+        public Task<Outcome<PaymentStatus>> SendAsync(string account, PaymentOrder order, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<PaymentStatus>(caller, [account, order], cancellationToken);
+
+        public Task<Outcome<PaymentStatus>> GetPaymentAsync(string account, string payment, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<PaymentStatus>(caller, [account, payment], cancellationToken);
+
+        public Task<Outcome<PaymentStatus>> FindPaymentAsync(RequestId request, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<PaymentStatus>(caller, [request], cancellationToken);
+
+        public Task<Outcome<Page<PaymentStatus>>> ListPaymentsAsync(string account, PageQuery page, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<PaymentStatus>>(caller, [account, page], cancellationToken);
+
+        public Task<Outcome<PaymentStatus>> SubmitSignedAsync(string account, string payment, SignedPayment signature, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<PaymentStatus>(caller, [account, payment, signature], cancellationToken);
+
+        public Task<Outcome<PaymentStatus>> SpeedUpAsync(string account, string payment, ReplacementOrder order, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<PaymentStatus>(caller, [account, payment, order], cancellationToken);
+
+        public Task<Outcome<PaymentStatus>> CancelAsync(string account, string payment, ReplacementOrder order, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<PaymentStatus>(caller, [account, payment, order], cancellationToken);
     }
 
     private sealed class SeenShared(MemoryGrid grid, Caller caller) : ISharedKeyGrid

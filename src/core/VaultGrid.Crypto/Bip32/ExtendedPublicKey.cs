@@ -31,6 +31,9 @@ public sealed class ExtendedPublicKey : IEquatable<ExtendedPublicKey>
     /// <summary>First 4 bytes of HASH160 of the compressed key, big-endian: a hint, not an identity.</summary>
     public uint Fingerprint => ExtendedKeyHeader.Fingerprint(PublicKey);
 
+    /// <summary>The root of a tree, from its public key and its chain code of 32 bytes.</summary>
+    public static ExtendedPublicKey Root(PublicKey key, ReadOnlySpan<byte> chainCode) => new(key, chainCode.ToArray(), default);
+
     /// <summary>Reads the text form, <c>xpub…</c>.</summary>
     /// <returns>The key, or <see cref="RefusalCode.InputMalformed"/>.</returns>
     public static Outcome<ExtendedPublicKey> Parse(string? text)

@@ -374,4 +374,16 @@ public enum RefusalCode
 
     /// <summary>A device or the key manager doesn't answer.</summary>
     DpkUnreachable,
+
+    /// <summary>The name or id belongs to another account or payment, or the payment's state doesn't allow this.</summary>
+    WalletConflict,
+
+    /// <summary>The payee is no address, or the address book lacks it.</summary>
+    WalletPayee,
+
+    /// <summary>What was signed, or was to be signed, is not the payment's transaction.</summary>
+    WalletSignature,
+
+    /// <summary>An account has too many payments under way, or a payment too many replacements.</summary>
+    WalletLimit,
 }

@@ -135,6 +135,10 @@ public static class RefusalCodes
         RefusalCode.DpkHandshake => "dpk.handshake",
         RefusalCode.DpkGateway => "dpk.gateway",
         RefusalCode.DpkUnreachable => "dpk.unreachable",
+        RefusalCode.WalletConflict => "wallet.conflict",
+        RefusalCode.WalletPayee => "wallet.payee",
+        RefusalCode.WalletSignature => "wallet.signature",
+        RefusalCode.WalletLimit => "wallet.limit",
         _ => throw new ArgumentOutOfRangeException(nameof(code), code, "Not a refusal code."),
     };
 

@@ -32,6 +32,20 @@ public sealed record KeyVersion(
     /// <summary>The hash that names it.</summary>
     public Hash256 Hash() => Hash256.Of("key-version-hash", ToBytes());
 
+    /// <summary>The root of the accounts of a key on secp256k1, out of <see cref="Shared"/>: for silos, which have no code of the protocols.</summary>
+    public Outcome<ExtendedPublicKey> AccountRoot()
+    {
+        // The encoding's version, the group's name, n, f, the shares' version; the chain code; the transcript, and the commitment, whose first point is the key.
+        const int Encoding = 1, CompressedPoint = 33;
+        var reader = new WireReader(Shared.Span);
+        var encoding = reader.U8();
+        _ = (reader.Text(SharedLimit), reader.U8(), reader.U8(), reader.U32());
+        var (chainCode, _, _) = (reader.Hash(), reader.Hash(), reader.U8());
+        return encoding == Encoding && Crypto.PublicKey.Parse(reader.Fixed(CompressedPoint)).Is(out var key, out _) && PublicKey.Span.EndsWith(key.Compressed[1..])
+            ? ExtendedPublicKey.Root(key, chainCode.AsSpan())
+            : new Refusal(RefusalCode.InputUnsupported, "the key has no extended public keys");
+    }
+
     /// <summary>Reads a version; nothing in it is checked.</summary>
     public static Outcome<KeyVersion> Parse(ReadOnlySpan<byte> bytes)
     {

@@ -20,6 +20,10 @@ public interface IApprovalRequestGrain : IGrainWithStringKey
     [Alias("execute-approved")]
     Task<Answer<RequestReport>> ExecuteApprovedAsync(ExecuteRequest command, CancellationToken cancellationToken);
 
+    /// <summary>Closes the request unless it is closed, and answers how it ended. One that was never filed is filed closed, so that a filing which is on its way can't open it.</summary>
+    [Alias("withdraw")]
+    Task<Answer<RequestReport>> WithdrawAsync(SubmitRequest command, string why, CancellationToken cancellationToken);
+
     /// <summary>Removes the request and its session's journal, if it expired before a moment: nobody can have it carried out any more.</summary>
     [Alias("forget")]
     Task ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken);

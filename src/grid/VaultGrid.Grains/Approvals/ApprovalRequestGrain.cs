@@ -25,8 +25,15 @@ internal sealed partial class ApprovalRequestGrain(RequestDesk desk) : Grain, IA
     public Task<Answer<RequestReport>> SubmitAsync(SubmitRequest command, CancellationToken cancellationToken) =>
         HandleAsync(handling => handling.SubmitAsync(command, cancellationToken), cancellationToken);
 
-    public Task<Answer<RequestReport>> ApproveAsync(GivenApproval approval, CancellationToken cancellationToken) =>
-        HandleAsync(handling => handling.ApproveAsync(approval, cancellationToken), cancellationToken);
+    public async Task<Answer<RequestReport>> ApproveAsync(GivenApproval approval, CancellationToken cancellationToken)
+    {
+        var answer = await HandleAsync(handling => handling.ApproveAsync(approval, cancellationToken), cancellationToken);
+        if (answer.Value is { State: RequestState.Open, Key: not null }) await GrainFactory.GetGrain<IWalletBridgeGrain>(IGridGrain.Key).NoticeApprovalAsync(Id, CancellationToken.None);
+        return answer;
+    }
+
+    public Task<Answer<RequestReport>> WithdrawAsync(SubmitRequest command, string why, CancellationToken cancellationToken) =>
+        HandleAsync(handling => handling.WithdrawAsync(command, why, cancellationToken), cancellationToken);
 
     public Task<Answer<RequestReport>> ExecuteAsync(CancellationToken cancellationToken) => HandleAsync(handling => handling.ExecuteAsync(cancellationToken), cancellationToken);
 

@@ -77,7 +77,7 @@ internal static class RequestDecisions
     private static bool IsFinal(RefusalCode code) => code is
         RefusalCode.RequestMalformed or RefusalCode.RequestAction or RefusalCode.RequestCluster or
         RefusalCode.PolicySuperseded or RefusalCode.PolicyMalformed or RefusalCode.PolicyPath or RefusalCode.PolicyAlgorithm or
-        RefusalCode.TransactionMalformed or RefusalCode.StateConflict or RefusalCode.KeyExists;
+        RefusalCode.TransactionMalformed or RefusalCode.StateConflict or RefusalCode.KeyExists or RefusalCode.WalletConflict;
 
     private static Refusal Expired(RequestReport report) =>
         new(RefusalCode.RequestExpired, $"the request expired at {report.Expires:yyyy-MM-dd'T'HH:mm:ss'Z'}; make a new one and have it approved");

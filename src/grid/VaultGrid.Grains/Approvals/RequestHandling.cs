@@ -71,6 +71,13 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         return await CarryOutAsync(report, gathered.Approvals.Length == command.Approvals.Length ? tried : null, cancellationToken);
     }
 
+    public async Task<Answer<RequestReport>> WithdrawAsync(SubmitRequest command, string why, CancellationToken cancellationToken)
+    {
+        if (!(await FileAsync(command, cancellationToken)).Is(out var report, out var refusal)) return refusal;
+        if (report.State == RequestState.Open) await PersistAsync(report = RequestDecisions.Refuse(report, new Refusal(RefusalCode.WalletConflict, $"the request was withdrawn: {why}"), Now));
+        return report;
+    }
+
     private static Answer<RequestReport>? Closed(RequestReport report)
     {
         if (report.State == RequestState.Open) return null;

@@ -98,6 +98,7 @@ public static class RelayHosting
         OperatorResource.Map(v1);
         DomainResource.Map(v1);
         AuditResource.Map(v1);
+        WalletResource.Map(v1);
         SharedKeyResource.Map(v1);
         return v1;
     }

@@ -38,6 +38,9 @@ internal static class ProblemStatus
             or RefusalCode.TrustChain or RefusalCode.TrustForked or RefusalCode.TrustSuperseded or RefusalCode.TrustRetired
             or RefusalCode.CallReplayed or RefusalCode.SessionConflict or RefusalCode.SessionAlarmed => StatusCodes.Status409Conflict,
 
+        RefusalCode.WalletConflict or RefusalCode.WalletLimit => StatusCodes.Status409Conflict,
+        RefusalCode.WalletPayee or RefusalCode.WalletSignature => StatusCodes.Status422UnprocessableEntity,
+
         RefusalCode.InputTooLarge => StatusCodes.Status413PayloadTooLarge,
 
         RefusalCode.InputUnsupported => StatusCodes.Status415UnsupportedMediaType,

@@ -6,6 +6,7 @@ using VaultGrid.Silo.Attachment;
 using VaultGrid.Silo.Engine;
 using VaultGrid.Silo.Health;
 using VaultGrid.Silo.History;
+using VaultGrid.Silo.Wallets;
 using VaultGrid.Telemetry;
 
 namespace VaultGrid.Silo.Hosting;
@@ -18,7 +19,7 @@ internal static class SiloHost
     private static readonly HashSet<string> Known = new(StringComparer.OrdinalIgnoreCase)
     {
         nameof(SiloOptions.Name), nameof(SiloOptions.Storage), nameof(SiloOptions.Enclaves), nameof(SiloOptions.Health),
-        nameof(SiloOptions.Membership), "Relay", "Grains", "Telemetry",
+        nameof(SiloOptions.Membership), "Relay", "Grains", "Telemetry", "Chains",
     };
 
     /// <param name="config">A JSON file; null for none.</param>
@@ -141,6 +142,7 @@ internal static class SiloHost
         // Hosted services start in this order and stop in the other: storage and Orleans, then the announcement of what is attached.
         builder.AddGridEngine(EngineOptions(options), isTraced ? Trace : null);
         services.AddHostedService<AttachmentAnnouncer>();
+        WalletComposition.Add(services, builder.Configuration);
         if (options.Storage.KeepRequests is { } keep) services.AddHostedService(provider => ActivatorUtilities.CreateInstance<HistoryRetention>(provider, keep));
     }
 

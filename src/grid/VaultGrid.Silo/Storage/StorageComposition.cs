@@ -3,12 +3,14 @@ using Orleans.Storage;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Audit;
 using VaultGrid.Grains.Trusts;
+using VaultGrid.Grains.Wallets;
 using VaultGrid.Silo.Audit;
 using VaultGrid.Silo.Catalogue;
 using VaultGrid.Silo.History;
 using VaultGrid.Silo.Hosting;
 using VaultGrid.Silo.Storage.Postgres;
 using VaultGrid.Silo.Storage.Sqlite;
+using VaultGrid.Silo.Wallets;
 
 namespace VaultGrid.Silo.Storage;
 
@@ -31,6 +33,7 @@ internal static class StorageComposition
         services.AddSingleton<IRequestHistory, PostgresRequestHistory>();
         services.AddSingleton<ITrustCatalogue, PostgresTrustCatalogue>();
         services.AddSingleton<IAuditStore, PostgresAuditStore>();
+        services.AddSingleton<IWalletStore, WalletStore>().AddSingleton<IWalletTables, PostgresWalletTables>();
     }
 
     private static void AddSqlite(IServiceCollection services, string directory)
@@ -43,6 +46,8 @@ internal static class StorageComposition
         services.AddTables(provider => new SqliteRequestHistory(grains, provider.GetRequiredService<IGrainStorageSerializer>()));
         services.AddTables(provider => new SqliteTrustCatalogue(grains, provider.GetRequiredService<IGrainStorageSerializer>()));
         services.AddTables(_ => new SqliteAuditStore(Path.Combine(directory, "audit.db")));
+        services.AddTables(_ => new SqliteWalletTables(grains));
+        services.AddSingleton<IWalletStore, WalletStore>().AddSingleton<IWalletTables>(provider => provider.GetRequiredService<SqliteWalletTables>());
         services.AddSingleton<IRequestHistory>(provider => provider.GetRequiredService<SqliteRequestHistory>());
         services.AddSingleton<ITrustCatalogue>(provider => provider.GetRequiredService<SqliteTrustCatalogue>());
         services.AddSingleton<IAuditStore>(provider => provider.GetRequiredService<SqliteAuditStore>());

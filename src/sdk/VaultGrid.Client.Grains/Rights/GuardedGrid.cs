@@ -11,6 +11,8 @@ internal sealed class GuardedGrid(GrainVaultGrid inner, Guard guard) : IVaultGri
 
     public ISharedKeyGrid SharedKeys => new GuardedSharedKeys(inner.SharedKeys, guard);
 
+    public IWallet Wallet => new GuardedWallet(inner.Wallet, guard);
+
     public IClusterDoors Doors => new GuardedDoors(inner.Doors, guard);
 
     public Task<Outcome<GridStatus>> GetGridAsync(CancellationToken cancellationToken) => guard.WithAsync(

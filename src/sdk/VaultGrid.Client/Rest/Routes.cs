@@ -5,6 +5,7 @@ internal static class Routes
 {
     public const string Grid = "v1/grid";
     public const string Rights = "v1/rights";
+    public const string Wallet = "v1/wallet";
     public const string Authorities = "v1/authorities";
     public const string Requests = "v1/requests";
     public const string Trusts = "v1/trusts";
@@ -113,6 +114,15 @@ internal static class Routes
 
     public static string SharedKeyPage(SharedKeyQuery query) => "v1/shared-keys" + Query(
         ("after", query.After), ("limit", query.Limit.ToString(System.Globalization.CultureInfo.InvariantCulture)), ("name", query.Name?.ToString()));
+
+    public static string WalletAccount(string account) => $"{Wallet}/accounts/{Segment(account)}";
+
+    public static string Payment(string account, string payment) => $"{WalletAccount(account)}/payments/{Segment(payment)}";
+
+    public static string Paged(string listing, PageQuery page) => listing + Query(("after", page.After), ("limit", page.Limit.ToString(System.Globalization.CultureInfo.InvariantCulture)));
+
+    // What is no name must not lead to another resource: "-" is refused as the name would be.
+    private static string Segment(string name) => name.Length > 0 && name[0] != '.' && Uri.EscapeDataString(name) == name ? name : "-";
 
     public static string Repair(Hash256 key, NodeId holder) => $"{SharedKey(key)}/holders/{holder.Cluster}/{holder.Index}/repair";
 

@@ -86,6 +86,9 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
     public ISharedKeyGrid SharedKeys { get; }
 
     /// <inheritdoc/>
+    public IWallet Wallet => new WalletClient(_http, _forwarding);
+
+    /// <inheritdoc/>
     public IClusterDoors Doors => new ClusterDoorClient(_http, _forwarding);
 
     /// <inheritdoc/>

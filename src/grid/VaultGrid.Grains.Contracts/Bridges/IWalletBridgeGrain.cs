@@ -1,0 +1,64 @@
+using Orleans.Concurrency;
+
+namespace VaultGrid.Grains;
+
+/// <summary>The door to the wallet (key: <see cref="IGridGrain.Key"/>). What is stored it reads itself, so that no slow node keeps a reader waiting.</summary>
+[Alias("vg.bridge.wallet.v1")]
+public interface IWalletBridgeGrain : IGrainWithStringKey
+{
+    /// <summary>The chains of this silo's settings.</summary>
+    [Alias("chains")]
+    Task<Answer<WalletPage<WalletChainReport>>> ListChainsAsync(CancellationToken cancellationToken);
+
+    /// <summary>Opens an account; the same again answers the same.</summary>
+    [Alias("open")]
+    Task<Answer<WalletAccount>> OpenAsync(OpenAccount command, CancellationToken cancellationToken);
+
+    /// <summary>Accounts in order of name.</summary>
+    [Alias("accounts")]
+    Task<Answer<WalletPage<WalletAccount>>> ListAccountsAsync(string? after, int limit, CancellationToken cancellationToken);
+
+    /// <summary>One account.</summary>
+    [Alias("account")]
+    Task<Answer<WalletAccount>> GetAccountAsync(string account, CancellationToken cancellationToken);
+
+    /// <summary>An account's address book.</summary>
+    [Alias("book")]
+    Task<Answer<WalletPage<PayeeReport>>> GetAddressBookAsync(string account, CancellationToken cancellationToken);
+
+    /// <summary>An account's payments, newest first.</summary>
+    [Alias("payments")]
+    Task<Answer<WalletPage<Payment>>> ListPaymentsAsync(string account, string? after, int limit, CancellationToken cancellationToken);
+
+    /// <summary>One payment.</summary>
+    [Alias("payment")]
+    Task<Answer<Payment>> GetPaymentAsync(string account, string payment, CancellationToken cancellationToken);
+
+    /// <summary>The payment that a request was filed for.</summary>
+    [Alias("find")]
+    Task<Answer<Payment>> FindPaymentAsync(RequestId request, CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="IWalletAccountGrain.GetBalancesAsync"/>
+    [Alias("balances")]
+    Task<Answer<WalletPage<BalanceReport>>> GetBalancesAsync(string account, CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="IWalletAccountGrain.PreviewAsync"/>
+    [Alias("preview")]
+    Task<Answer<Payment>> PreviewAsync(string account, OrderPayment order, CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="IWalletAccountGrain.OrderAsync"/>
+    [Alias("order")]
+    Task<Answer<Payment>> OrderAsync(string account, OrderPayment order, CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="IWalletAccountGrain.SubmitAsync"/>
+    [Alias("signature")]
+    Task<Answer<Payment>> SubmitAsync(string account, SubmitSignature command, CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="IWalletAccountGrain.ReplaceAsync"/>
+    [Alias("replace")]
+    Task<Answer<Payment>> ReplaceAsync(string account, ReplacePayment command, CancellationToken cancellationToken);
+
+    /// <summary>A request has one more approval. Where this is lost, its account finds out at its next look.</summary>
+    [Alias("approved"), OneWay]
+    Task NoticeApprovalAsync(RequestId request, CancellationToken cancellationToken);
+}

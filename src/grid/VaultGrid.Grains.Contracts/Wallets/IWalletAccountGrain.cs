@@ -1,0 +1,30 @@
+namespace VaultGrid.Grains;
+
+/// <summary>One account of the wallet (key: its name): keeps order among its payments and brings each to its end. Every command may be repeated.</summary>
+[Alias("vg.wallet.v1")]
+public interface IWalletAccountGrain : IGrainWithStringKey
+{
+    /// <summary>What it holds.</summary>
+    [Alias("balances")]
+    Task<Answer<WalletPage<BalanceReport>>> GetBalancesAsync(CancellationToken cancellationToken);
+
+    /// <summary>Builds a payment and keeps nothing.</summary>
+    [Alias("preview")]
+    Task<Answer<Payment>> PreviewAsync(OrderPayment order, CancellationToken cancellationToken);
+
+    /// <summary>Builds a payment, stores it and files its request.</summary>
+    [Alias("order")]
+    Task<Answer<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken);
+
+    /// <summary>Checks and stores a signed transaction, and sends it in its turn.</summary>
+    [Alias("signature")]
+    Task<Answer<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken);
+
+    /// <summary>Speeds a payment up, or cancels it.</summary>
+    [Alias("replace")]
+    Task<Answer<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken);
+
+    /// <summary>Goes on with its payments; with the named one at once.</summary>
+    [Alias("wake")]
+    Task WakeAsync(string? payment, CancellationToken cancellationToken);
+}

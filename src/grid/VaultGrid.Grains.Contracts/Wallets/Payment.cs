@@ -1,0 +1,136 @@
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Grains;
+
+/// <summary>A payment, as it is stored and told. Amounts are in smallest units.</summary>
+[GenerateSerializer, Immutable, Alias("vg.wallet.payment.v1")]
+public sealed record Payment
+{
+    /// <summary>The account that pays.</summary>
+    [Id(0)] public required string Account { get; init; }
+
+    /// <summary>The caller's name for it.</summary>
+    [Id(1)] public required string Id { get; init; }
+
+    /// <summary>Its place among the account's payments, from 1.</summary>
+    [Id(2)] public required long Number { get; init; }
+
+    /// <summary>The hash of its order, by which a repetition is known; null where the wallet fills a gap between nonces.</summary>
+    [Id(3)] public required Hash256? Order { get; init; }
+
+    /// <summary>Where it stands.</summary>
+    [Id(4)] public PaymentState State { get; init; }
+
+    /// <summary>What it waits for, or why it ended unpaid.</summary>
+    [Id(5)] public string? Detail { get; init; }
+
+    /// <summary>The chain.</summary>
+    [Id(6)] public required string Chain { get; init; }
+
+    /// <summary>Who is paid.</summary>
+    [Id(7)] public required string To { get; init; }
+
+    /// <summary>Its name in the address book.</summary>
+    [Id(8)] public string? Payee { get; init; }
+
+    /// <summary>How much.</summary>
+    [Id(9)] public required UInt256 Amount { get; init; }
+
+    /// <summary>Of what.</summary>
+    [Id(10)] public required AssetUnit Asset { get; init; }
+
+    /// <summary>What fees are in.</summary>
+    [Id(11)] public required AssetUnit Coin { get; init; }
+
+    /// <summary>What it is for.</summary>
+    [Id(12)] public required string Purpose { get; init; }
+
+    /// <summary>What its first transaction does, in words.</summary>
+    [Id(13)] public ImmutableArray<string> Effects { get; init; } = [];
+
+    /// <summary>What deserves a second look.</summary>
+    [Id(14)] public ImmutableArray<string> Warnings { get; init; } = [];
+
+    /// <summary>Its nonce on an EVM chain.</summary>
+    [Id(15)] public ulong? Nonce { get; init; }
+
+    /// <summary>Its first transaction and those that replace it. Only the last may lack its signature.</summary>
+    [Id(16)] public required ImmutableArray<PaymentVersion> Versions { get; init; }
+
+    /// <summary>Which of them is in a block.</summary>
+    [Id(17)] public PaymentReceipt? Receipt { get; init; }
+
+    /// <summary>Who ordered it.</summary>
+    [Id(18)] public required string Caller { get; init; }
+
+    /// <summary>When it was ordered.</summary>
+    [Id(19)] public required DateTimeOffset Ordered { get; init; }
+
+    /// <summary>When it last changed.</summary>
+    [Id(20)] public DateTimeOffset Changed { get; init; }
+
+    /// <summary>True where it was dropped unsigned, and the next order under its id takes its place.</summary>
+    [Id(21)] public bool FreesId { get; init; }
+
+    /// <summary>True where it changes no more.</summary>
+    public bool HasEnded() => State is PaymentState.Final or PaymentState.Reverted or PaymentState.Cancelled or PaymentState.Dropped;
+
+    /// <summary>The transaction that waits for its signature.</summary>
+    public PaymentVersion? Pending() => !HasEnded() && Versions[^1] is { Hash: null } last ? last : null;
+
+    /// <summary>The newest transaction that is signed.</summary>
+    public PaymentVersion? LastSigned() => Versions.LastOrDefault(version => version.Hash is not null);
+
+    /// <summary>The same without transactions' and requests' bytes: for listings, and once it has ended.</summary>
+    public Payment WithoutBytes() => this with { Versions = [.. Versions.Select(version => version with { Transaction = default, Raw = default, Request = default })] };
+}
+
+/// <summary>One transaction of a payment.</summary>
+[GenerateSerializer, Immutable, Alias("vg.wallet.version.v1")]
+public sealed record PaymentVersion
+{
+    /// <summary>The unsigned transaction, or the PSBT.</summary>
+    [Id(0)] public required ReadOnlyMemory<byte> Transaction { get; init; }
+
+    /// <summary>True where it pays nobody.</summary>
+    [Id(1)] public bool Cancels { get; init; }
+
+    /// <summary>The most that the chain takes for it.</summary>
+    [Id(2)] public required UInt256 MaxFee { get; init; }
+
+    /// <summary>The most that the chain may take for what replaces it.</summary>
+    [Id(3)] public required UInt256 FeeCeiling { get; init; }
+
+    /// <summary>Until when it may be signed.</summary>
+    [Id(4)] public required DateTimeOffset Expires { get; init; }
+
+    /// <summary>The request that has it signed; null where the caller brings the signature.</summary>
+    [Id(5)] public RequestId? RequestId { get; init; }
+
+    /// <summary>That request's bytes, which are stored here before they are filed.</summary>
+    [Id(6)] public ReadOnlyMemory<byte> Request { get; init; }
+
+    /// <summary>The earlier request whose approvals count for it.</summary>
+    [Id(7)] public RequestId? ApprovedIn { get; init; }
+
+    /// <summary>The signed transaction, which is stored here before it is sent.</summary>
+    [Id(8)] public ReadOnlyMemory<byte> Raw { get; init; }
+
+    /// <summary>Its hash as explorers write it; null before it is signed.</summary>
+    [Id(9)] public string? Hash { get; init; }
+}
+
+/// <summary>A transaction in a block.</summary>
+/// <param name="Hash">The transaction.</param>
+/// <param name="BlockNumber">The block's height.</param>
+/// <param name="BlockHash">The block's hash.</param>
+/// <param name="Fee">What the chain took.</param>
+[GenerateSerializer, Immutable, Alias("vg.wallet.receipt.v1")]
+public sealed record PaymentReceipt([property: Id(0)] string Hash, [property: Id(1)] ulong BlockNumber, [property: Id(2)] string BlockHash, [property: Id(3)] UInt256 Fee);
+
+/// <summary>A chain's coin, or a token.</summary>
+/// <param name="Symbol">The name of a whole unit.</param>
+/// <param name="Decimals">A whole unit is 10 to the power of this many smallest ones.</param>
+/// <param name="Contract">The token's contract.</param>
+[GenerateSerializer, Immutable, Alias("vg.wallet.asset.v1")]
+public sealed record AssetUnit([property: Id(0)] string Symbol, [property: Id(1)] int Decimals, [property: Id(2)] string? Contract);

@@ -1,0 +1,39 @@
+namespace VaultGrid.Grains;
+
+/// <summary>An account of the wallet, as it is stored and told.</summary>
+[GenerateSerializer, Immutable, Alias("vg.wallet.account.v1")]
+public sealed record WalletAccount
+{
+    /// <summary>Its name.</summary>
+    [Id(0)] public required string Name { get; init; }
+
+    /// <summary>Its chain: <c>eip155:1</c>, <c>bitcoin:mainnet</c>.</summary>
+    [Id(1)] public required string Chain { get; init; }
+
+    /// <summary>Its address; in Bitcoin the first that receives.</summary>
+    [Id(2)] public required string Address { get; init; }
+
+    /// <summary>Its derivation path.</summary>
+    [Id(3)] public required string Path { get; init; }
+
+    /// <summary>The cluster that it was opened in, then the others that held its key at that time.</summary>
+    [Id(4)] public ImmutableArray<ClusterId> Clusters { get; init; } = [];
+
+    /// <summary>The name of its key; null for a user's own.</summary>
+    [Id(5)] public KeyId? KeyId { get; init; }
+
+    /// <summary>The hash of that key's birth record.</summary>
+    [Id(6)] public Hash256? Key { get; init; }
+
+    /// <summary>The extended public key of a Bitcoin account.</summary>
+    [Id(7)] public string? ExtendedKey { get; init; }
+
+    /// <summary>How many payments it has had.</summary>
+    [Id(8)] public long Payments { get; init; }
+
+    /// <summary>Nonces below this one were seen in final blocks, whatever a node says later.</summary>
+    [Id(9)] public ulong FinalNonces { get; init; }
+
+    /// <summary>Counts the changes of the account and its payments. A change is stored only by who knows the one before.</summary>
+    [Id(10)] public long Version { get; init; }
+}

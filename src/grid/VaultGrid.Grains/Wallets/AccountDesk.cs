@@ -1,0 +1,125 @@
+using VaultGrid.Grains.Approvals;
+using VaultGrid.Grains.Authorities;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>The commands on one account. Nodes and enclaves are asked side by side; only changes of the ledger take turns. Used on the turns of one activation.</summary>
+internal sealed partial class AccountDesk
+{
+    private readonly ChainLink _chain;
+    private readonly AccountLedger _ledger;
+    private readonly IChainAccount _onChain;
+    private readonly PaymentWriter _writer;
+    private readonly PaymentSigning _signing;
+    private readonly PaymentSending _sending;
+    private readonly TimeProvider _time;
+    private readonly Turns _drafts = new();
+
+    public AccountDesk(ChainLink chain, AccountLedger ledger, RequestDesk requests, AuthoritiesView authorities)
+    {
+        (_chain, _ledger, _onChain, _time) = (chain, ledger, chain.Open(ledger), requests.Time);
+        _writer = new PaymentWriter(requests.Grains, authorities, chain, _onChain, ledger, _time);
+        _signing = new PaymentSigning(requests, _onChain, ledger);
+        _sending = new PaymentSending(_onChain, ledger, chain.PollInterval, _time);
+    }
+
+    public static Refusal NoAccount(string account) => new(RefusalCode.ResourceUnknown, $"the wallet has no account '{account}'");
+
+    public static Refusal NoPayment(string account, string id) => new(RefusalCode.ResourceUnknown, $"the account '{account}' has no payment '{id}'");
+
+    public async Task<Outcome<WalletPage<BalanceReport>>> BalancesAsync(CancellationToken cancellationToken) => (await _writer.TermsAsync(cancellationToken)).Is(out var terms, out var refusal)
+        ? (await _onChain.BalancesAsync(_chain.Assets(terms.Tokens), cancellationToken)).Then<WalletPage<BalanceReport>>(balances => new WalletPage<BalanceReport>(balances))
+        : refusal;
+
+    public async Task<Outcome<Payment>> PreviewAsync(OrderPayment order, CancellationToken cancellationToken) =>
+        (await _writer.PrepareAsync(order with { CallerSigns = true }, cancellationToken)).Then(make => make()).Then<Payment>(payment => payment with { Detail = "a preview: nothing was ordered" });
+
+    public async Task<Outcome<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken)
+    {
+        if (await _ledger.FindAsync(order.Id) is not { FreesId: false } payment)
+        {
+            var added = await (_onChain.DraftsInTurn ? _drafts.TakeAsync(() => AddAsync(order, cancellationToken)) : AddAsync(order, cancellationToken));
+
+            // What a repetition lacks may be just what its first try has taken meanwhile.
+            if ((added.Refusal is null ? added.Value : await _ledger.FindAsync(order.Id)) is not { FreesId: false } stored) return added;
+            payment = stored;
+        }
+
+        return payment.Order == PaymentWriter.HashOf(order)
+            ? await GoOnAsync(payment, isNews: false, cancellationToken)
+            : new Refusal(RefusalCode.WalletConflict, $"'{order.Id}' was ordered with another payee, amount or asset; a new payment needs a new id");
+    }
+
+    public async Task<Outcome<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken)
+    {
+        if (await _ledger.FindAsync(command.Id) is not { } payment) return NoPayment(_ledger.Account.Name, command.Id);
+        return (await _signing.AcceptAsync(payment, command.Transaction)).Is(out var signed, out var refusal) ? await GoOnAsync(signed, isNews: false, cancellationToken) : refusal;
+    }
+
+    public async Task<Outcome<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken)
+    {
+        if (await _ledger.FindAsync(command.Id) is not { } payment) return NoPayment(_ledger.Account.Name, command.Id);
+        if (command.GivesUp) return await GiveUpAsync(payment, command.Caller, cancellationToken);
+        if (command.FreesId) return await FreeAsync(payment, command.Caller, cancellationToken);
+        if (IsRepetition(payment, command)) return payment;
+        if (command.Cancels && payment.State != PaymentState.Unknown) payment = await _signing.WithdrawAsync(payment, $"cancelled by {command.Caller}", cancellationToken);
+        if (command.Cancels && payment.State == PaymentState.Dropped) return payment;
+        if (WhyNotReplaced(payment) is { } why) return new Refusal(RefusalCode.WalletConflict, why);
+        if (!(await _writer.ReplaceAsync(payment, command, cancellationToken)).Is(out var next, out var refusal)) return refusal;
+
+        var replaced = payment.Versions[^1].Hash;
+        var waits = next.RequestId is null ? "its replacement waits for the caller's signature" : "its replacement waits for approvals";
+        payment = await _ledger.ChangeAsync(
+            payment.Id, current => WhyNotReplaced(current) is null && current.Versions[^1].Hash == replaced ? current with { Versions = current.Versions.Add(next), Detail = waits } : current);
+        if (!payment.Awaits(next)) return new Refusal(RefusalCode.WalletConflict, WhyNotReplaced(payment) ?? "somebody else has just replaced it");
+        payment = await GoOnAsync(payment, isNews: true, cancellationToken);
+        return payment.Versions[^1].Hash == replaced ? new Refusal(RefusalCode.WalletConflict, payment.Detail ?? "it is in a block already") : payment;
+    }
+
+    private static bool IsRepetition(Payment payment, ReplacePayment command) => command.Cancels
+        ? payment.Versions[^1].Cancels && payment.State is not (PaymentState.Final or PaymentState.Reverted)
+        : payment.Versions[..^1].Any(version => version.Hash == command.Replaces) || (payment.Pending() is not null && payment.Versions.Length > 1);
+
+    private static string? WhyNotReplaced(Payment payment) => payment.State switch
+    {
+        PaymentState.AwaitsNode or PaymentState.Sent => null,
+        PaymentState.AwaitsSignature => "the payment is not signed yet; for another fee, cancel it and order it anew",
+        PaymentState.Unknown => payment.Detail,
+        PaymentState.Dropped => "the payment was dropped",
+        _ => $"the payment is in block {payment.Receipt!.BlockNumber} already",
+    };
+
+    private async Task<Outcome<Payment>> FreeAsync(Payment payment, string caller, CancellationToken cancellationToken)
+    {
+        if (payment.State == PaymentState.AwaitsSignature) payment = await _signing.WithdrawAsync(payment, $"cancelled by {caller}; its id is free again", freesId: true, cancellationToken);
+        return payment.FreesId ? payment : new Refusal(RefusalCode.WalletConflict, "only a payment that waits for its first signature gives its id back");
+    }
+
+    private async Task<Outcome<Payment>> GiveUpAsync(Payment payment, string caller, CancellationToken cancellationToken)
+    {
+        var why = $"given up by {caller} while it was unknown whether it had been paid";
+        if (payment.State == PaymentState.Unknown) await _signing.WithdrawAsync(payment, why, cancellationToken);
+        payment = await _ledger.ChangeAsync(payment.Id, current => current.State == PaymentState.Unknown ? current with { State = PaymentState.Dropped, Detail = why } : current);
+        return payment.State == PaymentState.Dropped ? payment : new Refusal(RefusalCode.WalletConflict, "only a payment whose state is 'unknown' is given up; others are cancelled");
+    }
+
+    private async Task<Outcome<Payment>> AddAsync(OrderPayment order, CancellationToken cancellationToken)
+    {
+        if (!(await _writer.PrepareAsync(order, cancellationToken)).Is(out var make, out var refusal)) return refusal;
+
+        // A real payment closes a gap as well, and saves its fee.
+        if (_ledger.UnderWay.FirstOrDefault(payment => payment is { Order: null, State: PaymentState.AwaitsSignature }) is { } filler && make().Refusal is null)
+            await _signing.WithdrawAsync(filler, $"payment {order.Id} takes its nonce", cancellationToken);
+        return await _ledger.AddAsync(order.Id, () => _ledger.UnderWay.Count < WalletLimits.UnderWay
+            ? make()
+            : new Refusal(RefusalCode.WalletLimit, $"the account has {WalletLimits.UnderWay} payments under way; order this one when some have ended"));
+    }
+
+    private async Task<Payment> GoOnAsync(Payment payment, bool isNews, CancellationToken cancellationToken)
+    {
+        payment = await _signing.AdvanceAsync(payment, isNews, cancellationToken);
+        if (payment.State != PaymentState.AwaitsNode) return payment;
+        await _sending.SendAsync();
+        return (await _ledger.FindAsync(payment.Id))!;
+    }
+}

@@ -1,0 +1,49 @@
+using VaultGrid.Chain;
+using VaultGrid.Chain.Bitcoin;
+using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Model.Effects;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>A network of Bitcoin.</summary>
+internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvider time) : ChainLink(name, $"bitcoin:{settings.Network!.Value.Name()}", settings)
+{
+    private readonly BitcoinChain _client = new(settings, time);
+    private readonly BitcoinNetwork _network = settings.Network!.Value;
+
+    public override Outcome<string> Spell(string address) => BitcoinAddress.Parse(address).Then<string>(parsed => Fits(parsed.Network)
+        ? BitcoinAddress.Of(parsed.Script, _network)!.ToString()
+        : new Refusal(RefusalCode.InputMalformed, $"{parsed} is an address on {parsed.Network.Name()}, and the account is on {_network.Name()}"));
+
+    public override string FirstPath(KeyKind kind)
+    {
+        var coin = _network == BitcoinNetwork.Mainnet ? 0 : 1;
+        return kind switch { KeyKind.Bip32 => $"m/84'/{coin}'/0'", KeyKind.ThresholdEcdsa => $"m/84/{coin}/0", _ => $"m/86/{coin}/0" };
+    }
+
+    // Of what is received, and of change.
+    public override Outcome<AccountAddress> AddressOf(WalletKey key, DerivationPath path, ExtendedPublicKey extended) => AccountAt(path, extended).Then(account =>
+        AddressUse.Check(key.Kind, key.Policy, path.Child(0).Child(0), account.Type).Then(_ => key.Policy.CheckUse(SigningAlgorithm.BitcoinTransaction, path.Child(1).Child(0))).Then(_ => AddressOf(account)));
+
+    public override Outcome<AccountAddress> AddressOf(string ownKey, DerivationPath path) => ExtendedPublicKey.Parse(ownKey).Then(extended => AccountAt(path, extended)).Then(AddressOf);
+
+    public override IChainAccount Open(AccountLedger ledger) =>
+        new UtxoAccount(_client, AccountAt(DerivationPath.Parse(ledger.Account.Path).Value, ExtendedPublicKey.Parse(ledger.Account.ExtendedKey!).Value).Value, ledger);
+
+    public override void Dispose() => _client.Dispose();
+
+    // Paths and signatures tell the main network from test networks, and no test network from another.
+    private bool Fits(BitcoinNetwork network) => network == BitcoinNetwork.Mainnet == (_network == BitcoinNetwork.Mainnet);
+
+    private Outcome<BitcoinAccount> AccountAt(DerivationPath path, ExtendedPublicKey extended)
+    {
+        if (!BitcoinAccount.Of(path, extended).Is(out var account, out var refusal)) return refusal;
+        if (!Fits(account.Network)) return new Refusal(RefusalCode.InputMalformed, $"{path} is an account on {account.Network.Name()}, not on {_network.Name()}");
+        return account.Type == BitcoinAccountType.P2pkh
+            ? new Refusal(RefusalCode.InputMalformed, "the wallet follows payments by their ids, which others can change without segwit: take an account below m/49', m/84' or m/86'")
+            : account.On(_network);
+    }
+
+    private Outcome<AccountAddress> AddressOf(BitcoinAccount account) =>
+        account.Key.Derive([0, 0]).Then<AccountAddress>(first => new AccountAddress(account.Type.AddressOf(first.PublicKey, _network).ToString(), account.Key.ToString()));
+}

@@ -1,0 +1,56 @@
+using VaultGrid.Chain;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>An account as its chain has it: all that differs between nonces and coins. It reads the account's ledger and changes nothing.</summary>
+internal interface IChainAccount
+{
+    /// <summary>True where a draft is made of what all drafts before it have left.</summary>
+    bool DraftsInTurn { get; }
+
+    /// <summary>What is held of each asset.</summary>
+    Task<Outcome<ImmutableArray<BalanceReport>>> BalancesAsync(IReadOnlyList<Asset> assets, CancellationToken cancellationToken);
+
+    /// <summary>Asks the nodes all that a payment needs. The function that it answers asks nobody: it takes a nonce or coins that are free in the ledger when it is called.</summary>
+    Task<Outcome<Func<Outcome<Draft>>>> DraftAsync(Transfer transfer, CancellationToken cancellationToken);
+
+    /// <summary>What takes a transaction's place for a higher fee.</summary>
+    Task<Outcome<Draft>> ReplaceAsync(PaymentVersion last, bool cancels, UInt256 feeCeiling, CancellationToken cancellationToken);
+
+    /// <summary>How a request names a transaction.</summary>
+    SigningSubject SubjectOf(ReadOnlyMemory<byte> transaction);
+
+    /// <summary>The transaction with its signature; null unless the bytes are that very transaction, signed by this account.</summary>
+    PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed);
+
+    /// <summary>The lowest nonce that has no signed transaction: those above it have to wait. Null where payments don't wait for each other.</summary>
+    ulong? FirstUnsignedNonce();
+
+    /// <summary>Hands a signed transaction to the nodes.</summary>
+    Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken);
+
+    /// <summary>Begins a look at the chain. The function that it answers tells what the chain shows of a payment, or null where there is no news.</summary>
+    Task<Outcome<Func<Payment, Task<Sighting?>>>> LookAsync(CancellationToken cancellationToken);
+}
+
+/// <summary>What is to be paid; everything where there is no amount.</summary>
+internal sealed record Transfer(string To, Asset Asset, UInt256? Amount, ReadOnlyMemory<byte> Data);
+
+/// <summary>An unsigned transaction, what it pays, and the most that the chain takes for it.</summary>
+internal sealed record Draft(ReadOnlyMemory<byte> Transaction, UInt256 MaxFee, UInt256 Amount = default, ulong? Nonce = null);
+
+/// <summary>What a chain shows of a payment.</summary>
+internal abstract record Sighting
+{
+    private Sighting() { }
+
+    /// <summary>It is in no block, and may still get into one.</summary>
+    public sealed record Nowhere : Sighting;
+
+    /// <summary>What it would spend is spent, by no transaction that is known of it.</summary>
+    public sealed record Spent : Sighting;
+
+    /// <summary>One of its transactions is in a block; with a failure where it did not pay what was ordered.</summary>
+    public sealed record InBlock(PaymentVersion Version, PaymentReceipt Receipt, bool IsFinal, string? Failure = null) : Sighting;
+}

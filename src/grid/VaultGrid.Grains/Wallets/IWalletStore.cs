@@ -1,0 +1,34 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Accounts and their payments, in tables of their own: an account's grain holds only those that are under way.</summary>
+public interface IWalletStore
+{
+    /// <summary>Adds an account, unless its name or its place is taken.</summary>
+    /// <param name="account">The account.</param>
+    /// <param name="place">What no two accounts share, because they would hand out the same nonces or coins.</param>
+    Task AddAsync(WalletAccount account, string place);
+
+    /// <summary>Stores an account's next version with the payments that it changes, all or nothing. False where the stored version is not the one before.</summary>
+    Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments);
+
+    /// <summary>One account.</summary>
+    Task<WalletAccount?> FindAccountAsync(string name, CancellationToken cancellationToken);
+
+    /// <summary>Accounts in order of name.</summary>
+    Task<IReadOnlyList<WalletAccount>> ListAccountsAsync(string after, int limit, CancellationToken cancellationToken);
+
+    /// <summary>The accounts that have payments under way.</summary>
+    Task<IReadOnlyList<WalletAccount>> ListBusyAsync(CancellationToken cancellationToken);
+
+    /// <summary>One payment.</summary>
+    Task<Payment?> FindPaymentAsync(string account, string id, CancellationToken cancellationToken);
+
+    /// <summary>The payment that a request was written for.</summary>
+    Task<Payment?> FindPaymentAsync(RequestId request, CancellationToken cancellationToken);
+
+    /// <summary>An account's payments below a number, newest first.</summary>
+    Task<IReadOnlyList<Payment>> ListPaymentsAsync(string account, long below, int limit, CancellationToken cancellationToken);
+
+    /// <summary>An account's payments that have not ended.</summary>
+    Task<IReadOnlyList<Payment>> ListUnderWayAsync(string account, CancellationToken cancellationToken);
+}

@@ -1,0 +1,46 @@
+using VaultGrid.Chain;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Hands an account's signed transactions to the nodes in the order of their nonces. It sends only what is stored, and the same bytes as often as it takes.</summary>
+internal sealed class PaymentSending(IChainAccount onChain, AccountLedger ledger, TimeSpan pollInterval, TimeProvider time)
+{
+    // Nodes forget what they accepted: when they restart, and when their pools are full.
+    private const int PollsUntilResent = 10;
+
+    private readonly Turns _turns = new();
+    private Dictionary<string, long> _tried = [];
+    private Task? _waiting;
+
+    /// <summary>Sends what is due. All who ask while a round is under way share the next one.</summary>
+    public Task SendAsync() => _waiting ??= _turns.TakeAsync(async () =>
+    {
+        await Task.Yield();
+        _waiting = null;
+        await RoundAsync();
+        return true;
+    });
+
+    private async Task RoundAsync()
+    {
+        var barrier = onChain.FirstUnsignedNonce();
+        var signed = ledger.UnderWay.Where(payment => payment.Receipt is null && payment.LastSigned() is not null && !(payment.Nonce > barrier)).OrderBy(payment => payment.Nonce).ToList();
+        _tried = signed.Select(payment => payment.LastSigned()!.Hash!).Where(_tried.ContainsKey).ToDictionary(hash => hash, hash => _tried[hash]);
+
+        var changes = new List<(Payment, Payment)>();
+        SendAnswer? silence = null;
+        foreach (var payment in signed.Where(IsDue))
+        {
+            var version = payment.LastSigned()!;
+            var answer = silence ?? await onChain.SendAsync(version, CancellationToken.None);
+            if (answer.Verdict == SendVerdict.Unknown) silence = answer;
+            _tried[version.Hash!] = time.GetTimestamp();
+            changes.Add((payment, payment.AfterSending(version, answer)));
+        }
+
+        await ledger.ChangeAsync(changes);
+    }
+
+    private bool IsDue(Payment payment) =>
+        !_tried.TryGetValue(payment.LastSigned()!.Hash!, out var tried) || time.GetElapsedTime(tried) >= pollInterval * (payment.State == PaymentState.AwaitsNode ? 1 : PollsUntilResent);
+}

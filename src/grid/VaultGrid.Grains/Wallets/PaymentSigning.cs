@@ -1,0 +1,113 @@
+using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Grains.Approvals;
+using VaultGrid.Model.Effects;
+using VaultGrid.Model.Json;
+using VaultGrid.Model.Rules;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Brings an account's transactions to their signatures. Each step starts from what is stored of payment and request, so any may be repeated after a crash.</summary>
+internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, AccountLedger ledger)
+{
+    // What only time cures: a delay of the rules, a limit that is used up. Each try is a line of the audit log.
+    private static readonly TimeSpan RefusedPause = TimeSpan.FromMinutes(1);
+
+    private readonly RequestTurns _turns = new();
+
+    /// <summary>Takes the transaction that waits for its signature as far as it can go: files its request, has it carried out once it is approved, gives it up once it can't be.</summary>
+    /// <param name="payment">The payment.</param>
+    /// <param name="isNews">True where an approval has just come, which may cure a refusal.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    public async Task<Payment> AdvanceAsync(Payment payment, bool isNews, CancellationToken cancellationToken)
+    {
+        if (payment.Pending() is not { } version) return payment;
+        var now = desk.Time.GetUtcNow();
+        if (payment.Receipt is not null) return await WithdrawAsync(payment, "it is in a block already", cancellationToken);
+        if (now > version.Expires && payment.State != PaymentState.Unknown) return await WithdrawAsync(payment, $"nobody had signed it when it expired at {UtcTime.Format(version.Expires)}", cancellationToken);
+        if (version.RequestId is not { } id) return payment;
+
+        using var turn = await _turns.TakeAsync(id, cancellationToken);
+        var record = await desk.Records.FindAsync(id, cancellationToken);
+        if (record.Report is { State: not RequestState.Open } closed) return await CloseAsync(payment, version, closed);
+        if (!isNews && record.Report is { Refusal: { } refused } tried && !refused.ToRefusal().Code.IsRetriable() && now.IsWithin(RefusedPause, tried.Changed)) return payment;
+        if (version.ApprovedIn is { } approved) return await ReplaceAsync(payment, version, approved, cancellationToken);
+        if (record.Report is null)
+            return (await desk.SubmitAsync(id, SubmissionOf(payment, version), cancellationToken)).Refusal is { } unfiled ? await NoteAsync(payment, version, unfiled.Detail) : payment;
+        if (record.Approvals.IsEmpty) return payment;
+        if (await LackAsync(version, record.Approvals, cancellationToken) is { } lack) return await NoteAsync(payment, version, lack);
+
+        var answer = await desk.GrainOf(id).ExecuteAsync(cancellationToken);
+        return await (answer.Value is { } done ? CloseAsync(payment, version, done) : NoteAsync(payment, version, answer.Refusal!.Detail));
+    }
+
+    /// <summary>Gives up the transaction that waits for its signature. Its request is closed first; where that has just been carried out, the signature is kept instead.</summary>
+    public Task<Payment> WithdrawAsync(Payment payment, string why, CancellationToken cancellationToken) => WithdrawAsync(payment, why, freesId: false, cancellationToken);
+
+    /// <summary>The same; a payment that is dropped by it may give its id back.</summary>
+    public async Task<Payment> WithdrawAsync(Payment payment, string why, bool freesId, CancellationToken cancellationToken)
+    {
+        if (payment.Pending() is not { } version) return payment;
+        if (version.RequestId is { } id && (await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken)).Value is { State: RequestState.Done } done)
+            return await CloseAsync(payment, version, done);
+        return await ledger.ChangeAsync(payment.Id, current => current.Without(version, why, freesId));
+    }
+
+    /// <summary>Takes a signature that the caller brings.</summary>
+    public async Task<Outcome<Payment>> AcceptAsync(Payment payment, ReadOnlyMemory<byte> bytes)
+    {
+        if (payment.Pending() is { } version && onChain.Verify(version, bytes.Span) is { } signed)
+        {
+            payment = await ledger.ChangeAsync(payment.Id, current => current.WithSignature(signed));
+            if (payment.LastSigned()?.Hash == signed.Hash) return payment;
+        }
+
+        if (payment.State == PaymentState.Dropped) return new Refusal(RefusalCode.WalletConflict, $"the payment was dropped ({payment.Detail}); destroy its signed transaction");
+        return payment.HasEnded() || payment.Versions.Any(known => known.Hash is not null && onChain.Verify(known, bytes.Span) is not null)
+            ? payment
+            : new Refusal(RefusalCode.WalletSignature, $"this is not the transaction that the payment waits for, signed by {ledger.Account.Address}");
+    }
+
+    private static SignRequest RequestOf(PaymentVersion version) => (SignRequest)RequestDocument.ParseAsked(version.Request.Span).Value.Request;
+
+    private static SubmitRequest SubmissionOf(Payment payment, PaymentVersion version) =>
+        new(version.Request, RequestOf(version).Subject is SigningSubject.Document ? version.Transaction : default, payment.Caller);
+
+    private async Task<Payment> ReplaceAsync(Payment payment, PaymentVersion version, RequestId approved, CancellationToken cancellationToken)
+    {
+        var command = new ExecuteRequest(SubmissionOf(payment, version), (await desk.Records.FindAsync(approved, cancellationToken)).Approvals);
+        if ((await desk.GrainOf(version.RequestId!.Value).ExecuteApprovedAsync(command, cancellationToken)).ToOutcome().Is(out var done, out var refusal)) return await CloseAsync(payment, version, done);
+        return await (refusal.Code.IsRetriable() || refusal.Code == RefusalCode.PolicyWaiting ? NoteAsync(payment, version, refusal.Detail) : WithdrawAsync(payment, refusal.Detail, cancellationToken));
+    }
+
+    // Null where an enclave is worth asking.
+    private async Task<string?> LackAsync(PaymentVersion version, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
+    {
+        var (request, address) = (RequestOf(version), ledger.Account.Address);
+        if (await desk.Policies.FindAsync(desk.Grains, request, cancellationToken) is not { } policy) return null;
+        if (policy.Rules is not { } rules) return approvals.Length < policy.Quorum ? $"has {approvals.Length} of {policy.Quorum} approvals" : null;
+
+        var reading = SigningReader.Read(request.Subject, request.Path, version.Transaction.Span, rules.Book).Value.SeenBy(address);
+        var claim = new RuleClaim { Approvers = desk.Screen.Recall(approvals).Admins, Now = desk.Time.GetUtcNow() };
+        return rules.Judge(reading, address, policy.Quorum) is Judgement.Permitted permitted && permitted.Settlement.Decide(claim, _ => true) is RuleVerdict.Lacking
+            ? $"has {approvals.Length} of the approvals that the rules ask for"
+            : null;
+    }
+
+    private Task<Payment> NoteAsync(Payment payment, PaymentVersion version, string detail) =>
+        ledger.ChangeAsync(payment.Id, current => current.Awaits(version) ? current with { Detail = detail } : current);
+
+    private Task<Payment> CloseAsync(Payment payment, PaymentVersion version, RequestReport report)
+    {
+        if (report.State != RequestState.Done) return ledger.ChangeAsync(payment.Id, current => current.Without(version, RequestDecisions.WhyClosed(report)!.Detail));
+        return onChain.Verify(version, SignedOf(version, report).Span) is { } signed
+            ? ledger.ChangeAsync(payment.Id, current => current.WithSignature(signed))
+            : ledger.ChangeAsync(payment.Id, current => current.Without(version, $"request {report.RequestId} did not sign this transaction"));
+    }
+
+    private static ReadOnlyMemory<byte> SignedOf(PaymentVersion version, RequestReport report)
+    {
+        if (RequestOf(version) is not { Algorithm: SigningAlgorithm.BitcoinTransaction } request) return report.Signature?.Transaction ?? default;
+        var joined = SignedBitcoin.Of(request, version.Transaction.Span, [.. report.Signatures.Select(part => new KeySignature(part.PublicKey, part.Signature))]);
+        return joined.Is(out var signed, out _) ? signed.Transaction ?? default : default;
+    }
+}

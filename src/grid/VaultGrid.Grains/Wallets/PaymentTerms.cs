@@ -1,0 +1,65 @@
+using System.Security.Cryptography;
+using VaultGrid.Model.Effects;
+using VaultGrid.Model.Rules;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>What an account's transactions are written under now: its key's policy, and the number of the administrators' revocation list. A user's own key has neither here.</summary>
+internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, AddressBook Book, ulong Revocations)
+{
+    private static readonly TimeSpan Life = TimeSpan.FromDays(1);
+
+    // Clocks of silos and enclaves differ a little.
+    private static readonly TimeSpan LongestLife = Request.LongestLife - TimeSpan.FromMinutes(5);
+
+    public PolicyRules? Rules => Key?.Policy.Rules;
+
+    public TokenBook Tokens => Rules?.Book ?? TokenBook.BuiltIn;
+
+    private DerivationPath Path => DerivationPath.Parse(Account.Path).Value;
+
+    /// <summary>Until when a transaction may be signed, in whole seconds.</summary>
+    public DateTimeOffset Expiry(DateTimeOffset? wanted, DateTimeOffset now)
+    {
+        var expires = wanted ?? now + Life + (Rules?.Rules.Max(rule => rule.Delay) ?? TimeSpan.Zero);
+        return DateTimeOffset.FromUnixTimeSeconds(Math.Min(expires.ToUnixTimeSeconds(), (now + LongestLife).ToUnixTimeSeconds()));
+    }
+
+    /// <summary>What a transaction does, as enclaves will read it.</summary>
+    public Outcome<SigningReading> Explain(SigningSubject subject, ReadOnlyMemory<byte> transaction) =>
+        SigningReader.Read(subject, Path, transaction.Span, Tokens).Then<SigningReading>(reading => reading.SeenBy(Account.Address));
+
+    /// <summary>Refuses what no approval could have signed. Enclaves decide; this keeps such a payment from holding a nonce until it expires.</summary>
+    public Refusal? Screen(SigningReading reading) => Rules is { } rules && rules.Judge(reading, Account.Address, Key!.Policy.Quorum) is not Judgement.Permitted
+        ? new Refusal(RefusalCode.PolicyRules, $"the rules of '{Account.KeyId}' don't permit this transaction")
+        : null;
+
+    /// <summary>A transaction with a request of its own.</summary>
+    public PaymentVersion WithRequest(PaymentVersion version, SigningSubject subject, string purpose, DateTimeOffset now)
+    {
+        var request = new SignRequest
+        {
+            Id = RequestId.At(now, RandomNumberGenerator.GetBytes(16)),
+            Cluster = Key!.Clusters[0],
+            Clusters = ClusterSet.TryCreate(Key.Clusters, out var several) ? several : null,
+            Policy = Key.PolicyHash,
+            Revocations = Revocations,
+            Expires = version.Expires,
+            Purpose = purpose,
+            Key = Key.Key,
+            Path = Path,
+            Subject = subject,
+            FeeCeiling = version.FeeCeiling,
+        };
+        return version with { RequestId = request.Id, Request = RequestDocument.Of(request).Utf8 };
+    }
+
+    /// <summary>A replacement under the approvals of an earlier transaction; null where they don't cover it, or count no more.</summary>
+    public PaymentVersion? UnderApprovalsOf(PaymentVersion approved, PaymentVersion version, DateTimeOffset now)
+    {
+        var request = (SignRequest)RequestDocument.Parse(approved.Request.Span).Value.Request;
+        if (now >= request.Expires || request.Policy != Key!.PolicyHash || version.FeeCeiling > approved.FeeCeiling) return null;
+        var bytes = new ReplacementDocument(approved.Request, request.Subject is SigningSubject.Document ? approved.Transaction : default, Hash256.Sha256(version.Transaction.Span)).ToBytes();
+        return version with { RequestId = RequestDocument.ParseAsked(bytes).Value.Request.Id, Request = bytes, ApprovedIn = request.Id, Expires = request.Expires };
+    }
+}

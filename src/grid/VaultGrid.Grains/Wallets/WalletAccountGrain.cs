@@ -1,0 +1,88 @@
+using Orleans.Concurrency;
+using VaultGrid.Grains.Approvals;
+using VaultGrid.Grains.Authorities;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Where an account's <see cref="AccountDesk"/> lives. It stays, and looks at the chain, as long as payments are under way.</summary>
+[Reentrant]
+internal sealed partial class WalletAccountGrain(IWalletStore store, WalletChains chains, RequestDesk requests, AuthoritiesView authorities, ILogger<WalletAccountGrain> logger) : Grain, IWalletAccountGrain
+{
+    private AccountDesk? _desk;
+    private IGrainTimer? _following;
+    private RefusalCode? _trouble;
+
+    private string Name => this.GetPrimaryKeyString();
+
+    public Task<Answer<WalletPage<BalanceReport>>> GetBalancesAsync(CancellationToken cancellationToken) => AtDeskAsync(desk => desk.BalancesAsync(cancellationToken), cancellationToken);
+
+    public Task<Answer<Payment>> PreviewAsync(OrderPayment order, CancellationToken cancellationToken) => AtDeskAsync(desk => desk.PreviewAsync(order, cancellationToken), cancellationToken);
+
+    public Task<Answer<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken) => AtDeskAsync(desk => desk.OrderAsync(order, cancellationToken), cancellationToken);
+
+    public Task<Answer<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken) => AtDeskAsync(desk => desk.SubmitAsync(command, cancellationToken), cancellationToken);
+
+    public Task<Answer<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken) => AtDeskAsync(desk => desk.ReplaceAsync(command, cancellationToken), cancellationToken);
+
+    public Task WakeAsync(string? payment, CancellationToken cancellationToken) => AtDeskAsync<Nothing>(
+        async desk =>
+        {
+            await desk.WakeAsync(payment, cancellationToken);
+            return Nothing.Value;
+        },
+        cancellationToken);
+
+    private async Task<Answer<T>> AtDeskAsync<T>(Func<AccountDesk, Task<Outcome<T>>> command, CancellationToken cancellationToken)
+        where T : class
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        if (!(await OpenAsync(cancellationToken)).Is(out var desk, out var refusal))
+        {
+            DeactivateOnIdle();
+            return refusal;
+        }
+
+        try
+        {
+            return await command(desk);
+        }
+        finally
+        {
+            if (desk.IsBusy) _following ??= this.RegisterGrainTimer(FollowAsync, new GrainTimerCreationOptions(TimeSpan.Zero, desk.PollInterval) { KeepAlive = true, Interleave = true });
+        }
+    }
+
+    private async ValueTask<Outcome<AccountDesk>> OpenAsync(CancellationToken cancellationToken)
+    {
+        if (_desk is not null) return _desk;
+        if (await store.FindAccountAsync(Name, cancellationToken) is not { } account) return AccountDesk.NoAccount(Name);
+        if (!chains.Find(account.Chain).Is(out var chain, out var refusal)) return refusal;
+        var ledger = new AccountLedger(store, account, requests.Time);
+        await ledger.RefreshAsync();
+        return _desk ??= new AccountDesk(chain, ledger, requests, authorities);
+    }
+
+    private async Task FollowAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var trouble = await _desk!.FollowAsync(cancellationToken);
+            if (trouble is not null && trouble.Code != _trouble) LogBlind(logger, Name, trouble.Detail);
+            _trouble = trouble?.Code;
+        }
+        catch (Exception exception) when (exception.MayPass())
+        {
+            LogInterrupted(logger, exception, Name);
+        }
+
+        if (_desk!.IsBusy) return;
+        _following?.Dispose();
+        _following = null;
+    }
+
+    [LoggerMessage(EventId = 7101, Level = LogLevel.Warning, Message = "The payments of account {Account} wait for their chain's nodes: {Why}")]
+    private static partial void LogBlind(ILogger logger, string account, string why);
+
+    [LoggerMessage(EventId = 7102, Level = LogLevel.Warning, Message = "The payments of account {Account} could not go on; they will be tried again")]
+    private static partial void LogInterrupted(ILogger logger, Exception exception, string account);
+}

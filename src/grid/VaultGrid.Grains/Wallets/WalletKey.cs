@@ -1,0 +1,63 @@
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Model.Wire;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>A key of the grid as requests name it: one cluster's, one that several clusters hold, or one that nodes share.</summary>
+internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, KeyPolicy Policy, ImmutableArray<ClusterId> Clusters)
+{
+    // Shared keys of one name: in other clusters, or deleted.
+    private const int Namesakes = 500;
+
+    // Of a shared key, whose accounts anybody can derive.
+    private KeyVersion? Version { get; init; }
+
+    /// <summary>The key of a name in a cluster.</summary>
+    /// <param name="grains">Where to ask.</param>
+    /// <param name="cluster">The cluster.</param>
+    /// <param name="name">The name.</param>
+    /// <param name="known">What was found before, whose policy need not be read again.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    public static async Task<Outcome<WalletKey>> FindAsync(IGrainFactory grains, ClusterId cluster, KeyId name, WalletKey? known, CancellationToken cancellationToken)
+    {
+        var found = await grains.GetGrain<IClusterBridgeGrain>(cluster.ToString()).GetKeyAsync(name, cancellationToken);
+        if (found.ToOutcome().Is(out var report, out var refusal) && KeyKinds.TryParse(report.Kind, out var kind) && kind is KeyKind.Bip32 or KeyKind.ThresholdEcdsa)
+            return PolicyOf(report.Policy, report.PolicyDocument, known).Then<WalletKey>(policy => new WalletKey(report.Key, kind, report.Policy, policy, report.Threshold?.Clusters ?? [cluster]));
+        if (refusal is { Code: not RefusalCode.KeyUnknown }) return refusal;
+
+        var listed = await grains.GetGrain<ISharedKeyBridgeGrain>(IGridGrain.Key).ListAsync(null, name, Namesakes, cancellationToken);
+        if (!listed.ToOutcome().Is(out var page, out refusal)) return refusal;
+        if (page.Keys.FirstOrDefault(key => !key.IsDeleted && key.Clusters.Contains(cluster)) is not { } shared || !KeyKinds.TryParse(shared.Kind, out kind))
+            return new Refusal(RefusalCode.KeyUnknown, $"cluster {cluster} has no key '{name}'");
+        return PolicyOf(shared.Policy, shared.PolicyDocument, known).Then<WalletKey>(policy => new WalletKey(shared.Key, kind, shared.Policy, policy, shared.Clusters) { Version = VersionOf(shared) });
+    }
+
+    /// <summary>The key of an account, unless another has taken its name.</summary>
+    public static async Task<Outcome<WalletKey>> FindAsync(IGrainFactory grains, WalletAccount account, WalletKey? known, CancellationToken cancellationToken)
+    {
+        Refusal? first = null;
+        foreach (var cluster in account.Clusters)
+        {
+            if ((await FindAsync(grains, cluster, account.KeyId!.Value, known, cancellationToken)).Is(out var key, out var refusal) && key.Key == account.Key) return key;
+            first ??= refusal;
+        }
+
+        return first ?? new Refusal(RefusalCode.KeyUnknown, $"the account's key was deleted; '{account.KeyId}' is another key now");
+    }
+
+    /// <summary>The extended public key at a path.</summary>
+    public async Task<Outcome<ExtendedPublicKey>> DeriveAsync(IGrainFactory grains, ClusterId cluster, DerivationPath path, CancellationToken cancellationToken)
+    {
+        if (Version is { } shared) return shared.AccountRoot().Then(root => root.Derive(path.Steps));
+        var derived = await grains.GetGrain<IClusterBridgeGrain>(cluster.ToString()).GetAccountAsync(Policy.KeyId, path.ToString(), cancellationToken);
+        return derived.ToOutcome().Then(account => ExtendedPublicKey.FromBytes(account.ExtendedKey.Span));
+    }
+
+    private static Outcome<KeyPolicy> PolicyOf(Hash256 hash, ReadOnlyMemory<byte> document, WalletKey? known) => known?.PolicyHash == hash ? known.Policy : KeyPolicy.Parse(document.Span);
+
+    private static KeyVersion VersionOf(SharedKeyReport report)
+    {
+        var reader = new WireReader(report.Certified.Span);
+        return CertifiedVersion.Read(ref reader).Version;
+    }
+}

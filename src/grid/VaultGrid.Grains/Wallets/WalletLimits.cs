@@ -1,0 +1,17 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>What the wallet takes at most.</summary>
+internal static class WalletLimits
+{
+    /// <summary>Payments of one account that have not ended.</summary>
+    public const int UnderWay = 1024;
+
+    /// <summary>Transactions of one payment that pay. As many again may cancel it.</summary>
+    public const int Versions = 16;
+
+    /// <summary>Bytes of call data: a request holds its transaction in hex.</summary>
+    public const int Data = 16 * 1024;
+
+    /// <summary>Questions of one account that its chain's nodes have at a time.</summary>
+    public const int Questions = 8;
+}

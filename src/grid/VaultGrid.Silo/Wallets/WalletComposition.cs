@@ -1,0 +1,43 @@
+using VaultGrid.Chain;
+using VaultGrid.Grains.Wallets;
+using VaultGrid.Silo.Hosting;
+
+namespace VaultGrid.Silo.Wallets;
+
+/// <summary>Gives a silo the chains of its settings.</summary>
+internal static class WalletComposition
+{
+    private const string Section = "VaultGrid:Chains";
+
+    /// <summary>To be called after Orleans is added, which has to run before accounts are woken.</summary>
+    /// <exception cref="SiloStartException">A setting is wrong.</exception>
+    public static void Add(IServiceCollection services, IConfiguration configuration)
+    {
+        var chains = ChainsOf(configuration);
+        services.AddSingleton(provider => new WalletChains(chains, provider.GetRequiredService<TimeProvider>()));
+        if (chains.Count > 0) services.AddHostedService<AccountWaker>();
+    }
+
+    internal static Dictionary<string, ChainSettings> ChainsOf(IConfiguration configuration)
+    {
+        var chains = configuration.GetSection(Section).GetChildren().ToDictionary(chain => chain.Key, Bind);
+        return chains.GroupBy(chain => (chain.Value.ChainId, chain.Value.Network), chain => chain.Key).FirstOrDefault(names => names.Count() > 1) is { } same
+            ? throw new SiloStartException($"{string.Join(" and ", same)} in {Section} are the same chain; list all its nodes under one name")
+            : chains;
+    }
+
+    private static ChainSettings Bind(IConfigurationSection section)
+    {
+        try
+        {
+            var settings = section.Get<ChainSettings>(binder => binder.ErrorOnUnknownConfiguration = true) ?? new ChainSettings();
+            return settings.Fault() is { } fault ? throw new SiloStartException($"{section.Path}: {fault.Detail}") : settings;
+        }
+        catch (InvalidOperationException fault)
+        {
+            // The binder quotes what it can't convert, and a node's URL may hold a provider's key.
+            var cause = fault.GetBaseException();
+            throw new SiloStartException($"{section.Path} can't be read ({(cause is UriFormatException ? "a node's Url is no URL" : cause.Message)})");
+        }
+    }
+}

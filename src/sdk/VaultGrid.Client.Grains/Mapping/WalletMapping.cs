@@ -1,0 +1,82 @@
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Client.Grains;
+
+/// <summary>Between the wallet's documents and its grains' messages.</summary>
+internal static class WalletMapping
+{
+    public static OpenAccount Command(AccountOpening opening) => new(opening.Name, opening.Chain, opening.Cluster, opening.KeyId, opening.Path, opening.OwnKey);
+
+    public static OrderPayment Command(PaymentOrder order, string caller) => new(
+        order.Id, order.To, order.Amount == PaymentOrder.All ? null : order.Amount ?? "", caller, order.Asset, order.Data ?? default, order.Purpose, order.FeeCeiling, order.Expires, order.CallerSigns, order.Unlisted);
+
+    public static ReplacePayment Command(string payment, bool cancels, ReplacementOrder order, string caller) =>
+        new(payment, cancels, caller, order.FeeCeiling, order.Replaces, cancels && order.GiveUp, cancels && order.FreeId);
+
+    public static Outcome<Page<T>> Page<TReport, T>(WalletPage<TReport> page, Func<TReport, Outcome<T>> map)
+        where T : notnull => new Page<T>([.. page.Items.Select(item => map(item).Value)], page.Next);
+
+    public static Outcome<WalletChain> Chain(WalletChainReport chain) => new WalletChain(chain.Name, chain.Chain, chain.Coin);
+
+    public static Outcome<AssetBalance> Balance(BalanceReport balance) =>
+        new AssetBalance(balance.Asset.Symbol, Whole(balance.Amount, balance.Asset), Whole(balance.Available, balance.Asset), balance.Asset.Contract);
+
+    public static Outcome<BookEntry> Entry(PayeeReport payee) => new BookEntry(payee.Address, payee.Lists, payee.Name);
+
+    public static Outcome<WalletAccountStatus> Account(WalletAccount account) => new WalletAccountStatus
+    {
+        Name = account.Name,
+        Chain = account.Chain,
+        Address = account.Address,
+        Path = account.Path,
+        Clusters = [.. account.Clusters.OrderBy(cluster => cluster.Number)],
+        KeyId = account.KeyId,
+        Key = account.Key,
+        ExtendedPublicKey = account.ExtendedKey,
+        Payments = account.Payments,
+    };
+
+    public static Outcome<PaymentStatus> Status(Payment payment) => new PaymentStatus
+    {
+        Account = payment.Account,
+        Id = payment.Id,
+        State = NameOf(payment.State),
+        Detail = payment.Detail,
+        Chain = payment.Chain,
+        To = payment.To,
+        Payee = payment.Payee,
+        Amount = Whole(payment.Amount, payment.Asset),
+        Asset = payment.Asset.Symbol,
+        Coin = payment.Coin.Symbol,
+        Fee = payment.Receipt is { } paid ? Whole(paid.Fee, payment.Coin) : null,
+        FeeCeiling = Whole(payment.Versions[^1].FeeCeiling, payment.Coin),
+        Purpose = payment.Purpose,
+        Effects = payment.Effects,
+        Warnings = payment.Warnings,
+        Nonce = (long?)payment.Nonce,
+        RequestId = payment.Versions[^1].ApprovedIn ?? payment.Versions[^1].RequestId,
+        Unsigned = payment.Pending() is { Transaction.IsEmpty: false } pending ? pending.Transaction : default(ReadOnlyMemory<byte>?),
+        Hash = payment.Receipt?.Hash ?? payment.LastSigned()?.Hash,
+        Block = payment.Receipt is { } receipt ? new PaymentBlock((long)receipt.BlockNumber, receipt.BlockHash) : null,
+        Transactions = [.. payment.Versions.Select(version => new PaymentTransaction(version.Cancels, Whole(version.MaxFee, payment.Coin), version.Hash))],
+        Caller = payment.Caller,
+        Ordered = payment.Ordered,
+        Changed = payment.Changed,
+    };
+
+    private static string Whole(UInt256 amount, AssetUnit unit) => EtherAmount.Scale(amount, unit.Decimals);
+
+    private static string NameOf(PaymentState state) => state switch
+    {
+        PaymentState.AwaitsSignature => PaymentStates.Unsigned,
+        PaymentState.AwaitsNode => PaymentStates.Signed,
+        PaymentState.Sent => PaymentStates.Sent,
+        PaymentState.Included => PaymentStates.Included,
+        PaymentState.Unknown => PaymentStates.Unknown,
+        PaymentState.Final => PaymentStates.Final,
+        PaymentState.Reverted => PaymentStates.Reverted,
+        PaymentState.Cancelled => PaymentStates.Cancelled,
+        PaymentState.Dropped => PaymentStates.Dropped,
+        _ => throw new ArgumentOutOfRangeException(nameof(state), state, "Not a payment's state."),
+    };
+}

@@ -1,0 +1,90 @@
+namespace VaultGrid.Client;
+
+/// <summary>A payment and where it stands. Amounts and fees are decimal texts in whole units.</summary>
+public sealed record PaymentStatus
+{
+    /// <summary>The account that pays.</summary>
+    public required string Account { get; init; }
+
+    /// <summary>The order's id.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>
+    /// Under way it is <c>unsigned</c>, <c>signed</c>, <c>sent</c>, <c>included</c> or <c>unknown</c>, and may go back. It ends as <c>final</c> (paid), <c>reverted</c>, <c>cancelled</c> or <c>dropped</c>.
+    /// </summary>
+    public required string State { get; init; }
+
+    /// <summary>What it waits for, or why it ended unpaid, for people.</summary>
+    public string? Detail { get; init; }
+
+    /// <summary>The chain.</summary>
+    public required string Chain { get; init; }
+
+    /// <summary>Who is paid: the whole address.</summary>
+    public required string To { get; init; }
+
+    /// <summary>Its name in the address book when it was ordered.</summary>
+    public string? Payee { get; init; }
+
+    /// <summary>How much.</summary>
+    public required string Amount { get; init; }
+
+    /// <summary>The symbol of what is paid.</summary>
+    public required string Asset { get; init; }
+
+    /// <summary>The symbol of the coin that fees are in.</summary>
+    public required string Coin { get; init; }
+
+    /// <summary>What the chain took, once it is in a block.</summary>
+    public string? Fee { get; init; }
+
+    /// <summary>The most that the chain may take.</summary>
+    public required string FeeCeiling { get; init; }
+
+    /// <summary>What it is for, in the caller's words.</summary>
+    public required string Purpose { get; init; }
+
+    /// <summary>What its transaction does, in plain words.</summary>
+    public required IReadOnlyList<string> Effects { get; init; }
+
+    /// <summary>What deserves a second look.</summary>
+    public required IReadOnlyList<string> Warnings { get; init; }
+
+    /// <summary>Its nonce on an EVM chain, which never changes.</summary>
+    public long? Nonce { get; init; }
+
+    /// <summary>The request that administrators approve; left out where the caller signs.</summary>
+    public RequestId? RequestId { get; init; }
+
+    /// <summary>The transaction or PSBT that waits for its signature, if one does; left out in listings.</summary>
+    public ReadOnlyMemory<byte>? Unsigned { get; init; }
+
+    /// <summary>The hash of the transaction that is in a block, else of the newest that is signed, as explorers write it.</summary>
+    public string? Hash { get; init; }
+
+    /// <summary>The block that it is in.</summary>
+    public PaymentBlock? Block { get; init; }
+
+    /// <summary>Its first transaction and those that replace it. At most one of them happens.</summary>
+    public required IReadOnlyList<PaymentTransaction> Transactions { get; init; }
+
+    /// <summary>Who ordered it.</summary>
+    public required string Caller { get; init; }
+
+    /// <summary>When it was ordered.</summary>
+    public required DateTimeOffset Ordered { get; init; }
+
+    /// <summary>When it last changed.</summary>
+    public required DateTimeOffset Changed { get; init; }
+}
+
+/// <summary>A block of a chain.</summary>
+/// <param name="Number">Its height.</param>
+/// <param name="Hash">Its hash, as explorers write it.</param>
+public sealed record PaymentBlock(long Number, string Hash);
+
+/// <summary>One transaction of a payment.</summary>
+/// <param name="Cancels">True where it pays nobody.</param>
+/// <param name="MaxFee">The most that the chain takes for it.</param>
+/// <param name="Hash">Its hash, once it is signed.</param>
+public sealed record PaymentTransaction(bool Cancels, string MaxFee, string? Hash = null);
