@@ -62,8 +62,8 @@ bench: build ## measure against raw cryptography; results land in benchmarks/res
 
 ADAPTER ?= software
 
-up: programs ## a development grid that stays up until Ctrl-C (ADAPTER=pkcs11|tpm: on SoftHSM2 or swtpm)
-	@bin/vaultgrid grid up --adapter $(ADAPTER)
+up: programs ## a development grid with a local chain that stays up until Ctrl-C (ADAPTER=pkcs11|tpm: on SoftHSM2 or swtpm)
+	@bin/vaultgrid grid up --chain --adapter $(ADAPTER)
 
 PREFIX ?= /usr/local
 

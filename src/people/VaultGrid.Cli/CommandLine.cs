@@ -19,6 +19,7 @@ using VaultGrid.Cli.Rights;
 using VaultGrid.Cli.Threshold;
 using VaultGrid.Cli.Trusts;
 using VaultGrid.Cli.Verifying;
+using VaultGrid.Cli.Wallets;
 
 namespace VaultGrid.Cli;
 
@@ -55,7 +56,7 @@ internal static class CommandLine
     private static IEnumerable<Command> Groups() =>
     [
         CaCommands.Group(), NodeCommands.Group(), ClusterCommands.Group(), KeyCommands.Group(), PolicyCommands.Group(), RequestCommands.Group(),
-        RightsCommands.Group(), ThresholdCommands.Group(), AuditCommands.Group(),
+        RightsCommands.Group(), WalletCommands.Group(), ThresholdCommands.Group(), AuditCommands.Group(),
         new ApproveCommand(), new SignCommand(), VerifyCommands.Group(), TrustCommands.Group(), OperatorCommands.Group(), DomainCommands.Group(),
         new EncryptCommand(), new DecryptCommand(), HsmCommands.Group(), RelayCommands.Group(), GridCommands.Group(),
     ];

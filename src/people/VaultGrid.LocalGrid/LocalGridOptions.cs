@@ -68,6 +68,10 @@ public sealed record LocalGridOptions
     /// <value>No.</value>
     public bool OneCallerForMany { get; init; }
 
+    /// <summary>A chain of the grid's own, with a token called USDC, for the wallet; null for none.</summary>
+    /// <value>None.</value>
+    public LocalChainOptions? Chain { get; init; }
+
     /// <summary>Further settings of every silo, such as <c>VaultGrid:Grains:CheckEvery</c>.</summary>
     /// <value>None.</value>
     public IReadOnlyDictionary<string, string> Settings { get; init; } = ReadOnlyDictionary<string, string>.Empty;

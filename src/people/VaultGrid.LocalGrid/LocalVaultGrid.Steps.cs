@@ -10,6 +10,7 @@ public sealed partial class LocalVaultGrid
     /// <summary>Starts every process and waits until the relay answers.</summary>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
+        if (_options.Chain is { } chain) await StartChainAsync(chain, cancellationToken).ConfigureAwait(false);
         Say($"starting {Nodes.Count} enclave processes, the silo and its relay");
         OpenClient();
         await Task.WhenAll([StartSiloAsync(cancellationToken), .. Nodes.Select(node => node.StartAsync(_options.StepTimeout, cancellationToken))]).ConfigureAwait(false);

@@ -14,12 +14,14 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
     private readonly TimeProvider _time;
     private readonly GridDirectory _directory;
     private readonly List<LocalProcess> _silos;
+    private readonly Dictionary<string, string> _environment = [];
     private VaultGridClient? _client;
     private TlsIdentity? _identity;
 
     private LocalVaultGrid(LocalGridOptions options, GridDirectory directory, TimeProvider time)
     {
         (_options, _time, _directory) = (options, time, directory);
+        SetForSilos(options.Settings);
         if (directory.Left is { } left) Contradiction.Check(options, left);
         var port = ChoosePort();
         if (options.ConsolePort is { } asked) _options = options with { ConsolePort = ConsoleAccess.ChoosePort(asked, IsLeft ? LeftGrid.ConsolePortIn(Directory) : null, port) };
@@ -139,6 +141,7 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
         _identity?.Dispose();
         await Relay.DisposeAsync().ConfigureAwait(false);
         await Task.WhenAll(_silos.Select(silo => silo.DisposeAsync().AsTask())).ConfigureAwait(false);
+        if (Chain is { } chain) await chain.DisposeAsync().ConfigureAwait(false);
         if (_ownDatabase is { } database) await database.DisposeAsync().ConfigureAwait(false);
         await Task.WhenAll(Nodes.Select(node => node.StopAsync().AsTask())).ConfigureAwait(false);
         Ceremony.Dispose();
@@ -168,7 +171,12 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
         AtomicFile.CreateDirectory(directory);
         var file = Path.Combine(directory, $"{name}.json");
         AtomicFile.Write(file, configuration);
-        var settings = _options.Settings.ToDictionary(setting => setting.Key.Replace(":", "__", StringComparison.Ordinal), setting => setting.Value);
-        return new LocalProcess(name, LocalProgram.Find(program), ["run", "--config", file], Path.Combine(directory, $"{name}.log"), settings);
+        return new LocalProcess(name, LocalProgram.Find(program), ["run", "--config", file], Path.Combine(directory, $"{name}.log"), _environment);
+    }
+
+    // Counts from a process's next start. What is set first stays.
+    private void SetForSilos(IEnumerable<KeyValuePair<string, string>> settings)
+    {
+        foreach (var (key, value) in settings) _environment.TryAdd(key.Replace(":", "__", StringComparison.Ordinal), value);
     }
 }

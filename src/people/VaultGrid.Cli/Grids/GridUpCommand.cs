@@ -37,11 +37,13 @@ internal sealed class GridUpCommand : LeafCommand
 
     private readonly Option<KeyId> _key = Inputs.KeyOption("--key", "Name of the key made in each cluster", "treasury");
     private readonly Option<bool> _bootstrap = new("--bootstrap-trust") { Description = "Make the Bootstrap Trust for operators' own keys, of the nodes of cluster 1, unless there is one" };
+    private readonly Option<bool> _chain = new("--chain") { Description = "Start a local EVM chain (anvil) too, and give the key a funded account for 'vaultgrid wallet'" };
+    private readonly Option<int> _chainPort = new("--chain-port") { Description = "Port of that chain's node; implies --chain [default: a free one]", HelpName = "PORT" };
 
     public GridUpCommand()
         : base("up", "Bring up a development grid on this machine; Ctrl-C stops it", "vaultgrid grid up --clusters 3 --nodes 3 --directory .grid")
     {
-        foreach (var option in new Option[] { _clusters, _nodes, _port, _consolePort, _directory, _key, _bootstrap, _adapter, _metricsPort, _collector }) Options.Add(option);
+        foreach (var option in new Option[] { _clusters, _nodes, _port, _consolePort, _directory, _key, _bootstrap, _chain, _chainPort, _adapter, _metricsPort, _collector }) Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -51,15 +53,18 @@ internal sealed class GridUpCommand : LeafCommand
         if (port is < 0 or > 65535) throw CommandEndedException.Usage("--port is 0 to 65535");
         if (run.Get(_consolePort) is < 0 or > 65535) throw CommandEndedException.Usage("--console-port is 0 to 65535");
         if (run.Get(_metricsPort) is < 1 or > 65535) throw CommandEndedException.Usage("--metrics-port is 1 to 65535");
+        if (run.Get(_chainPort) is < 0 or > 65535) throw CommandEndedException.Usage("--chain-port is 0 to 65535");
         try
         {
             var options = Asked(run, out var isLeft);
             KeyId? key = isLeft && !run.IsGiven(_key) ? null : run.Get(_key);
             await using var grid = await LocalVaultGrid.BringUpAsync(options, key, run.Time, run.Cancellation);
             TrustId? chain = run.Get(_bootstrap) ? await LocalTrusts.BootstrapAsync(grid, run.Cancellation) : null;
+            key ??= await FirstKeyAsync(grid, run.Cancellation);
+            if (grid.Chain is not null) await OpenAccountAsync(run, grid, key.Value);
 
             // Shown now, because the command's end is the grid's.
-            run.Screen.Show(Ready(grid, key ?? await FirstKeyAsync(grid, run.Cancellation), chain));
+            run.Screen.Show(Ready(grid, key.Value, chain));
             await StayAsync(run, grid);
             return Report.ShownAlready;
         }
@@ -85,12 +90,26 @@ internal sealed class GridUpCommand : LeafCommand
             ConsolePort = run.Get(_consolePort),
             MetricsPort = run.Get(_metricsPort),
             Collector = run.Get(_collector),
+            Chain = run.Get(_chain) || run.IsGiven(_chainPort) ? new LocalChainOptions { Port = run.Get(_chainPort), BlockTime = TimeSpan.FromSeconds(1), KeepsState = directory is not null } : null,
             Progress = new Lines(run.Screen),
         };
     }
 
     private static async Task<KeyId> FirstKeyAsync(LocalVaultGrid grid, CancellationToken cancellationToken) =>
         await grid.KeysAsync(cancellationToken) is [var first, ..] ? first : throw new LocalGridException($"the grid in {grid.Directory} was never finished: remove the directory, and start anew");
+
+    // A grid that goes on may have other policies, rights and accounts by now: it comes up all the same.
+    private static async Task OpenAccountAsync(Invocation run, LocalVaultGrid grid, KeyId key)
+    {
+        try
+        {
+            await grid.OpenFundedAccountAsync(grid.Clusters.First(), key, run.Cancellation);
+        }
+        catch (LocalGridException refused) when (grid.IsLeft)
+        {
+            run.Screen.Progress($"note: {refused.Message}");
+        }
+    }
 
     private static async Task StayAsync(Invocation run, LocalVaultGrid grid)
     {
@@ -125,6 +144,7 @@ internal sealed class GridUpCommand : LeafCommand
             ["admins"] = new JsonArray([.. ceremony.Admins.Select(admin => (JsonNode)new JsonObject { ["certificate"] = admin.CertificateFile, ["key"] = admin.KeyFile })]),
             ["adminsPolicy"] = ceremony.AdminsPolicyFile,
             ["bootstrapChain"] = chain?.ToString(),
+            ["chainNode"] = grid.Chain?.Url.ToString(),
             ["environment"] = settings,
         };
         var report = new Report(json)
@@ -139,6 +159,7 @@ internal sealed class GridUpCommand : LeafCommand
             .Field("admins", string.Join(", ", ceremony.Admins.Select(admin => Path.GetFileName(admin.CertificateFile))) + $" in {ceremony.Directory}")
             .Field("passphrase", $"of every key: {ceremony.PassphraseFile} (development only)")
             .AddAll(chain is null ? [] : [new Report.Part.Field("bootstrap", $"chain {chain}")])
+            .AddAll(grid.Chain is { } local ? [new Report.Part.Field("chain", $"{LocalVaultGrid.ChainName} at {local.Url}; try 'vaultgrid wallet show {key}'")] : [])
             .Table(["node", "process", "socket"], grid.Nodes.Select(node => new[]
             {
                 node.Id.ToString(), node.Process.Id.ToString(System.Globalization.CultureInfo.InvariantCulture), node.Socket,

@@ -8,6 +8,8 @@ namespace VaultGrid.LocalGrid;
 public static class LeftGrid
 {
     // There while a grid is being made.
+    internal const string ChainPart = "chain";
+
     private const string Unfinished = "unfinished";
 
     /// <summary>What the grid in a directory looks like; null where there is none, or one that was never finished.</summary>
@@ -57,7 +59,7 @@ public static class LeftGrid
     }
 
     private static bool IsPart(string name) =>
-        name is "ceremony" or "relay" || name.StartsWith("node-", StringComparison.Ordinal) || name.StartsWith("silo", StringComparison.Ordinal);
+        name is "ceremony" or "relay" or ChainPart || name.StartsWith("node-", StringComparison.Ordinal) || name.StartsWith("silo", StringComparison.Ordinal);
 
     private static string ConfigurationOf(string directory) => Path.Combine(directory, "silo", "silo.json");
 

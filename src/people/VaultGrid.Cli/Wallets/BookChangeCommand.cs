@@ -1,0 +1,106 @@
+using System.CommandLine;
+using VaultGrid.Cli.Keys;
+using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
+using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Model.Rules;
+
+namespace VaultGrid.Cli.Wallets;
+
+/// <summary>The address book is the list <c>book</c> in the policy of an account's key, and a payee's name is a list of one: this writes the request for the next policy.</summary>
+internal sealed class BookChangeCommand : LeafCommand
+{
+    private const string Book = "book";
+    private const string FirstRule = "permit transfer to book, self";
+
+    private readonly Argument<string> _account = WalletCommands.Account();
+    private readonly Argument<string> _payee;
+    private readonly Option<string?> _name = new("--name") { Description = "What --to calls it: up to 24 lower-case letters, digits and hyphens", HelpName = "NAME" };
+    private readonly RequestOptions _request = new();
+    private readonly bool _adds;
+
+    public BookChangeCommand(string name, string description, string example, bool adds)
+        : base(name, description, example)
+    {
+        (_adds, _payee) = (adds, adds ? new("ADDRESS") { Description = "The payee's whole address" } : new("PAYEE") { Description = "The payee's name or address" });
+        Arguments.Add(_account);
+        Arguments.Add(_payee);
+        foreach (var option in adds ? _request.All.Prepend(_name) : _request.All) Options.Add(option);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var account = await run.Grid.Wallet.GetAccountAsync(run.Get(_account), run.Cancellation).OrEnd();
+        var key = await NamedKey.FindAsync(run, account.Clusters is [var cluster, ..] ? cluster : default, account.KeyId ?? throw CommandEndedException.Usage("the grid has no policy for a user's own key, so its account has no address book"));
+        var (inForce, listed) = (key.Policy, key.Policy.Rules?.Addresses ?? []);
+        var addresses = _adds ? With(run, account, inForce.Rules) : Without(run.Get(_payee), account, inForce.Rules);
+        if (addresses.Count == listed.Length) throw CommandEndedException.Usage(_adds ? "the address book has this payee already" : "the address book has no such payee");
+        if (!addresses.Exists(named => named.List == Book)) throw CommandEndedException.Usage("this is the last payee of the address book", "add another first, or change the rules with 'vaultgrid key policy'");
+
+        var next = PolicyInputs.Checked(Ruled(run, inForce, addresses) with { Number = inForce.Number + 1, Predecessor = inForce.Hash() });
+        var terms = await _request.ReadAsync(run);
+        run.Screen.Progress("note: payments of this key that still wait for approvals when the policy changes are dropped");
+        var request = new ChangePolicyRequest
+        {
+            Id = terms.Id,
+            Cluster = key.Clusters?.All[0] ?? account.Clusters[0],
+            Clusters = key.Clusters,
+            Policy = inForce.Hash(),
+            Revocations = terms.Revocations,
+            Expires = terms.Expires,
+            Purpose = terms.Purpose,
+            Key = key.Key,
+            NextPolicy = next.Hash(),
+            Replaces = inForce.Hash(),
+        };
+        return _request.Write(run, request, next.ToUtf8());
+    }
+
+    private static KeyPolicy Ruled(Invocation run, KeyPolicy inForce, List<NamedAddress> addresses)
+    {
+        if (inForce.Rules is { } rules)
+        {
+            if (!IsNamedByRule(rules, Book)) run.Screen.Progress($"note: no rule of the key names the list '{Book}', so enclaves don't enforce it; '{FirstRule}' would");
+            return inForce with { Rules = PolicyRules.Create(rules.Rules, rules.Tokens, addresses, rules.Groups, rules.Descriptors).OrEnd() };
+        }
+
+        run.Screen.Progress($"note: the key gets its first rule, '{FirstRule}': none of its accounts signs anything else afterwards");
+        return inForce with
+        {
+            Algorithms = [.. Enum.GetValues<SigningAlgorithm>().Where(algorithm => SignRequest.HasFee(algorithm) && inForce.Allows(algorithm)).OrderBy(algorithm => algorithm.Name(), StringComparer.Ordinal)],
+            Rules = PolicyRules.Create([PolicyRule.Understand(FirstRule).Value], [], addresses, []).OrEnd(),
+        };
+    }
+
+    private List<NamedAddress> With(Invocation run, WalletAccountStatus account, PolicyRules? rules)
+    {
+        var listed = rules?.Addresses ?? [];
+        var address = Spelled(run.Get(_payee), account) ?? throw CommandEndedException.Usage($"'{run.Get(_payee)}' is no address on {account.Chain}, or its checksum is wrong");
+        if (run.Get(_name) is not { } name) return [.. listed.Union([new NamedAddress(Book, address)])];
+        if (!NamedAddress.TryParse($"{name} {address}", out var named)) throw CommandEndedException.Usage("--name is a lower-case letter, then up to 23 letters, digits and hyphens");
+        if (name == Book || IsNamedByRule(rules, name) || listed.Any(other => other.List == name && other != named && Spelled(other.Address, account) is not null))
+            throw CommandEndedException.Usage($"'{name}' is the name of another payee, or of a list that rules use");
+        return [.. listed.Union([new NamedAddress(Book, address), named])];
+    }
+
+    // Lists that rules use keep it: one of them may be what forbids it.
+    private static List<NamedAddress> Without(string payee, WalletAccountStatus account, PolicyRules? rules)
+    {
+        var listed = rules?.Addresses ?? [];
+        var address = Spelled(payee, account) ?? (listed.Where(named => named.List == payee && Spelled(named.Address, account) is not null).ToList() is [var only] ? only.Address : null);
+        return [.. listed.Where(named => named.Address != address || (named.List != Book && IsNamedByRule(rules, named.List)))];
+    }
+
+    private static bool IsNamedByRule(PolicyRules? rules, string list) =>
+        rules is not null && rules.Rules.Any(rule => rule.Beneficiaries.Contains(list) || rule.Contracts.Contains(list) || rule.Tests.Any(test => test.Value == list));
+
+    // As enclaves read it: to them every test network of Bitcoin is testnet.
+    private static string? Spelled(string address, WalletAccountStatus account)
+    {
+        if (account.ExtendedPublicKey is null) return Crypto.Ethereum.EthereumAddress.Parse(address).Is(out var ethereum, out _) ? ethereum.ToString() : null;
+        var network = Model.Effects.BitcoinAccount.NetworkOf(DerivationPath.Parse(account.Path).OrEnd());
+        return BitcoinAddress.Parse(address).Is(out var bitcoin, out _) && bitcoin.Network == BitcoinNetwork.Mainnet == (network == BitcoinNetwork.Mainnet)
+            ? BitcoinAddress.Of(bitcoin.Script, network)?.ToString()
+            : null;
+    }
+}

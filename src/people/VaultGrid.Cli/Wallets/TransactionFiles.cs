@@ -1,0 +1,29 @@
+using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Cli.Wallets;
+
+/// <summary>The files that go to a user's own signer, and come back from it.</summary>
+internal static class TransactionFiles
+{
+    /// <summary>An Ethereum transaction as JSON, or a PSBT.</summary>
+    public static void Write(string path, PaymentStatus payment)
+    {
+        var bytes = payment.Unsigned!.Value.Span;
+        (payment.Nonce is null ? new OutputFiles().Add(path, bytes) : new OutputFiles().Add(path, TransactionJson.Write(EthereumTransaction.DecodeUnsigned(bytes).OrEnd()))).Write();
+    }
+
+    /// <summary>A PSBT in any of its forms, or a signed transaction in hex.</summary>
+    public static byte[] ReadSigned(string path)
+    {
+        var file = InputFile.Bytes(path, SigningSubject.Document.Limit);
+        if (PsbtFile.Is(file)) return PsbtFile.Read(file, path).ToBytes();
+        var text = SavedText.Read(file).Trim().ToLowerInvariant();
+        return Hex.TryDecode(text.StartsWith("0x", StringComparison.Ordinal) ? text : "0x" + text, out var bytes)
+            && (EthereumTransaction.DecodeSigned(bytes).Refusal is null || Crypto.Bitcoin.BitcoinTransaction.Parse(bytes).Refusal is null)
+            ? bytes
+            : throw CommandEndedException.Refused(new Refusal(RefusalCode.WalletSignature, $"{path} is neither a signed transaction in hex nor a PSBT"));
+    }
+}

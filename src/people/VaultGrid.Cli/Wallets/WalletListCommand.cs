@@ -1,0 +1,32 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using VaultGrid.Client;
+using VaultGrid.Client.Json;
+
+namespace VaultGrid.Cli.Wallets;
+
+internal sealed class WalletListCommand : LeafCommand
+{
+    private readonly PageOptions _page = new();
+
+    public WalletListCommand()
+        : base("list", "List the grid's chains and the accounts on them", "vaultgrid wallet list")
+    {
+        foreach (var option in _page.All) Options.Add(option);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var query = new PageQuery { Limit = _page.ReadLimit(run), After = run.Get(_page.After) };
+        var chains = (await run.Grid.Wallet.ListChainsAsync(run.Cancellation).OrEnd()).Items;
+        var page = await run.Grid.Wallet.ListAccountsAsync(query, run.Cancellation).OrEnd();
+        var json = new JsonObject
+        {
+            ["chains"] = JsonSerializer.SerializeToNode(chains, VaultGridJson.Answers.IReadOnlyListWalletChain), ["accounts"] = new JsonArray([.. page.Items.Select(WalletText.Json)]), ["next"] = page.Next,
+        };
+        var report = new Report(json)
+            .Field("chains", chains.Count == 0 ? "none: silos have them under VaultGrid:Chains, and 'grid up --chain' starts one" : string.Join(", ", chains.Select(chain => $"{chain.Name} ({chain.Chain})")))
+            .Table(["account", "chain", "address", "key"], page.Items.Select(account => new[] { account.Name, account.Chain, account.Address, WalletText.KeyOf(account) }));
+        return _page.More(report, page.Next);
+    }
+}

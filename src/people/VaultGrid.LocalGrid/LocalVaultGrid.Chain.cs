@@ -1,0 +1,43 @@
+using VaultGrid.Chain;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.LocalGrid;
+
+/// <content>The grid's own chain.</content>
+public sealed partial class LocalVaultGrid
+{
+    /// <summary>What the silos call the grid's own chain.</summary>
+    public const string ChainName = "local";
+
+    // Where the first contract of anvil's first account always is.
+    private static readonly Asset PlayMoney = new("USDC", 6, EthereumAddress.Parse("0x5FbDB2315678afecb367f032d93F642f64180aa3").Value);
+
+    /// <summary>The grid's own chain, once it is started; null without <see cref="LocalGridOptions.Chain"/>.</summary>
+    public LocalChain? Chain { get; private set; }
+
+    /// <summary>Opens an account under a key's name on that chain. One that has never paid and has no coins gets 100 ETH and a million USDC.</summary>
+    public async Task<WalletAccountStatus> OpenFundedAccountAsync(ClusterId cluster, KeyId key, CancellationToken cancellationToken)
+    {
+        var chain = Chain ?? throw new InvalidOperationException("The grid has no chain of its own.");
+        var opening = new AccountOpening { Name = key.ToString(), Chain = ChainName, Cluster = cluster, KeyId = key };
+        var account = Steps.Done(await Client.Wallet.OpenAccountAsync(opening, cancellationToken).ConfigureAwait(false), $"the account '{key}'");
+        var address = EthereumAddress.Parse(account.Address).Value;
+        if (account.Payments > 0 || !Steps.Done(await chain.Client.BalanceAsync(address, cancellationToken: cancellationToken).ConfigureAwait(false), "its balance").IsZero) return account;
+        await chain.FundAsync(address, chain.Settings().Assets()[0].ParseAmount("100").Value, cancellationToken).ConfigureAwait(false);
+        await chain.MintAsync(PlayMoney, address, PlayMoney.ParseAmount("1000000").Value, cancellationToken).ConfigureAwait(false);
+        return account;
+    }
+
+    private async Task StartChainAsync(LocalChainOptions options, CancellationToken cancellationToken)
+    {
+        Say("starting a local chain");
+        Chain = await LocalChain.StartAsync(Path.Combine(Directory, LeftGrid.ChainPart), options, cancellationToken).ConfigureAwait(false);
+        if (Steps.Done(await Chain.Client.CodeAsync(PlayMoney.Contract!.Value, cancellationToken: cancellationToken).ConfigureAwait(false), "the chain's token").Length == 0)
+            await Chain.DeployTokenAsync(PlayMoney.Symbol, PlayMoney.Decimals, cancellationToken).ConfigureAwait(false);
+
+        var settings = Chain.Settings();
+        settings.PollInterval = TimeSpan.FromMilliseconds(250);
+        settings.Tokens[PlayMoney.Symbol] = new TokenSettings { Address = PlayMoney.Contract.Value.ToString(), Decimals = PlayMoney.Decimals };
+        SetForSilos(ChainConfiguration.Of(ChainName, settings));
+    }
+}
