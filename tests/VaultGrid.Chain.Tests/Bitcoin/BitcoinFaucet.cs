@@ -41,7 +41,7 @@ public sealed class BitcoinFaucet : IAsyncLifetime
         }
 
         using var client = new BitcoinChain(Settings());
-        var prepared = await client.PrepareAsync(_wallet.Account, [.. amounts.Select(amount => new Payee(script, amount))], Rate).Value();
+        var prepared = (await client.PrepareAsync(_wallet.Account, [.. amounts.Select(amount => new Payee(script, amount))], Rate)).Value;
         var answer = await client.SendAsync(Sign(_wallet, prepared));
         Assert.True(answer.IsAccepted, answer.Detail);
         await MineAsync();

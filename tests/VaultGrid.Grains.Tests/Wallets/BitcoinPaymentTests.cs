@@ -1,0 +1,95 @@
+using System.Text.Json.Nodes;
+using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Model.Effects;
+using VaultGrid.Model.Tests.Effects;
+using static VaultGrid.Client.PaymentStates;
+
+namespace VaultGrid.Grains.Tests.Wallets;
+
+/// <summary>Payments on a real Bitcoin node.</summary>
+public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
+{
+    [Fact]
+    public async Task Payments_have_their_coins_to_themselves_and_are_sped_up_cancelled_and_swept()
+    {
+        var account = await OpenAsync(opening => opening, coins: 2);
+        var ordered = await Task.WhenAll(account.SendAsync("paid", "0.25"), account.SendAsync("cancelled", "0.5"));
+        Assert.Equal(RefusalCode.ChainFunds, (await account.TryAsync(account.Order("third", "0.1"))).Code());
+        Assert.Equal(RefusalCode.WalletPayee, (await account.TryAsync(account.Order("main") with { To = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4" })).Code());
+        Assert.Equal(("2", "0"), (await account.BalancesAsync()).Select(balance => (balance.Amount, balance.Available)).Single());
+        foreach (var payment in ordered.Reverse())
+        {
+            await account.ApproveAsync(payment);
+            await account.UntilAsync(payment.Id, Sent);
+        }
+
+        var faster = (await account.SpeedUpAsync("paid")).Value;
+        Assert.Null((await account.CancelAsync("cancelled")).Refusal);
+        Assert.Equal(faster.Transactions[1].Hash, (await account.UntilAsync("paid", Final)).Hash);
+        await account.UntilAsync("cancelled", Cancelled);
+        Assert.Equal(0.25m, await ReceivedAsync(account));
+
+        await account.PayAsync(account.Order("rest", PaymentOrder.All), Final);
+        var fees = (await Site.Wallet.ListPaymentsAsync(account.Name, new PageQuery(), Cancellation)).Value.Items.Sum(payment => decimal.Parse(payment.Fee!, System.Globalization.CultureInfo.InvariantCulture));
+        Assert.Equal((2 - fees, "0"), (await ReceivedAsync(account), (await account.BalancesAsync())[0].Amount));
+    }
+
+    [Fact]
+    public async Task A_key_that_four_nodes_share_pays_through_a_node_that_is_down_and_a_lost_block()
+    {
+        var policy = Site.Policy("frost", mark: "") with { Algorithms = [SigningAlgorithm.BitcoinTransaction] };
+        await Site.Site.DoAsync(Site.Site.GenerateShared("frost", KeyKind.Taproot).Request with { FirstPolicy = policy.Hash(), Clusters = ClusterSet.Of(1, 2) }, policy.ToUtf8());
+        var account = await OpenAsync(opening => opening with { KeyId = policy.KeyId }, coins: 1);
+        var payment = await account.SendAsync("shared", "0.25");
+        Site.BitcoinNode.IsDown = true;
+        await account.ApproveAsync(payment);
+        await account.UntilItSaysAsync("shared", "no node answers");
+        Site.BitcoinNode.IsDown = false;
+        await account.UntilAsync("shared", Sent);
+
+        await Site.Bitcoin.MineAsync(1, LockingScript.P2wsh([0x52]).Bytes);
+        var lost = (await account.UntilAsync("shared", Included)).Block!;
+        await Site.Bitcoin.CallAsync("", "invalidateblock", lost.Hash);
+        await account.UntilAsync("shared", Sent);
+        Assert.NotEqual(lost, (await account.UntilAsync("shared", Final)).Block);
+        Assert.Equal(0.25m, await ReceivedAsync(account));
+    }
+
+    [Fact]
+    public async Task A_users_own_key_signs_the_PSBT_and_coins_that_it_spends_elsewhere_make_a_payment_unknown()
+    {
+        using var own = new TestWallet(7, coin: 1);
+        var account = await OpenAsync(opening => opening with { KeyId = null, OwnKey = own.Account.Key.ToString() }, coins: 1);
+        var other = await PreviewAsync();
+        var payment = await account.SendAsync("own", "0.25");
+        var whole = SignPsbt(payment).ToTransaction().Value;
+        var forged = new BitcoinTransaction { Inputs = other.Inputs, Outputs = whole.Outputs, LockTime = whole.LockTime };
+        foreach (var wrong in new[] { other.ToBytes(), forged.ToBytes(), payment.Unsigned!.Value.ToArray() }) Assert.Equal(RefusalCode.WalletSignature, (await account.SubmitAsync("own", wrong)).Code());
+        await account.SubmitAsync("own", SignPsbt(payment).ToBytes());
+        Assert.Equal(whole.Id.ToString(), (await account.UntilAsync("own", Final)).Hash);
+
+        other = await PreviewAsync();
+        payment = await account.SendAsync("displaced", "0.25");
+        await Site.Bitcoin.CallAsync("", "sendrawtransaction", Convert.ToHexString(other.ToBytes()));
+        await Site.Bitcoin.MineAsync(2, LockingScript.P2wsh([0x52]).Bytes);
+        await account.SubmitAsync("displaced", SignPsbt(payment).ToBytes());
+        await account.UntilAsync("displaced", Unknown);
+        await account.CancelAsync("displaced", new() { GiveUp = true });
+        Assert.Equal(0.35m, await ReceivedAsync(account));
+
+        async Task<BitcoinTransaction> PreviewAsync() => SignPsbt((await Site.Wallet.PreviewAsync(account.Name, account.Order("other", "0.1"), Cancellation)).Value).ToTransaction().Value;
+
+        Psbt SignPsbt(PaymentStatus unsigned) => Psbt.Parse(unsigned.Unsigned!.Value.Span).Then(psbt => psbt.WithSignatures(PsbtReading.Of(psbt, own.Account).Value.Parts.Select(own.Sign))).Value;
+    }
+
+    private async Task<TestAccount> OpenAsync(Func<AccountOpening, AccountOpening> change, int coins)
+    {
+        Site.Bitcoin.Need();
+        var account = await Site.OpenAsync(opening => change(opening with { Chain = "bitcoin:regtest", Path = null }));
+        await Site.Faucet.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, [.. Enumerable.Repeat(BitcoinAmount.SatoshiPerBitcoin, coins)]);
+        return account;
+    }
+
+    private async Task<decimal> ReceivedAsync(TestAccount account) =>
+        (await Site.Bitcoin.CallAsync("", "scantxoutset", "start", new JsonArray($"raw({Convert.ToHexString(BitcoinAddress.Parse(account.Payee).Value.Script.Bytes.Span)})"))).GetProperty("total_amount").GetDecimal();
+}
