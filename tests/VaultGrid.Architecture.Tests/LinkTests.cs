@@ -19,6 +19,20 @@ public sealed partial class LinkTests
         Assert.Empty(broken);
     }
 
+    [Fact]
+    public void Every_link_to_a_section_finds_its_heading()
+    {
+        var broken =
+            from page in Pages()
+            from Match link in Section().Matches(File.ReadAllText(Repository.PathOf(page)))
+            let target = link.Groups[1].Success ? Path.Combine(Path.GetDirectoryName(page)!, link.Groups[1].Value) : page
+            where !File.ReadLines(Repository.PathOf(target)).Where(line => line.StartsWith('#')).Select(Anchor).Contains(link.Groups[2].Value)
+            select $"{page} → {link.Value}";
+        Assert.True(!broken.Any(), string.Join('\n', broken));
+    }
+
+    private static string Anchor(string heading) => string.Concat(heading.Where(letter => char.IsLetterOrDigit(letter) || letter is ' ' or '-' or '_')).Trim().Replace(' ', '-').ToLowerInvariant();
+
     private static string[] Pages()
     {
         using var git = Process.Start(new ProcessStartInfo("git", ["ls-files", "*.md"]) { WorkingDirectory = Repository.Root, RedirectStandardOutput = true })!;
@@ -30,4 +44,7 @@ public sealed partial class LinkTests
 
     [GeneratedRegex(@"\]\(([^)#\s]+)(?:#[^)]*)?\)")]
     private static partial Regex Target();
+
+    [GeneratedRegex(@"\]\(([^):#\s]+\.md)?#([^)]+)\)")]
+    private static partial Regex Section();
 }

@@ -42,6 +42,7 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
     {
         var prefix = Path.Combine(_folder, "prefix");
         await clone.MakeAsync("install", $"PREFIX={prefix}");
+        Assert.All(["share/man/man1/vaultgrid-ca.1", "share/bash-completion/completions/vaultgrid", "lib/vaultgrid/vaultgrid-silo"], file => Assert.True(File.Exists(Path.Combine(prefix, file)), file));
         Assert.Contains("0x02f8", await RunAsync(Path.Combine(prefix, "bin"), FirstSignature), StringComparison.Ordinal);
     }
 
@@ -52,6 +53,7 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
         var tools = Path.Combine(_folder, "tools");
         var installed = await Command.RunAsync("dotnet", ["tool", "install", "vaultgrid", "--tool-path", tools, "--source", clone.Feed], _folder);
         Assert.True(installed.ExitCode == 0, installed.Output + installed.Error);
+        Assert.NotEmpty(Directory.GetFiles(tools, "vaultgrid-enclave.8", SearchOption.AllDirectories));
 
         // The program that the SDK's page shows.
         var page = await File.ReadAllTextAsync(Repository.PathOf("src", "sdk", "VaultGrid.Client", "README.md"));

@@ -5,7 +5,7 @@ using VaultGrid.Client.Secrets;
 
 namespace VaultGrid.Demo;
 
-/// <summary>What the demonstration leaves: <c>artifacts/demo.json</c>, with everything needed to verify its signatures elsewhere (docs/cli.md).</summary>
+/// <summary>What the demonstration leaves: <c>artifacts/demo.json</c>, with everything needed to verify its signatures elsewhere (docs/development.md).</summary>
 internal sealed class DemoRecord
 {
     private static readonly JsonSerializerOptions Format = new() { WriteIndented = true, Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping };

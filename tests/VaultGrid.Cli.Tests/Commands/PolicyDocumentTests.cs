@@ -1,5 +1,5 @@
 using VaultGrid.Cli.Policies;
-using VaultGrid.Testing;
+using VaultGrid.Cli.Tests.Pages;
 
 namespace VaultGrid.Cli.Tests.Commands;
 
@@ -9,9 +9,7 @@ public sealed class PolicyDocumentTests
     [Fact]
     public void The_documented_treasury_is_a_file_of_rules()
     {
-        string[] words = ["token", "list", "group", "permit", "forbid"];
-        var lines = File.ReadLines(Repository.PathOf("docs", "policies.md")).Where(line => line.StartsWith("    ", StringComparison.Ordinal) && words.Contains(line.Trim().Split(' ')[0]));
-        var rules = RuleFile.Parse(string.Join('\n', lines), "docs/policies.md");
+        var rules = RuleFile.Parse(Page.Named("policies.md").Blocks()[0].Text, "docs/policies.md");
         Assert.Equal(3, rules.Rules.Length);
         Assert.Equal(rules.Rules, RuleFile.Parse(RuleFile.Write(rules), "written").Rules);
         Assert.Contains(rules.Rules, rule => rule.Callers.Contains("payouts"));

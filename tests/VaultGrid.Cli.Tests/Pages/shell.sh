@@ -25,6 +25,9 @@ vaultgrid() {
   return "$code"
 }
 
+# Outside a soak, key files are cheap to open: here as above.
+[ "${SOAK:-0}" = 1 ] || openssl() { command openssl "${@/#600000/2048}"; }
+
 # In place and in one write: clock.c has the file mapped.
 advance_days() { printf %04d $((10#$(<"$MOVED_CLOCK") + $1)) 1<>"$MOVED_CLOCK"; }
 

@@ -133,7 +133,7 @@ public sealed class FileEncryptionTests
     [Fact]
     public async Task The_last_flag_is_authenticated()
     {
-        // The same file key, header and bytes under the other flag: built by hand from the description in docs/domains.md.
+        // The same file key, header and bytes under the other flag: built by hand from the description in docs/formats.md.
         using var fileKey = SecretBytes.Random(32);
         var header = Header(fileKey, FileHeader.SmallestChunkBits);
         var key = HKDF.DeriveKey(HashAlgorithmName.SHA256, Copy(fileKey), 32, header.StreamPart.Span[18..].ToArray(), [.. "VaultGrid/v1/file-stream\0"u8, .. header.StreamPart.Span]);

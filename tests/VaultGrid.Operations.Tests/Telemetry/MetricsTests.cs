@@ -23,6 +23,16 @@ public sealed partial class MetricsTests(WatchedGrid watched)
     }
 
     [Fact]
+    public async Task Every_metric_that_an_alert_names_exists()
+    {
+        var rules = await File.ReadAllTextAsync(Repository.PathOf("silo-config", "prometheus", "alerts.yaml"), Token);
+        var named = Metric().Matches(rules).Select(match => match.Value);
+
+        // A counter appears with its first count, and no session of this grid fails.
+        Assert.Equal(["vaultgrid_session_aborts_total"], named.Except(Names(await FetchAsync())));
+    }
+
+    [Fact]
     public async Task Every_metric_that_was_ever_told_exists()
     {
         var released = await File.ReadAllLinesAsync(Repository.PathOf("tests", "VaultGrid.Operations.Tests", "Telemetry", "released-metrics.txt"), Token);

@@ -7,7 +7,7 @@ namespace VaultGrid.Crypto;
 /// What stands before the chunks of an encrypted file, 150 bytes: a stream part (50 bytes, drawn once and bound into the key of every chunk)
 /// and an envelope (Domain, version of its master key, wrapped file key) that a new master key replaces without touching the chunks.
 /// </summary>
-/// <remarks>All of it is authenticated: the stream part by every chunk and by the wrapped key, the envelope by the wrapped key. Layout: docs/domains.md.</remarks>
+/// <remarks>All of it is authenticated: the stream part by every chunk and by the wrapped key, the envelope by the wrapped key. Layout: docs/formats.md.</remarks>
 public sealed class FileHeader
 {
     /// <summary>Bytes of the whole header, and of its stream part.</summary>

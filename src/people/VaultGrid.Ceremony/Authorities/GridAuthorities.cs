@@ -34,7 +34,7 @@ public sealed partial class GridAuthorities : IDisposable
             entry.Serial,
             entry.Identity,
             entry.NotAfter,
-            folder.Ledger.Revoked.FirstOrDefault(revoked => revoked.Serial == entry.Serial)?.Since))),
+            folder.Ledger.Revoked.FirstOrDefault(revoked => revoked.Serial == entry.Serial)?.Since) { KeyFingerprint = entry.KeyFingerprint })),
     ];
 
     private DateTimeOffset Now => DateTimeOffset.FromUnixTimeSeconds(_time.GetUtcNow().ToUnixTimeSeconds());

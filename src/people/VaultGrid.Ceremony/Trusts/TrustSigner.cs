@@ -4,7 +4,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Ceremony.Trusts;
 
-/// <summary>Makes an operator's signature under a Trust on the operator's own machine; whoever has but OpenSSL makes the same one (docs/domains.md).</summary>
+/// <summary>Makes an operator's signature under a Trust on the operator's own machine; whoever has but OpenSSL makes the same one (docs/formats.md).</summary>
 public static class TrustSigner
 {
     /// <summary>

@@ -23,7 +23,7 @@ internal sealed class CaShowCommand : LeafCommand
         var trusted = authorities.Trusted().OrEnd();
         var cas = trusted.Authorities.Select(ca => (Ca: ca, List: trusted.ListOf(ca))).ToList();
         var issued = run.Get(_expiring) is { } within
-            ? [.. authorities.Issued.Where(entry => entry.RevokedSince is null).OrderByDescending(entry => entry.NotAfter).DistinctBy(entry => entry.Identity).Where(entry => entry.NotAfter <= run.Now + within).Reverse()]
+            ? [.. authorities.Issued.Where(entry => entry.RevokedSince is null).OrderByDescending(entry => entry.NotAfter).DistinctBy(entry => entry.KeyFingerprint).Where(entry => entry.NotAfter <= run.Now + within).Reverse()]
             : authorities.Issued;
         var json = new JsonObject
         {

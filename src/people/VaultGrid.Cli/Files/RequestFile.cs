@@ -56,7 +56,7 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
         _ => DocumentFileBytes(),
     };
 
-    /// <summary>The document as its file holds it: text as it is, a Trust as a document's file (docs/domains.md).</summary>
+    /// <summary>The document as its file holds it: text as it is, a Trust as a document's file (docs/formats.md).</summary>
     public byte[] DocumentFileBytes() => Request.Request is BootstrapTrustRequest ? DocumentFile.Write(TrustBodyKind, Document!) : Document!;
 
     /// <summary>What document a request names, and how the hash of one is computed.</summary>
