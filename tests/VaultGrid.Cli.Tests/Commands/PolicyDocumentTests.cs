@@ -12,6 +12,6 @@ public sealed class PolicyDocumentTests
         var rules = RuleFile.Parse(Page.Named("policies.md").Blocks()[0].Text, "docs/policies.md");
         Assert.Equal(3, rules.Rules.Length);
         Assert.Equal(rules.Rules, RuleFile.Parse(RuleFile.Write(rules), "written").Rules);
-        Assert.Contains(rules.Rules, rule => rule.Callers.Contains("payouts"));
+        Assert.Contains(rules.Rules, rule => rule.Callers.Contains("local"));
     }
 }
