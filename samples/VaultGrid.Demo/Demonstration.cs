@@ -25,6 +25,7 @@ internal static class Demonstration
             var options = new LocalGridOptions
             {
                 Clusters = Clusters, Nodes = Nodes, SmallClusters = SmallClusters, Quorum = Stage.Quorum, Progress = narrator, Between = (node, socket) => node == SharedKeyAct.Liar ? socket + ".d" : socket,
+                Chain = new(),
 
                 // No network lies between these nodes: one that says nothing for so long is dead. And few signatures are to come.
                 Settings = new Dictionary<string, string> { ["VaultGrid:Grains:SharedKeys:CeremonyPatience"] = "00:00:00.300", ["VaultGrid:Grains:Sessions:Presign"] = "2" },
@@ -42,6 +43,7 @@ internal static class Demonstration
             await ThresholdAct.PlayAsync(stage);
             await TrustAct.PlayAsync(stage);
             await SharedKeyAct.PlayAsync(stage, door);
+            await PaymentAct.PlayAsync(stage);
             await stage.Record.WriteAsync(output, grid, cancellationToken);
 
             narrator.Blank();

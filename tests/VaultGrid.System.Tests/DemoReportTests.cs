@@ -30,6 +30,15 @@ public sealed class DemoReportTests(DemoRun demo)
     }
 
     [Fact]
+    public void It_has_a_payment_that_is_final_in_a_block()
+    {
+        var payment = demo.Root.GetProperty("payments")[0];
+        Assert.Equal("final", payment.GetProperty("state").GetString());
+        Assert.Matches("^0x[0-9a-f]{64}$", payment.GetProperty("hash").GetString());
+        Assert.True(payment.GetProperty("block").GetProperty("number").GetInt64() > 0);
+    }
+
+    [Fact]
     public void Clusters_signed_together_and_others_when_one_was_dead()
     {
         var together = demo.Root.GetProperty("signatures").EnumerateArray().Where(entry => entry.GetProperty("kind").GetString() == "threshold-ecdsa")

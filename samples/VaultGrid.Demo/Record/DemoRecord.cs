@@ -11,6 +11,7 @@ internal sealed class DemoRecord
     private static readonly JsonSerializerOptions Format = new() { WriteIndented = true, Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     private readonly JsonArray _signatures = [];
+    private readonly JsonArray _payments = [];
     private readonly JsonArray _refusals = [];
 
     private readonly JsonArray _trusts = [];
@@ -55,6 +56,8 @@ internal sealed class DemoRecord
         if (signature.RawTransaction is { IsEmpty: false } raw) entry["rawTransaction"] = Hex.Encode(raw.Span);
         _signatures.Add((JsonNode)entry);
     }
+
+    public void Pay(PaymentStatus payment) => _payments.Add(JsonSerializer.SerializeToNode(payment, Client.Json.VaultGridJson.Answers.PaymentStatus));
 
     public void Keep(Trust trust) => _trusts.Add((JsonNode)Document("trust", trust.ToBytes()));
 
@@ -113,6 +116,7 @@ internal sealed class DemoRecord
             ["lists"] = new JsonArray([.. grid.Ceremony.Trusted().ToBundle().Lists.Select(list => (JsonNode)(PemEncoding.WriteString("X509 CRL", list.Span) + "\n"))]),
             ["adminsPolicy"] = Hex.Encode(grid.Ceremony.AdminsPolicy.ToUtf8()),
             ["signatures"] = _signatures,
+            ["payments"] = _payments,
             ["trusts"] = _trusts,
             ["domains"] = _domains,
             ["retirements"] = _retirements,

@@ -131,6 +131,13 @@ public sealed class LocalRequests
     /// <summary>Approvals of the first so many administrators.</summary>
     public IReadOnlyList<Approval> Approve(RequestDocument request, int count) => [.. _ceremony.Admins.Take(count).Select(admin => admin.Approve(request))];
 
+    /// <summary>The same for a request that the grid has filed, ready to be handed in.</summary>
+    public async Task<IReadOnlyList<RequestApproval>> ApproveFiledAsync(RequestId request, int count, CancellationToken cancellationToken)
+    {
+        var filed = Steps.Done(await _grid.GetRequestAsync(request, cancellationToken).ConfigureAwait(false), $"request {request}");
+        return [.. Approve(RequestDocument.Parse(filed.Request!.Value.Span).Value, count).Select(approval => new RequestApproval(approval.Certificate, approval.Signature))];
+    }
+
     /// <summary>Files and executes a request under approvals.</summary>
     public Task<Outcome<RequestStatus>> ExecuteAsync(
         RequestDocument request, byte[]? document, IReadOnlyList<Approval> approvals, CancellationToken cancellationToken)
