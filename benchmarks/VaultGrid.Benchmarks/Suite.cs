@@ -5,7 +5,7 @@ internal static class Suite
 {
     /// <summary>Groups that are measured in one process: rows of one are peers of another's, or they share a grid.</summary>
     public static readonly IReadOnlyList<IReadOnlyList<string>> Parts =
-        [["raw", "softhsm"], ["bls"], ["paillier"], ["engine"], ["files"], ["domains"], ["threshold"], ["hsm"], ["transit"], ["orleans"], ["overload", "soak"], ["log", "signing", "accounts"]];
+        [["raw", "softhsm"], ["bls"], ["paillier"], ["engine"], ["files"], ["domains"], ["threshold"], ["hsm"], ["transit"], ["wallet"], ["orleans"], ["overload", "soak"], ["log", "signing", "accounts"]];
 
     public static readonly IReadOnlyCollection<string> Groups = [.. Parts.SelectMany(part => part)];
 
@@ -54,6 +54,7 @@ internal static class Suite
         }
 
         if (groups.Contains("transit")) await TransitRows.MeasureAsync(report, effort, cancellationToken);
+        if (groups.Contains("wallet")) await PaymentRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("orleans")) await PostgresRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("overload") || groups.Contains("soak"))
         {
