@@ -54,6 +54,13 @@ spec:
             matchLabels: { vaultgrid.io/part: database }
       ports:
         - { protocol: TCP, port: 5432 }
+    # The wallet's nodes: of EVM chains, and of Bitcoin.
+    - to:
+        - namespaceSelector:
+            matchLabels: { vaultgrid.io/part: chains }
+      ports:
+        - { protocol: TCP, port: 8545 }
+        - { protocol: TCP, port: 8332 }
     - to:
         - namespaceSelector:
             matchLabels: { vaultgrid.io/part: monitoring }

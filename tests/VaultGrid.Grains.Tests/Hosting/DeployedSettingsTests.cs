@@ -1,6 +1,7 @@
 using System.Text;
 using Microsoft.Extensions.Configuration;
 using VaultGrid.Silo.Hosting;
+using VaultGrid.Silo.Wallets;
 
 namespace VaultGrid.Grains.Tests.Hosting;
 
@@ -15,6 +16,21 @@ public sealed class DeployedSettingsTests
         using var configuration = new ConfigurationManager();
         configuration.AddJsonFile(Repository.PathOf(file.Split('/')));
         Assert.NotEmpty(SiloHost.ReadOptions(configuration).Storage.Kind);
+        Assert.NotEmpty(WalletComposition.ChainsOf(configuration));
+    }
+
+    [Theory]
+    [InlineData("local:Confirmatoins", "3", "Confirmatoins")]
+    [InlineData("local:ChainId", "one", "VaultGrid:Chains:local")]
+    [InlineData("local:Nodes:0:Url", "http://[secret", "Url")]
+    [InlineData("other:ChainId", "1", "VaultGrid:Chains:other")]
+    public void A_wrong_setting_of_a_chain_stops_the_silo_and_shows_no_URL(string key, string value, string named)
+    {
+        using var configuration = new ConfigurationManager();
+        configuration.AddJsonFile(Repository.PathOf("silo-config", "one-silo.json")).AddInMemoryCollection([new($"VaultGrid:Chains:{key}", value)]);
+        var message = Assert.Throws<SiloStartException>(() => WalletComposition.ChainsOf(configuration)).Message;
+        Assert.Contains(named, message, StringComparison.Ordinal);
+        Assert.DoesNotContain("secret", message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -33,5 +49,6 @@ public sealed class DeployedSettingsTests
         });
         var options = SiloHost.ReadOptions(configuration);
         Assert.Equal(("postgres", 8080, "1/2"), (options.Storage.Kind, options.Health.Port, options.Enclaves[0].Node));
+        Assert.NotEmpty(WalletComposition.ChainsOf(configuration));
     }
 }

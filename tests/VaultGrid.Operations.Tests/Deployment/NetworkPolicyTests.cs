@@ -33,7 +33,7 @@ public sealed class NetworkPolicyTests
         Assert.Equal(policies.Count, silos.Count + relays.Count + policies.Count(item => (string?)item["metadata"]!["name"] == "nothing"));
 
         (string, int)[] intoSilos = [("silo", SiloPort), ("silo", Gateway), ("relay", Gateway), ("monitoring", Metrics)];
-        (string, int)[] outOfSilos = [("silo", SiloPort), ("silo", Gateway), ("database", Database), ("monitoring", Collector), ("names", Names), ("names", Names)];
+        (string, int)[] outOfSilos = [("silo", SiloPort), ("silo", Gateway), ("database", Database), ("chains", 8545), ("chains", 8332), ("monitoring", Collector), ("names", Names), ("names", Names)];
         (string, int)[] intoRelays = [("anybody", Rest), ("monitoring", Metrics)];
         (string, int)[] outOfRelays = [("silo", Gateway), ("database", Database), ("monitoring", Collector), ("names", Names), ("names", Names)];
         Assert.All(silos, policy => Assert.Equal(intoSilos.Order(), Allowed(policy, "ingress", "from").Order()));
@@ -58,6 +58,7 @@ public sealed class NetworkPolicyTests
             ("silos", "silo") => "silo",
             ("relays", "relay") => "relay",
             ("database", null) => "database",
+            ("chains", null) => "chains",
             ("monitoring", null) => "monitoring",
             (null, null) when (string?)place["kubernetes.io/metadata.name"] == "kube-system" => "names",
             var other => throw new InvalidDataException($"a peer {other}"),
