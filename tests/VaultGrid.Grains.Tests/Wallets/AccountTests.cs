@@ -44,9 +44,8 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
         var waiting = (await account.TryAsync(account.Order("waiting") with { To = Acme })).Value;
         var next = Site.Policy("booked", rules: rules, after: policy);
         await Site.Site.DoAsync(Site.Site.Admins.ChangePolicy(key, policy, next), next.ToUtf8());
-        await account.ApproveAsync(waiting);
         await account.UntilAsync("waiting", Dropped);
-        await account.PayAsync(account.Order("anew") with { To = "acme" }, Final);
+        Assert.Equal(waiting.Nonce, (await account.PayAsync(account.Order("anew") with { To = "acme" }, Final)).Nonce);
     }
 
     [Fact]

@@ -4,14 +4,14 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>One account under load: over REST, on two silos with PostgreSQL, each in a process of its own.</summary>
+/// <summary>One account under load: over REST, on two silos with PostgreSQL, each in a process of its own. A soak kills both halfway.</summary>
 public sealed class ManyPaymentsTests
 {
     private const int Payments = 1000, Callers = 16;
     private const string Payee = "0x52908400098527886E0F7030069857D2E4169EE7";
 
     [Fact]
-    public async Task A_thousand_payments_by_sixteen_callers_leave_no_gap_and_no_double_though_the_silos_are_killed()
+    public async Task A_thousand_payments_by_sixteen_callers_leave_no_gap_and_no_double()
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(VaultSite.Cancellation);
         patience.CancelAfter(TimeSpan.FromMinutes(8));
@@ -24,12 +24,13 @@ public sealed class ManyPaymentsTests
         var (chain, wallet) = (grid.Chain!, grid.Client.Wallet);
         var account = await OpenAsync(grid, token);
         var payer = (await OwnCallPayer.OpenAsync(grid.Client, grid.Identity, account.Name, token)).Value;
-        await chain.CallAsync("evm_setIntervalMining", 1);
+        await chain.AutomineAsync(false, token);
 
         // Payment n is of n wei: a double and a loss can't make up for each other unseen.
         await Parallel.ForAsync(1, Payments + 1, new ParallelOptions { MaxDegreeOfParallelism = Callers, CancellationToken = token }, async (n, _) =>
         {
-            if (n == Payments / 2) await RestartAsync(grid, token);
+            if (n % 100 == 0) await chain.MineAsync(3, token);
+            if (n == Payments / 2 && Soak.Cases(1) == 1) await RestartAsync(grid, token);
             var order = new PaymentOrder { Id = $"payout-{n}", To = Payee, Amount = EtherAmount.ToEther((ulong)n) };
             while ((await payer.PayAsync(order, token)).Refusal is { } refusal)
             {
@@ -38,6 +39,7 @@ public sealed class ManyPaymentsTests
             }
         });
 
+        await chain.CallAsync("evm_setIntervalMining", 1);
         var newest = (await wallet.ListPaymentsAsync(account.Name, new PageQuery { Limit = 1 }, token)).Value.Items[0];
         await wallet.WaitAsync(newest, PaymentStates.Final, null, token);
         var newer = (await wallet.ListPaymentsAsync(account.Name, new PageQuery { Limit = Payments / 2 }, token)).Value;
@@ -56,7 +58,7 @@ public sealed class ManyPaymentsTests
 
         // A silo that builds something else than it says gets no signature.
         var built = (await wallet.PreviewAsync(account.Name, large with { Amount = "1" }, token)).Value;
-        foreach (var said in new[] { built with { Amount = "0.1" }, built with { To = account.Address }, built with { Asset = "USDC" }, built with { Transactions = [new(Cancels: true, "0")] } })
+        foreach (var said in new[] { built with { Amount = "0.1" }, built with { To = account.Address }, built with { Asset = "USDC", Coin = "USDC" }, built with { Transactions = [new(Cancels: true, "0")] } })
             Assert.StartsWith("the wallet built another", (await payer.SignAsync(said, token)).Refusal!.Detail, StringComparison.Ordinal);
     }
 

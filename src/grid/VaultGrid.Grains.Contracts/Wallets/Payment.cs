@@ -118,6 +118,9 @@ public sealed record PaymentVersion
 
     /// <summary>Its hash as explorers write it; null before it is signed.</summary>
     [Id(9)] public string? Hash { get; init; }
+
+    /// <summary>The number of the policy that its own request is written under.</summary>
+    [Id(10)] public ulong? Policy { get; init; }
 }
 
 /// <summary>A transaction in a block.</summary>

@@ -60,8 +60,15 @@ internal sealed class WalletBridgeGrain(BridgeAdmission admission, IWalletStore 
 
     public async Task NoticeApprovalAsync(RequestId request, CancellationToken cancellationToken)
     {
-        if (!chains.All.IsEmpty && await store.FindPaymentAsync(request, cancellationToken) is { } payment)
-            await GrainFactory.GetGrain<IWalletAccountGrain>(payment.Account).WakeAsync(payment.Id, cancellationToken);
+        try
+        {
+            if (!chains.All.IsEmpty && await store.FindPaymentAsync(request, cancellationToken) is { } payment)
+                await GrainFactory.GetGrain<IWalletAccountGrain>(payment.Account).WakeAsync(payment.Id, cancellationToken);
+        }
+        catch (Exception exception) when (exception.MayPass())
+        {
+            // The account's next look tries again, and logs what still fails.
+        }
     }
 
     // One more than the limit was asked for.

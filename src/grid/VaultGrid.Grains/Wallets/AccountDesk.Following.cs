@@ -3,10 +3,13 @@ namespace VaultGrid.Grains.Wallets;
 /// <content>What the account does without being asked.</content>
 internal sealed partial class AccountDesk
 {
+    private const int LooksPerPolicyCheck = 10;
+
     // A gap that can't be filled, or whose filling people cancel, is not tried at every look.
     private static readonly TimeSpan FillingPause = TimeSpan.FromMinutes(10);
 
     private (ulong Nonce, DateTimeOffset At)? _filled;
+    private long _looks;
 
     public bool IsBusy => _ledger.UnderWay.Count > 0;
 
@@ -26,6 +29,7 @@ internal sealed partial class AccountDesk
         if (looked.Refusal is null) await RecordAsync(looked.Value, cancellationToken);
         await _sending.SendAsync();
 
+        if (++_looks % LooksPerPolicyCheck == 0) await DropSupersededAsync(cancellationToken);
         foreach (var some in _ledger.UnderWay.Where(payment => payment.Pending() is not null).OrderBy(payment => payment.Number).ToList().Chunk(WalletLimits.Questions))
             await Task.WhenAll(some.Select(payment => GoOnAsync(payment, isNews: false, cancellationToken)));
         if (looked.Refusal is null && _onChain.FirstUnsignedNonce() is { } barrier) await UnblockAsync(barrier, cancellationToken);
@@ -48,6 +52,15 @@ internal sealed partial class AccountDesk
         }
 
         await _ledger.ChangeAsync(changes);
+    }
+
+    // No approval can have these signed any more, and they would hold their nonces until they expire.
+    private async Task DropSupersededAsync(CancellationToken cancellationToken)
+    {
+        var waiting = _ledger.UnderWay.Where(payment => payment.Pending()?.Policy is not null).ToList();
+        if (waiting.Count == 0 || !(await _writer.TermsAsync(cancellationToken)).Is(out var terms, out _)) return;
+        foreach (var payment in waiting.Where(payment => payment.Pending()!.Policy < terms.Key!.Policy.Number))
+            await _signing.WithdrawAsync(payment, "the key has a new policy; order it anew", cancellationToken);
     }
 
     // Signed payments behind a nonce that has no signature say what they wait for; where no payment has that nonce, a transfer of nothing is ordered for it.

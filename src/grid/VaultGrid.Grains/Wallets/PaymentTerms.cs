@@ -51,7 +51,7 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
             Subject = subject,
             FeeCeiling = version.FeeCeiling,
         };
-        return version with { RequestId = request.Id, Request = RequestDocument.Of(request).Utf8 };
+        return version with { RequestId = request.Id, Request = RequestDocument.Of(request).Utf8, Policy = Key.Policy.Number };
     }
 
     /// <summary>A replacement under the approvals of an earlier transaction; null where they don't cover it, or count no more.</summary>

@@ -1,4 +1,5 @@
 using System.Text;
+using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Authorities;
 using VaultGrid.Model.Certificates;

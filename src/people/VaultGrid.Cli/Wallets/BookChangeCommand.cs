@@ -31,29 +31,16 @@ internal sealed class BookChangeCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var account = await run.Grid.Wallet.GetAccountAsync(run.Get(_account), run.Cancellation).OrEnd();
-        var key = await NamedKey.FindAsync(run, account.Clusters is [var cluster, ..] ? cluster : default, account.KeyId ?? throw CommandEndedException.Usage("the grid has no policy for a user's own key, so its account has no address book"));
+        var name = account.KeyId ?? throw CommandEndedException.Usage("the grid has no policy for a user's own key, so its account has no address book");
+        var key = await NamedKey.FindAsync(run, account.Clusters[0], name);
         var (inForce, listed) = (key.Policy, key.Policy.Rules?.Addresses ?? []);
         var addresses = _adds ? With(run, account, inForce.Rules) : Without(run.Get(_payee), account, inForce.Rules);
         if (addresses.Count == listed.Length) throw CommandEndedException.Usage(_adds ? "the address book has this payee already" : "the address book has no such payee");
         if (!addresses.Exists(named => named.List == Book)) throw CommandEndedException.Usage("this is the last payee of the address book", "add another first, or change the rules with 'vaultgrid key policy'");
 
         var next = PolicyInputs.Checked(Ruled(run, inForce, addresses) with { Number = inForce.Number + 1, Predecessor = inForce.Hash() });
-        var terms = await _request.ReadAsync(run);
         run.Screen.Progress("note: payments of this key that still wait for approvals when the policy changes are dropped");
-        var request = new ChangePolicyRequest
-        {
-            Id = terms.Id,
-            Cluster = key.Clusters?.All[0] ?? account.Clusters[0],
-            Clusters = key.Clusters,
-            Policy = inForce.Hash(),
-            Revocations = terms.Revocations,
-            Expires = terms.Expires,
-            Purpose = terms.Purpose,
-            Key = key.Key,
-            NextPolicy = next.Hash(),
-            Replaces = inForce.Hash(),
-        };
-        return _request.Write(run, request, next.ToUtf8());
+        return await _request.WriteChangeAsync(run, account.Clusters[0], new KeyTerms(key.Key, inForce, key.Clusters), next);
     }
 
     private static KeyPolicy Ruled(Invocation run, KeyPolicy inForce, List<NamedAddress> addresses)

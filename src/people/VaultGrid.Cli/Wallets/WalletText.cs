@@ -32,7 +32,7 @@ internal static class WalletText
             .Field("to", PayeeOf(payment))
             .Field("fee", FeeOf(payment))
             .Field("purpose", payment.Purpose);
-        foreach (var effect in payment.Effects) report.Field("does", effect);
+        foreach (var effect in PaymentStates.IsEnd(payment.State) ? [] : payment.Effects) report.Field("does", effect);
         foreach (var warning in payment.Warnings) report.Field("warning", warning);
         if (payment.Nonce is { } nonce) report.Field("nonce", nonce);
         if (payment.RequestId is { } request) report.Field("request", request);

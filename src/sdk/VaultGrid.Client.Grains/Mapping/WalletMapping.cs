@@ -8,10 +8,11 @@ internal static class WalletMapping
     public static OpenAccount Command(AccountOpening opening) => new(opening.Name, opening.Chain, opening.Cluster, opening.KeyId, opening.Path, opening.OwnKey);
 
     public static OrderPayment Command(PaymentOrder order, string caller) => new(
-        order.Id, order.To, order.Amount == PaymentOrder.All ? null : order.Amount ?? "", caller, order.Asset, order.Data ?? default, order.Purpose, order.FeeCeiling, order.Expires, order.CallerSigns, order.Unlisted);
+        order.Id, order.To, order.Amount == PaymentOrder.All ? null : order.Amount ?? "", caller, order.Asset, order.Data ?? default, order.Purpose, order.FeeCeiling, order.Expires,
+        order.CallerSigns is true, order.Unlisted is true);
 
     public static ReplacePayment Command(string payment, bool cancels, ReplacementOrder order, string caller) =>
-        new(payment, cancels, caller, order.FeeCeiling, order.Replaces, cancels && order.GiveUp, cancels && order.FreeId);
+        new(payment, cancels, caller, order.FeeCeiling, order.Replaces, cancels && order.GiveUp is true, cancels && order.FreeId is true);
 
     public static Outcome<Page<T>> Page<TReport, T>(WalletPage<TReport> page, Func<TReport, Outcome<T>> map)
         where T : notnull => new Page<T>([.. page.Items.Select(item => map(item).Value)], page.Next);

@@ -24,13 +24,17 @@ internal static class PaymentCheck
             : new Wanted(
                 order is not null && PlaceOf(order.To) is not null ? order.To : payment.To,
                 order is { Amount: not PaymentOrder.All } ? order.Amount : payment.Amount,
-                (order is null ? payment.Asset : order.Asset) is { } asset && !asset.Equals(payment.Coin, StringComparison.OrdinalIgnoreCase) ? asset : null,
+                (order is null ? payment.Asset : order.Asset) is { } asset && !IsCoin(asset, payment, tokens) ? asset : null,
                 order is null ? default(ReadOnlyMemory<byte>?) : order.Data ?? ReadOnlyMemory<byte>.Empty);
         var fits = extended is null ? reading.Chain == account.Chain && Fits(EthereumTransaction.DecodeUnsigned(bytes).Value, reading, wanted, tokens) : FitsBitcoin(reading, wanted);
         return fits
             ? new SubjectParameters(subject, path)
             : new Refusal(RefusalCode.WalletSignature, $"the wallet built another transaction than was ordered, or of a token that the key's rules don't name: {string.Join("; ", reading.Effects.Select(effect => effect.Text))}");
     }
+
+    // The silo says what the coin is called: it must not get ether for an order of dollars.
+    private static bool IsCoin(string asset, PaymentStatus payment, TokenBook tokens) =>
+        asset.Equals(payment.Coin, StringComparison.OrdinalIgnoreCase) && !tokens.All.Any(token => token.Symbol.Equals(asset, StringComparison.OrdinalIgnoreCase));
 
     private static bool Fits(EthereumTransaction transaction, SigningReading reading, Wanted wanted, TokenBook tokens)
     {

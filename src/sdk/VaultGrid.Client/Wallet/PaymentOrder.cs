@@ -31,10 +31,10 @@ public sealed record PaymentOrder
     public DateTimeOffset? Expires { get; init; }
 
     /// <summary>True files no request: the caller brings the signature, made by a call of its own under a rule. So it always is with a user's own key.</summary>
-    public bool CallerSigns { get; init; }
+    public bool? CallerSigns { get; init; }
 
     /// <summary>True pays an address that the address book lacks, where the key's rules allow that.</summary>
-    public bool Unlisted { get; init; }
+    public bool? Unlisted { get; init; }
 }
 
 /// <summary>How a payment is sped up or cancelled.</summary>
@@ -47,10 +47,10 @@ public sealed record ReplacementOrder
     public string? Replaces { get; init; }
 
     /// <summary>In cancelling: only a payment that is not signed is dropped, and its id may be ordered again.</summary>
-    public bool FreeId { get; init; }
+    public bool? FreeId { get; init; }
 
     /// <summary>In cancelling: a payment whose state is <c>unknown</c> is followed no more, whether it was paid or not.</summary>
-    public bool GiveUp { get; init; }
+    public bool? GiveUp { get; init; }
 }
 
 /// <summary>A signature that the caller brings.</summary>

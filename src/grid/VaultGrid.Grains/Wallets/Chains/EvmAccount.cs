@@ -107,11 +107,11 @@ internal sealed class EvmAccount(EvmChain chain, Asset coin, AccountLedger ledge
         return paid >= payment.Amount ? null : $"the token's events show that {EtherAmount.Scale(paid, payment.Asset.Decimals)} {payment.Asset.Symbol} arrived";
     }
 
-    // A count that the wallet's own transactions don't explain is somebody else's use of the key, or a lie that would leave a gap. A state proof tells which, where the nodes give one.
+    // A count that the wallet's own transactions don't explain is somebody else's use of the key, or a lie that would leave a gap. Where no other node has confirmed it, a state proof tells which.
     private async Task<Outcome<ulong>> MinedAsync(CancellationToken cancellationToken)
     {
         if (!(await chain.NonceAsync(_address, cancellationToken: cancellationToken)).Is(out var count, out var refusal)) return refusal;
-        if (count > _mined && count > FirstUnsignedNonce())
+        if ((chain.Settings.Quorum ?? chain.Settings.Nodes.Count) == 1 && count > _mined && count > FirstUnsignedNonce())
         {
             if ((await chain.ProveAsync(_address, [], cancellationToken: cancellationToken)).Is(out var proven, out refusal)) count = proven.Nonce;
             else if (refusal.Code != RefusalCode.ChainRefused) return refusal;
