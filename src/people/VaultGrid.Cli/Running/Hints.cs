@@ -88,7 +88,7 @@ internal static class Hints
         RefusalCode.PolicyWaiting => "have it carried out again then: the approvals stay good until the request expires ('vaultgrid request show'); one that expires before has to be made anew, with a longer --expires",
         RefusalCode.StateStale => "bring the cluster up to date with 'vaultgrid cluster sync', then try again",
         RefusalCode.StateConflict => "look at the state in force with 'vaultgrid cluster status' (or 'rights show') and make the request anew",
-        RefusalCode.RevocationsOverdue => "on the CA machine run 'vaultgrid ca refresh-lists DIR' and 'vaultgrid ca bundle DIR --out FILE'; then 'vaultgrid ca bundle FILE --publish', which works while lists are overdue, and replace your own copy of the bundle",
+        RefusalCode.RevocationsOverdue => "replace your copy of the CA bundle (--grid-authorities) with the newest; if that is overdue too, run 'vaultgrid ca refresh-lists DIR' and 'vaultgrid ca bundle DIR --out FILE' on the CA machine, then 'vaultgrid ca bundle FILE --publish', which the grid still accepts",
         RefusalCode.RevocationsMissing => "publish the CA bundle with 'vaultgrid ca bundle FILE --publish'",
         RefusalCode.StoreSealed => "check the passphrase file; one newline at its end is not part of the passphrase",
         RefusalCode.CallerRefused => "'vaultgrid rights show' tells what the client or operator of --client-cert may do; administrators approve more, written by 'vaultgrid rights change'",
