@@ -66,10 +66,11 @@ async function inspect(name, { phone = Boolean(pictures) || process.env.SOAK ===
 
 let passkey, payment;
 
-/** Files the payment's request once more under another id, and opens its page. */
-async function openAnother() {
+/** Files a request once more under another id, and opens its page. */
+async function openAnother(like = payment, changes = {}) {
   const id = randomUUID();
-  const request = Buffer.from(Buffer.from((await rest(`/v1/requests/${payment}`)).request.slice(2), 'hex').toString().replace(payment, id));
+  const members = JSON.parse(Buffer.from((await rest(`/v1/requests/${like}`)).request.slice(2), 'hex'));
+  const request = Buffer.from(JSON.stringify({ ...members, ...changes, requestId: id }));
   await rest('/v1/requests', { request: hex(request) });
   await open(`request/${id}`);
   return number => rest(`/v1/requests/${id}/approvals`, approval(number, request));
@@ -106,7 +107,8 @@ step('a security key is enrolled with the commands that the page shows', async (
   await inspect('passkeys');
 
   const request = readFileSync(`${passkey}.json`);
-  const { requestId } = await rest('/v1/requests', { request: hex(request), document: hex(readFileSync(`${passkey}.document.json`)) });
+  const { requestId } = JSON.parse(request);
+  shell(await shown('request submit'));
   await open(`request/${requestId}`);
   await sees('for signatures, once 1 approved with their own keys');
   for (const number of [1, 2]) await rest(`/v1/requests/${requestId}/approvals`, approval(number, request));
@@ -115,12 +117,13 @@ step('a security key is enrolled with the commands that the page shows', async (
 });
 
 step('a payment is approved by the security key and by a dropped file, and becomes final', async () => {
-  shell(`vaultgrid request new sign-ethereum --cluster 1 --key treasury --path "m/44'/60'/0'/0/0" --transaction "\${0%/*}/../samples/ethereum-transfer.json" --purpose '${MARKUP}' --out payment.json`);
-  payment = (await rest('/v1/requests', { request: hex(readFileSync('payment.json')) })).requestId;
+  const order = { id: 'invoice-17', to: '0x52908400098527886E0F7030069857D2E4169EE7', amount: '1.5', purpose: MARKUP };
+  const ordered = await rest('/v1/wallet/accounts/payouts/payments', order);
+  assert.ok(payment = ordered.requestId, ordered.detail);
   await follow('Overview');
   await sees(MARKUP);
   await inspect('overview', { phone: true });
-  await follow(/ ETH/);
+  await follow(`Pays 1.5 ETH to ${order.to}`);
   await sees(MARKUP);
   await sees('A hostile relay could lie on this page');
   assert.match(shell(await shown('request fetch')), new RegExp(`hash: +0x${await main.locator('.fingerprint').textContent()}\n`));
@@ -139,8 +142,8 @@ step('a payment is approved by the security key and by a dropped file, and becom
   }, readFileSync(approve.split(' ').at(-1), 'utf8'));
   await main.locator('.drop').dispatchEvent('drop', { dataTransfer });
   await sees('admin/2 approved');
-  await press('Carry it out');
-  await sees('Request done');
+  await sees('Payment final');
+  assert.match(await page.locator('#announcer').textContent(), /The payment is final/);
   await inspect('final');
 });
 
@@ -156,6 +159,19 @@ step('a browser that has nothing but the certificate approves, and its administr
   assert.equal((await approveAs(1)).approvals, 1);
   await press('Carry it out');
   await sees('approval.quorum');
+});
+
+step('enclaves that sign together take the security key as well', async () => {
+  shell(`vaultgrid key passkeys joint --cluster 1 --add ${passkey}.pem --origin ${origin}/console --kind device-bound --purpose passkey --out joint.json`);
+  const change = readFileSync('joint.json');
+  await rest('/v1/requests/execute-approved', { request: hex(change), document: hex(readFileSync('joint.document.json')), approvals: [1, 2].map(number => approval(number, change)) });
+  const signed = (await rest('/v1/requests')).items.find(request => request.session);
+  const approveAs = await openAnother(signed.requestId, { policy: JSON.parse(change).nextPolicy });
+  await press('Approve as admin/1');
+  await sees('admin/1 approved');
+  await approveAs(3);
+  await press('Carry it out');
+  await sees('Request done');
 });
 
 step('an enclave refuses a security key that was revoked after it approved, and the own key takes its place', async () => {
@@ -174,7 +190,8 @@ step('an enclave refuses a security key that was revoked after it approved, and 
 
 step('history, keys, nodes and sessions are shown, with who failed', async () => {
   const tour = [
-    ['Requests', MARKUP], ['Keys', '1 passkey'], ['treasury', origin], ['Keys', 'reserve'], ['reserve', 'Versions of its shares'], ['Clusters', 'detached'],
+    ['Requests', MARKUP], ['Wallet', 'eip155:31337'], ['payouts', MARKUP],
+    ['Keys', '1 passkey'], ['treasury', origin], ['Keys', 'reserve'], ['reserve', 'Versions of its shares'], ['Clusters', 'detached'],
     ['Sessions', 'Node 4/1'], ['Ceremony: refresh', '4/1 silent'], ['Sessions', 'Signing: ed25519'], ['Signing: threshold', 'Attempt 1'],
   ];
   for (const [place, [name, text]] of tour.entries()) {

@@ -105,6 +105,14 @@ public sealed class PasskeyTests
     [Fact]
     public void The_bytes_of_a_policy_with_passkeys_are_frozen() => Assert.Equal(Frozen, Encoding.UTF8.GetString(KeyPolicy.Parse(Encoding.UTF8.GetBytes(Frozen)).Value.ToUtf8()));
 
+    [Fact]
+    public void A_policy_with_passkeys_keeps_its_rules()
+    {
+        var ruled = Frozen.Replace("{", "{\"addresses\":[],", StringComparison.Ordinal).Replace("\"keyId", "\"groups\":[],\"keyId", StringComparison.Ordinal)
+            .Replace("\"v\"", "\"rules\":[\"permit transfer\"],\"tokens\":[],\"v\"", StringComparison.Ordinal);
+        Assert.Equal(ruled, Encoding.UTF8.GetString(KeyPolicy.Parse(Encoding.UTF8.GetBytes(ruled)).Value.ToUtf8()));
+    }
+
     [Theory]
     [InlineData("\"v\":4", "\"v\":2")]
     [InlineData("1 0xb", "2 0xb")]

@@ -25,7 +25,7 @@ export const aside = (...children) => h('p', { class: 'aside' }, children);
 export const code = text => text && h('code', {}, text);
 export const badge = (state, tone = toneOf(state)) => h('span', { class: `badge ${tone}` }, state);
 export const notice = (tone, ...children) => h('p', { class: `notice ${tone}` }, children);
-export const failure = problem => notice('bad', problem.detail ?? problem.message, ' ', typeof problem.code === 'string' && code(problem.code));
+export const failure = problem => notice('bad', problem.detail ?? problem.message, ' ', typeof problem.code === 'string' && code(`(${problem.code})`));
 export const time = iso => iso && h('time', { datetime: iso, title: iso }, dates.format(new Date(iso)));
 export const field = (label, input) => h('label', { class: 'field' }, label, input);
 

@@ -32,8 +32,9 @@ function passkeyCard(passkey, refresh) {
     passkey.problem && failure(passkey.problem),
     facts({ 'Key hash': hash(passkey.key), 'Certified until': time(passkey.notAfter) }),
     passkey.certificate ? [
-      h('p', {}, 'It approves for the keys whose policy lists it. Write that request with your key’s name and cluster, and have the key’s quorum approve it:'),
+      h('p', {}, 'It approves for the keys whose policy lists it. Ask for that with your key’s name and cluster. The key’s quorum then finds it under Requests.'),
       command(`vaultgrid key passkeys treasury --cluster 1 --add ${file}.pem --origin ${location.origin} --purpose 'a passkey for admin ${number}' --out ${file}.json`),
+      command(`vaultgrid request submit ${file}.json`),
     ] : [
       h('p', {}, 'Download the public key and hand it to whoever keeps the Admin CA. They run:'),
       command(`vaultgrid ca issue ca admin ${number} --public-key ${file}.pub --out ${file}.pem`),

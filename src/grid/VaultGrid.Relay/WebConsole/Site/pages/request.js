@@ -1,4 +1,4 @@
-import { get, optional } from '../api.js';
+import { get } from '../api.js';
 import { approvalCard } from '../approval.js';
 import { jsonOf } from '../bytes.js';
 import { stages } from '../charts.js';
@@ -33,8 +33,9 @@ const progress = (status, policy) => card(['Request ', badge(status.state)],
     Ceremony: status.ceremony && link(`sessions/ceremony/${status.ceremony}`, 'Who took part'),
   }));
 
-const paymentCard = payment => card(['Payment ', badge(payment.state)],
+const paymentCard = (payment, reading) => card(['Payment ', badge(payment.state)],
   payment.state in PAYMENT_STAGES && stages(Object.values(PAYMENT_STAGES), Object.keys(PAYMENT_STAGES).indexOf(payment.state) + 1),
+  payment.warnings.filter(warning => reading.lines.every(line => line.value !== warning)).map(warning => notice('warn', capital(warning))),
   payment.detail && aside(capital(payment.detail)),
   facts({
     Account: link(`wallet/${payment.account}`, payment.account),
@@ -48,7 +49,9 @@ export default async function ({ args: [id], live }) {
   const policy = reading.policy && jsonOf(reading.policy);
   const approving = h('div', { class: 'stack' });
   let told;
-  const ask = () => Promise.all([get(`/v1/requests/${id}`), reading.action === 'sign' && optional(get(`/v1/wallet/requests/${id}`))]);
+
+  // Most requests are no wallet's, and each can be approved without news of its payment.
+  const ask = () => Promise.all([get(`/v1/requests/${id}`), reading.action === 'sign' && get(`/v1/wallet/requests/${id}`).catch(() => null)]);
 
   const standing = await live(ask, ([status, payment]) => {
     // The card is made once, so that news never takes a button from under its user's hand.
@@ -57,7 +60,7 @@ export default async function ({ args: [id], live }) {
     approving.hidden = status.state !== 'open';
     const news = `The request is ${status.state} with ${count(status.approvals, 'approval')}.${payment ? ` The payment is ${payment.state}.` : ''}`;
     if (news !== told) announce(told = news);
-    return [payment && paymentCard(payment), progress(status, policy)];
+    return [payment && paymentCard(payment, reading), progress(status, policy)];
   }, 1500);
 
   return [
