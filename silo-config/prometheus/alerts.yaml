@@ -37,6 +37,11 @@ groups:
         for: 10m
         labels: { severity: critical }
         annotations: { summary: "Callers get {{ $labels.code }}" }
+      - alert: VaultGridChainTrouble
+        expr: sum by (code) (rate(vaultgrid_relay_refusals_total{code=~"chain.unavailable|chain.disputed|chain.proof"}[5m])) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations: { summary: "Blockchain nodes cause {{ $labels.code }}" }
       - alert: VaultGridSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(vaultgrid_requests_execution_duration_seconds_bucket{action="sign"}[5m]))) > 2
         for: 15m
