@@ -27,11 +27,11 @@ public sealed class WalletRoundTripTests(RelayFixture fixture) : IClassFixture<R
     public async Task What_is_no_name_leads_to_no_other_resource()
     {
         var wallet = fixture.Relay.Connect(fixture.Authorities.Client("names")).Wallet;
-        foreach (var name in new[] { "", "..", "a/balances", "a?b", "zwölf", new string('a', 65) })
+        foreach (var name in new[] { "", "..", "a/balances", "a?b", "Rent", "zwölf", new string('a', 65) })
             Assert.Equal(RefusalCode.InputMalformed, (await wallet.GetPaymentAsync("treasury", name, default)).Refusal?.Code);
     }
 
-    private static object? Argument(ParameterInfo parameter) => parameter.ParameterType == typeof(string) ? $"The_{parameter.Name}.1"
+    private static object? Argument(ParameterInfo parameter) => parameter.ParameterType == typeof(string) ? $"the-{parameter.Name}-1"
         : parameter.ParameterType == typeof(PageQuery) ? new PageQuery { After = "mark & more=1", Limit = 17 } : FilledOf(parameter.ParameterType);
 
     private static object? FilledOf(Type type) => typeof(Filled).GetMethod(nameof(Filled.Of))!.MakeGenericMethod(type).Invoke(null, []);

@@ -74,12 +74,12 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal(Dropped, (await account.CancelAsync("never")).Value.State);
         Assert.Equal(RefusalCode.WalletConflict, (await account.ApproveAsync(never)).Code());
 
-        await account.UntilItSaysAsync("behind", "gap-0.3");
-        var taker = hasNext ? await account.SendAsync("next") : await account.GetAsync("gap-0.3");
+        await account.UntilItSaysAsync("behind", "gap-0-3");
+        var taker = hasNext ? await account.SendAsync("next") : await account.GetAsync("gap-0-3");
         Assert.Equal(0, taker.Nonce);
         await account.ApproveAsync(taker);
         await account.UntilAsync("behind", Final);
-        await account.UntilAsync("gap-0.3", hasNext ? Dropped : Final);
+        await account.UntilAsync("gap-0-3", hasNext ? Dropped : Final);
         Assert.Equal(hasNext ? "2" : "1", await account.ReceivedAsync());
     }
 

@@ -78,7 +78,7 @@ internal sealed partial class AccountDesk
         var (account, now) = (_ledger.Account, _time.GetUtcNow());
         if (_filled is { } last && last.Nonce == nonce && now.IsWithin(FillingPause, last.At)) return null;
 
-        var order = new OrderPayment($"gap-{nonce}.{account.Payments + 1}", account.Address, "0", caller, Purpose: $"uses up nonce {nonce} of {account.Name}, which later payments wait for");
+        var order = new OrderPayment($"gap-{nonce}-{account.Payments + 1}", account.Address, "0", caller, Purpose: $"uses up nonce {nonce} of {account.Name}, which later payments wait for");
         var prepared = await _writer.PrepareAsync(order, cancellationToken);
         if (prepared.Refusal?.Code.IsRetriable() is not true) _filled = (nonce, now);
         var added = await _ledger.AddAsync(order.Id, () => prepared.Then(make => make()).Then<Payment>(

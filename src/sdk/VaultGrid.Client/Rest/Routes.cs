@@ -122,7 +122,7 @@ internal static class Routes
     public static string Paged(string listing, PageQuery page) => listing + Query(("after", page.After), ("limit", page.Limit.ToString(System.Globalization.CultureInfo.InvariantCulture)));
 
     // What is no name must not lead to another resource: "-" is refused as the name would be.
-    private static string Segment(string name) => name.Length > 0 && name[0] != '.' && Uri.EscapeDataString(name) == name ? name : "-";
+    private static string Segment(string name) => name.Length > 0 && name.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-') ? name : "-";
 
     public static string Repair(Hash256 key, NodeId holder) => $"{SharedKey(key)}/holders/{holder.Cluster}/{holder.Index}/repair";
 

@@ -6,7 +6,7 @@ public sealed record PaymentOrder
     /// <summary>The <see cref="Amount"/> of a sweep: all that is available.</summary>
     public const string All = "all";
 
-    /// <summary>Your name for it, such as <c>invoice-17</c>: up to 64 letters, digits, dots, dashes and underscores. An account pays each id once.</summary>
+    /// <summary>Your name for it, such as <c>invoice-17</c>: up to 64 lower-case letters, digits and hyphens. An account pays each id once.</summary>
     public required string Id { get; init; }
 
     /// <summary>Who is paid: a whole address, or a name of the address book.</summary>

@@ -9,7 +9,7 @@ public sealed record WalletChain(string Name, string Chain, string Coin);
 /// <summary>An account to open: of a key of the grid (cluster, key and path), or of a key that its user holds.</summary>
 public sealed record AccountOpening
 {
-    /// <summary>Its name in the grid: up to 64 letters, digits, dots, dashes and underscores.</summary>
+    /// <summary>Its name in the grid: up to 64 lower-case letters, digits and hyphens.</summary>
     public required string Name { get; init; }
 
     /// <summary>Its chain, by name or by id: <c>eip155:1</c>, <c>bitcoin:mainnet</c>.</summary>
