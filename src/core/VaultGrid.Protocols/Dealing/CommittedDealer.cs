@@ -20,12 +20,14 @@ public sealed class CommittedDealer : IDisposable
     public SignedMessage Commit { get; }
 
     /// <summary>Draws the polynomial and commits to it.</summary>
-    public static CommittedDealer Start(DealingCeremony ceremony, PartyIndex me, IStatementSigner signer)
+    public static CommittedDealer Start(DealingCeremony ceremony, PartyIndex me, IStatementSigner signer) => Start(ceremony, me, signer, SecretPolynomial.Random);
+
+    internal static CommittedDealer Start(DealingCeremony ceremony, PartyIndex me, IStatementSigner signer, Func<Crypto.Groups.PrimeGroup, int, SecretPolynomial> draw)
     {
         ArgumentNullException.ThrowIfNull(ceremony);
         ArgumentNullException.ThrowIfNull(signer);
         if (ceremony.Kind != DealingKind.Generate) throw new ArgumentException("Only the dealers of a new key commit first.", nameof(ceremony));
-        var polynomial = SecretPolynomial.Random(ceremony.Group, ceremony.Degree);
+        var polynomial = draw(ceremony.Group, ceremony.Degree);
         var body = DealingBody.Write(ceremony, me, polynomial);
         var commit = SignedMessage.Sign(DealingCeremony.CommitKind, ceremony.Binding, me, DealingBody.Digest(ceremony, me, body).AsSpan().ToArray(), signer);
         return new(ceremony, me, body, polynomial, commit, null);

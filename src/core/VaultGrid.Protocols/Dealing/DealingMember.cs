@@ -99,6 +99,18 @@ public sealed partial class DealingMember : IDisposable
         return member;
     }
 
+    /// <summary>Begins a new key whose polynomial comes from a given generator.</summary>
+    internal static DealingMember Generate(DealingCeremony ceremony, PartyIndex me, IStatementSigner signer, System.Security.Cryptography.RandomNumberGenerator random)
+    {
+        var member = new DealingMember(ceremony, me, me, null, signer)
+        {
+            _progress = DealingProgress.Decided,
+            _committed = CommittedDealer.Start(ceremony, me, signer, (group, degree) => SecretPolynomial.Random(group, degree, random)),
+        };
+        member.Begin();
+        return member;
+    }
+
     /// <summary>Deals an old share in a resharing that this party began without: it was not to be dealt yet, or not here. Once.</summary>
     /// <param name="old">The share; it stays the caller's.</param>
     public void DealShare(KeyShare old)

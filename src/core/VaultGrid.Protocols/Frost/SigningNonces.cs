@@ -37,7 +37,7 @@ internal sealed class SigningNonces : IDisposable
         }
     }
 
-    /// <summary>The same from given randomness, 2 · 32 bytes: for test vectors.</summary>
+    /// <summary>The same from given randomness, 2 · 32 bytes: for test vectors, and for an isolated node, which is off between the rounds.</summary>
     internal static SigningNonces Generate(FrostSuite suite, KeyShare share, ReadOnlySpan<byte> random64) =>
         new(share.Index, suite.GenerateNonce(share.Secret, random64[..32]), suite.GenerateNonce(share.Secret, random64[32..]));
 

@@ -24,6 +24,10 @@ public sealed class SecretPolynomial : IDisposable
         return new(group, [.. Enumerable.Range(0, degree + 1).Select(_ => group.RandomSecret())]);
     }
 
+    /// <summary>Uniform coefficients from a given generator.</summary>
+    internal static SecretPolynomial Random(PrimeGroup group, int degree, System.Security.Cryptography.RandomNumberGenerator random) =>
+        new(group, [.. Enumerable.Range(0, degree + 1).Select(_ => group.RandomSecret(random))]);
+
     /// <summary>A given constant term (copied), the rest uniform.</summary>
     public static SecretPolynomial WithConstant(SecretScalar constant, int degree)
     {

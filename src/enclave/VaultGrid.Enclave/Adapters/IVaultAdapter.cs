@@ -27,6 +27,9 @@ internal interface IVaultAdapter : IDisposable
     /// <summary>A quote of what this host has measured, over 32 bytes of the enclave's choice; null where there is nothing that could make one.</summary>
     TpmQuote? Quote(Hash256 data) => null;
 
+    /// <summary>Bytes of the hardware's own generator; null where there is no hardware.</summary>
+    SecretBytes? Random(int length) => null;
+
     /// <summary>Destroys a D key for good; one that is gone already stays gone.</summary>
     void DestroyDeviceKey(DeviceKeyAlgorithm algorithm, SecretBytes handle);
 }

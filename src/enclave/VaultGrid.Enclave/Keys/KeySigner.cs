@@ -64,6 +64,18 @@ internal sealed class KeySigner(NodeCache nodes)
         using (lease) return lease.Value.ToPublic();
     }
 
+    /// <summary>The key with which an account signs for a taproot output, or for a script.</summary>
+    public static SchnorrKeyPair TaprootPair(ExtendedPrivateKey account, TaprootTweak tweak)
+    {
+        var output = tweak switch
+        {
+            { MerkleRoot: { } scripts } => TaprootOutput.Of(account.PublicKey.ToXOnly(), scripts),
+            { IsOutput: true } => TaprootOutput.Of(account.PublicKey.ToXOnly()),
+            _ => null,
+        };
+        return output is null ? SchnorrKeyPair.Of(account.PrivateKey) : SchnorrKeyPair.Tweaked(account.PrivateKey, output.Tweak.AsSpan()).Value;
+    }
+
     private Outcome<EcdsaAnswer> SignTransaction(VaultKey key, DerivationPath path, ReadOnlyMemory<byte> unsigned)
     {
         if (!EthereumTransaction.DecodeUnsigned(unsigned.Span).Is(out var transaction, out var refusal)) return refusal;
@@ -77,13 +89,7 @@ internal sealed class KeySigner(NodeCache nodes)
 
     private Outcome<KeySignature> SignTaproot(VaultKey key, DerivationPath path, TaprootTweak tweak, ReadOnlyMemory<byte> message) => Use<KeySignature>(key, path, account =>
     {
-        var output = tweak switch
-        {
-            { MerkleRoot: { } scripts } => TaprootOutput.Of(account.PublicKey.ToXOnly(), scripts),
-            { IsOutput: true } => TaprootOutput.Of(account.PublicKey.ToXOnly()),
-            _ => null,
-        };
-        using var pair = output is null ? SchnorrKeyPair.Of(account.PrivateKey) : SchnorrKeyPair.Tweaked(account.PrivateKey, output.Tweak.AsSpan()).Value;
+        using var pair = TaprootPair(account, tweak);
         return new KeySignature(pair.PublicKey.Bytes.ToArray(), pair.Sign(message.Span));
     });
 

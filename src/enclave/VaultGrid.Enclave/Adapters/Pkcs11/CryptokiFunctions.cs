@@ -45,6 +45,9 @@ internal sealed unsafe class CryptokiFunctions
     public nuint OpenSession(nuint slot, nuint flags, nuint* session) =>
         ((delegate* unmanaged[Cdecl]<nuint, nuint, void*, void*, nuint*, nuint>)_functions[12])(slot, flags, null, null, session);
 
+    // CK_RV C_GenerateRandom(CK_SESSION_HANDLE hSession, CK_BYTE_PTR pRandomData, CK_ULONG ulRandomLen)
+    public nuint GenerateRandom(nuint session, byte* random, nuint length) => ((delegate* unmanaged[Cdecl]<nuint, byte*, nuint, nuint>)_functions[64])(session, random, length);
+
     // CK_RV C_CloseSession(CK_SESSION_HANDLE hSession)
     public nuint CloseSession(nuint session) => ((delegate* unmanaged[Cdecl]<nuint, nuint>)_functions[13])(session);
 

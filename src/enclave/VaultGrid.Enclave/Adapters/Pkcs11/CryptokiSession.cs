@@ -84,6 +84,14 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
     /// <summary>Destroys an object.</summary>
     public void Destroy(nuint key) => Cryptoki.Check(_functions.DestroyObject(number, key), "C_DestroyObject");
 
+    /// <summary>Bytes of the token's generator.</summary>
+    public SecretBytes Random(int length)
+    {
+        using var drawn = new SecretBytes(length);
+        fixed (byte* at = drawn.Span) Cryptoki.Check(_functions.GenerateRandom(number, at, (nuint)length), "C_GenerateRandom");
+        return drawn.Clone();
+    }
+
     /// <summary>AES-GCM in the token, once for each key. PKCS#11 lets the caller choose the nonce; under FIPS 140 a token chooses it and gives it back.</summary>
     /// <returns>The nonce that was used, of 12 or 16 bytes, and the ciphertext with its tag of 16 bytes.</returns>
     public (byte[] Nonce, byte[] Sealed) EncryptGcm(nuint key, ReadOnlySpan<byte> additionalData, ReadOnlySpan<byte> plaintext)

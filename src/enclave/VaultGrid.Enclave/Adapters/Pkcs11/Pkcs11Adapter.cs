@@ -56,6 +56,9 @@ internal sealed class Pkcs11Adapter(CryptokiToken token, string begun) : IVaultA
 
     /// <inheritdoc/>
     /// <remarks>A start that fails before the store is written, or a store that nobody provisions, would leave a key in the token each time: the next start takes the same.</remarks>
+    public SecretBytes? Random(int length) => token.Use(session => session.Random(length));
+
+    /// <inheritdoc/>
     public byte[] NewParameters()
     {
         if (File.Exists(begun))

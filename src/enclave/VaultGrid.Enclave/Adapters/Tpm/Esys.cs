@@ -22,6 +22,10 @@ internal static unsafe partial class Esys
     [LibraryImport(Library, EntryPoint = "Esys_Finalize")]
     internal static partial void Finalize(ref nint context);
 
+    // TSS2_RC Esys_GetRandom(ESYS_CONTEXT*, ESYS_TR shandle1, shandle2, shandle3, UINT16 bytesRequested, TPM2B_DIGEST **randomBytes)
+    [LibraryImport(Library, EntryPoint = "Esys_GetRandom")]
+    internal static partial uint GetRandom(EsysHandle context, uint session1, uint session2, uint session3, ushort length, void** random);
+
     // void Esys_Free(void *__ptr)
     [LibraryImport(Library, EntryPoint = "Esys_Free")]
     internal static partial void Free(void* pointer);

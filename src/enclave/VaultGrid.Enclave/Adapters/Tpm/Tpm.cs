@@ -118,6 +118,22 @@ internal sealed unsafe class Tpm : IDisposable
         lock (_gate) return Tss.Patiently(() => QuoteOnce(data, pcrs));
     }
 
+    /// <summary>Bytes of the TPM's generator (TPM2_GetRandom), which gives a digest's length at a time.</summary>
+    public SecretBytes Random(int length)
+    {
+        using var drawn = new SecretBuffer(length);
+        while (drawn.Length < length)
+        {
+            void* data;
+            lock (_gate) Tss.Check(Esys.GetRandom(_esys, Esys.None, Esys.None, Esys.None, (ushort)Math.Min(length - drawn.Length, Hash256.Length), &data), "TPM2_GetRandom");
+            using var piece = SecretBytes.Take(new Span<byte>((byte*)data + sizeof(ushort), *(ushort*)data));
+            Esys.Free(data);
+            drawn.Write(piece.Length > 0 ? piece : throw new AdapterException("the TPM gives no random bytes"));
+        }
+
+        return drawn.ToSecret();
+    }
+
     /// <summary>Does something with the TPM's NV memory, alone.</summary>
     public T WithNv<T>(Func<EsysHandle, T> work)
     {

@@ -105,6 +105,9 @@ internal sealed class TpmAdapter : IVaultAdapter
     public TpmQuote? Quote(Hash256 data) => _tpm.Quote(data, _pcrs);
 
     /// <inheritdoc/>
+    public SecretBytes? Random(int length) => _tpm.Random(length);
+
+    /// <inheritdoc/>
     /// <remarks>The wrapped key lies in the store only, which is rewritten without it.</remarks>
     public void DestroyDeviceKey(DeviceKeyAlgorithm algorithm, SecretBytes handle) => handle.Dispose();
 
