@@ -1,0 +1,78 @@
+namespace VaultGrid.Node;
+
+/// <summary>The part with the keys: opens the store, handles the mailbox in order, makes log and store durable, and only then writes the answers.</summary>
+internal static class InnerPart
+{
+    // A slot, less its frame, the health report and the heads of all deliveries.
+    private const int Room = Mailbox.SlotSize - 2048;
+
+    private const int LeastBatch = NonceBatch.Overhead + (NonceStock.LeastCount * X25519.Length);
+
+    public static Outcome<Done> Run(NodeSettings settings, Mailbox mailbox)
+    {
+        settings.Lines.Light(Lamp.Signing);
+        var (number, content) = mailbox.Work.Read() ?? (0, []);
+        var isAnswered = mailbox.LastResult() is { Result.Fault: "" } last && last.Number == number;
+        var parcels = !isAnswered && Wired.Parse<Several<Parcel>>(content).Is(out var work, out _) ? work.Items : [];
+        if (!Cycle(settings, [.. parcels.Take(NodeDirectory.PlatformLimit)]).Is(out var result, out var refusal)) result = new CycleResult(refusal.ToString(), 0, []);
+        if (!isAnswered || refusal is not null) mailbox.Result.Write(number, result.ToBytes());
+        settings.Lines.Light(Lamp.Signed);
+        return refusal is null ? default(Done) : refusal;
+    }
+
+    private static Outcome<CycleResult> Cycle(NodeSettings settings, Parcel[] parcels)
+    {
+        try
+        {
+            if (!NodeVault.Open(settings).Is(out var opened, out var refusal)) return refusal;
+            using var vault = opened;
+            var result = Handle(vault, parcels);
+            vault.Commit();
+            return result;
+        }
+        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException or LockedMemoryException)
+        {
+            return new Refusal(RefusalCode.EnclaveFault, failed.Message);
+        }
+    }
+
+    private static CycleResult Handle(NodeVault vault, Parcel[] parcels)
+    {
+        var (nonces, lamport, desk) = (vault.State.Nonces, vault.State.Lamport, new OrderDesk(vault));
+        nonces.Expire(vault.Now);
+        var supplied = Array.FindIndex(parcels, parcel => parcel.WantsNonces && lamport.Left > 0 && nonces.MayIssue(parcel.Platform, vault.Now));
+        var (room, reserved) = (Room, SealedAnswer.Limit + (supplied < 0 ? 0 : LeastBatch));
+        var deliveries = new List<Delivery>();
+        foreach (var parcel in parcels)
+        {
+            var answers = new List<SealedAnswer>();
+            foreach (var envelope in parcel.Envelopes)
+            {
+                if (room < reserved) break;
+                answers.Add(Answer(vault, desk, parcel.Platform, envelope));
+                room -= answers[^1].Size;
+            }
+
+            deliveries.Add(new Delivery(parcel.Platform, answers));
+        }
+
+        if (supplied >= 0) deliveries[supplied] = deliveries[supplied] with { Batch = vault.IssueNonces(parcels[supplied].Platform, (room - NonceBatch.Overhead) / X25519.Length) };
+        return new CycleResult(
+            lamport.Left > 0 ? "" : "its Lamport keys are spent, so it makes no more nonces",
+            lamport.Left,
+            [.. deliveries.Select(delivery => delivery with { OldestBatch = nonces.OldestOf(delivery.Platform) ?? lamport.Next })]);
+    }
+
+    private static SealedAnswer Answer(NodeVault vault, OrderDesk desk, Hash256 platform, Envelope envelope)
+    {
+        // Taken first: whatever becomes of the envelope, its nonce opens no other.
+        using var nonce = vault.State.Nonces.Take(platform, envelope.Nonce);
+        using var tunnel = nonce is not null && envelope.Accept(vault.Identity, nonce).Is(out var agreed, out _) ? agreed : null;
+        if (tunnel is null || !tunnel.Open(envelope.Packet).Is(out var content, out _) || !tunnel.HasEnded) return new SealedAnswer(envelope.Nonce, []);
+
+        var outcome = desk.Handle(envelope.Device, content);
+        var meter = outcome.Is(out var served, out _) ? served.Meter : new Meter(IsRefused: true);
+        var reply = new Reply(outcome.Then<byte[]>(done => done.Answer));
+        return new SealedAnswer(envelope.Nonce, tunnel.Seal(reply.ToBytes(), isLast: true), vault.State.IsMetered ? meter : default);
+    }
+}

@@ -1,0 +1,43 @@
+using System.Security.Cryptography;
+using VaultGrid.Model.Effects;
+
+namespace VaultGrid.Node;
+
+/// <summary>Signs with a user's key what its devices approved and its rules permit, as the node's own decoders read it.</summary>
+internal sealed class UserSigner(NodeVault vault, AdmittedOrder order, UserKey key)
+{
+    public Outcome<Served> Sign(Signable subject)
+    {
+        if (order.Target.Revision < key.Since || order.Target.Revision > order.Account.Revision)
+            return new Refusal(RefusalCode.StateStale, $"'{key.View.Name}' or its rules have changed since this was approved");
+        if (key.Rules is null && order.MissingQuorum is { } missing) return missing;
+        if (!Signs(subject)) return new Refusal(RefusalCode.PolicyAlgorithm, $"'{key.View.Name}' does not sign with {subject.Algorithm.Name()}{(key.Rules is null ? "" : ": it has rules")}");
+        if (!subject.Explain(key.Rules?.Rules.Book).Is(out var reading, out var refusal)) return refusal;
+        if (key.View.IsShared) return new ShareSigner(vault, order, key).Advance(subject);
+
+        // Devices took change for change because of this account: it has to be the key's own.
+        if (subject.Account is { } named && !named.Equals(key.ExtendedPublic(new DerivationPath(subject.Path.Steps[..named.Depth])).Value))
+            return new Refusal(RefusalCode.RequestMalformed, $"what is asked names an account that isn't the key's own at {subject.Path}");
+        if (key.Rules is not null && UserRules.Admit(order, key, reading, vault.Now) is { } forbidden) return forbidden;
+        return new Served(new Several<PartSignature>([.. reading.Parts.Select(SignPart)]).ToBytes(), new Meter(Signatures: (uint)reading.Parts.Length));
+    }
+
+    private bool Signs(Signable subject) => key.View.IsShared
+        ? subject.Algorithm == key.View.Algorithm
+        : !subject.IsRaw || (key.Rules is null && subject.Algorithm is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.Taproot);
+
+    private PartSignature SignPart(SigningPart part)
+    {
+        // Hedged by the instruction instead of fresh bytes: one that comes again, because its answer was lost, gets the very same signature.
+        using var hedge = HkdfSha256.Derive(key.Secret, order.Hash.ToArray(), "VaultGrid/v1/remote-hedge\0"u8, SHA256.HashSizeInBytes);
+        using var account = key.Derive(part.Path);
+        if (part.Tweak is not { } tweak)
+        {
+            var signature = account.PrivateKey.Sign(part.Digest.ToArray(), hedge.Span);
+            return new PartSignature(account.PublicKey.Compressed.ToArray(), [.. signature.Compact, (byte)signature.RecoveryId!.Value]);
+        }
+
+        using var pair = KeySigner.TaprootPair(account, tweak);
+        return new PartSignature(pair.PublicKey.Bytes.ToArray(), pair.Sign(part.Digest.ToArray(), hedge.Span));
+    }
+}

@@ -1,0 +1,3 @@
+using VaultGrid.Node;
+
+return NodeCommand.Run(args);
