@@ -26,7 +26,7 @@ internal static class RelayCommand
         };
         var run = new Command("run", "Serve until stopped. Environment variables VaultGrid__Relay__… override the file.") { config, upstream };
         run.SetAction((parsed, cancel) => RunAsync(parsed.GetValue(config)!, parsed.GetValue(upstream), cancel));
-        return new RootCommand("The REST interface of a VaultGrid in a process of its own: it holds no secrets and decides nothing.") { run };
+        return new RootCommand("The REST interface of a VaultGrid in a process of its own: it holds no secrets and decides nothing.") { run, Platform.PlatformCommands.Group() };
     }
 
     private static async Task<int> RunAsync(FileInfo config, Uri? upstream, CancellationToken cancellationToken)
