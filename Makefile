@@ -6,7 +6,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT := 1
 export DOTNET_NOLOGO := 1
 export CONFIGURATION
 
-.PHONY: help build programs demo docs test chaos silos fuzz mutate bench up install packages clean setup
+.PHONY: help build programs demo device docs test chaos silos fuzz mutate bench up install packages clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -24,6 +24,11 @@ programs:
 
 demo: programs ## three clusters of three nodes: certify, make a key, refuse, sign (TX=file for your own transaction)
 	@bin/vaultgrid-demo --transaction "$(TX)"
+
+device: ## 'vaultgrid device' as one file that needs no .NET: artifacts/vaultgrid-device
+	@eng/setup run
+	@dotnet publish src/people/VaultGrid.Device -c Release -o .build/device -v q --nologo
+	@install -D .build/device/vaultgrid-device artifacts/vaultgrid-device && echo artifacts/vaultgrid-device
 
 test: ## run every test; SOAK=1 makes the long ones long
 	@eng/setup run

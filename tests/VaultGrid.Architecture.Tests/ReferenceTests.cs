@@ -14,6 +14,11 @@ public sealed class ReferenceTests
         ["VaultGrid.Enclave.Contracts"] = ["VaultGrid.Model"],
         ["VaultGrid.Enclave"] = ["VaultGrid.Enclave.Contracts", "VaultGrid.Protocols"],
         ["VaultGrid.Protocols"] = ["VaultGrid.Crypto"],
+        ["VaultGrid.Tunnels"] = ["VaultGrid.Model"], // apart from Protocols, since platforms end the outer tunnel and must reach no share
+        ["VaultGrid.Node"] = ["VaultGrid.Enclave", "VaultGrid.Tunnels"],
+        ["VaultGrid.Platform"] = ["VaultGrid.Tunnels", "VaultGrid.Chain"],
+        ["VaultGrid.Client.Device"] = ["VaultGrid.Tunnels", "VaultGrid.Protocols"],
+        ["VaultGrid.Device"] = ["VaultGrid.Cli", "VaultGrid.Node"],
         ["VaultGrid.Ceremony"] = ["VaultGrid.Model"],
         ["VaultGrid.Dealer"] = ["VaultGrid.Ceremony", "VaultGrid.Protocols", "VaultGrid.Enclave.Contracts"],
         ["VaultGrid.Grains.Contracts"] = ["VaultGrid.Model"],
@@ -24,10 +29,10 @@ public sealed class ReferenceTests
         ["VaultGrid.Client.Grains"] = ["VaultGrid.Client", "VaultGrid.Grains.Contracts", "VaultGrid.Enclave.Contracts"],
         ["VaultGrid.Telemetry"] = [],
         ["VaultGrid.Channels"] = ["VaultGrid.Client"],
-        ["VaultGrid.Relay"] = ["VaultGrid.Telemetry", "VaultGrid.Channels", "VaultGrid.Client", "VaultGrid.Client.Grains", "VaultGrid.Grains.Contracts"],
+        ["VaultGrid.Relay"] = ["VaultGrid.Platform", "VaultGrid.Telemetry", "VaultGrid.Channels", "VaultGrid.Client", "VaultGrid.Client.Grains", "VaultGrid.Grains.Contracts"],
         ["VaultGrid.Silo"] = ["VaultGrid.Telemetry", "VaultGrid.Grains", "VaultGrid.Relay", "VaultGrid.Client.Grains", "VaultGrid.Enclave.Contracts"],
         ["VaultGrid.LocalGrid"] = ["VaultGrid.Chain", "VaultGrid.Ceremony", "VaultGrid.Client", "VaultGrid.Client.Secrets", "VaultGrid.Dealer"], // it plays all parts on one machine, the dealer's too
-        ["VaultGrid.Cli"] = ["VaultGrid.Ceremony", "VaultGrid.Dealer", "VaultGrid.Channels", "VaultGrid.Client", "VaultGrid.LocalGrid", "VaultGrid.Client.Secrets"],
+        ["VaultGrid.Cli"] = ["VaultGrid.Client.Device", "VaultGrid.Ceremony", "VaultGrid.Dealer", "VaultGrid.Channels", "VaultGrid.Client", "VaultGrid.LocalGrid", "VaultGrid.Client.Secrets"],
     };
 
     public static TheoryData<string> Projects => [.. ProjectReferences.Direct.Keys.Order()];

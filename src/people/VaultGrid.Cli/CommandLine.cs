@@ -58,7 +58,7 @@ internal static class CommandLine
         CaCommands.Group(), NodeCommands.Group(), ClusterCommands.Group(), KeyCommands.Group(), PolicyCommands.Group(), RequestCommands.Group(),
         RightsCommands.Group(), WalletCommands.Group(), ThresholdCommands.Group(), AuditCommands.Group(),
         new ApproveCommand(), new SignCommand(), VerifyCommands.Group(), TrustCommands.Group(), OperatorCommands.Group(), DomainCommands.Group(),
-        new EncryptCommand(), new DecryptCommand(), HsmCommands.Group(), RelayCommands.Group(), GridCommands.Group(),
+        new EncryptCommand(), new DecryptCommand(), HsmCommands.Group(), UserDevices.DeviceCommands.Group(), RelayCommands.Group(), GridCommands.Group(),
     ];
 
     private static int Misused(ParseResult parsed)

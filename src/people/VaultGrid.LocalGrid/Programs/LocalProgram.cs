@@ -15,6 +15,9 @@ public static class LocalProgram
     /// <summary>The relay on its own.</summary>
     public const string Relay = "vaultgrid-relay";
 
+    /// <summary>The isolated node.</summary>
+    public const string Node = "vaultgrid-node";
+
     /// <summary>The command line.</summary>
     public const string Cli = "vaultgrid";
 
@@ -58,6 +61,7 @@ public static class LocalProgram
         Enclave => "VaultGrid.Enclave",
         Silo => "VaultGrid.Silo",
         Relay => "VaultGrid.Relay",
+        Node => "VaultGrid.Node",
         Cli => "VaultGrid.Cli",
         _ => throw new ArgumentOutOfRangeException(nameof(program), program, "Not a program of a grid."),
     };

@@ -31,7 +31,7 @@ public static class SubjectText
     }
 
     /// <summary>Labels and values: what happens first, then on which terms, warnings last.</summary>
-    internal static IEnumerable<(string Label, string Value)> Lines(SignRequest request, byte[]? document, KnownNames names)
+    public static IEnumerable<(string Label, string Value)> Lines(SignRequest request, byte[]? document, KnownNames names)
     {
         if (!names.Read(request, document).Is(out var reading, out var refusal)) return [(SummaryLine.WarningLabel, Unreadable(refusal))];
         return

@@ -1,0 +1,16 @@
+using System.CommandLine;
+using VaultGrid.Client.Device;
+using VaultGrid.Tunnels;
+
+namespace VaultGrid.Cli.UserDevices;
+
+internal sealed class DeviceDestroyCommand : InstructingCommand
+{
+    private readonly Argument<string> _key = DeviceCommands.Key();
+
+    public DeviceDestroyCommand()
+        : base("destroy", "Destroy your key, or its shares, for good", "vaultgrid device destroy savings") => Takes(_key);
+
+    protected override async Task<Report> WorkAsync(Invocation run, UserDevice device) =>
+        await InstructAsync(run, device, new UserCommand.DestroyKey(run.Get(_key)), (await FindAsync(run, device, _key)).Nodes);
+}

@@ -1,0 +1,29 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using VaultGrid.Cli.Policies;
+using VaultGrid.Client.Device;
+using VaultGrid.Tunnels;
+
+namespace VaultGrid.Cli.UserDevices;
+
+internal sealed class DeviceRulesCommand : InstructingCommand
+{
+    private readonly Argument<string> _key = DeviceCommands.Key();
+    private readonly Option<string?> _set = new("--set") { Description = "Set the rules of this file; its groups name your devices by their numbers", HelpName = "FILE" };
+    private readonly Option<bool> _lift = new("--lift") { Description = "Lift all rules" };
+
+    public DeviceRulesCommand()
+        : base("rules", "Show or set what your key may sign", "vaultgrid device rules savings --set savings.rules") => Takes(_key, _set, _lift);
+
+    protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
+    {
+        var rules = run.Get(_set) is { } file ? new KeyRules(RuleFile.Read(file)) : null;
+        if (rules is not null && run.Get(_lift)) throw CommandEndedException.Usage("give --set or --lift, not both");
+        if (rules is { Rules.Descriptors.Length: > 0 }) throw CommandEndedException.Usage("the rules of a user's key have no descriptors");
+        var key = await FindAsync(run, device, _key);
+        if (rules is not null || run.Get(_lift)) return await InstructAsync(run, device, new UserCommand.ChangeRules(key.View.Name, rules), key.Nodes);
+
+        var text = (await device.RulesAsync(key, run.Cancellation).OrEnd()).Items is [var inForce] ? RuleFile.Write(inForce.Rules) : null;
+        return (text ?? "no rules").TrimEnd().Split('\n').Aggregate(new Report(new JsonObject { ["rules"] = text }), (report, line) => report.Line(line));
+    }
+}

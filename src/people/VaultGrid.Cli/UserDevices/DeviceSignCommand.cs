@@ -1,0 +1,65 @@
+using System.CommandLine;
+using System.Text;
+using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Hsm;
+using VaultGrid.Cli.Requests;
+using VaultGrid.Client.Device;
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Effects;
+using VaultGrid.Tunnels;
+
+namespace VaultGrid.Cli.UserDevices;
+
+internal sealed class DeviceSignCommand : InstructingCommand
+{
+    private const int AccountDepth = 3;
+
+    private readonly Argument<string> _key = DeviceCommands.Key();
+    private readonly Argument<string?> _file = new("FILE") { Description = "An Ethereum transaction (JSON or hex), typed data or a PSBT", Arity = ArgumentArity.ZeroOrOne };
+    private readonly Option<string?> _message = new("--message") { Description = "Sign a text: Ethereum's personal message, BIP-322 at a Bitcoin path, or Ed25519", HelpName = "TEXT" };
+    private readonly Option<string?> _raw = new("--raw") { Description = "Sign what nobody can read: a digest, or any bytes with an ed25519 key", HelpName = "0xHEX" };
+    private readonly Option<DerivationPath?> _path = Inputs.Path("The account; for a PSBT such as m/84'/0'/0' [default: m/44'/60'/0'/0/0; of a key in shares m]");
+    private readonly Option<string?> _tweak = TweakOption.Option();
+    private readonly SignatureOutput _output = new();
+
+    public DeviceSignCommand()
+        : base("sign", "Sign with your key, after this device has shown what that does", "vaultgrid device sign savings transfer.json --record") =>
+        Takes([_key, _file, _message, _raw, _path, _tweak, .. _output.Options]);
+
+    protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
+    {
+        if (new[] { run.Get(_file), run.Get(_message), run.Get(_raw) }.Count(given => given is not null) != 1) throw CommandEndedException.Usage("give one of FILE, --message and --raw");
+        if (IsProposed(run) && _output.Options.Any(run.IsGiven)) throw CommandEndedException.Usage("--propose signs nothing yet", "give --out and --record to 'vaultgrid device send'");
+        var key = await FindAsync(run, device, _key);
+        var path = run.Get(_path) ?? DeviceAddressCommand.UsualPath(key);
+        var (algorithm, content, from) = Read(run, key, path);
+        if (key.View.IsShared && algorithm != key.View.Algorithm) throw CommandEndedException.Usage($"'{key.View.Name}' is a key in shares: it signs --raw bytes with {key.View.Algorithm.Name()}");
+        if (from is { } sender && sender != EthereumAddress.Of((await DeriveAsync(path)).PublicKey)) throw CommandEndedException.Usage($"the transaction is from {sender}, which is not the account at {path}");
+
+        var account = SigningSubject.Document.HasAccount(algorithm) ? await DeriveAsync(new DerivationPath(path.Steps[..Math.Min(path.Depth, AccountDepth)])) : null;
+        var command = new UserCommand.Sign(key.View.Name, new Signable(algorithm, path, content, account, TweakOption.Read(run.Get(_tweak), algorithm)));
+        _output.Check(run, command);
+        return await InstructAsync(run, device, command, key.Nodes, _output);
+
+        Task<ExtendedPublicKey> DeriveAsync(DerivationPath at) => device.DeriveAsync(key, at, run.Cancellation).OrEnd();
+    }
+
+    private (SigningAlgorithm Algorithm, byte[] Content, EthereumAddress? From) Read(Invocation run, RemoteKey key, DerivationPath path)
+    {
+        if (run.Get(_raw) is { } hex)
+            return (run.IsGiven(_tweak) ? SigningAlgorithm.Taproot : key.View.Algorithm, DeviceRecordCommand.BytesOf(hex, "--raw"), null);
+        if (run.Get(_message) is { } text)
+        {
+            var usual = BitcoinAccount.TypeOf(path) is null ? SigningAlgorithm.EthereumMessage : SigningAlgorithm.BitcoinMessage;
+            return (key.View.Algorithm == SigningAlgorithm.Ed25519 ? SigningAlgorithm.Ed25519 : usual, Encoding.UTF8.GetBytes(text), null);
+        }
+
+        var file = run.Get(_file)!;
+        var bytes = InputFile.Bytes(file);
+        if (PsbtFile.Is(bytes)) return (SigningAlgorithm.BitcoinTransaction, PsbtFile.Read(bytes, file).ToBytes(), null);
+        var utf8 = SavedText.ToUtf8(bytes);
+        if (TypedDataFile.Is(utf8)) return (SigningAlgorithm.EthereumTypedData, TypedDataFile.Read(utf8), null);
+        var (transaction, from) = TransactionFile.Read(utf8, file);
+        return (SigningAlgorithm.EthereumTransaction, transaction.EncodeUnsigned(), from);
+    }
+}

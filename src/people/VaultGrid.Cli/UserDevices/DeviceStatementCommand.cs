@@ -1,0 +1,26 @@
+using System.CommandLine;
+using VaultGrid.Client.Device;
+using VaultGrid.Tunnels;
+
+namespace VaultGrid.Cli.UserDevices;
+
+internal sealed class DeviceStatementCommand : UnlockedCommand
+{
+    private readonly Option<string?> _month = new("--month") { Description = "Such as 2026-12 [default: this month]", HelpName = "MONTH" };
+    private readonly Option<bool> _csv = new("--csv") { Description = "Print CSV" };
+
+    public DeviceStatementCommand()
+        : base("statement", "Show what you have used of a platform, and what it costs", "vaultgrid device statement --platform north --month 2026-12") => Takes(_month, _csv);
+
+    protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
+    {
+        var month = run.Get(_month) is { } text ? UsageStatement.ParseMonth(text).OrEnd("--month") : run.Now;
+        if (device.Home.Platforms.All().Where(card => (device.Platforms.Current ?? card.Name) == card.Name).ToList() is not [var platform])
+            throw CommandEndedException.Usage("name the platform with --platform", "'vaultgrid device status' lists them");
+        var statement = await device.Platforms.StatementAsync(platform, month, run.Cancellation).OrEnd();
+        var report = new Report(statement.ToJson());
+        return run.Get(_csv)
+            ? UsageStatement.ToCsv([statement]).TrimEnd().Split("\r\n").Aggregate(report, (all, line) => all.Line(line))
+            : report.Table(UsageStatement.Columns, statement.Rows).Field("total", $"{statement.Total} {statement.Currency}").Field("credit", statement.Credit);
+    }
+}

@@ -1,0 +1,8 @@
+using VaultGrid.Cli;
+using VaultGrid.Cli.UserDevices;
+using VaultGrid.Node;
+
+// It is its own helper for tokens and TPMs.
+if (args is ["unseal", ..] && OperatingSystem.IsLinux()) return NodeCommand.Run(args);
+DeviceKey.Helper = Environment.ProcessPath;
+return await CommandLine.RunAsync(args is ["--version"] ? args : ["device", .. args is [] ? ["--help"] : args]);
