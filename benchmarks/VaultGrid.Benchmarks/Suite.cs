@@ -5,7 +5,7 @@ internal static class Suite
 {
     /// <summary>Groups that are measured in one process: rows of one are peers of another's, or they share a grid.</summary>
     public static readonly IReadOnlyList<IReadOnlyList<string>> Parts =
-        [["raw", "softhsm"], ["bls"], ["paillier"], ["engine"], ["files"], ["domains"], ["threshold"], ["hsm"], ["transit"], ["wallet"], ["orleans"], ["overload", "soak"], ["log", "signing", "accounts"]];
+        [["raw", "softhsm"], ["bls"], ["paillier"], ["engine"], ["files"], ["domains"], ["threshold"], ["hsm"], ["remote"], ["transit"], ["wallet"], ["orleans"], ["overload", "soak"], ["log", "signing", "accounts"]];
 
     public static readonly IReadOnlyCollection<string> Groups = [.. Parts.SelectMany(part => part)];
 
@@ -19,6 +19,12 @@ internal static class Suite
         {
             Progress.Say("grain engine");
             await EngineRows.MeasureAsync(report, effort, cancellationToken);
+        }
+
+        if (groups.Contains("remote") && OperatingSystem.IsLinux())
+        {
+            Progress.Say("a platform and an isolated node");
+            await RemoteRows.MeasureAsync(report, effort, cancellationToken);
         }
 
         if (groups.Contains("files"))

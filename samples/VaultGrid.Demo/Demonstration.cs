@@ -44,6 +44,7 @@ internal static class Demonstration
             await TrustAct.PlayAsync(stage);
             await SharedKeyAct.PlayAsync(stage, door);
             await PaymentAct.PlayAsync(stage);
+            if (OperatingSystem.IsLinux()) await RemoteAct.PlayAsync(narrator, transaction);
             await stage.Record.WriteAsync(output, grid, cancellationToken);
 
             narrator.Blank();

@@ -32,6 +32,7 @@ public sealed class ReferenceTests
 
     [Theory]
     [InlineData(LocalProgram.Enclave, "--help")]
+    [InlineData(LocalProgram.Node, "--help")]
     [InlineData(LocalProgram.Silo, "run --help")]
     [InlineData(LocalProgram.Relay, "run --help")]
     public async Task Every_option_of_a_server_is_on_a_page(string program, string arguments)
