@@ -46,9 +46,16 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
         await RefusesAsync(HttpMethod.Get, $"http://127.0.0.1:{health}/v1/grid", HttpStatusCode.Unauthorized, RefusalCode.CallerUnauthenticated, browser);
     }
 
-    [Fact]
-    public void A_relay_does_not_start_with_a_token_that_can_be_guessed() =>
-        Assert.Contains("32 or more", Assert.Throws<RelayStartException>(() => new LocalConsoleDoor(new RelayOptions { LocalConsole = Local("secret") })).Message, StringComparison.Ordinal);
+    [Theory]
+    [InlineData("secret", 8444, "desk", "32 or more")]
+    [InlineData(Token, 8443, "desk", "another port")]
+    [InlineData(Token, 8444, "client/desk", "a client's name")]
+    public void A_relay_does_not_start_with_a_local_console_that_is_set_wrong(string token, int port, string client, string why)
+    {
+        var console = Local(token);
+        (console.Port, console.Client) = (port, client);
+        Assert.Contains(why, Assert.Throws<RelayStartException>(() => new LocalConsoleDoor(new RelayOptions { LocalConsole = console })).Message, StringComparison.Ordinal);
+    }
 
     [Fact]
     public async Task What_cannot_be_read_or_verified_is_refused()
