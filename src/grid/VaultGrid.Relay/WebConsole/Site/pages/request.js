@@ -38,6 +38,7 @@ const paymentCard = (payment, reading) => card(['Payment ', badge(payment.state)
   payment.warnings.filter(warning => reading.lines.every(line => line.value !== warning)).map(warning => notice('warn', capital(warning))),
   payment.detail && aside(capital(payment.detail)),
   facts({
+    'Ordered as': `${payment.amount} ${payment.asset}`,
     Account: link(`wallet/${payment.account}`, payment.account),
     Transaction: code(payment.hash),
     Block: payment.block?.number,
