@@ -38,6 +38,8 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
         [nameof(IVaultGrid.GetAccountAsync)] = async grid => (await grid.GetAccountAsync(Cluster, Key, Account, default).Value(), [Cluster, Key, Account]),
         [nameof(IVaultGrid.SynchroniseAsync)] = async grid => (await grid.SynchroniseAsync(Cluster, default).Value(), [Cluster]),
         [nameof(IVaultGrid.GetSessionAsync)] = async grid => (await grid.GetSessionAsync(Hash256.Sha256("a session"u8), default).Value(), [Hash256.Sha256("a session"u8)]),
+        [nameof(IVaultGrid.RegisterDeviceAsync)] = async grid =>
+            (await grid.RegisterDeviceAsync(Filled.Of<DeviceRegistration>(), default).Value(), [Filled.Of<DeviceRegistration>()]),
         [nameof(IVaultGrid.AssignClusterAsync)] = async grid =>
             (await grid.AssignClusterAsync(Cluster, new ClusterAssignment("acme", 7), default).Value(), [Cluster, new ClusterAssignment("acme", 7)]),
         [nameof(IVaultGrid.StartKeyAuditAsync)] = async grid =>

@@ -85,6 +85,10 @@ public interface IVaultGrid
     /// <summary>Assigns a cluster to a customer, with a limit of keys; or takes it back. Only in a grid that is open: elsewhere its rights say it.</summary>
     Task<Outcome<ClusterAssignment>> AssignClusterAsync(ClusterId cluster, ClusterAssignment assignment, CancellationToken cancellationToken);
 
+    /// <inheritdoc cref="IDeviceRegistrar.RegisterDeviceAsync"/>
+    Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(DeviceRegistration registration, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<DeviceRegistrationStatus>>(new Refusal(RefusalCode.ResourceUnknown, "this door has no key manager"));
+
     /// <summary>Begins an audit of a cluster's keys, or joins the one under way; it goes on by itself.</summary>
     Task<Outcome<KeyAuditStatus>> StartKeyAuditAsync(ClusterId cluster, KeyAuditOrder order, CancellationToken cancellationToken);
 

@@ -103,6 +103,9 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<SessionStatus>> GetSessionAsync(Hash256 session, CancellationToken cancellationToken) =>
             grid.ReplyAsync<SessionStatus>(caller, [session], cancellationToken);
 
+        public Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(DeviceRegistration registration, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<DeviceRegistrationStatus>(caller, [registration], cancellationToken);
+
         public Task<Outcome<ClusterAssignment>> AssignClusterAsync(ClusterId cluster, ClusterAssignment assignment, CancellationToken cancellationToken) =>
             grid.ReplyAsync<ClusterAssignment>(caller, [cluster, assignment], cancellationToken);
 

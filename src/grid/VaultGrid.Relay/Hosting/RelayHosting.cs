@@ -35,6 +35,7 @@ public static class RelayHosting
         services.AddSingleton(provider => provider.GetRequiredService<RelayOptions>().Limits);
         services.AddSingleton(provider => RelayTls.Load(provider.GetRequiredService<RelayOptions>(), provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton(provider => provider.GetRequiredService<RelayTls>().Authorities);
+        services.AddSingleton<IDeviceRegistrar, KeyManagerSocket>();
         services.AddSingleton<IRemoteGrids, RemoteGrids>();
         services.AddSingleton<CallerCheck>();
         services.AddSingleton<LocalConsoleDoor>();
@@ -96,6 +97,7 @@ public static class RelayHosting
         TrustResource.Map(v1);
         ChainResource.Map(v1);
         OperatorResource.Map(v1);
+        DeviceResource.Map(v1);
         DomainResource.Map(v1);
         AuditResource.Map(v1);
         WalletResource.Map(v1);

@@ -55,6 +55,9 @@ public sealed class RelayOptions
     /// <summary>The relay that calls are forwarded to (<c>https://host:port</c>), for a relay on its own. A silo has its grains instead.</summary>
     public Uri? Upstream { get; set; }
 
+    /// <summary>The Unix socket of <c>vaultgrid dpk manage</c>, for a relay that reaches the silos itself; without it no devices are registered.</summary>
+    public string? DpkSocket { get; set; }
+
     /// <summary>The channel that calls go into, for a relay whose grid lies behind an air gap; instead of <see cref="Upstream"/>.</summary>
     [ValidateObjectMembers]
     public RelayChannel? Channel { get; set; }

@@ -3,7 +3,7 @@ using static VaultGrid.Model.Rights.RightsScope;
 namespace VaultGrid.Client.Grains;
 
 /// <summary>Which right each call of <see cref="IVaultGrid"/> takes. A call that is added there doesn't compile until it stands here.</summary>
-internal sealed class GuardedGrid(GrainVaultGrid inner, Guard guard) : IVaultGrid
+internal sealed class GuardedGrid(GrainVaultGrid inner, Guard guard, IDeviceRegistrar? devices) : IVaultGrid
 {
     private const int HistoryReads = 12;
 
@@ -106,6 +106,9 @@ internal sealed class GuardedGrid(GrainVaultGrid inner, Guard guard) : IVaultGri
         () => inner.GetSessionAsync(session, cancellationToken),
         (access, status) => access.SeeAsync([.. status.Tries.SelectMany(tried => tried.Participants, (_, node) => node.Cluster)], status.Key, "this session", cancellationToken),
         cancellationToken);
+
+    public Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(DeviceRegistration registration, CancellationToken cancellationToken) => guard.OnAsync(
+        Right.Operate, Grid, () => devices?.RegisterDeviceAsync(registration, cancellationToken) ?? ((IVaultGrid)inner).RegisterDeviceAsync(registration, cancellationToken), cancellationToken);
 
     public Task<Outcome<ClusterAssignment>> AssignClusterAsync(ClusterId cluster, ClusterAssignment assignment, CancellationToken cancellationToken) =>
         guard.OnAsync(Right.Operate, Grid, () => inner.AssignClusterAsync(cluster, assignment, cancellationToken), cancellationToken);

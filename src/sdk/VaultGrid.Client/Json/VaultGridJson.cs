@@ -42,6 +42,8 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(SessionStatus))]
 [JsonSerializable(typeof(AuditMessage))]
 [JsonSerializable(typeof(SyncReport))]
+[JsonSerializable(typeof(DeviceRegistration))]
+[JsonSerializable(typeof(DeviceRegistrationStatus))]
 [JsonSerializable(typeof(ClusterAssignment))]
 [JsonSerializable(typeof(ServingNodes))]
 [JsonSerializable(typeof(SessionCall))]

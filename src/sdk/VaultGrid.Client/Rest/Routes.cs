@@ -4,6 +4,7 @@ namespace VaultGrid.Client;
 internal static class Routes
 {
     public const string Grid = "v1/grid";
+    public const string DeviceRegistrations = "v1/dpk/registrations";
     public const string Rights = "v1/rights";
     public const string Wallet = "v1/wallet";
     public const string Authorities = "v1/authorities";

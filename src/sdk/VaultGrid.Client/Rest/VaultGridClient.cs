@@ -188,6 +188,10 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
         _http.GetAsync(Routes.Session(session), Answers.SessionStatus, _forwarding, cancellationToken);
 
     /// <inheritdoc/>
+    public Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(DeviceRegistration registration, CancellationToken cancellationToken) =>
+        _http.PostAsync(Routes.DeviceRegistrations, registration, Bodies.DeviceRegistration, Answers.DeviceRegistrationStatus, _forwarding, Repeating.Harmless, cancellationToken);
+
+    /// <inheritdoc/>
     public Task<Outcome<ClusterAssignment>> AssignClusterAsync(ClusterId cluster, ClusterAssignment assignment, CancellationToken cancellationToken) =>
         _http.PostAsync(Routes.Assignment(cluster), assignment, Bodies.ClusterAssignment, Answers.ClusterAssignment, _forwarding, Repeating.Harmless, cancellationToken);
 
