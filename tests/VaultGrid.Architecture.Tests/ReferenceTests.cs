@@ -27,12 +27,13 @@ public sealed class ReferenceTests
         // The user's half of shared keys: it checks what enclaves sign and prove, and combines evaluations that are sealed to the user. No silo or relay reaches it.
         ["VaultGrid.Client.Secrets"] = ["VaultGrid.Client", "VaultGrid.Enclave.Contracts", "VaultGrid.Protocols"],
         ["VaultGrid.Client.Grains"] = ["VaultGrid.Client", "VaultGrid.Grains.Contracts", "VaultGrid.Enclave.Contracts"],
+        ["VaultGrid.Dpk"] = ["VaultGrid.Chain", "VaultGrid.Client"],
         ["VaultGrid.Telemetry"] = [],
         ["VaultGrid.Channels"] = ["VaultGrid.Client"],
         ["VaultGrid.Relay"] = ["VaultGrid.Platform", "VaultGrid.Telemetry", "VaultGrid.Channels", "VaultGrid.Client", "VaultGrid.Client.Grains", "VaultGrid.Grains.Contracts"],
         ["VaultGrid.Silo"] = ["VaultGrid.Telemetry", "VaultGrid.Grains", "VaultGrid.Relay", "VaultGrid.Client.Grains", "VaultGrid.Enclave.Contracts"],
-        ["VaultGrid.LocalGrid"] = ["VaultGrid.Chain", "VaultGrid.Ceremony", "VaultGrid.Client", "VaultGrid.Client.Secrets", "VaultGrid.Dealer"], // it plays all parts on one machine, the dealer's too
-        ["VaultGrid.Cli"] = ["VaultGrid.Client.Device", "VaultGrid.Ceremony", "VaultGrid.Dealer", "VaultGrid.Channels", "VaultGrid.Client", "VaultGrid.LocalGrid", "VaultGrid.Client.Secrets"],
+        ["VaultGrid.LocalGrid"] = ["VaultGrid.Dpk", "VaultGrid.Chain", "VaultGrid.Ceremony", "VaultGrid.Client", "VaultGrid.Client.Secrets", "VaultGrid.Dealer"], // it plays all parts on one machine, the dealer's too
+        ["VaultGrid.Cli"] = ["VaultGrid.Dpk", "VaultGrid.Client.Device", "VaultGrid.Ceremony", "VaultGrid.Dealer", "VaultGrid.Channels", "VaultGrid.Client", "VaultGrid.LocalGrid", "VaultGrid.Client.Secrets"],
     };
 
     public static TheoryData<string> Projects => [.. ProjectReferences.Direct.Keys.Order()];

@@ -3,7 +3,11 @@ using System.Text;
 namespace VaultGrid.Ceremony.Files;
 
 /// <summary>Files that are there whole or not at all, and stay there through a power cut: 0600, in directories of 0700.</summary>
+#if LINKED_FILES
+internal static class AtomicFile
+#else
 public static class AtomicFile
+#endif
 {
     /// <summary>Writes beside the file, syncs, renames over it, syncs the directory.</summary>
     /// <exception cref="IOException">The disk is full or the directory can't be written.</exception>

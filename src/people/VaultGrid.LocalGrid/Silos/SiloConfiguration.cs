@@ -64,6 +64,7 @@ internal static class SiloConfiguration
         {
             ["Listen"] = "127.0.0.1",
             ["Port"] = port,
+            ["DpkSocket"] = Path.Combine(ceremony.Directory, "dpk.sock"),
             ["CertificateFile"] = ceremony.RelayCertificateFile,
             ["KeyFile"] = ceremony.RelayKeyFile,
             ["PassphraseFile"] = ceremony.PassphraseFile,

@@ -1,0 +1,26 @@
+namespace VaultGrid.Dpk;
+
+/// <summary>The terms on which a key manager registers devices.</summary>
+public sealed record KeyManagerOptions
+{
+    /// <summary>The manager's own key, by which devices know it. Where the file is missing, a new key is made and stored on the chain.</summary>
+    public required string KeyFile { get; init; }
+
+    /// <summary>The wei that must be paid for an identity before it gets a token; none by default.</summary>
+    public UInt256 Fee { get; init; }
+
+    /// <summary>The wei that a new device's wallet is given; 0.005 ETH by default.</summary>
+    public UInt256 Grant { get; init; } = EtherAmount.WeiPerEther / 200;
+
+    /// <summary>How control of domains and addresses is checked.</summary>
+    public ControlOptions Control { get; init; } = new();
+
+    /// <summary>A mobile operator whose subscribers get tokens by their SIM cards; none by default.</summary>
+    public IBootstrappingServer? Subscribers { get; init; }
+
+    /// <summary>Is told of every token, transaction and refusal.</summary>
+    public Action<string>? Log { get; init; }
+
+    /// <summary>The clock of tokens and challenges.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+}
