@@ -6,6 +6,7 @@ using VaultGrid.Cli.Audit;
 using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Clusters;
 using VaultGrid.Cli.Domains;
+using VaultGrid.Cli.Dpk;
 using VaultGrid.Cli.Grids;
 using VaultGrid.Cli.Help;
 using VaultGrid.Cli.Hsm;
@@ -58,7 +59,7 @@ internal static class CommandLine
         CaCommands.Group(), NodeCommands.Group(), ClusterCommands.Group(), KeyCommands.Group(), PolicyCommands.Group(), RequestCommands.Group(),
         RightsCommands.Group(), WalletCommands.Group(), ThresholdCommands.Group(), AuditCommands.Group(),
         new ApproveCommand(), new SignCommand(), VerifyCommands.Group(), TrustCommands.Group(), OperatorCommands.Group(), DomainCommands.Group(),
-        new EncryptCommand(), new DecryptCommand(), HsmCommands.Group(), UserDevices.DeviceCommands.Group(), RelayCommands.Group(), GridCommands.Group(),
+        new EncryptCommand(), new DecryptCommand(), HsmCommands.Group(), UserDevices.DeviceCommands.Group(), DpkCommands.Group(), RelayCommands.Group(), GridCommands.Group(),
     ];
 
     private static int Misused(ParseResult parsed)

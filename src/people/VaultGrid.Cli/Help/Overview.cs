@@ -22,6 +22,7 @@ internal static class Overview
         ("For administrators, who approve", ["approve", "passkey", "key", "policy", "rights", "hsm", "threshold"]),
         ("For those who run the grid", ["grid", "ca", "node", "cluster", "relay", "chain"]),
         ("For operators of Trusts", ["trust", "operator"]),
+        ("For those who connect devices", ["dpk"]),
         ("For auditors", ["audit", "verify"]),
     ];
 

@@ -1,0 +1,21 @@
+using System.CommandLine;
+using VaultGrid.Dpk;
+
+namespace VaultGrid.Cli.Dpk;
+
+/// <summary>A command of an installed module. None of them needs a grid.</summary>
+internal abstract class DeviceCommand : LeafCommand
+{
+    protected DeviceCommand(string name, string description, string example)
+        : base(name, description, example) => Options.Add(Folder);
+
+    protected Option<string> Folder { get; } = DpkInputs.Device();
+
+    protected abstract Task<Report> RunAsync(Invocation run, DeviceModule device);
+
+    protected sealed override async Task<Report> RunAsync(Invocation run)
+    {
+        using var device = DeviceModule.Open(run.Get(Folder)).OrUsage(Folder);
+        return await RunAsync(run, device);
+    }
+}

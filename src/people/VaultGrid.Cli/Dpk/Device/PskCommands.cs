@@ -1,0 +1,57 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using VaultGrid.Dpk;
+
+namespace VaultGrid.Cli.Dpk;
+
+internal sealed class DpkConnectCommand : DeviceCommand
+{
+    private readonly Argument<string> _peer = DpkInputs.Identity("PEER");
+    private readonly Option<string?> _address = new("--address") { Description = $"Where its module listens; its identity and port {Endpoints.DevicePort} unless given", HelpName = "HOST:PORT" };
+
+    public DpkConnectCommand()
+        : base("connect", "Agree on a pre-shared key with another device, and print it", "vaultgrid dpk connect pump.example.com")
+    {
+        Arguments.Add(_peer);
+        Options.Add(_address);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run, DeviceModule device)
+    {
+        var address = run.Get(_address) is { } text ? Endpoints.Parse(text).OrUsage(_address) : null;
+        return DpkText.Fields(DpkText.HandOut(await device.AgreeAsync(run.Id(_peer), address, run.Cancellation).OrEnd()));
+    }
+}
+
+internal sealed class DpkTicketCommand : DeviceCommand
+{
+    private readonly Argument<string> _device = DpkInputs.Identity("DEVICE", "The constrained device");
+    private readonly Argument<string> _server = DpkInputs.Identity("SERVER", "Whom it wants to reach");
+
+    public DpkTicketCommand()
+        : base("ticket", "On a gateway: print a key and a ticket for a device that can't read a chain", "vaultgrid dpk ticket 6f1c2a52-8d0e-4b7a-9c35-0e4d7a1b9f20 pump.example.com")
+    {
+        Arguments.Add(_device);
+        Arguments.Add(_server);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run, DeviceModule device)
+    {
+        var (ticket, key) = await device.Tickets.IssueAsync(run.Id(_device), run.Id(_server), run.Cancellation).OrEnd();
+        return DpkText.Fields(DpkText.HandOut(key, ticket));
+    }
+}
+
+internal sealed class DpkLinkKeyCommand : DeviceCommand
+{
+    private readonly Argument<string> _device = DpkInputs.Identity("DEVICE", "The constrained device");
+
+    public DpkLinkKeyCommand()
+        : base("link-key", "On a gateway: print the key with which a constrained device reaches it", "vaultgrid dpk link-key 6f1c2a52-8d0e-4b7a-9c35-0e4d7a1b9f20") => Arguments.Add(_device);
+
+    protected override Task<Report> RunAsync(Invocation run, DeviceModule device)
+    {
+        var id = run.Id(_device);
+        return Task.FromResult(DpkText.Fields(new JsonObject { ["pskIdentity"] = id.ToString(), ["psk"] = DpkText.HandOut(device.Tickets.LinkKey(id), Convert.ToHexStringLower) }));
+    }
+}

@@ -1,0 +1,58 @@
+using System.CommandLine;
+using System.Net;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using VaultGrid.Client;
+using VaultGrid.Client.Json;
+using VaultGrid.Dpk;
+
+namespace VaultGrid.Cli.Dpk;
+
+internal sealed class DpkManageCommand : LeafCommand
+{
+    private readonly Argument<string> _directory = new("DIR") { Description = "A directory with the registry's network.json" };
+    private readonly Option<string?> _listen = new("--listen") { Description = "Where devices are answered", HelpName = "IP:PORT", DefaultValueFactory = _ => "0.0.0.0:7460" };
+    private readonly Option<string> _socket = new("--socket") { Description = "Where the relay is answered: its setting DpkSocket", HelpName = "PATH", DefaultValueFactory = _ => "dpk.sock" };
+    private readonly Option<string> _fee = DpkInputs.Ether("--fee", "What must be paid for an identity before it gets a token", "0");
+    private readonly Option<string> _grant = DpkInputs.Ether("--grant", "What a new device's wallet is given to store its key", "0.005");
+    private readonly Option<string?> _resolver = new("--resolver") { Description = "The DNS resolver for proofs of control, instead of the system's", HelpName = "IP:PORT" };
+    private readonly Option<ushort> _port = new("--control-port") { Description = "The port on which a proof's file is asked for", HelpName = "PORT", DefaultValueFactory = _ => 80 };
+    private readonly Option<string[]> _private = new("--private-network") { Description = "A network that may be asked for a proof although it is not public", HelpName = "CIDR" };
+    private readonly OwnerOptions _owner;
+
+    public DpkManageCommand()
+        : base("manage", "Run the key manager: issue tokens, fund new devices and approve their keys", "vaultgrid dpk manage registry --cluster 1 --key dpk --fee 0.01")
+    {
+        Arguments.Add(_directory);
+        _owner = new OwnerOptions(this);
+        foreach (var option in (Option[])[_listen, _socket, _fee, _grant, _resolver, _port, _private]) Options.Add(option);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var folder = new RegistryFolder(run.Get(_directory));
+        var (network, endpoint) = (DpkInputs.ReadNetwork(folder.Network), run.Endpoint(_listen)!);
+        var options = new KeyManagerOptions
+        {
+            KeyFile = folder.ManagerKey,
+            Fee = run.Wei(_fee),
+            Grant = run.Wei(_grant),
+            Control = new ControlOptions { Resolver = run.Endpoint(_resolver), Port = run.Get(_port), PrivateNetworks = [.. run.Get(_private).Select(NetworkOf)] },
+            Log = run.Screen.Progress,
+        };
+        var socket = await JsonServer.FreeSocketAsync(run.Get(_socket));
+        var owner = await _owner.OpenAsync(run);
+        using var manager = await KeyManager.StartAsync(network, owner, options, run.Cancellation).OrEnd();
+        await using var devices = manager.Listen(endpoint);
+        var ready = new JsonObject { ["contract"] = network.Contract.ToString(), ["owner"] = owner.Address.ToString(), ["listening"] = endpoint.ToString(), ["socket"] = socket };
+        return await JsonServer.RunAsync(run, socket, _ => { }, request => AnswerAsync(manager, request), DpkText.Fields(ready));
+    }
+
+    private static IPNetwork NetworkOf(string text) =>
+        IPNetwork.TryParse(text, out var network) ? network : throw CommandEndedException.Usage("--private-network takes a network such as 10.20.0.0/16");
+
+    private static async Task<Outcome<JsonObject>> AnswerAsync(KeyManager manager, JsonRequest request) => request.Route is ["POST", "v1", "dpk", "registrations"]
+        ? (await manager.RegisterDeviceAsync(new DeviceRegistration(request["identity"] ?? "", request["wallet"] ?? ""), request.Aborted))
+            .Then<JsonObject>(status => JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.DeviceRegistrationStatus)!.AsObject())
+        : new Refusal(RefusalCode.ResourceUnknown, "the key manager answers POST /v1/dpk/registrations");
+}

@@ -1,0 +1,42 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using VaultGrid.Chain;
+using VaultGrid.Cli.Files;
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Dpk;
+
+namespace VaultGrid.Cli.Dpk;
+
+internal sealed class OwnerSendCommand : LeafCommand
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+
+    private readonly Argument<string> _signed = new("FILE") { Description = "The raw transaction that 'sign' printed, in hex" };
+    private readonly Option<string> _network = DpkInputs.Network();
+
+    public OwnerSendCommand()
+        : base("send", "Send a signed transaction and wait for its block", "vaultgrid dpk owner send signed.hex --network registry/network.json")
+    {
+        Arguments.Add(_signed);
+        Options.Add(_network);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var path = run.Get(_signed);
+        var signed = Hex.TryDecode(InputFile.Text(path).Trim(), out var bytes)
+            ? EthereumTransaction.DecodeSigned(bytes).OrEnd(path)
+            : throw CommandEndedException.Usage($"{path} must hold the raw transaction alone, beginning with 0x");
+        using var registry = new KeyRegistry(DpkInputs.ReadNetwork(run.Get(_network)));
+        var answer = await registry.Chain.SendAsync(signed, run.Cancellation);
+
+        // One that is refused may be in a block already.
+        var status = await (answer.IsAccepted
+            ? registry.Chain.WaitAsync(signed.Hash, TransactionStage.Included, Patience, null, run.Cancellation)
+            : registry.Chain.StatusAsync(signed.Hash, run.Cancellation)).OrEnd();
+        if (status.Receipt is not { } receipt)
+            throw CommandEndedException.Refused(answer.IsAccepted ? new Refusal(RefusalCode.ChainUnavailable, $"{signed.Hash} is still in no block") : new Refusal(RefusalCode.ChainRefused, answer.Detail));
+        if (!receipt.Succeeded) throw CommandEndedException.Refused(new Refusal(RefusalCode.ChainReverted, $"{signed.Hash} failed in block {receipt.BlockNumber}"));
+        return DpkText.Fields(new JsonObject { ["transaction"] = signed.Hash.ToString(), ["block"] = receipt.BlockNumber });
+    }
+}
