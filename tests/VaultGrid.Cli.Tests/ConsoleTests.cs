@@ -29,6 +29,7 @@ public sealed class ConsoleTests(ITestOutputHelper output) : IDisposable
         var opening = new AccountOpening { Name = "payouts", Chain = "local", Cluster = new ClusterId(1), KeyId = KeyId.Parse("treasury") };
         var account = (await grid.Client.Wallet.OpenAccountAsync(opening, patience.Token)).Value;
         await chain.FundAsync(EthereumAddress.Parse(account.Address).Value, 10_000_000_000_000_000_000, patience.Token);
+        using var names = await ConsoleDevice.PrepareAsync(grid, chain, patience.Token);
         await WorkTogetherAndFailAsync(grid, patience.Token);
 
         string[] arguments = ["--test-reporter=spec", "console.mjs", grid.Ceremony.Directory, grid.Address.Port.ToString(CultureInfo.InvariantCulture), grid.ConsoleAddress!.ToString()];

@@ -7,7 +7,7 @@ import { createServer } from 'node:http';
 import { after, test } from 'node:test';
 import axe from 'axe-core';
 import { openBrowser, plugInSecurityKey } from './chromium.mjs';
-import { approval, hex, localConsole, origin, rest, shell } from './grid.mjs';
+import { approval, hex, localConsole, origin, rest, serving, shell } from './grid.mjs';
 
 const MARKUP = '<img src=x onerror=alert(1)><b>invoice</b> &amp; 17';
 const pictures = process.env.VAULTGRID_SCREENSHOTS;
@@ -206,6 +206,27 @@ step('the audit log is verified', async () => {
   await press('Verify the log');
   await sees(/\d\d entries verified/);
   await inspect('audit');
+});
+
+step('a device is told what is missing, and registers with the command on the page', async () => {
+  const { identity, wallet, manage } = JSON.parse(readFileSync('device.json'));
+  async function ask(name, answer) {
+    await main.getByLabel('Identity').fill(name);
+    await press('Ask for a token');
+    await sees(answer);
+  }
+  await follow('Devices');
+  await main.getByLabel('Wallet').fill(wallet);
+  await ask(identity, 'dpk.unreachable');
+  await serving(manage, async () => {
+    await ask(MARKUP, 'input.malformed');
+    await ask('pump.example', 'Prove that you control pump.example');
+    await ask(randomUUID(), '0.01 ETH');
+    await ask(identity, 'Run this on the device');
+    await inspect('devices');
+    shell(await shown('dpk register'));
+    await ask(identity, 'is listed');
+  });
 });
 
 step('the browser itself makes no markup of a string', async () => {

@@ -1,6 +1,7 @@
 // The grid that ConsoleTests has set up, as its people reach it outside the browser.
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { createHash, sign, X509Certificate } from 'node:crypto';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
@@ -19,6 +20,17 @@ const env = {
 };
 
 export const shell = line => execFileSync('sh', ['-ec', `vaultgrid() { "$0" "$@"; }; ${line}`, program], { env, encoding: 'utf8', stdio: 'pipe', timeout: PATIENCE });
+
+/** Does some work while a command serves, from its first output on. */
+export async function serving(line, work) {
+  const service = spawn(program, line.trim().split(' '), { env, stdio: ['ignore', 'pipe', 'inherit'] });
+  try {
+    await once(service.stdout, 'data', { signal: AbortSignal.timeout(PATIENCE) });
+    await work();
+  } finally {
+    service.kill();
+  }
+}
 
 /** The answer or the problem; POST where there is a body. */
 export async function rest(path, body) {

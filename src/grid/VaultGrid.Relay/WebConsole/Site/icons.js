@@ -6,6 +6,7 @@ const shapes = {
   wallet: 'M3 7h18v13H3zM3 7l13-4v4M16 13.5h2',
   key: 'M11 12a4 4 0 1 1-8 0 4 4 0 0 1 8 0h10v4M17 12v3',
   node: 'M4 4h16v6H4zM4 14h16v6H4zM7 7h1M7 17h1',
+  chip: 'M6 6h12v12H6zM10 3v3M14 3v3M10 18v3M14 18v3M3 10h3M3 14h3M18 10h3M18 14h3',
   pulse: 'M3 12h4l3-7 4 14 3-7h4',
   log: 'M5 3h14v18H5zM9 8h6M9 12h6M9 16h3',
   shield: 'M12 3l8 3v6c0 4-3 7-8 9-5-2-8-5-8-9V6zM12 9v5',

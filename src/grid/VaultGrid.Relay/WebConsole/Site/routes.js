@@ -7,6 +7,7 @@ export const routes = [
   { path: 'keys', title: 'Keys', icon: 'key', load: () => import('./pages/keys.js') },
   { path: 'clusters', title: 'Clusters', icon: 'node', load: () => import('./pages/clusters.js') },
   { path: 'sessions', title: 'Sessions', icon: 'pulse', load: () => import('./pages/sessions.js') },
+  { path: 'devices', title: 'Devices', icon: 'chip', load: () => import('./pages/devices.js') },
   { path: 'audit', title: 'Audit log', icon: 'log', load: () => import('./pages/audit.js') },
   { path: 'passkeys', title: 'Passkeys', icon: 'shield', load: () => import('./pages/passkeys.js') },
 ];
