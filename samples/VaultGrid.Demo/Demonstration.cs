@@ -39,6 +39,7 @@ internal static class Demonstration
             await GridAct.PlayAsync(stage);
             await RefusalAct.PlayAsync(stage);
             await SigningAct.PlayAsync(stage);
+            await DeviceAct.PlayAsync(stage);
             await FailureAct.PlayAsync(stage);
             await ThresholdAct.PlayAsync(stage);
             await TrustAct.PlayAsync(stage);

@@ -50,6 +50,10 @@ public sealed class DemoReportTests(DemoRun demo)
     [InlineData("approval.quorum")]
     [InlineData("approval.invalid")]
     [InlineData("node.foreign")]
+    [InlineData("dpk.forged")]
+    [InlineData("dpk.replayed")]
+    [InlineData("dpk.replaced")]
+    [InlineData("chain.proof")]
     public void It_shows_what_was_refused(string code) => Assert.Contains(
         demo.Root.GetProperty("refusals").EnumerateArray(), refusal => refusal.GetProperty("code").GetString() == code);
 
