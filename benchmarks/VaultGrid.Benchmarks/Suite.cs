@@ -5,7 +5,7 @@ internal static class Suite
 {
     /// <summary>Groups that are measured in one process: rows of one are peers of another's, or they share a grid.</summary>
     public static readonly IReadOnlyList<IReadOnlyList<string>> Parts =
-        [["raw", "softhsm"], ["bls"], ["paillier"], ["engine"], ["files"], ["domains"], ["threshold"], ["hsm"], ["remote"], ["transit"], ["wallet"], ["orleans"], ["overload", "soak"], ["log", "signing", "accounts"]];
+        [["raw", "softhsm"], ["bls"], ["paillier"], ["engine"], ["files"], ["domains"], ["threshold"], ["hsm"], ["remote"], ["transit"], ["wallet"], ["dpk"], ["orleans"], ["overload", "soak"], ["log", "signing", "accounts"]];
 
     public static readonly IReadOnlyCollection<string> Groups = [.. Parts.SelectMany(part => part)];
 
@@ -33,6 +33,7 @@ internal static class Suite
             await FileRows.MeasureAsync(report, effort, cancellationToken);
         }
 
+        if (groups.Contains("dpk")) await DpkRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("domains"))
         {
             Progress.Say("Domains: bringing up one cluster of three nodes");
