@@ -1,0 +1,53 @@
+using VaultGrid.Client;
+using VaultGrid.Crypto;
+
+namespace VaultGrid.Samples;
+
+/// <summary>What both applications begin with: a connection to the grid that the command line's five variables name.</summary>
+internal static class SampleProgram
+{
+    /// <summary>Connects and runs <paramref name="work"/>. Gives the exit code: 1 where something was refused or a file failed.</summary>
+    public static async Task<int> RunAsync(Func<IVaultGrid, TlsIdentity, KnownAuthorities, Task> work)
+    {
+        try
+        {
+            if (!Uri.TryCreate(Setting("VAULTGRID_GRID"), UriKind.Absolute, out var address)) throw new SampleException("VAULTGRID_GRID is an address such as https://127.0.0.1:8443");
+            var authorities = KnownAuthorities.Open(await File.ReadAllTextAsync(Setting("VAULTGRID_AUTHORITIES")), DateTimeOffset.UtcNow).OrThrow();
+            using var identity = OpenIdentity();
+            using var grid = VaultGridClient.Create(new() { Address = address }, identity, authorities, TimeProvider.System).OrThrow();
+            await work(grid, identity, authorities);
+            return 0;
+        }
+        catch (Exception failure) when (failure is SampleException or IOException or UnauthorizedAccessException or InvalidDataException or OperationCanceledException)
+        {
+            await Console.Error.WriteLineAsync($"error: {failure.Message}");
+            return 1;
+        }
+    }
+
+    /// <summary>The SDK's refusals are values. This is for those that end the program.</summary>
+    public static T OrThrow<T>(this Outcome<T> outcome)
+        where T : notnull => outcome.Is(out var value, out var refusal) ? value : throw new SampleException(refusal.ToString());
+
+    private static TlsIdentity OpenIdentity()
+    {
+        using var certificate = CredentialFile.Load(Setting("VAULTGRID_CLIENT_CERT")).OrThrow();
+        using var key = CredentialFile.Load(Setting("VAULTGRID_CLIENT_KEY")).OrThrow();
+        if (key.IsEncrypted)
+        {
+            var file = File.ReadAllBytes(Setting("VAULTGRID_PASSPHRASE_FILE"));
+            using var passphrase = SavedText.Secret(file) ?? throw new SampleException("the file in VAULTGRID_PASSPHRASE_FILE is empty");
+            System.Security.Cryptography.CryptographicOperations.ZeroMemory(file);
+            certificate.UsePassphrase(passphrase);
+            key.UsePassphrase(passphrase);
+        }
+
+        return TlsIdentity.Open(certificate, key).OrThrow();
+    }
+
+    private static string Setting(string name) =>
+        Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : throw new SampleException($"{name} isn't set: 'vaultgrid grid up' prints the variables to export");
+}
+
+/// <summary>Ends a sample with a message for its user.</summary>
+internal sealed class SampleException(string message) : Exception(message);
