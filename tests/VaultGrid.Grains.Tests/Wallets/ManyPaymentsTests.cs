@@ -4,14 +4,16 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>One account under load: over REST, on two silos with PostgreSQL, each in a process of its own. A soak kills both halfway.</summary>
+/// <summary>One account under load: over REST, on two silos with PostgreSQL, each in a process of its own. A soak makes 1,000 payments and kills both silos halfway.</summary>
 public sealed class ManyPaymentsTests
 {
-    private const int Payments = 1000, Callers = 16;
+    private const int Callers = 16, KilledAt = 500;
     private const string Payee = "0x52908400098527886E0F7030069857D2E4169EE7";
 
+    private static readonly int Payments = Soak.Cases(1000);
+
     [Fact]
-    public async Task A_thousand_payments_by_sixteen_callers_leave_no_gap_and_no_double()
+    public async Task Payments_by_sixteen_callers_leave_no_gap_and_no_double()
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(VaultSite.Cancellation);
         patience.CancelAfter(TimeSpan.FromMinutes(8));
@@ -30,7 +32,7 @@ public sealed class ManyPaymentsTests
         await Parallel.ForAsync(1, Payments + 1, new ParallelOptions { MaxDegreeOfParallelism = Callers, CancellationToken = token }, async (n, _) =>
         {
             if (n % 100 == 0) await chain.MineAsync(3, token);
-            if (n == Payments / 2 && Soak.Cases(1) == 1) await RestartAsync(grid, token);
+            if (n == KilledAt) await RestartAsync(grid, token);
             var order = new PaymentOrder { Id = $"payout-{n}", To = Payee, Amount = EtherAmount.ToEther((ulong)n) };
             while ((await payer.PayAsync(order, token)).Refusal is { } refusal)
             {
@@ -49,7 +51,7 @@ public sealed class ManyPaymentsTests
         foreach (var payment in all) Assert.Equal(PaymentStates.Final, (await wallet.WaitAsync(payment, PaymentStates.Final, null, token)).Value.State);
         Assert.Equal(Enumerable.Range(0, Payments), all.Select(payment => (int)payment.Nonce!).Order());
         Assert.Equal((ulong)Payments, (await chain.Client.NonceAsync(EthereumAddress.Parse(account.Address).Value, cancellationToken: token)).Value);
-        Assert.Equal((UInt256)(Payments * (Payments + 1) / 2), (await chain.Client.BalanceAsync(EthereumAddress.Parse(Payee).Value, cancellationToken: token)).Value);
+        Assert.Equal((UInt256)(ulong)(Payments * (Payments + 1) / 2), (await chain.Client.BalanceAsync(EthereumAddress.Parse(Payee).Value, cancellationToken: token)).Value);
 
         // What the enclave refuses holds up nobody, and burns no id.
         var large = new PaymentOrder { Id = "large", To = Payee, Amount = "2" };
