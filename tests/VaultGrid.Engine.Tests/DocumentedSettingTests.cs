@@ -1,6 +1,8 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
+using VaultGrid.Chain;
 using VaultGrid.Grains;
+using VaultGrid.Platform;
 using VaultGrid.Testing;
 
 namespace VaultGrid.Engine.Tests;
@@ -20,13 +22,13 @@ public sealed class DocumentedSettingTests
         Assert.True(unnamed.Count == 0, $"no page names {string.Join(", ", unnamed)}");
     }
 
-    // Options say where they are bound by a constant, but for those of the grains, which know nothing of configuration.
+    // Options say where they are bound by a constant, except those of libraries that know nothing of configuration.
     private static IEnumerable<(string Name, Type Type)> Sections() =>
         Directory.GetFiles(AppContext.BaseDirectory, "vaultgrid*.dll", new EnumerationOptions { MatchCasing = MatchCasing.CaseInsensitive })
             .SelectMany(file => Assembly.LoadFrom(file).GetTypes())
             .Where(type => type.GetField("Section")?.IsLiteral == true)
             .Select(type => ((string)type.GetField("Section")!.GetRawConstantValue()!, type))
-            .Append(("VaultGrid:Grains", typeof(GridGrainOptions)));
+            .Concat([("VaultGrid:Grains", typeof(GridGrainOptions)), ("VaultGrid:Chains", typeof(ChainSettings)), ("platform", typeof(PlatformSettings))]);
 
     private static IEnumerable<string> Settings(string name, Type type)
     {
@@ -38,5 +40,5 @@ public sealed class DocumentedSettingTests
     }
 
     private static HashSet<string> WordsInCode(string page) =>
-        [.. Regex.Matches(page, "```.*?```|`[^`\n]+`", RegexOptions.Singleline).SelectMany(code => Regex.Matches(code.Value, @"\w+")).Select(word => word.Value)];
+        new(Regex.Matches(page, "```.*?```|`[^`\n]+`", RegexOptions.Singleline).SelectMany(code => Regex.Matches(code.Value, @"\w+")).Select(word => word.Value), StringComparer.OrdinalIgnoreCase);
 }

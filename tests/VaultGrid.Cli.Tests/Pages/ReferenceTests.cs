@@ -35,6 +35,13 @@ public sealed class ReferenceTests
     [InlineData(LocalProgram.Node, "--help")]
     [InlineData(LocalProgram.Silo, "run --help")]
     [InlineData(LocalProgram.Relay, "run --help")]
+    [InlineData(LocalProgram.Relay, "platform init --help")]
+    [InlineData(LocalProgram.Relay, "platform add --help")]
+    [InlineData(LocalProgram.Relay, "platform invite --help")]
+    [InlineData(LocalProgram.Relay, "platform user --help")]
+    [InlineData(LocalProgram.Relay, "platform statement --help")]
+    [InlineData(LocalProgram.Relay, "platform run --help")]
+    [InlineData(LocalProgram.Node, "--help")]
     public async Task Every_option_of_a_server_is_on_a_page(string program, string arguments)
     {
         var options = OptionsIn((await Command.RunAsync(LocalProgram.Find(program), arguments.Split(' '))).Output).ToList();

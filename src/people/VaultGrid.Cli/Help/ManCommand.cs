@@ -12,6 +12,7 @@ internal sealed class ManCommand : LeafCommand
         (LocalProgram.Enclave, "hold the keys of one VaultGrid node", ["--help"]),
         (LocalProgram.Silo, "route and store the requests of a VaultGrid", ["run", "--help"]),
         (LocalProgram.Relay, "serve the REST interface of a VaultGrid", ["run", "--help"]),
+        (LocalProgram.Node, "hold users' own keys on an isolated node", ["--help"]),
     ];
 
     private readonly Argument<string> _directory = new("DIR") { Description = "A directory that man searches; earlier pages of VaultGrid in it are replaced" };

@@ -12,7 +12,7 @@ internal static class ManPages
         .. Overview.ByAudience(root).SelectMany(group => Items(group.Select(command => ($"vaultgrid-{command.Name}(1)", command.Description ?? ""))).Prepend($".SS {group.Key}")),
         ".SH OPTIONS", .. Items(root.Parameters()),
         ".SH EXIT STATUS", .. Items([("0", "Done"), ("1", "Refused"), ("2", "Wrong command line, file name or setting"), ("3", "The grid can't be reached")]),
-        ".SH SEE ALSO", Escaped("vaultgrid-enclave(8), vaultgrid-silo(8), vaultgrid-relay(8)"),
+        ".SH SEE ALSO", Escaped("vaultgrid-enclave(8), vaultgrid-silo(8), vaultgrid-relay(8), vaultgrid-node(8)"),
     ]));
 
     public static (string File, string Text) OfServer(string program, string summary, string help) => Page(program, 8, summary, [".SH DESCRIPTION", .. Verbatim(help), ".SH SEE ALSO", "vaultgrid(1)"]);
