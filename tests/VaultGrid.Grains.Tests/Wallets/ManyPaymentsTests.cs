@@ -60,7 +60,12 @@ public sealed class ManyPaymentsTests
 
         // A silo that builds something else than it says gets no signature.
         var built = (await wallet.PreviewAsync(account.Name, large with { Amount = "1" }, token)).Value;
-        foreach (var said in new[] { built with { Amount = "0.1" }, built with { To = account.Address }, built with { Asset = "USDC", Coin = "USDC" }, built with { Transactions = [new(Cancels: true, "0")] } })
+        PaymentStatus[] lies =
+        [
+            built with { Amount = "0.1" }, built with { To = account.Address }, built with { FeeCeiling = "0.0000000000001" }, built with { Asset = "USDC", Coin = "USDC" },
+            built with { Transactions = [new(Cancels: true, "0")] },
+        ];
+        foreach (var said in lies)
             Assert.StartsWith("the wallet built another", (await payer.SignAsync(said, token)).Refusal!.Detail, StringComparison.Ordinal);
     }
 

@@ -29,11 +29,17 @@ internal sealed class PaymentFollowing(string wait)
         if (run.Get(_out) is { } path) _ = OutputFiles.Check(path);
     }
 
-    /// <summary>Follows a payment. The command fails where it ends in none of the hoped-for states.</summary>
+    /// <summary>Follows a payment that was ordered earlier. An own call signs what it waits for, on the grid's word for what the order was.</summary>
     public async Task<Report> FollowAsync(Invocation run, PaymentStatus payment, params string[] hoped)
     {
         if (IsOwnCall(run) && payment.Unsigned is not null)
             payment = await (await OwnCallPayer.OpenAsync(run.Grid, run.Identity, payment.Account, run.Cancellation).OrEnd()).SignAsync(payment, run.Cancellation).OrEnd();
+        return await WatchAsync(run, payment, hoped);
+    }
+
+    /// <summary>Follows a payment and signs nothing. The command fails where it ends in none of the hoped-for states.</summary>
+    public async Task<Report> WatchAsync(Invocation run, PaymentStatus payment, params string[] hoped)
+    {
         if (payment.Unsigned is not null) await HandOutAsync(run, payment);
 
         // Whoever has to sign it themselves would wait for themselves.

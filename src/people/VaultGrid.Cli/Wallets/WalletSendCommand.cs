@@ -39,7 +39,7 @@ internal sealed class WalletSendCommand : LeafCommand
         // Said before the grid is asked: its answer may be what gets lost.
         if (run.Get(_id) is null) run.Screen.Progress($"to repeat this command without paying twice, add --id {order.Id}");
         var ordered = _following.IsOwnCall(run) ? run.Grid.PayByOwnCallAsync(run.Identity, account, order, run.Cancellation) : run.Grid.Wallet.SendAsync(account, order, run.Cancellation);
-        return await _following.FollowAsync(run, await ordered.OrEnd(), PaymentStates.Final);
+        return await _following.WatchAsync(run, await ordered.OrEnd(), PaymentStates.Final);
     }
 
     private static async Task<string> OnlyAccountAsync(Invocation run) => (await run.Grid.Wallet.ListAccountsAsync(new PageQuery { Limit = 2 }, run.Cancellation).OrEnd()).Items is [var only]

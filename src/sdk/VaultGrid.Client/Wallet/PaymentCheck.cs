@@ -1,3 +1,4 @@
+using System.Globalization;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
@@ -18,6 +19,9 @@ internal static class PaymentCheck
         if (!DerivationPath.Parse(account.Path).Is(out var path, out var refusal) || (account.ExtendedPublicKey is { } text && !ExtendedPublicKey.Parse(text).Is(out extended, out refusal))) return refusal;
         var subject = new SigningSubject.Document(extended is null ? SigningAlgorithm.EthereumTransaction : SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(bytes), extended);
         if (!SigningReader.Read(subject, path, bytes, tokens).Is(out var reading, out refusal)) return refusal;
+
+        var (fee, ceiling) = (EtherAmount.Scale(reading.Fee, extended is null ? EtherDecimals : BitcoinDecimals), order?.FeeCeiling ?? payment.FeeCeiling);
+        if (!(NumberOf(fee) <= NumberOf(ceiling))) return new Refusal(RefusalCode.WalletSignature, $"the wallet built another transaction than was ordered: its fee of {fee} is above the ceiling");
 
         var wanted = order is null && payment.Transactions is [.., { Cancels: true }]
             ? new Wanted(account.Address, "0", null, ReadOnlyMemory<byte>.Empty)
@@ -56,6 +60,8 @@ internal static class PaymentCheck
     // What all spellings of an address have in common; null for anything else.
     private static string? PlaceOf(string? address) => EthereumAddress.Parse(address).Is(out var account, out _) ? account.ToString()
         : BitcoinAddress.Parse(address).Is(out var bitcoin, out _) ? BitcoinAddress.Of(bitcoin.Script, BitcoinNetwork.Mainnet)?.ToString() : null;
+
+    private static decimal? NumberOf(string amount) => decimal.TryParse(amount, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private static string WithoutZeros(string amount) => (amount.Contains('.', StringComparison.Ordinal) ? amount : amount + ".").Trim('0');
 
