@@ -56,6 +56,49 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
     }
 
     [Fact]
+    public async Task What_the_pool_has_thrown_out_is_sped_up()
+    {
+        var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/1'" }, coins: 2);
+
+        // It enters the pool weeks ago, leaves when the next one enters, and is then too cheap to return.
+        await Site.Bitcoin.CallAsync("", "setmocktime", DateTimeOffset.UtcNow.AddDays(-20).ToUnixTimeSeconds());
+        var cheap = await account.PayAsync(account.Order("cheap", "0.25"), Sent);
+        await Site.Bitcoin.CallAsync("", "setmocktime", 0);
+        await Site.Bitcoin.CallAsync("", "prioritisetransaction", cheap.Hash, 0, -1_000_000);
+        await account.PayAsync(account.Order("next", "0.5"), Sent);
+        Assert.Equal(Signed, (await account.UntilAsync("cheap", payment => payment.State != Sent)).State);
+
+        var faster = (await account.SpeedUpAsync("cheap")).Value;
+        Assert.Equal(faster.Transactions[1].Hash, (await account.UntilAsync("cheap", Final)).Hash);
+        Assert.Equal(0.75m, await ReceivedAsync(account));
+    }
+
+    [Fact]
+    public async Task Neither_a_pool_nor_a_block_between_two_questions_makes_a_payment_unknown()
+    {
+        var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/2'" }, coins: 1);
+        await account.PayAsync(account.Order("raced", "0.25"), Sent);
+        Site.BitcoinNode.Fail("getmempoolentry", -5, "Transaction not in mempool");
+        var looks = Site.BitcoinNode.CountOf("getblockcount");
+        await account.UntilAsync("raced", _ => Site.BitcoinNode.CountOf("getblockcount") > looks + 1);
+        Assert.Equal(Sent, (await account.GetAsync("raced")).State);
+
+        var nextLook = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+        Site.BitcoinNode.On("getmempoolentry", async call =>
+        {
+            await Site.Faucet.MineAsync();
+            Site.BitcoinNode.On("getblockcount", async look =>
+            {
+                nextLook.TrySetResult((await account.GetAsync("raced")).State);
+                await look.PassAsync();
+            });
+            await call.PassAsync();
+        });
+        Assert.NotEqual(Unknown, await nextLook.Task.WaitAsync(TestAccount.Patience, Cancellation));
+        await account.UntilAsync("raced", Final);
+    }
+
+    [Fact]
     public async Task A_users_own_key_signs_the_PSBT_and_coins_that_it_spends_elsewhere_make_a_payment_unknown()
     {
         using var own = new TestWallet(7, coin: 1);
@@ -65,6 +108,10 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         var whole = SignPsbt(payment).ToTransaction().Value;
         var forged = new BitcoinTransaction { Inputs = other.Inputs, Outputs = whole.Outputs, LockTime = whole.LockTime };
         foreach (var wrong in new[] { other.ToBytes(), forged.ToBytes(), payment.Unsigned!.Value.ToArray() }) Assert.Equal(RefusalCode.WalletSignature, (await account.SubmitAsync("own", wrong)).Code());
+
+        // Its signer sends it past the wallet.
+        await Site.Bitcoin.CallAsync("", "sendrawtransaction", Convert.ToHexString(whole.ToBytes()));
+        Assert.Equal(RefusalCode.WalletConflict, (await account.CancelAsync("own")).Code());
         await account.SubmitAsync("own", SignPsbt(payment).ToBytes());
         Assert.Equal(whole.Id.ToString(), (await account.UntilAsync("own", Final)).Hash);
 

@@ -114,6 +114,41 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
     }
 
     [Fact]
+    public async Task What_its_signer_has_sent_past_the_wallet_is_neither_cancelled_nor_left_to_expire()
+    {
+        using var key = PrivateKey.Generate();
+        var account = await OpenOwnAsync(key);
+        var signed = Sign(key, await account.SendAsync("past"));
+        Site.Node.IsDown = true;
+        Assert.True((await Site.Chain.Client.SendAsync(EthereumTransaction.DecodeSigned(signed).Value)).IsAccepted);
+        await Site.Chain.MineAsync(1);
+        Assert.Equal(RefusalCode.ChainUnavailable, (await account.CancelAsync("past", new() { FreeId = true })).Code());
+
+        var (twin, ledger) = await TwinAsync(account);
+        await ledger.ChangeAsync("past", payment => payment with { Versions = [payment.Versions[0] with { Expires = DateTimeOffset.UnixEpoch }] });
+        await twin.WakeAsync("past", Cancellation);
+        Site.Node.IsDown = false;
+        await twin.WakeAsync("past", Cancellation);
+        Assert.Equal(Unknown, (await account.GetAsync("past")).State);
+        Assert.Equal(RefusalCode.WalletConflict, (await account.CancelAsync("past", new() { FreeId = true })).Code());
+
+        await account.SubmitAsync("past", signed);
+        await account.UntilAsync("past", Final);
+        Assert.Equal("1", await account.ReceivedAsync());
+    }
+
+    [Fact]
+    public async Task A_refusal_in_unknown_words_is_quoted()
+    {
+        var account = await Site.OpenAsync();
+        Site.Node.Fail("eth_sendRawTransaction", -32000, "sender is on a deny list");
+        await account.ApproveAsync(await account.SendAsync("denied"));
+        Assert.Contains("deny list", (await account.UntilItSaysAsync("denied", "sent again")).Detail, StringComparison.Ordinal);
+        Site.Node.Reset();
+        await account.UntilAsync("denied", Final);
+    }
+
+    [Fact]
     public async Task Nothing_is_sent_before_it_is_stored_and_any_write_may_be_lost()
     {
         var account = await Site.OpenAsync();
@@ -135,10 +170,8 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
     [Fact]
     public async Task Two_activations_of_an_account_hand_out_each_nonce_and_each_id_once()
     {
-        var (account, silo) = (await Site.OpenAsync(), Site.Site);
-        var store = silo.Service<IWalletStore>();
-        var ledger = new AccountLedger(store, (await store.FindAccountAsync(account.Name, Cancellation))!, TimeProvider.System);
-        var twin = new AccountDesk(silo.Service<WalletChains>().Find("local").Value, ledger, silo.Service<RequestDesk>(), silo.Service<AuthoritiesView>());
+        var account = await Site.OpenAsync();
+        var (twin, _) = await TwinAsync(account);
         for (var round = 0; round < 3; round++)
         {
             await Task.WhenAll(account.SendAsync($"here-{round}"), AtTwinAsync($"there-{round}"));
@@ -152,5 +185,12 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         Assert.Equal("9", await account.ReceivedAsync());
 
         async Task AtTwinAsync(string id) => Assert.Null((await twin.OrderAsync(new OrderPayment(id, account.Payee, "1", VaultSite.Caller), Cancellation)).Refusal);
+    }
+
+    private async Task<(AccountDesk Desk, AccountLedger Ledger)> TwinAsync(TestAccount account)
+    {
+        var (silo, store) = (Site.Site, Site.Site.Service<IWalletStore>());
+        var ledger = new AccountLedger(store, (await store.FindAccountAsync(account.Name, Cancellation))!, TimeProvider.System);
+        return (new AccountDesk(silo.Service<WalletChains>().Find("local").Value, ledger, silo.Service<RequestDesk>(), silo.Service<AuthoritiesView>()), ledger);
     }
 }

@@ -17,6 +17,13 @@ public sealed partial class BitcoinChain
     }
 
     /// <summary>
+    /// True where a coin is unspent in the blocks, or <paramref name="withPool"/> once the waiting transactions are counted too.
+    /// <see cref="UnspentAsync"/> doesn't tell: a node's wallet also leaves out the coins of a transaction that its pool has dropped.
+    /// </summary>
+    public Task<Outcome<bool>> IsUnspentAsync(Outpoint coin, bool withPool, CancellationToken cancellationToken = default) => _nodes.AgreeAsync(
+        async node => (await node.CallAsync("gettxout", coin.Transaction.ToString(), coin.Index, withPool)).OrNull() is not null, isUnspent => isUnspent, cancellationToken);
+
+    /// <summary>
     /// A PSBT that pays from confirmed coins, with change; <c>chain.funds</c> where they don't suffice. Name as <paramref name="reserved"/> the inputs of all PSBTs that may still be sent.
     /// </summary>
     public Task<Outcome<PreparedPsbt>> PrepareAsync(

@@ -1,3 +1,4 @@
+using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Authorities;
 
@@ -47,7 +48,7 @@ internal sealed partial class AccountDesk
 
         return payment.Order == PaymentWriter.HashOf(order)
             ? await GoOnAsync(payment, isNews: false, cancellationToken)
-            : new Refusal(RefusalCode.WalletConflict, $"'{order.Id}' was ordered with another payee, amount or asset; a new payment needs a new id");
+            : Taken(payment);
     }
 
     public async Task<Outcome<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken)
@@ -60,21 +61,40 @@ internal sealed partial class AccountDesk
     {
         if (await _ledger.FindAsync(command.Id) is not { } payment) return NoPayment(_ledger.Account.Name, command.Id);
         if (command.GivesUp) return await GiveUpAsync(payment, command.Caller, cancellationToken);
+        if (command.Cancels)
+        {
+            if (!(await _signing.LookLastAsync(payment, cancellationToken)).Is(out var seen, out var unseen)) return unseen;
+            payment = seen;
+        }
+
         if (command.FreesId) return await FreeAsync(payment, command.Caller, cancellationToken);
         if (IsRepetition(payment, command)) return payment;
         if (command.Cancels && payment.State != PaymentState.Unknown) payment = await _signing.WithdrawAsync(payment, $"cancelled by {command.Caller}", cancellationToken);
         if (command.Cancels && payment.State == PaymentState.Dropped) return payment;
-        if (WhyNotReplaced(payment) is { } why) return new Refusal(RefusalCode.WalletConflict, why);
-        if (!(await _writer.ReplaceAsync(payment, command, cancellationToken)).Is(out var next, out var refusal)) return refusal;
+        return await OutbidAsync(payment, command, asksAnew: false, cancellationToken);
+    }
 
-        var replaced = payment.Versions[^1].Hash;
+    private async Task<Outcome<Payment>> OutbidAsync(Payment payment, ReplacePayment command, bool asksAnew, CancellationToken cancellationToken)
+    {
+        if (WhyNotReplaced(payment) is { } why) return new Refusal(RefusalCode.WalletConflict, why);
+        if (!(await _writer.ReplaceAsync(payment, command, asksAnew, cancellationToken)).Is(out var next, out var refusal)) return refusal;
+
+        var replaced = payment.LastSigned()!.Hash;
         var waits = next.RequestId is null ? "its replacement waits for the caller's signature" : "its replacement waits for approvals";
         payment = await _ledger.ChangeAsync(
             payment.Id, current => WhyNotReplaced(current) is null && current.Versions[^1].Hash == replaced ? current with { Versions = current.Versions.Add(next), Detail = waits } : current);
         if (!payment.Awaits(next)) return new Refusal(RefusalCode.WalletConflict, WhyNotReplaced(payment) ?? "somebody else has just replaced it");
         payment = await GoOnAsync(payment, isNews: true, cancellationToken);
-        return payment.Versions[^1].Hash == replaced ? new Refusal(RefusalCode.WalletConflict, payment.Detail ?? "it is in a block already") : payment;
+        if (payment.Versions[^1].Hash != replaced) return payment;
+
+        // The first approvals may count no more, such as after a revocation.
+        return next.ApprovedIn is null ? new Refusal(RefusalCode.WalletConflict, payment.Detail ?? "it is in a block already") : await OutbidAsync(payment, command, asksAnew: true, cancellationToken);
     }
+
+    // Orders are compared by their spelling: who repeats 1.5 as 1.50 must not be sent for a new id.
+    private static Refusal Taken(Payment payment) => new(
+        RefusalCode.WalletConflict,
+        $"'{payment.Id}' was ordered in other words, as {EtherAmount.Scale(payment.Amount, payment.Asset.Decimals)} {payment.Asset.Symbol} to {payment.To}; take a new id only for a second payment");
 
     private static bool IsRepetition(Payment payment, ReplacePayment command) => command.Cancels
         ? payment.Versions[^1].Cancels && payment.State is not (PaymentState.Final or PaymentState.Reverted)

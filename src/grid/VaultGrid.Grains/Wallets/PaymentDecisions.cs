@@ -9,6 +9,9 @@ internal static class PaymentDecisions
     public static bool Awaits(this Payment payment, PaymentVersion version) =>
         payment.Pending() is { } pending && pending.RequestId == version.RequestId && PublicBytes.Equal(pending.Transaction.Span, version.Transaction.Span);
 
+    /// <summary>True where the caller is to bring its first signature. Such a payment may reach the chain without the wallet.</summary>
+    public static bool AwaitsCaller(this Payment payment) => payment.Pending() is { RequestId: null } && payment.Versions.Length == 1;
+
     /// <summary>A transaction is signed.</summary>
     public static Payment WithSignature(this Payment payment, PaymentVersion signed) => !payment.Awaits(signed) ? payment : payment with
     {
@@ -36,7 +39,7 @@ internal static class PaymentDecisions
         {
             // An answer, not a failure: most likely this very transaction is in a block.
             SendVerdict.Spent => payment with { State = PaymentState.Sent },
-            SendVerdict.Unknown => payment.State == PaymentState.Sent ? payment : payment with { Detail = "no node answers; the same transaction is sent again" },
+            SendVerdict.Unknown => payment.State == PaymentState.Sent ? payment : payment with { Detail = $"no node answers that it has it; the same transaction is sent again ({answer.Detail})" },
             _ => payment with { State = PaymentState.AwaitsNode, Detail = $"the nodes don't take it now, and it is sent again: {answer.Detail}" },
         };
     }
@@ -49,7 +52,9 @@ internal static class PaymentDecisions
         {
             State = PaymentState.Unknown,
             Receipt = null,
-            Detail = "its nonce or coins are spent, and the nodes show none of its transactions; find out whether it was paid before you order it again",
+            Detail = payment.Pending() is { RequestId: null }
+                ? "its nonce or coins are spent; if its signer has sent it, it is paid: submit the signed transaction"
+                : "its nonce or coins are spent, and the nodes show none of its transactions; find out whether it was paid before you order it again",
         },
         Sighting.Nowhere => payment.State switch
         {

@@ -23,7 +23,7 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
         if (payment.Pending() is not { } version) return payment;
         var now = desk.Time.GetUtcNow();
         if (payment.Receipt is not null) return await WithdrawAsync(payment, "it is in a block already", cancellationToken);
-        if (now > version.Expires && payment.State != PaymentState.Unknown) return await WithdrawAsync(payment, $"nobody had signed it when it expired at {UtcTime.Format(version.Expires)}", cancellationToken);
+        if (now > version.Expires && payment.State != PaymentState.Unknown) return await ExpireAsync(payment, version, cancellationToken);
         if (version.RequestId is not { } id) return payment;
 
         using var turn = await _turns.TakeAsync(id, cancellationToken);
@@ -38,6 +38,15 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
 
         var answer = await desk.GrainOf(id).ExecuteAsync(cancellationToken);
         return await (answer.Value is { } done ? CloseAsync(payment, version, done) : NoteAsync(payment, version, answer.Refusal!.Detail));
+    }
+
+    /// <summary>To be asked before a payment is dropped: its caller may have signed and sent it, and then it is unknown.</summary>
+    public async Task<Outcome<Payment>> LookLastAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        if (!payment.AwaitsCaller()) return payment;
+        if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal)) return refusal;
+        if (await find(payment) is not { } sighting) return new Refusal(RefusalCode.ChainUnavailable, "the nodes don't say whether its signer has sent it");
+        return await ledger.ChangeAsync(payment.Id, current => current.Awaits(payment.Versions[0]) ? current.After(sighting) : current);
     }
 
     /// <summary>Gives up the transaction that waits for its signature. Its request is closed first; where that has just been carried out, the signature is kept instead.</summary>
@@ -72,6 +81,12 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
     private static SubmitRequest SubmissionOf(Payment payment, PaymentVersion version) =>
         new(version.Request, RequestOf(version).Subject is SigningSubject.Document ? version.Transaction : default, payment.Caller);
 
+    private async Task<Payment> ExpireAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
+    {
+        if (!(await LookLastAsync(payment, cancellationToken)).Is(out var seen, out _)) return payment;
+        return seen.State == PaymentState.Unknown ? seen : await WithdrawAsync(payment, $"nobody had signed it when it expired at {UtcTime.Format(version.Expires)}", cancellationToken);
+    }
+
     private async Task<Payment> ReplaceAsync(Payment payment, PaymentVersion version, RequestId approved, CancellationToken cancellationToken)
     {
         var command = new ExecuteRequest(SubmissionOf(payment, version), (await desk.Records.FindAsync(approved, cancellationToken)).Approvals);
@@ -82,14 +97,22 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
     // Null where an enclave is worth asking.
     private async Task<string?> LackAsync(PaymentVersion version, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
     {
-        var (request, address) = (RequestOf(version), ledger.Account.Address);
-        if (await desk.Policies.FindAsync(desk.Grains, request, cancellationToken) is not { } policy) return null;
-        if (policy.Rules is not { } rules) return approvals.Length < policy.Quorum ? $"has {approvals.Length} of {policy.Quorum} approvals" : null;
+        if (await desk.Policies.FindAsync(desk.Grains, RequestOf(version), cancellationToken) is not { } policy) return null;
+        var approvers = desk.Screen.Recall(approvals).Admins;
+        if (policy.Passkeys is { } passkeys && approvers.RemoveAll(admin => passkeys.Find(admin) is not null) is var own && own.Length < Math.Min(passkeys.Beside, approvers.Length))
+            return LackOf(policy, version, own) is { } lack ? $"{lack}; passkeys count once {passkeys.Beside} approved with their own keys" : null;
+        return LackOf(policy, version, approvers);
+    }
 
+    private string? LackOf(KeyPolicy policy, PaymentVersion version, ImmutableArray<PolicyAdmin> approvers)
+    {
+        if (policy.Rules is not { } rules) return approvers.Length < policy.Quorum ? $"has {approvers.Length} of {policy.Quorum} approvals" : null;
+
+        var (request, address) = (RequestOf(version), ledger.Account.Address);
         var reading = SigningReader.Read(request.Subject, request.Path, version.Transaction.Span, rules.Book).Value.SeenBy(address);
-        var claim = new RuleClaim { Approvers = desk.Screen.Recall(approvals).Admins, Now = desk.Time.GetUtcNow() };
+        var claim = new RuleClaim { Approvers = approvers, Now = desk.Time.GetUtcNow() };
         return rules.Judge(reading, address, policy.Quorum) is Judgement.Permitted permitted && permitted.Settlement.Decide(claim, _ => true) is RuleVerdict.Lacking
-            ? $"has {approvals.Length} of the approvals that the rules ask for"
+            ? $"has {approvers.Length} of the approvals that the rules ask for"
             : null;
     }
 

@@ -40,8 +40,8 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
         return new Func<Outcome<Payment>>(() => place().Then(draft => Write(order, terms, transfer, payee.Name, draft)));
     }
 
-    /// <summary>What is to replace a payment's newest signed transaction: under the approvals that it has where they cover that, else with a new request.</summary>
-    public async Task<Outcome<PaymentVersion>> ReplaceAsync(Payment payment, ReplacePayment command, CancellationToken cancellationToken)
+    /// <summary>What is to replace a payment's newest signed transaction: under the approvals that it has where they cover that, else or if it <paramref name="asksAnew"/> with a new request.</summary>
+    public async Task<Outcome<PaymentVersion>> ReplaceAsync(Payment payment, ReplacePayment command, bool asksAnew, CancellationToken cancellationToken)
     {
         var (last, now) = (payment.LastSigned()!, time.GetUtcNow());
         var cancels = command.Cancels || last.Cancels;
@@ -52,7 +52,7 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
 
         var next = new PaymentVersion { Transaction = draft.Transaction, Cancels = cancels, MaxFee = draft.MaxFee, FeeCeiling = ceiling, Expires = terms.Expiry(null, now) };
         var approved = payment.Versions.LastOrDefault(version => version is { RequestId: not null, ApprovedIn: null, Hash: not null });
-        if (approved is not null && terms.UnderApprovalsOf(approved, next, now) is { } covered) return covered;
+        if (approved is not null && !asksAnew && terms.UnderApprovalsOf(approved, next, now) is { } covered) return covered;
 
         var subject = onChain.SubjectOf(draft.Transaction);
         if (!terms.Explain(subject, draft.Transaction).Is(out var reading, out refusal)) return refusal;

@@ -90,6 +90,7 @@ internal sealed class EvmAccount(EvmChain chain, Asset coin, AccountLedger ledge
             }
 
             if (payment.Nonce >= mined) return new Sighting.Nowhere();
+            if (payment.AwaitsCaller()) return new Sighting.Spent();
             if (!(await chain.NonceAsync(_address, BlockTag.At(final), cancellationToken)).Is(out var used, out _)) return null;
             return payment.Nonce < used ? new Sighting.Spent() : new Sighting.Nowhere();
         });

@@ -66,6 +66,15 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
 
     private async Task<Sighting?> FindAsync(Payment payment, CancellationToken cancellationToken)
     {
+        if (payment.LastSigned() is null && !payment.AwaitsCaller()) return new Sighting.Nowhere();
+        var sighting = await AskAsync(payment, cancellationToken);
+
+        // Its own transaction may have spent them, between two of the questions.
+        return sighting is Sighting.Spent && payment.State != PaymentState.Unknown ? await AskAsync(payment, cancellationToken) : sighting;
+    }
+
+    private async Task<Sighting?> AskAsync(Payment payment, CancellationToken cancellationToken)
+    {
         var stages = new List<TransactionStage>();
         foreach (var version in payment.Versions.Where(version => version.Hash is not null).Reverse())
         {
@@ -75,13 +84,23 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
             stages.Add(status.Stage);
         }
 
-        if (stages.Count == 0 || stages.Contains(TransactionStage.Pending)) return new Sighting.Nowhere();
+        if (stages.Contains(TransactionStage.Pending)) return new Sighting.Nowhere();
         if (stages.Contains(TransactionStage.Conflicted)) return new Sighting.Spent();
 
-        // No node has it: it is not sent yet, or its coins were gone before it was.
+        // No node has it: it is not sent yet, the pools have dropped it, or its coins are gone.
         if (payment.State == PaymentState.AwaitsNode) return null;
-        if (!(await chain.UnspentAsync(account, cancellationToken)).Is(out var coins, out _)) return null;
-        return InputsOf(payment).Except(coins.Select(coin => coin.Outpoint)).Any() ? new Sighting.Spent() : new Sighting.Nowhere();
+
+        // Whether a caller has sent it, one coin tells as well as all.
+        foreach (var coin in payment.AwaitsCaller() ? InputsOf(payment).Take(1) : InputsOf(payment))
+        {
+            if (!(await chain.IsUnspentAsync(coin, withPool: true, cancellationToken)).Is(out var isUnspent, out _)) return null;
+
+            // Only a block ends a signed payment's chances; what the pools have may be its own versions, another on each node.
+            if (!isUnspent && payment.LastSigned() is not null && !(await chain.IsUnspentAsync(coin, withPool: false, cancellationToken)).Is(out isUnspent, out _)) return null;
+            if (!isUnspent) return new Sighting.Spent();
+        }
+
+        return new Sighting.Nowhere();
     }
 
     private HashSet<Outpoint> Reserved() => [.. ledger.UnderWay.SelectMany(InputsOf)];
