@@ -16,7 +16,7 @@ internal static class ConsoleDevice
         await using var registry = new LocalRegistry(chain, directory);
         await registry.DeployAsync((await registry.CreateOwnerAsync(grid, KeyId.Parse("dpk"), cancellationToken)).Address, cancellationToken);
         using var device = DeviceModule.Install(Path.Combine(directory, "dpk-device"), registry.Network).Value;
-        await chain.TransactAsync(device.Registry.Contract.PayFee(device.Id, EtherAmount.WeiPerEther / 100), cancellationToken);
+        await chain.TransactAsync(device.Registry.Contract.PayFee(device.Id, device.Wallet, EtherAmount.WeiPerEther / 100), cancellationToken);
 
         var names = new LocalNameServer();
         var manage = $"dpk manage dpk-device --cluster 1 --fee 0.01 --listen {registry.Network.Manager} --resolver {names.Endpoint}";

@@ -37,7 +37,7 @@ public sealed class ContractTests(Site site) : IClassFixture<Site>
             ["approveClient"] = (Contract.ApproveClient(pending.Token, pending.Id, Key.Hash), [Owner], "NotOwner"),
             ["delegateClient"] = (Contract.DelegateClient(fresh.Hash, fresh, listed.Id, 0), [Owner], "NotOwner"),
             ["fundClient"] = (Contract.FundClient(fresh.Hash, fresh, stranger, 0, 0), [Owner], "NotOwner"),
-            ["payFee"] = (Contract.PayFee(fresh, 0), everybody, ""),
+            ["payFee"] = (Contract.PayFee(fresh, stranger, 0), everybody, ""),
             ["revokeClient"] = (Contract.RevokeClient(listed.Id), [Owner, listed.Wallet], "NotHolder"),
             ["rotateClient"] = (Contract.RotateClient(listed.Id, Key), [listed.Wallet], "NotHolder"),
             ["storePKMKey"] = (Contract.StoreManagerKey(Key.Agreement), [Owner], "NotOwner"),
@@ -97,6 +97,17 @@ public sealed class ContractTests(Site site) : IClassFixture<Site>
     }
 
     [Fact]
+    public async Task No_wallet_is_given_more_than_was_paid_for_it()
+    {
+        var (id, wallet) = (DeviceId.NewUuid(), NewAddress());
+        await site.Chain.TransactAsync(Contract.PayFee(id, wallet, 100));
+        await RevertsAsync("GrantAboveFee", Owner, Contract.FundClient(id.Hash, id, wallet, 100, 101));
+        await RevertsAsync("FeeUnpaid", Owner, Contract.FundClient(id.Hash, id, NewAddress(), 100, 100));
+        await site.DoAsync(Owner, Contract.FundClient(id.Hash, id, wallet, 100, 100));
+        await RevertsAsync("FeeUnpaid", Owner, Contract.FundClient(DeviceId.NewUuid().Hash, id, wallet, 1, 1));
+    }
+
+    [Fact]
     public async Task Gas_is_the_same_among_10_and_among_100000_devices()
     {
         var crowded = new RegistryContract((await site.Chain.TransactAsync(new(null, Convert.FromHexString((string)(await Compiled.Value)["crowded"]!)))).Contract!.Value);
@@ -117,7 +128,8 @@ public sealed class ContractTests(Site site) : IClassFixture<Site>
     private async Task<(DeviceId Id, EthereumAddress Wallet, Hash256 Token)> FundedAsync(DeviceId? id = null)
     {
         var device = (Id: id ?? DeviceId.NewUuid(), Wallet: NewAddress(), Token: DeviceId.NewUuid().Hash);
-        await site.DoAsync(Owner, Contract.FundClient(device.Token, device.Id, device.Wallet, 0, EtherAmount.WeiPerEther / 10));
+        await site.Chain.TransactAsync(Contract.PayFee(device.Id, device.Wallet, EtherAmount.WeiPerEther / 10));
+        await site.DoAsync(Owner, Contract.FundClient(device.Token, device.Id, device.Wallet, EtherAmount.WeiPerEther / 10, EtherAmount.WeiPerEther / 10));
         return device;
     }
 

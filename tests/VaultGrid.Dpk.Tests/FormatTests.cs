@@ -48,8 +48,8 @@ public sealed class FormatTests
         var stored = Hex.Encode(File.ReadAllBytes(path));
         File.Delete(path);
         Assert.Equal("0x010203039058c6f2c0cb492c533b0a4d14ef77cc0f78abccced5287d84a1a2011cfb81", stored);
-        Assert.Equal("09fe8fc9-3fd3-8a2a-ae5b-2beb41935d9e", $"{id}");
-        Assert.Equal("0x6846287ae6388681643f456e9a6106ea7dddffcf5c32799278669cd41010779e", $"{new RegistrationToken(id, default, 1, 2, default).HashIn(DpkNetwork.Parse(Encoding.UTF8.GetBytes(Network)).Value)}");
+        Assert.Equal("5109fe8f-c93f-83ca-aa2e-5b2beb41935d", $"{id}");
+        Assert.Equal("0x1ba7da0c77115d04250b0073c979572fe475821f9afea351bdb7032e387bff37", $"{new RegistrationToken(id, default, 1, 2, default).HashIn(DpkNetwork.Parse(Encoding.UTF8.GetBytes(Network)).Value)}");
     }
 
     [Fact]

@@ -120,7 +120,9 @@ public sealed class ModuleTests(Site site) : IClassFixture<Site>
         Refused(RefusalCode.DpkForged, await RedeemAsync(gateway.Id, other, sensor));
 
         _ = (await gateway.Entry.RevokeAsync(gateway.Id)).Value;
-        var heir = await site.Registry.RegisterAsync(site.Registry.Install(gateway.Id));
+        var heir = site.Registry.Install(gateway.Id);
+        await site.ManageAsync(options => options with { Reinstated = [(heir.Id, heir.Wallet)] });
+        await site.Registry.RegisterAsync(heir);
         Refused(RefusalCode.DpkGateway, await RedeemAsync(heir.Id, heir, sensor));
 
         Task<Outcome<PreSharedKey>> RedeemAsync(DeviceId name, DeviceModule signer, DeviceId device) =>

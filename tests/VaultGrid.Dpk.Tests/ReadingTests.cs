@@ -52,6 +52,24 @@ public sealed class ReadingTests(Site site) : IClassFixture<Site>
     }
 
     [Fact]
+    public async Task A_node_that_falls_behind_brings_back_no_key_whose_revocation_was_seen()
+    {
+        var (time, device) = (new ManualTime(), await site.ListedAsync());
+        await using var node = await NodeProxy.StartAsync(site.Chain.Url);
+        using var registry = new KeyRegistry(site.Network with { Nodes = [node.Url], Reading = RegistryReading.Full }, time);
+        var listed = (await site.Chain.Client.CallAsync(site.Contract.Call("getClient(string)", device.Id.ToString()))).Value;
+        await site.DoAsync(site.Owner.Address, site.Contract.RevokeClient(device.Id));
+        Refused(RefusalCode.DpkRevoked, await registry.LookupAsync(device.Id));
+
+        node.Lie("eth_call", _ => Hex.Encode(listed));
+        Refused(RefusalCode.DpkRevoked, await registry.LookupAsync(device.Id));
+
+        // What lasts is a reorganisation.
+        time.Advance(TimeSpan.FromMinutes(10));
+        Assert.Equal(device.PublicKey, (await registry.LookupAsync(device.Id)).Value);
+    }
+
+    [Fact]
     public async Task An_old_header_is_refused_although_the_nodes_agree_on_it()
     {
         var device = await site.ListedAsync();

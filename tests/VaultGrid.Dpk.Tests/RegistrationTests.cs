@@ -30,17 +30,40 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
     }
 
     [Fact]
-    public async Task A_fee_is_paid_before_the_token_and_pays_for_one_registration()
+    public async Task A_fee_is_paid_before_the_token_and_pays_for_one_wallet()
     {
         await site.ManageAsync(options => options with { Fee = Fee });
         var device = Registry.Install();
-        await site.Chain.TransactAsync(site.Contract.PayFee(device.Id, Fee / 4));
+        await site.Chain.TransactAsync(site.Contract.PayFee(device.Id, device.Wallet, Fee / 4));
         var unpaid = (await Registry.ApplyAsync(device)).Value;
         Assert.Equal(("dpk.unpaid", "0.0075", null), (unpaid.Refusal?.Code, unpaid.Payment?.Amount, unpaid.Token));
         Assert.Equal(Fee, (await Registry.TokenAsync(device)).Fee);
+        Assert.Equal("0.01", (await Registry.ApplyAsync(Registry.Install(device.Id))).Value.Payment?.Amount);
+    }
 
-        _ = (await (await Registry.RegisterAsync(device)).Entry.RevokeAsync(device.Id)).Value;
-        Assert.Equal("0.01", (await Registry.ApplyAsync(device)).Value.Payment?.Amount);
+    [Fact]
+    public async Task Without_a_fee_a_device_brings_its_own_gas()
+    {
+        await site.ManageAsync(options => options with { Fee = 0 });
+        var device = Registry.Install();
+        Refused(RefusalCode.ChainFunds, await device.Entry.RegisterAsync(await Registry.TokenAsync(device)));
+        await site.Chain.FundAsync(device.Wallet, Fee);
+        await Registry.RegisterAsync(device);
+    }
+
+    [Fact]
+    public async Task A_revoked_UUID_goes_only_to_the_heir_that_the_manager_was_told_and_only_once()
+    {
+        var stolen = await site.ListedAsync();
+        var (heir, stranger) = (Registry.Install(stolen.Id), Registry.Install(stolen.Id));
+        await site.DoAsync(site.Owner.Address, site.Contract.RevokeClient(stolen.Id));
+        await site.ManageAsync(options => options with { Reinstated = [(heir.Id, heir.Wallet)] });
+        Refused(RefusalCode.DpkRevoked, await Registry.ApplyAsync(stolen));
+        Refused(RefusalCode.DpkRevoked, await Registry.ApplyAsync(stranger));
+
+        await Registry.RegisterAsync(heir);
+        await site.DoAsync(site.Owner.Address, site.Contract.RevokeClient(heir.Id));
+        Refused(RefusalCode.DpkRevoked, await Registry.ApplyAsync(heir));
     }
 
     [Fact]
@@ -62,6 +85,7 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
         Refused(RefusalCode.DpkReplayed, await device.Entry.RegisterAsync(token));
         Refused(RefusalCode.DpkReplayed, await rival.Entry.RegisterAsync(rivals));
 
+        await site.ManageAsync(options => options with { Time = _time, Reinstated = [(rival.Id, rival.Wallet)] });
         var late = await Registry.TokenAsync(rival);
         _time.Advance(RegistrationToken.Lifetime);
         Refused(RefusalCode.DpkExpired, await rival.Entry.RegisterAsync(late));
@@ -95,7 +119,12 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
     }
 
     [Fact]
-    public async Task Devices_register_at_the_same_time() => await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => site.ListedAsync()));
+    public async Task Devices_register_at_the_same_time()
+    {
+        var devices = Enumerable.Range(0, 6).Select(_ => Registry.Install()).ToList();
+        foreach (var device in devices) await site.Chain.TransactAsync(site.Contract.PayFee(device.Id, device.Wallet, Fee));
+        await Task.WhenAll(devices.Select(device => Registry.RegisterAsync(device)));
+    }
 
     [Fact]
     public async Task A_successor_takes_over_the_entries_and_voids_the_old_owners_tokens()
@@ -142,7 +171,7 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
             return offered.Count == 1 ? call.AnswerAsync(offered[0].Hash.ToString()) : call.PassAsync();
         });
 
-        Assert.Null((await sender.SendAsync(site.Contract.PayFee(DeviceId.NewUuid(), 1), InTime)).Refusal);
+        Assert.Null((await sender.SendAsync(site.Contract.PayFee(DeviceId.NewUuid(), site.Owner.Address, 1), InTime)).Refusal);
         Assert.True(offered[1].Transaction.IsSameButForFee(offered[0].Transaction) && offered[1].Transaction.GasPriceLimit > offered[0].Transaction.GasPriceLimit);
     }
 
@@ -159,6 +188,8 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
         await site.ManageAsync(options => options with { Subscribers = network, Time = _time });
         Refused(RefusalCode.DpkControl, await device.Entry.TokenBySimAsync(transaction, sim.NafKey("another.example")));
         Refused(RefusalCode.DpkControl, await device.Entry.TokenBySimAsync("unknown", sim.NafKey(Naf)));
+        await site.Chain.TransactAsync(site.Contract.PayFee(device.Id, device.Wallet, Fee));
+        Refused(RefusalCode.DpkControl, await Registry.ApplyAsync(device));
         var token = (await device.Entry.TokenBySimAsync(transaction, sim.NafKey(Naf))).Value;
         Assert.Equal(device.PublicKey, (await device.Entry.RegisterAsync(token)).Value.Key);
 
@@ -170,7 +201,7 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
     public async Task A_published_challenge_serves_its_own_wallet_until_the_next_day_ends()
     {
         using var names = new LocalNameServer();
-        await site.ManageAsync(options => options with { Time = _time, Control = new() { Resolver = names.Endpoint, Patience = Patience } });
+        await site.ManageAsync(options => options with { Time = _time, Fee = 0, Control = new() { Resolver = names.Endpoint, Patience = Patience } });
         var domain = DeviceId.Parse("pump.example").Value;
         var (device, reader) = (Registry.Install(domain), Registry.Install(domain));
         var challenge = (await Registry.ApplyAsync(device)).Value.Challenge!;

@@ -36,6 +36,7 @@ internal sealed class DpkRows(Report report, Effort effort, LocalChain chain, Lo
     private async Task MeasureAsync()
     {
         var devices = Enumerable.Range(0, Few).Select(_ => registry.Install()).ToList();
+        foreach (var device in devices) _ = await chain.TransactAsync(device.Registry.Contract.PayFee(device.Id, device.Wallet, registry.NewMachine().Fee), cancellationToken);
         var registering = await Callers.RunAsync(1, Few, index => registry.RegisterAsync(devices[index], null, cancellationToken));
         Add("DPK registration without the time of its 3 blocks, p50", Sample.Of(registering.Milliseconds[1..]), "published: storing a key, 11 to 30 s with its blocks", 11_000);
 

@@ -26,9 +26,9 @@ contract KeyRegistry {
     bytes32[2] private pkmKey;
     mapping(bytes32 name => Client) internal clients;
     mapping(bytes32 token => Token) private tokens;
-    mapping(bytes32 name => uint256) private credits;
+    mapping(bytes32 name => mapping(address wallet => uint256)) private credits;
 
-    event FeePaid(bytes32 indexed name, address indexed payer, uint256 amount);
+    event FeePaid(bytes32 indexed name, address indexed wallet, address indexed payer, uint256 amount);
     event ClientFunded(bytes32 indexed name, bytes32 indexed token, address wallet, uint256 fee, uint256 grant);
     event ClientAdded(bytes32 indexed name, bytes32 indexed token, bytes32 keyHash);
     event ClientApproved(bytes32 indexed name, string id, bytes32 keyHash);
@@ -49,6 +49,7 @@ contract KeyRegistry {
     error KeyReplaced();
     error KeyMalformed();
     error FeeUnpaid();
+    error GrantAboveFee();
     error TransferFailed();
 
     modifier onlyOwner() {
@@ -61,16 +62,18 @@ contract KeyRegistry {
         emit OwnershipTransferred(address(0), firstOwner);
     }
 
-    /// Anybody may pay for an identity. The money goes on to the owner; the record stays here.
-    function payFee(string calldata id) external payable {
+    /// Anybody may pay for one wallet's registration of an identity. The money goes on to the owner; the record stays here.
+    function payFee(string calldata id, address wallet) external payable {
         bytes32 name = nameOf(id);
-        credits[name] += msg.value;
-        emit FeePaid(name, msg.sender, msg.value);
+        credits[name][wallet] += msg.value;
+        emit FeePaid(name, wallet, msg.sender, msg.value);
         passValueTo(owner);
     }
 
     /// Ties a token to a wallet and funds that wallet in one step: no token pays twice, and none is public before it is tied.
+    /// The grant comes out of the fee, so whoever can have this called gains no ether by it.
     function fundClient(bytes32 token, string calldata id, address wallet, uint256 fee) external payable onlyOwner {
+        if (msg.value > fee) revert GrantAboveFee();
         bytes32 name = nameOf(id);
         redeem(token, name, wallet, fee, Stage.Funded);
         emit ClientFunded(name, token, wallet, fee, msg.value);
@@ -161,17 +164,17 @@ contract KeyRegistry {
         return abi.encode(pkmKey);
     }
 
-    /// What was paid for an identity and not yet used by a registration.
-    function getCredit(string calldata id) external view returns (uint256) {
-        return credits[nameOf(id)];
+    /// What was paid for an identity and a wallet, and not yet used by a registration.
+    function getCredit(string calldata id, address wallet) external view returns (uint256) {
+        return credits[nameOf(id)][wallet];
     }
 
     function redeem(bytes32 token, bytes32 name, address wallet, uint256 fee, Stage stage) private {
         Token storage held = tokens[token];
         if (held.stage != Stage.Unused) revert TokenOccupied();
         if (stands(clients[name])) revert IdentityTaken();
-        if (credits[name] < fee) revert FeeUnpaid();
-        credits[name] -= fee;
+        if (credits[name][wallet] < fee) revert FeeUnpaid();
+        credits[name][wallet] -= fee;
         (held.wallet, held.stage, held.name) = (wallet, stage, name);
     }
 

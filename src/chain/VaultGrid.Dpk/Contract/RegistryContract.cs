@@ -9,7 +9,7 @@ public readonly record struct RegistryContract(EthereumAddress Address)
     private static readonly AbiFunction[] Errors =
     [
         new("NotOwner()"), new("NotSuccessor()"), new("NotHolder()"), new("NotPending()"), new("NotListed()"), new("TokenOccupied()"),
-        new("IdentityTaken()"), new("KeyReplaced()"), new("KeyMalformed()"), new("FeeUnpaid()"), new("TransferFailed()"),
+        new("IdentityTaken()"), new("KeyReplaced()"), new("KeyMalformed()"), new("FeeUnpaid()"), new("GrantAboveFee()"), new("TransferFailed()"),
     ];
 
     /// <summary>Makes a registry.</summary>
@@ -19,8 +19,8 @@ public readonly record struct RegistryContract(EthereumAddress Address)
         return new EvmCall(null, (byte[])[.. Convert.FromHexString(code.ReadToEnd().Trim()), .. Abi.Encode(owner)]);
     }
 
-    /// <summary>By anybody.</summary>
-    public EvmCall PayFee(DeviceId id, UInt256 wei) => Call("payFee(string)", id.ToString()) with { Value = wei };
+    /// <summary>By anybody. Only the wallet that is named can register with it.</summary>
+    public EvmCall PayFee(DeviceId id, EthereumAddress wallet, UInt256 wei) => Call("payFee(string,address)", id.ToString(), wallet) with { Value = wei };
 
     /// <summary>By the device's wallet or the owner.</summary>
     public EvmCall RevokeClient(DeviceId id) => Call("revokeClient(string)", id.ToString());

@@ -96,7 +96,7 @@ public sealed class DeviceModule : IDisposable
     {
         var peer = await RespondAsync(stream, limit);
         answered?.Invoke(peer);
-    });
+    }, failure => answered?.Invoke(failure));
 
     /// <summary>The initiator's side of the handshake, over a connection of one's own, which stays open.</summary>
     /// <exception cref="IOException">The connection failed.</exception>

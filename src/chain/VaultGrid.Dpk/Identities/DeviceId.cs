@@ -25,6 +25,8 @@ public sealed record DeviceId
     /// <summary>The most characters: those of a domain name.</summary>
     public const int Limit = 253;
 
+    private const string HolderMark = "ce", SubscriberMark = "51";
+
     private readonly string _text;
 
     private DeviceId(DeviceIdKind kind, string text) => (Kind, _text) = (kind, text);
@@ -35,15 +37,18 @@ public sealed record DeviceId
     /// <summary>Keccak-256 of the text: the contract's key for it.</summary>
     public Hash256 Hash => new(Keccak256.Hash(Encoding.ASCII.GetBytes(_text)));
 
+    /// <summary>True for the UUIDs that are kept for SIM cards: version 8, beginning with the mark.</summary>
+    internal bool IsOfSubscriber => Kind == DeviceIdKind.Uuid && Guid.Parse(_text).Version == 8 && _text.StartsWith(SubscriberMark, StringComparison.Ordinal);
+
     /// <summary>Draws a UUID.</summary>
     public static DeviceId NewUuid() => Uuid(RandomNumberGenerator.GetBytes(16), version: 4);
 
     /// <summary>The UUID of a certificate's holder: the same for every certificate that gives this identity under this root.</summary>
     public static DeviceId OfHolder(CertificateIdentity holder, RoleCertificate root) =>
-        Derived(Tagged.Hash("dpk-holder", [.. root.Key.SpkiHash.Span, .. Encoding.UTF8.GetBytes(holder.Uri)]));
+        Derived(HolderMark, Tagged.Hash("dpk-holder", [.. root.Key.SpkiHash.Span, .. Encoding.UTF8.GetBytes(holder.Uri)]));
 
     /// <summary>The UUID of a SIM card, by its private identity (IMPI).</summary>
-    public static DeviceId OfSubscriber(string impi) => Derived(Tagged.Hash("dpk-subscriber", Encoding.UTF8.GetBytes(impi)));
+    public static DeviceId OfSubscriber(string impi) => Derived(SubscriberMark, Tagged.Hash("dpk-subscriber", Encoding.UTF8.GetBytes(impi)));
 
     /// <summary>Reads a UUID, a domain name or an IP address, in upper or lower case.</summary>
     public static Outcome<DeviceId> Parse(string? text)
@@ -81,7 +86,7 @@ public sealed record DeviceId
     private static bool IsLabel(string label) =>
         label.Length is > 0 and < 64 && label[0] != '-' && label[^1] != '-' && label.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-');
 
-    private static DeviceId Derived(Hash256 hash) => Uuid(hash.ToArray()[..16], version: 8);
+    private static DeviceId Derived(string mark, Hash256 hash) => Uuid([.. Convert.FromHexString(mark), .. hash.ToArray()[..15]], version: 8);
 
     // With the version and variant bits of RFC 9562.
     private static DeviceId Uuid(byte[] bytes, int version)

@@ -38,12 +38,12 @@ public sealed class KeyManager : IDeviceRegistrar, IDisposable
     }
 
     /// <inheritdoc/>
-    /// <remarks>It authenticates nobody: whoever can call it can have free UUIDs listed and funded.</remarks>
+    /// <remarks>It authenticates nobody: whoever can call it and pays the fee can have a UUID listed that never was.</remarks>
     public Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(DeviceRegistration registration, CancellationToken cancellationToken = default) =>
         _issuer.RegisterAsync(registration, cancellationToken);
 
     /// <summary>Answers devices on a port.</summary>
-    public DpkListener Listen(IPEndPoint endpoint) => new(endpoint, ManagerChannel.Patience, AnswerAsync);
+    public DpkListener Listen(IPEndPoint endpoint) => new(endpoint, ManagerChannel.Patience, AnswerAsync, failure => _options.Log?.Invoke($"failed: {failure}"));
 
     /// <inheritdoc/>
     public void Dispose()
@@ -113,9 +113,10 @@ public sealed class KeyManager : IDeviceRegistrar, IDisposable
                 : new Refusal(RefusalCode.DpkGateway, $"the token is for {token.Id}, and {gateway.Id} must be listed itself before it can be its gateway");
         }
 
+        var grant = token.Fee < _options.Grant ? token.Fee : _options.Grant;
         return held.Stage switch
         {
-            TokenStage.Unused => await SendAsync(contract.FundClient(hash, token.Id, token.Wallet, token.Fee, _options.Grant), TokenStage.Funded, $"funded {token.Wallet} for {token.Id}"),
+            TokenStage.Unused => await SendAsync(contract.FundClient(hash, token.Id, token.Wallet, token.Fee, grant), TokenStage.Funded, $"funded {token.Wallet} for {token.Id}"),
             TokenStage.Pending when held.KeyHash != enrolment.Key.Hash => new Refusal(RefusalCode.DpkReplaced, $"the key that is pending for {token.Id} is not the one that the device showed"),
             TokenStage.Pending => await SendAsync(contract.ApproveClient(hash, token.Id, enrolment.Key.Hash), TokenStage.Spent, $"approved {token.Id}"),
             _ => held.Stage,

@@ -20,8 +20,8 @@ internal sealed class FullReader(EvmChain chain, DpkNetwork network) : IRegistry
 
     public Task<Outcome<EthereumAddress>> OwnerAsync(CancellationToken cancellationToken) => CallAsync("owner()", [], "address", values => values[0].Address, cancellationToken);
 
-    public Task<Outcome<UInt256>> CreditAsync(DeviceId id, CancellationToken cancellationToken) =>
-        CallAsync("getCredit(string)", [id.ToString()], "uint256", values => values[0].Number, cancellationToken);
+    public Task<Outcome<UInt256>> CreditAsync(DeviceId id, EthereumAddress wallet, CancellationToken cancellationToken) =>
+        CallAsync("getCredit(string,address)", [id.ToString(), wallet], "uint256", values => values[0].Number, cancellationToken);
 
     public Task<Outcome<(TokenStage Stage, Hash256 KeyHash)>> TokenAsync(Hash256 token, CancellationToken cancellationToken) =>
         CallAsync("getToken(bytes32)", [token], "uint8,uint256", values => ((TokenStage)Small(values[0]), Abi.Word(values[1].Number)), cancellationToken);

@@ -8,6 +8,9 @@ public sealed class KeyRegistry : IDisposable
 {
     private const int CacheLimit = 10_000;
 
+    // After this long without the newer version, a reorganisation has undone it.
+    private static readonly TimeSpan LongestLag = TimeSpan.FromMinutes(10);
+
     private readonly ConcurrentDictionary<DeviceId, (RegistryEntry Entry, long Asked)> _cache = new();
     private readonly IRegistryReader _reader;
     private readonly TimeProvider _time;
@@ -38,19 +41,18 @@ public sealed class KeyRegistry : IDisposable
 
     /// <summary>An entry that is at most <see cref="DpkNetwork.CacheSeconds"/> old.</summary>
     public async Task<Outcome<RegistryEntry>> EntryAsync(DeviceId id, CancellationToken cancellationToken = default) =>
-        _cache.TryGetValue(id, out var kept) && _time.GetElapsedTime(kept.Asked).TotalSeconds < Network.CacheSeconds ? kept.Entry : await RefreshAsync(id, cancellationToken);
+        _cache.TryGetValue(id, out var kept) && kept.Entry.IsTaken && _time.GetElapsedTime(kept.Asked).TotalSeconds < Network.CacheSeconds ? kept.Entry : await RefreshAsync(id, cancellationToken);
 
-    /// <summary>An entry as the chain has it now.</summary>
+    /// <summary>An entry as the chain has it now. A lagging node or a late answer doesn't bring back a key that was seen to end.</summary>
     public async Task<Outcome<RegistryEntry>> RefreshAsync(DeviceId id, CancellationToken cancellationToken = default)
     {
         var asked = _time.GetTimestamp();
         if (!(await _reader.EntryAsync(id, cancellationToken)).Is(out var entry, out var refusal)) return refusal;
-        if (_cache.Count >= CacheLimit) _cache.Clear();
 
         // Absence is not kept: a new device is found at once, and made-up names displace nothing.
-        if (entry.IsTaken) _cache[id] = (entry, asked);
-        else _cache.TryRemove(id, out _);
-        return entry;
+        if (entry.Standing == Standing.Unknown) return entry;
+        if (_cache.Count >= CacheLimit && !_cache.ContainsKey(id)) _cache.Clear();
+        return _cache.AddOrUpdate(id, (entry, asked), (_, kept) => kept.Entry.Version > entry.Version && _time.GetElapsedTime(kept.Asked) < LongestLag ? kept : (entry, asked)).Entry;
     }
 
     /// <summary>The contract's owner, on the nodes' word.</summary>

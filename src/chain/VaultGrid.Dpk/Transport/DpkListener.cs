@@ -6,17 +6,22 @@ namespace VaultGrid.Dpk;
 /// <summary>A TCP port on which a module or a manager answers until this is disposed.</summary>
 public sealed class DpkListener : IAsyncDisposable
 {
-    private const int ConnectionLimit = 256;
+    internal const int ConnectionLimit = 256, HostLimit = 64;
 
+    private static readonly TimeSpan AcceptPause = TimeSpan.FromMilliseconds(100);
+
+    private readonly Lock _gate = new();
+    private readonly List<IPAddress> _callers = [];
     private readonly Socket _socket = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
     private readonly CancellationTokenSource _stop = new();
     private readonly Func<Stream, CancellationToken, Task> _answer;
+    private readonly Action<Refusal>? _failed;
     private readonly TimeSpan _patience;
     private readonly Task[] _lanes;
 
-    internal DpkListener(IPEndPoint endpoint, TimeSpan patience, Func<Stream, CancellationToken, Task> answer)
+    internal DpkListener(IPEndPoint endpoint, TimeSpan patience, Func<Stream, CancellationToken, Task> answer, Action<Refusal>? failed = null)
     {
-        (_patience, _answer) = (patience, answer);
+        (_patience, _answer, _failed) = (patience, answer, failed);
         try
         {
             _socket.Bind(endpoint);
@@ -49,15 +54,41 @@ public sealed class DpkListener : IAsyncDisposable
         {
             try
             {
-                await using var stream = new NetworkStream(await _socket.AcceptAsync(_stop.Token), ownsSocket: true);
-                using var limit = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
-                limit.CancelAfter(_patience);
-                await _answer(stream, limit.Token);
+                using var connection = await _socket.AcceptAsync(_stop.Token);
+                await AnswerAsync(connection);
             }
             catch (Exception fault) when (Endpoints.IsOfConnection(fault))
             {
-                // A peer that leaves or stalls ends only its own connection.
+                // Without file descriptors accepting fails at once, again and again.
+                await Task.Delay(AcceptPause, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
+        }
+    }
+
+    private async Task AnswerAsync(Socket connection)
+    {
+        var caller = ((IPEndPoint)connection.RemoteEndPoint!).Address;
+        lock (_gate)
+        {
+            if (_callers.Count(caller.Equals) >= HostLimit) return;
+            _callers.Add(caller);
+        }
+
+        try
+        {
+            await using var stream = new NetworkStream(connection);
+            using var limit = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
+            limit.CancelAfter(_patience);
+            await _answer(stream, limit.Token);
+        }
+        catch (Exception fault)
+        {
+            // Whatever goes wrong ends only its own connection. A peer that leaves or stalls is not worth a word.
+            if (!Endpoints.IsOfConnection(fault)) _failed?.Invoke(new Refusal(RefusalCode.DpkUnreachable, $"{caller} got no answer: {fault.GetType().Name}: {fault.Message}"));
+        }
+        finally
+        {
+            lock (_gate) _callers.Remove(caller);
         }
     }
 }
