@@ -139,6 +139,7 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
         await own.DoAsync(successor.Address, own.Contract.AcceptOwnership());
 
         Refused(RefusalCode.DpkUnreachable, await waiting.Entry.RegisterAsync(old));
+        Refused(RefusalCode.StateConflict, await own.Registry.ApplyAsync(waiting));
         Refused(RefusalCode.StateConflict, await KeyManager.StartAsync(own.Network, own.Owner, own.Registry.NewMachine()));
         await own.Registry.ManageAsync(successor, own.Registry.NewMachine());
         Refused(RefusalCode.DpkForged, await waiting.Entry.RegisterAsync(old));

@@ -73,8 +73,7 @@ public sealed class KeyManager : IDeviceRegistrar, IDisposable
 
     private async Task<Outcome<Done>> AnnounceAsync(CancellationToken cancellationToken)
     {
-        if (!(await _registry.OwnerAsync(cancellationToken)).Is(out var owner, out var refusal)) return refusal;
-        if (owner != _owner) return new Refusal(RefusalCode.StateConflict, $"the registry's owner is {owner}, and this account is {_owner}");
+        if (await _issuer.CheckOwnerAsync(cancellationToken) is { } refusal) return refusal;
         if ((await _registry.ManagerKeyAsync(cancellationToken)).Is(out var stored, out _) && stored.Equals(_key.PublicKey)) return default(Done);
         _options.Log?.Invoke("storing this manager's key in the registry");
         return await _sender.SendAsync(_registry.Contract.StoreManagerKey(_key.PublicKey), cancellationToken);

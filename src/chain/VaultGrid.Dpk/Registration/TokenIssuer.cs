@@ -35,10 +35,17 @@ internal sealed class TokenIssuer(KeyRegistry registry, ISigningAccount owner, K
         });
     }
 
+    /// <summary>Null while the account owns the registry. After a hand-over its tokens are worth nothing.</summary>
+    public async Task<Refusal?> CheckOwnerAsync(CancellationToken cancellationToken) =>
+        !(await registry.OwnerAsync(cancellationToken)).Is(out var found, out var refusal) ? refusal
+        : found == owner.Address ? null
+        : new Refusal(RefusalCode.StateConflict, $"the registry's owner is {found}, and the key manager's account is {owner.Address}");
+
     public void Dispose() => challengeKey.Dispose();
 
     private async Task<Outcome<DeviceRegistrationStatus>> IssueAsync(DeviceId id, EthereumAddress wallet, CancellationToken cancellationToken)
     {
+        if (await CheckOwnerAsync(cancellationToken) is { } handedOver) return handedOver;
         if (!(await registry.RefreshAsync(id, cancellationToken)).Is(out var entry, out var refusal)) return refusal;
         var status = new DeviceRegistrationStatus(id.ToString(), wallet.ToString(), DeviceRegistrationStatus.Listed);
         if (entry.IsTaken) return entry.Wallet == wallet ? status : Taken(entry);

@@ -45,7 +45,10 @@ internal sealed class DpkManageCommand : LeafCommand
         };
         var socket = await JsonServer.FreeSocketAsync(run.Get(_socket));
         var owner = await _owner.OpenAsync(run);
-        using var manager = await KeyManager.StartAsync(network, owner, options, run.Cancellation).OrEnd();
+        var started = await KeyManager.StartAsync(network, owner, options, run.Cancellation);
+        using var manager = started.Refusal is { Code: RefusalCode.StateConflict } foreign
+            ? throw new CommandEndedException(ExitCode.Refused, foreign.Code.Name(), foreign.Detail, "name the owner with --key and --path; a successor signs 'vaultgrid dpk owner accept' first")
+            : started.OrEnd();
         await using var devices = manager.Listen(endpoint);
         var ready = new JsonObject { ["contract"] = network.Contract.ToString(), ["owner"] = owner.Address.ToString(), ["listening"] = endpoint.ToString(), ["socket"] = socket };
         return await JsonServer.RunAsync(run, socket, _ => { }, request => AnswerAsync(manager, request), DpkText.Fields(ready));
