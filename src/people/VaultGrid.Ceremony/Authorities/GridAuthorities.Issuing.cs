@@ -77,7 +77,7 @@ public sealed partial class GridAuthorities
             return new Refusal(RefusalCode.CertificateUntrusted, $"no CA here issued {certificate}");
 
         Recall(certificate);
-        var ofKey = folder.Ledger.Issued.Where(entry => entry.KeyFingerprint == certificate.Key.Fingerprint).Select(entry => entry.Serial).ToHashSet();
+        var ofKey = folder.Ledger.SerialsOf(certificate.Key.Fingerprint);
         if (folder.Ledger.Revoked.FirstOrDefault(entry => entry.Serial == certificate.Serial || (ofKey.Contains(entry.Serial) && entry.Reason != RevocationReason.Superseded)) is { } revoked)
             return new Refusal(RefusalCode.CertificateRevoked, $"certificate {revoked.Serial} of {certificate.Identity}, with this key, is revoked since {revoked.Since:u}");
         return IssueLeaf(certificate.Identity, certificate.Key, ServerNames.Of(certificate), passphrase, certificate.Claims.All.Any() ? certificate.Claims : null);

@@ -5,8 +5,16 @@ namespace VaultGrid.Ceremony.Authorities;
 /// <content>A directory that came from a backup learns what its CAs have signed since.</content>
 public sealed partial class GridAuthorities
 {
+    /// <summary>The CAs that are in force but not in this directory, as one that was added after its backup. Nobody can write their next list.</summary>
+    public IReadOnlyList<CertificateIdentity> MissingAuthorities =>
+    [
+        .. from issued in Issued
+           where issued.Identity.Role.IsAuthority() && issued.RevokedSince is null && Folder(issued.Identity) is null
+           select issued.Identity,
+    ];
+
     /// <summary>
-    /// Takes list numbers and revocations from a bundle into the ledgers. Without them the next lists would reuse numbers or forget revocations, and no enclave would take those.
+    /// Takes CA certificates, list numbers and revocations from a bundle into the ledgers. Without them the next lists would reuse numbers or forget revocations, and no enclave would take those.
     /// Only lists that a CA here signed count, and nothing is ever taken back. <c>certificate.untrusted</c>: the bundle has no such list.
     /// </summary>
     /// <returns>The CAs that learned something.</returns>
@@ -21,6 +29,12 @@ public sealed partial class GridAuthorities
         }
 
         if (own.Count == 0) return new Refusal(RefusalCode.CertificateUntrusted, "the bundle has no revocation list of these CAs");
+        foreach (var der in published.Certificates)
+        {
+            if (!RoleCertificate.Parse(der.Span).Is(out var authority, out var refusal)) return refusal;
+            if (authority.Role != CertificateRole.Root) Recall(authority);
+        }
+
         var behind = new List<CertificateIdentity>();
         foreach (var (folder, list) in own)
         {

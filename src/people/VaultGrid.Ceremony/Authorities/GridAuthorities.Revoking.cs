@@ -10,20 +10,20 @@ public sealed partial class GridAuthorities
     /// <summary>Revokes one certificate, given by its issuer and serial number, and writes the CA's next list. Repeating it changes no entry.</summary>
     /// <param name="authority">The CA that issued it.</param>
     /// <param name="serial">The serial number; <c>resource.unknown</c> where the CA never gave it out.</param>
-    /// <param name="reason">Why, for people.</param>
+    /// <param name="reason">Why. A compromised key loses all its certificates: a renewal leaves it two that are valid.</param>
     /// <param name="passphrase">Of the CA's key file.</param>
     public Outcome<RevocationList> Revoke(CertificateIdentity authority, CertificateSerial serial, RevocationReason reason, SecretBytes passphrase)
     {
         ArgumentNullException.ThrowIfNull(authority);
         ArgumentNullException.ThrowIfNull(passphrase);
         if (Folder(authority) is not { } folder) return UnknownAuthority(authority);
-        if (folder.Ledger.Issued.All(entry => entry.Serial != serial))
+        if (folder.Ledger.Issued.FirstOrDefault(entry => entry.Serial == serial) is not { } issued)
             return new Refusal(RefusalCode.ResourceUnknown, $"{authority} never issued a certificate with the serial number {serial}");
 
-        return RevokeAll(folder, [serial], reason, passphrase);
+        return RevokeAll(folder, reason == RevocationReason.KeyCompromise ? folder.Ledger.SerialsOf(issued.KeyFingerprint) : [serial], reason, passphrase);
     }
 
-    /// <summary>Revokes one certificate.</summary>
+    /// <summary>Revokes one certificate, or all of its key where that is compromised.</summary>
     public Outcome<RevocationList> Revoke(RoleCertificate certificate, RevocationReason reason, SecretBytes passphrase)
     {
         ArgumentNullException.ThrowIfNull(certificate);

@@ -28,15 +28,20 @@ internal sealed record Ledger(ImmutableArray<LedgerEntry> Entries)
 
     public bool IsRevoked(CertificateSerial serial) => Revoked.Any(entry => entry.Serial == serial);
 
-    /// <summary>With the number and the revocations of a list of this CA; this same ledger where it knows them all. Of two dates for one revocation the earlier stays.</summary>
+    public HashSet<CertificateSerial> SerialsOf(string keyFingerprint) => [.. Issued.Where(entry => entry.KeyFingerprint == keyFingerprint).Select(entry => entry.Serial)];
+
+    /// <summary>
+    /// With the number and the revocations of a list of this CA; this same ledger where it knows them all. Of two dates for one revocation the list's stays: whoever holds that list
+    /// refuses any other.
+    /// </summary>
     public Ledger CaughtUpWith(RevocationList list)
     {
         var known = Revoked.ToDictionary(entry => entry.Serial);
         var entries = Entries.ToBuilder();
-        foreach (var (serial, since) in list.Revoked)
+        foreach (var listed in ListedRevocations.Of(list))
         {
-            if (!known.TryGetValue(serial, out var entry)) entries.Add(new LedgerEntry.Revoked(serial, since, RevocationReason.Unspecified));
-            else if (since < entry.Since) entries.Replace(entry, entry with { Since = since });
+            if (!known.TryGetValue(listed.Serial, out var entry)) entries.Add(listed);
+            else if (listed.Since != entry.Since) entries.Replace(entry, entry with { Since = listed.Since });
         }
 
         if (list.Number > LastNumber) entries.Add(new LedgerEntry.Listed(list.Number, LastUpdate > list.ThisUpdate ? LastUpdate.Value : list.ThisUpdate));

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Ca;
 
@@ -21,8 +22,17 @@ internal sealed class CaCatchUpCommand : LeafCommand
         var bundle = CertificateFile.ReadBundle(run.Get(_bundle));
         using var authorities = CaDirectory.Open(run, _directory);
         var behind = authorities.CatchUp(bundle).OrEnd(run.Get(_bundle));
-        var report = new Report(new JsonObject { ["caughtUp"] = new JsonArray([.. behind.Select(ca => (JsonNode)ca.Uri)]) });
+        var missing = authorities.MissingAuthorities;
+        foreach (var ca in missing)
+            run.Screen.Progress($"warning: the key of {ca} is not in this backup, so its nodes stop when its list expires: restore a newer backup, or move their funds before then (docs/backup.md)");
+
+        var report = new Report(new JsonObject { ["caughtUp"] = Uris(behind), ["missing"] = Uris(missing) });
         foreach (var ca in behind) report.Line($"caught up {ca}");
-        return Task.FromResult(report.Line(behind.Count == 0 ? "the directory knows all that the bundle says" : "next: 'vaultgrid ca refresh-lists'"));
+        if (behind.Count == 0) report.Line("the directory knows all revocations of the bundle");
+        return Task.FromResult(report
+            .Line("certificates issued or renewed after the backup are unknown here: 'vaultgrid ca revoke' finds them only with --certificate")
+            .Line("next: 'vaultgrid ca refresh-lists'"));
     }
+
+    private static JsonArray Uris(IEnumerable<CertificateIdentity> authorities) => [.. authorities.Select(ca => (JsonNode)ca.Uri)];
 }

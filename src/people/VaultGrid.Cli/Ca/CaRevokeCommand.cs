@@ -39,7 +39,14 @@ internal sealed class CaRevokeCommand : LeafCommand
         using var authorities = CaDirectory.Open(run, _directory);
         using var passphrase = CaDirectory.Passphrase(run);
         var list = (certificate is not null ? authorities.Revoke(certificate, reason, passphrase) : authorities.Revoke(identity!, reason, passphrase)).OrEnd();
+        if (certificate is not null && reason != RevocationReason.Superseded) WarnOfRenewals(run, authorities, certificate);
         return Task.FromResult(Lists.Report([list], authorities)
             .Line("it takes effect when the list is published: 'vaultgrid ca bundle DIR --out FILE' here, then 'vaultgrid ca bundle FILE --publish'"));
+    }
+
+    private static void WarnOfRenewals(Invocation run, GridAuthorities authorities, RoleCertificate revoked)
+    {
+        foreach (var other in authorities.Issued.Where(issued => issued.KeyFingerprint == revoked.Key.Fingerprint && issued.RevokedSince is null && issued.NotAfter > run.Now))
+            run.Screen.Progress($"warning: certificate {other.Serial} has the same key and stays valid: --identity or --reason key-compromise revokes it too");
     }
 }
