@@ -41,7 +41,9 @@ internal sealed partial record Page(string Name, string Text)
             else throw new FormatException($"{block.Place}: output follows a block that runs");
         }
 
-        return blocks;
+        return blocks.Find(block => block.Runs && block.Has("background") && block.Output is "") is { } unseen
+            ? throw new FormatException($"{unseen.Place}: show what the service prints when it is ready")
+            : blocks;
     }
 
     private Block Read(Match block) => new(

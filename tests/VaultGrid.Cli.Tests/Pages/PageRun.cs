@@ -73,6 +73,8 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
     {
         var pages = WithFreePorts();
         var blocks = pages.SelectMany(page => page.Blocks()).Where(block => block.Runs || block.Has("file")).ToList();
+        if (blocks.Count == 0) return null;
+
         await using var grid = pages[0].Needs("grid") is { } needs ? await BringUpAsync(needs) : null;
         if (grid is not null) blocks.InsertRange(0, Page.Named("development.md").Blocks().Where(block => block.Has("prelude")));
 

@@ -18,6 +18,7 @@ public sealed class PageRunTests
 
     [Theory]
     [InlineData("```bash\nfalse\n```")]
+    [InlineData("```sh background\nfalse\n```")]
     [InlineData("```sh skip\nfalse\n```")]
     [InlineData("```sh\ntrue\n```\n```text ouptut\ndone\n```")]
     [InlineData("```sh skip=\"needs root\"\ntrue\n```\n```text output\ndone\n```")]

@@ -13,6 +13,10 @@ public sealed class PageTests(ITestOutputHelper output)
            select page.Name,
     ];
 
+    [Fact]
+    public void No_page_is_left_out_by_continuing_one_that_does_not_run() =>
+        Assert.Empty(Page.All.Except(Page.All.Where(page => page.Needs("continues") is null).SelectMany(page => page.WithSequels())).Select(page => page.Name));
+
     [Theory, MemberData(nameof(Pages))]
     public async Task Page_works_as_written(string name)
     {
