@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using VaultGrid.Testing;
 
 namespace VaultGrid.System.Tests;
@@ -43,6 +44,7 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
         var prefix = Path.Combine(_folder, "prefix");
         await clone.MakeAsync("install", $"PREFIX={prefix}");
         Assert.All(["share/man/man1/vaultgrid-ca.1", "share/bash-completion/completions/vaultgrid", "lib/vaultgrid/vaultgrid-silo"], file => Assert.True(File.Exists(Path.Combine(prefix, file)), file));
+        Assert.Contains("--sealing-key-file FILE", await RunAsync(prefix, "groff -man -Tutf8 -P-cbou prefix/share/man/man8/vaultgrid-enclave.8"), StringComparison.Ordinal);
         Assert.Contains("0x02f8", await RunAsync(Path.Combine(prefix, "bin"), FirstSignature), StringComparison.Ordinal);
     }
 
@@ -53,7 +55,9 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
         var tools = Path.Combine(_folder, "tools");
         var installed = await Command.RunAsync("dotnet", ["tool", "install", "vaultgrid", "--tool-path", tools, "--source", clone.Feed], _folder);
         Assert.True(installed.ExitCode == 0, installed.Output + installed.Error);
-        Assert.NotEmpty(Directory.GetFiles(tools, "vaultgrid-enclave.8", SearchOption.AllDirectories));
+        Assert.NotEmpty(Directory.GetFiles(tools, "vaultgrid-ca.1", SearchOption.AllDirectories));
+        await using (var silo = await ZipFile.OpenReadAsync(Directory.GetFiles(clone.Feed, "vaultgrid-silo.*.nupkg").Single()))
+            Assert.Contains(silo.Entries, entry => entry.Name == "vaultgrid-silo.8");
 
         // The program that the SDK's page shows.
         var page = await File.ReadAllTextAsync(Repository.PathOf("src", "sdk", "VaultGrid.Client", "README.md"));

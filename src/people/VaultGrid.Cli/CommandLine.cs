@@ -32,7 +32,9 @@ internal static class CommandLine
         if (arguments.Length == 0)
         {
             await Console.Out.WriteAsync(Overview.Of(Root()));
-            return (int)ExitCode.Done;
+
+            // A script whose command came out empty must not look as if it had succeeded.
+            return (int)ExitCode.Usage;
         }
 
         // No response files: an argument that starts with @ means itself.

@@ -2,10 +2,10 @@ using System.CommandLine;
 
 namespace VaultGrid.Cli.Help;
 
-/// <summary>Man pages in roff: one for the program, one for each of its top commands, and one for each server.</summary>
+/// <summary>Man pages in roff: one for the program, and one for each of its top commands.</summary>
 internal static class ManPages
 {
-    public static IEnumerable<(string File, string Text)> Of(Command root) => root.Subcommands.Select(OfCommand).Prepend(Page("vaultgrid", 1, root.Description,
+    public static IEnumerable<(string File, string Text)> Of(Command root) => root.Subcommands.Select(OfCommand).Prepend(Page("vaultgrid", root.Description,
     [
         ".SH SYNOPSIS", "vaultgrid COMMAND [options]",
         ".SH COMMANDS",
@@ -15,9 +15,7 @@ internal static class ManPages
         ".SH SEE ALSO", Escaped("vaultgrid-enclave(8), vaultgrid-silo(8), vaultgrid-relay(8), vaultgrid-node(8)"),
     ]));
 
-    public static (string File, string Text) OfServer(string program, string summary, string help) => Page(program, 8, summary, [".SH DESCRIPTION", .. Verbatim(help), ".SH SEE ALSO", "vaultgrid(1)"]);
-
-    private static (string File, string Text) OfCommand(Command command) => Page($"vaultgrid-{command.Name}", 1, command.Description,
+    private static (string File, string Text) OfCommand(Command command) => Page($"vaultgrid-{command.Name}", command.Description,
     [
         ".SH COMMANDS", .. command.Walk().OfType<LeafCommand>().SelectMany(Section),
         ".SH SEE ALSO", "vaultgrid(1) has the options of all commands and the exit status.",
@@ -26,9 +24,9 @@ internal static class ManPages
     private static IEnumerable<string> Section(LeafCommand leaf) =>
         [$".SS {Escaped(leaf.Synopsis())}", Escaped(leaf.Description), .. Items(leaf.Parameters()), ".PP", "Example:", ".RS", .. Verbatim(leaf.Example), ".RE"];
 
-    private static (string File, string Text) Page(string name, int section, string? summary, IEnumerable<string> body) => (
-        Path.Combine($"man{section}", $"{name}.{section}"),
-        string.Join('\n', [$".TH {name.ToUpperInvariant()} {section} \"\" VaultGrid", ".nh", ".ad l", ".SH NAME", $"{name} \\- {Escaped(summary)}", .. body, ""]));
+    private static (string File, string Text) Page(string name, string? summary, IEnumerable<string> body) => (
+        Path.Combine("man1", $"{name}.1"),
+        string.Join('\n', [$".TH {name.ToUpperInvariant()} 1 \"\" VaultGrid", ".nh", ".ad l", ".SH NAME", $"{name} \\- {Escaped(summary)}", .. body, ""]));
 
     private static IEnumerable<string> Items(IEnumerable<(string Term, string Meaning)> items) => items.Select(item => $".TP\n\\fB{Escaped(item.Term)}\\fR\n{Escaped(item.Meaning)}");
 
