@@ -50,11 +50,13 @@ public sealed record PlatformSettings
     {
         try
         {
-            return (JsonSerializer.Deserialize<PlatformSettings>(SavedText.Read(File.ReadAllBytes(path)), Json) ?? throw new JsonException("it is empty")).Checked();
+            return (JsonSerializer.Deserialize<PlatformSettings>(SavedText.Read(File.ReadAllBytes(path)), Json) ?? throw new JsonException()).Checked();
         }
         catch (JsonException fault)
         {
-            return new Refusal(RefusalCode.InputMalformed, $"{path} can't be read: {fault.Message}");
+            // The serializer's own words name .NET types.
+            var what = fault.Path is ['$', '.', .. var setting] ? $"'{setting}' is no setting, or what follows it is wrong" : "expected a JSON object with Name, Address and Listen";
+            return new Refusal(RefusalCode.InputMalformed, $"{path}, line {(fault.LineNumber ?? 0) + 1}: {what}");
         }
     }
 

@@ -63,6 +63,17 @@ public sealed class FormatTests
     }
 
     [Fact]
+    public void A_misspelt_setting_is_named_with_its_line()
+    {
+        var file = Path.GetTempFileName();
+        File.WriteAllText(file, "{\n\"Prices\": { \"Requests\": 1 } }");
+        var loaded = Platform.PlatformSettings.Load(file);
+        File.Delete(file);
+
+        Assert.Contains("line 2: 'Prices.Requests' is no setting", Refused(RefusalCode.InputMalformed, loaded), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_card_is_read_out_of_a_mail_and_a_pin_is_never_replaced()
     {
         var folder = Directory.CreateTempSubdirectory("vg-cards-");
