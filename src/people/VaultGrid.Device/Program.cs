@@ -5,4 +5,6 @@ using VaultGrid.Node;
 // It is its own helper for tokens and TPMs.
 if (args is ["unseal", ..] && OperatingSystem.IsLinux()) return NodeCommand.Run(args);
 DeviceKey.Helper = Environment.ProcessPath;
-return await CommandLine.RunAsync(args is ["--version"] ? args : ["device", .. args is [] ? ["--help"] : args]);
+
+// Help, hints and the manual all say 'device', so the word may be given.
+return await CommandLine.RunAsync(args is ["--version"] or ["device", ..] ? args : ["device", .. args is [] ? ["--help"] : args]);
