@@ -63,11 +63,34 @@ public sealed class ShareTests
         Assert.Null(Share(1, used, other).Refusal);
         Refused(RefusalCode.SessionUnknown, Share(1, used, Commit(third)));
 
+        // Each input has nonces of its own, and no input is signed without the others.
+        var held = Wired.Parse<AccountView>(first.Ask(ForAll(new UserCommand.ListKeys(), 1)).Value).Value.Find("k")!;
+        var root = Protocols.SharedKey.Parse(PrimeGroup.Secp256k1, held.Public).Value.ExtendedPublicKey!;
+        var pay = ForAll(new UserCommand.Sign("k", TwoInputs(root)), 1);
+        var nonces = RoundPart.Split(first.Ask(pay).Value, 2, (bytes, _) => NonceCommitment.Parse(PrimeGroup.Secp256k1, bytes)).Value;
+        Assert.Distinct(nonces.SelectMany(pair => new[] { pair.Hiding, pair.Binding }));
+        var half = RoundPart.Join([SigningPackage.Of(TwoInputs(root).Explain().Value.Parts[0].Digest.ToArray(), [nonces[0], other]).ToBytes()]);
+        Refused(RefusalCode.SessionMismatch, first.Ask(pay, round: half));
+        Refused(RefusalCode.SessionUnknown, first.Ask(pay, round: half));
+        Refused(RefusalCode.RequestMalformed, first.Ask(ForAll(new UserCommand.Sign("k", TwoInputs(ExtendedPublicKey.Root(root.PublicKey, new byte[32]))), 1)));
+        Refused(RefusalCode.PolicyAlgorithm, first.Ask(ForAll(new UserCommand.Sign("k", Payment(0)), 1)));
+
         Proposal ForAll(UserCommand asked, uint revision) => Workbench.Approved(
             first.Propose(asked).Instruction with { Targets = [.. nodes.Select(node => new Target(node.Card.Identity.Id, first.Owner.Public.Id, revision))] }, first.Owner);
 
-        NonceCommitment Commit(Workbench node) => NonceCommitment.Parse(PrimeGroup.Secp256k1, node.Ask(sign).Value).Value;
+        NonceCommitment Commit(Workbench node) => RoundPart.Split(node.Ask(sign).Value, 1, (bytes, _) => NonceCommitment.Parse(PrimeGroup.Secp256k1, bytes)).Value[0];
 
-        Outcome<byte[]> Share(byte message, params NonceCommitment[] commitments) => first.Ask(sign, round: SigningPackage.Of(Sighash(message).Content, commitments).ToBytes());
+        Outcome<byte[]> Share(byte message, params NonceCommitment[] commitments) => first.Ask(sign, round: RoundPart.Join([SigningPackage.Of(Sighash(message).Content, commitments).ToBytes()]));
+    }
+
+    private static Signable TwoInputs(ExtendedPublicKey root)
+    {
+        var (account, address, psbt) = (new DerivationPath(86, 0, 0), new DerivationPath(86, 0, 0, 0, 0), new PsbtCreator());
+        var key = root.Derive(address.Steps).Value.PublicKey;
+        var origin = new ScriptOrigin(LockingScript.P2tr(key), [new KeyOrigin(key.Compressed[1..].ToArray(), root.Fingerprint, address)]);
+        var funding = new BitcoinTransaction { Inputs = [new(default, 0)], Outputs = [new(50_000, origin.Script.Bytes), new(50_000, origin.Script.Bytes)] };
+        for (var index = 0u; index < 2; index++) psbt.Spend(funding, index, origin, 0);
+        psbt.Pay(new(99_000, LockingScript.P2wsh([0x51]).Bytes));
+        return new Signable(SigningAlgorithm.BitcoinTransaction, account, psbt.Create().Value.ToBytes(), root.Derive(account.Steps).Value);
     }
 }

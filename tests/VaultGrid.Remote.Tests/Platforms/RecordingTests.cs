@@ -33,25 +33,27 @@ public sealed class RecordingTests(RegtestNode regtest) : IClassFixture<RegtestN
         Assert.Equal(1, (await device.Platforms.StatementAsync(south.Home.Card, DateTimeOffset.UtcNow).Must()).Days.Sum(day => (int)day.Usage.Recordings));
     }
 
-    [Fact]
-    public async Task A_PSBT_is_signed_and_a_Bitcoin_node_takes_it()
+    [Theory]
+    [InlineData(1, "m/84'/1'/0'"), InlineData(3, "m/86/1/0")]
+    public async Task A_PSBT_is_signed_by_a_whole_key_or_by_shares_and_a_Bitcoin_node_takes_it(int holders, string at)
     {
         regtest.Need();
         var chain = new ChainSettings { Network = BitcoinNetwork.Regtest, Addresses = 4, Timeout = TimeSpan.FromSeconds(90), Nodes = [new() { Url = regtest.Url, CredentialsFile = regtest.CookieFile }] };
         await using var site = new RemoteSite();
-        var node = site.AddNode("alps");
+        NodeCard[] nodes = [.. Enumerable.Range(1, holders).Select(number => site.AddNode($"node-{number}").Card)];
         site.AddPlatform("north", settings => settings with { Chains = new() { ["regtest"] = chain } });
-        _ = site.Emulate(node);
+        foreach (var node in site.Nodes) _ = site.Emulate(node);
         var device = await site.AddDeviceAsync("laptop", "customer");
-        await RemoteSite.ChangeAsync(device, new UserCommand.CreateKey("k"), node.Card).Must();
-        var (path, stranger) = (DerivationPath.Parse("m/84'/1'/0'").Value, LockingScript.P2wsh([0x51]));
+        UserCommand make = holders == 1 ? new UserCommand.CreateKey("k") : new UserCommand.GenerateKey("k", SigningAlgorithm.Taproot, 2, [.. nodes.Select(node => node.Identity)]);
+        await RemoteSite.ChangeAsync(device, make, nodes).Must();
+        var (path, stranger) = (DerivationPath.Parse(at).Value, LockingScript.P2wsh([0x51]));
         var account = await device.DeriveAsync(await device.FindAsync("k").Must(), path).Must();
-        await regtest.MineAsync(2, LockingScript.P2wpkh(account.Derive(0, 0).Value.PublicKey).Bytes);
+        for (var index = 0u; index < 2; index++) await regtest.MineAsync(1, BitcoinAccount.TypeOf(path)!.Value.ScriptOf(account.Derive(0, index).Value.PublicKey).Bytes);
         await regtest.MineAsync(100, stranger.Bytes);
         using var client = new BitcoinChain(chain);
         var sweep = await client.PrepareSweepAsync(BitcoinAccount.Of(path, account).Value, stranger, FeeRate.PerVByte(20)).Must();
 
-        var signed = await RemoteSite.SignAsync(device, "k", new Signable(SigningAlgorithm.BitcoinTransaction, path, sweep.Psbt.ToBytes(), account), node.Card).Must();
+        var signed = await RemoteSite.SignAsync(device, "k", new Signable(SigningAlgorithm.BitcoinTransaction, path, sweep.Psbt.ToBytes(), account), nodes).Must();
         var receipt = await device.Platforms.RecordAsync("bitcoin:regtest", signed.Transaction!).Must();
 
         Assert.Equal(2, signed.Parts.Count);

@@ -46,6 +46,7 @@ internal abstract class DeviceCommand : LeafCommand
         RefusalCode.GridUnavailable => "'vaultgrid device status' shows platforms and nodes; what was sent may still be carried out until it expires",
         RefusalCode.CallerUnauthenticated => "enrol with an invitation of the platform's operator: 'vaultgrid device enrol FILE'",
         RefusalCode.NodeUnknown => "'vaultgrid device status' shows who serves which node; 'vaultgrid device add FILE' pins a node's card",
+        RefusalCode.NodeAdapter => "choose other nodes or ask this one's operator; 'vaultgrid device destroy KEY' removes a key that was left unfinished",
         RefusalCode.KeyUnknown or RefusalCode.KeyExists => "'vaultgrid device keys' lists your keys and their nodes",
         RefusalCode.ApprovalQuorum => "add --propose FILE, run 'vaultgrid device approve FILE' on your other devices, then 'vaultgrid device send FILE'",
         RefusalCode.ApprovalStranger => "a device of the account adds this one with 'vaultgrid device approvers --add'",

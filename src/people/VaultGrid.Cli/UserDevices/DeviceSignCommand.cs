@@ -12,13 +12,11 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceSignCommand : InstructingCommand
 {
-    private const int AccountDepth = 3;
-
     private readonly Argument<string> _key = DeviceCommands.Key();
     private readonly Argument<string?> _file = new("FILE") { Description = "An Ethereum transaction (JSON or hex), typed data or a PSBT", Arity = ArgumentArity.ZeroOrOne };
     private readonly Option<string?> _message = new("--message") { Description = "Sign a text: Ethereum's personal message, BIP-322 at a Bitcoin path, or Ed25519", HelpName = "TEXT" };
     private readonly Option<string?> _raw = new("--raw") { Description = "Sign what nobody can read: a digest, or any bytes with an ed25519 key", HelpName = "0xHEX" };
-    private readonly Option<DerivationPath?> _path = Inputs.Path("The account; for a PSBT such as m/84'/0'/0' [default: m/44'/60'/0'/0/0; of a key in shares m]");
+    private readonly Option<DerivationPath?> _path = DevicePaths.Option();
     private readonly Option<string?> _tweak = TweakOption.Option();
     private readonly SignatureOutput _output = new();
 
@@ -31,26 +29,26 @@ internal sealed class DeviceSignCommand : InstructingCommand
         if (new[] { run.Get(_file), run.Get(_message), run.Get(_raw) }.Count(given => given is not null) != 1) throw CommandEndedException.Usage("give one of FILE, --message and --raw");
         if (IsProposed(run) && _output.Options.Any(run.IsGiven)) throw CommandEndedException.Usage("--propose signs nothing yet", "give --out and --record to 'vaultgrid device send'");
         var key = await FindAsync(run, device, _key);
-        var path = run.Get(_path) ?? DeviceAddressCommand.UsualPath(key);
-        var (algorithm, content, from) = Read(run, key, path);
-        if (key.View.IsShared && algorithm != key.View.Algorithm) throw CommandEndedException.Usage($"'{key.View.Name}' is a key in shares: it signs --raw bytes with {key.View.Algorithm.Name()}");
-        if (from is { } sender && sender != EthereumAddress.Of((await DeriveAsync(path)).PublicKey)) throw CommandEndedException.Usage($"the transaction is from {sender}, which is not the account at {path}");
+        var (algorithm, content, from) = Read(run, key);
+        var path = DevicePaths.Of(key, run.Get(_path), isPsbt: algorithm == SigningAlgorithm.BitcoinTransaction);
+        if (!key.View.IsShared && from is { } sender && sender != EthereumAddress.Of((await DeriveAsync(path)).PublicKey)) throw CommandEndedException.Usage($"the transaction is from {sender}, which is not the account at {path}");
 
-        var account = SigningSubject.Document.HasAccount(algorithm) ? await DeriveAsync(new DerivationPath(path.Steps[..Math.Min(path.Depth, AccountDepth)])) : null;
+        var account = SigningSubject.Document.HasAccount(algorithm) ? await DeriveAsync(new DerivationPath(path.Steps[..Math.Min(path.Depth, DevicePaths.AccountDepth)])) : null;
         var command = new UserCommand.Sign(key.View.Name, new Signable(algorithm, path, content, account, TweakOption.Read(run.Get(_tweak), algorithm)));
+        if (key.View.IsShared) command.Subject.Explain().Then(reading => FrostPart.Of(key.View, command.Subject, reading)).OrEnd();
         _output.Check(run, command);
         return await InstructAsync(run, device, command, key.Nodes, _output);
 
         Task<ExtendedPublicKey> DeriveAsync(DerivationPath at) => device.DeriveAsync(key, at, run.Cancellation).OrEnd();
     }
 
-    private (SigningAlgorithm Algorithm, byte[] Content, EthereumAddress? From) Read(Invocation run, RemoteKey key, DerivationPath path)
+    private (SigningAlgorithm Algorithm, byte[] Content, EthereumAddress? From) Read(Invocation run, RemoteKey key)
     {
         if (run.Get(_raw) is { } hex)
             return (run.IsGiven(_tweak) ? SigningAlgorithm.Taproot : key.View.Algorithm, DeviceRecordCommand.BytesOf(hex, "--raw"), null);
         if (run.Get(_message) is { } text)
         {
-            var usual = BitcoinAccount.TypeOf(path) is null ? SigningAlgorithm.EthereumMessage : SigningAlgorithm.BitcoinMessage;
+            var usual = BitcoinAccount.TypeOf(DevicePaths.Of(key, run.Get(_path))) is null ? SigningAlgorithm.EthereumMessage : SigningAlgorithm.BitcoinMessage;
             return (key.View.Algorithm == SigningAlgorithm.Ed25519 ? SigningAlgorithm.Ed25519 : usual, Encoding.UTF8.GetBytes(text), null);
         }
 

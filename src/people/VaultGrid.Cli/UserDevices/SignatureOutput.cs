@@ -32,7 +32,9 @@ internal sealed class SignatureOutput
             ["publicKey"] = signed.Bitcoin is null ? Hex.Encode(first.PublicKey) : null,
             ["signature"] = signed.Bitcoin is null ? Hex.Encode(hasV ? [.. first.Signature[..^1], (byte)(EthereumV + first.Signature[^1])] : first.Signature) : signed.Bitcoin.Message,
             ["psbt"] = signed.Bitcoin?.Psbt,
-            ["transaction"] = signed.Transaction is null ? null : Hex.Encode(signed.Transaction),
+
+            // Bitcoin's nodes and wallets take no 0x.
+            ["transaction"] = signed.Transaction is null ? null : signed.Bitcoin is null ? Hex.Encode(signed.Transaction) : Convert.ToHexStringLower(signed.Transaction),
         };
         if (run.Get(_out) is { } file) new OutputFiles().Add(file, $"{json["transaction"] ?? json["psbt"] ?? json["signature"]}\n").Write();
         if (!run.Get(_record)) return DeviceText.Fields(json);

@@ -12,43 +12,61 @@ internal sealed class SharedSigning(DevicePlatforms platforms, Proposal proposal
 
     public async Task<Outcome<Several<PartSignature>>> RunAsync(Signable subject, CancellationToken cancellationToken)
     {
-        if (!key.AccountAt(subject.Path, subject.Tweak).Is(out var account, out var refusal)) return refusal;
+        if (!subject.Explain().Then(reading => FrostPart.Of(key.View, subject, reading)).Is(out var parts, out var refusal)) return refusal;
+        var accounts = new List<SigningKey>();
+        foreach (var part in parts)
+        {
+            if (!key.AccountAt(part.Path, part.Tweak).Is(out var account, out refusal)) return refusal;
+            accounts.Add(account);
+        }
+
         while (_holders.Count >= key.Signers)
         {
-            var signers = await CommitAsync(account, cancellationToken);
+            var signers = await CommitAsync(accounts, cancellationToken);
             if (signers.Count < key.Signers) break;
-            var package = SigningPackage.Of(subject.Content, signers.Values);
-            if (!SigningSession.Of(account, package).Is(out var session, out refusal)) return refusal;
-
-            var shares = new List<SignatureShare>();
-            foreach (var (node, answer) in await Task.WhenAll(signers.Keys.Select(node => AskAsync(node, package.ToBytes(), cancellationToken))))
+            var sessions = new List<SigningSession>();
+            foreach (var (place, part) in parts.Index())
             {
-                if (answer.Then(bytes => SignatureShare.Parse(account.Suite.Group, bytes)).Is(out var share, out refusal) && share.Party == PartyOf(node) && session.Check(share) is null)
-                    shares.Add(share);
-                else
-                    LeaveOut(node, refusal);
+                if (!SigningSession.Of(accounts[place], SigningPackage.Of(part.Message, signers.Values.Select(own => own[place]))).Is(out var session, out refusal)) return refusal;
+                sessions.Add(session);
             }
 
-            if (shares.Count == signers.Count) return new Several<PartSignature>([new(account.Encoded, session.Aggregate(shares).Value)]);
+            var shares = await SignAsync(signers.Keys, accounts, sessions, cancellationToken);
+            if (shares.Count == signers.Count)
+                return new Several<PartSignature>([.. sessions.Select((session, place) => new PartSignature(accounts[place].Encoded, session.Aggregate([.. shares.Select(own => own[place])]).Value))]);
         }
 
         return _failure;
     }
 
-    private async Task<Dictionary<NodeCard, NonceCommitment>> CommitAsync(SigningKey account, CancellationToken cancellationToken)
+    private async Task<Dictionary<NodeCard, NonceCommitment[]>> CommitAsync(List<SigningKey> accounts, CancellationToken cancellationToken)
     {
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var signers = new Dictionary<NodeCard, NonceCommitment>();
+        var signers = new Dictionary<NodeCard, NonceCommitment[]>();
         await foreach (var asked in Task.WhenEach([.. _holders.Select(node => AskAsync(node, [], enough.Token))]))
         {
             var (node, answer) = await asked;
-            if (answer.Then(bytes => NonceCommitment.Parse(account.Suite.Group, bytes)).Is(out var commitment, out var refusal) && commitment.Party == PartyOf(node)) signers[node] = commitment;
+            var read = answer.Then(round => RoundPart.Split(round, accounts.Count, (bytes, place) => NonceCommitment.Parse(accounts[place].Suite.Group, bytes)));
+            if (read.Is(out var own, out var refusal) && own.All(commitment => commitment.Party == PartyOf(node))) signers[node] = own;
             else LeaveOut(node, refusal);
             if (signers.Count == key.Signers) break;
         }
 
         await enough.CancelAsync();
         return signers;
+    }
+
+    private async Task<List<SignatureShare[]>> SignAsync(IEnumerable<NodeCard> signers, List<SigningKey> accounts, List<SigningSession> sessions, CancellationToken cancellationToken)
+    {
+        var (packages, shares) = (RoundPart.Join(sessions.Select(session => session.Package.ToBytes())), new List<SignatureShare[]>());
+        foreach (var (node, answer) in await Task.WhenAll(signers.Select(node => AskAsync(node, packages, cancellationToken))))
+        {
+            var read = answer.Then(round => RoundPart.Split(round, accounts.Count, (bytes, place) => SignatureShare.Parse(accounts[place].Suite.Group, bytes)));
+            if (read.Is(out var own, out var refusal) && own.Zip(sessions, (share, session) => share.Party == PartyOf(node) && session.Check(share) is null).All(holds => holds)) shares.Add(own);
+            else LeaveOut(node, refusal);
+        }
+
+        return shares;
     }
 
     private async Task<(NodeCard Node, Outcome<byte[]> Answer)> AskAsync(NodeCard node, byte[] round, CancellationToken cancellationToken) =>
