@@ -29,8 +29,8 @@ public sealed class UserDevice : IDisposable
     public Task<Outcome<AccountView>> ListAsync(NodeCard node, CancellationToken cancellationToken = default) => JoinAsync(node, TargetAt(node).Account, cancellationToken);
 
     /// <summary>From now on uses an account at this node to which the user's other devices have added this one; <c>approval.stranger</c> where they haven't.</summary>
-    public async Task<Outcome<AccountView>> JoinAsync(NodeCard node, Hash256 account, CancellationToken cancellationToken = default) =>
-        Kept(node, await Platforms.SendAsync(node, Draft([new Target(node.Identity.Id, account, 0)], new UserCommand.ListKeys()), [], cancellationToken));
+    public Task<Outcome<AccountView>> JoinAsync(NodeCard node, Hash256 account, CancellationToken cancellationToken = default) =>
+        ViewAfterAsync(node, Draft([new Target(node.Identity.Id, account, 0)], new UserCommand.ListKeys()), cancellationToken);
 
     /// <summary>Finds a key by its name, in what the nodes last said or else by asking them; <c>key.unknown</c>.</summary>
     public async Task<Outcome<RemoteKey>> FindAsync(string name, IReadOnlyList<NodeCard>? among = null, CancellationToken cancellationToken = default)
@@ -124,8 +124,7 @@ public sealed class UserDevice : IDisposable
         if (command is UserCommand.GenerateKey && await SharedGeneration.RunAsync(Platforms, proposal, nodes, cancellationToken) is { } unfinished) return unfinished;
 
         var before = KnownDevices();
-        var answers = await Task.WhenAll(nodes.Select(async node =>
-            command is UserCommand.GenerateKey ? await ListAsync(node, cancellationToken) : Kept(node, await Platforms.SendAsync(node, proposal, [], cancellationToken))));
+        var answers = await Task.WhenAll(nodes.Select(node => command is UserCommand.GenerateKey ? ListAsync(node, cancellationToken) : ViewAfterAsync(node, proposal, cancellationToken)));
         if (FirstRefusal(answers) is { } refused) return refused;
         if (command is UserCommand.GenerateKey made && RemoteKey.All(Home, nodes).FirstOrDefault(key => key.View.Name == made.Key)?.Nodes.Count != nodes.Length)
             return new Refusal(RefusalCode.KeyBroken, $"the nodes disagree about '{made.Key}': destroy it, and pay nothing to it");
@@ -153,12 +152,14 @@ public sealed class UserDevice : IDisposable
         Platforms.SendAsync(key.Nodes[0], Draft([TargetAt(key.Nodes[0])], question), [], cancellationToken);
 
     // A node speaks for itself alone, whichever node its answer names.
-    private Outcome<AccountView> Kept(NodeCard node, Outcome<byte[]> answer) => answer.Then(bytes => Wired.Parse<AccountView>(bytes)).Then<AccountView>(said =>
+    private async Task<Outcome<AccountView>> ViewAfterAsync(NodeCard node, Proposal proposal, CancellationToken cancellationToken)
     {
+        var before = Home.ViewOf(node.Identity.Id);
+        if (!(await Platforms.SendAsync(node, proposal, [], cancellationToken)).Then(bytes => Wired.Parse<AccountView>(bytes)).Is(out var said, out var refusal)) return refusal;
         var view = said with { Target = said.Target with { Node = node.Identity.Id } };
-        Home.Keep(view);
+        Home.Keep(view, before);
         return view;
-    });
+    }
 
     private Outcome<T> Noted<T>(Outcome<T> outcome, Proposal proposal, NodeCard[] nodes)
         where T : notnull

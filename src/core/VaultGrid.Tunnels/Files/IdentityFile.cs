@@ -10,8 +10,14 @@ public static class IdentityFile
 
     public static bool IsLocked(string directory) => new FileInfo(PathIn(directory)).Length != SecretIdentity.SeedLength;
 
+    /// <summary>Why no identity is made in a directory; null where it has none yet.</summary>
+    public static Refusal? Obstacle(string directory) =>
+        File.Exists(PathIn(directory)) ? new Refusal(RefusalCode.StateConflict, $"{PathIn(directory)} is somebody's key, and is never replaced: name a new directory") : null;
+
+    /// <exception cref="IOException">There is one already.</exception>
     public static SecretIdentity Create(string directory, SecretBytes? passphrase, Argon2idCost? cost = null)
     {
+        if (Obstacle(directory) is { } obstacle) throw new IOException(obstacle.Detail);
         using var seed = SecretBytes.Random(SecretIdentity.SeedLength);
         OwnFiles.Write(PathIn(directory), passphrase is null ? seed.Span : Lock(seed, passphrase, cost ?? Argon2idCost.Default));
         return new SecretIdentity(seed);

@@ -12,6 +12,7 @@ internal static class PlatformKey
 
     public static Outcome<SecretIdentity> Create(string directory, ParseResult given)
     {
+        if (IdentityFile.Obstacle(directory) is { } obstacle) return obstacle;
         var cost = HardwareLock.Choose(directory, given.GetValue<string>) ? HardwareLock.Cost : null;
         return Use(directory, given, passphrase => IdentityFile.Create(directory, passphrase, cost));
     }

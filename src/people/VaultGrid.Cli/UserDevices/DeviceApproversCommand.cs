@@ -22,12 +22,9 @@ internal sealed class DeviceApproversCommand : InstructingCommand
         var views = await Task.WhenAll(nodes.Select(node => device.ListAsync(node, run.Cancellation).OrEnd()));
         if (added.Count + removed.Length == 0 && !run.IsGiven(_quorum)) return DeviceText.Accounts(device, views);
 
-        // All nodes get one set, so a node that was pinned later catches up.
-        var set = views.MaxBy(view => view.Devices.Members.Count)!.Devices;
         if (removed.Except(views.SelectMany(view => view.Devices.Members).Select(member => member.Card.Name)).FirstOrDefault() is { } unknown)
             throw CommandEndedException.Usage($"none of your devices is called '{unknown}'");
-        var leaving = set.Members.Where(member => removed.Contains(member.Card.Name)).ToList();
-        set = added.Aggregate(set, (all, card) => all.Find(card.Identity.Id) is null ? all.With(card) : all);
-        return await InstructAsync(run, device, new UserCommand.ChangeDevices(new DeviceSet(run.Get(_quorum) ?? set.Quorum, [.. set.Members.Except(leaving)])), nodes);
+        var set = new DeviceChange(added, removed, run.Get(_quorum)).ApplyTo(views).OrEnd();
+        return await InstructAsync(run, device, new UserCommand.ChangeDevices(set), nodes);
     }
 }

@@ -32,20 +32,25 @@ public sealed class DeviceHome
 
     /// <summary>Why no device of this name can be made in a directory; null where it can. Ask before making its <see cref="IdentityFile"/>.</summary>
     public static Refusal? Obstacle(string directory, string name) =>
-        File.Exists(CardIn(directory)) ? new Refusal(RefusalCode.StateConflict, $"{directory} holds a device already") : Wired.CheckName(name).Refusal;
+        Unfit(directory, name) ?? IdentityFile.Obstacle(directory);
 
     /// <summary>Makes the directory of a new device.</summary>
     public static Outcome<DeviceHome> Create(string directory, string name, PublicIdentity identity)
     {
-        if (Obstacle(directory, name) is { } refusal) return refusal;
-        OwnFiles.Write(CardIn(directory), new DeviceCard(name, identity).ToText());
+        if (Unfit(directory, name) is { } refusal) return refusal;
+        OwnFiles.Write(OriginalIn(directory), new DeviceCard(name, identity).ToText());
         return Open(directory);
     }
 
     /// <summary>Opens it; <c>resource.unknown</c> where there is none.</summary>
-    public static Outcome<DeviceHome> Open(string directory) => File.Exists(CardIn(directory))
-        ? OwnFiles.ReadCard<DeviceCard>(CardIn(directory)).Then<DeviceHome>(card => new DeviceHome(directory, card))
-        : new Refusal(RefusalCode.ResourceUnknown, $"there is no device in {directory}");
+    public static Outcome<DeviceHome> Open(string directory)
+    {
+        // The card is for handing over, and people move it rather than copy it.
+        if (!File.Exists(CardIn(directory)) && File.Exists(OriginalIn(directory))) OwnFiles.Write(CardIn(directory), File.ReadAllBytes(OriginalIn(directory)));
+        return File.Exists(CardIn(directory))
+            ? OwnFiles.ReadCard<DeviceCard>(CardIn(directory)).Then<DeviceHome>(card => new DeviceHome(directory, card))
+            : new Refusal(RefusalCode.ResourceUnknown, $"there is no device in {directory}");
+    }
 
     /// <summary>What a node last said of the user's account; null before it was asked.</summary>
     public AccountView? ViewOf(Hash256 node)
@@ -57,16 +62,23 @@ public sealed class DeviceHome
         }
     }
 
-    internal void Keep(AccountView view)
+    internal void Keep(AccountView view, AccountView? whenAsked)
     {
         lock (_gate)
         {
-            // Answers may overtake each other.
-            if (ViewOf(view.Target.Node)?.Target is { } known && known.Account == view.Target.Account && known.Revision > view.Target.Revision) return;
+            // Answers may overtake each other. One that nothing overtook counts even with a lower revision: the node was restored.
+            var kept = ViewOf(view.Target.Node);
+            if (!ReferenceEquals(kept, whenAsked) && kept?.Target is { } known && known.Account == view.Target.Account && known.Revision > view.Target.Revision) return;
             OwnFiles.Write(PathOf(view.Target.Node), view.ToBytes());
             _views[view.Target.Node] = view;
         }
     }
+
+    private static string OriginalIn(string directory) => Path.Combine(directory, "identity.public");
+
+    private static Refusal? Unfit(string directory, string name) => File.Exists(CardIn(directory)) || File.Exists(OriginalIn(directory))
+        ? new Refusal(RefusalCode.StateConflict, $"{directory} holds a device already")
+        : Wired.CheckName(name).Refusal;
 
     private string PathOf(Hash256 node) => Path.Combine(_directory, "accounts", node.ToString());
 }
