@@ -1,3 +1,5 @@
+using VaultGrid.Client.Device;
+using VaultGrid.Node;
 using VaultGrid.Platform;
 using VaultGrid.Tunnels;
 
@@ -62,5 +64,56 @@ public sealed class AccountingTests
         await RemoteSite.ChangeAsync(phone, new UserCommand.ChangeDevices(both with { Members = [both.Members[1]] }), node.Card).Must();
         await RemoteSite.SignAsync(phone, "k", Payment(0), node.Card).Must();
         Refused(RefusalCode.CallerUnauthenticated, await laptop.ListAsync(node.Card));
+    }
+
+    [Fact]
+    public async Task A_device_whose_card_was_moved_away_keeps_its_key()
+    {
+        await using var site = new RemoteSite();
+        var (card, directory) = ((await site.AddDeviceAsync("laptop", null)).Home.Card, Path.Combine(site.Folder, "laptop"));
+        site.AddPlatform("north");
+        File.Delete(DeviceHome.CardIn(directory));
+
+        Assert.NotNull(DeviceHome.Obstacle(directory, "laptop"));
+        Assert.NotNull(DeviceHome.Obstacle(Path.Combine(site.Folder, "north"), "laptop"));
+        Assert.Throws<IOException>(() => IdentityFile.Create(directory, null));
+        Assert.Equal(card, DeviceHome.Open(directory).Value.Card);
+    }
+
+    [Fact]
+    public async Task One_user_takes_neither_all_cycles_nor_all_tickets_nor_all_accounts()
+    {
+        await using var site = new RemoteSite(new ManualTime(DateTimeOffset.UtcNow));
+        var (node, device) = (site.AddNode("alps", lamportHeight: 1), Party(1).Public);
+        var home = site.AddPlatform("north", settings => settings with { RequestsAtOnce = 4 }).Home;
+        var (queue, nothing) = (new NodeQueue(node.Card, home), new Delivery(home.Card.Identity.Id, []));
+        using (var vault = NodeVault.Open(node.Node.Settings).Value) queue.Deliver(node.Card.Outer, nothing with { Batch = vault.IssueNonces(nothing.Platform, 20) }, "");
+        home.Users.Add("greedy");
+        home.Users.Add("modest");
+
+        for (var round = 0; round < 2; round++)
+        {
+            for (var large = 0; large < 4; large++) await SubmitAsync("greedy");
+            var modest = await SubmitAsync("modest");
+            Assert.Equal(2, Served().ToList().IndexOf(modest));
+        }
+
+        Refused(RefusalCode.ChannelWaiting, await queue.TakeNonceAsync("greedy", device, default));
+        var strangers = Enumerable.Range(0, 34).Select(number => Hash256.Sha256([(byte)number]));
+        Assert.Equal(32, strangers.Count(id => home.Users.Admit("greedy", id, isAdmitted: true).Then(_ => home.Users.Admit("greedy", id, isAdmitted: false)).Refusal is null));
+
+        async Task<NonceId> SubmitAsync(string user)
+        {
+            var nonce = await queue.TakeNonceAsync(user, device, default).Must();
+            Assert.Null(queue.Submit(device, new Envelope(nonce, device, new byte[32], new byte[Envelope.ContentLimit])));
+            return nonce;
+        }
+
+        // One fits into a cycle, and nobody collects its answer.
+        IEnumerable<NonceId> Served()
+        {
+            for (var delivery = nothing; queue.Deliver(node.Card.Outer, delivery, "").Value.Envelopes is [var only]; delivery = nothing with { Answers = [new(only.Nonce, [])] })
+                yield return only.Nonce;
+        }
     }
 }

@@ -11,6 +11,7 @@ internal sealed class Database : IDisposable
         CREATE TABLE users (name TEXT PRIMARY KEY, credit INTEGER, per_day INTEGER);
         CREATE TABLE devices (id TEXT PRIMARY KEY, user TEXT NOT NULL);
         CREATE INDEX devices_of_user ON devices (user);
+        CREATE TABLE admissions (user TEXT, device TEXT, PRIMARY KEY (user, device)) WITHOUT ROWID;
         CREATE TABLE invitations (serial TEXT PRIMARY KEY, expires INTEGER NOT NULL);
         CREATE TABLE recordings (id TEXT PRIMARY KEY, day INTEGER NOT NULL);
         CREATE INDEX recordings_of_day ON recordings (day);

@@ -5,6 +5,9 @@ internal sealed class UserRegister(Database database, PublicIdentity platform, T
 {
     private const int DeviceLimit = 2 * DeviceSet.Limit;
 
+    // Each new device can open an account at a node, which has room for only so many and never forgets one.
+    private const int AdmissionLimit = 2 * DeviceLimit;
+
     public string? UserOf(Hash256 device) => database.Rows("SELECT user FROM devices WHERE id = $1", row => row.GetString(0), device.ToString()).FirstOrDefault();
 
     public void Add(string user) => database.Transact(isFlushed: true, () => database.Run("INSERT OR IGNORE INTO users (name) VALUES ($1)", user));
@@ -29,6 +32,13 @@ internal sealed class UserRegister(Database database, PublicIdentity platform, T
     {
         if (isAdmitted && database.Number("SELECT count(*) FROM devices WHERE user = $1 AND id <> $2", user, device.ToString()) >= DeviceLimit)
             return new Refusal(RefusalCode.CallerRefused, $"a user has at most {DeviceLimit} devices at a platform");
+        if (isAdmitted && UserOf(device) is null)
+        {
+            if (database.Number("SELECT count(*) FROM admissions WHERE user = $1 AND device <> $2", user, device.ToString()) >= AdmissionLimit)
+                return new Refusal(RefusalCode.CallerRefused, $"you have let {AdmissionLimit} devices in here: further ones need an invitation of the platform's operator");
+            database.Run("INSERT OR IGNORE INTO admissions VALUES ($1, $2)", user, device.ToString());
+        }
+
         database.Run(isAdmitted ? "INSERT OR IGNORE INTO devices VALUES ($1, $2)" : "DELETE FROM devices WHERE id = $1 AND user = $2", device.ToString(), user);
         return default(Done);
     });

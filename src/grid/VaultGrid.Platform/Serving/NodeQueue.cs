@@ -54,7 +54,7 @@ internal sealed class NodeQueue(NodeCard card, PlatformHome home)
         lock (_gate)
         {
             if (Find(device, envelope.Nonce) is not { Envelope: null } ticket || envelope.Device != device) return NoTicket;
-            ticket.Envelope = envelope;
+            (ticket.Turn, ticket.Envelope) = (NextTurnOf(ticket.User), envelope);
         }
 
         _work.Raise();
@@ -118,13 +118,26 @@ internal sealed class NodeQueue(NodeCard card, PlatformHome home)
         {
             var now = Now;
             Sweep(now);
-            var underWay = _tickets.Values.Count(ticket => ticket.User == user && !ticket.Answer.Task.IsCompleted);
-            if (_nonces.Count(now) == 0 || _tickets.Count >= TicketLimit || underWay >= home.Settings.RequestsAtOnce) return null;
+            if (_nonces.Count(now) == 0 || _tickets.Count >= TicketLimit || HasEnough(user)) return null;
             if (home.Ledger.AdmitRequest(user) is { } refusal) return (Outcome<NonceId>)refusal;
             var nonce = _nonces.Take(now)!.Value;
             _tickets.Add(nonce, new Ticket(user, device) { Asked = now });
             return (Outcome<NonceId>)nonce;
         }
+    }
+
+    // Answers that nobody collects count too, or one user could hold all tickets. Twice as many, so that a device that crashed can go on at once.
+    private bool HasEnough(string user)
+    {
+        var own = _tickets.Values.Where(ticket => ticket.User == user).ToList();
+        return own.Count / 2 >= home.Settings.RequestsAtOnce || own.Count(ticket => !ticket.Answer.Task.IsCompleted) >= home.Settings.RequestsAtOnce;
+    }
+
+    // Fair queueing: behind the user's own envelopes, and otherwise near the front. One envelope can fill a whole cycle.
+    private long NextTurnOf(string user)
+    {
+        var queued = _tickets.Values.Where(ticket => ticket.IsQueued);
+        return 1 + (queued.Where(ticket => ticket.User == user).Max(ticket => (long?)ticket.Turn) ?? queued.Min(ticket => (long?)ticket.Turn) ?? 0);
     }
 
     // An outer part that lost its power leaves a call waiting here, and what that took would be missed by the next one.
@@ -137,7 +150,8 @@ internal sealed class NodeQueue(NodeCard card, PlatformHome home)
     {
         Sweep(_seen = Now);
         var room = Parcel.Room;
-        var offered = _tickets.Values.Where(ticket => ticket is { IsQueued: true, IsOffered: false }).TakeWhile(ticket => (room -= ticket.Envelope!.Size) >= 0).ToList();
+        var offered = _tickets.Values.Where(ticket => ticket is { IsQueued: true, IsOffered: false }).OrderBy(ticket => ticket.Turn)
+            .TakeWhile(ticket => (room -= ticket.Envelope!.Size) >= 0).ToList();
         offered.ForEach(ticket => ticket.IsOffered = true);
         return new Parcel(home.Card.Identity.Id, _nonces.IsLow(_seen), [.. offered.Select(ticket => ticket.Envelope!)]);
     }
@@ -163,6 +177,8 @@ internal sealed class NodeQueue(NodeCard card, PlatformHome home)
         public Envelope? Envelope { get; set; }
 
         public DateTimeOffset Asked { get; set; }
+
+        public long Turn { get; set; }
 
         public bool IsOffered { get; set; }
 
