@@ -29,6 +29,7 @@ public sealed class IsolatedNode(string directory)
         OwnFiles.Write(files.Mailbox, new byte[2 * Mailbox.SlotSize]);
         foreach (var lamp in Enum.GetValues<Lamp>()) OwnFiles.Write(Path.Combine(files.Shared, Lines.NameOf(lamp)), "0\n");
 
+        files.Interlock.TryMove(Side.None);
         var card = new NodeCard(name, vault.Identity.Public, vault.State.Lamport.PublicKey, outer.Public, isMetered);
         vault.Log(new AuditNote("node.init") { Subject = $"{name} {card.Fingerprint}" });
         vault.Commit();

@@ -162,4 +162,25 @@ public sealed class ExclusionTests
         Assert.Equal([5, (Parcel.Room / 408) - 5], gathering.Pack(0).Select(parcel => parcel.Envelopes.Count).Order());
         Assert.NotEqual(gathering.Pack(0)[0].Platform, gathering.Pack(1)[0].Platform);
     }
+
+    [Theory]
+    [InlineData("outer", "0", "denied")]
+    [InlineData("audit", "1", "locks don't hold")]
+    public async Task The_outer_part_makes_no_file_and_nothing_runs_without_locks(string command, string withoutLocks, string complaint)
+    {
+        using var node = new Workbench(lamportHeight: 1);
+        var journal = Path.Combine(node.Settings.Directory.Shared, "switch");
+        File.Delete(journal);
+
+        using var process = Process.Start(new ProcessStartInfo("dotnet", [typeof(IsolatedNode).Assembly.Location, command, "--dir", node.Settings.Directory.Root])
+        {
+            RedirectStandardError = true,
+            Environment = { ["DOTNET_SYSTEM_IO_DISABLEFILELOCKING"] = withoutLocks },
+        })!;
+        var said = await process.StandardError.ReadToEndAsync().WaitAsync(Generous);
+
+        Assert.SkipWhen(said.Contains("no Landlock", StringComparison.Ordinal), "this kernel has no Landlock");
+        Assert.Contains(complaint, said, StringComparison.Ordinal);
+        Assert.False(File.Exists(journal));
+    }
 }

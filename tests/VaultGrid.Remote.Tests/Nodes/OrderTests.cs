@@ -1,3 +1,5 @@
+using VaultGrid.Client.Device;
+using VaultGrid.Node;
 using VaultGrid.Tunnels;
 
 namespace VaultGrid.Remote.Tests;
@@ -164,5 +166,88 @@ public sealed class OrderTests : IDisposable
         Refused(RefusalCode.StoreVersion, _node.Cycle());
         File.WriteAllText(_node.Settings.Directory.InnerOptions, "");
         Refused(RefusalCode.StoreVersion, _node.Cycle());
+    }
+
+    [Fact]
+    public void A_platform_that_wastes_nonces_leaves_a_reserve_of_Lamport_keys_and_a_warning()
+    {
+        using var node = new Workbench(lamportHeight: 1);
+        var batch = node.Cycle().Value.Batch;
+        for (var cycle = 0; cycle < 8 && batch is { Number: var number }; cycle++)
+        {
+            node.Post(Enumerable.Range(0, (batch.Count + 1) / 2).Select(index => new Envelope(new(number, (uint)index), Owner.Public, new byte[32], [])), wantsNonces: true);
+            node.RunInner();
+            batch = node.Collect()!.Batch;
+        }
+
+        using var mailbox = new Mailbox(node.Settings.Mailbox);
+        Assert.Equal(2u, mailbox.LastResult()!.Value.Result.LamportKeys);
+        Assert.Contains("running out", mailbox.LastResult()!.Value.Result.Fault, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_new_device_does_not_inherit_what_rules_permit_a_removed_one()
+    {
+        _node.Change(new UserCommand.ChangeDevices(TwoOfThree));
+        _node.Change(new UserCommand.ChangeRules("k", RulesOf("mine 3", "permit transfer with 1 of mine")), Owner, Phone);
+        var two = _node.Change(new UserCommand.ChangeDevices(TwoOfThree with { Members = [.. TwoOfThree.Members.Take(2)] }), Owner, Phone).Devices;
+
+        Refused(RefusalCode.PolicyMalformed, _node.Ask(_node.Propose(new UserCommand.ChangeDevices(two.With(new("notary", Party(4).Public))), Owner, Phone)));
+    }
+
+    [Fact]
+    public void Steady_payments_below_a_limit_never_reach_it()
+    {
+        _node.Change(new UserCommand.ChangeRules("k", RulesOf("mine 1", "permit transfer of ETH total 62 ETH in 1h")));
+        for (var quarter = 0; quarter < 8; quarter++, _node.Time.Advance(TimeSpan.FromMinutes(15))) Assert.Equal(12, Signed(12 * quarter, 12));
+
+        Assert.Equal(13, Signed(100, 20));
+
+        int Signed(int first, int count)
+        {
+            var sent = Enumerable.Range(first, count).Select(nonce => _node.Seal(_node.Propose(new UserCommand.Sign("k", Payment(nonce)), Owner))).ToList();
+            return sent.Zip(_node.Cycle([.. sent.Select(one => one.Envelope)]).Value.Answers).Count(pair => Workbench.Open(pair.First.Tunnel, pair.Second).Refusal is null);
+        }
+    }
+
+    [Fact]
+    public void A_cycle_opens_only_so_many_bytes_of_accounts_and_the_rest_waits()
+    {
+        var list = _node.Propose(new UserCommand.ListKeys());
+        using (var vault = NodeVault.Open(_node.Settings).Value)
+        {
+            var account = vault.Accounts.Open(Owner.Public.Id, new DeviceCard("laptop", Owner.Public)).Value;
+            account.Keys[0].Replace(Filled(1), new byte[1 << 20]);
+            account.IsChanged = true;
+            vault.Commit();
+        }
+
+        Envelope[] sent = [_node.Seal(list).Envelope, _node.Seal(list, Phone).Envelope];
+
+        Assert.Single(_node.Cycle(sent).Value.Answers);
+        Assert.NotEmpty(_node.Cycle(sent[1]).Value.Answers[0].Packet);
+    }
+
+    [Fact]
+    public void Work_that_ended_in_a_fault_is_left_out_of_the_next_start()
+    {
+        var envelope = _node.Seal(_node.Propose(Pay, Owner)).Envelope;
+        _node.Post([envelope]);
+        Refused(RefusalCode.EnclaveFault, _node.RunInner(_ => throw new IOException("too much")));
+
+        Assert.Null(_node.RunInner().Refusal);
+        Assert.NotEmpty(_node.Cycle(envelope).Value.Answers[0].Packet);
+    }
+
+    [Fact]
+    public void A_node_that_missed_a_change_brings_no_device_and_no_quorum_back()
+    {
+        var two = TwoOfThree with { Members = [.. TwoOfThree.Members.Take(2)] };
+
+        Refused(RefusalCode.StateConflict, new DeviceChange([], [], 2).ApplyTo([At(2, two), At(1, TwoOfThree)]));
+        Refused(RefusalCode.StateConflict, new DeviceChange([], ["spare"]).ApplyTo([At(2, two), At(1, TwoOfThree with { Quorum = 1 })]));
+        Assert.Equal(two.ToBytes(), new DeviceChange([], ["spare"]).ApplyTo([At(2, two), At(1, TwoOfThree), At(0, new(1, [two.Members[0]]))]).Value.ToBytes());
+
+        static AccountView At(uint revision, DeviceSet devices) => new(new Target(default, default, revision), devices, []);
     }
 }

@@ -47,6 +47,15 @@ public sealed class LamportSigner : IWired<LamportSigner>
         return signature.ToArray();
     }
 
+    /// <summary>Passes over keys that may have signed since this state was stored.</summary>
+    public void Skip(SecretBytes seed, uint count)
+    {
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(count, Left);
+        Next += count;
+        var height = PublicKey.Height;
+        for (var level = 0; level < LamportPublicKey.Levels - 1; level++) _leaves[level] = Grow(seed, level, Next >> ((level + 1) * height) << height, height);
+    }
+
     private static Hash256[] Grow(SecretBytes seed, int level, uint first, int height) =>
         [.. Enumerable.Range(0, 1 << height).Select(place => new LamportLeaf(level, first + (uint)place).Hash(seed))];
 

@@ -24,13 +24,17 @@ internal static class Hardening
     /// or failed.
     /// </summary>
     /// <remarks>In between the file system becomes read-only but for the enclave's own places, where the kernel can do that.</remarks>
-    public static Outcome<Done> WithoutDiagnostics(EnclaveOptions options)
+    public static Outcome<Done> WithoutDiagnostics(EnclaveOptions options) =>
+        WithoutDiagnostics(options.UnsafeNoSandbox ? null : () => Landlock.Restrict(SandboxPlaces.Directories(options), SandboxPlaces.Devices(options)));
+
+    /// <summary>The same for a program with other places than an enclave's.</summary>
+    public static Outcome<Done> WithoutDiagnostics(Func<Outcome<Done>>? restrict)
     {
         if (Environment.GetEnvironmentVariable(Diagnostics) == "0" && Environment.GetEnvironmentVariable(Hardened) == "1") return default(Done);
 
         RemoveDiagnosticsPorts();
         DropCapabilities();
-        if (!options.UnsafeNoSandbox && Confine(options).Refusal is { } unconfined) return unconfined;
+        if (restrict is not null && Confine(restrict).Refusal is { } unconfined) return unconfined;
         var arguments = File.ReadAllText("/proc/self/cmdline").Split('\0')[..^1];
         List<string> environment = [$"{Diagnostics}=0", $"{Hardened}=1", $"{InlineCompletions}=1"];
         foreach (DictionaryEntry variable in Environment.GetEnvironmentVariables())
@@ -67,7 +71,7 @@ internal static class Hardening
         return Seccomp.Install(options.IsNetworked);
     }
 
-    private static Outcome<Done> Confine(EnclaveOptions options)
+    private static Outcome<Done> Confine(Func<Outcome<Done>> restrict)
     {
         if (!Landlock.IsThere)
         {
@@ -78,7 +82,7 @@ internal static class Hardening
         if (Posix.ProcessControl(Posix.SetNoNewPrivileges, 1, 0, 0, 0) != 0) return Refused("give up gaining privileges");
         try
         {
-            return Landlock.Restrict(SandboxPlaces.Directories(options), SandboxPlaces.Devices(options));
+            return restrict();
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
         {
@@ -94,7 +98,7 @@ internal static class Hardening
     }
 
     // The image that is replaced doesn't clean up after itself.
-    private static void RemoveDiagnosticsPorts()
+    internal static void RemoveDiagnosticsPorts()
     {
         var folder = Path.GetTempPath();
         foreach (var pattern in new[] { "dotnet-diagnostic-{0}-*-socket", "clr-debug-pipe-{0}-*-in", "clr-debug-pipe-{0}-*-out" })

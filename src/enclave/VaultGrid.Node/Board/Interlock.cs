@@ -13,7 +13,7 @@ internal sealed class Interlock(string directory)
     {
         get
         {
-            using var file = OpenJournal();
+            using var file = OpenJournal(FileAccess.Read);
             return JournalIn(file).Read() is (_, [var side]) ? (Side)side : Side.None;
         }
     }
@@ -32,24 +32,41 @@ internal sealed class Interlock(string directory)
     {
         using var power = TryLock("power");
         if (power is null) return false;
-        using var file = OpenJournal();
+        using var file = OpenJournal(FileAccess.ReadWrite);
         var journal = JournalIn(file);
         journal.Write((journal.Read()?.Number ?? 0) + 1, [(byte)side]);
         return true;
     }
 
     /// <summary>The right to move the switch; null where another has it.</summary>
-    public IDisposable? TryOperate() => TryLock("operator");
+    public IDisposable? TryOperate()
+    {
+        // The runtime goes on without a word where it can't lock, so the lock is tried out.
+        var right = TryLock("operator");
+        using var again = right is null ? null : TryLock("operator");
+        if (again is null) return right;
+        right!.Dispose();
+        throw new IOException($"locks don't hold in {directory}: use a local file system, and unset DOTNET_SYSTEM_IO_DISABLEFILELOCKING");
+    }
+
+    /// <summary>Does the operator's work on the store, while neither part can run.</summary>
+    public Outcome<T> WhileStopped<T>(Func<Outcome<T>> work)
+        where T : notnull
+    {
+        using var operating = TryOperate();
+        using var turn = operating is not null && TryMove(Side.None) ? TryEnter(Side.None) : null;
+        return turn is null ? new Refusal(RefusalCode.EnclaveBusy, "stop the switch first: the store is not opened while the outer part may run") : work();
+    }
 
     private static Slot JournalIn(SafeFileHandle file) => new(file, 0, Slot.Overhead + 1);
 
-    private SafeFileHandle OpenJournal() => File.OpenHandle(Path.Combine(directory, "switch"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.ReadWrite);
+    private SafeFileHandle OpenJournal(FileAccess access) => File.OpenHandle(Path.Combine(directory, "switch"), FileMode.OpenOrCreate, access, FileShare.ReadWrite);
 
     private SafeFileHandle? TryLock(string name)
     {
         try
         {
-            return File.OpenHandle(Path.Combine(directory, $"{name}.lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+            return File.OpenHandle(Path.Combine(directory, $"{name}.lock"), FileMode.OpenOrCreate, FileAccess.Read, FileShare.None);
         }
         catch (IOException held) when (held.HResult == WouldBlock)
         {

@@ -14,6 +14,8 @@ internal sealed class Lines(string directory)
 
     public Lamp? Lit => Wired.Cast<Lamp?>().FirstOrDefault(lamp => Line(NameOf(lamp!.Value)).IsHigh);
 
+    public IEnumerable<string> LampFiles => Wired.Select(lamp => Line(NameOf(lamp)).Path);
+
     private IEnumerable<Lamp> Wired => Enum.GetValues<Lamp>().Where(lamp => File.Exists(Line(NameOf(lamp)).Path));
 
     /// <summary>Lights one lamp of those that are wired, or none.</summary>

@@ -26,11 +26,15 @@ internal static class Administration
             ["lamp"] = settings.Lines.Lit?.ToString().ToLowerInvariant(),
             ["cycles"] = last?.Number ?? 0,
             ["platforms"] = string.Join(' ', settings.Directory.Platforms.All().Select(card => card.Name)),
-            ["lamportKeys"] = fault.Length == 0 ? last?.Result.LamportKeys : null,
+            ["lamportKeys"] = last?.Result.LamportKeys is > 0 and var left ? left : null,
             ["health"] = fault.Length == 0 ? "ok" : fault,
         });
         return fault.Length == 0 ? default(Done) : new Refusal(RefusalCode.EnclaveFault, "the node is not well");
     }
+
+    public static Outcome<Done> Restore(NodeSettings settings, Arguments given) => Hardening.Apply()
+        .Then(_ => settings.Directory.Interlock.WhileStopped(() => NodeVault.Restore(settings)))
+        .Then(skipped => Show(given, new() { ["restored"] = settings.Directory.Inner, ["lamportKeysSkipped"] = skipped }));
 
     /// <summary>The other end of <see cref="HardwareLock"/>.</summary>
     public static Outcome<Done> Unseal(NodeSettings settings, Arguments given)

@@ -13,12 +13,10 @@ internal static class AuditListing
         ? Hardening.Apply().Then(_ => Follow(settings, first, entry => Console.Out.WriteLine(given["--json"] is null ? Line(entry) : Json(entry).ToJsonString())))
         : Arguments.Misuse("--from is the number of an entry");
 
-    public static Outcome<Done> Follow(NodeSettings settings, ulong first, Action<AuditEntry> take)
+    public static Outcome<Done> Follow(NodeSettings settings, ulong first, Action<AuditEntry> take) => settings.Directory.Interlock.WhileStopped(() => Read(settings, first, take));
+
+    private static Outcome<Done> Read(NodeSettings settings, ulong first, Action<AuditEntry> take)
     {
-        var interlock = settings.Directory.Interlock;
-        using var operating = interlock.TryOperate();
-        using var turn = operating is not null && interlock.TryMove(Side.None) ? interlock.TryEnter(Side.None) : null;
-        if (turn is null) return new Refusal(RefusalCode.EnclaveBusy, "stop the switch first: the store is not opened while the outer part may run");
         if (!NodeVault.Open(settings).Is(out var opened, out var refusal)) return refusal;
         using var vault = opened;
 

@@ -53,9 +53,10 @@ public static class NodeCommand
         "add" => (["--platform", "--json"], Administration.Add),
         "status" => (["--mailbox", "--gpio", "--json"], Administration.Status),
         "audit" => (["--from", "--json"], AuditListing.Print),
+        "restore" => (["--json"], Administration.Restore),
         "unseal" => (InnerOptions.Names, Administration.Unseal),
         "switch" => (["--driver", "--every", "--mailbox", "--gpio"], RunSwitch),
-        "outer" => (["--every", "--mailbox", "--gpio"], (settings, _) => Parts.Run(Side.Outer, settings, default)),
+        "outer" => (["--every", "--mailbox", "--gpio"], (settings, _) => Confine(settings).Then(_ => Parts.Run(Side.Outer, settings, default))),
         "inner" => (["--mailbox", "--gpio"], (settings, _) => Harden(settings).Then(_ => Parts.Run(Side.Inner, settings, default))),
         _ => null,
     };
@@ -71,6 +72,10 @@ public static class NodeCommand
             ? settings with { Every = TimeSpan.FromSeconds(seconds) }
             : Arguments.Misuse($"--every is a number of seconds from 0 to {LongestCycle}");
     }
+
+    // On one machine the outer part writes into mailbox and lamps and nowhere else: a link that it left in shared/ would have the others overwrite the store.
+    private static Outcome<Done> Confine(NodeSettings settings) =>
+        settings.Gpio is null ? Hardening.WithoutDiagnostics(() => Landlock.Restrict([], ["/dev/null", settings.Mailbox, .. settings.Lines.LampFiles])) : default(Done);
 
     // The enclave's own hardening and sandbox, before a secret is read.
     private static Outcome<Done> Harden(NodeSettings settings) => settings.Directory.ReadInnerOptions().Then(inner =>

@@ -24,12 +24,13 @@ internal static class NodeHelp
           status    show switch, lamp and health; exit code 1 where the node is not well
           audit     verify and print the audit log, while the switch is stopped
             --from N               begin with entry N (1)
+          restore   go on from a backup of DIR/inner, or without the lost guard; read docs/remote-restore.md first
           unseal    write a key that a token or TPM keeps into a pipe: devices and platforms call this
 
           --every SECONDS   switch, outer: how long work is gathered unless the mailbox fills (2; at most 3600)
           --mailbox FILE    switch, outer, inner, status: the shared memory (DIR/shared/mailbox)
           --gpio DIR        switch, outer, inner, status: links to a board's lines (docs/remote-board.md)
-          --json            init, add, status: one JSON document; audit: one for each entry
+          --json            init, add, status, restore: one JSON document; audit: one for each entry
 
         Exit codes: 0 done, 1 refused, 2 usage, 3 fault.
         """;

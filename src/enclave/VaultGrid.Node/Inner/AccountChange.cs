@@ -36,18 +36,25 @@ internal sealed class AccountChange(NodeVault vault, AdmittedOrder order)
             case UserCommand.GenerateKey generate:
                 return new KeyGeneration(vault, order, generate).Begin().Is(out var begun, out var refusal) ? Add(begun) : refusal;
             case UserCommand.ChangeDevices change:
+                if (Inheritance(change.Devices) is { } inherited) return inherited;
                 _account.Devices = change.Devices;
                 return null;
             case UserCommand.ChangeRules change when order.Key is { } key:
                 return Bind(key, change.Rules);
             case UserCommand.DestroyKey when order.Key is { } key:
-                _account.Keys.Remove(key);
-                key.Dispose();
+                _account.Destroy(key);
                 return null;
             default:
                 return order.NoSuchKey;
         }
     }
+
+    // Rules name devices by number, and whoever approves a new device is not shown what its number may do.
+    private Refusal? Inheritance(DeviceSet next) => next.Members
+        .Where(member => _account.Devices.Find(member.Card.Identity.Id)?.Number != member.Number)
+        .SelectMany(member => _account.Keys.Where(key => key.Rules?.Rules.Groups.Any(group => group.Members.Contains(member.Number)) == true).Select(key =>
+            new Refusal(RefusalCode.PolicyMalformed, $"'{member.Card.Name}' would get what the rules of '{key.View.Name}' permit the former device {member.Number}: take that number out of them first")))
+        .FirstOrDefault();
 
     private Refusal? Add(UserKey key)
     {

@@ -12,10 +12,12 @@ internal static class InnerPart
     {
         settings.Lines.Light(Lamp.Signing);
         var (number, content) = mailbox.Work.Read() ?? (0, []);
-        var isAnswered = mailbox.LastResult() is { Result.Fault: "" } last && last.Number == number;
-        var parcels = !isAnswered && Wired.Parse<Several<Parcel>>(content).Is(out var work, out _) ? work.Items : [];
+
+        // Work that ended in a fault is not tried again, or it could keep the node from starting. Platforms offer it anew.
+        var earlier = mailbox.LastResult() is { } last && last.Number == number ? last.Result : null;
+        var parcels = earlier is null && Wired.Parse<Several<Parcel>>(content).Is(out var work, out _) ? work.Items : [];
         if (!Cycle(settings, [.. parcels.Take(NodeDirectory.PlatformLimit)]).Is(out var result, out var refusal)) result = new CycleResult(refusal.ToString(), 0, []);
-        if (!isAnswered || refusal is not null) mailbox.Result.Write(number, result.ToBytes());
+        if (earlier is not { Deliveries.Count: > 0 } || refusal is not null) mailbox.Result.Write(number, result.ToBytes());
         settings.Lines.Light(Lamp.Signed);
         return refusal is null ? default(Done) : refusal;
     }
@@ -40,7 +42,7 @@ internal static class InnerPart
     {
         var (nonces, lamport, desk) = (vault.State.Nonces, vault.State.Lamport, new OrderDesk(vault));
         nonces.Expire(vault.Now);
-        var supplied = Array.FindIndex(parcels, parcel => parcel.WantsNonces && lamport.Left > 0 && nonces.MayIssue(parcel.Platform, vault.Now));
+        var supplied = Array.FindIndex(parcels, parcel => parcel.WantsNonces && lamport.Left > 0 && nonces.MayIssue(parcel.Platform, vault.Now, vault.IsOnReserve));
         var (room, reserved) = (Room, SealedAnswer.Limit + (supplied < 0 ? 0 : LeastBatch));
         var deliveries = new List<Delivery>();
         foreach (var parcel in parcels)
@@ -48,7 +50,7 @@ internal static class InnerPart
             var answers = new List<SealedAnswer>();
             foreach (var envelope in parcel.Envelopes)
             {
-                if (room < reserved) break;
+                if (room < reserved || vault.Accounts.IsCrowded) break;
                 answers.Add(Answer(vault, desk, parcel.Platform, envelope));
                 room -= answers[^1].Size;
             }
@@ -58,7 +60,7 @@ internal static class InnerPart
 
         if (supplied >= 0) deliveries[supplied] = deliveries[supplied] with { Batch = vault.IssueNonces(parcels[supplied].Platform, (room - NonceBatch.Overhead) / X25519.Length) };
         return new CycleResult(
-            lamport.Left > 0 ? "" : "its Lamport keys are spent, so it makes no more nonces",
+            !vault.IsOnReserve ? "" : lamport.Left > 0 ? "its Lamport keys are running out: move all funds to another node" : "its Lamport keys are spent, so it makes no more nonces",
             lamport.Left,
             [.. deliveries.Select(delivery => delivery with { OldestBatch = nonces.OldestOf(delivery.Platform) ?? lamport.Next })]);
     }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Effects;
@@ -9,6 +10,9 @@ namespace VaultGrid.Node;
 /// <summary>Asks a user's rules before a key signs, and counts what leaves under their limits. Devices stand where policies have administrators.</summary>
 internal static class UserRules
 {
+    // An account passes through locked memory whenever it is written.
+    private const int BookLimit = 128 * 1024;
+
     public static Refusal? Admit(AdmittedOrder order, UserKey key, SigningReading reading, DateTimeOffset clock)
     {
         var (account, rules) = (order.Account, key.Rules!.Rules);
@@ -30,9 +34,9 @@ internal static class UserRules
             case RuleVerdict.Admitted admitted when isCharged || admitted.Limits.IsEmpty:
                 return null;
             case RuleVerdict.Admitted admitted:
-                // The store is written in every cycle, so no slice is drawn ahead: each is as large as its one amount.
-                var drawn = admitted.Limits.Select(use => KeyValuePair.Create(NameOf(use.Limit), CountOf(use.Limit).Draw(use.Amount, UInt256.Zero, now).Stored));
+                var drawn = admitted.Limits.Select(use => KeyValuePair.Create(NameOf(use.Limit), Counted(account.Limits.Of(NameOf(use.Limit)), use.Amount, use.Limit.Window, now)));
                 if (!account.Limits.With(drawn, now).Is(out var book, out var full)) return full;
+                if (book.ToBytes().Length > BookLimit) return new Refusal(RefusalCode.PolicyRules, "your rules count more limits at a time than a node keeps for one user");
                 (account.Limits, account.Charged, account.IsChanged) = (book, account.Charged.With(order.Hash, now), true);
                 return null;
             case RuleVerdict.Waiting waiting:
@@ -47,5 +51,16 @@ internal static class UserRules
         Hash256 NameOf(RuleLimit limit) => Hash256.Of("limit", new WireWriter().Hash(key.View.Id).Text(limit.Name).Written);
 
         LimitCount CountOf(RuleLimit limit) => LimitCount.From(account.Limits.Of(NameOf(limit)), limit.Window);
+    }
+
+    // What is signed in the same eighth of a window leaves together, so a count stays short however many payments there are.
+    private static ImmutableArray<Spent> Counted(ImmutableArray<Spent> before, UInt256 amount, TimeSpan window, DateTimeOffset now)
+    {
+        var slice = Math.Max(1, (long)window.TotalSeconds / LimitCount.Slices);
+        var leaves = DateTimeOffset.FromUnixTimeSeconds(((now.ToUnixTimeSeconds() / slice) + 1) * slice) + window;
+        var counting = before.RemoveAll(spent => spent.Leaves < now);
+        return counting is [.., var last] && (last.Leaves >= leaves || counting.Length >= LimitCount.Kept)
+            ? counting.SetItem(counting.Length - 1, new Spent(last.Amount.TryAdd(amount, out var sum) ? sum : UInt256.MaxValue, last.Leaves > leaves ? last.Leaves : leaves))
+            : counting.Add(new Spent(amount, leaves));
     }
 }

@@ -3,6 +3,9 @@ namespace VaultGrid.Node;
 /// <summary>One user at this node: devices, keys, and what their rules have counted.</summary>
 internal sealed class Account(Hash256 id) : IDisposable
 {
+    // Far beyond the revisions that a restored store has missed, so that no change approved for one of them fits again.
+    private const uint Leap = 1 << 16;
+
     public Hash256 Id => id;
 
     public uint Revision { get; private set; }
@@ -24,10 +27,11 @@ internal sealed class Account(Hash256 id) : IDisposable
     /// <summary>True where this cycle has to write it.</summary>
     public bool IsChanged { get; set; }
 
-    public static Account Load(Hash256 id, SecretBytes content)
+    /// <summary>Null unless all of it was understood: the next change would write it back without the keys that were not.</summary>
+    public static Account? Load(Hash256 id, SecretBytes content)
     {
         var reader = new WireReader(content.Span);
-        return new Account(id)
+        var account = new Account(id)
         {
             Revision = reader.U32(),
             LastChange = reader.Hash(),
@@ -37,6 +41,9 @@ internal sealed class Account(Hash256 id) : IDisposable
             Charged = WaitingRequests.Parse(reader.Field()).Value,
             Keys = [.. reader.List(AccountView.KeyLimit, UserKey.Load)],
         };
+        if (reader.End("an account", out _)) return account;
+        account.Dispose();
+        return null;
     }
 
     public void Save(SecretBuffer buffer)
@@ -46,6 +53,20 @@ internal sealed class Account(Hash256 id) : IDisposable
     }
 
     public void Revise(Hash256 instruction) => (Revision, LastChange, IsChanged) = (Revision + 1, instruction, true);
+
+    /// <summary>After a restore: signatures and ceremonies that are open here may have gone on since.</summary>
+    public void ForgetWhatWasUnderWay()
+    {
+        Keys.FindAll(key => !key.View.IsReady).ForEach(Destroy);
+        Keys.ForEach(key => key.DropSessions());
+        (Revision, LastChange, IsChanged) = (Revision + Leap, default, true);
+    }
+
+    public void Destroy(UserKey key)
+    {
+        Keys.Remove(key);
+        key.Dispose();
+    }
 
     public void Dispose() => Keys.ForEach(key => key.Dispose());
 }

@@ -8,8 +8,14 @@ internal sealed class AccountShelf(SealedFile store, Dictionary<Hash256, Account
 {
     public const int Limit = 10_000;
 
+    private const int BytesOfCycle = 1 << 20;
+
     private readonly string _folder = Path.Combine(Path.GetDirectoryName(store.Directory.StorePath)!, "accounts");
     private readonly Dictionary<Hash256, Account> _open = [];
+    private int _loaded;
+
+    /// <summary>True where further orders wait for the next cycle: a few large accounts would take all locked memory, and end the cycle for everybody.</summary>
+    public bool IsCrowded => _loaded >= BytesOfCycle;
 
     private IEnumerable<Account> Changed => _open.Values.Where(account => account.IsChanged);
 
@@ -22,6 +28,7 @@ internal sealed class AccountShelf(SealedFile store, Dictionary<Hash256, Account
             {
                 if (Load(id, file) is not { } stored) return new Refusal(RefusalCode.StoreTampered, "the file of this account is missing, changed or older than the node's store");
                 account = _open[id] = stored;
+                if (file.IsRestored) account.ForgetWhatWasUnderWay();
             }
             else if (id == sender.Identity.Id)
             {
@@ -35,6 +42,11 @@ internal sealed class AccountShelf(SealedFile store, Dictionary<Hash256, Account
     public Refusal? Full(Account account) => account.Revision > 0 || index.Count + Changed.Count(other => !index.ContainsKey(other.Id)) < Limit
         ? null
         : new Refusal(RefusalCode.KeyLimit, $"this node has {Limit} users and takes no more");
+
+    public void MarkRestored()
+    {
+        foreach (var (id, file) in index.ToList()) index[id] = file with { IsRestored = true };
+    }
 
     public void WriteChanged()
     {
@@ -65,11 +77,23 @@ internal sealed class AccountShelf(SealedFile store, Dictionary<Hash256, Account
         var path = PathOf(id, file.IsSecond);
         using var key = store.KeyOf(file.Epoch);
         using var content = File.Exists(path) && Aes256Gcm.Open(key, File.ReadAllBytes(path), id.AsSpan()).Is(out var opened, out _) ? opened : null;
+        _loaded += content?.Length ?? 0;
         return content is null ? null : Account.Load(id, content);
     }
 
     private string PathOf(Hash256 id, bool isSecond) => Path.Combine(_folder, $"{id}.{(isSecond ? 'b' : 'a')}.sealed");
 }
 
-/// <summary>Which of an account's two files counts, and what its key is derived from.</summary>
-internal readonly record struct AccountFile(bool IsSecond, Hash256 Epoch);
+/// <summary>Which of an account's two files counts, what its key is derived from, and whether the store was restored since it was written.</summary>
+internal readonly record struct AccountFile(bool IsSecond, Hash256 Epoch, bool IsRestored = false) : IWired<AccountFile>
+{
+    private const byte Second = 1, Restored = 2;
+
+    public static AccountFile Read(ref WireReader reader)
+    {
+        var marks = reader.U8();
+        return new((marks & Second) != 0, reader.Hash(), (marks & Restored) != 0);
+    }
+
+    public void Write(WireWriter writer) => writer.U8((byte)((IsSecond ? Second : 0) | (IsRestored ? Restored : 0))).Hash(Epoch);
+}

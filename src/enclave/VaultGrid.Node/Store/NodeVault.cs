@@ -40,10 +40,28 @@ internal sealed class NodeVault : IDisposable
 
     public bool IsGuarded => State.IsGuarded;
 
-    public static Outcome<NodeVault> Open(NodeSettings settings) => Open(settings, (file, _) => file.Read().Then<NodeState>(content =>
+    /// <summary>True in the last quarter of the Lamport keys, which is spent slowly: users need time to leave, whoever burnt the others.</summary>
+    public bool IsOnReserve => State.Lamport.Left <= State.Lamport.PublicKey.Capacity / 4;
+
+    public static Outcome<NodeVault> Open(NodeSettings settings) => Open(settings, (file, _) => file.Read().Then(Load));
+
+    /// <summary>Lets a store go on that may be old, without anything in it that is for one use. How many Lamport keys it passed over.</summary>
+    public static Outcome<uint> Restore(NodeSettings settings)
     {
-        using (content) return NodeState.Load(content);
-    }));
+        if (!Open(settings, (file, _) => file.ReadOfAnyAge().Then(Load)).Is(out var opened, out var refusal)) return refusal;
+        using var vault = opened;
+        var (state, lamport) = (vault.State, vault.State.Lamport);
+
+        // A cycle spends one Lamport key at most.
+        var missed = vault._file.CatchUp(assumed: lamport.PublicKey.Capacity >> lamport.PublicKey.Height);
+        if (missed >= lamport.Left) return new Refusal(RefusalCode.StoreVersion, $"the store may have missed {missed} cycles and has only {lamport.Left} Lamport keys: use a newer backup");
+        lamport.Skip(state.LamportSeed, (uint)missed);
+        state.Nonces.DropAll();
+        vault.Accounts.MarkRestored();
+        vault._logged = vault.Trail.Write(new AuditNote("node.restore") { Subject = $"to entry {state.Audit.Number}; {missed} Lamport keys passed over" });
+        vault.Commit();
+        return (uint)missed;
+    }
 
     public static Outcome<NodeVault> Create(NodeSettings settings, bool isMetered, int lamportHeight) => Open(settings, (file, random) =>
     {
@@ -123,6 +141,11 @@ internal sealed class NodeVault : IDisposable
             if (outcome.Is(out var value, out _)) opened.Push(value);
             return outcome;
         }
+    }
+
+    private static Outcome<NodeState> Load(SecretBytes content)
+    {
+        using (content) return NodeState.Load(content);
     }
 
     private static void Close(Stack<IDisposable> opened)

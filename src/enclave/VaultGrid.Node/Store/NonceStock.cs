@@ -36,9 +36,9 @@ internal sealed class NonceStock : IDisposable
 
     public uint? OldestOf(Hash256 platform) => _batches.Find(batch => batch.Platform == platform)?.Number;
 
-    /// <summary>False where a batch that is young and hardly used would have to give way: Lamport keys are not burnt by asking.</summary>
-    public bool MayIssue(Hash256 platform, DateTimeOffset now) =>
-        GivingWay(platform) is not { } oldest || !oldest.IsYoung(now) || 2 * oldest.Spent.Count(spent => spent != 0) >= oldest.Spent.Length;
+    /// <summary>False where a batch that is young and hardly used would have to give way: Lamport keys are not burnt by asking. On reserve no young batch does.</summary>
+    public bool MayIssue(Hash256 platform, DateTimeOffset now, bool isOnReserve) =>
+        GivingWay(platform) is not { } oldest || !oldest.IsYoung(now) || (!isOnReserve && 2 * oldest.Spent.Count(spent => spent != 0) >= oldest.Spent.Length);
 
     /// <summary>Draws a batch, a larger one where the last went fast: its public keys and its expiry.</summary>
     public (byte[] Keys, DateTimeOffset Expires) Issue(uint number, Hash256 platform, int room, DateTimeOffset now, RandomNumberGenerator random)
@@ -58,7 +58,9 @@ internal sealed class NonceStock : IDisposable
         return (keys.ToArray(), now + Life);
     }
 
-    public void Dispose() => _batches.ToList().ForEach(Drop);
+    public void DropAll() => _batches.ToList().ForEach(Drop);
+
+    public void Dispose() => DropAll();
 
     private Batch? GivingWay(Hash256 platform) =>
         _batches.FindAll(batch => batch.Platform == platform) is { Count: NonceCache.Batches } own ? own[0] : _batches.Count == Limit ? _batches[0] : null;

@@ -5,7 +5,7 @@ namespace VaultGrid.Node;
 /// <summary>The file <c>store.sealed</c> of a directory, with the enclave's head, under one of the enclave's adapters and its version guard.</summary>
 internal sealed class SealedFile : IDisposable
 {
-    private const uint Format = 1;
+    private const uint Format = 1, Steps = 2;
 
     private readonly IVersionGuard? _guard;
     private readonly SecretBytes _key;
@@ -54,13 +54,28 @@ internal sealed class SealedFile : IDisposable
     /// <summary>The content, unless it was changed or is older than the guard remembers.</summary>
     public Outcome<SecretBytes> Read()
     {
+        if (!IsNew && Outdated() is { } refusal) return refusal;
+        var content = ReadOfAnyAge();
+        if (content.Refusal is null && _guard is not null && _guard.Read(out _).Value < _header.Version) _guard.Raise(_header.Version);
+        return content;
+    }
+
+    public Outcome<SecretBytes> ReadOfAnyAge()
+    {
         if (IsNew) return new Refusal(RefusalCode.StoreTruncated, $"the store {Directory.StorePath} is gone");
-        if (Outdated() is { } refusal) return refusal;
         var (file, head) = (File.ReadAllBytes(Directory.StorePath), _header.ToBytes());
         if (!Aes256Gcm.Open(_key, file.AsSpan(head.Length), head).Is(out var content, out _))
             return new Refusal(RefusalCode.StoreSealed, "the store is sealed under another key or passphrase, or was changed");
-        if (_guard is not null && _guard.Read(out _).Value < _header.Version) _guard.Raise(_header.Version);
         return content;
+    }
+
+    /// <summary>Goes on from the guard's version. How many cycles this store may have missed; <paramref name="assumed"/> where no guard can tell.</summary>
+    public ulong CatchUp(ulong assumed)
+    {
+        var own = _header.Version;
+        var latest = _guard is not null && _guard.Read(out var exists).Is(out var guarded, out _) && exists && guarded + 1 >= own ? guarded : own + (Steps * assumed);
+        _header = _header with { Version = latest };
+        return (latest + 1 - own) / Steps;
     }
 
     /// <summary>Null where the store is at the guard's version, or one ahead after a power cut between the two.</summary>
@@ -70,17 +85,21 @@ internal sealed class SealedFile : IDisposable
         if (!_guard.Read(out _).Is(out var guarded, out var refusal)) return refusal;
         return _header.Version == guarded || _header.Version == guarded + 1
             ? null
-            : new Refusal(RefusalCode.StoreVersion, $"the store has version {_header.Version}, its guard {guarded}: an older store would use one-time keys again");
+            : new Refusal(RefusalCode.StoreVersion, $"the store has version {_header.Version}, its guard {guarded}: an older store would use one-time keys again (docs/remote-restore.md)");
     }
 
-    /// <summary>Writes the next version, then raises the guard.</summary>
+    /// <summary>Writes the next version, then raises the guard; under a guard twice.</summary>
+    /// <remarks>A cycle that was cut before its raise may have left another store of the first version, in which this cycle's nonces are unspent. The second version has no twin.</remarks>
     public void Write(SecretBuffer content, Action? between = null)
     {
-        _header = _header with { Version = _header.Version + 1, SealedLength = (uint)(content.Length + Aes256Gcm.Overhead) };
-        var head = _header.ToBytes();
-        DurableFile.Replace(Directory.StorePath, [.. head, .. Aes256Gcm.Seal(_key, content.Span, head)]);
-        between?.Invoke();
-        _guard?.Raise(_header.Version);
+        for (var left = IsGuarded ? Steps : 1; left > 0; left--)
+        {
+            _header = _header with { Version = _header.Version + 1, SealedLength = (uint)(content.Length + Aes256Gcm.Overhead) };
+            var head = _header.ToBytes();
+            DurableFile.Replace(Directory.StorePath, [.. head, .. Aes256Gcm.Seal(_key, content.Span, head)]);
+            between?.Invoke();
+            _guard?.Raise(_header.Version);
+        }
     }
 
     /// <summary>The key of a file beside the store, which nobody has once the store has forgotten its epoch.</summary>

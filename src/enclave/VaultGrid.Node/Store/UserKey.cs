@@ -17,7 +17,7 @@ internal sealed class UserKey(KeyView view, SecretBytes secret, byte[] ceremony)
 
     public KeyRules? Rules { get; set; }
 
-    public OpenSessions Sessions { get; } = new();
+    public OpenSessions Sessions { get; private set; } = new();
 
     public SharedKey Shared => SharedKey.Parse(SuiteOf(View.Algorithm).Group, View.Public).Value;
 
@@ -38,6 +38,12 @@ internal sealed class UserKey(KeyView view, SecretBytes secret, byte[] ceremony)
 
     public void Save(SecretBuffer buffer) =>
         Sessions.Save(buffer.Public(new WireWriter().Put(View)).Secret(Secret).Public(new WireWriter().Bytes(Ceremony).U32(Since).Optional(Rules)));
+
+    public void DropSessions()
+    {
+        Sessions.Dispose();
+        Sessions = new();
+    }
 
     public void Replace(SecretBytes next, byte[] state)
     {

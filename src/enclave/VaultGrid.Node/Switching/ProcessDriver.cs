@@ -13,6 +13,8 @@ internal sealed class ProcessDriver : ISwitchDriver
 
     public ProcessDriver(NodeSettings settings)
     {
+        // Through those the outer part could run code in the switch, which nothing confines.
+        Hardening.RemoveDiagnosticsPorts();
         _settings = settings;
         _hasNamespaces = Run([.. Confinement(Side.Outer), "true"], Timeout.InfiniteTimeSpan, default) && Run([.. Confinement(Side.Inner), "true"], Timeout.InfiniteTimeSpan, default);
         if (!_hasNamespaces)
