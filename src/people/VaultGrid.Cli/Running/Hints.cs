@@ -65,7 +65,7 @@ internal static class Hints
         RefusalCode.AuditUnknown => "'vaultgrid audit list' shows the positions; removed entries are in your exports",
         RefusalCode.NodeUnattested => "compare 'vaultgrid node attest' with 'vaultgrid cluster membership'",
         RefusalCode.ChannelWaiting => "carry the message over and the answer back ('vaultgrid relay export'), then repeat the same command",
-        RefusalCode.WitnessPending => "start the cluster's other nodes, then repeat the same command",
+        RefusalCode.WitnessPending => "start the cluster's other nodes, then repeat the same command; if their certificates have expired, restart the enclaves and certify each again",
         RefusalCode.KeyBroken => "replace the node (docs/backup.md); for a shared key, run 'vaultgrid hsm repair'",
         RefusalCode.KeyLimit => "delete a key, or raise the limit with 'vaultgrid cluster assign --max-keys'",
         RefusalCode.ApprovalQuorum => "collect more approvals with 'vaultgrid approve' and try again; nothing was done",
