@@ -60,7 +60,7 @@ internal sealed class ApproveCommand : LeafCommand
         if (!run.Get(_submit)) return report;
         var status = await run.Grid.ApproveAsync(file.Request.Request.Id, ApprovalFile.ForGrid(approval), run.Cancellation).OrEnd();
         json["status"] = StatusText.Json(status);
-        return report.Field("the request has", $"{status.Approvals} approvals");
+        return report.Field("the request has", status.Approvals == 1 ? "1 approval" : $"{status.Approvals} approvals");
     }
 
     private Approval Make(Invocation run, RequestFile file)

@@ -33,6 +33,10 @@ internal sealed class OutputFiles
 
     public OutputFiles Add(string path, string text) => Add(path, System.Text.Encoding.UTF8.GetBytes(text));
 
+    /// <summary>For a command that may be repeated: a file that already holds these very bytes is left as it is.</summary>
+    public OutputFiles AddUnlessWritten(string path, ReadOnlySpan<byte> bytes) =>
+        !IsStream(path) && new FileInfo(path) is { Exists: true } file && file.Length == bytes.Length && bytes.SequenceEqual(File.ReadAllBytes(path)) ? this : Add(path, bytes);
+
     /// <summary>Writes all or none; streams last, since nothing is taken back from them.</summary>
     public void Write()
     {

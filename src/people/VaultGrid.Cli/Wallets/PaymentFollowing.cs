@@ -23,6 +23,8 @@ internal sealed class PaymentFollowing(string wait)
 
     public bool IsOwnCall(Invocation run) => run.Get(_ownCall);
 
+    public bool OutputExists(Invocation run) => File.Exists(run.Get(_out));
+
     /// <summary>To be called before anything is ordered.</summary>
     public void Check(Invocation run)
     {
@@ -60,8 +62,8 @@ internal sealed class PaymentFollowing(string wait)
         {
             var status = await run.Grid.GetRequestAsync(id, run.Cancellation).OrEnd();
             var request = RequestDocument.Parse((status.Request ?? default).Span).OrEnd();
-            var files = new OutputFiles().Add(path, request.Utf8.Span);
-            if (status.Document is { IsEmpty: false } document) files.Add(RequestFile.DocumentPath(path, request.Request), document.Span);
+            var files = new OutputFiles().AddUnlessWritten(path, request.Utf8.Span);
+            if (status.Document is { IsEmpty: false } document) files.AddUnlessWritten(RequestFile.DocumentPath(path, request.Request), document.Span);
             files.Write();
             run.Screen.Progress($"each administrator runs: vaultgrid approve {path} --admin-cert FILE --admin-key FILE --submit");
         }

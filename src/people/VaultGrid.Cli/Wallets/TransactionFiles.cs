@@ -12,7 +12,8 @@ internal static class TransactionFiles
     public static void Write(string path, PaymentStatus payment)
     {
         var bytes = payment.Unsigned!.Value.Span;
-        (payment.Nonce is null ? new OutputFiles().Add(path, bytes) : new OutputFiles().Add(path, TransactionJson.Write(EthereumTransaction.DecodeUnsigned(bytes).OrEnd()))).Write();
+        if (payment.Nonce is not null) bytes = TransactionJson.Write(EthereumTransaction.DecodeUnsigned(bytes).OrEnd());
+        new OutputFiles().AddUnlessWritten(path, bytes).Write();
     }
 
     /// <summary>A PSBT in any of its forms, or a signed transaction in hex.</summary>

@@ -32,8 +32,8 @@ internal sealed class WalletSendCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var order = OrderOf(run);
-        _following.Check(run);
         var account = run.Get(_account) ?? await OnlyAccountAsync(run);
+        if (!_following.OutputExists(run) || !await IsOrderedAsync(run, account, order.Id)) _following.Check(run);
         if (run.Get(_dryRun)) return WalletText.Report(await run.Grid.Wallet.PreviewAsync(account, order, run.Cancellation).OrEnd());
 
         // Said before the grid is asked: its answer may be what gets lost.
@@ -45,6 +45,14 @@ internal sealed class WalletSendCommand : LeafCommand
     private static async Task<string> OnlyAccountAsync(Invocation run) => (await run.Grid.Wallet.ListAccountsAsync(new PageQuery { Limit = 2 }, run.Cancellation).OrEnd()).Items is [var only]
         ? only.Name
         : throw CommandEndedException.Usage("name the account that pays", "'vaultgrid wallet list' shows the accounts, 'vaultgrid wallet open' opens one");
+
+    private static async Task<bool> IsOrderedAsync(Invocation run, string account, string id) =>
+        (await run.Grid.Wallet.GetPaymentAsync(account, id, run.Cancellation)).Refusal switch
+        {
+            null => true,
+            { Code: RefusalCode.ResourceUnknown } => false,
+            var refusal => throw CommandEndedException.Refused(refusal),
+        };
 
     private PaymentOrder OrderOf(Invocation run)
     {
