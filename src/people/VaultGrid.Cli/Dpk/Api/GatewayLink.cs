@@ -17,7 +17,7 @@ internal sealed class GatewayLink(TlsPskStream tls) : IDuplexPipe
 
     public PipeWriter Output { get; } = PipeWriter.Create(tls, new StreamPipeWriterOptions(leaveOpen: true));
 
-    public static async Task ServeAsync(ConnectionContext connection, TicketOffice tickets, ConnectionDelegate next)
+    public static async Task ServeAsync(ConnectionContext connection, TicketOffice tickets, ConnectionDelegate next, Action<string> log)
     {
         var transport = connection.Transport;
         try
@@ -31,9 +31,14 @@ internal sealed class GatewayLink(TlsPskStream tls) : IDuplexPipe
             await link.Output.CompleteAsync();
             await tls.ShutdownAsync(connection.ConnectionClosed);
         }
-        catch (Exception fault) when (fault is AuthenticationException or IOException or OperationCanceledException)
+        catch (AuthenticationException fault)
         {
-            // TLS has told the device, if it still listens.
+            // The device gets only the number of an alert, and seldom has a screen.
+            log($"refused a device at {connection.RemoteEndPoint}: {fault.Message}; check its identity, link key and cipher suites (docs/dpk.md)");
+        }
+        catch (Exception fault) when (fault is IOException or OperationCanceledException)
+        {
+            // The device has gone.
         }
         finally
         {

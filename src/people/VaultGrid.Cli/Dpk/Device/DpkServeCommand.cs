@@ -43,7 +43,7 @@ internal sealed class DpkServeCommand : DeviceCommand
         void Listen(KestrelServerOptions kestrel)
         {
             if (http is not null) kestrel.Listen(http);
-            if (gateway is not null) kestrel.Listen(gateway, listen => listen.Use(next => connection => GatewayLink.ServeAsync(connection, device.Tickets, next)));
+            if (gateway is not null) kestrel.Listen(gateway, listen => listen.Use(next => connection => GatewayLink.ServeAsync(connection, device.Tickets, next, run.Screen.Progress)));
         }
     }
 }

@@ -11,7 +11,7 @@ internal sealed class OwnerSendCommand : LeafCommand
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
-    private readonly Argument<string> _signed = new("FILE") { Description = "The raw transaction that 'sign' printed, in hex" };
+    private readonly Argument<string> _signed = new("FILE") { Description = "What 'sign' printed, or the raw transaction alone in hex" };
     private readonly Option<string> _network = DpkInputs.Network();
 
     public OwnerSendCommand()
@@ -24,9 +24,10 @@ internal sealed class OwnerSendCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var path = run.Get(_signed);
-        var signed = Hex.TryDecode(InputFile.Text(path).Trim(), out var bytes)
+        var hex = InputFile.Text(path).Split("raw transaction:")[^1].Trim();
+        var signed = Hex.TryDecode(hex, out var bytes)
             ? EthereumTransaction.DecodeSigned(bytes).OrEnd(path)
-            : throw CommandEndedException.Usage($"{path} must hold the raw transaction alone, beginning with 0x");
+            : throw CommandEndedException.Usage($"{path} must hold what 'vaultgrid sign' printed without --json, or the raw transaction alone, beginning with 0x");
         using var registry = new KeyRegistry(DpkInputs.ReadNetwork(run.Get(_network)));
         var answer = await registry.Chain.SendAsync(signed, run.Cancellation);
 
