@@ -120,6 +120,9 @@ step('a payment is approved by the security key and by a dropped file, and becom
   const order = { id: 'invoice-17', to: '0x52908400098527886E0F7030069857D2E4169EE7', amount: '1.5', purpose: MARKUP };
   const ordered = await rest('/v1/wallet/accounts/payouts/payments', order);
   assert.ok(payment = ordered.requestId, ordered.detail);
+  await open('wallet/payouts');
+  await sees(order.id);
+  await sees('Waits for approvals');
   await follow('Overview');
   await sees(MARKUP);
   await inspect('overview', { phone: true });

@@ -43,6 +43,9 @@ function copier(text, what) {
 /** A hash, shortened. Never for an address: look-alikes are made to match at both ends. */
 export const hash = hex => hex && h('span', { class: 'hash', title: hex }, code(`${hex.slice(0, 10)}…${hex.slice(-4)}`), copier(hex, hex.slice(0, 10)));
 
+/** A sentence whose addresses and hashes are set as code, which is narrower and easier to compare. */
+export const sentence = text => capital(text).split(/\b([0-9A-Za-z]{26,})\b/).map((part, place) => place % 2 ? code(part) : part);
+
 export const command = text => h('div', { class: 'command' }, code(text), copier(text, 'the command'));
 
 /** Labels with their values, from an object or from pairs; those without a value are left out. */

@@ -1,6 +1,6 @@
 // Requests in plain words, as the relay reads them from their bytes.
 import { get, optional } from './api.js';
-import { aside, badge, capital, link, table, time, who } from './parts.js';
+import { aside, badge, capital, link, sentence, table, time, who } from './parts.js';
 
 const EFFECTS = ['transfer', 'allowance', 'revocation', 'delegation', 'ownership', 'deployment', 'message', 'call'];
 const KEPT = 500, HEADLINE = 200;
@@ -28,7 +28,7 @@ export function described(requests) {
 }
 
 export const requestTable = (label, requests, empty) => table(label, requests, {
-  Request: request => [link(`request/${request.requestId}`, capital(request.effect ?? titleOf(request.action))), request.purpose && aside(`“${request.purpose}”`)],
+  Request: request => [link(`request/${request.requestId}`, sentence(request.effect ?? titleOf(request.action))), request.purpose && aside(`“${request.purpose}”`)],
   State: request => [badge(request.state), ' ', request.warns && request.state === 'open' && badge('warning', 'warn')],
   Approvals: request => request.approvals,
   Cluster: request => request.clusters?.join(', ') ?? request.cluster,

@@ -3,7 +3,7 @@ import { approvalCard } from '../approval.js';
 import { jsonOf } from '../bytes.js';
 import { stages } from '../charts.js';
 import { announce, h } from '../dom.js';
-import { aside, badge, capital, card, code, columns, count, facts, failure, hash, heading, link, notice, row, summary, time, who } from '../parts.js';
+import { aside, badge, capital, card, code, columns, count, facts, failure, hash, heading, link, notice, row, sentence, summary, time, who } from '../parts.js';
 import { isEffect, read, titleOf } from '../readings.js';
 
 const PAYMENT_STAGES = { unsigned: 'Ordered', signed: 'Signed', sent: 'Sent', included: 'In a block', final: 'Final' };
@@ -40,6 +40,7 @@ const paymentCard = (payment, reading) => card(['Payment ', badge(payment.state)
   facts({
     'Ordered as': `${payment.amount} ${payment.asset}`,
     Account: link(`wallet/${payment.account}`, payment.account),
+    Id: code(payment.id),
     Transaction: code(payment.hash),
     Block: payment.block?.number,
     Fee: payment.fee && `${payment.fee} ${payment.coin}`,
@@ -69,7 +70,7 @@ export default async function ({ args: [id], live }) {
     columns(
       h('div', { class: 'stack' },
         card('What it does',
-          reading.lines.filter(isEffect).map(line => h('p', { class: 'effect' }, capital(line.value))),
+          reading.lines.filter(isEffect).map(line => h('p', { class: 'effect' }, sentence(line.value))),
           summary(reading.lines.filter(line => !isEffect(line))),
           h('blockquote', {}, h('p', {}, reading.purpose), aside('The requester’s words. Nobody checked them.'))),
         standing),

@@ -1,6 +1,6 @@
 import { all, get } from '../api.js';
 import { timeline } from '../charts.js';
-import { aside, badge, card, code, columns, failure, hash, heading, link, pager, table, time } from '../parts.js';
+import { aside, badge, capital, card, code, columns, failure, hash, heading, link, pager, table, time } from '../parts.js';
 
 const list = async () => [
   heading('Wallet', 'Accounts, their balances and their payments.'),
@@ -15,7 +15,7 @@ const list = async () => [
 
 function what(payment) {
   const amount = `${payment.amount} ${payment.asset}`;
-  return [payment.requestId ? link(`request/${payment.requestId}`, amount) : amount, aside(`“${payment.purpose}”`)];
+  return [payment.requestId ? link(`request/${payment.requestId}`, amount) : amount, aside(code(payment.id)), aside(`“${payment.purpose}”`)];
 }
 
 async function one(name, query, live) {
@@ -31,12 +31,12 @@ async function one(name, query, live) {
     columns(
       card('Payments over time', timeline('Payments', payments.items.map(({ ordered, state }) => ({ at: ordered, state })))),
       card('Balances', balances.code ? failure(balances) : table('Balances', balances.items, {
-        Asset: balance => balance.asset, 'On the chain': balance => balance.amount, Available: balance => balance.available,
+        Asset: balance => balance.asset, Balance: balance => balance.amount, Available: balance => balance.available,
       }))),
     card('Payments', table('Payments', payments.items, {
       Payment: what,
       To: payment => [code(payment.to), aside(payment.payee)],
-      State: payment => badge(payment.state),
+      State: payment => [badge(payment.state), payment.detail && aside(capital(payment.detail))],
       Transaction: payment => hash(payment.hash),
       Ordered: payment => time(payment.ordered),
     }, 'No payments yet. ‘vaultgrid wallet send’ orders one.'), pager(`wallet/${name}`, query, payments.next)),
