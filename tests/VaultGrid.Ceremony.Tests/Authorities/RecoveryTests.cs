@@ -67,7 +67,7 @@ public sealed class RecoveryTests : IDisposable
     }
 
     [Fact]
-    public void A_CA_that_is_younger_than_the_backup_is_named_and_can_be_revoked()
+    public void A_CA_that_is_younger_than_the_backup_is_named_and_can_be_replaced()
     {
         var lost = _live.Grid.AddCluster(new ClusterId(3), _live.Passphrase).Value.Identity;
         CatchUp();

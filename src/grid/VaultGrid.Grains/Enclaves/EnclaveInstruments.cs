@@ -59,7 +59,7 @@ internal sealed class EnclaveInstruments
     private IEnumerable<Measurement<double>> Remaining() => _reports.Values
         .Where(report => !report.RevocationLists.IsDefaultOrEmpty)
         .Select(report => new Measurement<double>(
-            (report.RevocationLists.Min(list => list.NextUpdate) - _time.GetUtcNow()).TotalSeconds, Tag("node", report.Node.ToString())));
+            (FirstListDue(report) - _time.GetUtcNow()).TotalSeconds, Tag("node", report.Node.ToString())));
 
     private IEnumerable<Measurement<double>> Certificates()
     {
@@ -69,4 +69,7 @@ internal sealed class EnclaveInstruments
                 yield return new Measurement<double>((certificate.NotAfter - _time.GetUtcNow()).TotalSeconds, Tag("node", report.Node.ToString()));
         }
     }
+
+    // A CA that was replaced writes no more lists. It is reported under the same name, before its successor.
+    private static DateTimeOffset FirstListDue(NodeReport report) => report.RevocationLists.GroupBy(list => list.Issuer).Min(lists => lists.Last().NextUpdate);
 }

@@ -24,7 +24,7 @@ internal sealed class CaCatchUpCommand : LeafCommand
         var behind = authorities.CatchUp(bundle).OrEnd(run.Get(_bundle));
         var missing = authorities.MissingAuthorities;
         foreach (var ca in missing)
-            run.Screen.Progress($"warning: the key of {ca} is not in this backup, so its nodes stop when its list expires: restore a newer backup, or move their funds before then (docs/backup.md)");
+            run.Screen.Progress($"warning: the key of {ca} is not in this backup, so its nodes stop when its list expires: restore a newer backup, or replace that CA (docs/backup.md)");
 
         var report = new Report(new JsonObject { ["caughtUp"] = Uris(behind), ["missing"] = Uris(missing) });
         foreach (var ca in behind) report.Line($"caught up {ca}");
