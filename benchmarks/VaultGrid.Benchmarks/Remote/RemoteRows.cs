@@ -69,7 +69,7 @@ internal static class RemoteRows
             var answer = device.AskAsync(new PlatformCall.Submit(node, envelope), cancellationToken);
             var echoes = (await fetched).Value.Envelopes.Select(brought => new SealedAnswer(brought.Nonce, brought.Packet));
             await outer.AskAsync(new PlatformCall.Deliver(new Delivery(id, [.. echoes]), ""), cancellationToken);
-            Require((await answer).Refusal is null);
+            Require((await answer).Refusal);
         }
     }
 
@@ -95,14 +95,14 @@ internal static class RemoteRows
         using var switching = Process.Start("dotnet", [typeof(Node.IsolatedNode).Assembly.Location, "switch", "--dir", node.Directory, "--every", "2"]);
         try
         {
-            Require((await RemoteSite.ChangeAsync(device, new UserCommand.CreateKey("payouts"), node.Card)).Refusal is null);
+            Require((await RemoteSite.ChangeAsync(device, new UserCommand.CreateKey("payouts"), node.Card)).Refusal);
             var (count, rates) = (effort.IsQuick ? 2000 : 5000, new List<double>());
             for (var round = 0; round < (effort.IsQuick ? 2 : 4); round++)
             {
                 var started = Stopwatch.GetTimestamp();
                 var callers = new ParallelOptions { MaxDegreeOfParallelism = UnderWay, CancellationToken = cancellationToken };
                 await Parallel.ForAsync(round * count, (round + 1) * count, callers, async (number, _) =>
-                    Require((await RemoteSite.SignAsync(device, "payouts", Payment(number), node.Card)).Refusal is null));
+                    Require((await RemoteSite.SignAsync(device, "payouts", Payment(number), node.Card)).Refusal));
                 rates.Add(count / Stopwatch.GetElapsedTime(started).TotalMinutes);
             }
 
@@ -121,8 +121,13 @@ internal static class RemoteRows
             """)).Value.Transaction,
         Account);
 
+    private static void Require(Refusal? refusal)
+    {
+        if (refusal is not null) throw new BenchmarkException($"a remote request was refused: {refusal}");
+    }
+
     private static void Require(bool holds)
     {
-        if (!holds) throw new BenchmarkException("a remote request or a Lamport signature failed");
+        if (!holds) throw new BenchmarkException("a Lamport signature does not verify");
     }
 }
