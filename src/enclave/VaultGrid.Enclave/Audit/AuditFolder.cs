@@ -10,6 +10,7 @@ internal sealed class AuditFolder(string path, AuditSpace space)
 
     // A volume that is fuller than this is worth a word, again each time that half of what was left is gone.
     private const int FullPart = 4;
+    private const long Plenty = 16L << 30;
 
     private long _told = long.MaxValue;
 
@@ -43,7 +44,7 @@ internal sealed class AuditFolder(string path, AuditSpace space)
     {
         var volume = new DriveInfo(path);
         var free = volume.AvailableFreeSpace;
-        if (free >= volume.TotalSize / FullPart || free > _told / 2) return;
+        if (free >= Math.Min(volume.TotalSize / FullPart, Plenty) || free > _told / 2) return;
         _told = free;
         Notices.Say($"warning: the store's volume has {free >> 20} MiB left of {volume.TotalSize >> 20}: make it larger, or let the log's old files go (--audit-limit)");
     }
