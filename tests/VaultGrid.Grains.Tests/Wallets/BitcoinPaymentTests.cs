@@ -102,7 +102,9 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
     public async Task A_users_own_key_signs_the_PSBT_and_coins_that_it_spends_elsewhere_make_a_payment_unknown()
     {
         using var own = new TestWallet(7, coin: 1);
-        var account = await OpenAsync(opening => opening with { KeyId = null, OwnKey = own.Account.Key.ToString() }, coins: 1);
+        var account = await OpenAsync(opening => opening with { KeyId = null, OwnKey = own.Account.Key.ToString(), Path = "m/84'/1'/0'" }, coins: 1);
+        var pathless = new AccountOpening { Name = account.Name, Chain = "bitcoin:regtest", OwnKey = own.Account.Key.ToString() };
+        Assert.Equal(RefusalCode.InputMalformed, (await Site.Wallet.OpenAccountAsync(pathless, Cancellation)).Refusal?.Code);
         var other = await PreviewAsync();
         var payment = await account.SendAsync("own", "0.25");
         var whole = SignPsbt(payment).ToTransaction().Value;

@@ -10,6 +10,8 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
         var described = command switch
         {
             { Cluster: { } cluster, KeyId: { } key, OwnKey: null } => await OfGridAsync(command, chain, cluster, key, cancellationToken),
+            { KeyId: null, OwnKey: not null, Path: null } when chain is BitcoinLink =>
+                new Refusal(RefusalCode.InputMalformed, $"an extended public key doesn't say which addresses its holder signs for: give its account's path, such as {chain.FirstPath(KeyKind.Bip32)}"),
             { KeyId: null, OwnKey: { } own } => DerivationPath.Parse(command.Path ?? chain.FirstPath(KeyKind.Bip32))
                 .Then(path => chain.AddressOf(own, path).Then<WalletAccount>(address => Describe(command, chain, path, address))),
             _ => new Refusal(RefusalCode.InputMalformed, "an account is either of a key of the grid, given by cluster and name, or of a user's own key"),
