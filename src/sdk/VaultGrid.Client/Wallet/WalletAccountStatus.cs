@@ -24,7 +24,7 @@ public sealed record AccountOpening
     /// <summary>The path of an Ethereum address or of a Bitcoin account. Left out, it is the first of BIP-44 or BIP-84.</summary>
     public string? Path { get; init; }
 
-    /// <summary>A user's own key: its Ethereum address, or the extended public key of its Bitcoin account, which needs <see cref="Path"/>.</summary>
+    /// <summary>A user's own key: its Ethereum address, or the extended public key of its Bitcoin account, which needs its path.</summary>
     public string? OwnKey { get; init; }
 }
 
