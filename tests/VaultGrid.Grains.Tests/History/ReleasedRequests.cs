@@ -16,7 +16,8 @@ internal static class ReleasedRequests
         "DROP TABLE request_cluster; DROP TABLE request_customer; ALTER TABLE request_history RENAME COLUMN version TO changed; ALTER TABLE request_history DROP COLUMN papers;";
 
     /// <summary>The same, and all else that PostgreSQL has of them.</summary>
-    public const string OlderPostgres = $"{OlderTables} DROP FUNCTION find_requests, write_requests; DELETE FROM vaultgrid_migration WHERE number >= 9";
+    public const string OlderPostgres =
+        $"{OlderTables} DROP FUNCTION find_requests, write_requests; DROP TABLE wallet_request, wallet_payment, wallet_account; DELETE FROM vaultgrid_migration WHERE number >= 9";
 
     /// <summary>Puts a request into grain state, and leaves of its row what is listed.</summary>
     public static async Task StoreAsReleasedAsync(this VaultSite site, RequestId request)
