@@ -44,8 +44,8 @@ internal static class Demonstration
             await ThresholdAct.PlayAsync(stage);
             await TrustAct.PlayAsync(stage);
             await SharedKeyAct.PlayAsync(stage, door);
-            await PaymentAct.PlayAsync(stage);
             if (OperatingSystem.IsLinux()) await RemoteAct.PlayAsync(narrator, transaction);
+            await PaymentAct.PlayAsync(stage);
             await stage.Record.WriteAsync(output, grid, cancellationToken);
 
             narrator.Blank();
