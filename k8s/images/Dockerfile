@@ -23,7 +23,7 @@ USER 10002:10000
 ENTRYPOINT ["/usr/lib/vaultgrid/vaultgrid-silo"]
 
 FROM mcr.microsoft.com/dotnet/aspnet:${DOTNET} AS relay
-RUN apt-get update && apt-get install -y --no-install-recommends libgmp10 && rm -rf /var/lib/apt/lists/*
+RUN apt-get update && apt-get install -y --no-install-recommends libgmp10 libsodium23 && rm -rf /var/lib/apt/lists/*
 COPY --from=build /out/Relay /usr/lib/vaultgrid
 ENV DOTNET_EnableDiagnostics=0
 USER 10003:10000
