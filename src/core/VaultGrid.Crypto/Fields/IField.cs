@@ -20,6 +20,15 @@ internal interface IField<T>
     /// <summary><paramref name="no"/> where the mask is zero, <paramref name="yes"/> where it is all ones.</summary>
     static abstract T Select(in T no, in T yes, ulong mask);
 
+    /// <summary>a0·b0 to a3·b3, which a field may compute side by side.</summary>
+    static virtual void Products(in T a0, in T b0, in T a1, in T b1, in T a2, in T b2, in T a3, in T b3, out Four<T> products)
+    {
+        products.A = a0 * b0;
+        products.B = a1 * b1;
+        products.C = a2 * b2;
+        products.D = a3 * b3;
+    }
+
     static abstract T Square(in T a);
 
     static abstract T Double(in T a);

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Runtime.Intrinsics;
 using VaultGrid.Crypto.Fields;
 
 namespace VaultGrid.Crypto.Bls12381;
@@ -30,11 +31,16 @@ internal readonly partial struct Fp
     // -1/p mod 2^56
     private const ulong NegativeInverse = 0xf3fffcfffcfffd;
 
-    private readonly ulong _0, _1, _2, _3, _4, _5, _6;
+    private readonly ulong _0, _1, _2, _3, _4, _5, _6, _zero;
 
+    // Written as the two vectors that it is copied as: a processor stalls where one load takes in several stores that it has just made.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private Fp(ulong d0, ulong d1, ulong d2, ulong d3, ulong d4, ulong d5, ulong d6) =>
-        (_0, _1, _2, _3, _4, _5, _6) = (d0, d1, d2, d3, d4, d5, d6);
+    private Fp(ulong d0, ulong d1, ulong d2, ulong d3, ulong d4, ulong d5, ulong d6)
+    {
+        Unsafe.SkipInit(out this);
+        Vector256.Create(d0, d1, d2, d3).StoreUnsafe(ref _0);
+        Vector256.Create(d4, d5, d6, 0).StoreUnsafe(ref _4);
+    }
 
     public static Fp operator +(in Fp a, in Fp b)
     {

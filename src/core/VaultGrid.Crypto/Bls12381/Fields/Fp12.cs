@@ -78,10 +78,9 @@ internal readonly struct Fp12(in Fp6 c0, in Fp6 c1)
     // (a + b·s)^2 = a^2 + ξ·b^2 + 2ab·s
     private static void SquareFp4(in Fp2 a, in Fp2 b, out Fp2 c0, out Fp2 c1)
     {
-        var a2 = Fp2.Square(a);
-        var b2 = Fp2.Square(b);
+        var (a2, b2) = Fp2.Squares(a, b);
         c0 = a2 + b2.TimesXi();
-        c1 = Fp2.Square(a + b) - a2 - b2;
+        c1 = Fp2.Double(a * b);
     }
 
     // 3t - 2a

@@ -23,19 +23,39 @@ internal readonly struct Fp2(in Fp c0, in Fp c1) : ICoordinate<Fp2>
 
     public static Fp2 operator -(in Fp2 a) => new(-a.C0, -a.C1);
 
-    // u^2 = -1. Each coordinate is one sum of two products with one reduction: as many word products as Karatsuba with three reductions, and none of its
+    // u^2 = -1. Without lanes each coordinate is one sum of two products with one reduction: as many word products as Karatsuba with three reductions, and none of its
     // additions. (Karatsuba with two reductions saves a sixth of the word products, and was no faster: what it saves it spends on moving words.)
     public static Fp2 operator *(in Fp2 a, in Fp2 b)
     {
+        if (Fp.HasLanes)
+        {
+            Fp.Products(a.C0, b.C0, a.C1, b.C1, a.C0, b.C1, a.C1, b.C0, out var products);
+            return new(products.A - products.B, products.C + products.D);
+        }
+
         var negative = Fp.UncarriedDifference(default, a.C1);
         return new(Fp.SumOfProducts(negative, b.C1, a.C0, b.C0), Fp.SumOfProducts(a.C0, b.C1, a.C1, b.C0));
     }
 
-    public static Fp2 operator *(in Fp2 a, in Fp b) => new(a.C0 * b, a.C1 * b);
+    /// <summary>a·x and b·y.</summary>
+    public static (Fp2 A, Fp2 B) Scaled(in Fp2 a, in Fp x, in Fp2 b, in Fp y)
+    {
+        Fp.Products(a.C0, x, a.C1, x, b.C0, y, b.C1, y, out var products);
+        return (new(products.A, products.B), new(products.C, products.D));
+    }
 
     // (a0 - a1)(a0 + a1) + 2·a0·a1·u; the factors are below 3p and 2p.
     public static Fp2 Square(in Fp2 a) =>
-        new(Fp.UncarriedDifference(a.C0, a.C1) * Fp.UnreducedSum(a.C0, a.C1), Fp.UncarriedSum(a.C0, a.C0) * a.C1);
+        Fp.HasLanes ? a * a : new(Fp.UncarriedDifference(a.C0, a.C1) * Fp.UnreducedSum(a.C0, a.C1), Fp.UncarriedSum(a.C0, a.C0) * a.C1);
+
+    /// <summary>a^2 and b^2.</summary>
+    public static (Fp2 A, Fp2 B) Squares(in Fp2 a, in Fp2 b)
+    {
+        Fp.Products(
+            Fp.UncarriedDifference(a.C0, a.C1), Fp.UnreducedSum(a.C0, a.C1), Fp.UncarriedSum(a.C0, a.C0), a.C1,
+            Fp.UncarriedDifference(b.C0, b.C1), Fp.UnreducedSum(b.C0, b.C1), Fp.UncarriedSum(b.C0, b.C0), b.C1, out var products);
+        return (new(products.A, products.B), new(products.C, products.D));
+    }
 
     public static Fp2 Double(in Fp2 a) => a + a;
 

@@ -26,39 +26,35 @@ internal readonly struct Projective<TField, TCurve>(in TField x, in TField y, in
 
     public static Projective<TField, TCurve> Infinity => new(default, TField.One, default);
 
-    // Algorithm 7.
+    // Algorithm 7, its twelve products in three groups that need nothing of each other within.
     public static Projective<TField, TCurve> operator +(in Projective<TField, TCurve> p, in Projective<TField, TCurve> q)
     {
-        var t0 = p.X * q.X;
-        var t1 = p.Y * q.Y;
-        var t2 = p.Z * q.Z;
-        var t3 = ((p.X + p.Y) * (q.X + q.Y)) - (t0 + t1);
-        var t4 = ((p.Y + p.Z) * (q.Y + q.Z)) - (t1 + t2);
-        var y3 = TCurve.TimesB3(((p.X + p.Z) * (q.X + q.Z)) - (t0 + t2));
-        t0 = TField.Double(t0) + t0;
-        t2 = TCurve.TimesB3(t2);
-        var z3 = t1 + t2;
-        t1 -= t2;
-        return new((t3 * t1) - (t4 * y3), (t1 * z3) + (y3 * t0), (z3 * t4) + (t0 * t3));
+        TField.Products(p.X, q.X, p.Y, q.Y, p.Z, q.Z, p.X + p.Y, q.X + q.Y, out var first);
+        var t0 = TField.Double(first.A) + first.A;
+        var t2 = TCurve.TimesB3(first.C);
+        var t3 = first.D - (first.A + first.B);
+        var z3 = first.B + t2;
+        var t1 = first.B - t2;
+        TField.Products(p.Y + p.Z, q.Y + q.Z, p.X + p.Z, q.X + q.Z, t3, t1, t1, z3, out var second);
+        var t4 = second.A - (first.B + first.C);
+        var y3 = TCurve.TimesB3(second.B - (first.A + first.C));
+        TField.Products(t4, y3, y3, t0, z3, t4, t0, t3, out var third);
+        return new(second.C - third.A, second.D + third.B, third.C + third.D);
     }
 
     public static Projective<TField, TCurve> operator -(in Projective<TField, TCurve> p) => new(p.X, -p.Y, p.Z);
 
     public static Projective<TField, TCurve> operator -(in Projective<TField, TCurve> p, in Projective<TField, TCurve> q) => p + (-q);
 
-    // Algorithm 9.
+    // Algorithm 9, likewise.
     public static Projective<TField, TCurve> Double(in Projective<TField, TCurve> p)
     {
-        var t0 = TField.Square(p.Y);
-        var z3 = TField.Double(TField.Double(TField.Double(t0)));
-        var t1 = p.Y * p.Z;
-        var t2 = TCurve.TimesB3(TField.Square(p.Z));
-        var x3 = t2 * z3;
-        var y3 = t0 + t2;
-        z3 = t1 * z3;
-        t0 -= TField.Double(t2) + t2;
-        y3 = (t0 * y3) + x3;
-        return new(TField.Double(t0 * (p.X * p.Y)), y3, z3);
+        TField.Products(p.Y, p.Y, p.Y, p.Z, p.Z, p.Z, p.X, p.Y, out var first);
+        var z3 = TField.Double(TField.Double(TField.Double(first.A)));
+        var t2 = TCurve.TimesB3(first.C);
+        var t0 = first.A - (TField.Double(t2) + t2);
+        TField.Products(t0, first.D, t0, first.A + t2, t2, z3, first.B, z3, out var second);
+        return new(TField.Double(second.A), second.B + second.C, second.D);
     }
 
     public static Projective<TField, TCurve> Select(in Projective<TField, TCurve> no, in Projective<TField, TCurve> yes, ulong mask) => new(

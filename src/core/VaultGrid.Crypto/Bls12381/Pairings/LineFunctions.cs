@@ -26,18 +26,15 @@ internal static class LineFunctions
     /// <summary>T := 2T, and the tangent at the old T (Aranha, Karabina, Longa, Gebotys, López 2010/526, section 4).</summary>
     public static Line Double(ref Fp2 x, ref Fp2 y, ref Fp2 z)
     {
-        var a = (x * y) * Fp.OneHalf;
-        var b = Fp2.Square(y);
-        var c = Fp2.Square(z);
+        var (b, c) = Fp2.Squares(y, z);
+        var (j, sum2) = Fp2.Squares(x, y + z);
         var e = G2Curve.TimesB3(c);
         var f = Fp2.Double(e) + e;
-        var g = (b + f) * Fp.OneHalf;
-        var h = Fp2.Square(y + z) - (b + c);
-        var j = Fp2.Square(x);
-        var e2 = Fp2.Square(e);
-
+        var (a, g) = Fp2.Scaled(x * y, Fp.OneHalf, b + f, Fp.OneHalf);
+        var h = sum2 - (b + c);
+        var (e2, g2) = Fp2.Squares(e, g);
         x = a * (b - f);
-        y = Fp2.Square(g) - (Fp2.Double(e2) + e2);
+        y = g2 - (Fp2.Double(e2) + e2);
         z = b * h;
 
         // λ = 3X^2 / 2YZ, and λx - y = (Y^2 - 3b'Z^2) / 2YZ by the equation of the curve; times -2YZ = -H.

@@ -30,6 +30,7 @@ internal static class MillerLoop
     private static Fp12 Evaluate(in Fp12 f, in Factor factor, int index)
     {
         ref readonly var line = ref factor.Q.Lines[index];
-        return f.Times014(line.C0, line.C1 * factor.X, line.C4 * factor.Y);
+        var (c1, c4) = Fp2.Scaled(line.C1, factor.X, line.C4, factor.Y);
+        return f.Times014(line.C0, c1, c4);
     }
 }
