@@ -6,6 +6,9 @@ export DOTNET_CLI_TELEMETRY_OPTOUT := 1
 export DOTNET_NOLOGO := 1
 export CONFIGURATION
 
+# Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
+export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
+
 .PHONY: help build programs demo device docs test chaos silos fuzz mutate bench up install packages clean setup
 .DEFAULT_GOAL := help
 
@@ -30,7 +33,7 @@ device: ## 'vaultgrid device' as one file that needs no .NET: artifacts/vaultgri
 	@dotnet publish src/people/VaultGrid.Device -c Release -o .build/device -v q --nologo
 	@install -D .build/device/vaultgrid-device artifacts/vaultgrid-device && echo artifacts/vaultgrid-device
 
-test: ## run every test; SOAK=1 makes the long ones long
+test: ## run every test; ANALYZE=1 runs the analyzers too, SOAK=1 makes the long tests long
 	@eng/setup run
 	@eng/setup test & eng/build; built=$$?; wait $$! && exit $$built
 	@eng/precompile
