@@ -11,7 +11,7 @@ internal static class OtherLibrary
     public static async Task<JsonElement[]> AskAsync(string script, string package, IReadOnlyList<object> questions, CancellationToken cancellationToken)
     {
         var folder = Repository.PathOf("tests", "vectors");
-        Assert.SkipUnless(Directory.Exists(Path.Combine(folder, "node_modules", package)), "npm ci was not run in tests/vectors");
+        Assert.SkipUnless(Directory.Exists(Repository.PathOf("tests", "node_modules", package)), "npm ci was not run in tests");
         var start = new ProcessStartInfo("node", script)
         {
             WorkingDirectory = folder,
