@@ -45,13 +45,13 @@ internal sealed class RelayListener(RelayOptions options, RelayTls tls, CallerCh
     {
         SslProtocols = SslProtocols.Tls13,
         HandshakeTimeout = options.Limits.HandshakeTimeout,
-        ServerCertificate = tls.Identity.Context.TargetCertificate,
+        ServerCertificateSelector = (_, _) => tls.Identity.Context.TargetCertificate,
         ClientCertificateMode = ClientCertificateMode.RequireCertificate,
         CheckCertificateRevocation = false,
         OnAuthenticate = (_, authentication) =>
         {
-            // Each handshake has the certificate of now: it is renewed while the relay runs.
-            authentication.ServerCertificateContext = tls.Identity.Context;
+            // Each handshake has the certificate of now: it is renewed while the relay runs. With its chain, which Kestrel would look for among the system's roots.
+            (authentication.ServerCertificateSelectionCallback, authentication.ServerCertificateContext) = (null, tls.Identity.Context);
             authentication.CertificateChainPolicy = OfflineChain.Policy();
         },
         ClientCertificateValidation = (certificate, _, _) =>

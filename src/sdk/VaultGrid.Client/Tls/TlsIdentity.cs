@@ -10,9 +10,9 @@ public sealed class TlsIdentity : IDisposable
 {
     private Held _held;
 
-    // Offline: nothing is looked up or downloaded to complete the chain.
+    // Offline: nothing is looked up or downloaded to complete the chain. Nor are the system's roots read, which takes longer than a call.
     private TlsIdentity(X509Certificate2 certificate, X509Certificate2Collection authorities, RoleCertificate parsed, string? warning) =>
-        _held = new Held(certificate, parsed, SslStreamCertificateContext.Create(certificate, authorities, offline: true), warning);
+        _held = new Held(certificate, parsed, SslStreamCertificateContext.Create(certificate, authorities, offline: true, SslCertificateTrust.CreateForX509Collection([])), warning);
 
     /// <summary>The certificate, parsed.</summary>
     public RoleCertificate Certificate => Volatile.Read(ref _held).Parsed;
