@@ -62,7 +62,7 @@ internal static class SignatureText
         var valid = PublicKey.Parse(signature.PublicKey.Span).Is(out var key, out _)
             && EcdsaSignature.FromCompact([.. signature.R.Span, .. signature.S.Span], signature.V).Is(out var parsed, out _)
             && parsed.IsLowS
-            && key.Verify(signature.Digest.AsSpan(), parsed)
+            && parsed.Recover(signature.Digest.AsSpan()).Is(out var signer, out _) && signer.Equals(key)
             && (signature.Address is null || signature.Address == EthereumAddress.Of(key).ToString());
         return valid ? signature : throw CommandEndedException.Refused(new Refusal(RefusalCode.EnclaveFault, "the signature in the grid's answer doesn't verify: don't use it"));
     }
