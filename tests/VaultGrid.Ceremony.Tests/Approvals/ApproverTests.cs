@@ -53,7 +53,7 @@ public class ApproverTests
     public void A_PSS_signature_with_another_salt_is_no_approval()
     {
         using var files = new TemporaryDirectory();
-        using var key = SigningKey.Generate(SigningKeyKind.Rsa3072);
+        var key = TestGrid.Rsa;
         using var passphrase = TestGrid.Secret("admin");
         SigningKeyFile.Write(files["admin.key"], key, passphrase, KeyProtection.UnsafeFast);
         files.Write("pass", "admin");

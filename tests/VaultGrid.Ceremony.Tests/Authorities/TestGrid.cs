@@ -15,6 +15,9 @@ internal sealed class TestGrid : IDisposable
     public static readonly DateTimeOffset Start = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     public static readonly byte[] Pins = SHA256.HashData("pins"u8);
 
+    /// <summary>One for all tests: to draw one takes a second.</summary>
+    public static readonly SigningKey Rsa = SigningKey.Generate(SigningKeyKind.Rsa3072);
+
     public TestGrid(SigningKeyKind kind = SigningKeyKind.P256)
     {
         Options = new() { KeyKind = kind, Protection = KeyProtection.UnsafeFast };
@@ -48,10 +51,10 @@ internal sealed class TestGrid : IDisposable
         return Grid.Issue(identity, (key ?? made).Public, names, Passphrase).Value;
     }
 
-    public IssuedCertificate CertifyDevice(NodeId node, SigningKeyKind kind = SigningKeyKind.P256)
+    public IssuedCertificate CertifyDevice(NodeId node, SigningKey? key = null)
     {
-        using var key = SigningKey.Generate(kind);
-        return Grid.CertifyDevice(Request(node, key), node, Pins, Passphrase).Value;
+        using var made = SigningKey.Generate(SigningKeyKind.P256);
+        return Grid.CertifyDevice(Request(node, key ?? made), node, Pins, Passphrase).Value;
     }
 
     public static DeviceRequest Request(NodeId node, SigningKey key)
@@ -67,7 +70,7 @@ internal sealed class TestGrid : IDisposable
         Issue(CertificateIdentity.Relay("relay-1").Value),
         Issue(CertificateIdentity.Client("backend").Value),
         CertifyDevice(NodeId.Parse("1/1")),
-        CertifyDevice(NodeId.Parse("2/1"), SigningKeyKind.Rsa3072),
+        CertifyDevice(NodeId.Parse("2/1"), Rsa),
     ];
 
     public void Dispose()

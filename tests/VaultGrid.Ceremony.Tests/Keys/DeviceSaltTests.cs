@@ -8,7 +8,7 @@ namespace VaultGrid.Ceremony.Tests.Keys;
 /// <summary>RSA-PSS signatures of devices, whose hardware chooses the salt: OpenSSL signs with each length, and reads the request for a certificate.</summary>
 public sealed class DeviceSaltTests
 {
-    private static readonly SigningKey Key = SigningKey.Generate(SigningKeyKind.Rsa3072);
+    private static readonly SigningKey Key = TestGrid.Rsa;
     private static readonly NodeId Node = NodeId.Parse("1/2");
 
     [Theory]
