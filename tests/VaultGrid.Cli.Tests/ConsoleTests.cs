@@ -24,7 +24,7 @@ public sealed class ConsoleTests(ITestOutputHelper output) : IDisposable
         {
             ["VaultGrid:Grains:Sessions:Presign"] = "0", ["VaultGrid:Grains:SharedKeys:Pool"] = "0", ["VaultGrid:Grains:SharedKeys:CeremonyPatience"] = "00:00:02",
         };
-        var options = new LocalGridOptions { Nodes = 1, SmallClusters = 3, ConsolePort = 0, Settings = settings }.WithChain("local", chain.Settings());
+        var options = new LocalGridOptions { Inside = new SiloInside(), Nodes = 1, SmallClusters = 3, ConsolePort = 0, Settings = settings }.WithChain("local", chain.Settings());
         await using var grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, patience.Token);
         var opening = new AccountOpening { Name = "payouts", Chain = "local", Cluster = new ClusterId(1), KeyId = KeyId.Parse("treasury") };
         var account = (await grid.Client.Wallet.OpenAccountAsync(opening, patience.Token)).Value;

@@ -90,8 +90,7 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
 
         public async Task MakeAsync(params string[] arguments)
         {
-            // The build of these tests has analysed the same code.
-            var made = await Command.RunAsync("make", [.. arguments, "RunAnalyzers=false"], _folder);
+            var made = await Command.RunAsync("make", [.. arguments, $"SkipCompilerExecution={!Soak.IsOn}"], _folder);
             Assert.True(made.ExitCode == 0, made.Output + made.Error);
         }
 
@@ -99,6 +98,11 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
         {
             var cloned = await Command.RunAsync("git", ["clone", "--quiet", "--depth", "1", $"file://{Repository.Root}", _folder]);
             Assert.True(cloned.ExitCode == 0, cloned.Error);
+            if (Soak.IsOn) return;
+
+            // Outside a soak it takes what the compiler made of the same sources for these tests, and does everything else itself.
+            var copied = await Command.RunAsync("bash", ["-c", "cp --parents .build/obj/*/release/{*.dll,*.pdb,*.xml,refint/*} \"$0\"", _folder], Repository.Root);
+            Assert.True(copied.ExitCode == 0, copied.Error);
         }
 
         public ValueTask DisposeAsync()

@@ -1,12 +1,9 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Ceremony.Keys;
 using VaultGrid.Client.Grains;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Certificates;
-using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Benchmarks;
 
@@ -21,7 +18,7 @@ internal sealed class DomainSite : IAsyncDisposable
     private readonly List<(RoleCertificate Certificate, SigningKey Key)> _operators;
     private readonly List<TrustHsm> _absent = [];
     private uint _clients;
-    private WebApplication? _silo;
+    private readonly SiloInside _silo = new();
 
     private DomainSite(LocalVaultGrid grid)
     {
@@ -63,9 +60,8 @@ internal sealed class DomainSite : IAsyncDisposable
     public async Task MoveSiloInsideAsync(CancellationToken cancellationToken)
     {
         await _grid.Silo.DisposeAsync();
-        _silo = SiloHost.Build(Path.Combine(_grid.Directory, "silo", "silo.json"), new Dictionary<string, string?> { ["Logging:LogLevel:Default"] = "Warning" });
-        await _silo.StartAsync(cancellationToken);
-        Grains = GrainVaultGrid.For(_silo.Services.GetRequiredService<IGrainFactory>(), Caller).Trusts;
+        await _silo.StartAsync(_grid.SiloFile, [], cancellationToken);
+        Grains = GrainVaultGrid.For(_silo.Grains, Caller).Trusts;
     }
 
     /// <summary>A Trust over the first so many nodes, filed and sealed through the grains.</summary>
@@ -102,12 +98,7 @@ internal sealed class DomainSite : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         foreach (var enclave in Enclaves) await enclave.DisposeAsync();
-        if (_silo is not null)
-        {
-            await _silo.StopAsync();
-            await _silo.DisposeAsync();
-        }
-
+        await _silo.DisposeAsync();
         await _grid.DisposeAsync();
     }
 

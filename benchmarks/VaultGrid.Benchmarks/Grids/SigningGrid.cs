@@ -1,9 +1,6 @@
 using System.Text.Json.Nodes;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Client.Grains;
 using VaultGrid.Enclave.Contracts;
-using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Benchmarks;
 
@@ -19,7 +16,7 @@ internal sealed class SigningGrid : IAsyncDisposable
     private static readonly Dictionary<string, string> Quiet = new() { ["Logging:LogLevel:Default"] = "Warning" };
 
     private readonly LocalVaultGrid _grid;
-    private WebApplication? _silo;
+    private readonly SiloInside _silo = new();
 
     private SigningGrid(LocalVaultGrid grid, KeyStatus key) => (_grid, Key, Factory) = (grid, key, new ApprovedRequests(grid.Ceremony, key));
 
@@ -35,9 +32,7 @@ internal sealed class SigningGrid : IAsyncDisposable
     public IVaultGrid Grains { get; private set; } = null!;
 
     /// <summary>The way to its PostgreSQL.</summary>
-    public string Database => (string)JsonNode.Parse(File.ReadAllText(Configuration))!["VaultGrid"]!["Storage"]!["Connection"]!;
-
-    private string Configuration => Path.Combine(_grid.Directory, "silo", "silo.json");
+    public string Database => (string)JsonNode.Parse(File.ReadAllText(_grid.SiloFile))!["VaultGrid"]!["Storage"]!["Connection"]!;
 
     public static async Task<SigningGrid> BringUpAsync(CancellationToken cancellationToken, LocalGridOptions? options = null)
     {
@@ -72,7 +67,7 @@ internal sealed class SigningGrid : IAsyncDisposable
     public Dictionary<string, TimeSpan> ProcessorTimes()
     {
         var times = Parts().ToDictionary(part => part.Name, part => Usage.Time(part.Processes));
-        times[_silo is null ? "caller" : "silo and caller"] = Rate.ProcessorTime();
+        times[_silo.IsRunning ? "silo and caller" : "caller"] = Rate.ProcessorTime();
         if (_grid.Database is { } database) times["PostgreSQL"] = Usage.TimeWithChildren(database.Id);
         return times;
     }
@@ -87,26 +82,20 @@ internal sealed class SigningGrid : IAsyncDisposable
     {
         await _grid.Silo.DisposeAsync();
         if (_grid.Relay != _grid.Silo) await _grid.Relay.DisposeAsync();
-        _silo = SiloHost.Build(Configuration, Quiet.ToDictionary(setting => setting.Key, string? (setting) => setting.Value));
-        await _silo.StartAsync(cancellationToken);
-        Grains = GrainVaultGrid.For(_silo.Services.GetRequiredService<IGrainFactory>(), Caller);
+        await _silo.StartAsync(_grid.SiloFile, Quiet, cancellationToken);
+        Grains = GrainVaultGrid.For(_silo.Grains, Caller);
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (_silo is not null)
-        {
-            await _silo.StopAsync();
-            await _silo.DisposeAsync();
-        }
-
+        await _silo.DisposeAsync();
         await _grid.DisposeAsync();
     }
 
     private IEnumerable<(string Name, IEnumerable<int> Processes)> Parts()
     {
         yield return ("enclaves", _grid.Nodes.Select(node => node.Process.Id));
-        if (_silo is not null) yield break;
+        if (_silo.IsRunning) yield break;
         yield return (_grid.Silos.Count == 1 ? "silo" : "silos", _grid.Silos.Select(silo => silo.Id));
         if (_grid.Relay != _grid.Silo) yield return ("relay", [_grid.Relay.Id]);
     }

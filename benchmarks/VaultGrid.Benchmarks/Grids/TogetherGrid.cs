@@ -1,9 +1,6 @@
 using System.Globalization;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Client.Grains;
 using VaultGrid.Grains;
-using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Benchmarks;
 
@@ -16,7 +13,7 @@ internal sealed class TogetherGrid : IAsyncDisposable
     private const string Caller = "vaultgrid://client/local";
 
     private readonly LocalVaultGrid _grid;
-    private WebApplication? _silo;
+    private readonly SiloInside _silo = new();
 
     private TogetherGrid(LocalVaultGrid grid, KeyStatus twoOfThree, KeyStatus threeOfFive) => (_grid, TwoOfThree, ThreeOfFive) = (grid, twoOfThree, threeOfFive);
 
@@ -53,35 +50,21 @@ internal sealed class TogetherGrid : IAsyncDisposable
     /// <summary>Starts the silo (again), which keeps so many sessions of a key prepared.</summary>
     public async Task StartSiloAsync(int presign, CancellationToken cancellationToken)
     {
-        await StopSiloAsync();
-        _silo = SiloHost.Build(Path.Combine(_grid.Directory, "silo", "silo.json"), new Dictionary<string, string?>
-        {
-            ["Logging:LogLevel:Default"] = "Warning",
-            ["VaultGrid:Grains:Sessions:Presign"] = presign.ToString(CultureInfo.InvariantCulture),
-        });
-        await _silo.StartAsync(cancellationToken);
-        Grains = GrainVaultGrid.For(_silo.Services.GetRequiredService<IGrainFactory>(), Caller);
+        await _silo.StartAsync(_grid.SiloFile, [new("VaultGrid:Grains:Sessions:Presign", presign.ToString(CultureInfo.InvariantCulture))], cancellationToken);
+        Grains = GrainVaultGrid.For(_silo.Grains, Caller);
     }
 
     /// <summary>Waits until a key's pool holds so many prepared sessions; something must have been signed with it before.</summary>
     public async Task FillAsync(KeyStatus key, int count, CancellationToken cancellationToken)
     {
-        var pool = _silo!.Services.GetRequiredService<IGrainFactory>().GetGrain<IPresignPoolGrain>(key.Key.ToString());
+        var pool = _silo.Grains.GetGrain<IPresignPoolGrain>(key.Key.ToString());
         while ((await pool.GetDepthAsync(cancellationToken)).Ready < count) await Task.Delay(TimeSpan.FromMilliseconds(20), cancellationToken);
     }
 
     public async ValueTask DisposeAsync()
     {
-        await StopSiloAsync();
-        await _grid.DisposeAsync();
-    }
-
-    private async Task StopSiloAsync()
-    {
-        if (_silo is null) return;
-        await _silo.StopAsync();
         await _silo.DisposeAsync();
-        _silo = null;
+        await _grid.DisposeAsync();
     }
 
     private static KeyPolicy Policy(LocalVaultGrid grid, string name) => grid.Ceremony.Policy(

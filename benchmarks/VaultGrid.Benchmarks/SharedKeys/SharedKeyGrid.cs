@@ -1,9 +1,6 @@
 using System.Globalization;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Client.Grains;
 using VaultGrid.Client.Secrets;
-using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Benchmarks;
 
@@ -11,7 +8,7 @@ namespace VaultGrid.Benchmarks;
 internal sealed class SharedKeyGrid : IAsyncDisposable
 {
     private readonly LocalVaultGrid _grid;
-    private WebApplication? _silo;
+    private readonly SiloInside _silo = new();
 
     private SharedKeyGrid(LocalVaultGrid grid) => _grid = grid;
 
@@ -41,12 +38,8 @@ internal sealed class SharedKeyGrid : IAsyncDisposable
     /// <param name="cancellationToken">Gives up.</param>
     public async Task StartSiloAsync(int pool, CancellationToken cancellationToken)
     {
-        await StopSiloAsync();
-        _silo = SiloHost.Build(
-            Path.Combine(_grid.Directory, "silo", "silo.json"),
-            new Dictionary<string, string?> { ["Logging:LogLevel:Default"] = "Warning", ["VaultGrid:Grains:SharedKeys:Pool"] = pool.ToString(CultureInfo.InvariantCulture) });
-        await _silo.StartAsync(cancellationToken);
-        Door = GrainVaultGrid.For(_silo.Services.GetRequiredService<IGrainFactory>(), "vaultgrid://client/local");
+        await _silo.StartAsync(_grid.SiloFile, [new("VaultGrid:Grains:SharedKeys:Pool", pool.ToString(CultureInfo.InvariantCulture))], cancellationToken);
+        Door = GrainVaultGrid.For(_silo.Grains, "vaultgrid://client/local");
     }
 
     /// <summary>Has a request approved; answers what executes it at the grains.</summary>
@@ -74,15 +67,7 @@ internal sealed class SharedKeyGrid : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await StopSiloAsync();
-        await _grid.DisposeAsync();
-    }
-
-    private async Task StopSiloAsync()
-    {
-        if (_silo is null) return;
-        await _silo.StopAsync();
         await _silo.DisposeAsync();
-        _silo = null;
+        await _grid.DisposeAsync();
     }
 }

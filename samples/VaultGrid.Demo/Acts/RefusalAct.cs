@@ -1,5 +1,4 @@
 using System.Text;
-using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Demo;
 

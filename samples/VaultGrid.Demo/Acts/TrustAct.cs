@@ -1,4 +1,3 @@
-using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Demo;

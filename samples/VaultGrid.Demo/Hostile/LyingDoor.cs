@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using System.Net.Sockets;
-using VaultGrid.Enclave.Contracts;
 using VaultGrid.Enclave.Contracts.Framing;
 
 namespace VaultGrid.Demo;

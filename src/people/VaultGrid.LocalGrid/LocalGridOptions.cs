@@ -86,6 +86,10 @@ public sealed record LocalGridOptions
     /// <value>Null: the enclave's own.</value>
     public Func<NodeId, string, string>? Between { get; init; }
 
+    /// <summary>Runs the silo of a grid on SQLite in place of its process; the grid disposes of it.</summary>
+    /// <value>None.</value>
+    public ISiloInside? Inside { get; init; }
+
     /// <summary>Told what happens, in one line each.</summary>
     public IProgress<string>? Progress { get; init; }
 }

@@ -37,6 +37,15 @@ public sealed partial class LocalVaultGrid
         return silo;
     }
 
+    private async Task StartInsideAsync(ISiloInside inside, CancellationToken cancellationToken)
+    {
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        patience.CancelAfter(_options.StepTimeout);
+        var settings = _environment.ToDictionary(variable => variable.Key.Replace("__", ":", StringComparison.Ordinal), variable => variable.Value);
+        await inside.StartAsync(SiloFile, settings, patience.Token).ConfigureAwait(false);
+        while (!await AnswersAsync(patience.Token).ConfigureAwait(false)) await Task.Delay(LocalProcess.AskEvery, patience.Token).ConfigureAwait(false);
+    }
+
     private async Task<bool> IsReadyAsync(LocalProcess silo, CancellationToken cancellationToken)
     {
         if (!_healthPorts.TryGetValue(silo, out var port)) return await AnswersAsync(cancellationToken).ConfigureAwait(false);

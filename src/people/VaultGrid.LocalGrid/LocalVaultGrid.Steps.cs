@@ -91,6 +91,12 @@ public sealed partial class LocalVaultGrid
     /// <summary>Starts every silo that does not run (again) and waits until the relay answers and knows every node's place.</summary>
     public async Task StartSiloAsync(CancellationToken cancellationToken)
     {
+        if (_options.Inside is { } inside)
+        {
+            await StartInsideAsync(inside, cancellationToken).ConfigureAwait(false);
+            return;
+        }
+
         if (_ownDatabase is { } database) await database.StartAsync(_options.StepTimeout, cancellationToken).ConfigureAwait(false);
         await Task.WhenAll(Silos.Select(silo => silo.StartAsync())).ConfigureAwait(false);
         await Relay.StartAsync().ConfigureAwait(false);
@@ -120,10 +126,9 @@ public sealed partial class LocalVaultGrid
     public async Task RestartSiloAsync(int pool, CancellationToken cancellationToken)
     {
         await Silo.DisposeAsync().ConfigureAwait(false);
-        var file = Path.Combine(Directory, "silo", "silo.json");
-        var configuration = JsonNode.Parse(await File.ReadAllTextAsync(file, cancellationToken).ConfigureAwait(false))!;
+        var configuration = JsonNode.Parse(await File.ReadAllTextAsync(SiloFile, cancellationToken).ConfigureAwait(false))!;
         configuration["VaultGrid"]!["Grains"] = new JsonObject { [nameof(SharedKeys)] = new JsonObject { ["Pool"] = pool } };
-        AtomicFile.Write(file, configuration.ToJsonString());
+        AtomicFile.Write(SiloFile, configuration.ToJsonString());
         await StartSiloAsync(cancellationToken).ConfigureAwait(false);
     }
 
@@ -148,7 +153,7 @@ public sealed partial class LocalVaultGrid
     private async Task<bool> AnswersAsync(CancellationToken cancellationToken)
     {
         // A relay on its own would wait for its silo for ever.
-        if (Silos.FirstOrDefault(silo => !silo.IsRunning) is { } ended) throw ended.Failed("ended");
+        if (_options.Inside is null && Silos.FirstOrDefault(silo => !silo.IsRunning) is { } ended) throw ended.Failed("ended");
         return (await Client.GetGridAsync(cancellationToken).ConfigureAwait(false)).Is(out var grid, out var refusal)
             ? grid.Clusters.Sum(cluster => cluster.Nodes) >= Nodes.Count
             : refusal.Code.IsRetriable() ? false : throw Relay.Failed($"refuses its own client: {refusal}");

@@ -60,6 +60,9 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
     /// <summary>The silo process; the first, where there are several.</summary>
     public LocalProcess Silo => _silos[0];
 
+    /// <summary>That silo's configuration file.</summary>
+    public string SiloFile => Path.Combine(Directory, "silo", "silo.json");
+
     /// <summary>Every silo process, each with its share of the enclaves at its sockets.</summary>
     public IReadOnlyList<LocalProcess> Silos => _silos;
 
@@ -139,6 +142,7 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
     {
         _client?.Dispose();
         _identity?.Dispose();
+        if (_options.Inside is { } inside) await inside.DisposeAsync().ConfigureAwait(false);
         await Relay.DisposeAsync().ConfigureAwait(false);
         await Task.WhenAll(_silos.Select(silo => silo.DisposeAsync().AsTask())).ConfigureAwait(false);
         if (Chain is { } chain) await chain.DisposeAsync().ConfigureAwait(false);

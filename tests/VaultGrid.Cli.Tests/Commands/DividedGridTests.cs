@@ -7,7 +7,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Tests.Commands;
 
-/// <summary>Keys made, used and audited by clusters that only carried files connect, each part in a process of its own.</summary>
+/// <summary>Keys made, used and audited by clusters that only carried files connect.</summary>
 public sealed class DividedGridTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -38,8 +38,7 @@ public sealed class DividedGridTests
         // The audit's sessions cover the shares of every cluster.
         _ = (await near.Client.StartKeyAuditAsync(new ClusterId(1), new KeyAuditOrder(true), Cancellation)).Value;
         KeyAuditStatus audit;
-        do audit = (await near.Client.GetKeyAuditAsync(new ClusterId(1), Cancellation)).Value;
-        while (audit.Finished is null);
+        while ((audit = (await near.Client.GetKeyAuditAsync(new ClusterId(1), Cancellation)).Value).Finished is null) await Task.Delay(50, Cancellation);
         var audited = Assert.Single(audit.Keys);
         Assert.True(audited.Failures.Count == 0, string.Join("; ", audited.Failures.Select(failure => failure.Refusal.Detail)));
         Assert.Empty(audited.Broken);

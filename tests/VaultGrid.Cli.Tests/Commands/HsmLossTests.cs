@@ -14,7 +14,7 @@ public sealed class HsmLossTests
     [Fact]
     public async Task A_fresh_device_gets_the_share_and_a_backup_serves_where_too_few_are_left()
     {
-        await using var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Nodes = 3 }, null, TimeProvider.System, Cancel);
+        await using var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Inside = new SiloInside(), Nodes = 3 }, null, TimeProvider.System, Cancel);
         var files = Directory.CreateTempSubdirectory("vg-loss-").FullName;
         await RunAsync(grid, files, "vaultgrid hsm keygen vault --scheme ed25519 --holders 1/1,1/2,1/3 --faulty 1 --quorum 2 --admin \"$C/admin-1.pem\" --admin \"$C/admin-2.pem\" --admin \"$C/admin-3.pem\" --permit \"$C/client.pem\" --purpose vault --out vault.json");
         await ApproveAsync(grid, files, "vault");

@@ -32,7 +32,7 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
     {
         var settings = needs.Select(need => need.Split('=', 2)).ToDictionary(need => need[0], need => need[1]);
         int Take(string name) => settings.Remove(name, out var count) ? int.Parse(count, CultureInfo.InvariantCulture) : 1;
-        var options = new LocalGridOptions { Clusters = Take("clusters"), Nodes = Take("nodes"), Settings = settings };
+        var options = new LocalGridOptions { Inside = new SiloInside(), Clusters = Take("clusters"), Nodes = Take("nodes"), Settings = settings };
         var grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, TestContext.Current.CancellationToken);
         File.Copy(Repository.PathOf("samples", "ethereum-transfer.json"), Path.Combine(grid.Ceremony.Directory, "transfer.json"));
         return grid;

@@ -18,6 +18,7 @@ namespace VaultGrid.Cli.Tests.Scripts;
 internal sealed class DividedGrid : IAsyncDisposable
 {
     private readonly LocalVaultGrid _grid;
+    private readonly SiloInside _far = new();
     private readonly List<Process> _processes = [];
     private readonly CancellationTokenSource _carrying = new();
     private Task _carrier = Task.CompletedTask;
@@ -39,7 +40,8 @@ internal sealed class DividedGrid : IAsyncDisposable
     /// <summary>Brings it up whole, with a key dealt but not imported, and then divides it.</summary>
     public static async Task<(DividedGrid Grid, RequestDocument Deal, byte[] Package)> StartAsync(Func<LocalVaultGrid, KeyPolicy> first, CancellationToken cancellationToken)
     {
-        var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Clusters = 3, Nodes = 1 }, null, TimeProvider.System, cancellationToken);
+        var silo = new SiloInside();
+        var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Inside = silo, Clusters = 3, Nodes = 1 }, null, TimeProvider.System, cancellationToken);
         var divided = new DividedGrid(grid, Directory.CreateTempSubdirectory("vg-two-").FullName);
         try
         {
@@ -53,7 +55,7 @@ internal sealed class DividedGrid : IAsyncDisposable
 
             using var random = System.Security.Cryptography.RandomNumberGenerator.Create();
             var dealt = DealCeremony.Deal(new DealOrder { FirstPolicy = policy, Threshold = 2, Recipients = wrapKeys }, random, null, cancellationToken).Value;
-            await divided.DivideAsync(cancellationToken);
+            await divided.DivideAsync(silo, cancellationToken);
             return (divided, grid.Requests.Deal(policy, dealt.Manifest, [.. grid.Clusters]), dealt.Package.ToBytes());
         }
         catch
@@ -95,15 +97,16 @@ internal sealed class DividedGrid : IAsyncDisposable
             process.Dispose();
         }
 
+        await _far.DisposeAsync();
         await _grid.DisposeAsync();
         Directory.Delete(Folder, recursive: true);
         _carrying.Dispose();
     }
 
-    private async Task DivideAsync(CancellationToken cancellationToken)
+    private async Task DivideAsync(SiloInside nearSilo, CancellationToken cancellationToken)
     {
-        await _grid.Silo.DisposeAsync();
-        var file = Path.Combine(_grid.Directory, "silo", "silo.json");
+        await nearSilo.DisposeAsync();
+        var file = _grid.SiloFile;
         var far = JsonNode.Parse(await File.ReadAllTextAsync(file, cancellationToken))!;
         var near = far.DeepClone();
         Keep(far, cluster => cluster != "1");
@@ -117,7 +120,7 @@ internal sealed class DividedGrid : IAsyncDisposable
         far["VaultGrid"]!["Grains"] = new JsonObject { ["Rights"] = new JsonObject { ["Founder"] = "local" } };
         var farFile = Path.Combine(Folder, "far.json");
         await File.WriteAllTextAsync(farFile, far.ToJsonString(), cancellationToken);
-        Start(LocalProgram.Find(LocalProgram.Silo), "run", "--config", farFile);
+        await _far.StartAsync(farFile, [], cancellationToken);
 
         // Somebody walks between the two: a step may take its time.
         near["VaultGrid"]!["Grains"] = new JsonObject { ["Sessions"] = new JsonObject { ["StepTimeout"] = "00:00:25", ["Deadline"] = "00:00:28", ["Presign"] = 0 } };
@@ -135,7 +138,7 @@ internal sealed class DividedGrid : IAsyncDisposable
             LocalProgram.Find(LocalProgram.Cli), "relay", "serve", Path.Combine(Folder, "inside"), "--memory", Path.Combine(Folder, "answered"), "--peer", "vaultgrid://relay/local", "--grid", Far.ToString(),
             "--client-cert", Path.Combine(Folder, "hand.pem"), "--client-key", Path.Combine(Folder, "hand.key"), "--passphrase-file", environment["VAULTGRID_PASSPHRASE_FILE"],
             "--grid-authorities", environment["VAULTGRID_AUTHORITIES"]);
-        Start(LocalProgram.Find(LocalProgram.Silo), "run", "--config", file);
+        await nearSilo.StartAsync(file, [], cancellationToken);
         while ((await _grid.Client.GetGridAsync(cancellationToken)).Refusal is not null) await Task.Delay(TimeSpan.FromMilliseconds(50), cancellationToken);
     }
 

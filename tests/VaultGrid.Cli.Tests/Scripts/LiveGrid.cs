@@ -14,7 +14,7 @@ public sealed class LiveGrid : IAsyncLifetime
     public LocalVaultGrid Grid => _grid ?? throw new InvalidOperationException("The grid is not up.");
 
     public async ValueTask InitializeAsync() => _grid = await LocalVaultGrid.BringUpAsync(
-        new LocalGridOptions { Clusters = 2 }, KeyId.Parse("treasury"), TimeProvider.System, TestContext.Current.CancellationToken);
+        new LocalGridOptions { Inside = new SiloInside(), Clusters = 2 }, KeyId.Parse("treasury"), TimeProvider.System, TestContext.Current.CancellationToken);
 
     public async ValueTask DisposeAsync()
     {

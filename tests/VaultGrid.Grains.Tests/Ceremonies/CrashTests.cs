@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Tests.Ceremonies;
 /// <summary>A silo process that is killed in the middle of its work: nothing that was acknowledged is lost, and what was not can be repeated.</summary>
 public sealed class CrashTests
 {
-    private const int Rounds = 3;
+    private static readonly int Rounds = Soak.Cases(5);
     private const int AtOnce = 12;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -11,15 +11,16 @@ public sealed class LeftBehindTests
     [Fact]
     public async Task A_row_that_stayed_behind_its_Domain_is_brought_up_to_date_by_the_next_re_wrapping()
     {
-        await using var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Nodes = 2 }, null, TimeProvider.System, Cancellation);
+        var silo = new SiloInside();
+        await using var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Inside = silo, Nodes = 2 }, null, TimeProvider.System, Cancellation);
         var desk = new DomainDesk(grid);
         var first = await desk.TrustAsync(null, 1, 2);
         var domains = await desk.DomainsAsync(3, first);
-        var before = await WithFileAsync(grid, file => Row(file, domains[1].Id));
+        var before = await WithFileAsync(grid, silo, file => Row(file, domains[1].Id));
         await desk.TrustAsync(first, 1, 2);
         await DoneAsync(grid, desk.Chain);
 
-        _ = await WithFileAsync(grid, file => PutBack(file, domains[1].Id, desk.Chain, before));
+        _ = await WithFileAsync(grid, silo, file => PutBack(file, domains[1].Id, desk.Chain, before));
         Assert.Equal(1, (await grid.Client.Trusts.GetChainAsync(desk.Chain, Cancellation)).Value.Behind);
         _ = (await grid.Client.Trusts.StartRewrapAsync(desk.Chain, Cancellation)).Value;
         await DoneAsync(grid, desk.Chain);
@@ -37,9 +38,9 @@ public sealed class LeftBehindTests
     }
 
     // The silo's file is its own while it runs.
-    private static async Task<T> WithFileAsync<T>(LocalVaultGrid grid, Func<SqliteConnection, T> use)
+    private static async Task<T> WithFileAsync<T>(LocalVaultGrid grid, SiloInside silo, Func<SqliteConnection, T> use)
     {
-        await grid.Silo.StopAsync(TimeSpan.FromSeconds(30));
+        await silo.DisposeAsync();
         T result;
         using (var file = new SqliteConnection($"Data Source={Path.Combine(grid.Directory, "silo", "state", "grains.db")};Pooling=False"))
         {

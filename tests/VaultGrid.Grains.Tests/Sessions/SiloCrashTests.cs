@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Tests.Sessions;
 /// <summary>The coordinator dies with its silo, wherever its sessions happen to be: no result that was told is lost, and the same requests go through again.</summary>
 public sealed class SiloCrashTests
 {
-    private const int Rounds = 2;
+    private static readonly int Rounds = Soak.Cases(5);
     private const int AtOnce = 6;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

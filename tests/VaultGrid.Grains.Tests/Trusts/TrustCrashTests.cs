@@ -3,9 +3,9 @@ using VaultGrid.LocalGrid;
 namespace VaultGrid.Grains.Tests.Trusts;
 
 /// <summary>A silo process that is killed while Trusts are sealed and Domains are rotated.</summary>
-public sealed class TrustCrashTests(TrustGridFixture fixture) : IClassFixture<TrustGridFixture>
+public sealed class TrustCrashTests(TrustCrashTests.WithSiloProcess fixture) : IClassFixture<TrustCrashTests.WithSiloProcess>
 {
-    private const int Rounds = 4;
+    private static readonly int Rounds = Soak.Cases(10);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -77,5 +77,10 @@ public sealed class TrustCrashTests(TrustGridFixture fixture) : IClassFixture<Tr
         var bytes = new byte[secret.Length];
         secret.CopyTo(bytes);
         return bytes;
+    }
+
+    public sealed class WithSiloProcess : TrustGridFixture
+    {
+        protected override LocalGridOptions Options => new();
     }
 }

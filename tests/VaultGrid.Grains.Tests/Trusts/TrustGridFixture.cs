@@ -3,8 +3,8 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains.Tests.Trusts;
 
-/// <summary>One cluster of three nodes in processes of their own, behind a silo process and its relay, and five operators.</summary>
-public sealed class TrustGridFixture : IAsyncLifetime
+/// <summary>One cluster of three nodes in processes of their own, behind a silo and its relay, and five operators.</summary>
+public class TrustGridFixture : IAsyncLifetime
 {
     private LocalVaultGrid? _grid;
 
@@ -12,16 +12,19 @@ public sealed class TrustGridFixture : IAsyncLifetime
 
     public IReadOnlyList<LocalOperator> Operators { get; private set; } = [];
 
+    protected virtual LocalGridOptions Options => new() { Inside = new SiloInside() };
+
     public static NodeId Node(uint index) => new(new ClusterId(1), index);
 
     public async ValueTask InitializeAsync()
     {
-        _grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions(), null, TimeProvider.System, CancellationToken.None);
+        _grid = await LocalVaultGrid.BringUpAsync(Options, null, TimeProvider.System, CancellationToken.None);
         Operators = [.. Enumerable.Range(1, 5).Select(number => _grid.Ceremony.Operator((uint)number))];
     }
 
     public async ValueTask DisposeAsync()
     {
+        GC.SuppressFinalize(this);
         foreach (var each in Operators) each.Dispose();
         if (_grid is not null) await _grid.DisposeAsync();
     }

@@ -11,6 +11,8 @@ public sealed class LocalProcess : IAsyncDisposable
     // A shell's way to say that a signal ended a program, which .NET follows.
     private const int Signalled = 128;
 
+    internal static readonly TimeSpan AskEvery = TimeSpan.FromMilliseconds(25);
+
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
     // Where the runtime of this process is: a program's own host looks for one in fixed places only.
@@ -121,7 +123,7 @@ public sealed class LocalProcess : IAsyncDisposable
         {
             if (!IsRunning) throw Failed(End);
             if (Stopwatch.GetElapsedTime(started) > timeout) throw Failed($"is not ready after {timeout.TotalSeconds:0} seconds");
-            await Task.Delay(TimeSpan.FromMilliseconds(25), cancellationToken).ConfigureAwait(false);
+            await Task.Delay(AskEvery, cancellationToken).ConfigureAwait(false);
         }
     }
 

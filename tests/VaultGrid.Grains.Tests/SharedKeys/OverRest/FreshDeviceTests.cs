@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
+using VaultGrid.LocalGrid;
 
-namespace VaultGrid.SharedKeys.Tests;
+namespace VaultGrid.Grains.Tests.SharedKeys.OverRest;
 
 /// <summary>A node that lost its disk, and with it D key and shares, comes back under a fresh device.</summary>
 public sealed class FreshDeviceTests
@@ -10,7 +11,7 @@ public sealed class FreshDeviceTests
     [Fact]
     public async Task A_fresh_device_gets_the_share_of_the_lost_one_once_administrators_approved_it()
     {
-        await using var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Clusters = 1, Nodes = 4 }, null, TimeProvider.System, Cancel);
+        await using var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Inside = new SiloInside(), Clusters = 1, Nodes = 4 }, null, TimeProvider.System, Cancel);
         var keys = grid.SharedKeys;
         var key = await keys.GenerateAsync(KeyId.Parse("disk"), KeyKind.Taproot, keys.Holders(4, 1), Cancel);
         var node = grid.Nodes[2];

@@ -1,6 +1,6 @@
-using VaultGrid.Enclave.Contracts;
+using VaultGrid.LocalGrid;
 
-namespace VaultGrid.SharedKeys.Tests;
+namespace VaultGrid.Grains.Tests.SharedKeys.OverRest;
 
 /// <summary>A policy is changed, and the holder that the grid asks first for the evidence tells something else.</summary>
 public sealed class LyingWitnessTests

@@ -1,4 +1,6 @@
-namespace VaultGrid.Operations.Tests.Hardware;
+using VaultGrid.LocalGrid;
+
+namespace VaultGrid.Grains.Tests.Hosting;
 
 /// <summary>Whole grids whose enclaves rest on tokens and TPMs, emulated.</summary>
 public sealed class AdapterGridTests
@@ -12,7 +14,7 @@ public sealed class AdapterGridTests
     {
         SkipWithout(adapter);
         await using var grid = await LocalVaultGrid.BringUpAsync(
-            new LocalGridOptions { Nodes = 2, Adapter = adapter }, KeyId.Parse("treasury"), TimeProvider.System, Token);
+            new LocalGridOptions { Inside = new SiloInside(), Nodes = 2, Adapter = adapter }, KeyId.Parse("treasury"), TimeProvider.System, Token);
         foreach (var node in grid.Nodes)
             Assert.Equal(Name(adapter), (await grid.Client.GetNodeAsync(node.Id, Token)).Value.Adapter);
 
@@ -30,7 +32,7 @@ public sealed class AdapterGridTests
     public async Task An_enclave_on_another_adapter_refuses_to_be_provisioned_and_makes_nothing(LocalAdapter adapter, string wanted)
     {
         SkipWithout(adapter);
-        await using var grid = LocalVaultGrid.Prepare(new LocalGridOptions { Nodes = 1, Adapter = adapter }, TimeProvider.System);
+        await using var grid = LocalVaultGrid.Prepare(new LocalGridOptions { Inside = new SiloInside(), Nodes = 1, Adapter = adapter }, TimeProvider.System);
         await grid.StartAsync(Token);
         var node = NodeId.Parse("1/1");
         var provisioning = new NodeProvisioning("p256", grid.Ceremony.Root.Der, [grid.Ceremony.AdminsPolicy.ToUtf8()], wanted);

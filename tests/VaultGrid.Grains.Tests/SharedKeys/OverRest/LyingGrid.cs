@@ -1,7 +1,7 @@
 using VaultGrid.Demo;
-using VaultGrid.Enclave.Contracts;
+using VaultGrid.LocalGrid;
 
-namespace VaultGrid.SharedKeys.Tests;
+namespace VaultGrid.Grains.Tests.SharedKeys.OverRest;
 
 /// <summary>Clusters of four nodes, and before the enclave of one of them a door that lies once it is told to.</summary>
 internal sealed class LyingGrid : IAsyncDisposable
@@ -21,7 +21,7 @@ internal sealed class LyingGrid : IAsyncDisposable
     /// <param name="changed">Answers to which calls are changed, in place of the usual ones.</param>
     public static async Task<LyingGrid> BringUpAsync(int clusters, NodeId liar, CancellationToken cancellationToken, params EnclaveCallKind[] changed)
     {
-        var options = new LocalGridOptions { Clusters = clusters, Nodes = 4, Between = (node, socket) => node == liar ? socket + ".d" : socket };
+        var options = new LocalGridOptions { Inside = new SiloInside(), Clusters = clusters, Nodes = 4, Between = (node, socket) => node == liar ? socket + ".d" : socket };
         var grid = LocalVaultGrid.Prepare(options, TimeProvider.System);
         var lying = new LyingGrid(grid, new LyingDoor(grid.Node(liar).Door, grid.Node(liar).Socket, changed));
         try

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
+using VaultGrid.Client.Secrets;
 
-namespace VaultGrid.SharedKeys.Tests;
+namespace VaultGrid.Grains.Tests.SharedKeys.OverRest;
 
 /// <summary>(7, 2), one node lies and one is dead: everything is done all the same, and the one that lies is named for more than silence.</summary>
 public sealed class LyingNodeTests

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
+using VaultGrid.Client.Secrets;
 
-namespace VaultGrid.SharedKeys.Tests;
+namespace VaultGrid.Grains.Tests.SharedKeys.OverRest;
 
 /// <summary>Keys of every kind from generation to use, over enclave processes of two clusters.</summary>
 public sealed class KeyUseTests(SharedGrid site) : IClassFixture<SharedGrid>

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace VaultGrid.SharedKeys.Tests;
+namespace VaultGrid.Grains.Tests.SharedKeys.OverRest;
 
 /// <summary>Versions of shares: refreshed, reshared, repaired, while signing goes on.</summary>
 public sealed class LifeCycleTests(SharedGrid site) : IClassFixture<SharedGrid>

@@ -1,4 +1,6 @@
-namespace VaultGrid.SharedKeys.Tests;
+using VaultGrid.LocalGrid;
+
+namespace VaultGrid.Grains.Tests.SharedKeys.OverRest;
 
 /// <summary>Two clusters of four nodes, each an enclave process, with a silo and a relay: for tests that leave every node as they found it.</summary>
 public sealed class SharedGrid : IAsyncLifetime
@@ -12,7 +14,7 @@ public sealed class SharedGrid : IAsyncLifetime
     public LocalSharedKeys Keys => Grid.SharedKeys;
 
     public async ValueTask InitializeAsync() =>
-        _grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Clusters = 2, Nodes = 4 }, null, TimeProvider.System, TestContext.Current.CancellationToken);
+        _grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Inside = new SiloInside(), Clusters = 2, Nodes = 4 }, null, TimeProvider.System, TestContext.Current.CancellationToken);
 
     public async ValueTask DisposeAsync()
     {

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
+using VaultGrid.LocalGrid;
 
-namespace VaultGrid.SharedKeys.Tests;
+namespace VaultGrid.Grains.Tests.SharedKeys.OverRest;
 
 /// <summary>Nodes die, come back, lose what they had; f of them at any time.</summary>
 public sealed class FaultTests
@@ -10,7 +11,7 @@ public sealed class FaultTests
     [Fact]
     public async Task With_f_nodes_dead_keys_are_made_and_used_and_who_comes_back_gets_its_share()
     {
-        await using var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Clusters = 1, Nodes = 4 }, null, TimeProvider.System, Cancel);
+        await using var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Inside = new SiloInside(), Clusters = 1, Nodes = 4 }, null, TimeProvider.System, Cancel);
         var keys = grid.SharedKeys;
         var before = await keys.GenerateAsync(KeyId.Parse("before"), KeyKind.Taproot, keys.Holders(4, 1), Cancel);
         var dead = grid.Nodes[^1];
