@@ -45,9 +45,8 @@ public sealed class P256PublicKey : IEquatable<P256PublicKey>
     /// <param name="signature">DER (RFC 3279), strictly.</param>
     public bool Verify(ReadOnlySpan<byte> message, ReadOnlySpan<byte> signature)
     {
-        Span<byte> digest = stackalloc byte[SHA256.HashSizeInBytes];
-        SHA256.HashData(message, digest);
-        return VerifyDigest(digest, signature);
+        var digest = Hash256.Sha256(message);
+        return VerifyDigest(digest.AsSpan(), signature);
     }
 
     /// <summary>True if this is an ECDSA signature over the digest.</summary>

@@ -11,6 +11,10 @@ public readonly record struct Hash256
     /// <summary>Length in bytes.</summary>
     public const int Length = 32;
 
+    // OpenSSL 3 takes longer to look an algorithm up for a new context than to hash a statement.
+    [ThreadStatic]
+    private static IncrementalHash? _ofThread;
+
     private readonly ulong _a;
     private readonly ulong _b;
     private readonly ulong _c;
@@ -26,10 +30,19 @@ public readonly record struct Hash256
     }
 
     /// <summary>SHA-256 (FIPS 180-4) of bytes without a tag.</summary>
-    public static Hash256 Sha256(ReadOnlySpan<byte> bytes)
+    public static Hash256 Sha256(ReadOnlySpan<byte> bytes) => Sha256([], bytes);
+
+    /// <summary>SHA-256 of two parts, one after the other.</summary>
+    internal static Hash256 Sha256(ReadOnlySpan<byte> head, ReadOnlySpan<byte> rest)
     {
+        // Put back only once it is empty again.
+        var sha = _ofThread ?? IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        _ofThread = null;
+        sha.AppendData(head);
+        sha.AppendData(rest);
         Span<byte> hash = stackalloc byte[Length];
-        SHA256.HashData(bytes, hash);
+        sha.GetHashAndReset(hash);
+        _ofThread = sha;
         return new Hash256(hash);
     }
 

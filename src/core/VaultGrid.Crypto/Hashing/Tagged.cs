@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Security.Cryptography;
 using System.Text;
 
 namespace VaultGrid.Crypto;
@@ -24,15 +23,7 @@ public static class Tagged
     }
 
     /// <summary>SHA-256 over the statement.</summary>
-    public static Hash256 Hash(string what, ReadOnlySpan<byte> body)
-    {
-        using var sha = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        sha.AppendData(Tag(what));
-        sha.AppendData(body);
-        Span<byte> hash = stackalloc byte[Hash256.Length];
-        sha.GetHashAndReset(hash);
-        return new Hash256(hash);
-    }
+    public static Hash256 Hash(string what, ReadOnlySpan<byte> body) => Hash256.Sha256(Tag(what), body);
 
     private static byte[] Tag(string what)
     {

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace VaultGrid.Crypto.Merkle;
 
 /// <summary>Hashes of a Merkle tree (RFC 6962 §2.1): leaves and inner nodes are told apart by a byte before them.</summary>
@@ -9,15 +7,7 @@ public static class MerkleHash
     public static Hash256 Empty { get; } = Hash256.Sha256([]);
 
     /// <summary>SHA-256(0x00 ‖ leaf).</summary>
-    public static Hash256 Leaf(ReadOnlySpan<byte> leaf)
-    {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        hash.AppendData([0]);
-        hash.AppendData(leaf);
-        Span<byte> result = stackalloc byte[Hash256.Length];
-        hash.GetHashAndReset(result);
-        return new Hash256(result);
-    }
+    public static Hash256 Leaf(ReadOnlySpan<byte> leaf) => Hash256.Sha256([0], leaf);
 
     /// <summary>SHA-256(0x01 ‖ left ‖ right).</summary>
     public static Hash256 Node(Hash256 left, Hash256 right)

@@ -13,7 +13,7 @@ public sealed class RequestDocument
     private RequestDocument(byte[] utf8, Request request, Hash256? hash = null)
     {
         (_utf8, Request) = (utf8, request);
-        Hash = hash ?? new Hash256(SHA256.HashData(utf8));
+        Hash = hash ?? Hash256.Sha256(utf8);
     }
 
     /// <summary>What is asked.</summary>
@@ -61,9 +61,9 @@ public sealed class RequestDocument
     /// </summary>
     public static Outcome<RequestDocument> ParseAsked(ReadOnlySpan<byte> bytes)
     {
+        if (!CallDocument.Is(bytes) && !ReplacementDocument.Is(bytes)) return Parse(bytes);
         var utf8 = bytes.ToArray();
         if (CallDocument.Is(bytes)) return CallDocument.Parse(bytes).Then(call => call.ToRequest()).Then<RequestDocument>(request => new RequestDocument(utf8, request));
-        if (!ReplacementDocument.Is(bytes)) return Parse(bytes);
 
         // Approvals are those of the approved request; the id is this document's own.
         return ReplacementDocument.Parse(bytes).Then(asked => asked.Read().Then<RequestDocument>(approved => new RequestDocument(

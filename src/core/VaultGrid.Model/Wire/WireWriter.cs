@@ -56,7 +56,8 @@ public sealed class WireWriter(int capacity = 256)
     /// <summary>Bytes whose length both sides know.</summary>
     public WireWriter Fixed(ReadOnlySpan<byte> value)
     {
-        _buffer.Write(value);
+        value.CopyTo(_buffer.GetSpan(value.Length));
+        _buffer.Advance(value.Length);
         return this;
     }
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
 using VaultGrid.Model.Json;
 
 namespace VaultGrid.Enclave;
@@ -59,18 +58,7 @@ internal sealed record AuditNote(string Action)
     public AuditNote Instead(Hash256? hash) => hash is { } other ? this with { Subject = $"{Subject} replaced by {other}" } : this;
 
     /// <summary>The approvers' certificates, hashed.</summary>
-    public static ImmutableArray<Hash256> Fingerprints(IReadOnlyList<Approval> approvals)
-    {
-        var hashes = ImmutableArray.CreateBuilder<Hash256>(approvals.Count);
-        Span<byte> hash = stackalloc byte[Hash256.Length];
-        foreach (var approval in approvals)
-        {
-            SHA256.HashData(approval.Certificate.Span, hash);
-            hashes.Add(new Hash256(hash));
-        }
-
-        return hashes.MoveToImmutable();
-    }
+    public static ImmutableArray<Hash256> Fingerprints(IReadOnlyList<Approval> approvals) => [.. approvals.Select(approval => Hash256.Sha256(approval.Certificate.Span))];
 
     private static string Fitting(string subject)
     {
