@@ -36,6 +36,22 @@ public sealed class BaseFieldTests
     }
 
     [Fact]
+    public void Four_products_side_by_side_are_those_of_whole_numbers_also_of_unreduced_factors()
+    {
+        BigInteger[] edges = [0, 1, Numbers.P - 1, (BigInteger.One << 380) - 1, (Numbers.P + 1) / 2];
+        var pairs = edges.SelectMany(_ => edges, (a, b) => (a, b)).Concat(Enumerable.Range(0, 4000).Select(_ => (a: _random.Next(Numbers.P), b: _random.Next(Numbers.P))));
+        foreach (var (a, b) in pairs)
+        {
+            var (x, y) = (a.ToFp(), b.ToFp());
+            Fp.Products(x, y, y, y, Fp.UncarriedDifference(x, y), Fp.UnreducedSum(x, y), Fp.UncarriedSum(x, x), y, out var products);
+            Agree(a * b % Numbers.P, products.A, a, b);
+            Agree(b * b % Numbers.P, products.B, a, b);
+            Agree((a - b + Numbers.P) * (a + b) % Numbers.P, products.C, a, b);
+            Agree(2 * a * b % Numbers.P, products.D, a, b);
+        }
+    }
+
+    [Fact]
     public void Inverses_and_roots_are_what_they_say()
     {
         Assert.Equal(BigInteger.Zero, Fp.Invert(default).ToNumber());

@@ -78,7 +78,8 @@ internal readonly struct Projective<TField, TCurve>(in TField x, in TField y, in
     /// <summary>(x, y), or (0, 0) for infinity, which is not on either curve.</summary>
     public void ToAffine(out TField x, out TField y)
     {
-        var inverse = TField.Invert(Z);
+        // Points that were read are affine already. The Z of a product with a secret is 1 by no more than chance.
+        var inverse = Z.EqualMask(TField.One) != 0 ? Z : TField.Invert(Z);
         x = X * inverse;
         y = Y * inverse;
     }
