@@ -6,6 +6,7 @@ namespace VaultGrid.Protocols.Dise;
 /// <summary>The requester's half: checks every partial evaluation, combines f + 1 of them, and derives the key of one ciphertext.</summary>
 public sealed class DiseCombiner : IDisposable
 {
+    private readonly Lock _gate = new();
     private readonly SharedKey _key;
     private readonly GroupElement _element;
     private readonly SortedDictionary<PartyIndex, DiseEvaluation> _good = [];
@@ -23,20 +24,24 @@ public sealed class DiseCombiner : IDisposable
     /// <summary>Whose evaluations don't verify.</summary>
     public IReadOnlyCollection<ProtocolFault> Faults => _faults.Values;
 
-    /// <summary>Checks an evaluation, which belongs to this combiner from now on. The first good one of each holder counts.</summary>
+    /// <summary>Checks an evaluation, which belongs to this combiner from now on. The first good one of each holder counts. Several threads may add at a time.</summary>
     /// <returns>A fault that names a holder whose proof does not hold.</returns>
     public StepResult<Done> Add(DiseEvaluation evaluation)
     {
         ArgumentNullException.ThrowIfNull(evaluation);
         if (evaluation.Holds(_key, Input, _element))
         {
-            if (!_good.TryAdd(evaluation.Party, evaluation)) evaluation.Dispose();
+            lock (_gate)
+            {
+                if (!_good.TryAdd(evaluation.Party, evaluation)) evaluation.Dispose();
+            }
+
             return new Done();
         }
         evaluation.Dispose();
         if (!_key.Parameters.Has(evaluation.Party)) return new Refusal(RefusalCode.InputMalformed, $"party {evaluation.Party} holds no share");
         var fault = new ProtocolFault.Cheated(evaluation.Party, ProtocolCheck.Evaluation);
-        _faults.TryAdd(evaluation.Party, fault);
+        lock (_gate) _faults.TryAdd(evaluation.Party, fault);
         return fault;
     }
 

@@ -99,10 +99,14 @@ public sealed class SharedKeyCaller(ISharedKeyGrid grid, TlsIdentity identity, K
             }
 
             blamed.AddRange(answers.Blamed.Where(blame => blamed.TrueForAll(known => known.Node != blame.Node)));
-            foreach (var evaluation in answers.Evaluations)
+
+            // To open one and check its proof takes as long as to make it: side by side, as they were made.
+            var taken = new bool[answers.Evaluations.Count];
+            Parallel.For(0, taken.Length, at => taken[at] = Take(pen, key, answers.Evaluations[at], combiner));
+            foreach (var (evaluation, isGood) in answers.Evaluations.Zip(taken))
             {
                 asked.Add(evaluation.Node);
-                if (Take(pen, key, evaluation, combiner)) good++;
+                if (isGood) good++;
                 else blamed.Add(new Blame(evaluation.Node, "evaluation", [], false));
             }
         }

@@ -26,16 +26,17 @@ internal sealed class KeyEvaluation(SharedKeyDesk desk, IGrainFactory grains, Ke
             while (running.Count < needed - most && left.TryDequeue(out var next)) Ask(next);
             if (running.Count == 0) break;
 
-            var hedge = Task.Delay(standing.Patience(desk.Options.HedgeAfter, desk.Options.StepTimeout), desk.Time, either.Token);
-            var first = await Task.WhenAny(running.Keys.Cast<Task>().Append(hedge));
-            if (first == hedge)
+            var first = Task.WhenAny(running.Keys);
+            await ((Task)first).WaitAsync(standing.Patience(desk.Options.HedgeAfter, desk.Options.StepTimeout), desk.Time, either.Token)
+                .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+            if (!first.IsCompleted)
             {
                 if (either.IsCancellationRequested) break;
                 if (left.TryDequeue(out var spare)) Ask(spare);
                 continue;
             }
 
-            var done = (Task<Outcome<EvaluateAnswer>>)first;
+            var done = await first;
             running.Remove(done, out var asked);
             var node = asked.Node;
             if ((await done).Is(out var answer, out var refusal))

@@ -119,7 +119,9 @@ internal sealed class MessageSigning(
     // Good parts give a signature here, without another enclave. Whose is bad only an enclave can tell, and it is believed as little as anybody: the signature verifies, or another one is asked.
     private async Task<MessageSignatureReport?> AggregateAsync(SigningTry one, ImmutableArray<SessionPacket> packets, CancellationToken cancellationToken)
     {
-        if (SignatureSum.Of(wish, version, _awaited, packets) is { } sum) return Report(one, sum);
+        // A pairing would hold up every other use of the key for a millisecond.
+        AggregateAnswer? Sum() => SignatureSum.Of(wish, version, _awaited, packets);
+        if ((wish.Subject.Algorithm == SigningAlgorithm.Bls ? await Task.Run(Sum, CancellationToken.None) : Sum()) is { } sum) return Report(one, sum);
         var call = new AggregateCall(one.Plan, order.Request, packets);
         var accusers = new Dictionary<NodeId, HashSet<NodeId>>();
         foreach (var node in one.Crew.Concat(_order.Except(one.Crew)).Where(node => !_record.IsOut(node)).ToList())
