@@ -16,6 +16,9 @@ internal sealed partial class CeremonyTable(
 
     private readonly Lock _gate = new();
     private readonly Dictionary<Hash256, LiveCeremony> _ceremonies = [];
+
+    // The dealings among them that may not be done: hundreds are kept for repetitions, and no step should look at those.
+    private readonly List<LiveDealing> _undone = [];
     private readonly JournalFolder _journals = vault.Journals();
     private bool _awake;
     private volatile bool _isRecalled;
@@ -174,6 +177,7 @@ internal sealed partial class CeremonyTable(
             foreach (var live in _ceremonies.Values) live.Dispose();
             foreach (var journal in _withdrawn.Values) journal.Dispose();
             _ceremonies.Clear();
+            _undone.Clear();
             _withdrawn.Clear();
             _journals.Dispose();
         }
@@ -189,7 +193,11 @@ internal sealed partial class CeremonyTable(
         }
     }
 
-    private static bool Competes(LiveCeremony live, CeremonySubject subject) => live is LiveDealing { IsDone: false } dealing && dealing.Subject == subject;
+    private List<LiveDealing> Competing(CeremonySubject subject)
+    {
+        _undone.RemoveAll(live => live.IsDone);
+        return _undone.FindAll(live => live.Subject == subject);
+    }
 
     private Outcome<LiveCeremony> Find(Hash256 ceremony, VaultState state)
     {
@@ -206,7 +214,7 @@ internal sealed partial class CeremonyTable(
         foreach (var live in _ceremonies.Values.Where(which).ToArray()) TryDrop(live, evenIfBound);
     }
 
-    private LiveDealing[] Rivals(LiveDealing of) => [.. _ceremonies.Values.OfType<LiveDealing>().Where(other => other != of && Competes(other, of.Subject))];
+    private LiveDealing[] Rivals(LiveDealing of) => [.. Competing(of.Subject).Where(other => other != of)];
 
     private void Leave(LiveDealing rival)
     {
@@ -220,6 +228,7 @@ internal sealed partial class CeremonyTable(
     {
         if (!live.TryClose(evenIfBound)) return false;
         _ceremonies.Remove(live.Plan.Id);
+        _undone.RemoveAll(other => other == live);
 
         // The repair of a share of a version that is about to be put in force ends with its ceremony.
         if (live is LiveDealing) DropAll(repair => repair.Plan.IsOfPending && repair.Plan.Version == live.Plan.Hash());
@@ -246,6 +255,7 @@ internal sealed partial class CeremonyTable(
         try
         {
             if (!LiveDealing.Open(opening, call, directory, journal, parts, state).Is(out began, out refusal)) return refusal;
+            _undone.Add(began);
             return _ceremonies[opening.Plan.Id] = began;
         }
         finally
@@ -270,7 +280,7 @@ internal sealed partial class CeremonyTable(
     // One ceremony for each key and name: another gives way unless this enclave is bound by it. No approval overrules that: its version may be in force elsewhere.
     private Refusal? TakeTurn(CeremonySubject subject)
     {
-        foreach (var live in _ceremonies.Values.Where(live => !live.IsSetAside && Competes(live, subject)))
+        foreach (var live in Competing(subject).Where(live => !live.IsSetAside))
         {
             if (!live.TrySetAside())
                 return new Refusal(RefusalCode.StateConflict, $"this enclave has voted, or dealt its share, in the ceremony {live.Plan.Id} of this key: it has to end first, and anybody may carry it on");
@@ -301,7 +311,9 @@ internal sealed partial class CeremonyTable(
                 {
                     // Killed while it left a ceremony an enclave finds both: it has left it.
                     var isTwice = _ceremonies.TryGetValue(live.Plan.Id, out var twin);
-                    if (isTwice) (live is LeftCeremony ? twin! : live).TryClose(evenIfBound: true);
+                    if (isTwice && live is LeftCeremony) TryDrop(twin!, evenIfBound: true);
+                    else if (isTwice) live.TryClose(evenIfBound: true);
+                    else if (live is LiveDealing dealing) _undone.Add(dealing);
                     if (!isTwice || live is LeftCeremony) _ceremonies[live.Plan.Id] = live;
                     continue;
                 }
