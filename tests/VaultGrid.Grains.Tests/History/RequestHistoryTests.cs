@@ -49,6 +49,22 @@ public abstract class RequestHistoryTests
     }
 
     [Fact]
+    public async Task Ids_of_the_past_of_now_and_of_the_far_future_are_found_at_once_and_after_a_restart()
+    {
+        var history = await OpenAsync();
+        RequestReport[] reports = [.. ((int[])[0, -1000, 1, 89, 91, 100_000, -1]).Select(days => Report(days) with { RequestId = new(Guid.CreateVersion7(DateTimeOffset.UtcNow.AddDays(days))) })];
+        foreach (var report in reports)
+        {
+            Assert.Null((await history.FindAsync(report.RequestId, Cancellation)).Report);
+            await PutAsync(history, report);
+            Assert.Equal(report.Hash, (await history.FindAsync(report.RequestId, Cancellation)).Report?.Hash);
+        }
+
+        history = await UpgradeAsync();
+        foreach (var report in reports) Assert.Equal(report.Hash, (await history.FindAsync(report.RequestId, Cancellation)).Report?.Hash);
+    }
+
+    [Fact]
     public async Task Filters_choose_by_cluster_state_and_caller()
     {
         var history = await OpenAsync();

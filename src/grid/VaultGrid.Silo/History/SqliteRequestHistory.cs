@@ -80,16 +80,23 @@ internal sealed class SqliteRequestHistory(string file, IGrainStorageSerializer 
         ORDER BY expires LIMIT $limit
         """;
 
-    private RequestWriter? _writer;
+    // A silo that runs for longer looks every id up.
+    private static readonly TimeSpan Horizon = TimeSpan.FromDays(90);
 
-    public ValueTask<RequestRecord> FindAsync(RequestId request, CancellationToken cancellationToken) => new(
-        Database.Read(session => session.First(
+    private RequestWriter? _writer;
+    private WrittenIds? _written;
+
+    private WrittenIds Written => _written ?? LazyInitializer.EnsureInitialized(ref _written, ReadWritten);
+
+    public ValueTask<RequestRecord> FindAsync(RequestId request, CancellationToken cancellationToken) => new(Written.IsNew(request.Value)
+        ? RequestRecord.None
+        : Database.Read(session => session.First(
             "SELECT version, report, papers FROM request_history WHERE request_id = ?1",
             static row => new FoundRow(row.Number(0), row.Bytes(1)!, row.Bytes(2)),
             request.Value.ToString("D")))?.ToRecord(serializer) ?? RequestRecord.None);
 
     public Task<RequestRecord?> SaveAsync(RequestRecord record) =>
-        LazyInitializer.EnsureInitialized(ref _writer, () => new RequestWriter(serializer, rows => Database.WriteAsync(session => Write(session, rows)))).SaveAsync(record);
+        LazyInitializer.EnsureInitialized(ref _writer, () => new RequestWriter(serializer, WriteAsync)).SaveAsync(record);
 
     public Task<Outcome<HistoryPage>> ListAsync(HistoryQuery query, CancellationToken cancellationToken)
     {
@@ -139,6 +146,19 @@ internal sealed class SqliteRequestHistory(string file, IGrainStorageSerializer 
         while (reader.Read()) found.Add(RequestId.Parse(reader.GetString(0)));
         return found;
     });
+
+    private WrittenIds ReadWritten()
+    {
+        var horizon = Guid.CreateVersion7(TimeProvider.System.GetUtcNow() + Horizon);
+        var highest = Requests("SELECT request_id FROM request_history WHERE request_id < $horizon ORDER BY request_id DESC LIMIT 1", ("$horizon", horizon.ToString("D")));
+        return new WrittenIds(highest.SingleOrDefault().Value, horizon);
+    }
+
+    private Task<HashSet<Guid>> WriteAsync(List<HistoryRow> rows)
+    {
+        foreach (var row in rows) Written.Add(row.RequestId);
+        return Database.WriteAsync(session => Write(session, rows));
+    }
 
     private static HashSet<Guid> Write(SqliteSession session, List<HistoryRow> rows)
     {
