@@ -46,6 +46,9 @@ public static class EngineComposition
             InterfaceNames.Remember(silo.Services);
             configure?.Invoke(silo);
         });
+        builder.Services.AddSingleton(services => new PlaceCheck(options, services))
+            .AddSingleton<IOutgoingGrainCallFilter>(services => services.GetRequiredService<PlaceCheck>())
+            .AddHostedService(services => services.GetRequiredService<PlaceCheck>());
         return builder;
     }
 

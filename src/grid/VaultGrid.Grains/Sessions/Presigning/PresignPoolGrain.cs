@@ -62,6 +62,10 @@ internal sealed partial class PresignPoolGrain(SessionCoordination coordination,
         {
             while (!cancellationToken.IsCancellationRequested && !IsStopping && coordination.Load.IsIdle(Options.PresignAfter) && await PrepareOneAsync(key, cancellationToken)) { }
         }
+        catch (OperationCanceledException) when (IsStopping)
+        {
+            // What enclaves hold of it ends by itself.
+        }
         finally
         {
             _filling = false;
@@ -82,7 +86,7 @@ internal sealed partial class PresignPoolGrain(SessionCoordination coordination,
         var flow = SessionFlows.Of(key.Kind)!;
         var seats = Seats(key, flow);
         using var late = new CancellationTokenSource(Options.Deadline, coordination.Time);
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, late.Token);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, late.Token, silo.ApplicationStopping);
         var field = await seats.FieldAsync(coordination.Grudges.Of(key.Key), fresh: false, deadline.Token);
         if (!flow.Choose(field).Is(out var crew, out var refusal)) return Unprepared(key, refusal.Detail);
         if (_stock.CountOf(crew) >= Options.Presign) return false;
@@ -91,6 +95,7 @@ internal sealed partial class PresignPoolGrain(SessionCoordination coordination,
         if (planned.Plan is not { } plan) return Unprepared(key, planned.Mishaps[0].Why);
         var drive = new SessionDrive(flow, plan, crew, seats.Reach, coordination.Time, Options.StepTimeout, coordination.Instruments);
         var end = await drive.OpenAsync(null, deadline.Token);
+        if (IsStopping) return false;
         if (end.Packet is null)
         {
             drive.Abandon();

@@ -18,6 +18,8 @@ public static class AttachedEnclaves
     }
 
     /// <summary>True if the silo's name lists the enclave.</summary>
-    public static bool Lists(string? siloName, string enclave) =>
-        siloName?.LastIndexOf(Mark) is >= 0 and var mark && siloName[(mark + 1)..].Split(',').Contains(enclave, StringComparer.Ordinal);
+    public static bool Lists(string? siloName, string enclave) => Of(siloName).Contains(enclave, StringComparer.Ordinal);
+
+    internal static string[] Of(string? siloName) =>
+        siloName?.LastIndexOf(Mark) is >= 0 and var mark ? siloName[(mark + 1)..].Split(',', StringSplitOptions.RemoveEmptyEntries) : [];
 }
