@@ -218,7 +218,7 @@ public sealed class GrainVaultGrid : IVaultGrid
         RequestSubmission submission, Func<Request, SubmitRequest, Task<Answer<RequestReport>>> call)
     {
         ArgumentNullException.ThrowIfNull(submission);
-        if (!RequestDocument.ParseAsked(submission.Request.Span).Is(out var document, out var refusal)) return refusal;
+        if (!RecentRequests.Read(submission.Request.Span).Is(out var document, out var refusal)) return refusal;
         var command = new SubmitRequest(submission.Request, submission.Document ?? default, _caller);
         return await GrainDoor.AskAsync(() => call(document.Request, command), RequestMapping.Status).ConfigureAwait(false);
     }

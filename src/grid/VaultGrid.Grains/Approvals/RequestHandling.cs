@@ -1,3 +1,4 @@
+using Orleans.Storage;
 using VaultGrid.Grains.Sessions;
 using VaultGrid.Grains.SharedKeys;
 
@@ -15,16 +16,17 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
     /// <summary>The request as it is stored; null where it is not.</summary>
     public RequestReport? Report => _record.Report;
 
-    private RequestDocument Document => _document ??= RequestDocument.ParseAsked(Report!.Request.Span).Value;
+    private RequestDocument Document => _document ??= RecentRequests.Read(Report!.Request.Span).Value;
 
     private DateTimeOffset Now => desk.Time.GetUtcNow();
 
     private Refusal Unknown => new(RefusalCode.RequestUnknown, $"there is no request {id}");
 
-    /// <summary>True where the request is closed, or a new signature that does no harm if another silo makes it too: it uses up no limit and leaves no session.</summary>
+    /// <summary>True where the request is closed, or a new signature that does no harm if another silo makes it too: it uses up no limit and takes one session at most.</summary>
     public async ValueTask<bool> NeedsNoOrderAsync(SubmitRequest command, CancellationToken cancellationToken) => Report is { } filed
         ? filed.State != RequestState.Open
-        : RequestDocument.ParseAsked(command.Request.Span).Is(out _document, out _) && _document.Request is SignRequest { Clusters: null } sign
+        : RecentRequests.Read(command.Request.Span).Is(out _document, out _) && _document.Request is SignRequest sign
+            && sign is { Clusters: null } or { Subject: not SigningSubject.Document }
             && await desk.Policies.FindAsync(desk.Grains, sign, cancellationToken) is { Rules: null };
 
     public Answer<RequestReport> Get() => Report is { } report ? RequestDecisions.At(report, Now) : Unknown;
@@ -98,7 +100,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
                 : new Refusal(RefusalCode.RequestConflict, $"request {id} was filed with other bytes; a new request needs a new id");
         }
 
-        if (_document is null && !RequestDocument.ParseAsked(command.Request.Span).Is(out _document, out var malformed)) return malformed;
+        if (_document is null && !RecentRequests.Read(command.Request.Span).Is(out _document, out var malformed)) return malformed;
         if (_document.Request.Id != id) return new Refusal(RefusalCode.RequestMalformed, "the request has another id than the one it was filed under");
         if (!RequestDecisions.File(_document, command, Now).Is(out var report, out var refusal)) return refusal;
 
@@ -172,9 +174,19 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
     }
 
     // Side by side, so that they can share a commit.
-    private Task PersistWithSessionAsync(RequestReport report, ImmutableArray<GivenApproval> approvals) => report.Session is { } session
-        ? Task.WhenAll(SessionRuns.KeepAsync(desk.Grains, session, CancellationToken.None), PersistAsync(report, approvals))
-        : PersistAsync(report, approvals);
+    private async Task PersistWithSessionAsync(RequestReport report, ImmutableArray<GivenApproval> approvals)
+    {
+        try
+        {
+            await Task.WhenAll(PersistAsync(report, approvals), SessionRuns.KeepAsync(desk.Grains, report.Session, CancellationToken.None));
+        }
+        catch (InconsistentStateException) when (report.Session is { } session && session != Report?.Session)
+        {
+            // Another's record counts, which doesn't name this journal: nobody would ever remove it.
+            await desk.Grains.GetGrain<ISigningSessionGrain>(session.ToString()).ForgetAsync(CancellationToken.None);
+            throw;
+        }
+    }
 
     // A result is known to us alone: no caller's impatience ends a write.
     private async Task PersistAsync(RequestReport report, ImmutableArray<GivenApproval>? approvals = null)

@@ -4,6 +4,7 @@ using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Audit;
 using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Enclaves;
+using VaultGrid.Grains.Sessions;
 
 namespace VaultGrid.Grains.Bridges;
 
@@ -137,10 +138,7 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
             var kind = (EnclaveCallKind)message.Kind;
             if (node.Cluster != _cluster || !IsOfSessions(kind))
                 return new Refusal(RefusalCode.CallerRefused, $"this door carries calls of sessions to nodes of cluster {_cluster}, nothing else");
-            var outcome = await GrainFactory.Enclave(node).CallAsync(kind, message.Body, cancellationToken);
-            if (outcome.Is(out var body, out var refusal)) return new EnclaveReply(body);
-            if (refusal.Code == RefusalCode.EnclaveDetached) await Cluster.ReportDownAsync(node, CancellationToken.None);
-            return refusal;
+            return (await new SessionPort(GrainFactory, node).CallAsync(kind, message.Body, cancellationToken)).Then<EnclaveReply>(body => new EnclaveReply(body));
         },
         cancellationToken);
 

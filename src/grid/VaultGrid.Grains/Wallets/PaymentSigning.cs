@@ -76,7 +76,7 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
             : new Refusal(RefusalCode.WalletSignature, $"this is not the transaction that the payment waits for, signed by {ledger.Account.Address}");
     }
 
-    private static SignRequest RequestOf(PaymentVersion version) => (SignRequest)RequestDocument.ParseAsked(version.Request.Span).Value.Request;
+    private static SignRequest RequestOf(PaymentVersion version) => (SignRequest)RecentRequests.Read(version.Request.Span).Value.Request;
 
     private static SubmitRequest SubmissionOf(Payment payment, PaymentVersion version) =>
         new(version.Request, RequestOf(version).Subject is SigningSubject.Document ? version.Transaction : default, payment.Caller);

@@ -60,6 +60,6 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         var request = (SignRequest)RequestDocument.Parse(approved.Request.Span).Value.Request;
         if (now >= request.Expires || request.Policy != Key!.PolicyHash || version.FeeCeiling > approved.FeeCeiling) return null;
         var bytes = new ReplacementDocument(approved.Request, request.Subject is SigningSubject.Document ? approved.Transaction : default, Hash256.Sha256(version.Transaction.Span)).ToBytes();
-        return version with { RequestId = RequestDocument.ParseAsked(bytes).Value.Request.Id, Request = bytes, ApprovedIn = request.Id, Expires = request.Expires };
+        return version with { RequestId = RecentRequests.Read(bytes).Value.Request.Id, Request = bytes, ApprovedIn = request.Id, Expires = request.Expires };
     }
 }

@@ -55,7 +55,7 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
         if (Beyond(request.Action) is { } scope) return new(rights.Check(Right.See, scope));
         var clusters = request.Clusters ?? [request.Cluster];
         if (request.Caller == caller && clusters.Any(rights.SeesInto)) return default;
-        var key = request.Key ?? (request.Request is { } bytes && RequestDocument.ParseAsked(bytes.Span).Is(out var document, out _) ? document.Request.ExistingKey() : null);
+        var key = request.Key ?? (request.Request is { } bytes && RecentRequests.Read(bytes.Span).Is(out var document, out _) ? document.Request.ExistingKey() : null);
         return SeeAsync(clusters, key, "this request", cancellationToken);
     }
 
@@ -63,7 +63,7 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
     public async ValueTask<Refusal?> RequestAsync(Right right, ReadOnlyMemory<byte> asked, CancellationToken cancellationToken)
     {
         if (rights.Has(right, Grid)) return null;
-        if (!RequestDocument.ParseAsked(asked.Span).Is(out var document, out var refusal)) return refusal;
+        if (!RecentRequests.Read(asked.Span).Is(out var document, out var refusal)) return refusal;
         var request = document.Request;
 
         // Every document has somebody operate the grid, so administrators can't shut themselves out.

@@ -9,12 +9,12 @@ public sealed class BridgeGateways : IClusterGateways
     public IClusterGateway To(IGrainFactory grains, ClusterId cluster)
     {
         ArgumentNullException.ThrowIfNull(grains);
-        return new BridgeGateway(grains.GetGrain<IClusterBridgeGrain>(cluster.ToString()));
+        return new BridgeGateway(grains, grains.GetGrain<IClusterBridgeGrain>(cluster.ToString()));
     }
 }
 
-/// <summary>One cluster of this grid, through its bridge.</summary>
-internal sealed class BridgeGateway(IClusterBridgeGrain bridge) : IClusterGateway
+/// <summary>One cluster of this grid, through its bridge. Steps of a session, which was let in as a whole, go straight to the enclaves.</summary>
+internal sealed class BridgeGateway(IGrainFactory grains, IClusterBridgeGrain bridge) : IClusterGateway
 {
     /// <inheritdoc/>
     public bool TakesHints => true;
@@ -28,7 +28,7 @@ internal sealed class BridgeGateway(IClusterBridgeGrain bridge) : IClusterGatewa
         (await AskAsync(() => bridge.GetHoldersAsync(key, fresh, cancellationToken))).Then<ImmutableArray<NodeId>>(holders => holders.Nodes);
 
     /// <inheritdoc/>
-    public IEnclavePort Enclave(NodeId node) => new Port(bridge, node);
+    public IEnclavePort Enclave(NodeId node) => new SessionPort(grains, node);
 
     /// <inheritdoc/>
     public Task<Outcome<PerformedApproved>> PerformAsync(PerformApproved command, CancellationToken cancellationToken) =>
@@ -46,12 +46,5 @@ internal sealed class BridgeGateway(IClusterBridgeGrain bridge) : IClusterGatewa
         {
             return new Refusal(RefusalCode.GridUnavailable, "the cluster's bridge does not answer");
         }
-    }
-
-    private sealed class Port(IClusterBridgeGrain bridge, NodeId node) : IEnclavePort
-    {
-        public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(EnclaveCallKind kind, ReadOnlyMemory<byte> body, CancellationToken cancellationToken) =>
-            (await AskAsync(() => bridge.CallInSessionAsync(node, new EnclaveMessage((byte)kind, body), cancellationToken)))
-            .Then<ReadOnlyMemory<byte>>(reply => reply.Body);
     }
 }
