@@ -66,6 +66,9 @@ internal sealed class EnclaveCore : IDisposable
         return isKept ? answer : Broken();
     }
 
+    /// <inheritdoc cref="CallTable.IsUrgent"/>
+    public bool IsUrgent(EnclaveCallKind kind, ReadOnlySpan<byte> body) => _calls.IsUrgent(kind, body);
+
     /// <summary>A call has come and will be handled in its turn: the audit log waits a moment for what it will write.</summary>
     public AuditTrail.ExpectedEntry Expect(EnclaveCallKind kind) => kind == EnclaveCallKind.Perform ? _vault.Trail.Expect() : default;
 

@@ -47,6 +47,14 @@ internal sealed class CorePort(EnclaveCore core) : IEnclavePort
 
     public T Module<T>() => Field<IEnclaveModule[]>(core, "_modules").OfType<T>().Single();
 
+    public bool IsUrgent<TAnswer>(EnclaveCall<TAnswer> call)
+        where TAnswer : notnull
+    {
+        var body = new WireWriter();
+        call.Write(body);
+        return core.IsUrgent(call.Kind, body.Written);
+    }
+
     /// <summary>A call that comes by no port.</summary>
     public CallContext Call(EnclaveCallKind kind) => new(kind, Vault);
 

@@ -47,6 +47,14 @@ public abstract class AccountSessions : IAsyncLifetime
     /// <summary>Plans a session of nodes for a request, or a prepared one.</summary>
     private protected Task<TestSession> PlanAsync(PerformCall? call, params string[] nodes) => TestSession.PlanAsync(Site, Deal, nodes, call);
 
+    /// <summary>A session of the first two clusters that waits for its request.</summary>
+    private protected async Task<TestSession> PreparedAsync()
+    {
+        var session = await PlanAsync(null, "1/1", "2/1");
+        Assert.Equal(0, (await session.SignAsync())?.Length);
+        return session;
+    }
+
     /// <summary>A session's result is the account's signature over a digest.</summary>
     private protected void Verify(ReadOnlyMemory<byte>? result, Hash256 digest) => Verify(result, digest, Deal);
 

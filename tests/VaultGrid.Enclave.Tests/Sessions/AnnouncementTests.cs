@@ -108,11 +108,4 @@ public sealed class AnnouncementTests() : AccountSessions(clusters: 2, threshold
     }
 
     private static AnnounceRequestCall Announced(TestSession session, PerformCall call) => new(session.Plan.Session, call.Request, call.Approvals);
-
-    private async Task<TestSession> PreparedAsync()
-    {
-        var session = await PlanAsync(null, "1/1", "2/1");
-        Assert.Equal(0, (await session.SignAsync())?.Length);
-        return session;
-    }
 }

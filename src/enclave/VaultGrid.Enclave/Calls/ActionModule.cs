@@ -3,6 +3,8 @@ namespace VaultGrid.Enclave;
 /// <summary>What administrators approved: one call for all of it, whatever subject carries it out.</summary>
 internal sealed class ActionModule : IEnclaveModule
 {
+    private const int ShortCall = 8 * 1024;
+
     private readonly KeyModule _keys;
     private readonly TrustModule _trusts;
     private readonly SessionModule _sessions;
@@ -25,7 +27,14 @@ internal sealed class ActionModule : IEnclaveModule
     }
 
     /// <inheritdoc/>
-    public void Register(CallTable calls) => calls.Add(EnclaveCallKind.Perform, PerformCall.Read, Perform, Performed.Write);
+    public void Register(CallTable calls)
+    {
+        calls.Add(EnclaveCallKind.Perform, PerformCall.Read, Perform, Performed.Write);
+        calls.Urge(EnclaveCallKind.Perform, IsShortSignature);
+    }
+
+    // Other actions may take a second. A body begins with its request, behind the length; a canonical request with its action.
+    private static bool IsShortSignature(ReadOnlySpan<byte> body) => body.Length is > sizeof(uint) and <= ShortCall && body[sizeof(uint)..].StartsWith("{\"action\":\"sign\""u8);
 
     private Outcome<Performed> Perform(PerformCall call, CallContext context)
     {

@@ -4,12 +4,19 @@ namespace VaultGrid.Enclave;
 internal sealed class CallTable
 {
     private readonly Handler?[] _handlers = new Handler?[byte.MaxValue + 1];
+    private readonly Func<ReadOnlySpan<byte>, bool>?[] _urgent = new Func<ReadOnlySpan<byte>, bool>?[byte.MaxValue + 1];
 
     /// <summary>Answers a call from its body.</summary>
     internal delegate Outcome<ReadOnlyMemory<byte>> Handler(ReadOnlySpan<byte> body, CallContext context);
 
     /// <summary>Who answers a call; null for a kind that this enclave does not know.</summary>
     public Handler? Find(EnclaveCallKind kind) => _handlers[(byte)kind];
+
+    /// <summary>True for a call that somebody waits for and that takes milliseconds at most. A glance at an unchecked body: it chooses a thread and nothing else.</summary>
+    public bool IsUrgent(EnclaveCallKind kind, ReadOnlySpan<byte> body) => _urgent[(byte)kind]?.Invoke(body) == true;
+
+    /// <summary>Says which calls of a kind are urgent; all of them, without <paramref name="which"/>.</summary>
+    public void Urge(EnclaveCallKind kind, Func<ReadOnlySpan<byte>, bool>? which = null) => _urgent[(byte)kind] = which ?? (static _ => true);
 
     /// <summary>Adds a call.</summary>
     public void Add<TCall, TAnswer>(

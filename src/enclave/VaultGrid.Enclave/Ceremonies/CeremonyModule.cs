@@ -32,6 +32,8 @@ internal sealed class CeremonyModule : IEnclaveModule
             EnclaveCallKind.WithdrawCeremony, WithdrawCeremonyCall.Read,
             (call, context) => context.Noted(Table.Withdraw(call, context), said => CeremonyNotes.Withdrawn(said)), SignedStatement.Write);
         calls.Add(EnclaveCallKind.CloseCeremony, CloseCeremonyCall.Read, (call, context) => Table.Close(call, context.State));
+        calls.Urge(EnclaveCallKind.OpenCeremony);
+        calls.Urge(EnclaveCallKind.StepCeremony);
     }
 
     /// <inheritdoc/>

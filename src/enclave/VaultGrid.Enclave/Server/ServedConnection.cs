@@ -11,14 +11,12 @@ namespace VaultGrid.Enclave;
 /// </summary>
 internal sealed class ServedConnection(Socket socket, EnclaveServer server, ServerLimits limits)
 {
-    private const int ShortCall = 8 * 1024;
-
     // Two of the largest answers.
     private readonly FrameSender _answers = new(socket, 2 * EnclaveLimits.Frame, limits.FrameTime);
     private readonly FrameReader _reader = new(socket, limits.FrameTime);
     private readonly TaskCompletionSource _idle = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    // A signature or a step of a session that comes alone after so long goes on where it was read: to wake another thread takes a tenth of a millisecond where the machine was idle. Of callers who
+    // An urgent call that comes alone after so long goes on where it was read: to wake another thread takes a tenth of a millisecond where the machine was idle. Of callers who
     // come closer together none waits behind another's. Shorter than one caller's time from one step to the next, longer than a step.
     private static readonly TimeSpan Lull = TimeSpan.FromMicroseconds(400);
 
@@ -82,21 +80,10 @@ internal sealed class ServedConnection(Socket socket, EnclaveServer server, Serv
             ? new TracedCall(this, header.Correlation, call)
             : new QueuedCall(this, (EnclaveCallKind)header.Kind, header.Correlation, call, server.Core.Expect((EnclaveCallKind)header.Kind));
 
-        // Nobody else is served or waits behind it: a step of a ceremony, which is short and rare, goes on here, without another thread being woken for it.
-        if (!_reader.HasMore && server.HasOneCall && GoesOnHere((EnclaveCallKind)header.Kind, call, Stopwatch.GetElapsedTime(before, _came))) item.Execute();
+        var isAlone = !_reader.HasMore && server.HasOneCall && Stopwatch.GetElapsedTime(before, _came) >= Lull;
+        if (isAlone && server.Core.IsUrgent((EnclaveCallKind)header.Kind, call)) item.Execute();
         else ThreadPool.UnsafeQueueUserWorkItem(item, preferLocal: false);
     }
-
-    private static bool GoesOnHere(EnclaveCallKind kind, byte[] call, TimeSpan lull) => kind switch
-    {
-        EnclaveCallKind.OpenCeremony or EnclaveCallKind.StepCeremony => true,
-        EnclaveCallKind.OpenSession or EnclaveCallKind.AnnounceRequest or EnclaveCallKind.StepSession or EnclaveCallKind.Evaluate => lull >= Lull,
-        EnclaveCallKind.Perform => lull >= Lull && IsShortSignature(call),
-        _ => false,
-    };
-
-    // A glance that chooses a thread, nothing else: other actions may take a second.
-    private static bool IsShortSignature(ReadOnlySpan<byte> call) => call.Length is > sizeof(uint) and <= ShortCall && call[sizeof(uint)..].StartsWith("{\"action\":\"sign\""u8);
 
     private void Answer(ulong correlation, Outcome<ReadOnlyMemory<byte>> answer)
     {

@@ -15,7 +15,7 @@ internal sealed class NoiseFilling : IDisposable
     private readonly Func<IEnumerable<Leased<OpenShare>>> _shares;
     private readonly Func<object> _keys;
     private readonly Func<bool>? _agree;
-    private readonly ManualResetEventSlim _stop = new();
+    private readonly ManualResetEventSlim _stop = new(initialState: false, spinCount: 0);
     private readonly AutoResetEvent _used = new(initialState: false);
     private readonly Thread _thread;
     private int _underWay;

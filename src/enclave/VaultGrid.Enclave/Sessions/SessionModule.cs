@@ -44,6 +44,9 @@ internal sealed class SessionModule : IEnclaveModule
         calls.Add(EnclaveCallKind.AnnounceRequest, AnnounceRequestCall.Read, _table.Announce);
         calls.Add(EnclaveCallKind.CloseSession, CloseSessionCall.Read, (call, _) => _table.Close(call));
         calls.Add(EnclaveCallKind.Aggregate, AggregateCall.Read, (call, context) => _aggregation.Aggregate(call, context.State), AggregateAnswer.Write);
+        calls.Urge(EnclaveCallKind.AnnounceRequest);
+        calls.Urge(EnclaveCallKind.OpenSession, IsOpeningAwaited);
+        calls.Urge(EnclaveCallKind.StepSession, IsStepAwaited);
     }
 
     /// <inheritdoc/>
@@ -55,6 +58,20 @@ internal sealed class SessionModule : IEnclaveModule
         _hourly.Dispose();
         _table.Dispose();
         _services.SessionKeys.Dispose();
+    }
+
+    // Nobody waits for a session to be prepared, and a signature that comes meanwhile must not wait for its powers.
+    private static bool IsOpeningAwaited(ReadOnlySpan<byte> body)
+    {
+        var reader = new WireReader(body);
+        return SessionPlan.Read(ref reader).Purpose != SessionPurpose.Presign;
+    }
+
+    private bool IsStepAwaited(ReadOnlySpan<byte> body)
+    {
+        var reader = new WireReader(body);
+        var step = StepSessionCall.Read(ref reader);
+        return !step.Request.IsEmpty || !_table.IsPresigning(step.Session);
     }
 
     // What an opening sends signs nothing yet: its entry goes before those of the steps that follow, and they wait for it; one that is the whole part waits itself.

@@ -33,6 +33,9 @@ internal sealed class SessionTable(
     /// <summary>How many sessions hold secrets, those that are just opening included.</summary>
     public int Live => Volatile.Read(ref _live);
 
+    /// <summary>True for a session that was opened without its request.</summary>
+    public bool IsPresigning(Hash256 id) => _sessions.TryGetValue(id, out var session) && session.Cast.Header.Subject is SessionSubject.Presign;
+
     /// <summary>The session key of this hour, signed.</summary>
     public Outcome<SignedStatement> SessionKey(VaultState state)
     {

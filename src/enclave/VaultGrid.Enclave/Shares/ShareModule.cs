@@ -32,5 +32,6 @@ internal sealed class ShareModule : IEnclaveModule
         calls.Add(
             EnclaveCallKind.Evaluate, EvaluateCall.Read,
             (call, context) => context.Noted(_dise.Evaluate(call, context.State), made => made.Note), (writer, made) => EvaluateAnswer.Write(writer, made.Answer));
+        calls.Urge(EnclaveCallKind.Evaluate);
     }
 }
