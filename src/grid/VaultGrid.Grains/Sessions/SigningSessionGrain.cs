@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Sessions;
 /// </summary>
 [PreferLocalPlacement]
 internal sealed partial class SigningSessionGrain(
-    [Kept("session")] Kept<SigningSessionState> kept,
+    [Kept("session", ReadOnDemand = true)] Kept<SigningSessionState> kept,
     SessionCoordination coordination,
     ILogger<SigningSessionGrain> logger) : Grain, ISigningSessionGrain
 {
@@ -33,14 +33,16 @@ internal sealed partial class SigningSessionGrain(
     public async Task ForgetAsync(CancellationToken cancellationToken)
     {
         _unkept = null;
+        await kept.ReadAsync(cancellationToken);
         await kept.ClearAsync(cancellationToken);
         DeactivateOnIdle();
     }
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) => _unkept is null ? Task.CompletedTask : WriteAsync();
 
-    public Task<Answer<SessionReport>> GetAsync(CancellationToken cancellationToken) => Task.FromResult<Answer<SessionReport>>(
-        (_unkept ?? kept.State.Report) is { } report ? report : new Refusal(RefusalCode.SessionUnknown, $"the grid has no journal of a session {this.GetPrimaryKeyString()}"));
+    public async Task<Answer<SessionReport>> GetAsync(CancellationToken cancellationToken) => (_unkept ?? (await kept.ReadAsync(cancellationToken)).Report) is { } report
+        ? report
+        : new Refusal(RefusalCode.SessionUnknown, $"the grid has no journal of a session {this.GetPrimaryKeyString()}");
 
     private async Task WriteAsync()
     {

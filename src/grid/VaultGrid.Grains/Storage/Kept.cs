@@ -1,4 +1,6 @@
 #pragma warning disable RS0030 // The one place where a grain's record is written.
+using Orleans.Core;
+
 namespace VaultGrid.Grains;
 
 /// <summary>
@@ -6,14 +8,21 @@ namespace VaultGrid.Grains;
 /// Used on the turns of one activation.
 /// </summary>
 /// <typeparam name="TState">The record; immutable.</typeparam>
-internal sealed class Kept<TState>(IPersistentState<TState> stored, IGrainContext grain)
+internal sealed class Kept<TState>(IStorage<TState> stored, IGrainContext grain)
     where TState : class
 {
     private TState? _state;
     private Task _writing = Task.CompletedTask;
 
     /// <summary>The record as it was stored last.</summary>
-    public TState State => _state ??= stored.State;
+    public TState State => _state ??= stored.State ?? Activator.CreateInstance<TState>();
+
+    /// <summary>Reads a record that is <see cref="KeptAttribute.ReadOnDemand"/>.</summary>
+    public async Task<TState> ReadAsync(CancellationToken cancellationToken)
+    {
+        await stored.ReadStateAsync(cancellationToken);
+        return _state = stored.State;
+    }
 
     /// <summary>Changes the record. Changes follow each other, each made of what the one before has left.</summary>
     /// <param name="change">Makes the next record; the same one where there is nothing to write.</param>

@@ -1,6 +1,9 @@
 #pragma warning disable RS0030 // Wraps the engine's own record.
 using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
+using Orleans.Core;
+using Orleans.Providers;
+using Orleans.Storage;
 
 namespace VaultGrid.Grains;
 
@@ -14,5 +17,9 @@ internal sealed class KeptMapper : IAttributeToFactoryMapper<KeptAttribute>
 
     private static Factory<IGrainContext, object> Create<TState>(KeptAttribute metadata)
         where TState : class =>
-        grain => new Kept<TState>(grain.ActivationServices.GetRequiredService<IPersistentStateFactory>().Create<TState>(grain, metadata), grain);
+        grain => new Kept<TState>(
+            metadata.ReadOnDemand
+                ? new StateStorageBridge<TState>(metadata.StateName, grain, grain.ActivationServices.GetRequiredKeyedService<IGrainStorage>(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME))
+                : grain.ActivationServices.GetRequiredService<IPersistentStateFactory>().Create<TState>(grain, metadata),
+            grain);
 }
