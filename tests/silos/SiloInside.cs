@@ -18,6 +18,7 @@ internal sealed class SiloInside : ISiloInside
         await DisposeAsync();
         var all = settings.ToDictionary(setting => setting.Key, string? (setting) => setting.Value);
         all.TryAdd("Logging:LogLevel:Default", "Warning");
+        all.TryAdd($"Logging:LogLevel:{typeof(LifeNotices).FullName}", "Warning");
         _silo = SiloHost.Build(configuration, all);
         await _silo.StartAsync(cancellationToken);
     }

@@ -42,6 +42,10 @@ internal sealed class SharedKeyGrid : IAsyncDisposable
         Door = GrainVaultGrid.For(_silo.Grains, "vaultgrid://client/local");
     }
 
+    /// <summary>What measures its keys, through the silo that runs now.</summary>
+    public SharedKeyFigures Figures(HolderSet holders) =>
+        new(Keys, Caller, holders) { Settle = cancellationToken => Usage.SettleAsync(() => Rate.ProcessorTime() + EnclaveTime(), cancellationToken) };
+
     /// <summary>Has a request approved; answers what executes it at the grains.</summary>
     public Func<Task> Approve(RequestDocument request, byte[] document, CancellationToken cancellationToken)
     {

@@ -13,7 +13,7 @@ internal sealed class SharedKeyRows(Report report, Effort effort, SharedKeyGrid 
 
     private static readonly int[] CallerCounts = [16, 64];
 
-    private readonly SharedKeyFigures _figures = new(grid.Keys, grid.Caller, holders);
+    private readonly SharedKeyFigures _figures = grid.Figures(holders);
 
     private string At => $"({holders.Nodes.Length},{holders.Faulty})";
 
@@ -73,7 +73,7 @@ internal sealed class SharedKeyRows(Report report, Effort effort, SharedKeyGrid 
     private async Task UseAsync(Keys keys)
     {
         // A silo and enclaves that were just started would be measured while their code is compiled.
-        await _figures.SignatureAsync(keys.Schnorr, effort.Count(600), pooled: false, cancellationToken);
+        await _figures.SignatureAsync(keys.Schnorr, effort.Count(3000), pooled: false, cancellationToken);
         await _figures.SignatureAsync(keys.Bls, effort.Count(100), null, cancellationToken);
         await _figures.EncryptionAsync(keys.Symmetric, effort.Count(300), cancellationToken);
         await AddAsync($"sign Schnorr {At}", () => _figures.SignatureAsync(keys.Schnorr, effort.Count(1000), pooled: false, cancellationToken), Bare.Schnorr);
@@ -88,7 +88,7 @@ internal sealed class SharedKeyRows(Report report, Effort effort, SharedKeyGrid 
     private async Task PooledAsync(VerifiedKey key)
     {
         await grid.StartSiloAsync(pool: 64, cancellationToken);
-        var figures = new SharedKeyFigures(grid.Keys, grid.Caller, holders);
+        var figures = grid.Figures(holders);
         // The silo has just been started, and of an operation of a millisecond it shows for thousands how much of the code is compiled for good.
         await figures.SignatureAsync(key, effort.Count(3000), pooled: true, cancellationToken);
         await AddAsync($"sign Schnorr pooled {At}", () => figures.SignatureAsync(key, effort.Count(1000), pooled: true, cancellationToken), Bare.Schnorr);

@@ -15,7 +15,6 @@ internal static class ThresholdRows
     // A runtime compiles hot methods anew beside what runs, once nothing new has come for 100 ms: on two cores it takes one of them from a session meanwhile. So the warm-up
     // goes on until that is done.
     private const int WarmUps = 6;
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(400);
 
     private static readonly (int Callers, int Requests)[] Loads = [(64, 500), (8, 300), (1, 100)];
 
@@ -64,7 +63,7 @@ internal static class ThresholdRows
         {
             if (prepared > 0) await grid.FillAsync(key, prepared, cancellationToken);
             await SignAsync(grid, key, prepared > 0 ? 1 : 8, WarmedUp, cancellationToken);
-            await Task.Delay(Pause, cancellationToken);
+            await Usage.SettleAsync(() => Rate.ProcessorTime() + grid.EnclaveTime(), cancellationToken);
         }
     }
 

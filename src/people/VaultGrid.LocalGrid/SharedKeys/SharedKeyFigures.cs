@@ -20,10 +20,13 @@ public sealed class SharedKeyFigures(LocalSharedKeys keys, SharedKeyCaller calle
     // A runtime compiles what is hot anew on a thread of its own, once nothing new has come for 100 ms and it was called 30 times more: pauses, and calls between them, let every process do so before the
     // clock starts.
     private const int Pauses = 4;
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(300);
 
     private int _made;
     private bool _hasGenerated;
+
+    /// <summary>The pause in a warm-up, for whoever can see when the grid's processes have come to rest.</summary>
+    /// <value>300 milliseconds.</value>
+    public Func<CancellationToken, Task> Settle { get; init; } = cancellationToken => Task.Delay(TimeSpan.FromMilliseconds(300), cancellationToken);
 
     /// <summary>Generations of keys of a kind, each a new key. Approvals are people's work: they are there before the clock starts.</summary>
     /// <param name="kind">The kind.</param>
@@ -145,8 +148,8 @@ public sealed class SharedKeyFigures(LocalSharedKeys keys, SharedKeyCaller calle
     }
 
     // In equal parts of the warm-up, and after it.
-    private static Task PauseAsync(int at, int warmUp, CancellationToken cancellationToken) =>
-        at % Math.Max(1, warmUp / Pauses) == 0 ? Task.Delay(Pause, cancellationToken) : Task.CompletedTask;
+    private Task PauseAsync(int at, int warmUp, CancellationToken cancellationToken) =>
+        at % Math.Max(1, warmUp / Pauses) == 0 ? Settle(cancellationToken) : Task.CompletedTask;
 }
 
 /// <summary>What was measured, in milliseconds.</summary>
