@@ -1,4 +1,4 @@
-// Writes the JSON files of this folder (README.md). Run: npm ci && npm run generate
+// Writes the JSON files of this folder (README.md).
 import { readFileSync, writeFileSync } from 'node:fs';
 import * as ethereum from './ethereum.mjs';
 import * as bitcoin from './bitcoin.mjs';

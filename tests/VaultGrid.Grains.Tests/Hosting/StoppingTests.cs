@@ -1,6 +1,9 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Tests.Sessions;
 
 namespace VaultGrid.Grains.Tests.Hosting;
 
@@ -26,6 +29,28 @@ public sealed class StoppingTests
             await Assert.ThrowsAnyAsync<OrleansException>(() => pulling);
             Assert.True(errors.Lines.IsEmpty, string.Join('\n', errors.Lines));
         }
+    }
+
+    [Fact]
+    public async Task A_key_audit_that_the_stop_ends_finds_no_fault_with_the_key()
+    {
+        var gateways = new TrippedGateways();
+        await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<IClusterGateways>(gateways));
+        await site.DealAsync(2);
+        var (reached, stopping) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), site.Service<IHostApplicationLifetime>().ApplicationStopping);
+        gateways.Before = async (_, _, _) =>
+        {
+            reached.TrySetResult();
+            await Task.Delay(Timeout.Infinite, stopping).ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+            return new Refusal(RefusalCode.EnclaveDetached, "the silo stops");
+        };
+        _ = (await site.Grid.StartKeyAuditAsync(VaultSite.Cluster, new KeyAuditOrder(true), VaultSite.Cancellation)).Value;
+        await reached.Task;
+        await site.StopSiloAsync();
+        await site.StartSiloAsync();
+        var audit = (await site.Grid.GetKeyAuditAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value;
+        Assert.NotNull(audit.Refusal);
+        Assert.Empty(audit.Keys);
     }
 
     // As the checks do, but without a pause, so that the stop finds it under way.

@@ -12,7 +12,7 @@ internal sealed class CallTable
     /// <summary>Who answers a call; null for a kind that this enclave does not know.</summary>
     public Handler? Find(EnclaveCallKind kind) => _handlers[(byte)kind];
 
-    /// <summary>True for a call that somebody waits for and that takes milliseconds at most. A glance at an unchecked body: it chooses a thread and nothing else.</summary>
+    /// <summary>True for a call that somebody waits for and that is short: milliseconds of computing, and its writes to store and log. A glance at an unchecked body: it chooses a thread and nothing else.</summary>
     public bool IsUrgent(EnclaveCallKind kind, ReadOnlySpan<byte> body) => _urgent[(byte)kind]?.Invoke(body) == true;
 
     /// <summary>Says which calls of a kind are urgent; all of them, without <paramref name="which"/>.</summary>

@@ -9,7 +9,7 @@ namespace VaultGrid.Grains;
 [Alias("vg.session.v1")]
 public interface ISigningSessionGrain : IGrainWithStringKey
 {
-    /// <summary>Runs the session to its end, a signature or a refusal; a session that has ended answers what came of it. Its journal is at hand then, and not yet written.</summary>
+    /// <summary>Runs the session to its end, a signature or a refusal. Once for each id, which the caller has just drawn. Its journal is at hand then, and not yet written.</summary>
     [Alias("run")]
     Task<SessionReport> RunAsync(SessionOrder order, CancellationToken cancellationToken);
 

@@ -35,7 +35,7 @@ internal sealed partial class RequestHandling
             return new Attempt(changed.ToOutcome().Then<Carried>(done => new Carried(done.Node, null, null)), []);
         }
 
-        if (request is not BootstrapTrustRequest && request.Clusters is not null) return await desk.Joint.PerformAsync(grains, report, request, approvals, cancellationToken);
+        if (request is not BootstrapTrustRequest && request.Clusters is not null) return Noted(await desk.Joint.PerformAsync(grains, report, request, approvals, cancellationToken));
         var call = new PerformCall(report.Request, [.. approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))], report.Document);
         var outcome = request switch
         {

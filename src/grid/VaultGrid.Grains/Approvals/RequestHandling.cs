@@ -1,5 +1,3 @@
-using Orleans.Storage;
-using VaultGrid.Grains.Sessions;
 using VaultGrid.Grains.SharedKeys;
 
 namespace VaultGrid.Grains.Approvals;
@@ -51,14 +49,14 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         return report;
     }
 
-    public async Task<Answer<RequestReport>> ExecuteAsync(CancellationToken cancellationToken)
+    public Task<Answer<RequestReport>> ExecuteAsync(CancellationToken cancellationToken) => LeavingOneJournalAsync(async () =>
     {
         if (Report is null) return Unknown;
         var report = await SettledAsync();
         return Closed(report) ?? await CarryOutAsync(report, null, cancellationToken);
-    }
+    });
 
-    public async Task<Answer<RequestReport>> ExecuteApprovedAsync(ExecuteRequest command, CancellationToken cancellationToken)
+    public Task<Answer<RequestReport>> ExecuteApprovedAsync(ExecuteRequest command, CancellationToken cancellationToken) => LeavingOneJournalAsync(async () =>
     {
         if (!(await FileAsync(command.Submission, cancellationToken)).Is(out var report, out var refusal)) return refusal;
         if (Closed(report) is { } closed) return closed;
@@ -71,7 +69,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
 
         // What an enclave said of the same approvals holds; of fewer it would say something else.
         return await CarryOutAsync(report, gathered.Approvals.Length == command.Approvals.Length ? tried : null, cancellationToken);
-    }
+    });
 
     public async Task<Answer<RequestReport>> WithdrawAsync(SubmitRequest command, string why, CancellationToken cancellationToken)
     {
@@ -171,21 +169,6 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         var report = RequestDecisions.At(Report!, Now);
         if (report != Report || _record.IsListingOnly) await PersistAsync(report);
         return report;
-    }
-
-    // Side by side, so that they can share a commit.
-    private async Task PersistWithSessionAsync(RequestReport report, ImmutableArray<GivenApproval> approvals)
-    {
-        try
-        {
-            await Task.WhenAll(PersistAsync(report, approvals), SessionRuns.KeepAsync(desk.Grains, report.Session, CancellationToken.None));
-        }
-        catch (InconsistentStateException) when (report.Session is { } session && session != Report?.Session)
-        {
-            // Another's record counts, which doesn't name this journal: nobody would ever remove it.
-            await desk.Grains.GetGrain<ISigningSessionGrain>(session.ToString()).ForgetAsync(CancellationToken.None);
-            throw;
-        }
     }
 
     // A result is known to us alone: no caller's impatience ends a write.

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
 using VaultGrid.Grains.Sessions;
 
@@ -9,6 +10,7 @@ internal sealed partial class KeyAuditGrain(
     SessionCoordination coordination,
     IOptions<GridGrainOptions> options,
     TimeProvider time,
+    IHostApplicationLifetime silo,
     ILogger<KeyAuditGrain> logger) : Grain, IKeyAuditGrain, IRemindable
 {
     private const string Reminder = "audit";
@@ -74,7 +76,13 @@ internal sealed partial class KeyAuditGrain(
         try
         {
             var audit = new KeyAuditRun(GrainFactory, coordination, _cluster, command.Everything);
-            await foreach (var key in audit.RunAsync(cancellationToken)) _running = _running! with { Keys = _running.Keys.Add(key) };
+            await foreach (var key in audit.RunAsync(cancellationToken))
+            {
+                // A silo that stops reaches no enclave: that says nothing of the key.
+                silo.ApplicationStopping.ThrowIfCancellationRequested();
+                _running = _running! with { Keys = _running.Keys.Add(key) };
+            }
+
             return null;
         }
         catch (Exception exception) when (exception.MayPass() || exception is OperationCanceledException)

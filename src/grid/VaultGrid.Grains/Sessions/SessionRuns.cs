@@ -17,7 +17,7 @@ internal static class SessionRuns
         return ended;
     }
 
-    /// <summary>Has a session's journal written; nothing where there was none.</summary>
-    public static Task KeepAsync(IGrainFactory grains, Hash256? session, CancellationToken cancellationToken) =>
-        session is { } held ? grains.GetGrain<ISigningSessionGrain>(held.ToString()).KeepAsync(cancellationToken) : Task.CompletedTask;
+    /// <summary>Has a session's journal written.</summary>
+    public static Task KeepAsync(IGrainFactory grains, Hash256 session, CancellationToken cancellationToken) =>
+        grains.GetGrain<ISigningSessionGrain>(session.ToString()).KeepAsync(cancellationToken);
 }

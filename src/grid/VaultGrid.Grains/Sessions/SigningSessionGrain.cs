@@ -16,7 +16,7 @@ internal sealed partial class SigningSessionGrain(
 
     public async Task<SessionReport> RunAsync(SessionOrder order, CancellationToken cancellationToken)
     {
-        if ((_unkept ?? kept.State.Report) is { } ended) return ended;
+        if (_unkept is { } ended) return ended;
         var session = Hash256.Parse(this.GetPrimaryKeyString());
         var report = await new SessionRunner(coordination, GrainFactory, session, order).RunAsync();
         Tell(report);

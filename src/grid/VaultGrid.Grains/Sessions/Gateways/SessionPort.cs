@@ -11,7 +11,7 @@ internal sealed class SessionPort(IGrainFactory grains, NodeId node) : IEnclaveP
         try
         {
             var outcome = await grains.Enclave(node).CallAsync(kind, body, cancellationToken);
-            if (outcome.Refusal?.Code == RefusalCode.EnclaveDetached) await grains.GetGrain<IClusterGrain>(node.Cluster.ToString()).ReportDownAsync(node, cancellationToken);
+            if (outcome.Refusal?.Code == RefusalCode.EnclaveDetached) await grains.GetGrain<IClusterGrain>(node.Cluster.ToString()).ReportDownAsync(node, CancellationToken.None);
             return outcome;
         }
         catch (Exception exception) when (exception.MayPass())
