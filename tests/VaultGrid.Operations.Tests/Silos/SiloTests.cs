@@ -96,19 +96,13 @@ public sealed class SiloTests(ITestOutputHelper output)
     private async Task HangAsync(LocalVaultGrid grid, SteadyLoad load, Task running)
     {
         var (hanging, since) = (grid.Silos[1], Stopwatch.GetTimestamp());
-        Signal(hanging, "STOP");
+        hanging.Signal("STOP");
         await PhaseAsync(grid, grid.Nodes[1].Id, "detached");
         Assert.InRange(Stopwatch.GetElapsedTime(since), TimeSpan.Zero, Noticed);
         var hung = await load.ServedAsync($"{hanging.Name} hangs", Answers, running, Token);
         output.WriteLine(hung.ToString());
         await hanging.KillAsync();
         Assert.True(hung.Slowest < Noticed, hung.ToString());
-    }
-
-    private static void Signal(LocalProcess process, string signal)
-    {
-        using var kill = Process.Start("kill", [$"-{signal}", process.Id.ToString(CultureInfo.InvariantCulture)]);
-        kill.WaitForExit();
     }
 
     private static async Task ReplaceAsync(LocalProcess process, string program, string? next)

@@ -89,6 +89,9 @@ internal static class RelayCommand
         RelayStartException start => start.Message,
         OptionsValidationException options => string.Join("; ", options.Failures),
         InvalidDataException or FileNotFoundException or FormatException => failure.Message,
+
+        // The binder's own words name the setting.
+        InvalidOperationException { InnerException: FormatException or ArgumentException } => failure.Message,
         InvalidOperationException { InnerException: { } inner } => Sentence(inner) ?? failure.Message,
         IOException => failure.Message,
         _ => null,

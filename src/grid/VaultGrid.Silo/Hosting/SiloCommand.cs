@@ -13,7 +13,9 @@ internal static class SiloCommand
     public static async Task<int> InvokeAsync(string[] arguments)
     {
         var parsed = Root().Parse(arguments);
-        var code = await parsed.InvokeAsync();
+
+        // The host takes up to 30 s to stop in order; the parser would end the process after 2.
+        var code = await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromSeconds(40) });
         return parsed.Errors.Count > 0 ? Usage : code;
     }
 
@@ -58,6 +60,9 @@ internal static class SiloCommand
     {
         SiloStartException start => start.Message,
         OptionsValidationException options => string.Join("; ", options.Failures),
+
+        // The binder's own words name the setting.
+        InvalidOperationException { InnerException: FormatException or ArgumentException } => failure.Message,
         InvalidOperationException { InnerException: { } inner } => Sentence(inner) ?? failure.Message,
         InvalidOperationException or InvalidDataException or FormatException => failure.Message,
         IOException or UnauthorizedAccessException or System.Data.Common.DbException => failure.Message,

@@ -130,6 +130,6 @@ public sealed class LocalProcess : IAsyncDisposable
     internal LocalGridException Failed(string how)
     {
         var tail = Tail();
-        return new LocalGridException(tail.Length == 0 ? $"{Name} {how}; its log {LogFile} is empty" : $"{Name} {how}; its log ends:\n{tail}");
+        return new LocalGridException(tail.Length == 0 ? $"{Name} {how}; its log {LogFile} is empty" : $"{Name} {how}; its log ends: {tail.ReplaceLineEndings(" | ")}");
     }
 }
