@@ -43,6 +43,9 @@ internal sealed class DomainDesk(LocalVaultGrid grid)
         var clients = ids.Chunk(ClientClaims.Limit).Select((some, at) => grid.Ceremony.Certify(
             CertificateIdentity.Client($"desk-{at}").Value, ClientClaims.Of(some.Select(id => new DomainClaim(id, DomainOperations.All))).Value)).ToArray();
         var made = new DeskDomain[count];
+
+        // An enclave answers no call of the second in which it started; the SDK would ask again.
+        await Task.Delay(TimeSpan.FromMilliseconds(1010 - TimeProvider.System.GetUtcNow().Millisecond), Cancellation);
         await Parallel.ForAsync(0, count, new ParallelOptions { MaxDegreeOfParallelism = 32, CancellationToken = Cancellation }, async (at, cancel) =>
         {
             var client = clients[at / ClientClaims.Limit];
