@@ -87,7 +87,7 @@ internal sealed partial class KeyAuditGrain(
         }
         catch (Exception exception) when (exception.MayPass() || exception is OperationCanceledException)
         {
-            LogFailed(logger, exception, _cluster);
+            if (!silo.ApplicationStopping.IsCancellationRequested) LogFailed(logger, exception, _cluster);
             return new Refusal(RefusalCode.GridUnavailable, "the grid could not go on with the audit; the next one begins anew");
         }
     }

@@ -37,7 +37,8 @@ internal static class SiloHost
         builder.Configuration.AddEnvironmentVariables().AddInMemoryCollection(settings);
         var options = ReadOptions(builder.Configuration);
         foreach (var unknown in Unknown(builder.Configuration)) Console.Error.WriteLine($"vaultgrid-silo: warning: {unknown}");
-        AddLogging(builder);
+        var stopping = CancellationToken.None;
+        AddLogging(builder, () => stopping.IsCancellationRequested);
         builder.WebHost.UseKestrelCore();
         builder.Services.AddRoutingCore();
         WebEndpoints.Add(builder.Services);
@@ -48,6 +49,7 @@ internal static class SiloHost
         if (!relay) AddHealthListener(builder, options.Health);
 
         var app = builder.Build();
+        stopping = app.Lifetime.ApplicationStopping;
         app.UseVaultGridTelemetry();
         if (relay) RelayComposition.Use(app);
         else HealthEndpoints.Map(app);
@@ -109,7 +111,7 @@ internal static class SiloHost
         }
     }
 
-    private static void AddLogging(WebApplicationBuilder builder)
+    private static void AddLogging(WebApplicationBuilder builder, Func<bool> isStopping)
     {
         builder.Logging.SetMinimumLevel(LogLevel.Warning);
 
@@ -118,6 +120,9 @@ internal static class SiloHost
 
         // Orleans' words at each start are advice for large servers and a false alarm (its watchdog counts from the machine's start); whoever asked for a grain's place hears that there was none.
         builder.Logging.AddFilter("Orleans.Runtime.Silo", LogLevel.Error).AddFilter("Orleans.Runtime.Watchdog", LogLevel.Error).AddFilter("Polly", LogLevel.None);
+
+        // So does whoever still waited for a grain when the silo stopped: that is no error of the silo's.
+        builder.Logging.AddFilter("Orleans.Messaging", level => level >= LogLevel.Warning && !isStopping());
         builder.Logging.AddFilter(typeof(LifeNotices).FullName, LogLevel.Information);
         builder.Logging.AddConfiguration(builder.Configuration.GetSection("Logging"));
         builder.Logging.AddSimpleConsole(console => console.SingleLine = true);
