@@ -82,7 +82,7 @@ internal sealed class TestGrid
     public RequestId NextId()
     {
         Span<byte> bytes = stackalloc byte[16];
-        System.Buffers.Binary.BinaryPrimitives.WriteUInt64BigEndian(bytes, ++_requests);
+        System.Buffers.Binary.BinaryPrimitives.WriteUInt64BigEndian(bytes, Interlocked.Increment(ref _requests));
         return RequestId.FromRandom(bytes);
     }
 
