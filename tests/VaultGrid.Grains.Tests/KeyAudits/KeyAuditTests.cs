@@ -1,3 +1,5 @@
+using Microsoft.Extensions.DependencyInjection;
+using VaultGrid.Grains.Sessions;
 using VaultGrid.Grains.Tests.Sessions;
 
 namespace VaultGrid.Grains.Tests.KeyAudits;
@@ -53,6 +55,22 @@ public sealed class KeyAuditTests
         Assert.Equal([NodeId.Parse("2/1")], broken.Broken);
         Assert.All(broken.Failures, failure => Assert.Contains(NodeId.Parse("2/1"), failure.Nodes));
         Assert.NotEmpty(broken.Failures);
+    }
+
+    [Fact]
+    public async Task An_audit_keeps_the_journals_of_the_sessions_that_failed_and_no_others()
+    {
+        var (sessions, gateways) = (new WatchedSessions(), new TrippedGateways());
+        await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<IIncomingGrainCallFilter>(sessions).AddSingleton<IClusterGateways>(gateways));
+        await site.DealAsync(2);
+        Assert.Empty(Assert.Single((await AuditAsync(site, VaultSite.Cluster)).Keys).Failures);
+        Assert.NotEmpty(sessions.Run);
+        Assert.Equal(0, await sessions.JournalsAsync(site));
+
+        gateways.Before = (_, kind, _) => Task.FromResult(kind == EnclaveCallKind.StepSession ? new Refusal(RefusalCode.SessionMismatch, "a share that works no more") : null);
+        var failures = Assert.Single((await AuditAsync(site, VaultSite.Cluster)).Keys).Failures;
+        Assert.NotEmpty(failures);
+        Assert.Equal(failures.Count, await sessions.JournalsAsync(site));
     }
 
     [Fact]

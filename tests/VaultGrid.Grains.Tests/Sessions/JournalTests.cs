@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Sessions;
@@ -15,7 +14,7 @@ public sealed class JournalTests
     [InlineData(true)]
     public async Task Whatever_becomes_of_a_request_at_two_silos_no_journal_outlives_it(bool onPostgres)
     {
-        var (sessions, gateways) = (new Sessions(), new TrippedGateways());
+        var (sessions, gateways) = (new WatchedSessions(), new TrippedGateways());
         await using var site = await VaultSite.StartClustersAsync(
             2, 1, services => services.AddSingleton<IIncomingGrainCallFilter>(sessions).AddSingleton<IClusterGateways>(gateways), onPostgres ? [VaultSite.OnPostgres] : []);
         var key = await site.DealAsync(2);
@@ -31,9 +30,9 @@ public sealed class JournalTests
         // Journals that were only in memory are written when the silo stops.
         await site.StopSiloAsync();
         await site.StartSiloAsync();
-        Assert.Equal(3, await JournalsAsync());
+        Assert.Equal(3, await sessions.JournalsAsync(site));
         foreach (var request in (SignRequest[])[good, forbidden, busy]) await site.Grains.GetGrain<IApprovalRequestGrain>(request.Id.ToString()).ForgetAsync(DateTimeOffset.MaxValue, Cancellation);
-        Assert.Equal(0, await JournalsAsync());
+        Assert.Equal(0, await sessions.JournalsAsync(site));
 
         Task<Answer<RequestReport>[]> AtBothAsync(SignRequest request, bool isForged = false)
         {
@@ -42,29 +41,12 @@ public sealed class JournalTests
                 new SubmitRequest(submission.Request, default, VaultSite.Caller), [.. approvals.Select(given => new GivenApproval(given.Certificate, (isForged ? approvals[0] : given).Signature))]);
             return Task.WhenAll(desks.Select(desk => desk.ExecuteApprovedAsync(request.Id, command, Cancellation)));
         }
-
-        async Task<int> JournalsAsync() =>
-            (await Task.WhenAll(sessions.Run.Select(id => site.Grains.GetGrain<ISigningSessionGrain>(id).GetAsync(Cancellation)))).Count(journal => journal.Refusal is null);
     }
 
     [Fact]
     public async Task A_signature_whose_journal_can_not_be_kept_is_answered()
     {
-        await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<IIncomingGrainCallFilter>(new Sessions { Keeps = false }));
+        await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<IIncomingGrainCallFilter>(new WatchedSessions { Keeps = false }));
         (await site.ExecuteAsync(site.SignTogether(await site.DealAsync(2)))).EnsureDone();
-    }
-
-    private sealed class Sessions : IIncomingGrainCallFilter
-    {
-        public ConcurrentQueue<string> Run { get; } = new();
-
-        public bool Keeps { get; init; } = true;
-
-        public Task Invoke(IIncomingGrainCallContext context)
-        {
-            if (context.Grain is not ISigningSessionGrain) return context.Invoke();
-            if (context.MethodName == nameof(ISigningSessionGrain.RunAsync)) Run.Enqueue(context.TargetId.Key.ToString()!);
-            return Keeps || context.MethodName != nameof(ISigningSessionGrain.KeepAsync) ? context.Invoke() : throw new SiloUnavailableException("the silo stops");
-        }
     }
 }

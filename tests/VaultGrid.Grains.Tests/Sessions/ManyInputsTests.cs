@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Enclave.Tests;
 
 namespace VaultGrid.Grains.Tests.Sessions;
@@ -11,13 +12,7 @@ public sealed class ManyInputsTests
     public async Task What_one_call_has_no_time_for_the_next_ones_sign()
     {
         await using var site = await VaultSite.StartClustersAsync(2, 1, null, ("VaultGrid:Grains:SigningPatience", "00:00:00.001"));
-        var policy = TestGrid.Policy(KeyId.Parse("coins"), 2, site.Admins.Admins, null, Coins + "/*/*") with { Algorithms = [SigningAlgorithm.BitcoinTransaction] };
-        var key = await site.DealAsync(2, policy: policy);
-        var path = DerivationPath.Parse(Coins).Value;
-        var account = ExtendedPublicKey.Parse((await site.Grid.GetAccountAsync(new ClusterId(1), key.KeyId, path, VaultSite.Cancellation)).Value.ExtendedPublicKey).Value;
-        var psbt = WatchedCoins.Spending(account, 0, 1, 2, 3);
-        var request = site.SignTogether(key, path: Coins, subject: new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(psbt), account));
-
+        var (request, psbt) = await SpendFourAsync(site);
         for (var signed = 1; signed < 4; signed++)
         {
             Assert.Equal(RefusalCode.GridUnavailable, (await site.ExecuteAsync(request, psbt)).Code());
@@ -29,5 +24,27 @@ public sealed class ManyInputsTests
         var done = (await site.ExecuteAsync(request, psbt)).EnsureDone();
         Assert.Equal(4, done.Signatures!.Count);
         Assert.NotNull(done.SignedBitcoin!.Transaction);
+    }
+
+    [Fact]
+    public async Task Only_the_journal_that_the_request_names_is_kept()
+    {
+        var sessions = new WatchedSessions();
+        await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<IIncomingGrainCallFilter>(sessions));
+        var (request, psbt) = await SpendFourAsync(site);
+        var done = (await site.ExecuteAsync(request, psbt)).EnsureDone();
+
+        Assert.Equal((4, 1), (sessions.Run.Count, await sessions.JournalsAsync(site)));
+        Assert.Null((await site.Grid.GetSessionAsync(done.Session!.Value, VaultSite.Cancellation)).Refusal);
+    }
+
+    private static async Task<(SignRequest Request, byte[] Psbt)> SpendFourAsync(VaultSite site)
+    {
+        var policy = TestGrid.Policy(KeyId.Parse("coins"), 2, site.Admins.Admins, null, Coins + "/*/*") with { Algorithms = [SigningAlgorithm.BitcoinTransaction] };
+        var key = await site.DealAsync(2, policy: policy);
+        var path = DerivationPath.Parse(Coins).Value;
+        var account = ExtendedPublicKey.Parse((await site.Grid.GetAccountAsync(new ClusterId(1), key.KeyId, path, VaultSite.Cancellation)).Value.ExtendedPublicKey).Value;
+        var psbt = WatchedCoins.Spending(account, 0, 1, 2, 3);
+        return (site.SignTogether(key, path: Coins, subject: new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(psbt), account)), psbt);
     }
 }

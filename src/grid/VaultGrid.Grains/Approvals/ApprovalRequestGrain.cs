@@ -1,5 +1,6 @@
 using Orleans.Placement;
 using Orleans.Storage;
+using VaultGrid.Grains.Sessions;
 
 namespace VaultGrid.Grains.Approvals;
 
@@ -47,7 +48,7 @@ internal sealed partial class ApprovalRequestGrain(RequestDesk desk) : Grain, IA
         if ((await desk.Records.FindAsync(Id, cancellationToken)).Report is { } report)
         {
             if (report.Expires >= before) return;
-            if (report.Session is { } session) await GrainFactory.GetGrain<ISigningSessionGrain>(session.ToString()).ForgetAsync(cancellationToken);
+            if (report.Session is { } session) await SessionRuns.ForgetAsync(GrainFactory, session, cancellationToken);
         }
 
         await desk.Records.RemoveAsync(Id, cancellationToken);

@@ -42,6 +42,8 @@ internal sealed record DocumentParts(SignRequest Request, SigningReading Reading
             if (number > begun && TimeProvider.System.GetElapsedTime(started) > patience)
                 return Cut(new Refusal(RefusalCode.GridUnavailable, $"{number} of {all.Length} inputs are signed; execute the request again for the others"));
 
+            // A request names its last session alone: nobody would find the journal of the one before.
+            if (number > begun && session is { } before) await SessionRuns.ForgetAsync(grains, before, CancellationToken.None);
             var asked = new RequestPart(report.Request, report.Document, number).ToBytes();
             var signed = isShared
                 ? await BySharesAsync(grains, parts.Request.Key, new SignMessage(asked, approvals), cancellationToken)
@@ -68,7 +70,7 @@ internal sealed record DocumentParts(SignRequest Request, SigningReading Reading
 
     private static async Task<Signed> InSessionAsync(IGrainFactory grains, SessionOrder order, CancellationToken cancellationToken)
     {
-        var ended = await SessionRuns.RunAndKeepAsync(grains, order, cancellationToken);
+        var ended = await SessionRuns.RunAsync(grains, order, cancellationToken);
         return ended.Signature is { } signature
             ? new Signed(new Made(signature.Node, signature.PublicKey, (byte[])[.. signature.R.Span, .. signature.S.Span], signature), ended.Session)
             : new Signed(ended.Refusal!.ToRefusal(), ended.Session);

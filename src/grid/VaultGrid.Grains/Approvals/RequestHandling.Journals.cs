@@ -40,7 +40,7 @@ internal sealed partial class RequestHandling
     {
         foreach (var session in _sessions)
         {
-            if (session != Report?.Session) await SparedAsync(desk.Grains.GetGrain<ISigningSessionGrain>(session.ToString()).ForgetAsync(CancellationToken.None));
+            if (session != Report?.Session) await SparedAsync(SessionRuns.ForgetAsync(desk.Grains, session, CancellationToken.None));
         }
     }
 

@@ -54,9 +54,14 @@ internal sealed class TogetherAudit(IGrainFactory grains, SessionCoordination co
         for (var turn = 0; ; turn++)
         {
             var order = new SessionOrder(key.Key, threshold.Clusters, default, [], AuditTally.Message(), crew);
-            var ended = await SessionRuns.RunAndKeepAsync(grains, order, cancellationToken);
+            var ended = await SessionRuns.RunAsync(grains, order, cancellationToken);
             var isTooOften = ended.Signature is null && ended.Tries.Any(attempt => attempt.Mishaps.Any(mishap => mishap.Code == RefusalCode.AuditRate.Name()));
-            if (!isTooOften || turn == Patience) return ended;
+            var isLast = !isTooOften || turn == Patience;
+
+            // The log names a session that failed, and its journal says why. Nothing names the others.
+            if (isLast && ended.Signature is null) await SessionRuns.KeepAsync(grains, ended.Session, CancellationToken.None);
+            else await SessionRuns.ForgetAsync(grains, ended.Session, CancellationToken.None);
+            if (isLast) return ended;
             await Task.Delay(Pause, coordination.Time, cancellationToken);
         }
     }

@@ -87,7 +87,8 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
         Hash256 key, ThresholdReport threshold, AuditSign command, CancellationToken cancellationToken)
     {
         if (command.Node is not null) return new Refusal(RefusalCode.InputUnsupported, $"no node signs with '{_key}' alone: {threshold.Threshold} clusters do");
-        var ended = await SessionRuns.RunAndKeepAsync(GrainFactory, new SessionOrder(key, threshold.Clusters, default, [], command.Message), cancellationToken);
+        var ended = await SessionRuns.RunAsync(GrainFactory, new SessionOrder(key, threshold.Clusters, default, [], command.Message), cancellationToken);
+        await SessionRuns.KeepAsync(GrainFactory, ended.Session, cancellationToken);
         return ended.Signature is { } signature ? signature : ended.Refusal!.ToRefusal();
     }
 
