@@ -25,6 +25,7 @@ public sealed class DatabaseTests
         await database.CrashAsync();
         var lost = await SignAsync(grid, key, retries: 0);
         Assert.True(lost.Outcome.Refusal?.Code.IsRetriable(), lost.Outcome.Refusal?.ToString() ?? "it was stored nowhere, and yet answered");
+        Assert.Contains("database", lost.Outcome.Refusal!.Detail, StringComparison.Ordinal);
         Assert.True(grid.Silo.IsRunning);
 
         await database.StartAgainAsync();
