@@ -1,15 +1,11 @@
 using System.CommandLine;
-using Microsoft.Extensions.Logging.Console;
-using Microsoft.Extensions.Options;
 using VaultGrid.Telemetry;
 
 namespace VaultGrid.Relay;
 
-/// <summary>The command line of <c>vaultgrid-relay</c>. Exit codes: 0 stopped as told, 1 the relay can't run, 2 usage.</summary>
+/// <summary>The command line of <c>vaultgrid-relay</c>.</summary>
 internal static class RelayCommand
 {
-    public const int Usage = 2;
-
     public static RootCommand Root()
     {
         var config = new Option<FileInfo>("--config") { Description = "JSON file with the section VaultGrid:Relay", Required = true, HelpName = "FILE" };
@@ -39,7 +35,7 @@ internal static class RelayCommand
             await app.WaitForShutdownAsync(cancellationToken);
             return 0;
         }
-        catch (Exception failure) when (Sentence(failure) is { } sentence)
+        catch (Exception failure) when (ServerProgram.Sentence(failure) is { } sentence)
         {
             await Console.Error.WriteLineAsync($"vaultgrid-relay: error: {sentence}");
             return 1;
@@ -49,15 +45,9 @@ internal static class RelayCommand
     private static WebApplication Build(FileInfo config, Uri? upstream)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
-        AddFile(builder.Configuration, config);
+        if (ServerProgram.AddFile(builder.Configuration, config.FullName) is { } fault) throw new RelayStartException(fault);
         builder.Configuration.AddEnvironmentVariables();
-        builder.Logging.SetMinimumLevel(LogLevel.Warning);
-
-        // Why a relay can't start is told in one sentence on leaving, not with a stack trace as well.
-        builder.Logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.Critical);
-        builder.Logging.AddConfiguration(builder.Configuration.GetSection("Logging"));
-        builder.Logging.AddSimpleConsole(console => console.SingleLine = true);
-        builder.Services.Configure<ConsoleLoggerOptions>(console => console.LogToStandardErrorThreshold = LogLevel.Trace);
+        ServerProgram.AddLogging(builder);
         builder.WebHost.UseKestrelHttpsConfiguration().UseKestrelCore();
         builder.Services.AddRoutingCore();
         if (builder.Configuration.GetSection($"{RelayOptions.Section}:{nameof(RelayOptions.Remotes)}").Exists())
@@ -70,30 +60,4 @@ internal static class RelayCommand
         builder.AddVaultGridRelay(options => options.Upstream = upstream);
         return builder.Build().UseVaultGridTelemetry().UseVaultGridRelay();
     }
-
-    private static void AddFile(ConfigurationManager configuration, FileInfo file)
-    {
-        if (!file.Exists) throw new RelayStartException($"there is no configuration file {file.FullName}");
-        try
-        {
-            configuration.AddJsonFile(file.FullName, optional: false);
-        }
-        catch (InvalidDataException fault)
-        {
-            throw new RelayStartException($"{file.FullName} can't be read ({JsonFault.InConfiguration(fault)})");
-        }
-    }
-
-    private static string? Sentence(Exception failure) => failure switch
-    {
-        RelayStartException start => start.Message,
-        OptionsValidationException options => string.Join("; ", options.Failures),
-        InvalidDataException or FileNotFoundException or FormatException => failure.Message,
-
-        // The binder's own words name the setting.
-        InvalidOperationException { InnerException: FormatException or ArgumentException } => failure.Message,
-        InvalidOperationException { InnerException: { } inner } => Sentence(inner) ?? failure.Message,
-        IOException => failure.Message,
-        _ => null,
-    };
 }

@@ -1,23 +1,15 @@
 using System.CommandLine;
-using Microsoft.Extensions.Options;
+using System.Data.Common;
+using VaultGrid.Relay;
 
 namespace VaultGrid.Silo.Hosting;
 
-/// <summary>The command line of <c>vaultgrid-silo</c>. Exit codes: 0 stopped as told, 1 the silo can't run, 2 usage.</summary>
+/// <summary>The command line of <c>vaultgrid-silo</c>.</summary>
 internal static class SiloCommand
 {
-    private const int Usage = 2;
-
     /// <summary>Does what the arguments say.</summary>
     /// <returns>The exit code.</returns>
-    public static async Task<int> InvokeAsync(string[] arguments)
-    {
-        var parsed = Root().Parse(arguments);
-
-        // The host takes up to 30 s to stop in order; the parser would end the process after 2.
-        var code = await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromSeconds(40) });
-        return parsed.Errors.Count > 0 ? Usage : code;
-    }
+    public static Task<int> InvokeAsync(string[] arguments) => ServerProgram.InvokeAsync(Root(), arguments);
 
     private static RootCommand Root()
     {
@@ -36,7 +28,7 @@ internal static class SiloCommand
             await app.RunAsync(cancellationToken);
             return 0;
         }
-        catch (Exception failure) when (Sentence(failure) is { } sentence)
+        catch (Exception failure) when (ServerProgram.Sentence(failure, IsTold) is { } sentence)
         {
             await Console.Error.WriteLineAsync($"vaultgrid-silo: error: {sentence}");
             return 1;
@@ -56,17 +48,5 @@ internal static class SiloCommand
         return all;
     }
 
-    private static string? Sentence(Exception failure) => failure switch
-    {
-        SiloStartException start => start.Message,
-        OptionsValidationException options => string.Join("; ", options.Failures),
-
-        // The binder's own words name the setting.
-        InvalidOperationException { InnerException: FormatException or ArgumentException } => failure.Message,
-        InvalidOperationException { InnerException: { } inner } => Sentence(inner) ?? failure.Message,
-        InvalidOperationException or InvalidDataException or FormatException => failure.Message,
-        IOException or UnauthorizedAccessException or System.Data.Common.DbException => failure.Message,
-        AggregateException { InnerExceptions: [var only] } => Sentence(only),
-        _ => failure.GetType().Name == "RelayStartException" ? failure.Message : null,
-    };
+    private static bool IsTold(Exception failure) => failure is SiloStartException or InvalidOperationException or UnauthorizedAccessException or DbException;
 }

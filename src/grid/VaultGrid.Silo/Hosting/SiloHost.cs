@@ -1,7 +1,7 @@
 using System.Net;
-using Microsoft.Extensions.Logging.Console;
 using VaultGrid.Grains;
 using VaultGrid.Grains.Enclaves;
+using VaultGrid.Relay;
 using VaultGrid.Silo.Attachment;
 using VaultGrid.Silo.Engine;
 using VaultGrid.Silo.Health;
@@ -29,11 +29,7 @@ internal static class SiloHost
     public static WebApplication Build(string? config, IDictionary<string, string?> settings, Action<IServiceCollection>? configure = null)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory, ApplicationName = "vaultgrid-silo" });
-        if (config is not null)
-        {
-            AddFile(builder.Configuration, config);
-        }
-
+        if (config is not null && ServerProgram.AddFile(builder.Configuration, config) is { } fault) throw new SiloStartException(fault);
         builder.Configuration.AddEnvironmentVariables().AddInMemoryCollection(settings);
         var options = ReadOptions(builder.Configuration);
         foreach (var unknown in Unknown(builder.Configuration)) Console.Error.WriteLine($"vaultgrid-silo: warning: {unknown}");
@@ -54,19 +50,6 @@ internal static class SiloHost
         if (relay) RelayComposition.Use(app);
         else HealthEndpoints.Map(app);
         return app;
-    }
-
-    private static void AddFile(ConfigurationManager configuration, string file)
-    {
-        if (!File.Exists(file)) throw new SiloStartException($"there is no configuration file {file}");
-        try
-        {
-            configuration.AddJsonFile(file, optional: false, reloadOnChange: false);
-        }
-        catch (InvalidDataException fault)
-        {
-            throw new SiloStartException($"{file} can't be read ({Crypto.JsonFault.InConfiguration(fault)})");
-        }
     }
 
     internal static SiloOptions ReadOptions(ConfigurationManager configuration)
@@ -113,22 +96,13 @@ internal static class SiloHost
 
     private static void AddLogging(WebApplicationBuilder builder, Func<bool> isStopping)
     {
-        builder.Logging.SetMinimumLevel(LogLevel.Warning);
-
-        // Why a silo can't start is told in one sentence on leaving, not with a stack trace as well.
-        builder.Logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.Critical);
-
         // Orleans' words at each start are advice for large servers and a false alarm (its watchdog counts from the machine's start); whoever asked for a grain's place hears that there was none.
         builder.Logging.AddFilter("Orleans.Runtime.Silo", LogLevel.Error).AddFilter("Orleans.Runtime.Watchdog", LogLevel.Error).AddFilter("Polly", LogLevel.None);
 
         // So does whoever still waited for a grain when the silo stopped: that is no error of the silo's.
         builder.Logging.AddFilter("Orleans.Messaging", level => level >= LogLevel.Warning && !isStopping());
         builder.Logging.AddFilter(typeof(LifeNotices).FullName, LogLevel.Information);
-        builder.Logging.AddConfiguration(builder.Configuration.GetSection("Logging"));
-        builder.Logging.AddSimpleConsole(console => console.SingleLine = true);
-
-        // Standard output is for results; a silo has none.
-        builder.Services.Configure<ConsoleLoggerOptions>(console => console.LogToStandardErrorThreshold = LogLevel.Trace);
+        ServerProgram.AddLogging(builder);
     }
 
     private static void AddServices(WebApplicationBuilder builder, SiloOptions options, bool isTraced)

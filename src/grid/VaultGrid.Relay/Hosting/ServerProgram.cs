@@ -1,0 +1,66 @@
+using System.CommandLine;
+using Microsoft.Extensions.Logging.Console;
+using Microsoft.Extensions.Options;
+
+namespace VaultGrid.Relay;
+
+/// <summary>What <c>vaultgrid-relay</c> and <c>vaultgrid-silo</c> do alike as programs. Exit codes: 0 stopped as told, 1 it can't run, 2 usage.</summary>
+public static class ServerProgram
+{
+    private const int Usage = 2;
+
+    /// <summary>Does what the arguments say, and gives the exit code.</summary>
+    public static async Task<int> InvokeAsync(RootCommand root, string[] arguments)
+    {
+        ArgumentNullException.ThrowIfNull(root);
+        var parsed = root.Parse(arguments);
+
+        // The host takes up to 30 s to stop in order; the parser would end the process after 2.
+        var code = await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromSeconds(40) });
+        return parsed.Errors.Count > 0 ? Usage : code;
+    }
+
+    /// <summary>Adds a JSON file to the configuration.</summary>
+    /// <returns>Null, or in a sentence why it can't be added.</returns>
+    public static string? AddFile(ConfigurationManager configuration, string file)
+    {
+        if (!File.Exists(file)) return $"there is no configuration file {file}";
+        try
+        {
+            configuration.AddJsonFile(file, optional: false);
+            return null;
+        }
+        catch (InvalidDataException fault)
+        {
+            return $"{file} can't be read ({JsonFault.InConfiguration(fault)})";
+        }
+    }
+
+    /// <summary>Logs warnings, or what the section <c>Logging</c> asks for, to standard error. Filters that the section may override are added before.</summary>
+    public static void AddLogging(WebApplicationBuilder builder)
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+        builder.Logging.SetMinimumLevel(LogLevel.Warning);
+
+        // Why it can't start is told in one sentence on leaving, not with a stack trace as well.
+        builder.Logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.Critical);
+        builder.Logging.AddConfiguration(builder.Configuration.GetSection("Logging"));
+        builder.Logging.AddSimpleConsole(console => console.SingleLine = true);
+        builder.Services.Configure<ConsoleLoggerOptions>(console => console.LogToStandardErrorThreshold = LogLevel.Trace);
+    }
+
+    /// <summary>Why a server can't run, in a sentence for its operator; null for a fault of the program.</summary>
+    /// <param name="failure">What was thrown.</param>
+    /// <param name="isTold">True for further failures whose message is such a sentence.</param>
+    public static string? Sentence(Exception failure, Func<Exception, bool>? isTold = null) => failure switch
+    {
+        OptionsValidationException options => string.Join("; ", options.Failures),
+        RelayStartException or InvalidDataException or FormatException or IOException => failure.Message,
+
+        // The binder's own words name the setting.
+        InvalidOperationException { InnerException: FormatException or ArgumentException } => failure.Message,
+        InvalidOperationException { InnerException: { } inner } => Sentence(inner, isTold) ?? failure.Message,
+        AggregateException { InnerExceptions: [var only] } => Sentence(only, isTold),
+        _ => isTold?.Invoke(failure) == true ? failure.Message : null,
+    };
+}
