@@ -45,7 +45,7 @@ public sealed class GridUpTests : IDisposable
         Assert.Equal(0, (await CommandRun.OfAsync(_directory, "vaultgrid key accounts treasury --cluster 1", grid.Environment)).ExitCode);
 
         Assert.Equal(0, await grid.EndAsync("TERM"));
-        Assert.Contains("vaultgrid: stopping 1 enclaves and the silo", grid.Said, StringComparison.Ordinal);
+        Assert.Contains("vaultgrid: stopping the grid", grid.Said, StringComparison.Ordinal);
         Assert.False(Path.Exists(Path.GetDirectoryName(grid.Document.GetProperty("nodes")[0].GetProperty("socket").GetString())));
         Assert.EndsWith("Silo local has stopped", File.ReadLines(Path.Combine(Grid, "silo", "silo.log")).Last(), StringComparison.Ordinal);
     }

@@ -119,7 +119,7 @@ internal sealed class GridUpCommand : LeafCommand
         }
         catch (OperationCanceledException) when (run.Cancellation.IsCancellationRequested)
         {
-            run.Screen.Progress($"stopping {grid.Nodes.Count} enclaves and the silo");
+            run.Screen.Progress("stopping the grid");
         }
     }
 
