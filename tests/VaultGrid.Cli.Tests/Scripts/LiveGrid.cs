@@ -14,7 +14,8 @@ public sealed class LiveGrid : IAsyncLifetime
     public LocalVaultGrid Grid => _grid ?? throw new InvalidOperationException("The grid is not up.");
 
     public async ValueTask InitializeAsync() => _grid = await LocalVaultGrid.BringUpAsync(
-        new LocalGridOptions { Inside = new SiloInside(), Clusters = 2 }, KeyId.Parse("treasury"), TimeProvider.System, TestContext.Current.CancellationToken);
+        new LocalGridOptions { Inside = new SiloInside(), Clusters = 2, Settings = new Dictionary<string, string> { ["VaultGrid:Grains:Sessions:Presign"] = "2" } },
+        KeyId.Parse("treasury"), TimeProvider.System, TestContext.Current.CancellationToken);
 
     public async ValueTask DisposeAsync()
     {

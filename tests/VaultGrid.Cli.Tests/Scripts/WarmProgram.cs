@@ -24,7 +24,8 @@ internal sealed class WarmProgram : IDisposable
             "VAULTGRID_AUTHORITIES${VAULTGRID_AUTHORITIES+=$VAULTGRID_AUTHORITIES}" "VAULTGRID_CLIENT_CERT${VAULTGRID_CLIENT_CERT+=$VAULTGRID_CLIENT_CERT}" \
             "VAULTGRID_CLIENT_KEY${VAULTGRID_CLIENT_KEY+=$VAULTGRID_CLIENT_KEY}" "VAULTGRID_PASSPHRASE_FILE${VAULTGRID_PASSPHRASE_FILE+=$VAULTGRID_PASSPHRASE_FILE}" '' "$@" > "$WARM/order"
           read -r code < "$WARM/exit"
-          cat "$WARM/out"; cat "$WARM/err" >&2
+          [ ! -s "$WARM/out" ] || cat "$WARM/out"
+          [ ! -s "$WARM/err" ] || cat "$WARM/err" >&2
           return "$code"
         }
 

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+
 namespace VaultGrid.Crypto.Tests.Wrapping;
 
 public sealed class WrapKeyTests
@@ -34,8 +36,10 @@ public sealed class WrapKeyTests
         Assert.NotNull(WrapPublicKey.Parse(WrapKeyKind.Rsa3072, spki).Refusal);
         Assert.Equal(RefusalCode.InputUnsupported, WrapPublicKey.Parse((WrapKeyKind)3, spki).Refusal?.Code);
         Assert.Equal(RefusalCode.InputMalformed, WrapPublicKey.Parse(WrapKeyKind.P256, [.. spki, 0]).Refusal?.Code);
-        using var larger = RsaOaepPrivateKey.Generate(4096);
-        using var publicKey = larger.ToPublic();
+
+        // Only its length matters, and primes for it would take seconds to draw.
+        using var larger = RSA.Create(new RSAParameters { Modulus = [.. Enumerable.Repeat<byte>(0xfb, 512)], Exponent = [1, 0, 1] });
+        using var publicKey = RsaOaepPublicKey.ParseSubjectPublicKeyInfo(larger.ExportSubjectPublicKeyInfo()).Value;
         Assert.NotNull(WrapPublicKey.Parse(WrapKeyKind.Rsa3072, publicKey.ToSubjectPublicKeyInfo()).Refusal);
     }
 
