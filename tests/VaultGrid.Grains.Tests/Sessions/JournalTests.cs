@@ -46,7 +46,8 @@ public sealed class JournalTests
     [Fact]
     public async Task A_signature_whose_journal_can_not_be_kept_is_answered()
     {
-        await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<IIncomingGrainCallFilter>(new WatchedSessions { Keeps = false }));
+        var sessions = new WatchedSessions { Fails = method => method == nameof(ISigningSessionGrain.KeepAsync) };
+        await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<IIncomingGrainCallFilter>(sessions));
         (await site.ExecuteAsync(site.SignTogether(await site.DealAsync(2)))).EnsureDone();
     }
 }

@@ -38,6 +38,20 @@ public sealed class ManyInputsTests
         Assert.Null((await site.Grid.GetSessionAsync(done.Session!.Value, VaultSite.Cancellation)).Refusal);
     }
 
+    [Fact]
+    public async Task A_silo_that_goes_between_two_inputs_costs_no_signature()
+    {
+        var sessions = new WatchedSessions();
+        await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<IIncomingGrainCallFilter>(sessions));
+        var (request, psbt) = await SpendFourAsync(site);
+        sessions.Fails = method => sessions.Run.Count == 2 && method != nameof(ISigningSessionGrain.KeepAsync);
+        Assert.Equal(RefusalCode.GridUnavailable, (await site.ExecuteAsync(request, psbt)).Code());
+        Assert.Equal(2, (await site.Grid.GetRequestAsync(request.Id, VaultSite.Cancellation)).Value.Signatures!.Count);
+
+        sessions.Fails = _ => false;
+        Assert.Equal((4, 4), ((await site.ExecuteAsync(request, psbt)).EnsureDone().Signatures!.Count, sessions.Run.Count));
+    }
+
     private static async Task<(SignRequest Request, byte[] Psbt)> SpendFourAsync(VaultSite site)
     {
         var policy = TestGrid.Policy(KeyId.Parse("coins"), 2, site.Admins.Admins, null, Coins + "/*/*") with { Algorithms = [SigningAlgorithm.BitcoinTransaction] };

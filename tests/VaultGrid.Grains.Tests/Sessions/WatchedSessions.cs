@@ -7,8 +7,8 @@ internal sealed class WatchedSessions : IIncomingGrainCallFilter
 {
     public ConcurrentQueue<string> Run { get; } = new();
 
-    /// <summary>False where no journal can be written.</summary>
-    public bool Keeps { get; init; } = true;
+    /// <summary>True for a call, by its method's name, that finds its silo gone.</summary>
+    public Func<string, bool> Fails { get; set; } = _ => false;
 
     /// <summary>How many of them have a journal, in memory or stored.</summary>
     public async Task<int> JournalsAsync(VaultSite site) =>
@@ -17,7 +17,8 @@ internal sealed class WatchedSessions : IIncomingGrainCallFilter
     public Task Invoke(IIncomingGrainCallContext context)
     {
         if (context.Grain is not ISigningSessionGrain) return context.Invoke();
+        if (Fails(context.MethodName)) throw new SiloUnavailableException("the silo stops");
         if (context.MethodName == nameof(ISigningSessionGrain.RunAsync)) Run.Enqueue(context.TargetId.Key.ToString()!);
-        return Keeps || context.MethodName != nameof(ISigningSessionGrain.KeepAsync) ? context.Invoke() : throw new SiloUnavailableException("the silo stops");
+        return context.Invoke();
     }
 }

@@ -27,7 +27,7 @@ internal sealed record DocumentParts(SignRequest Request, SigningReading Reading
             : throw new InvalidOperationException("An enclave signed what this silo can't read.");
 
     /// <summary>
-    /// Has holders of a key sign one part after the other: in a session of several clusters, or of a shared key's holders. What the request has signed already stays; where time runs out, the
+    /// Has holders of a key sign one part after the other: in a session of several clusters, or of a shared key's holders. What the request has signed already stays; where time runs out or a silo goes, the
     /// attempt has the signatures so far, and the next one goes on.
     /// </summary>
     public static async Task<Attempt> SignAsync(
@@ -39,15 +39,23 @@ internal sealed record DocumentParts(SignRequest Request, SigningReading Reading
         while (true)
         {
             var number = signatures.Count;
-            if (number > begun && TimeProvider.System.GetElapsedTime(started) > patience)
-                return Cut(new Refusal(RefusalCode.GridUnavailable, $"{number} of {all.Length} inputs are signed; execute the request again for the others"));
+            if (number > begun && TimeProvider.System.GetElapsedTime(started) > patience) return Unfinished();
+
+            var asked = new RequestPart(report.Request, report.Document, number).ToBytes();
+            Signed signed;
+            try
+            {
+                signed = isShared
+                    ? await BySharesAsync(grains, parts.Request.Key, new SignMessage(asked, approvals), cancellationToken)
+                    : await InSessionAsync(grains, new SessionOrder(parts.Request.Key, report.Clusters, asked, approvals, default), cancellationToken);
+            }
+            catch (Exception exception) when (number > begun && exception.MayPass())
+            {
+                return Unfinished();
+            }
 
             // A request names its last session alone: nobody would find the journal of the one before.
-            if (number > begun && session is { } before) await SessionRuns.ForgetAsync(grains, before, CancellationToken.None);
-            var asked = new RequestPart(report.Request, report.Document, number).ToBytes();
-            var signed = isShared
-                ? await BySharesAsync(grains, parts.Request.Key, new SignMessage(asked, approvals), cancellationToken)
-                : await InSessionAsync(grains, new SessionOrder(parts.Request.Key, report.Clusters, asked, approvals, default), cancellationToken);
+            if (number > begun && session is { } before) await SessionRuns.DropAsync(grains, before);
             session = signed.Session;
             if (!signed.Outcome.Is(out var made, out refusal)) return Cut(refusal);
 
@@ -56,6 +64,8 @@ internal sealed record DocumentParts(SignRequest Request, SigningReading Reading
             signatures.Add(new PartSignatureReport(all[number].Path.ToString(), all[number].Digest, made.PublicKey, made.Bytes));
             if (signatures.Count == all.Length) return new Attempt(new Carried(made.Node, null, parts.Request.Key) { Signatures = signatures.ToImmutable() }, [], session);
         }
+
+        Attempt Unfinished() => Cut(new Refusal(RefusalCode.GridUnavailable, $"{signatures.Count} of {all.Length} inputs are signed; execute the request again for the others"));
 
         Attempt Cut(Refusal why) => new(why, [], session) { Signatures = signatures.ToImmutable() };
     }

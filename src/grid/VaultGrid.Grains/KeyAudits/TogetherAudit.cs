@@ -58,9 +58,9 @@ internal sealed class TogetherAudit(IGrainFactory grains, SessionCoordination co
             var isTooOften = ended.Signature is null && ended.Tries.Any(attempt => attempt.Mishaps.Any(mishap => mishap.Code == RefusalCode.AuditRate.Name()));
             var isLast = !isTooOften || turn == Patience;
 
-            // The log names a session that failed, and its journal says why. Nothing names the others.
+            // The journal of a session that failed says why; of the others the log has all that matters.
             if (isLast && ended.Signature is null) await SessionRuns.KeepAsync(grains, ended.Session, CancellationToken.None);
-            else await SessionRuns.ForgetAsync(grains, ended.Session, CancellationToken.None);
+            else await SessionRuns.DropAsync(grains, ended.Session);
             if (isLast) return ended;
             await Task.Delay(Pause, coordination.Time, cancellationToken);
         }

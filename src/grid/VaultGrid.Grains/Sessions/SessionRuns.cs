@@ -16,4 +16,17 @@ internal static class SessionRuns
     /// <summary>Has a session's journal removed, written or not.</summary>
     public static Task ForgetAsync(IGrainFactory grains, Hash256 session, CancellationToken cancellationToken) =>
         grains.GetGrain<ISigningSessionGrain>(session.ToString()).ForgetAsync(cancellationToken);
+
+    /// <summary>The same for one that has just ended, where nothing is to fail for its journal.</summary>
+    public static async Task DropAsync(IGrainFactory grains, Hash256 session)
+    {
+        try
+        {
+            await ForgetAsync(grains, session, CancellationToken.None);
+        }
+        catch (Exception exception) when (exception.MayPass())
+        {
+            // Its silo stops, and leaves a journal more.
+        }
+    }
 }

@@ -13,6 +13,7 @@ internal sealed partial class SigningSessionGrain(
     ILogger<SigningSessionGrain> logger) : Grain, ISigningSessionGrain
 {
     private SessionReport? _unkept;
+    private bool _wasToBeKept;
 
     public async Task<SessionReport> RunAsync(SessionOrder order, CancellationToken cancellationToken)
     {
@@ -32,9 +33,14 @@ internal sealed partial class SigningSessionGrain(
 
     public async Task ForgetAsync(CancellationToken cancellationToken)
     {
+        var mayBeStored = _unkept is null || _wasToBeKept;
         _unkept = null;
-        await kept.ReadAsync(cancellationToken);
-        await kept.ClearAsync(cancellationToken);
+        if (mayBeStored)
+        {
+            await kept.ReadAsync(cancellationToken);
+            await kept.ClearAsync(cancellationToken);
+        }
+
         DeactivateOnIdle();
     }
 
@@ -47,6 +53,7 @@ internal sealed partial class SigningSessionGrain(
     private async Task WriteAsync()
     {
         var report = _unkept;
+        _wasToBeKept = true;
         await kept.WriteAsync(state => state with { Report = report }, CancellationToken.None);
         _unkept = null;
     }
@@ -55,7 +62,11 @@ internal sealed partial class SigningSessionGrain(
     {
         foreach (var failed in report.Tries)
         {
-            foreach (var mishap in failed.Mishaps) LogFailed(logger, report.Session, failed.Id, mishap.Node, mishap.Round, mishap.Code, mishap.Culprits.Length);
+            foreach (var mishap in failed.Mishaps)
+            {
+                var culprits = mishap.Culprits.IsEmpty ? "nobody" : string.Join(", ", mishap.Culprits);
+                LogFailed(logger, report.Session, failed.Id, mishap.Node, mishap.Round, mishap.Code, culprits);
+            }
         }
 
         if (report.Signature is { } signature) LogSigned(logger, report.Session, report.Tries.Length, signature.Participants.Length);
