@@ -55,6 +55,7 @@ public sealed class CommandTests
     [InlineData("vaultgrid request new")]
     [InlineData("vaultgrid cluster status one")]
     [InlineData("vaultgrid node status 1")]
+    [InlineData("vaultgrid threshold show")]
     [InlineData("vaultgrid key show Treasury --cluster 1")]
     [InlineData("vaultgrid key xpub treasury --cluster 1 --path 44/60")]
     [InlineData("vaultgrid request list --state sleeping")]

@@ -10,7 +10,7 @@ namespace VaultGrid.Cli.Threshold;
 
 internal sealed class SessionShowCommand : LeafCommand
 {
-    private readonly Argument<Hash256?> _session = new("SESSION")
+    private readonly Argument<Hash256> _session = new("SESSION")
     {
         Description = "The session's id, as a signature names it",
         CustomParser = result => Hash256.TryParse(result.Tokens[0].Value, out var id) ? id : Wrong(result),
@@ -25,7 +25,7 @@ internal sealed class SessionShowCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var session = await run.Grid.GetSessionAsync(run.Get(_session)!.Value, run.Cancellation).OrEnd();
+        var session = await run.Grid.GetSessionAsync(run.Get(_session), run.Cancellation).OrEnd();
         var report = new Report(JsonSerializer.SerializeToNode(session, VaultGridJson.Answers.SessionStatus)!)
             .Field("session", session.Session)
             .Field("protocol", $"{session.Protocol}, {session.Purpose}")
@@ -54,9 +54,9 @@ internal sealed class SessionShowCommand : LeafCommand
 
     private static string Ms(double milliseconds) => $"{milliseconds.ToString("0.0", CultureInfo.InvariantCulture)} ms";
 
-    private static Hash256? Wrong(System.CommandLine.Parsing.ArgumentResult result)
+    private static Hash256 Wrong(System.CommandLine.Parsing.ArgumentResult result)
     {
         result.AddError($"'{result.Tokens[0].Value}' is not a session's id: 0x and 64 lower-case hex digits");
-        return null;
+        return default;
     }
 }
