@@ -22,8 +22,8 @@ internal static class GrainDoor
         }
         catch (Exception failure) when (failure.MayPass())
         {
-            var why = failure.IsOfDatabase() ? "its database can't be reached or written" : "a silo is away";
-            return new Refusal(RefusalCode.GridUnavailable, $"the grid could not take the call: {why}; it may be repeated");
+            var why = failure.IsOfDatabase() ? ": its database can't be reached or written" : failure is SiloUnavailableException ? ": a silo is away" : "";
+            return new Refusal(RefusalCode.GridUnavailable, $"the grid could not take the call{why}; it may be repeated");
         }
     }
 }

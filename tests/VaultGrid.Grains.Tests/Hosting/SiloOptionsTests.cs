@@ -73,6 +73,16 @@ public sealed class SiloOptionsTests
         Assert.Equal(code, await SiloCommand.InvokeAsync(arguments));
 
     [Fact]
+    public async Task A_database_that_is_away_at_the_start_is_named()
+    {
+        var nowhere = Path.Combine(Path.GetTempPath(), $"no-database-{Guid.NewGuid():N}"[..20]);
+        await using var silo = SiloHost.Build(
+            null, new Dictionary<string, string?> { ["VaultGrid:Name"] = "test", ["VaultGrid:Storage:Kind"] = "postgres", ["VaultGrid:Storage:Connection"] = $"Host={nowhere}" });
+        var fault = await Assert.ThrowsAsync<SiloStartException>(() => silo.StartAsync(TestContext.Current.CancellationToken));
+        Assert.Contains("PostgreSQL database of VaultGrid:Storage:Connection", fault.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_profiles_in_the_repository_are_valid()
     {
         foreach (var profile in Directory.GetFiles(Repository.PathOf("silo-config"), "*.json"))

@@ -26,6 +26,7 @@ public sealed class DatabaseTests
         var lost = await SignAsync(grid, key, retries: 0);
         Assert.True(lost.Outcome.Refusal?.Code.IsRetriable(), lost.Outcome.Refusal?.ToString() ?? "it was stored nowhere, and yet answered");
         Assert.Contains("database", lost.Outcome.Refusal!.Detail, StringComparison.Ordinal);
+        using (var client = grid.NewClient(retries: 0)) Assert.Contains("database", (await client.GetSessionAsync(before.Request.Hash, Token)).Refusal!.Detail, StringComparison.Ordinal);
         Assert.True(grid.Silo.IsRunning);
 
         await database.StartAgainAsync();

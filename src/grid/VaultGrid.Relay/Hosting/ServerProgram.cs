@@ -55,7 +55,7 @@ public static class ServerProgram
     public static string? Sentence(Exception failure, Func<Exception, bool>? isTold = null) => failure switch
     {
         OptionsValidationException options => string.Join("; ", options.Failures),
-        RelayStartException or InvalidDataException or FormatException or IOException => failure.Message,
+        RelayStartException or InvalidDataException or FormatException or IOException or UnauthorizedAccessException => failure.Message,
 
         // The binder's own words name the setting.
         InvalidOperationException { InnerException: FormatException or ArgumentException } => failure.Message,

@@ -48,5 +48,5 @@ internal static class SiloCommand
         return all;
     }
 
-    private static bool IsTold(Exception failure) => failure is SiloStartException or InvalidOperationException or UnauthorizedAccessException or DbException;
+    private static bool IsTold(Exception failure) => failure is SiloStartException or InvalidOperationException or DbException;
 }

@@ -93,7 +93,7 @@ internal static class Hints
         RefusalCode.StoreSealed => "check the passphrase file; one newline at its end is not part of the passphrase",
         RefusalCode.CallerRefused => "'vaultgrid rights show' tells what the client or operator of --client-cert may do; administrators approve more, written by 'vaultgrid rights change'",
         RefusalCode.CallerUnauthenticated => "give --client-cert and --client-key of a certificate with the client role, or set them once with 'vaultgrid grid use'",
-        RefusalCode.GridUnavailable => "check the address given by --grid, VAULTGRID_GRID or 'vaultgrid grid use', and that the grid runs",
+        RefusalCode.GridUnavailable => "start what the error names as away; if nothing answered, check the address given by --grid, VAULTGRID_GRID or 'vaultgrid grid use'",
         RefusalCode.GridOverloaded or RefusalCode.EnclaveBusy => "try again in a moment",
         RefusalCode.NodeAdapter => "start the node's enclave with the adapter that is meant ('vaultgrid-enclave --help', docs/adapters.md); nothing was made",
         RefusalCode.EnclaveDetached => "start the node's enclave, then 'vaultgrid cluster sync'",

@@ -1,11 +1,22 @@
 using Npgsql;
+using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Silo.Storage.Postgres;
 
 /// <summary>Brings the database up to date before anything that needs it starts.</summary>
 internal sealed class PostgresMigrationService(NpgsqlDataSource source) : IHostedService
 {
-    public Task StartAsync(CancellationToken cancellationToken) => PostgresMigrations.ApplyAsync(source, cancellationToken);
+    public async Task StartAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await PostgresMigrations.ApplyAsync(source, cancellationToken);
+        }
+        catch (NpgsqlException fault)
+        {
+            throw new SiloStartException($"the PostgreSQL database of VaultGrid:Storage:Connection can't be used ({fault.Message})");
+        }
+    }
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 }
