@@ -47,13 +47,15 @@ internal sealed class SigningRecord(int faulty)
         }
     }
 
-    /// <summary>What tells most of why there is no signature. What holders say that have just started, or lag a version behind, passes: the caller is told to come again.</summary>
+    /// <summary>What tells most of why there is no signature. What holders say that have just started, lag a version behind or wait for their share to be repaired passes: the caller is told to come again.</summary>
     public Refusal Telling(int needed, int left) =>
         _said.Values.FirstOrDefault(refusal => refusal.Code == RefusalCode.EnclaveBusy)
-        ?? _said.Values.Where(refusal => refusal.Code is not (RefusalCode.EnclaveDetached or RefusalCode.SessionUnknown or RefusalCode.SessionMismatch)).MaxBy(refusal => IsOfTheRequest(refusal.Code))
+        ?? _said.Values.Where(refusal => !Passes(refusal.Code)).MaxBy(refusal => IsOfTheRequest(refusal.Code))
         ?? new Refusal(RefusalCode.GridUnavailable, $"{needed} holders of the key use it together, and {left} can");
+
+    private static bool Passes(RefusalCode code) => code is RefusalCode.EnclaveDetached or RefusalCode.SessionUnknown or RefusalCode.SessionMismatch or RefusalCode.StateConflict;
 
     // Whatever speaks of the request, the call or the key's policy would be said by every honest holder; all else may be one node's own trouble.
     private static bool IsOfTheRequest(RefusalCode code) => code.Name().Split('.')[0] is "request" or "approval" or "call" or "policy" or "transaction" or "certificate"
-        || code is RefusalCode.InputUnsupported or RefusalCode.StateConflict;
+        || code is RefusalCode.InputUnsupported;
 }
