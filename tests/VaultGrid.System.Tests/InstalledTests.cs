@@ -90,8 +90,7 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
 
         public async Task MakeAsync(params string[] arguments)
         {
-            // Other tests keep the processors busy, and a second process of MSBuild would only start up once more.
-            var made = await Command.RunAsync("env", ["DOTNET_PROCESSOR_COUNT=1", "make", .. arguments, $"SkipCompilerExecution={!Soak.IsOn}"], _folder);
+            var made = await Command.RunAsync("make", [.. arguments, $"SkipCompilerExecution={!Soak.IsOn}"], _folder);
             Assert.True(made.ExitCode == 0, made.Output + made.Error);
         }
 
