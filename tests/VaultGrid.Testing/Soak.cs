@@ -6,6 +6,6 @@ public static class Soak
     /// <summary>True under <c>SOAK=1</c>.</summary>
     public static bool IsOn { get; } = Environment.GetEnvironmentVariable("SOAK") == "1";
 
-    /// <summary>So many in a soak, otherwise a tenth, rounded up.</summary>
-    public static int Cases(int all) => IsOn ? all : (all + 9) / 10;
+    /// <summary>So many in a soak, a fifth otherwise.</summary>
+    public static int Cases(int all) => IsOn ? all : all / 5;
 }

@@ -5,7 +5,7 @@ namespace VaultGrid.Grains.Tests.Trusts;
 /// <summary>A silo process that is killed while Trusts are sealed and Domains are rotated.</summary>
 public sealed class TrustCrashTests(TrustCrashTests.WithSiloProcess fixture) : IClassFixture<TrustCrashTests.WithSiloProcess>
 {
-    private static readonly int Rounds = Soak.IsOn ? 10 : 2;
+    private static readonly int Rounds = Soak.Cases(10);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
