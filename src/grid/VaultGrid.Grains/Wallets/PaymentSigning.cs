@@ -56,6 +56,9 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
     public async Task<Payment> WithdrawAsync(Payment payment, string why, bool freesId, CancellationToken cancellationToken)
     {
         if (payment.Pending() is not { } version) return payment;
+
+        // Whoever found the request closed before the payment is changed would drop it, and keep its id.
+        using var turn = freesId && version.RequestId is { } closing ? await _turns.TakeAsync(closing, cancellationToken) : default;
         if (version.RequestId is { } id && (await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken)).Value is { State: RequestState.Done } done)
             return await CloseAsync(payment, version, done);
         return await ledger.ChangeAsync(payment.Id, current => current.Without(version, why, freesId));
