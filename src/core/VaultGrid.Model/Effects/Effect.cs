@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Model.Effects;
@@ -39,4 +40,7 @@ public sealed record Effect
 
     /// <summary>The call's data behind the selector, or the encoded members of the typed data: words of 32 bytes, as far as they are whole.</summary>
     public ReadOnlyMemory<byte> Arguments { get; init; }
+
+    /// <summary>The calls and signed messages that carry this effect, outermost first. Empty where nothing carries it.</summary>
+    public ImmutableArray<CallFrame> Via { get; init; } = [];
 }
