@@ -9,17 +9,7 @@ public sealed record Asset(string Symbol, int Decimals, EthereumAddress? Contrac
     internal const int MostDecimals = 77;
 
     /// <summary>Reads an amount such as <c>1.5</c> into smallest units. Nothing is rounded, and a comma is refused: it has two meanings.</summary>
-    public Outcome<UInt256> ParseAmount(string? text)
-    {
-        var parts = (text ?? "").Trim().Split('.');
-        if (parts.Length > 2 || parts[^1].Length == 0 || !parts.All(part => part.All(char.IsAsciiDigit)))
-            return new Refusal(RefusalCode.InputMalformed, "an amount is digits with at most one point, such as 1500 or 1.5");
-
-        var fraction = parts.Length == 2 ? parts[1].TrimEnd('0') : "";
-        if (fraction.Length > Decimals) return new Refusal(RefusalCode.InputMalformed, $"an amount of {Symbol} has at most {Decimals} digits behind the point");
-        var digits = (parts[0] + fraction.PadRight(Decimals, '0')).TrimStart('0').PadLeft(1, '0');
-        return UInt256.TryParse(digits, out var units) ? units : new Refusal(RefusalCode.InputMalformed, $"the amount is more {Symbol} than there can be");
-    }
+    public Outcome<UInt256> ParseAmount(string? text) => WrittenAmount.Read(text, Decimals, Symbol);
 
     /// <summary>An amount in smallest units as people write it, without the symbol: <c>1.5</c>.</summary>
     public string Format(UInt256 units) => EtherAmount.Scale(units, Decimals);
