@@ -27,6 +27,9 @@ public sealed record Effect
     /// <summary>Who gains by it: the payee, the spender, the new owner, the code; null where that can't be said.</summary>
     public string? Beneficiary { get; init; }
 
+    /// <summary>The spender whose permission a revocation takes back. A revocation has no <see cref="Beneficiary"/>.</summary>
+    public string? RevokedFrom { get; init; }
+
     /// <summary>
     /// Whose assets or contract it is, where the signed bytes name an account; null for the one that signs. They may name that one as well: <see cref="SigningReading.SeenBy"/> tells.
     /// </summary>
