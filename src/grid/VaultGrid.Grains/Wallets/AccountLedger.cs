@@ -19,6 +19,9 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
     /// <summary>In no order. Whoever waits while going through them takes a copy.</summary>
     public IReadOnlyCollection<Payment> UnderWay => _underWay.Values;
 
+    /// <summary>The payments whose nonces or coins an order of this caller must leave alone.</summary>
+    public IEnumerable<Payment> Holding(string? caller = null) => UnderWay;
+
     /// <summary>Reads what another activation has stored.</summary>
     public Task RefreshAsync() => _turns.TakeAsync(async () =>
     {

@@ -62,6 +62,7 @@ internal static class PaymentDecisions
             PaymentState.Unknown => payment with { State = payment.LastSigned() is null ? PaymentState.AwaitsSignature : PaymentState.AwaitsNode, Detail = null },
             _ => payment,
         },
+        Sighting.Unanswered => payment,
         _ => throw new InvalidOperationException("An unlisted sighting."),
     };
 

@@ -45,7 +45,7 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
     {
         if (!payment.AwaitsCaller()) return payment;
         if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal)) return refusal;
-        if (await find(payment) is not { } sighting) return new Refusal(RefusalCode.ChainUnavailable, "the nodes don't say whether its signer has sent it");
+        if (await find(payment) is not ({ } sighting and not Sighting.Unanswered)) return new Refusal(RefusalCode.ChainUnavailable, "the nodes don't say whether its signer has sent it");
         return await ledger.ChangeAsync(payment.Id, current => current.Awaits(payment.Versions[0]) ? current.After(sighting) : current);
     }
 

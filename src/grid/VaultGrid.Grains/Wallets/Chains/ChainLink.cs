@@ -36,6 +36,13 @@ internal abstract class ChainLink(string name, string id, ChainSettings settings
     /// <summary>An account of a user's own key.</summary>
     public abstract Outcome<AccountAddress> AddressOf(string ownKey, DerivationPath path);
 
+    /// <summary>The number of the newest block.</summary>
+    public virtual Task<Outcome<ulong>> HeightAsync() => Task.FromResult<Outcome<ulong>>(0UL);
+
+    /// <summary>The hash of the block at a height, spelled as in receipts; <c>chain.unknown</c> where the chain is shorter.</summary>
+    public virtual Task<Outcome<string>> BlockHashAsync(ulong height) =>
+        Task.FromResult<Outcome<string>>(new Refusal(RefusalCode.ChainUnknown, $"it has no block {height}"));
+
     public abstract IChainAccount Open(AccountLedger ledger);
 
     public abstract void Dispose();

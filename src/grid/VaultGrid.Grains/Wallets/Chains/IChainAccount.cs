@@ -35,18 +35,29 @@ internal interface IChainAccount
 }
 
 /// <summary>What is to be paid; everything where there is no amount.</summary>
-internal sealed record Transfer(string To, Asset Asset, UInt256? Amount, ReadOnlyMemory<byte> Data);
+internal sealed record Transfer(string To, Asset Asset, UInt256? Amount, ReadOnlyMemory<byte> Data)
+{
+    /// <summary>Who orders it, for <see cref="AccountLedger.Holding"/>.</summary>
+    public string? Caller { get; init; }
+}
 
 /// <summary>An unsigned transaction, what it pays, and the most that the chain takes for it.</summary>
-internal sealed record Draft(ReadOnlyMemory<byte> Transaction, UInt256 MaxFee, UInt256 Amount = default, ulong? Nonce = null);
+internal sealed record Draft(ReadOnlyMemory<byte> Transaction, UInt256 MaxFee, UInt256 Amount = default, ulong? Nonce = null)
+{
+    /// <summary>The least fee of a cancellation that nodes take in its place. A fee ceiling must cover it.</summary>
+    public UInt256 CancelFee { get; init; }
+}
 
 /// <summary>What a chain shows of a payment.</summary>
 internal abstract record Sighting
 {
     private Sighting() { }
 
-    /// <summary>It is in no block, and may still get into one.</summary>
-    public sealed record Nowhere : Sighting;
+    /// <summary>It is in no block, and may still get into one. The hindrance is what keeps it out, where that is known.</summary>
+    public sealed record Nowhere(string? Hindrance = null) : Sighting;
+
+    /// <summary>The nodes did not answer a question about it.</summary>
+    public sealed record Unanswered(Refusal Refusal) : Sighting;
 
     /// <summary>What it would spend is spent, by no transaction that is known of it.</summary>
     public sealed record Spent : Sighting;
