@@ -3,10 +3,23 @@ namespace VaultGrid.Chain.Evm;
 // What accounts and contracts hold.
 public sealed partial class EvmChain
 {
+    // Set by the first proof that holds. From then on no node can pass a false proof off as one of another kind of trie.
+    private volatile bool _hasEthereumTrie;
+
     /// <summary>What an account has of an asset, in smallest units; of the coin where none is named.</summary>
-    public Task<Outcome<UInt256>> BalanceAsync(EthereumAddress address, Asset? asset = null, BlockTag at = default, CancellationToken cancellationToken = default) => asset?.Contract is { } token
-        ? NumberAsync(new EvmCall(token, Abi.Call(Erc20.BalanceOf, address)), at, cancellationToken)
-        : AgreeAtAsync(at, async (node, block) => (await node.CallAsync("eth_getBalance", address.ToString(), block.ToString())).Number(), wei => wei, cancellationToken);
+    /// <remarks>A token that reverts is refused with <c>chain.reverted</c>, one that returns nothing with <c>chain.unknown</c>.</remarks>
+    public async Task<Outcome<UInt256>> BalanceAsync(
+        EthereumAddress address, Asset? asset = null, BlockTag at = default, CancellationToken cancellationToken = default)
+    {
+        if (asset?.Contract is not { } token) return await AgreeAtAsync(at, CoinsAsync, wei => wei, cancellationToken);
+        var balance = await NumberAsync(new EvmCall(token, Abi.Call(Erc20.BalanceOf, address)), at, cancellationToken);
+        return balance.Refusal is { Code: RefusalCode.ChainReverted or RefusalCode.ChainUnknown } refusal
+            ? refusal with { Detail = $"{asset.Symbol} tells no balance: {refusal.Detail}" }
+            : balance;
+
+        async Task<UInt256> CoinsAsync(RpcNode node, BlockTag block) =>
+            (await node.CallAsync("eth_getBalance", address.ToString(), block.ToString())).Number();
+    }
 
     /// <summary>An account's next nonce: after what is mined, or with <see cref="BlockTag.Pending"/> after what a quorum of nodes has in their pools.</summary>
     public async Task<Outcome<ulong>> NonceAsync(EthereumAddress address, BlockTag at = default, CancellationToken cancellationToken = default)
@@ -68,6 +81,40 @@ public sealed partial class EvmChain
         {
             var keys = new JsonArray([.. slots.Select(slot => (JsonNode)slot.ToString())]);
             return ProvenAccount.Of(await node.CallAsync("eth_getProof", address.ToString(), keys, EvmJson.Quantity(header.Number)), header, address, slots);
+        }
+    }
+
+    /// <summary>
+    /// Checks a mined nonce that a single node has <paramref name="reported"/> against a state proof, and gives the proven one. Where a
+    /// quorum has confirmed it, or the chain or its gateway gives no proof, it stands. <c>chain.proof</c> where the proof is forged.
+    /// </summary>
+    public async Task<Outcome<ulong>> VerifyNonceAsync(EthereumAddress address, ulong reported, CancellationToken cancellationToken = default)
+    {
+        if (_nodes.Quorum > 1) return reported;
+
+        // The header's hash isn't recomputed: other chains hash other fields, and a node that invents a state root can hash it too.
+        var newest = await _nodes.AgreeAsync(node => BlockOfAsync(node, BlockTag.Latest), _ => 0, cancellationToken);
+        if (!newest.Is(out var block, out _)) return reported;
+
+        Refusal? forgery = null;
+        if ((await _nodes.AnyAsync(ProvenNonceAsync, cancellationToken)).Is(out var nonce, out _)) return nonce;
+        return forgery is null ? reported : forgery;
+
+        async Task<ulong> ProvenNonceAsync(RpcNode node)
+        {
+            var root = block.Hash("stateRoot");
+            var answer = await node.CallAsync("eth_getProof", address.ToString(), new JsonArray(), EvmJson.Quantity(block.Count("number")));
+            try
+            {
+                var proven = ProvenAccount.NonceOf(answer, root, address);
+                _hasEthereumTrie = true;
+                return proven;
+            }
+            catch (NodeException failure) when (_hasEthereumTrie || ProvenAccount.BeginsAt(answer, root))
+            {
+                forgery = new Refusal(failure.Code, $"{node.Name}: {failure.Message}");
+                throw;
+            }
         }
     }
 

@@ -15,7 +15,7 @@ public sealed partial class EvmChain : IDisposable
     {
         ArgumentNullException.ThrowIfNull(settings);
         (Settings, ChainId) = (settings, settings.ChainId ?? throw new ArgumentException("An EVM chain has a ChainId.", nameof(settings)));
-        _nodes = new NodeSet(settings, IdentifyAsync, time ??= TimeProvider.System);
+        _nodes = new NodeSet(settings, IdentifyAsync, time ??= TimeProvider.System, new EvmHeadReader((ulong)settings.MaxLag));
         _watch = new StageWatch(settings.PollInterval, time);
         _logRange = (ulong)settings.LogRange;
     }
@@ -29,13 +29,27 @@ public sealed partial class EvmChain : IDisposable
     /// <summary>The number of the newest block that a quorum has.</summary>
     public Task<Outcome<ulong>> HeightAsync(CancellationToken cancellationToken = default) => _nodes.HeightAsync(node => HeightOfAsync(node, BlockTag.Latest), cancellationToken);
 
-    /// <summary>The number of the newest final block (<see cref="ChainSettings.Confirmations"/>).</summary>
+    /// <summary>
+    /// The number of the newest final block (<see cref="ChainSettings.Confirmations"/>); <c>chain.unknown</c> where the nodes name none.
+    /// </summary>
     public async Task<Outcome<ulong>> FinalHeightAsync(CancellationToken cancellationToken = default)
     {
-        if (Settings.Confirmations is { } needed) return (await HeightAsync(cancellationToken)).Then<ulong>(height => height - Math.Min(height, (ulong)needed - 1));
-        if ((await _nodes.GatherAsync(node => HeightOfAsync(node, BlockTag.Finalized), cancellationToken)).Is(out var poll, out var refusal)) return poll.AtLeast(height => height);
-        return refusal.Code.IsRetriable() ? refusal : refusal with { Detail = $"{refusal.Detail}; a chain that finalises no blocks needs Confirmations in its settings" };
+        if (Settings.Confirmations is { } needed)
+            return (await HeightAsync(cancellationToken)).Then<ulong>(height => height - Math.Min(height, (ulong)needed - 1));
+        if ((await _nodes.GatherAsync(FinalisedOfAsync, cancellationToken)).Is(out var poll, out var refusal))
+            return poll.AtLeast(height => height);
+        if (refusal.Code != RefusalCode.ChainUnknown) return refusal;
+        return refusal with
+        {
+            Detail = $"the nodes name no finalised block ({refusal.Detail}): if the chain has none, set Confirmations in its settings",
+        };
     }
+
+    /// <summary>
+    /// The hash that a quorum names for a block, whatever the chain's header format; <c>chain.unknown</c> where there is no such block.
+    /// </summary>
+    public Task<Outcome<Hash256>> BlockHashAsync(ulong number, CancellationToken cancellationToken = default) =>
+        _nodes.AgreeAsync(async node => (await BlockOfAsync(node, BlockTag.At(number))).Hash("hash"), hash => hash, cancellationToken);
 
     /// <summary>A header that a quorum agrees on; <c>chain.proof</c> where its hash isn't that of its fields, <c>chain.unknown</c> where there is no such block.</summary>
     public Task<Outcome<BlockHeader>> HeaderAsync(BlockTag at = default, CancellationToken cancellationToken = default) =>
@@ -51,10 +65,57 @@ public sealed partial class EvmChain : IDisposable
     private static async Task<ulong> HeightOfAsync(RpcNode node, BlockTag at) =>
         at == BlockTag.Latest ? (await node.CallAsync("eth_blockNumber")).Count() : (await BlockOfAsync(node, at)).Count("number");
 
-    private static async Task<JsonElement> BlockOfAsync(RpcNode node, BlockTag at) =>
-        (await node.CallAsync("eth_getBlockByNumber", at.ToString(), false)).OrNull() is { } block && (at.Number is null || block.Count("number") == at.Number)
-            ? block
-            : throw new NodeException(RefusalCode.ChainUnknown, at.Number is { } number ? $"it has no block {number}" : $"it has no {at} block");
+    private static async Task<JsonElement> BlockOfAsync(RpcNode node, BlockTag at)
+    {
+        var lack = at.Number is { } number ? $"it has no block {number}" : $"it has no {at} block";
+        try
+        {
+            var answer = (await node.CallAsync("eth_getBlockByNumber", at.ToString(), false)).OrNull();
+            if (answer is { } block && (at.Number is null || block.Count("number") == at.Number)) return block;
+        }
+        catch (NodeException failure) when (failure.Error is { LacksState: true })
+        {
+            lack = $"{lack}: {failure.Message}";
+        }
+
+        throw new NodeException(RefusalCode.ChainUnknown, lack);
+    }
+
+    private static async Task<ulong> FinalisedOfAsync(RpcNode node)
+    {
+        // A new chain with Ethereum's consensus finalises its first block after four epochs.
+        const ulong FirstFinality = 4 * 32;
+        try
+        {
+            var finalised = await HeightOfAsync(node, BlockTag.Finalized);
+            if (finalised > 0) return finalised;
+        }
+        catch (NodeException failure) when (failure.Code == RefusalCode.ChainRefused)
+        {
+            // Nodes that don't know the tag call it an invalid argument, in any words.
+            throw new NodeException(RefusalCode.ChainUnknown, failure.Message);
+        }
+
+        var height = await HeightOfAsync(node, BlockTag.Latest);
+        return height <= FirstFinality ? 0UL : throw new NodeException(RefusalCode.ChainUnknown, $"it has finalised none of {height} blocks");
+    }
+
+    private static async Task<T> StateOfAsync<T>(RpcNode node, BlockTag at, Func<RpcNode, BlockTag, Task<T>> question)
+    {
+        try
+        {
+            return await question(node, at);
+        }
+        catch (NodeException failure) when (failure.Error is { LacksState: true })
+        {
+            if (at == BlockTag.Latest || at == BlockTag.Pending)
+                throw new NodeException(RefusalCode.ChainUnavailable, $"it doesn't have the newest state yet ({failure.Message})");
+
+            var block = at.Number is { } number ? $"block {number}" : $"the {at} block";
+            var words = $"it doesn't have the state of {block} ({failure.Message}): ask about a recent block, or add an archive node";
+            throw new NodeException(RefusalCode.ChainRefused, words);
+        }
+    }
 
     private async Task IdentifyAsync(RpcNode node)
     {
@@ -66,9 +127,9 @@ public sealed partial class EvmChain : IDisposable
     private async Task<Outcome<T>> AgreeAtAsync<T>(BlockTag at, Func<RpcNode, BlockTag, Task<T>> question, Func<T, object> identity, CancellationToken cancellationToken)
         where T : notnull
     {
-        var answer = await _nodes.AgreeAsync(node => question(node, at), identity, cancellationToken);
+        var answer = await _nodes.AgreeAsync(node => StateOfAsync(node, at, question), identity, cancellationToken);
         if (answer.Refusal?.Code != RefusalCode.ChainDisputed || at.Number is not null || at == BlockTag.Pending) return answer;
         if (!(await _nodes.HeightAsync(node => HeightOfAsync(node, at), cancellationToken)).Is(out var height, out var refusal)) return refusal;
-        return await _nodes.AgreeAsync(node => question(node, BlockTag.At(height)), identity, cancellationToken);
+        return await _nodes.AgreeAsync(node => StateOfAsync(node, BlockTag.At(height), question), identity, cancellationToken);
     }
 }

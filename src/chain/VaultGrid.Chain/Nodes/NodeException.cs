@@ -10,4 +10,10 @@ internal sealed class NodeException(RefusalCode code, string message, RpcError? 
 
     /// <summary>True where the same call may go through in a moment.</summary>
     public bool IsTransient { get; init; }
+
+    /// <summary>True where the node is in order, but it or its gateway doesn't offer the method.</summary>
+    public bool IsForbidden { get; init; }
+
+    /// <summary>True for an HTTP status that doesn't tell whether the method is barred or the caller.</summary>
+    public bool IsDenial { get; init; }
 }

@@ -9,20 +9,35 @@ internal sealed class NodeSet : IDisposable
 
     private readonly RpcNode[] _nodes;
     private readonly HttpClient _http;
-    private readonly Func<RpcNode, Task> _identify;
+    private readonly NodeStandings _standings;
     private readonly ulong _maxLag;
     private int _turn = -1;
 
-    /// <summary>The nodes of the settings; <paramref name="identify"/> throws for one that is on another chain.</summary>
-    public NodeSet(ChainSettings settings, Func<RpcNode, Task> identify, TimeProvider time)
+    /// <summary>
+    /// The nodes of the settings. <paramref name="identify"/> throws for one that is on another chain, and <paramref name="heads"/> tells
+    /// which are syncing or behind.
+    /// </summary>
+    public NodeSet(ChainSettings settings, Func<RpcNode, Task> identify, TimeProvider time, IHeadReader? heads = null)
     {
         if (settings.Fault() is { } fault) throw new ArgumentException(fault.Detail, nameof(settings));
 
-        // Without a propagator there are no HTTP traces, which would record the address with its API key.
-        var handler = new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false, ActivityHeadersPropagator = null, MaxConnectionsPerServer = 32, PooledConnectionLifetime = TimeSpan.FromMinutes(5) };
+        var handler = new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+
+            // Without a propagator there are no HTTP traces, which would record the address with its API key.
+            ActivityHeadersPropagator = null,
+
+            // Bitcoin Core queues 16 calls by default, and answers more with HTTP 503.
+            MaxConnectionsPerServer = settings.IsBitcoin ? 12 : 32,
+        };
         _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = LongestAnswer };
         _nodes = [.. settings.Nodes.Select((node, index) => new RpcNode(node.Name ?? $"node {index + 1}", node, settings, _http, time))];
-        (_identify, _maxLag, Quorum) = (identify, (ulong)settings.MaxLag, settings.Quorum ?? (_nodes.Length / 2) + 1);
+        _maxLag = (ulong)settings.MaxLag;
+        Quorum = settings.Quorum ?? (_nodes.Length / 2) + 1;
+        _standings = new NodeStandings(_nodes, Quorum, settings, identify, heads, time);
     }
 
     public int Quorum { get; }
@@ -61,7 +76,8 @@ internal sealed class NodeSet : IDisposable
         var (poll, first) = (new Poll<T>(quorum: 1), (int)((uint)Interlocked.Increment(ref _turn) % _nodes.Length));
         foreach (var node in _nodes[first..].Concat(_nodes[..first]).OrderBy(node => node.IsSilent))
         {
-            var answer = await Task.Run(() => AskAsync(node, question), cancellationToken).WaitAsync(cancellationToken);
+            var answer = await Task.Run(() => AskAsync(node, _standings.IdentifyAsync, question), cancellationToken)
+                .WaitAsync(cancellationToken);
             if (answer.Refusal is null) return answer;
             poll.Add(node, answer);
         }
@@ -74,11 +90,11 @@ internal sealed class NodeSet : IDisposable
         where T : notnull
     {
         // On the thread pool, because a slow node may outlive the grain that asked.
-        var open = _nodes.ToDictionary(node => Task.Run(() => AskAsync(node, question), cancellationToken));
+        var open = _nodes.ToDictionary(node => Task.Run(() => AskAsync(node, _standings.AdmitAsync, question), cancellationToken));
         var poll = new Poll<T>(Quorum);
         do
         {
-            var answered = await Task.WhenAny(open.Keys).WaitAsync(cancellationToken);
+            var answered = await NextAnswerAsync(open).WaitAsync(cancellationToken);
             poll.Add(open[answered], await answered);
             open.Remove(answered);
         }
@@ -88,18 +104,27 @@ internal sealed class NodeSet : IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    private async Task<Outcome<T>> AskAsync<T>(RpcNode node, Func<RpcNode, Task<T>> question)
+    // The quickest answer, unless a node that is ahead of its giver is still to answer.
+    private async Task<Task<T>> NextAnswerAsync<T>(Dictionary<Task<T>, RpcNode> open)
+    {
+        var quickest = await Task.WhenAny(open.Keys);
+        var ahead = open.Keys.Where(answer => _standings.IsAhead(open[answer], of: open[quickest])).ToList();
+        if (ahead.Count == 0) return quickest;
+        await _standings.WaitBrieflyAsync(Task.WhenAny(ahead));
+        return ahead.Find(answer => answer.IsCompleted) ?? quickest;
+    }
+
+    private static async Task<Outcome<T>> AskAsync<T>(RpcNode node, Func<RpcNode, Task> admit, Func<RpcNode, Task<T>> question)
         where T : notnull
     {
         try
         {
-            if (!node.IsIdentified)
-            {
-                await _identify(node);
-                node.IsIdentified = true;
-            }
+            await admit(node);
+            var answer = await question(node);
 
-            return await question(node);
+            // A call that was repeated after an outage may have reached a node that has started anew.
+            if (!node.IsIdentified) await admit(node);
+            return answer;
         }
         catch (NodeException failure)
         {

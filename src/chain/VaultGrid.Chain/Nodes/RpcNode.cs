@@ -6,9 +6,13 @@ namespace VaultGrid.Chain;
 internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chain, HttpClient http, TimeProvider time)
 {
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan LongestSearch = TimeSpan.FromHours(24);
 
     private readonly NodeEndpoint _endpoint = new(node.Url!, node.CredentialsFile);
     private readonly Pace _pace = new(node.RequestsPerSecond, chain.Timeout, time);
+
+    // The method by which a node is identified, which every usable node answers.
+    private readonly string _basicMethod = chain.IsBitcoin ? "getblockchaininfo" : "eth_chainId";
 
     public string Name => name;
 
@@ -20,9 +24,32 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
 
     public Task<JsonElement> CallAsync(string method, params JsonNode?[] parameters) => CallBelowAsync(path: null, method, parameters);
 
+    /// <summary>Calls a method that the caller can do without: null where that fails in any way.</summary>
+    public async Task<JsonElement?> TryCallAsync(string method, params JsonNode?[] parameters)
+    {
+        try
+        {
+            return (await CallAsync(method, parameters)).OrNull();
+        }
+        catch (NodeException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Makes words of this node fit to be shown, without its key.</summary>
+    public string Redact(string words) => _endpoint.Redact(words);
+
     /// <summary>Calls at a path below the endpoint, where Bitcoin nodes have their wallets.</summary>
     /// <exception cref="NodeException">The node gave an error, or no answer.</exception>
-    public async Task<JsonElement> CallBelowAsync(string? path, string method, params JsonNode?[] parameters)
+    public Task<JsonElement> CallBelowAsync(string? path, string method, params JsonNode?[] parameters) =>
+        SendAsync(path, method, parameters, chain.Timeout, chain.Retries);
+
+    /// <summary>Calls a method that answers only when its search of the chain has ended. The call is never repeated.</summary>
+    public Task<JsonElement> CallLongAsync(string? path, string method, params JsonNode?[] parameters) =>
+        SendAsync(path, method, parameters, LongestSearch, retries: 0);
+
+    private async Task<JsonElement> SendAsync(string? path, string method, JsonNode?[] parameters, TimeSpan timeout, int retries)
     {
         var body = Body(method, parameters);
         for (var attempt = 0; ; attempt++)
@@ -30,14 +57,26 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
             await _pace.TurnAsync();
             try
             {
-                var result = await PostAsync(path, body);
+                var result = await PostAsync(path, method, body, timeout);
                 IsSilent = false;
                 return result;
             }
-            catch (NodeException failure) when (failure.Code == RefusalCode.ChainUnavailable)
+            catch (NodeException failure) when (failure.Code != RefusalCode.ChainUnavailable)
+            {
+                IsSilent = false;
+                throw;
+            }
+            catch (NodeException failure) when (failure.IsDenial && method != _basicMethod)
+            {
+                // A node that bars the caller fails this call too.
+                await CallAsync(_basicMethod);
+                throw Forbidden(method, failure.Message, failure.Error);
+            }
+            catch (NodeException failure)
             {
                 (IsSilent, IsIdentified) = (true, false);
-                if (!failure.IsTransient || attempt == chain.Retries) throw;
+                if (failure.IsDenial) throw Silence($"{failure.Message}: check its Url and its API key or credentials", isTransient: false);
+                if (!failure.IsTransient || attempt == retries) throw;
             }
 
             await Task.Delay(FirstPause * (1 << attempt) * (1 + Random.Shared.NextDouble()), time);
@@ -47,19 +86,19 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
     private static byte[] Body(string method, JsonNode?[] parameters) =>
         System.Text.Encoding.UTF8.GetBytes(new JsonObject { ["jsonrpc"] = "2.0", ["id"] = 1, ["method"] = method, ["params"] = new JsonArray(parameters) }.ToJsonString());
 
-    private async Task<JsonElement> PostAsync(string? path, byte[] body)
+    private async Task<JsonElement> PostAsync(string? path, string method, byte[] body, TimeSpan timeout)
     {
         using var request = _endpoint.Request(path, body);
-        using var patience = new CancellationTokenSource(chain.Timeout, time);
+        using var patience = new CancellationTokenSource(timeout, time);
         try
         {
             using var response = await http.SendAsync(request, patience.Token);
             if (response.Headers.RetryAfter is { } after && (after.Delta ?? (after.Date - time.GetUtcNow())) is { } pause) _pace.Pause(pause);
-            return ResultOf(response.StatusCode, ObjectOf(await response.Content.ReadAsByteArrayAsync(patience.Token)));
+            return ResultOf(method, response.StatusCode, ObjectOf(await response.Content.ReadAsByteArrayAsync(patience.Token)));
         }
         catch (OperationCanceledException)
         {
-            throw Silence($"no answer within {chain.Timeout.TotalSeconds} seconds", isTransient: false);
+            throw Silence($"no answer within {timeout.TotalSeconds} seconds", isTransient: false);
         }
         catch (HttpRequestException failure)
         {
@@ -75,23 +114,37 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
         }
     }
 
-    private JsonElement ResultOf(HttpStatusCode status, JsonElement? answer)
+    private JsonElement ResultOf(string method, HttpStatusCode status, JsonElement? answer)
     {
-        if (status is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden) throw Silence($"HTTP {(int)status}: check its API key or credentials", isTransient: false);
+        var error = RpcError.Of(answer, _endpoint);
         if (status is HttpStatusCode.TooManyRequests) throw Silence("HTTP 429, too many calls: set its RequestsPerSecond", isTransient: true);
-
-        // Bitcoin nodes send their errors with 404 and 500. Higher statuses are a gateway's, which doesn't know what the node did.
-        if (status <= HttpStatusCode.InternalServerError && answer?.Member("error") is { ValueKind: JsonValueKind.Object } member)
+        if (error is { IsBusy: true }) throw Silence(error.Message, isTransient: true);
+        if (error is { ForbidsMethod: true } && status <= HttpStatusCode.NotImplemented) throw Forbidden(method, error.Message, error);
+        if (status is HttpStatusCode.Unauthorized) throw Silence("HTTP 401: check its API key or credentials", isTransient: false);
+        if (IsDenial(status, error))
         {
-            var data = member.Member("data") is { ValueKind: JsonValueKind.Object } nested ? nested.Member("data") : member.Member("data");
-            var error = new RpcError(member.GetProperty("code").GetInt64(), _endpoint.Redact(member.Text("message")), data?.ToString());
-            throw error.IsBusy ? Silence(error.Message, isTransient: true) : new NodeException(RefusalCode.ChainRefused, error.Message, error);
+            var words = error is null ? $"HTTP {(int)status}" : $"HTTP {(int)status}, {error.Message}";
+            throw new NodeException(RefusalCode.ChainUnavailable, words, error) { IsDenial = true };
         }
 
-        return status == HttpStatusCode.OK && answer is { } whole && whole.TryGetProperty("result", out var result)
-            ? result
-            : throw Silence($"HTTP {(int)status} without an answer in JSON-RPC", status is HttpStatusCode.RequestTimeout or >= HttpStatusCode.InternalServerError);
+        // Bitcoin nodes send their errors with 404 and 500. Higher statuses are a gateway's, which doesn't know what the node did.
+        if (error is not null && status <= HttpStatusCode.InternalServerError)
+            throw new NodeException(RefusalCode.ChainRefused, error.Message, error);
+        if (status == HttpStatusCode.OK && answer is { } whole && whole.TryGetProperty("result", out var result)) return result;
+
+        var isTransient = status is HttpStatusCode.RequestTimeout or >= HttpStatusCode.InternalServerError;
+        throw Silence($"HTTP {(int)status} without an answer in JSON-RPC", isTransient);
     }
+
+    private static bool IsDenial(HttpStatusCode status, RpcError? error) => status switch
+    {
+        HttpStatusCode.PaymentRequired or HttpStatusCode.Forbidden or HttpStatusCode.MethodNotAllowed or HttpStatusCode.NotImplemented => true,
+        HttpStatusCode.RequestTimeout => false,
+        _ => error is null && status is >= HttpStatusCode.BadRequest and < HttpStatusCode.InternalServerError,
+    };
+
+    private static NodeException Forbidden(string method, string words, RpcError? error) =>
+        new(RefusalCode.ChainRefused, $"it doesn't allow {method} ({words})", error) { IsForbidden = true };
 
     private static JsonElement? ObjectOf(byte[] body)
     {

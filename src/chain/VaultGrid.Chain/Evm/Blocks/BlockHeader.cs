@@ -24,7 +24,11 @@ public sealed record BlockHeader(ulong Number, Hash256 Hash, Hash256 ParentHash,
         // Fields end at the first one that is missing. If gaps were skipped, a node could pass one field off as another under the true hash.
         var fields = Fields.TakeWhile(field => block.Member(field.Name) is not null).Select(field => field.IsNumber ? RlpItem.Of(block.Number(field.Name)) : RlpItem.Of(block.Bytes(field.Name)));
         var hash = new Hash256(Keccak256.Hash(RlpItem.ListOf(fields).Encode()));
-        if (hash != block.Hash("hash")) throw new NodeException(RefusalCode.ChainProof, "its block header doesn't have the hash that it names");
+        if (hash != block.Hash("hash"))
+        {
+            const string Words = "its block header doesn't have the hash that it names: it is false, or its format isn't Ethereum's";
+            throw new NodeException(RefusalCode.ChainProof, Words);
+        }
 
         var baseFee = block.Member("baseFeePerGas") is { } fee ? new GasPrice(fee.Number()) : default(GasPrice?);
         return new(block.Count("number"), hash, block.Hash("parentHash"), block.Hash("stateRoot"), DateTimeOffset.FromUnixTimeSeconds((long)block.Count("timestamp")), baseFee);

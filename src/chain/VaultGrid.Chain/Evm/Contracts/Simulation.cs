@@ -15,17 +15,29 @@ internal static class Simulation
     {
         try
         {
-            return await node.CallAsync(method, call.ToJson(), at.ToString());
+            var result = await node.CallAsync(method, call.ToJson(), at.ToString());
+
+            // Some nodes give a revert's reason as the result, where it would be read as a number.
+            return Hex.TryDecode(result.Text(), out var data) && Error.Arguments(data) is { } reason
+                ? throw Reverted(node, $"{reason[0]}")
+                : result;
         }
-        catch (NodeException failure) when (failure.Error is { } error && (error.Code == ExecutionReverted || error.Says("revert", "VM execution error", "invalid opcode", "invalid FE opcode", "invalid jump", "out of gas")))
+        catch (NodeException failure) when (failure.Error is { } error && IsRevert(error))
         {
-            throw new NodeException(RefusalCode.ChainReverted, $"the call would fail: {NodeText.Printable(Reason(error, call.Errors))}");
+            throw Reverted(node, Reason(error, call.Errors));
         }
         catch (NodeException failure) when (failure.Error is { } error && PoolWordings.Classify(error) == SendVerdict.InsufficientFunds)
         {
             throw new NodeException(RefusalCode.ChainFunds, $"{call.From} can't pay for the call: {error.Message}");
         }
     }
+
+    private static bool IsRevert(RpcError error) => error.Code == ExecutionReverted || error.Says(
+        "revert", "VM execution error", "invalid opcode", "invalid FE opcode", "opcode not found", "invalid jump", "out of gas",
+        "stack underflow", "stack overflow", "stack limit reached");
+
+    private static NodeException Reverted(RpcNode node, string reason) =>
+        new(RefusalCode.ChainReverted, $"the call would fail: {node.Redact(reason)}");
 
     private static string Reason(RpcError error, IEnumerable<AbiFunction> known)
     {

@@ -24,6 +24,25 @@ public sealed record ProvenAccount(BlockHeader Header, ulong Nonce, UInt256 Bala
         return account with { Values = [.. slots.Zip(proofs.EnumerateArray(), account.WordAt)] };
     }
 
+    /// <summary>The nonce that an answer of <c>eth_getProof</c> proves under a state root.</summary>
+    internal static ulong NonceOf(JsonElement answer, Hash256 root, EthereumAddress address)
+    {
+        // Chains that keep no state root name the empty one, which would prove every account unused.
+        if (!BeginsAt(answer, root)) throw PatriciaProof.Broken();
+
+        // Some chains keep more than Ethereum's four fields in an account.
+        return PatriciaProof.ValueOf(root, address.AsSpan(), Nodes(answer, "accountProof")) switch
+        {
+            null => 0,
+            RlpItem.List { Items: [var count, ..] } when Number(count).TryToUInt64(out var nonce) => nonce,
+            _ => throw PatriciaProof.Broken(),
+        };
+    }
+
+    /// <summary>True where an answer of <c>eth_getProof</c> has the node that a state root is the hash of.</summary>
+    internal static bool BeginsAt(JsonElement answer, Hash256 root) =>
+        Nodes(answer, "accountProof").Any(node => new Hash256(Keccak256.Hash(node)) == root);
+
     private static IEnumerable<byte[]> Nodes(JsonElement json, string name) => json.GetProperty(name).EnumerateArray().Select(node => node.Bytes());
 
     private static UInt256 Number(RlpItem item) => item is RlpItem.Bytes bytes ? UInt256.FromBigEndian(bytes.Content.Span) : throw PatriciaProof.Broken();
