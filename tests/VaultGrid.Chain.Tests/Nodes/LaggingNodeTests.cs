@@ -42,10 +42,22 @@ public sealed class LaggingNodeTests(AnvilFixture anvil) : EvmTest(anvil)
     }
 
     [Fact]
-    public async Task A_node_that_restarts_empty_between_two_tries_is_not_believed()
+    public async Task A_syncing_node_that_is_too_busy_to_say_so_stays_left_out()
     {
-        var client = await ThroughAsync(1, settings => settings.Retries = 1);
-        Nodes[0].On(Balance, call =>
+        var client = await ClientAsync(nodes: 1, quorum: 1);
+        Nodes[0].Lie(Syncing, _ => true);
+        await client.BalanceAsync(Payer).Refused(RefusalCode.ChainUnavailable, "it is syncing");
+
+        Nodes[0].Fail(Syncing, -32005, "rate limit exceeded");
+        _time.Advance(Round);
+        await client.BalanceAsync(Payer).Refused(RefusalCode.ChainUnavailable, "rate limit");
+    }
+
+    [Theory, InlineData(Balance, 1), InlineData(Syncing, 0)]
+    public async Task A_node_that_restarts_empty_during_a_call_is_not_believed(string method, int retries)
+    {
+        var client = await ThroughAsync(1, settings => settings.Retries = retries);
+        Nodes[0].On(method, call =>
         {
             Nodes[0].Lie(Syncing, _ => true);
             Nodes[0].Lie(Balance, _ => "0x0");

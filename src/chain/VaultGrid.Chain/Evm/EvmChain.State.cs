@@ -88,7 +88,8 @@ public sealed partial class EvmChain
     /// Checks a mined nonce that a single node has <paramref name="reported"/> against a state proof, and gives the proven one. Where a
     /// quorum has confirmed it, or the chain or its gateway gives no proof, it stands. <c>chain.proof</c> where the proof is forged.
     /// </summary>
-    public async Task<Outcome<ulong>> VerifyNonceAsync(EthereumAddress address, ulong reported, CancellationToken cancellationToken = default)
+    public async Task<Outcome<ulong>> VerifyNonceAsync(
+        EthereumAddress address, ulong reported, CancellationToken cancellationToken = default)
     {
         if (_nodes.Quorum > 1) return reported;
 

@@ -97,7 +97,8 @@ public sealed partial class EvmChain : IDisposable
         }
 
         var height = await HeightOfAsync(node, BlockTag.Latest);
-        return height <= FirstFinality ? 0UL : throw new NodeException(RefusalCode.ChainUnknown, $"it has finalised none of {height} blocks");
+        if (height > FirstFinality) throw new NodeException(RefusalCode.ChainUnknown, $"it has finalised none of {height} blocks");
+        return 0;
     }
 
     private static async Task<T> StateOfAsync<T>(RpcNode node, BlockTag at, Func<RpcNode, BlockTag, Task<T>> question)

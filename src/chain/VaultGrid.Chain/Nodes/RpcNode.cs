@@ -138,7 +138,8 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
 
     private static bool IsDenial(HttpStatusCode status, RpcError? error) => status switch
     {
-        HttpStatusCode.PaymentRequired or HttpStatusCode.Forbidden or HttpStatusCode.MethodNotAllowed or HttpStatusCode.NotImplemented => true,
+        HttpStatusCode.PaymentRequired or HttpStatusCode.Forbidden => true,
+        HttpStatusCode.MethodNotAllowed or HttpStatusCode.NotImplemented => true,
         HttpStatusCode.RequestTimeout => false,
         _ => error is null && status is >= HttpStatusCode.BadRequest and < HttpStatusCode.InternalServerError,
     };

@@ -10,7 +10,7 @@ internal sealed class NodeStanding(RpcNode node, Func<RpcNode, Task> identify, I
     private Task<NodeHead>? _look;
     private NodeHead? _head;
     private long _round;
-    private long _asksAgainIn;
+    private long _nextSyncRound;
 
     public RpcNode Node => node;
 
@@ -23,7 +23,7 @@ internal sealed class NodeStanding(RpcNode node, Func<RpcNode, Task> identify, I
     /// <summary>True where the other nodes needn't wait for its look, because the last one failed or took too long.</summary>
     public bool IsLate { get; set; }
 
-    /// <summary>The node's head in this round. A node that has failed is asked anew at once, so that it is used as soon as it is back.</summary>
+    /// <summary>The node's head in this round. A node that has failed is asked anew, so that it is used as soon as it is back.</summary>
     public Task<NodeHead> LookAsync(long round, TimeSpan grace)
     {
         lock (_lock)
@@ -56,7 +56,7 @@ internal sealed class NodeStanding(RpcNode node, Func<RpcNode, Task> identify, I
         try
         {
             await IdentifyAsync();
-            var progress = reader is not null && round >= _asksAgainIn ? await SyncProgressAsync(reader, round) : null;
+            var progress = reader is not null && round >= _nextSyncRound ? await SyncProgressAsync(reader, round) : null;
             var height = reader is not null && readsHeight && progress is null ? await HeightAsync(reader) : null;
             var head = new NodeHead(progress, height, time.GetUtcNow(), new(() => reader!.BlockTimeAsync(node)));
             _head = head;
@@ -70,17 +70,19 @@ internal sealed class NodeStanding(RpcNode node, Func<RpcNode, Task> identify, I
         }
     }
 
-    private async Task<string?> SyncProgressAsync(IHeadReader heads, long round)
+    // A node that was syncing isn't believed again merely because it is too busy to say so.
+    private async Task<string?> SyncProgressAsync(IHeadReader heads, long round, bool isRepeated = false)
     {
         try
         {
             return await heads.SyncProgressAsync(node);
         }
-        catch (NodeException)
+        catch (NodeException failure) when (failure.Code == RefusalCode.ChainRefused || _head?.SyncProgress is null)
         {
-            // This throws where the node is down. Otherwise only the one method has failed.
+            // This throws where the node is down. Otherwise it has just restarted, or only the one method fails.
             await IdentifyAsync();
-            _asksAgainIn = round + RoundsUnasked;
+            if (failure.IsTransient && !isRepeated) return await SyncProgressAsync(heads, round, isRepeated: true);
+            _nextSyncRound = round + RoundsUnasked;
             return null;
         }
     }

@@ -34,7 +34,7 @@ internal sealed class NodeStandings
     /// <summary>Throws for a node that is down or on another chain.</summary>
     public Task IdentifyAsync(RpcNode node) => _standings[node].IdentifyAsync();
 
-    /// <summary>Throws for a node that is down, on another chain, syncing, or more than <see cref="ChainSettings.MaxLag"/> behind.</summary>
+    /// <summary>Throws for a node that is down, on another chain, syncing, or too far behind.</summary>
     public async Task AdmitAsync(RpcNode node)
     {
         var round = Round();
@@ -54,7 +54,7 @@ internal sealed class NodeStandings
         && _standings[node].Height >= lead
         && (_standings[of].Height ?? 0) < lead;
 
-    /// <summary>Waits for other nodes, but not so long that one which hangs holds the rest up. Their failures aren't the caller's.</summary>
+    /// <summary>Waits for other nodes, but not so long that one which hangs holds the rest up. It never throws.</summary>
     public async Task WaitBrieflyAsync(Task others) =>
         await others.WaitAsync(Grace, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
@@ -88,7 +88,10 @@ internal sealed class NodeStandings
         if (Reached(standing => standing.LastHead?.Height) is not { } formerLead || formerLead <= allowed) return null;
 
         // The nodes that were ahead don't answer now. Their word stands until this one shows a block that was made since.
-        var lastHeard = _standings.Values.Select(standing => standing.LastHead).Where(last => last?.Height > allowed).Max(last => last!.SeenAt);
+        var lastHeard = _standings.Values
+            .Select(standing => standing.LastHead)
+            .Where(last => last?.Height > allowed)
+            .Max(last => last?.SeenAt);
         return await head.BlockTime.Value < lastHeard ? formerLead : null;
     }
 
