@@ -34,7 +34,7 @@ internal static class EthereumSamples
         ("ef55bec6", "receiveWithAuthorization(address,address,uint256,uint256,uint256,bytes32,uint8,bytes32,bytes32)", Usdc, [Alice, Bob, 5, 0, 9, SomeHash, 27, SomeHash, SomeHash], EffectKind.Transfer),
         ("a22cb465", "setApprovalForAll(address,bool)", Unknown, [Bob, true], EffectKind.Allowance),
         ("42842e0e", "safeTransferFrom(address,address,uint256)", Unknown, [Alice, Bob, 5], EffectKind.Transfer),
-        ("b88d4fde", "safeTransferFrom(address,address,uint256,bytes)", Unknown, [Alice, Bob, 5, new byte[3]], EffectKind.Transfer),
+        ("b88d4fde", "safeTransferFrom(address,address,uint256,bytes)", Unknown, [Alice, Bob, 5, Array.Empty<byte>()], EffectKind.Transfer),
         ("f242432a", "safeTransferFrom(address,address,uint256,uint256,bytes)", Unknown, [Alice, Bob, 5, 2, Array.Empty<byte>()], EffectKind.Transfer),
         ("2eb2c2d6", "safeBatchTransferFrom(address,address,uint256[],uint256[],bytes)", Unknown, [Alice, Bob, new object[] { 5 }, new object[] { 2 }, Array.Empty<byte>()], EffectKind.Transfer),
         ("2e1a7d4d", "withdraw(uint256)", Weth, [5], EffectKind.Transfer),
@@ -59,7 +59,7 @@ internal static class EthereumSamples
         ("e318b52b", "swapOwner(address,address,address)", Safe, [Alice, Alice, Bob], EffectKind.Ownership),
         ("694e80c3", "changeThreshold(uint256)", Safe, [1], EffectKind.Ownership),
         ("f2fde38b", "transferOwnership(address)", Unknown, [Bob], EffectKind.Ownership),
-        ("4f1ef286", "upgradeToAndCall(address,bytes)", Unknown, [Bob, new byte[4]], EffectKind.Ownership),
+        ("4f1ef286", "upgradeToAndCall(address,bytes)", Unknown, [Bob, Array.Empty<byte>()], EffectKind.Ownership),
         ("2f2ff15d", "grantRole(bytes32,address)", Unknown, [SomeHash, Bob], EffectKind.Ownership),
     ];
 

@@ -67,7 +67,8 @@ public sealed class TypedDataReadingTests
         const string Start = "PermitWitnessTransferFrom(TokenPermissions permitted,address spender,uint256 nonce,uint256 deadline,Order witness";
         const string Order = "Order(uint256 id)";
         var message = Known[4].Message[..^1];
-        Assert.Equal(EffectKind.Allowance, Read($"{Start}){Order}{Permissions}", Permit2, message + ",\"witness\":{\"id\":1}}").Effects[0].Kind);
+        var witnessed = Read($"{Start}){Order}{Permissions}", Permit2, message + ",\"witness\":{\"id\":1}}").Effects;
+        Assert.Equal([EffectKind.Allowance, EffectKind.Call], witnessed.Select(effect => effect.Kind));
         Assert.Equal(EffectKind.Call, Read($"{Start},uint256 more){Order}{Permissions}", Permit2, message + ",\"witness\":{\"id\":1},\"more\":1}").Effects[0].Kind);
         Assert.Equal(EffectKind.Call, Read($"{Start}){Order}{Permissions}", Unknown, message + ",\"witness\":{\"id\":1}}").Effects[0].Kind);
     }
@@ -100,6 +101,41 @@ public sealed class TypedDataReadingTests
         var effect = Assert.Single(reading.Effects);
         Assert.Equal((EffectKind.Call, Unknown, 64), (effect.Kind, effect.Contract, effect.Arguments.Length));
         Assert.Contains("nobody can say", effect.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_signed_safe_transaction_carries_its_effects()
+    {
+        var frame = Assert.Single(Assert.Single(Read(SafeTx, Safe, SafePays(0)).Effects).Via);
+        Assert.Equal((Safe, 320), (frame.Contract, frame.Arguments.Length));
+        Assert.StartsWith("0xbb8310d4", frame.Function, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Chain_zero_counts_as_every_chain() =>
+        Assert.Equal("eip155:*", Read(Erc2612, Usdc, Known[0].Message, chain: 0).Effects[0].Chain);
+
+    [Fact]
+    public void An_authorised_payment_says_when_it_can_be_used() => Assert.EndsWith(
+        "after 1970-01-01T00:00:00Z and before 1970-01-01T00:00:09Z", Read(Known[6].Type, Usdc, Pay).Effects[0].Text, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("Permit(address spender,uint256 amount)", "5", "take tokens")]
+    [InlineData("Consent(address spender,uint256 amount)", "0xffffffffffffffffffffffffffffffffff", "take an UNLIMITED amount of tokens")]
+    public void An_unknown_type_that_resembles_a_permit_is_a_call_with_a_warning(string type, string amount, string takes)
+    {
+        var reading = Read(type, Usdc, $$"""{"spender":"{{Bob}}","amount":"{{amount}}"}""");
+        Assert.Equal(EffectKind.Call, Assert.Single(reading.Effects).Kind);
+        Assert.EndsWith($"it may let {Bob} {takes}", Assert.Single(reading.Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_permit2_message_for_another_contract_is_a_call_that_shows_its_looks()
+    {
+        var reading = Read(Known[2].Type, Unknown, Known[2].Message);
+        Assert.Equal(EffectKind.Call, Assert.Single(reading.Effects).Kind);
+        Assert.Contains($"It looks like this: lets {Bob} take up to 5 USDC", reading.Effects[0].Text, StringComparison.Ordinal);
+        Assert.Empty(reading.Spends);
     }
 
     private static string SafePays(int operation) =>

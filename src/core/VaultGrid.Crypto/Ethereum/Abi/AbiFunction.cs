@@ -10,6 +10,7 @@ public sealed class AbiFunction
     public const int SelectorLength = 4;
 
     private const int MaxSignatureLength = 4096;
+    private const int MostGuessedValues = 1024;
 
     private readonly AbiType _arguments;
 
@@ -58,4 +59,21 @@ public sealed class AbiFunction
     /// <summary>The arguments of a call of this function, or null where the data is not exactly one in canonical form.</summary>
     public AbiValue.List? Arguments(ReadOnlyMemory<byte> data) =>
         SelectorOf(data.Span) == Selector && _arguments.Read(data[SelectorLength..], out var length) is AbiValue.List values && length == data.Length - SelectorLength ? values : null;
+
+    /// <summary>
+    /// The arguments as a contract without checks would read them: whatever their padding, their places and the bytes behind them.
+    /// Another contract may read others, so they are for showing and never for deciding. Null where there is nothing to read.
+    /// </summary>
+    public AbiValue.List? LikelyArguments(ReadOnlyMemory<byte> data)
+    {
+        var budget = MostGuessedValues;
+        if (SelectorOf(data.Span) != Selector || data.Length == SelectorLength) return null;
+        return _arguments.Guess(data[SelectorLength..], ref budget) as AbiValue.List;
+    }
+
+    /// <summary>The bytes behind a call's canonical arguments, such as a tag of attribution; empty where it has no such arguments.</summary>
+    public ReadOnlyMemory<byte> Suffix(ReadOnlyMemory<byte> data) =>
+        SelectorOf(data.Span) == Selector && _arguments.Read(data[SelectorLength..], out var length) is not null
+            ? data[(SelectorLength + length)..]
+            : default;
 }

@@ -20,6 +20,31 @@ internal abstract class AbiType
     /// <param name="length">How many bytes it took.</param>
     internal abstract AbiValue? Read(ReadOnlyMemory<byte> data, out int length);
 
+    /// <summary>Reads a value as a contract without checks would; null where a place or a length leads outside of the bytes.</summary>
+    /// <param name="data">The value and whatever follows.</param>
+    /// <param name="budget">How many more values may be read. Parts may overlap, so the length of the bytes doesn't limit them.</param>
+    internal abstract AbiValue? Guess(ReadOnlyMemory<byte> data, ref int budget);
+
+    private static AbiValue[]? GuessAll(IReadOnlyList<AbiType> types, ReadOnlyMemory<byte> data, ref int budget)
+    {
+        budget -= types.Count;
+        if (budget < 0) return null;
+
+        var values = new AbiValue[types.Count];
+        var head = data;
+        for (var place = 0; place < values.Length; place++)
+        {
+            var type = types[place];
+            var offset = type.IsDynamic ? Count(head) : 0;
+            if (offset < 0 || offset > data.Length) return null;
+            if (type.Guess(type.IsDynamic ? data[offset..] : head, ref budget) is not { } value) return null;
+            head = head[Math.Min(head.Length, type.HeadLength)..];
+            values[place] = value;
+        }
+
+        return values;
+    }
+
     /// <summary>Reads values of these types one after the other: first their heads, then what is dynamic.</summary>
     private static AbiValue[]? ReadAll(IReadOnlyList<AbiType> types, ReadOnlyMemory<byte> data, out int length)
     {
@@ -58,6 +83,8 @@ internal abstract class AbiType
             length = AbiWord.Length;
             return data.Length >= length && type.Holds(data.Span[..length]) ? new AbiValue.Word(data[..length], type) : null;
         }
+
+        internal override AbiValue Guess(ReadOnlyMemory<byte> data, ref int budget) => new AbiValue.Word(type.Clean(data.Span), type);
     }
 
     internal sealed class Content(bool isText) : AbiType
@@ -76,6 +103,10 @@ internal abstract class AbiType
             if (length > data.Length || data.Span[(AbiWord.Length + count)..length].ContainsAnyExcept((byte)0)) return null;
             return new AbiValue.Content(data.Slice(AbiWord.Length, count), isText);
         }
+
+        internal override AbiValue? Guess(ReadOnlyMemory<byte> data, ref int budget) => Count(data) is >= 0 and var count
+            ? new AbiValue.Content(data.Slice(AbiWord.Length, Math.Min(count, data.Length - AbiWord.Length)), isText)
+            : null;
     }
 
     internal sealed class Array(AbiType item) : AbiType
@@ -93,6 +124,14 @@ internal abstract class AbiType
             length = AbiWord.Length + used;
             return values is null ? null : new AbiValue.List(values);
         }
+
+        internal override AbiValue? Guess(ReadOnlyMemory<byte> data, ref int budget)
+        {
+            var count = Count(data);
+            if (count < 0 || count > budget || count > (data.Length - AbiWord.Length) / item.HeadLength) return null;
+            var values = GuessAll([.. Enumerable.Repeat(item, count)], data[AbiWord.Length..], ref budget);
+            return values is null ? null : new AbiValue.List(values);
+        }
     }
 
     internal sealed class Tuple(IReadOnlyList<AbiType> items, IReadOnlyList<string>? names) : AbiType
@@ -105,5 +144,8 @@ internal abstract class AbiType
         internal override IEnumerable<AbiWord?> Heads => items.SelectMany(item => item.IsDynamic ? [null] : item.Heads);
 
         internal override AbiValue? Read(ReadOnlyMemory<byte> data, out int length) => ReadAll(items, data, out length) is { } values ? new AbiValue.List(values, names) : null;
+
+        internal override AbiValue? Guess(ReadOnlyMemory<byte> data, ref int budget) =>
+            GuessAll(items, data, ref budget) is { } values ? new AbiValue.List(values, names) : null;
     }
 }

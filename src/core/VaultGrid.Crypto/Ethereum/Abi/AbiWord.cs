@@ -52,6 +52,18 @@ internal sealed record AbiWord
         _ => !word[..^_size].ContainsAnyExcept((byte)0),
     };
 
+    /// <summary>The value that a contract without checks reads at the start of the bytes: padding is ignored, and missing bytes are zeros.</summary>
+    internal byte[] Clean(ReadOnlySpan<byte> data)
+    {
+        var word = new byte[Length];
+        data[..Math.Min(data.Length, Length)].CopyTo(word);
+        if (_kind == Kind.Bool) word[^1] = word.AsSpan().ContainsAnyExcept((byte)0) ? (byte)1 : (byte)0;
+
+        var padding = _kind == Kind.Bytes ? word.AsSpan(_size) : word.AsSpan(0, Length - _size);
+        padding.Fill(IsSigned && IsNegative(word.AsSpan(Length - _size)) ? (byte)0xFF : (byte)0);
+        return word;
+    }
+
     /// <summary>A value as people write it.</summary>
     internal string Show(ReadOnlySpan<byte> word)
     {

@@ -20,7 +20,7 @@ public sealed class SignInMessage
     private SignInMessage(string text, string origin, EthereumAddress address, string? statement, string?[] values, IReadOnlyList<string> resources)
     {
         (_text, Origin, Address, Statement, _values, Resources) = (text, origin, address, statement, values, resources);
-        Domain = origin[(origin.IndexOf("://", StringComparison.Ordinal) is >= 0 and var end ? end + 3 : 0)..];
+        (Domain, CanonicalDomain) = (DomainOf(origin), Canonical(SiteOf(origin)!));
     }
 
     /// <summary>Who asks, as the text begins: a domain, perhaps with a scheme before it.</summary>
@@ -28,6 +28,12 @@ public sealed class SignInMessage
 
     /// <summary>The domain that asks, with its port where it has one: <c>app.example.com:8443</c>.</summary>
     public string Domain { get; }
+
+    /// <summary>The one spelling of <see cref="Domain"/>: in lower case, without a final dot and without the scheme's usual port.</summary>
+    public string CanonicalDomain { get; }
+
+    /// <summary>True where <see cref="Uri"/> lies at the domain that asks.</summary>
+    public bool IsForItsDomain => Canonical(Uri) == CanonicalDomain;
 
     /// <summary>The account that signs in.</summary>
     public EthereumAddress Address { get; }
@@ -67,7 +73,7 @@ public sealed class SignInMessage
         var lines = text.Split('\n');
         if (lines.Length < 6 || !lines[0].EndsWith(Opening, StringComparison.Ordinal)) return Malformed("it doesn't begin like one");
         var origin = lines[0][..^Opening.Length];
-        if (!IsOrigin(origin)) return Malformed("no domain asks");
+        if (SiteOf(origin) is null) return Malformed("no domain asks");
         if (!EthereumAddress.Parse(lines[1]).Is(out var address, out var refusal)) return refusal;
 
         // An empty line, the statement if there is one, another empty line.
@@ -94,15 +100,28 @@ public sealed class SignInMessage
     private static System.Buffers.SearchValues<char> LineFeedAndPrintable { get; } = System.Buffers.SearchValues.Create(['\n', .. Enumerable.Range(' ', '~' - ' ' + 1).Select(c => (char)c)]);
 
     // "good.example@evil.example" is a user's name and a domain: nobody writes that in good faith.
-    private static bool IsOrigin(string origin) =>
-        Uri.TryCreate(origin.Contains("://", StringComparison.Ordinal) ? origin : $"https://{origin}", UriKind.Absolute, out var uri)
-        && uri is { UserInfo: "", PathAndQuery: "/", Fragment: "" } && !origin.EndsWith('/') && !origin.Contains('\\', StringComparison.Ordinal);
+    private static Uri? SiteOf(string origin)
+    {
+        var domain = DomainOf(origin);
+        if (domain.AsSpan().ContainsAny("@/\\?#%") || origin.Contains(' ', StringComparison.Ordinal)) return null;
+        var isUri = Uri.TryCreate(domain.Length < origin.Length ? origin : $"https://{origin}", UriKind.Absolute, out var site);
+        return isUri && site!.Host.TrimEnd('.').Length > 0 ? site : null;
+    }
+
+    private static string DomainOf(string origin) => origin[(origin.IndexOf("://", StringComparison.Ordinal) is >= 0 and var end ? end + 3 : 0)..];
+
+    private static string Canonical(Uri site)
+    {
+        var host = site.Host.TrimEnd('.').ToLowerInvariant();
+        return site.IsDefaultPort ? host : $"{host}:{site.Port}";
+    }
 
     private static string? Fault(string?[] values)
     {
         if (!Uri.TryCreate(values[0], UriKind.Absolute, out _)) return "its URI is none";
         if (values[1] != "1") return "its version is not 1";
-        if (!UInt256.TryParse(values[2], out var chain) || !chain.TryToUInt64(out _)) return "its chain id is no number";
+        if (values[2] is ['0', ..] || !ulong.TryParse(values[2], NumberStyles.None, CultureInfo.InvariantCulture, out _))
+            return "its chain id is no number";
         if (values[3]!.Length < 8 || !values[3]!.All(char.IsAsciiLetterOrDigit)) return "its nonce has not eight letters or digits";
         return values[4..7].Any(time => time is not null && Time(time) is null) ? "a time in it is none (RFC 3339)" : null;
     }

@@ -1,47 +1,78 @@
-using System.Globalization;
+using System.Collections.Immutable;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Json;
 
 namespace VaultGrid.Model.Effects;
 
-/// <summary>A function that is called, or a message that is signed for a contract: what its effects have in common, and the words for them.</summary>
+/// <summary>A function that is called, or a message that is signed for a contract: the parts and words that its effects share.</summary>
 /// <param name="List">Where the effects go.</param>
 /// <param name="Contract">The contract; null for a plain payment.</param>
 /// <param name="Account">Who calls; null for the account that signs.</param>
-/// <param name="Depth">How many calls it is inside of.</param>
-internal sealed record Call(EffectList List, EthereumAddress? Contract, EthereumAddress? Account, int Depth)
+internal sealed record Call(EffectList List, EthereumAddress? Contract, EthereumAddress? Account)
 {
     /// <summary>The selector or the type's hash.</summary>
     public string? Function { get; init; }
 
-    /// <summary>The words behind it.</summary>
+    /// <summary>The whole words behind it.</summary>
     public ReadOnlyMemory<byte> Arguments { get; init; }
+
+    /// <summary>All of a call's data; empty for a message.</summary>
+    public ReadOnlyMemory<byte> Data { get; init; }
+
+    /// <summary>The coins that come with the call.</summary>
+    public UInt256 Value { get; init; }
+
+    /// <summary>The calls that this one is inside of, outermost first.</summary>
+    public ImmutableArray<CallFrame> Via { get; init; } = [];
 
     /// <summary>The contract of a call that has one.</summary>
     public EthereumAddress Callee => Contract ?? throw new InvalidOperationException("A plain payment calls no contract.");
 
-    /// <summary>The chain's coin goes to somebody.</summary>
-    public void PaysCoin(UInt256 amount, EthereumAddress? to)
+    /// <summary>True where the contract is known to be an ERC-20. A named token without decimals may be a collection of NFTs.</summary>
+    public bool IsFungible => List.Find(Callee) is { Decimals: > 0 };
+
+    /// <summary>A call of these bytes, before anybody knows what it does.</summary>
+    public static Call Of(EffectList list, EthereumAddress contract, ReadOnlyMemory<byte> data, EthereumAddress? account)
+    {
+        var call = new Call(list, contract, account) { Data = data };
+        if (data.Length < AbiFunction.SelectorLength) return call;
+        var words = data[AbiFunction.SelectorLength..];
+        return call with
+        {
+            Function = Hex.Encode(data.Span[..AbiFunction.SelectorLength]),
+            Arguments = words[..(words.Length / UInt256.Size * UInt256.Size)],
+        };
+    }
+
+    /// <summary>A call that this one carries.</summary>
+    public Call Inner(EthereumAddress contract, ReadOnlyMemory<byte> data, EthereumAddress? account) =>
+        Of(List, contract, data, account) with { Via = Via.Add(new CallFrame(Callee.ToString(), Function, Arguments)) };
+
+    /// <summary>The call's coins go to somebody; to null for the contract that is created.</summary>
+    public void PaysCoin(EthereumAddress? to)
     {
         var token = to is { } payee ? List.Find(payee) : null;
-        var what = $"{EtherAmount.ToEther(amount)} {List.Coin}{Of(Account)}";
-        var text = token is { IsWrappedCoin: true } ? $"wraps {what} in {token.Symbol} ({to})" : $"pays {what} to {to?.ToString() ?? "the contract that it creates"}";
-        Tell(EffectKind.Transfer, text, Effect.Coin, amount, to);
-        if (token is { IsWrappedCoin: false } && !amount.IsZero) List.Warn($"{to} is the contract of {token.Symbol}: coins that are sent there are lost");
+        var what = $"{EtherAmount.ToEther(Value)} {List.Coin}{Whose(Account)}";
+        var text = token is { IsWrappedCoin: true } && (Data.IsEmpty || VaultFunctions.Deposit.Arguments(Data) is not null)
+            ? $"wraps {what} in {token.Symbol} ({to})"
+            : $"pays {what} to {to?.ToString() ?? "the contract that it creates"}";
+        Tell(EffectKind.Transfer, text, Effect.Coin, Value, to);
+        if (Value.IsZero) return;
+        if (token is { IsWrappedCoin: false }) List.Warn($"{to} is the contract of {token.Symbol}: coins that are sent there are lost");
+        if (to is { IsZero: true } && !Via.IsEmpty) List.Warn("an inner call pays the zero address: coins that are sent there are lost");
     }
 
     /// <summary>A token goes to somebody.</summary>
-    public void Pays(EthereumAddress token, UInt256? amount, EthereumAddress to, EthereumAddress? from, string more = "")
-    {
-        Tell(EffectKind.Transfer, $"pays {List.Amount(token, amount)}{Of(from)} to {to}{more}", token.ToString(), amount, to, from);
-        WarnOfLoss(token, to);
-    }
+    public void Pays(EthereumAddress token, UInt256 amount, EthereumAddress to, EthereumAddress? from, string more = "") =>
+        Moves(token, EffectList.Quantity(amount), to, from, $"pays {List.Payment(token, amount)}{Whose(from)} to {to}{more}");
 
-    /// <summary>One NFT, or one kind of an ERC-1155's tokens, goes to somebody.</summary>
-    public void PaysNumbered(UInt256 id, UInt256 amount, EthereumAddress to, EthereumAddress from)
+    /// <summary>A token goes to somebody, told in the caller's words.</summary>
+    public void Moves(EthereumAddress token, UInt256? amount, EthereumAddress to, EthereumAddress? from, string text)
     {
-        Tell(EffectKind.Transfer, $"pays {amount} of number {id} of {Callee}{Of(from)} to {to}", Callee.ToString(), EffectList.Quantity(amount), to, from);
-        WarnOfLoss(Callee, to);
+        Tell(EffectKind.Transfer, text, token.ToString(), amount, to, from);
+        if (to.IsZero) List.Warn("the token recipient is the zero address: tokens sent there are lost");
+        else if (to == token || List.Find(to) is not null)
+            List.Warn($"the token recipient {to} is a token's contract: tokens sent there are mostly lost");
     }
 
     /// <summary>Somebody may take tokens from now on.</summary>
@@ -52,55 +83,60 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
     /// <param name="more">What follows in the text, such as until when.</param>
     public void Allows(EthereumAddress token, UInt256? amount, EthereumAddress spender, EthereumAddress? owner, string more = "")
     {
-        var text = amount is null
-            ? $"UNLIMITED: lets {spender} take {List.Amount(token, null)}{Of(owner)}, now and later{more}"
-            : $"lets {spender} take up to {List.Amount(token, amount)}{Of(owner)}{more}";
+        var what = $"{List.Amount(token, amount)}{Whose(owner)}";
+        var text = amount is null ? $"UNLIMITED: lets {spender} take {what}, now and later{more}" : $"lets {spender} take up to {what}{more}";
         Tell(EffectKind.Allowance, text, token.ToString(), amount, spender, owner);
-        if (amount is null) List.Warn($"UNLIMITED APPROVAL: {spender} may take {List.Amount(token, null)}{Of(owner)}, now and later");
+        if (amount is null) List.Warn($"UNLIMITED APPROVAL: {spender} may take {what}, now and later");
     }
 
     /// <summary>Somebody may no longer take tokens.</summary>
-    public void Revokes(EthereumAddress token, EthereumAddress spender, EthereumAddress? owner) =>
-        Tell(EffectKind.Revocation, $"takes back what {spender} may take of {List.Find(token)?.Symbol ?? "the token"} ({token}){Of(owner)}", token.ToString(), UInt256.Zero, spender, owner);
+    public void Revokes(EthereumAddress token, EthereumAddress spender, EthereumAddress? owner, string more = "")
+    {
+        var name = List.Find(token)?.Symbol ?? "the token";
+        Restricts(token, spender, owner, $"takes back what {spender} may take of {name} ({token}){Whose(owner)}{more}");
+    }
+
+    /// <summary>A permission shrinks or ends, told in the caller's words. Nobody benefits; the spender is null where it isn't named.</summary>
+    public void Restricts(EthereumAddress token, EthereumAddress? spender, EthereumAddress? owner, string text) =>
+        List.Add(EffectOf(EffectKind.Revocation, text, owner) with { Asset = token.ToString(), RevokedFrom = spender?.ToString() });
 
     /// <summary>Who controls the contract changes.</summary>
-    public void Controls(string text, EthereumAddress? beneficiary)
+    /// <returns>True, as a <see cref="FunctionReading"/> answers.</returns>
+    public bool Controls(string text, EthereumAddress? beneficiary = null)
     {
         Tell(EffectKind.Ownership, text, beneficiary);
         List.Warn($"changes who controls {Callee}");
+        return true;
     }
 
     /// <summary>Nobody here knows what happens.</summary>
     public void Unread(string text) => Tell(EffectKind.Call, text);
 
     /// <summary>Something happens that moves no asset.</summary>
-    public void Tell(EffectKind kind, string text, EthereumAddress? beneficiary = null, EthereumAddress? source = null) => Tell(kind, text, null, UInt256.Zero, beneficiary, source);
+    public void Tell(EffectKind kind, string text, EthereumAddress? beneficiary = null) => Tell(kind, text, null, UInt256.Zero, beneficiary);
 
     /// <summary>Something happens with an asset; its amount is null for all of it.</summary>
-    public void Tell(EffectKind kind, string text, string? asset, UInt256? amount, EthereumAddress? beneficiary, EthereumAddress? source = null) => List.Add(new Effect
+    public void Tell(EffectKind kind, string text, string? asset, UInt256? amount, EthereumAddress? beneficiary, EthereumAddress? source = null) =>
+        List.Add(EffectOf(kind, text, source) with { Asset = asset, Amount = amount, Beneficiary = beneficiary?.ToString() });
+
+    /// <summary>A time as contracts have it, in seconds since 1970.</summary>
+    public static string Time(UInt256 seconds) =>
+        seconds.TryToUInt64(out var number) && number <= (ulong)DateTimeOffset.MaxValue.ToUnixTimeSeconds()
+            ? UtcTime.Format(DateTimeOffset.FromUnixTimeSeconds((long)number))
+            : "the end of time";
+
+    /// <summary>The words that name an asset's owner; empty for the account that signs.</summary>
+    public static string Whose(EthereumAddress? owner) => owner is { } account ? $" of {account}" : "";
+
+    private Effect EffectOf(EffectKind kind, string text, EthereumAddress? source) => new()
     {
         Kind = kind,
         Chain = List.Chain,
         Text = text,
-        Asset = asset,
-        Amount = amount,
-        Beneficiary = beneficiary?.ToString(),
         Source = (source ?? Account)?.ToString(),
         Contract = Contract?.ToString(),
         Function = Function,
         Arguments = Arguments,
-    });
-
-    /// <summary>A time as contracts have it, in seconds since 1970.</summary>
-    public static string Time(UInt256 seconds) => seconds.TryToUInt64(out var number) && number <= (ulong)DateTimeOffset.MaxValue.ToUnixTimeSeconds()
-        ? UtcTime.Format(DateTimeOffset.FromUnixTimeSeconds((long)number))
-        : "the end of time";
-
-    private static string Of(EthereumAddress? owner) => owner is { } account ? string.Create(CultureInfo.InvariantCulture, $" of {account}") : "";
-
-    private void WarnOfLoss(EthereumAddress token, EthereumAddress to)
-    {
-        if (to.IsZero) List.Warn("the token recipient is the zero address: tokens sent there are lost");
-        else if (to == token || List.Find(to) is not null) List.Warn($"the token recipient {to} is a token's contract: tokens sent there are mostly lost");
-    }
+        Via = Via,
+    };
 }

@@ -4,16 +4,21 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Model.Effects;
 
 /// <summary>Gathers the effects and warnings of one subject on one chain.</summary>
-internal sealed class EffectList(ulong? chain, TokenBook tokens)
+internal sealed class EffectList(ulong? chain, TokenBook tokens, bool isGuess = false)
 {
     /// <summary>People read all of them, and rules look at each.</summary>
     public const int MostEffects = 200;
+
+    private const int MostGuesses = 12;
 
     // From 2^128 units on an amount outlives every real token's supply, and some contracts take the largest number for all that there is.
     private static readonly UInt256 Everything = UInt256.FromBigEndian([1, .. new byte[16]]);
 
     private readonly List<Effect> _effects = [];
     private readonly List<string> _warnings = [];
+
+    /// <summary>True for what a call only looks like. Such effects become words in another effect, and never reach rules.</summary>
+    public bool IsGuess => isGuess;
 
     /// <summary>Where it happens.</summary>
     public string Chain { get; } = NameOf(chain);
@@ -22,7 +27,7 @@ internal sealed class EffectList(ulong? chain, TokenBook tokens)
     public string Coin { get; } = EthereumChain.CoinOf(chain);
 
     /// <summary>True once there are too many effects: the last one says so, and nothing further is read.</summary>
-    public bool IsFull => _effects.Count >= MostEffects;
+    public bool IsFull => _effects.Count >= Most;
 
     /// <summary>True as long as nothing was told.</summary>
     public bool IsEmpty => _effects.Count == 0;
@@ -30,13 +35,18 @@ internal sealed class EffectList(ulong? chain, TokenBook tokens)
     /// <summary>What the reading found grave, in the order of the effects.</summary>
     public IEnumerable<string> Warnings => _warnings.Distinct(StringComparer.Ordinal);
 
+    private int Most => isGuess ? MostGuesses : MostEffects;
+
     /// <summary>A chain as effects name it.</summary>
     public static string NameOf(ulong? chain) => chain is { } number ? $"eip155:{number}" : "eip155:*";
 
+    /// <summary>An empty list for guesses on the same chain.</summary>
+    public EffectList ForGuesses() => new(chain, tokens, isGuess: true);
+
     public void Add(Effect effect)
     {
-        if (_effects.Count < MostEffects - 1) _effects.Add(effect);
-        else if (_effects.Count < MostEffects) _effects.Add(Unread("does more than can be shown: there are further effects that nobody reads here"));
+        if (_effects.Count < Most - 1) _effects.Add(effect);
+        else if (_effects.Count < Most) _effects.Add(Unread("does more than can be shown: there are further effects that nobody reads here"));
     }
 
     public void Warn(string what)
@@ -59,6 +69,10 @@ internal sealed class EffectList(ulong? chain, TokenBook tokens)
         (null, { } number) => $"{number} smallest units of the token {contract}",
         (null, null) => $"ALL of the token {contract}",
     };
+
+    /// <summary>The amount of a payment. An allowance that is too large to use up is unlimited, but a payment says its number.</summary>
+    public string Payment(EthereumAddress contract, UInt256 amount) =>
+        amount == UInt256.MaxValue ? $"2^256 - 1 units, which some tokens take for {Amount(contract, null)}," : Amount(contract, amount);
 
     /// <summary>The effects; never none, so that nobody takes what can't be read for nothing.</summary>
     public ImmutableArray<Effect> ToImmutable() => _effects.Count > 0 ? [.. _effects] : [Unread("has no effect that can be read")];

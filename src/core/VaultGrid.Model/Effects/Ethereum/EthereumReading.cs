@@ -16,7 +16,7 @@ public static class EthereumReading
         ArgumentNullException.ThrowIfNull(tokens);
         var list = new EffectList(transaction.ChainNumber, tokens);
         if (transaction is Eip7702Transaction { Authorizations: var authorizations }) Delegations(list, authorizations);
-        if (transaction.To is { } to) KnownFunctions.Read(list, to, transaction.Value, transaction.Data, null, 0);
+        if (transaction.To is { } to) KnownFunctions.Read(Call.Of(list, to, transaction.Data, null) with { Value = transaction.Value });
         else Creation(list, transaction);
         return new SigningReading
         {
@@ -33,9 +33,9 @@ public static class EthereumReading
 
     private static void Creation(EffectList list, EthereumTransaction transaction)
     {
-        var call = new Call(list, null, null, 0);
+        var call = new Call(list, null, null) { Value = transaction.Value };
         call.Tell(EffectKind.Deployment, $"creates a contract from {transaction.Data.Length} bytes of code with Keccak-256 {Hex.Encode(Keccak256.Hash(transaction.Data.Span))}");
-        if (!transaction.Value.IsZero) call.PaysCoin(transaction.Value, null);
+        if (!transaction.Value.IsZero) call.PaysCoin(null);
     }
 
     private static void Delegations(EffectList list, IReadOnlyList<Eip7702Authorization> authorizations)
@@ -47,12 +47,15 @@ public static class EthereumReading
             var code = authorization.Code;
             ulong? chain = authorization.ChainId == 0 ? null : authorization.ChainId;
             var where = chain is null ? " on EVERY chain" : chain is { } number && EffectList.NameOf(number) != list.Chain ? $" on chain {number}" : "";
+            var does = code.IsZero
+                ? $"takes the code of the account {account} away{where}"
+                : $"gives the code of {code} all the power of the account {account}{where}, now and later";
             list.Add(new Effect
             {
                 Kind = code.IsZero ? EffectKind.Revocation : EffectKind.Delegation,
                 Chain = EffectList.NameOf(chain),
-                Text = code.IsZero ? $"takes the code of the account {account} away{where}" : $"gives the code of {code} all the power of the account {account}{where}, now and later",
-                Beneficiary = code.ToString(),
+                Text = $"{does}, if its nonce is then {authorization.Nonce}; this holds even if the call fails",
+                Beneficiary = code.IsZero ? null : code.ToString(),
                 Source = account.ToString(),
             });
             if (!code.IsZero) list.Warn($"DELEGATION: whoever controls the code of {code} can do anything with {account}{where}, now and later");

@@ -3,7 +3,7 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Model.Effects;
 
-/// <summary>Tells the effects of a call whose arguments are read. False where the contract isn't one for which that is known.</summary>
+/// <summary>Tells at least one effect of a call whose arguments are read. False, with none told, where the effect isn't known.</summary>
 internal delegate bool FunctionReading(Call call, AbiValue arguments);
 
 /// <summary>The functions whose effects can be told, and how calls are read that may hold others.</summary>
@@ -12,43 +12,73 @@ internal static class KnownFunctions
     /// <summary>How many calls may be inside each other.</summary>
     public const int MostDepth = 8;
 
-    private static readonly FrozenDictionary<uint, (AbiFunction Function, FunctionReading Read)> All =
-        new (string Signature, FunctionReading Read)[][] { TokenFunctions.All, CollectibleFunctions.All, VaultFunctions.All, Permit2Functions.All, ControlFunctions.All, SafeFunctions.All }
-            .SelectMany(functions => functions)
-            .Select(function => (Function: new AbiFunction(function.Signature), function.Read))
-            .ToFrozenDictionary(function => function.Function.Selector);
+    private static readonly FrozenDictionary<uint, (AbiFunction Function, FunctionReading Read)> All = TokenFunctions.All
+        .Concat(CollectibleFunctions.All)
+        .Concat(VaultFunctions.All)
+        .Concat(Permit2Functions.All)
+        .Concat(ControlFunctions.All)
+        .Concat(SafeFunctions.All)
+        .Select(function => (Function: new AbiFunction(function.Item1), Read: function.Item2))
+        .ToFrozenDictionary(function => function.Function.Selector);
 
     /// <summary>Reads a payment, a call, or both at once.</summary>
-    public static void Read(EffectList list, EthereumAddress to, UInt256 value, ReadOnlyMemory<byte> data, EthereumAddress? account, int depth)
+    public static void Read(Call call)
     {
-        var call = Of(list, data.IsEmpty ? null : to, data, account, depth);
-        if (!value.IsZero || data.IsEmpty) call.PaysCoin(value, to);
-        if (!data.IsEmpty) Read(call, data);
+        if (call.Data.IsEmpty)
+        {
+            (call with { Contract = null }).PaysCoin(call.Callee);
+            return;
+        }
+
+        if (!call.Value.IsZero) call.PaysCoin(call.Callee);
+        ReadFunction(call);
     }
 
-    /// <summary>Reads a call that a contract makes to itself in somebody's name, such as one of several at once.</summary>
-    public static void ReadInner(Call outer, ReadOnlyMemory<byte> data) => Read(Of(outer.List, outer.Contract, data, outer.Account, outer.Depth + 1), data);
+    /// <summary>True where data begins with the selector of a known function.</summary>
+    public static bool Knows(ReadOnlySpan<byte> data) => AbiFunction.SelectorOf(data) is { } selector && All.ContainsKey(selector);
 
-    /// <summary>A call of these bytes, before anybody knows what it does.</summary>
-    public static Call Of(EffectList list, EthereumAddress? contract, ReadOnlyMemory<byte> data, EthereumAddress? account, int depth)
-    {
-        var call = new Call(list, contract, account, depth);
-        if (data.Length < AbiFunction.SelectorLength) return call;
-        var words = data[AbiFunction.SelectorLength..];
-        return call with { Function = Hex.Encode(data.Span[..AbiFunction.SelectorLength]), Arguments = words[..(words.Length / UInt256.Size * UInt256.Size)] };
-    }
-
-    private static void Read(Call call, ReadOnlyMemory<byte> data)
+    /// <summary>Reads the function of a call, without the coins that come with it.</summary>
+    public static void ReadFunction(Call call)
     {
         if (call.List.IsFull) return;
-        var known = AbiFunction.SelectorOf(data.Span) is { } selector && All.TryGetValue(selector, out var found) ? found : default;
-        if (call.Depth > MostDepth) call.Unread($"calls {call.Contract} inside of more than {MostDepth} other calls: nobody reads that here");
-        else if (known.Function is null && DescribedText.Of(call, data) is { } text) call.Unread(text);
-        else if (known.Function is null) call.Unread($"calls {call.Contract}, {Described(call, data)}: nobody can say here what it does");
-        else if (known.Function.Arguments(data) is not { } arguments) call.Unread($"calls {call.Contract} as if by {known.Function.Signature}, but with malformed arguments: nobody can say here what it does");
-        else if (!known.Read(call, arguments)) call.Unread($"calls {known.Function.Signature} of {call.Contract}, which isn't known to do there what it does elsewhere");
+        if (call.Via.Length > MostDepth)
+        {
+            UnreadCall.Tell(call, $"calls {call.Contract} inside of more than {MostDepth} other calls: nobody reads that here");
+        }
+        else if (AbiFunction.SelectorOf(call.Data.Span) is { } selector && All.TryGetValue(selector, out var known))
+        {
+            ReadKnown(call, known.Function, known.Read);
+        }
+        else if (DescribedText.Of(call, call.Data) is { } described)
+        {
+            call.Unread(described);
+            AllowanceSigns.WarnOf(call);
+        }
+        else
+        {
+            UnreadCall.Tell(call, $"calls {call.Contract}, {CallText.Name(call)}: {UnreadCall.Unknown}");
+        }
     }
 
-    private static string Described(Call call, ReadOnlyMemory<byte> data) =>
-        $"{(call.Function is { } selector ? $"function {selector}" : "no function")}, with {data.Length} bytes of Keccak-256 {Hex.Encode(Keccak256.Hash(data.Span))}";
+    private static void ReadKnown(Call call, AbiFunction function, FunctionReading read)
+    {
+        if (function.Arguments(call.Data) is not { } arguments)
+        {
+            UnreadCall.Tell(
+                call,
+                $"calls {call.Contract} as if by {function.Signature}, but {EncodingFault(function, call.Data)}: {UnreadCall.Unknown}",
+                guess => function.LikelyArguments(call.Data) is { } likely && read(guess, likely));
+        }
+        else if (!read(call, arguments))
+        {
+            UnreadCall.Tell(
+                call,
+                $"calls {function.Signature} of {call.Contract}: {UnreadCall.Unknown} at this contract and with these arguments",
+                guess => read(guess, arguments));
+        }
+    }
+
+    private static string EncodingFault(AbiFunction function, ReadOnlyMemory<byte> data) => function.Suffix(data) is { IsEmpty: false } suffix
+        ? $"with {suffix.Length} more bytes behind the arguments ({MessageText.ShowData(suffix.Span)})"
+        : "with arguments that are cut short, misplaced or padded with other bytes than zeros";
 }

@@ -14,11 +14,13 @@ internal static class Permit2Functions
         ("lockdown((address,address)[])", Locks),
     ];
 
+    private const string OnlyHere = ", by Permit2; an allowance at the token itself stays";
+
     // It has the same code at the same place on every chain but those of ZKsync, whose addresses are made otherwise.
     private static readonly EthereumAddress Usual = EthereumAddress.Parse("0x000000000022D473030F116dDEE9F6B43aC78BA3").Value;
 
-    /// <summary>True where the contract is Permit2.</summary>
-    public static bool Is(Call call) => call.Contract == Usual;
+    /// <summary>True where the contract is Permit2. A guess takes any contract with its functions for it.</summary>
+    public static bool Is(Call call) => call.Contract == Usual || call.List.IsGuess;
 
     /// <summary>Allowances with their terms: token, amount, end, nonce.</summary>
     public static bool Permits(Call call, IReadOnlyList<AbiValue> details, EthereumAddress spender, EthereumAddress? owner, string more)
@@ -30,7 +32,7 @@ internal static class Permit2Functions
     private static bool Allows(Call call, AbiValue token, EthereumAddress spender, AbiValue amount, AbiValue end, EthereumAddress? owner, string more)
     {
         var until = end.Number.IsZero ? ", in the same block" : $", until {Call.Time(end.Number)}";
-        if (amount.Number.IsZero) call.Revokes(token.Address, spender, owner);
+        if (amount.Number.IsZero) call.Revokes(token.Address, spender, owner, OnlyHere + more);
         else call.Allows(token.Address, EffectList.Quantity(amount.Number), spender, owner, $", by Permit2{until}{more}");
         return true;
     }
@@ -38,14 +40,14 @@ internal static class Permit2Functions
     private static bool Pays(Call call, AbiValue arguments)
     {
         if (!Is(call)) return false;
-        call.Pays(arguments[3].Address, EffectList.Quantity(arguments[2].Number), arguments[1].Address, arguments[0].Address);
+        call.Pays(arguments[3].Address, arguments[2].Number, arguments[1].Address, arguments[0].Address);
         return true;
     }
 
     private static bool Locks(Call call, AbiValue arguments)
     {
         if (!Is(call)) return false;
-        foreach (var pair in arguments[0].Items) call.Revokes(pair[0].Address, pair[1].Address, call.Account);
+        foreach (var pair in arguments[0].Items) call.Revokes(pair[0].Address, pair[1].Address, call.Account, OnlyHere);
         return arguments[0].Items.Count > 0;
     }
 }

@@ -3,6 +3,7 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Model.Effects;
 
 /// <summary>A transaction of a Safe. A call hands it in and typed data approves it; both begin with the same nine fields.</summary>
+/// <remarks>The call's signatures run nothing: a Safe asks owners that are contracts by a static call.</remarks>
 internal static class SafeTransaction
 {
     private const int ByCall = 0, ByDelegate = 1;
@@ -10,27 +11,41 @@ internal static class SafeTransaction
     /// <summary>Reads it; the contract is the Safe.</summary>
     public static bool Read(Call call, AbiValue fields)
     {
-        var (to, value, data, safe) = (fields[0].Address, fields[1].Number, fields[2].Bytes, call.Callee);
-        if (fields[3].Number > ByDelegate) return false;
-        if (fields[3].Number == ByCall) KnownFunctions.Read(call.List, to, value, data, safe, call.Depth + 1);
-        else Delegate(call.List, to, data, safe, call.Depth + 1);
+        if (!ReadOperation(call, fields)) return false;
         if (!fields[6].Number.IsZero) Refund(call, fields[6].Number, fields[7].Address, fields[8].Address);
         return true;
     }
 
-    /// <summary>An account runs somebody else's code as its own. Of the contracts that do several calls it is known what follows.</summary>
-    public static void Delegate(EffectList list, EthereumAddress code, ReadOnlyMemory<byte> data, EthereumAddress account, int depth)
+    /// <summary>Reads the first four fields: recipient, value, data and operation.</summary>
+    public static bool ReadOperation(Call call, AbiValue fields)
     {
-        if (SafeBatch.IsKnown(code) && depth <= KnownFunctions.MostDepth && SafeBatch.Function.Arguments(data) is { } batch && SafeBatch.Read(list, code, batch[0].Bytes, account, depth)) return;
-        KnownFunctions.Of(list, code, data, account, depth).Tell(EffectKind.Delegation, $"runs the code of {code} with all the power of {account}", code);
-        list.Warn($"DELEGATECALL: the code of {code} can do anything with {account}");
+        var operation = fields[3].Number;
+        if (operation > ByDelegate) return false;
+
+        var inner = call.Inner(fields[0].Address, fields[2].Bytes, call.Callee);
+        if (operation == ByCall) KnownFunctions.Read(inner with { Value = fields[1].Number });
+        else Delegate(inner);
+        return true;
+    }
+
+    /// <summary>The call's account runs the contract's code as its own. What follows is known of Safe's batches alone.</summary>
+    public static void Delegate(Call call)
+    {
+        if (SafeBatch.ReadDelegated(call)) return;
+
+        var text = $"runs the code of {call.Contract} with all the power of {call.Account}";
+        var function = call.Function is { } selector ? $", function {selector}" : "";
+        call.Tell(EffectKind.Delegation, text + function + CallText.Content(call.Data.Span), call.Contract);
+        call.List.Warn($"DELEGATECALL: the code of {call.Contract} can do anything with {call.Account}");
+        if (!call.List.IsGuess) AllowanceSigns.WarnOf(call);
     }
 
     // The Safe pays whoever hands the transaction in, or whom it names, for the gas: how much only the chain knows.
     private static void Refund(Call call, UInt256 price, EthereumAddress token, EthereumAddress receiver)
     {
         EthereumAddress? payee = receiver.IsZero ? null : receiver;
-        var text = $"pays {payee?.ToString() ?? "whoever hands it in"} for gas out of the Safe {call.Contract}, {price} smallest units of {(token.IsZero ? call.List.Coin : token)} for each unit";
+        var rate = token.IsZero ? $"up to {price} smallest units of {call.List.Coin}" : $"{price} smallest units of {token}";
+        var text = $"pays {payee?.ToString() ?? "whoever hands it in"} for gas out of the Safe {call.Contract}, {rate} for each unit";
         call.Tell(EffectKind.Transfer, text, token.IsZero ? Effect.Coin : token.ToString(), null, payee, call.Contract);
         call.List.Warn($"the Safe {call.Contract} pays for gas, without a limit that is signed");
     }

@@ -14,12 +14,13 @@ public static class TypedDataReading
         ArgumentNullException.ThrowIfNull(data);
         ArgumentNullException.ThrowIfNull(path);
         ArgumentNullException.ThrowIfNull(tokens);
-        var chain = data.Domain.ChainId is { } id && id.TryToUInt64(out var number) ? number : (ulong?)null;
+
+        // No chain has the id 0: contracts that accept it mean every chain.
+        var chain = data.Domain.ChainId is { IsZero: false } id && id.TryToUInt64(out var number) ? number : (ulong?)null;
         var list = new EffectList(chain, tokens);
-        var call = new Call(list, data.Domain.VerifyingContract, null, 0) { Function = data.TypeHash.ToString(), Arguments = data.EncodedMessage };
+        var call = new Call(list, data.Domain.VerifyingContract, null) { Function = data.TypeHash.ToString(), Arguments = data.EncodedMessage };
         var nonce = call.Contract is null ? null : KnownMessages.Read(call, data);
-        if (list.IsEmpty)
-            call.Unread(DescribedText.Of(call, data) ?? $"signs a message of type {data.TypeName} for {call.Contract?.ToString() ?? "no contract that it names"}, of which nobody can say here what it lets happen");
+        if (list.IsEmpty) TellUnknown(call, data);
         return new SigningReading
         {
             Parts = [new SigningPart(path, data.Digest)],
@@ -27,6 +28,24 @@ public static class TypedDataReading
             Warnings = [.. list.Warnings, .. Warnings(data, chain)],
             Spends = nonce is null || chain is null ? [] : [$"{list.Chain}/{call.Contract}/{nonce}"],
         };
+    }
+
+    private static void TellUnknown(Call call, TypedData data)
+    {
+        AllowanceSigns.WarnOf(call.List, data);
+        if (DescribedText.Of(call, data) is { } described)
+        {
+            call.Unread(described);
+            return;
+        }
+
+        var contract = call.Contract?.ToString() ?? "no contract that it names";
+        var text = $"signs a message of type {data.TypeName} for {contract}, of which nobody can say here what it lets happen";
+        UnreadCall.Tell(call, text, guess =>
+        {
+            if (guess.Contract is not null) _ = KnownMessages.Read(guess, data);
+            return !guess.List.IsEmpty;
+        });
     }
 
     private static IEnumerable<string> Warnings(TypedData data, ulong? chain)

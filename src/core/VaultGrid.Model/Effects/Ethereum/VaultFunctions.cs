@@ -8,10 +8,12 @@ namespace VaultGrid.Model.Effects;
 /// </summary>
 internal static class VaultFunctions
 {
+    /// <summary>The function that wraps the coins which come with it.</summary>
+    public static readonly AbiFunction Deposit = new("deposit()");
+
     public static readonly (string, FunctionReading)[] All =
     [
-        // The coins that come with the call are told already.
-        ("deposit()", (call, _) => call.List.Find(call.Callee) is { IsWrappedCoin: true }),
+        (Deposit.Signature, (call, _) => Wraps(call)),
         ("withdraw(uint256)", Unwraps),
         ("deposit(uint256,address)", (call, a) => PaysIn(call, $"{a[0].Number} smallest units of its asset", a[1])),
         ("mint(uint256,address)", (call, a) => PaysIn(call, $"what {a[0].Number} smallest units of its shares cost", a[1])),
@@ -19,11 +21,21 @@ internal static class VaultFunctions
         ("redeem(uint256,address,address)", (call, a) => PaysOut(call, EffectList.Quantity(a[0].Number), $"{call.List.Amount(call.Callee, a[0].Number)}, shares of a vault,", a)),
     ];
 
+    private static bool Wraps(Call call)
+    {
+        if (call.List.Find(call.Callee) is not { IsWrappedCoin: true }) return false;
+
+        // Coins that come with the call are told already. Without any, rules must still see the call.
+        if (call.Value.IsZero) call.PaysCoin(call.Callee);
+        return true;
+    }
+
     private static bool Unwraps(Call call, AbiValue arguments)
     {
         if (call.List.Find(call.Callee) is not { IsWrappedCoin: true }) return false;
         var amount = arguments[0].Number;
-        call.Tell(EffectKind.Transfer, $"unwraps {call.List.Amount(call.Callee, amount)}", call.Callee.ToString(), EffectList.Quantity(amount), call.Callee);
+        var text = $"unwraps {call.List.Amount(call.Callee, amount)}{Call.Whose(call.Account)}";
+        call.Tell(EffectKind.Transfer, text, call.Callee.ToString(), EffectList.Quantity(amount), call.Callee);
         return true;
     }
 
