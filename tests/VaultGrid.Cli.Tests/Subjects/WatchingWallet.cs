@@ -65,7 +65,8 @@ internal sealed partial class WatchingWallet
 
     private PubKey KeyAt(uint branch, uint index) => _account.Derive(branch).Derive(index).PubKey;
 
-    private void AddOrigin(PSBTCoin coin, uint branch, uint index)
+    /// <summary>Names the key at a place as that of an input or output.</summary>
+    public void AddOrigin(PSBTCoin coin, uint branch, uint index)
     {
         var (key, origin) = (KeyAt(branch, index), new RootedKeyPath(_master, _path.Derive(branch).Derive(index)));
         if (_type != ScriptPubKeyType.TaprootBIP86)

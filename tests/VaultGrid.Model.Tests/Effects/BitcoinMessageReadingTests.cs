@@ -33,6 +33,16 @@ public sealed class BitcoinMessageReadingTests
         Assert.Equal(RefusalCode.InputMalformed, message.Finish(format, wallet.Sign(other)).Refusal?.Code);
     }
 
+    [Fact]
+    public void A_text_as_people_type_it_is_shown_escaped_and_hex_is_pointed_out()
+    {
+        using var wallet = new TestWallet(1);
+        SigningReading Read(string text) =>
+            BitcoinMessageReading.Of(text, wallet.Account, wallet.Account.Path.Child(0).Child(0), BitcoinMessageFormat.Simple).Value;
+        Assert.EndsWith(": ours\\u{9}2026\\u{D}\\n", Read("ours\t2026\r\n").Effects[0].Text, StringComparison.Ordinal);
+        Assert.Contains("2 bytes in hex", Assert.Single(Read("0x00ff").Warnings), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("a\u202eb", "m/84'/0'/0'/0/0", BitcoinMessageFormat.Simple, RefusalCode.InputMalformed)]
     [InlineData("a", "m/84'/0'/1'/0/0", BitcoinMessageFormat.Simple, RefusalCode.InputMalformed)]

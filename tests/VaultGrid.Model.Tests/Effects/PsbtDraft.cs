@@ -10,6 +10,12 @@ internal sealed class PsbtDraft
     private readonly List<(TransactionInput Spends, List<(byte[] Key, byte[] Value)> Fields)> _inputs = [];
     private readonly List<(TransactionOutput Pays, List<(byte[] Key, byte[] Value)> Fields)> _outputs = [];
 
+    public uint TransactionVersion { get; init; } = 2;
+
+    public uint LockTime { get; init; }
+
+    public uint Sequence { get; init; } = 0xFFFF_FFFD;
+
     /// <summary>Adds an input of a wallet with all that signers ask for.</summary>
     public PsbtDraft Spend(TestWallet wallet, uint index, ulong amount, bool proven = true, bool relative = false, Action<List<(byte[] Key, byte[] Value)>>? change = null)
     {
@@ -32,7 +38,7 @@ internal sealed class PsbtDraft
         if (wallet.Account.Type != BitcoinAccountType.P2pkh) fields.Add(([0x01], [.. Number(amount), (byte)script.Bytes.Length, .. script.Bytes.Span]));
         if (wallet.Account.Type == BitcoinAccountType.P2shP2wpkh) fields.Add(([0x04], LockingScript.P2wpkh(key).Bytes.ToArray()));
         change?.Invoke(fields);
-        _inputs.Add((new TransactionInput(output, 0xFFFF_FFFD), fields));
+        _inputs.Add((new TransactionInput(output, Sequence), fields));
         return this;
     }
 
@@ -55,6 +61,12 @@ internal sealed class PsbtDraft
     {
         var script = LockingScript.P2wsh((really ?? wallet.Wallet).ScriptAt(1, index).Value.Span);
         _outputs.Add((new TransactionOutput(amount, script.Bytes), [.. wallet.Signers.Select(signer => Origin(signer, signer.Key(1, index), 1, index, relative: false, 0x02, 0x07))]));
+        return this;
+    }
+
+    public PsbtDraft ReverseInputs()
+    {
+        _inputs.Reverse();
         return this;
     }
 
@@ -85,7 +97,13 @@ internal sealed class PsbtDraft
         var bytes = new List<byte>([0x70, 0x73, 0x62, 0x74, 0xFF]);
         if (version == 0)
         {
-            var transaction = new BitcoinTransaction { Inputs = [.. _inputs.Select(input => input.Spends)], Outputs = [.. _outputs.Select(output => output.Pays)] };
+            var transaction = new BitcoinTransaction
+            {
+                Version = TransactionVersion,
+                LockTime = LockTime,
+                Inputs = [.. _inputs.Select(input => input.Spends)],
+                Outputs = [.. _outputs.Select(output => output.Pays)],
+            };
             Write(bytes, [([0x00], transaction.ToBytes())]);
         }
         else

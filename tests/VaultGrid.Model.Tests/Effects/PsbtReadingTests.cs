@@ -138,9 +138,13 @@ public sealed class PsbtReadingTests : IDisposable
         using var taproot = new TestWallet(4, BitcoinAccountType.P2tr);
         var draft = new PsbtDraft().Spend(taproot, 0, Million, proven: false).Spend(taproot, 1, Million, proven: false).Pay(_theirs.Script(0, 0), 1_990_000);
         Assert.Empty(PsbtReading.Of(draft.Build(), taproot.Account).Value.Warnings);
-        var mixed = Read(new PsbtDraft().Spend(_ours, 0, Million).Spend(taproot, 1, Million, proven: false).Pay(_theirs.Script(0, 0), 1_990_000));
-        Assert.Single(mixed.Parts);
-        Assert.Equal(2, mixed.Warnings.Length);
+
+        // That an input is taproot is itself only said, and the account's signature doesn't cover it.
+        PsbtDraft Mixed(bool proven) =>
+            new PsbtDraft().Spend(_ours, 0, Million).Spend(taproot, 1, Million, proven).Pay(_theirs.Script(0, 0), 1_990_000);
+        Refused("nothing proves what input 1", Mixed(proven: false));
+        Assert.Single(Read(Mixed(proven: true)).Parts);
+        Assert.Contains("may be this key's", Assert.Single(Read(Mixed(proven: true)).Warnings), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -185,6 +189,14 @@ public sealed class PsbtReadingTests : IDisposable
         Assert.Null(reading.Effects[3].Beneficiary);
         Assert.StartsWith("0.0005 BTC are destroyed", reading.Warnings[0], StringComparison.Ordinal);
         Assert.Contains("293 satoshi", reading.Warnings[^1], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Data_that_is_a_text_shows_its_words()
+    {
+        var data = LockingScript.Of((byte[])[0x6A, 10, .. "invoice 18"u8]);
+        var reading = Read(new PsbtDraft().Spend(_ours, 0, Million).Pay(data, 0).Return(_ours, 1, 0, 999_000));
+        Assert.EndsWith("which reads \"invoice 18\"", Assert.Single(reading.Effects).Text, StringComparison.Ordinal);
     }
 
     [Theory]

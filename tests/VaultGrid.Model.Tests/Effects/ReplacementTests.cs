@@ -15,6 +15,8 @@ public sealed class ReplacementTests
     {
         { "faster", true }, { "gas", true }, { "less gas", false }, { "cancelled", true }, { "dear", false }, { "more", false }, { "elsewhere", false }, { "called", false }, { "later", false }, { "chain", false },
         { "form", false }, { "cancelled by somebody else", false }, { "cancelled with a gift", false }, { "cancelled with a call", false },
+        { "access list", false }, { "cancelled with an access list", false }, { "cancelled with blobs", false },
+        { "cancelled with an authorisation", false },
     };
 
     [Theory, MemberData(nameof(EthereumCases))]
@@ -40,6 +42,18 @@ public sealed class ReplacementTests
             "cancelled by somebody else" => Transaction(to: EthereumAddress.Of(wallet.Key(0, 1)), value: 0),
             "cancelled with a gift" => Transaction(to: own, value: 3),
             "cancelled with a call" => Transaction(to: own, value: 0, data: [1]),
+            "access list" => Transaction(price: 200, touches: Payee),
+            "cancelled with an access list" => Transaction(to: own, value: 0, touches: Payee),
+            "cancelled with blobs" => new Eip4844Transaction
+            {
+                ChainId = 1, Nonce = 7, GasLimit = 21_000, To = own, Value = 0, MaxFeePerGas = 200, MaxPriorityFeePerGas = 1,
+                MaxFeePerBlobGas = 1, BlobVersionedHashes = [new Hash256([1, .. new byte[31]])],
+            },
+            "cancelled with an authorisation" => new Eip7702Transaction
+            {
+                ChainId = 1, Nonce = 7, GasLimit = 21_000, To = own, Value = 0, MaxFeePerGas = 200, MaxPriorityFeePerGas = 1,
+                Authorizations = [new Eip7702Authorization(1, Payee, 8, SomeSignature())],
+            },
             _ => throw new ArgumentOutOfRangeException(nameof(name)),
         };
         var approved = Approved(SigningAlgorithm.EthereumTransaction, first.EncodeUnsigned(), 21_000 * 500, Path);
@@ -62,7 +76,7 @@ public sealed class ReplacementTests
         foreach (var (next, isAllowed) in new[]
         {
             (Spending(1, 2).Pay(payee, 1_500_000).Return(wallet, 1, 0, 450_000), true),
-            (Spending(1, 2).Return(wallet, 1, 3, 450_000).Pay(payee, 1_500_000), true),
+            (Spending(1, 2).Return(wallet, 1, 3, 450_000).Pay(payee, 1_500_000), false),
             (Spending(1, 2).Return(wallet, 1, 0, 1_950_000), true),
             (Spending(1, 2).Pay(payee, 1_500_000).Return(wallet, 1, 0, 449_999), false),
             (Spending(1, 2).Pay(payee, 1_500_001).Return(wallet, 1, 0, 489_999), false),
@@ -100,14 +114,23 @@ public sealed class ReplacementTests
         Assert.Equal(RefusalCode.RequestAction, RequestDocument.ParseAsked((asked with { Request = fixedFee.Utf8 }).ToBytes()).Refusal?.Code);
     }
 
-    private static Eip1559Transaction Transaction(ulong price = 100, ulong gas = 21_000, ulong value = 1, ulong nonce = 7, ulong chain = 1, EthereumAddress? to = null, byte[]? data = null) => new()
+    private static Eip1559Transaction Transaction(
+        ulong price = 100, ulong gas = 21_000, ulong value = 1, ulong nonce = 7, ulong chain = 1,
+        EthereumAddress? to = null, byte[]? data = null, EthereumAddress? touches = null) => new()
     {
         ChainId = chain, Nonce = nonce, GasLimit = gas, To = to ?? Payee, Value = value, MaxFeePerGas = price, MaxPriorityFeePerGas = 1, Data = data,
+        AccessList = touches is { } account ? [new AccessListEntry(account, [])] : [],
     };
+
+    private static EcdsaSignature SomeSignature()
+    {
+        using var key = PrivateKey.Take(EthereumSamples.SomeHash.ToArray()).Value;
+        return key.SignDeterministic(new byte[32]);
+    }
 
     private static SigningReading Read(EthereumTransaction transaction) => EthereumReading.Of(transaction, Path, TokenBook.BuiltIn);
 
-    private static ApprovedTransaction Approved(SigningAlgorithm algorithm, byte[] bytes, ulong ceiling, DerivationPath path, ExtendedPublicKey? account = null)
+    internal static ApprovedTransaction Approved(SigningAlgorithm algorithm, byte[] bytes, ulong ceiling, DerivationPath path, ExtendedPublicKey? account = null)
     {
         var subject = new SigningSubject.Document(algorithm, Hash256.Sha256(bytes), account);
         return new ReplacementDocument(RequestDocument.Of(Request(subject, ceiling, path)).Utf8, bytes, default).Read().Value;

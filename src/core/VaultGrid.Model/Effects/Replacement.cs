@@ -8,6 +8,9 @@ namespace VaultGrid.Model.Effects;
 /// </summary>
 public static class Replacement
 {
+    /// <summary>The words for a transaction that differs in more than its fee.</summary>
+    internal const string Neither = "neither does what was approved nor cancels it";
+
     /// <summary>Checks one transaction against the approved one; both were read for the same account.</summary>
     /// <param name="approved">What was approved.</param>
     /// <param name="first">What it means.</param>
@@ -26,26 +29,29 @@ public static class Replacement
 
         // One that leaves an input out could happen beside the first.
         if (!first.Spends.ToHashSet().SetEquals(next.Spends)) return Refused("uses up something else than the approved one: both could happen");
-        var isSame = approved.Request.Algorithm == SigningAlgorithm.EthereumTransaction ? IsSame(approved.Bytes.Span, bytes, signer) : IsSame(first, next);
-        return isSame ? first with { Parts = next.Parts, Fee = next.Fee, Warnings = next.Warnings } : Refused("neither does what was approved nor cancels it");
+        var fault = first.Layout is { } layout
+            ? PsbtReplacement.Fault(layout, next.Layout!)
+            : EthereumFault(approved.Bytes.Span, bytes, signer);
+        return fault is null ? first with { Parts = next.Parts, Fee = next.Fee, Warnings = next.Warnings } : Refused(fault);
     }
 
-    private static bool IsSame(ReadOnlySpan<byte> approved, ReadOnlySpan<byte> bytes, PublicKey signer)
+    private static string? EthereumFault(ReadOnlySpan<byte> approved, ReadOnlySpan<byte> bytes, PublicKey signer)
     {
         var (first, next) = (EthereumTransaction.DecodeUnsigned(approved).Value, EthereumTransaction.DecodeUnsigned(bytes).Value);
+        if (Cancels(next, EthereumAddress.Of(signer))) return null;
+        if (!next.IsSameButForFee(first))
+            return $"{Neither}: a fee bump changes only gas prices and gas limit, and a cancellation sends nothing to the account itself";
 
         // With less gas a call may do a part of what was approved: contracts that call others go on where those run out of it.
-        return (next.IsSameButForFee(first) && next.GasLimit >= first.GasLimit)
-            || (next is Eip155Transaction or Eip1559Transaction && next.To == EthereumAddress.Of(signer) && next.Value.IsZero && next.Data.IsEmpty);
+        return next.GasLimit < first.GasLimit ? $"{Neither}: its gas limit is below the approved {first.GasLimit}" : null;
     }
 
-    // Bitcoin: only change may shrink. A cancellation pays the account alone.
-    private static bool IsSame(SigningReading first, SigningReading next) =>
-        next.Effects.All(IsOwn) || first.Effects.Where(effect => !IsOwn(effect)).Select(Name).Order(StringComparer.Ordinal).SequenceEqual(next.Effects.Where(effect => !IsOwn(effect)).Select(Name).Order(StringComparer.Ordinal));
-
-    private static bool IsOwn(Effect effect) => effect is { Kind: EffectKind.Transfer, Beneficiary: Rules.RuleNames.Self };
-
-    private static string Name(Effect effect) => $"{effect.Kind} {effect.Beneficiary} {effect.Amount} {Hex.Encode(effect.Arguments.Span)}";
+    // A cancellation carries nothing: no data, authorisations or blobs, and no access list, whose bytes a rollup charges beside the fee.
+    private static bool Cancels(EthereumTransaction next, EthereumAddress signer) =>
+        next is Eip155Transaction or Eip1559Transaction { AccessList.Count: 0 }
+        && next.To == signer
+        && next.Value.IsZero
+        && next.Data.IsEmpty;
 
     private static string Amount(UInt256 fee, ApprovedTransaction approved) => approved.Request.Algorithm == SigningAlgorithm.EthereumTransaction
         ? $"{EtherAmount.ToEther(fee)} {EthereumChain.CoinOf(EthereumTransaction.DecodeUnsigned(approved.Bytes.Span).Value.ChainNumber)}"

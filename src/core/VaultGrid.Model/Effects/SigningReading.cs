@@ -33,6 +33,9 @@ public sealed record SigningReading
     /// <summary>Where coins return to: accounts of the key that signs. Who signs checks that the key may spend them there.</summary>
     public ImmutableArray<DerivationPath> Returns { get; init; } = [];
 
+    /// <summary>The parts of a Bitcoin transaction that its replacements must keep; null for anything else.</summary>
+    internal PsbtLayout? Layout { get; init; }
+
     /// <summary>The same for an account whose address is known: effects on what the bytes say is that address's are on the signer's own.</summary>
     public SigningReading SeenBy(string account) =>
         this with { Effects = [.. Effects.Select(effect => effect.Source == account ? effect with { Source = null } : effect)] };

@@ -37,15 +37,19 @@ public static class SubjectText
         return
         [
             .. reading.Effects.Select(effect => (effect.Kind.Name(), effect.Text)),
+            .. Carriers(reading).Select(contract => ("by way of", contract)),
             .. Terms(request, document, reading),
             .. Warnings(request, reading).Select(warning => (SummaryLine.WarningLabel, warning)),
         ];
     }
 
+    private static IEnumerable<string> Carriers(SigningReading reading) =>
+        reading.Effects.SelectMany(effect => effect.Via).Select(frame => frame.Contract).Distinct(StringComparer.Ordinal);
+
     private static IEnumerable<(string Label, string Value)> Terms(SignRequest request, byte[]? document, SigningReading reading)
     {
         if (Transaction(request, document) is { } transaction) return TransactionSummary.Terms(transaction).Select(line => (line.Label, line.Value));
-        var terms = request.Algorithm == SigningAlgorithm.EthereumTypedData ? TypedDataTerms(TypedData.Parse(document!).Value) : BitcoinTerms(reading);
+        var terms = request.Algorithm == SigningAlgorithm.EthereumTypedData ? TypedDataTerms(TypedData.Parse(document!).Value) : BitcoinTerms(reading, document);
         return [.. terms, .. reading.Parts.Select(part => ("signs", $"{part.Digest} with {part.Path}"))];
     }
 
@@ -56,12 +60,13 @@ public static class SubjectText
         foreach (var line in TypedDataSummary.Of(data).SkipLast(1)) yield return (line.Label, line.Value);
     }
 
-    private static IEnumerable<(string Label, string Value)> BitcoinTerms(SigningReading reading)
+    private static IEnumerable<(string Label, string Value)> BitcoinTerms(SigningReading reading, byte[]? document)
     {
         if (BitcoinFee(reading) is not { } fee) yield break;
         yield return ("chain", reading.Chain);
         yield return ("fee", $"{BitcoinAmount.ToBitcoin(fee)} BTC");
         foreach (var path in reading.Returns) yield return ("the rest returns to", path.ToString());
+        foreach (var wait in TimeLocks.Of(Psbt.Parse(document).Value.Transaction)) yield return ("valid only", wait);
     }
 
     private static ulong? BitcoinFee(SigningReading reading) =>
@@ -96,9 +101,11 @@ public static class SubjectText
         Add("asset", effect.Asset);
         if (effect.Asset is not null) Add("amount", effect.Amount?.ToString() ?? "unlimited");
         Add("beneficiary", effect.Beneficiary);
+        Add("revokedFrom", effect.RevokedFrom);
         Add("source", effect.Source);
         Add("contract", effect.Contract);
         Add("function", effect.Function);
+        if (!effect.Via.IsEmpty) json["via"] = new JsonArray([.. effect.Via.Select(frame => (JsonNode)frame.Contract)]);
         return json;
     }
 }

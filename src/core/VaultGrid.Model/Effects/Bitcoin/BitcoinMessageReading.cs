@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Bitcoin;
-using VaultGrid.Model.Json;
 
 namespace VaultGrid.Model.Effects;
 
@@ -10,7 +9,7 @@ public static class BitcoinMessageReading
     public const int MostText = 10_000;
 
     /// <summary>The message of an address below an account.</summary>
-    /// <param name="text">What is signed: characters that people see, and line ends.</param>
+    /// <param name="text">What is signed: a text as people type it.</param>
     /// <param name="account">The account.</param>
     /// <param name="path">The address's whole path, such as <c>m/84'/0'/0'/0/0</c>.</param>
     /// <returns>The message, or <see cref="RefusalCode.InputMalformed"/>.</returns>
@@ -21,7 +20,8 @@ public static class BitcoinMessageReading
         ArgumentNullException.ThrowIfNull(path);
         if (account.Wallet is not null) return new Refusal(RefusalCode.InputUnsupported, "a wallet of several keys has no signed messages here");
         if (text.Length > MostText) return new Refusal(RefusalCode.InputTooLarge, $"a message has at most {MostText} characters");
-        if (!Array.TrueForAll(text.Split('\n'), PlainText.IsSeen)) return new Refusal(RefusalCode.InputMalformed, "the message holds characters that nobody sees: only texts are signed");
+        if (!MessageText.IsOrdinary(text))
+            return new Refusal(RefusalCode.InputMalformed, "the message holds characters that nobody sees: only texts are signed");
         if (!path.StartsWith(account.Path) || account.PlaceOf(path) is not { } place || account.KeyAt(place) is not { } key)
             return new Refusal(RefusalCode.InputMalformed, $"{path} is no address of the account {account.Path}: those are {account.Path}/0/N");
         return new BitcoinMessage(text, account.Type.AddressOf(key, account.Network));
@@ -41,8 +41,20 @@ public static class BitcoinMessageReading
             Parts = [new SigningPart(path, digest, account.Type == BitcoinAccountType.P2tr ? TaprootTweak.Key : null)],
             Effects =
             [
-                new Effect { Kind = EffectKind.Message, Chain = account.Chain, Text = $"says as the owner of {message.Address}: {text.Replace("\n", "\\n", StringComparison.Ordinal)}" },
+                new Effect
+                {
+                    Kind = EffectKind.Message,
+                    Chain = account.Chain,
+                    Text = $"says as the owner of {message.Address}: {MessageText.Escape(text)}",
+                },
             ],
+            Warnings = [.. Warnings(text)],
         };
+    }
+
+    private static IEnumerable<string> Warnings(string text)
+    {
+        if (MessageText.ResemblesSignIn(text)) yield return "the text looks like a sign-in: whoever has the signature may enter that site";
+        if (MessageText.HexWarning(text) is { } hex) yield return hex;
     }
 }

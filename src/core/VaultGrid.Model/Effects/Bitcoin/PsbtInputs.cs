@@ -14,6 +14,9 @@ internal sealed class PsbtInputs
     /// <summary>A part for each input that waits for the account's signature.</summary>
     public required ImmutableArray<SigningPart> Parts { get; init; }
 
+    /// <summary>The outputs that those inputs spend.</summary>
+    public required IReadOnlySet<Outpoint> Signed { get; init; }
+
     /// <summary>What all inputs spend, in satoshi.</summary>
     public required ulong Total { get; init; }
 
@@ -26,7 +29,7 @@ internal sealed class PsbtInputs
     {
         inputs = null;
         var (parts, fingerprints, outpoints) = (ImmutableArray.CreateBuilder<SigningPart>(), new HashSet<uint>(), new HashSet<Outpoint>());
-        var (total, own) = (0UL, 0);
+        var (total, own, signed) = (0UL, 0, new HashSet<Outpoint>());
         foreach (var input in psbt.Inputs)
         {
             if (!input.Spent.Is(out var spent, out refusal)) return false;
@@ -37,26 +40,35 @@ internal sealed class PsbtInputs
             own++;
             if (input.IsFinal) continue;
             if (!TypeOf(input, account.Type).Is(out var type, out refusal) || !psbt.SignatureHash(input.Index, type).Is(out var digest, out refusal)) return false;
+            signed.Add(input.Spends.Spends);
             parts.Add(new SigningPart(account.PathOf(place), digest, account.Type == BitcoinAccountType.P2tr ? TaprootTweak.Key : null));
         }
 
         if (parts.Count == 0) return Refuse(RefusalCode.InputUnsupported, Nothing(account, own), out refusal);
 
-        // Before taproot a signature covers its own input's amount at most. Asked twice, with another lie each time and with the key's other inputs passed off as somebody else's, each signature would be
-        // good for a transaction with a greater fee than any that was shown. A taproot input can't be lied about so: its own signature covers all amounts.
-        var isCovered = account.Type == BitcoinAccountType.P2tr || psbt.Inputs.Length == 1;
-        var unproven = psbt.Inputs.Where(input => !input.Spent.Value.IsProven).ToList();
-        if (!isCovered && unproven.Find(input => LockingScript.Of(input.Spent.Value.Output.Script).Kind != LockingScriptKind.P2tr) is { } bare)
+        // Before taproot a signature covers at most its own input's amount. Two requests could each pass the other's input off as a small
+        // one of somebody else's, of any type, and their signatures together would pay a fee that neither showed.
+        var coversAllAmounts = account.Type == BitcoinAccountType.P2tr || psbt.Inputs.Length == 1;
+        if (!coversAllAmounts && psbt.Inputs.FirstOrDefault(input => !input.Spent.Value.IsProven) is { } bare)
         {
-            return Refuse(
-                RefusalCode.TransactionMalformed, $"nothing proves what input {bare.Index} of the PSBT spends: whoever made it has to add the previous transaction (non_witness_utxo)", out refusal);
+            var why = $"nothing proves what input {bare.Index} of the PSBT spends: "
+                + "whoever made it has to add the previous transaction (non_witness_utxo)";
+            return Refuse(RefusalCode.TransactionMalformed, why, out refusal);
         }
 
-        var warnings = new List<string>();
-        if (own < psbt.Inputs.Length) warnings.Add($"{psbt.Inputs.Length - own} of {psbt.Inputs.Length} inputs are not this account's: what is paid comes from all of them together");
-        if (!isCovered && unproven.Count > 0) warnings.Add($"nothing proves what {unproven.Count} of the others' inputs spend: the fee may differ, at their cost");
+        // Nothing proves that an input is somebody else's: the PSBT may only have left its key out.
+        var others = psbt.Inputs.Length - own;
+        var warning = $"{others} of {psbt.Inputs.Length} inputs are not named as this account's, though they may be this key's: "
+            + "what is paid comes from all of them together";
         refusal = null;
-        inputs = new PsbtInputs { Parts = parts.ToImmutable(), Total = total, Fingerprints = fingerprints, Warnings = [.. warnings] };
+        inputs = new PsbtInputs
+        {
+            Parts = parts.ToImmutable(),
+            Signed = signed,
+            Total = total,
+            Fingerprints = fingerprints,
+            Warnings = others > 0 ? [warning] : [],
+        };
         return true;
     }
 

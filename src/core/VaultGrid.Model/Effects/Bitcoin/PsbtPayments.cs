@@ -8,12 +8,14 @@ namespace VaultGrid.Model.Effects;
 /// <summary>The outputs of a PSBT as an account sees them: what it pays, and what returns to it.</summary>
 internal sealed class PsbtPayments
 {
-    private const int MostShown = 80;
+    private const int MostShown = 256;
+    private const int LeastTextLength = 6;
 
     private readonly BitcoinAccount _account;
     private readonly IReadOnlySet<uint> _fingerprints;
     private readonly List<Effect> _effects = [];
     private readonly List<DerivationPath> _returns = [];
+    private readonly List<uint?> _changeIndexes = [];
     private readonly List<string> _losses = [], _warnings = [];
 
     private PsbtPayments(BitcoinAccount account, IReadOnlySet<uint> fingerprints) => (_account, _fingerprints) = (account, fingerprints);
@@ -23,6 +25,9 @@ internal sealed class PsbtPayments
 
     /// <summary>The paths of all outputs that are the account's own.</summary>
     public ImmutableArray<DerivationPath> Returns => [.. _returns];
+
+    /// <summary>For each output, its index among the change addresses; null where it is no change.</summary>
+    public ImmutableArray<uint?> ChangeIndexes => [.. _changeIndexes];
 
     /// <summary>What all outputs hold, in satoshi.</summary>
     public ulong Total { get; private set; }
@@ -54,6 +59,7 @@ internal sealed class PsbtPayments
 
             if (output.Pays.Amount < script.Dust) read._warnings.Add($"output {i} holds {output.Pays.Amount} satoshi: nodes pass on no transaction with less than {script.Dust} in such an output");
             if (place is { } own) read._returns.Add(account.PathOf(own));
+            read._changeIndexes.Add(place is { IsChange: true, Index: var index } ? index : null);
             if (place is { IsChange: true }) returned.Add(Address(script, account));
             else read.Pay(output.Pays, script, place);
         }
@@ -86,7 +92,6 @@ internal sealed class PsbtPayments
             if (pays.Amount == 0) return;
         }
 
-
         // A script without an address is told with a word before it: its bytes alone could look like an address of Ethereum, which rules may name.
         var to = script.Kind == LockingScriptKind.Data ? null : BitcoinAddress.Of(script, _account.Network)?.ToString() ?? $"script {script}";
         _effects.Add(new Effect
@@ -105,7 +110,21 @@ internal sealed class PsbtPayments
         });
     }
 
-    private static string Shown(LockingScript script) => script.Bytes.Length <= MostShown ? script.ToString() : $"{Hex.Encode(script.Bytes.Span[..MostShown])}… ({script.Bytes.Length} bytes)";
+    private static string Shown(LockingScript script)
+    {
+        var bytes = script.Bytes.Span;
+        if (bytes.Length > MostShown) return $"{Hex.Encode(bytes[..MostShown])}… ({bytes.Length} bytes)";
+
+        // The usual form is OP_RETURN and one push, by its length or by OP_PUSHDATA1.
+        var pushed = bytes switch
+        {
+            [_, 0x4C, var length, .. var rest] when length == rest.Length => rest,
+            [_, < 0x4C and var length, .. var rest] when length == rest.Length => rest,
+            _ => [],
+        };
+        var isText = pushed.Length >= LeastTextLength && MessageText.IsText(pushed);
+        return isText ? $"{script}, which reads {MessageText.ShowData(pushed)}" : $"{script}";
+    }
 
     /// <summary>The place below the account that an output pays to; none for a payment to others. A claim that isn't true is refused.</summary>
     private bool OwnPlace(PsbtOutput output, int index, [NotNullWhen(false)] out Refusal? refusal, out AccountPlace? own)

@@ -33,6 +33,11 @@ public static class PsbtReading
             Chain = account.Chain,
             Fee = fee,
             Spends = [.. psbt.Inputs.Select(input => input.Spends.Spends.ToString())],
+            Layout = new PsbtLayout(
+                psbt.Transaction,
+                psbt.Inputs.ToDictionary(input => input.Spends.Spends, input => input.Spent.Value.Output),
+                inputs.Signed,
+                payments.ChangeIndexes),
         };
     }
 
