@@ -74,16 +74,6 @@ public sealed class TransactionTests(AnvilFixture anvil) : EvmTest(anvil)
     }
 
     [Fact]
-    public async Task A_replacement_stays_within_the_fee_ceiling_whatever_the_market_asks()
-    {
-        var (client, first) = (await ThroughAsync(1), (await PaymentAsync()).Transaction);
-        Nodes[0].Lie("eth_feeHistory", With("baseFeePerGas", new JsonArray("0x2000000000")));
-        Assert.True(first.FeeLimit!.Value.TryMultiply(2, out var ceiling));
-        Assert.Equal(ceiling, (await client.SpeedUpAsync(first, ceiling).Value()).FeeLimit);
-        await client.SpeedUpAsync(first, first.FeeLimit).Refused(RefusalCode.ChainFee, "fee ceiling");
-    }
-
-    [Fact]
     public async Task What_the_account_cannot_pay_is_refused_before_it_is_signed()
     {
         await Client.PrepareAsync(EvmCall.Transfer(Payer, Payee, Eth, 2 * Ether), 0).Refused(RefusalCode.ChainFunds, "has 1 ETH and needs 2 ETH");

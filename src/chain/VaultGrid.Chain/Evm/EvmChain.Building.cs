@@ -32,18 +32,6 @@ public sealed partial class EvmChain
         return priced with { Transaction = (TransactionDraft.Of(priced.Transaction) with { Call = trial with { Value = rest } }).Build() };
     }
 
-    /// <summary>The same transaction with fees that replace <paramref name="last"/>, the dearest version so far. <c>chain.fee</c> where that takes more wei than <paramref name="feeCeiling"/>.</summary>
-    public async Task<Outcome<EthereumTransaction>> SpeedUpAsync(EthereumTransaction last, UInt256? feeCeiling = null, CancellationToken cancellationToken = default) =>
-        DraftOf(last).Is(out var draft, out var refusal) ? await OutbidAsync(draft, feeCeiling, cancellationToken) : refusal;
-
-    /// <summary>A transfer of nothing to the sender that replaces <paramref name="last"/>, priced as <see cref="SpeedUpAsync"/> does.</summary>
-    public async Task<Outcome<EthereumTransaction>> CancelAsync(EthereumAddress from, EthereumTransaction last, UInt256? feeCeiling = null, CancellationToken cancellationToken = default)
-    {
-        var nothing = new EvmCall(from) { From = from };
-        if (!DraftOf(last).Is(out var draft, out var refusal) || !(await EstimateAsync(nothing, cancellationToken)).Is(out var gas, out refusal)) return refusal;
-        return await OutbidAsync(draft with { Call = nothing, Gas = WithMargin(gas), AccessList = [] }, feeCeiling, cancellationToken);
-    }
-
     // State changes while people approve: a payee who empties a token balance makes the transfer fill a fresh slot. A plain transfer runs no code and can't get dearer.
     private static Gas WithMargin(Gas estimate)
     {
@@ -78,19 +66,5 @@ public sealed partial class EvmChain
 
         // USDT returns nothing when it succeeds.
         return result.Length > 0 && !result.AsSpan().ContainsAnyExcept((byte)0) ? new Refusal(RefusalCode.ChainReverted, $"the call would fail: {token.Symbol} answers the transfer with false") : null;
-    }
-
-    private Outcome<TransactionDraft> DraftOf(EthereumTransaction last)
-    {
-        if (ForeignChain(last) is { } foreign) return foreign;
-        return last is Eip155Transaction or Eip1559Transaction ? TransactionDraft.Of(last) : new Refusal(RefusalCode.InputUnsupported, "only transactions of types 0 and 2 are replaced");
-    }
-
-    private async Task<Outcome<EthereumTransaction>> OutbidAsync(TransactionDraft draft, UInt256? feeCeiling, CancellationToken cancellationToken)
-    {
-        var (most, limit) = feeCeiling is { } ceiling && ceiling < MaxGasPrice.Times(draft.Gas)
-            ? (new GasPrice(ceiling.Divide(draft.Gas.Units, out _)), $"the fee ceiling of {Settings.CoinAsset.Show(ceiling)}")
-            : (MaxGasPrice, "the chain's MaxFeeRate");
-        return (await MarketAsync(Urgency.Fast, cancellationToken)).Then(market => market.Outbid(draft.Fees, most, limit)).Then(fees => (draft with { Fees = fees }).Build().Checked());
     }
 }

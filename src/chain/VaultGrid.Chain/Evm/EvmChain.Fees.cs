@@ -14,6 +14,10 @@ public sealed partial class EvmChain
     public async Task<Outcome<GasFees>> FeesAsync(Urgency urgency = Urgency.Normal, CancellationToken cancellationToken = default) =>
         (await MarketAsync(urgency, cancellationToken)).Then(market => market.Offer(MaxGasPrice));
 
+    /// <summary>The next block's base fee: no block takes a transaction that offers less. 0 on a chain without one.</summary>
+    public async Task<Outcome<GasPrice>> BaseFeeAsync(CancellationToken cancellationToken = default) =>
+        (await MarketAsync(Urgency.Normal, cancellationToken)).Then<GasPrice>(market => new GasPrice(market.BaseFee));
+
     /// <summary>The gas that a call needs now; <c>chain.reverted</c> with the contract's reason, or <c>chain.funds</c>.</summary>
     public async Task<Outcome<Gas>> EstimateAsync(EvmCall call, CancellationToken cancellationToken = default)
     {
@@ -29,7 +33,16 @@ public sealed partial class EvmChain
         if (_hasNoDataFee) return UInt256.Zero;
         var oracle = Settings.DataFeeOracle is { } named ? EthereumAddress.Parse(named).Value : OpStackOracle;
         var fee = await NumberAsync(new EvmCall(oracle, Abi.Call(GetL1Fee, transaction.EncodeUnsigned())), BlockTag.Latest, cancellationToken);
-        if (Settings.DataFeeOracle is not null || fee.Refusal?.Code != RefusalCode.ChainUnknown) return fee;
+        if (Settings.DataFeeOracle is not null) return fee;
+
+        // Where a gateway forbids calls, the oracle's code still tells whether this is a rollup.
+        var isAbsent = fee.Refusal?.Code switch
+        {
+            RefusalCode.ChainUnknown => true,
+            RefusalCode.ChainRefused => (await CodeAsync(oracle, BlockTag.Latest, cancellationToken)).Is(out var code, out _) && code.Length == 0,
+            _ => false,
+        };
+        if (!isAbsent) return fee;
         _hasNoDataFee = true;
         return UInt256.Zero;
     }

@@ -15,12 +15,29 @@ public sealed partial class EvmChain
         if (status.Receipt is not { } receipt) return await PoolStatusAsync(transaction, cancellationToken);
 
         var (newest, newestFinal) = (HeightAsync(cancellationToken), FinalHeightAsync(cancellationToken));
-        if (!(await newest).Is(out var height, out refusal) || !(await newestFinal).Is(out var finalHeight, out refusal)) return refusal;
+        if (!(await newest).Is(out var height, out refusal)) return refusal;
+
+        // On a chain that finalises no blocks, a transaction is still included.
+        var knowsFinal = (await newestFinal).Is(out var finalHeight, out refusal);
+        if (refusal?.Code.IsRetriable() is true) return refusal;
 
         // Nodes keep receipts of blocks that they have dropped. This is asked last: a block that is on the chain after its height became final stays there.
         if (!(await _nodes.AgreeAsync(node => HasBlockAsync(node, receipt), has => has, cancellationToken)).Is(out var isCanonical, out refusal)) return refusal;
         if (!isCanonical) return await PoolStatusAsync(transaction, cancellationToken);
-        return new EvmStatus(receipt.BlockNumber <= finalHeight ? TransactionStage.Final : TransactionStage.Included, receipt, Math.Max(height, receipt.BlockNumber) - receipt.BlockNumber + 1);
+        var stage = knowsFinal && receipt.BlockNumber <= finalHeight ? TransactionStage.Final : TransactionStage.Included;
+        return new EvmStatus(stage, receipt, Math.Max(height, receipt.BlockNumber) - receipt.BlockNumber + 1);
+    }
+
+    /// <summary>
+    /// The same for a caller that follows many transactions and knows the final height: a receipt whose block is on the chain, or none.
+    /// The stage is <see cref="TransactionStage.Included"/> or <see cref="TransactionStage.Unknown"/>. Ask for the final height first.
+    /// </summary>
+    public async Task<Outcome<EvmStatus>> ReceiptAsync(Hash256 transaction, CancellationToken cancellationToken = default)
+    {
+        var answer = await _nodes.AgreeAsync(node => InclusionAsync(node, transaction), seen => seen, cancellationToken);
+        if (!answer.Is(out var status, out _) || status.Receipt is not { } receipt) return answer;
+        return (await _nodes.AgreeAsync(node => HasBlockAsync(node, receipt), has => has, cancellationToken))
+            .Then<EvmStatus>(isCanonical => isCanonical ? status : new EvmStatus(TransactionStage.Unknown));
     }
 
     /// <summary>Waits until a transaction has reached a stage, and reports each change. <c>chain.unavailable</c> when <paramref name="patience"/> ends first: the transaction may still be mined.</summary>
@@ -30,7 +47,10 @@ public sealed partial class EvmChain
     private static async Task<EvmStatus> InclusionAsync(RpcNode node, Hash256 transaction)
     {
         if ((await node.CallAsync("eth_getTransactionReceipt", transaction.ToString())).OrNull() is not { } json || json.Member("blockHash") is null) return new(TransactionStage.Unknown);
-        var receipt = Receipt.Of(json);
+
+        // Receipts from before EIP-1559 have no price: it is the transaction's own.
+        var price = json.Member("effectiveGasPrice")?.Number() ?? (await node.CallAsync("eth_getTransactionByHash", transaction.ToString())).Number("gasPrice");
+        var receipt = Receipt.Of(json, price);
         return receipt.Transaction == transaction ? new(TransactionStage.Included, receipt) : throw new NodeException(RefusalCode.ChainUnavailable, "it gives the receipt of another transaction");
     }
 
@@ -38,7 +58,7 @@ public sealed partial class EvmChain
         (await node.CallAsync("eth_getBlockByNumber", EvmJson.Quantity(receipt.BlockNumber), false)).OrNull()?.Hash("hash") == receipt.BlockHash;
 
     private async Task<Outcome<EvmStatus>> PoolStatusAsync(Hash256 transaction, CancellationToken cancellationToken) =>
-        (await _nodes.GatherAsync(async node => (await node.CallAsync("eth_getTransactionByHash", transaction.ToString())).OrNull() is not null, cancellationToken))
+        (await _nodes.GatherAsync(async node => await node.TryCallAsync("eth_getTransactionByHash", transaction.ToString()) is not null, cancellationToken))
             .Then<EvmStatus>(poll => new EvmStatus(poll.AtLeast(isKnown => isKnown) ? TransactionStage.Pending : TransactionStage.Unknown));
 
     private Refusal? ForeignChain(EthereumTransaction transaction) => transaction.ChainNumber == ChainId

@@ -21,6 +21,19 @@ public readonly record struct GasPrice(UInt256 Wei)
     /// <summary>A price in gwei.</summary>
     public static GasPrice FromGwei(decimal gwei) => new((ulong)(gwei * 1_000_000_000));
 
+    /// <summary>The least price that replaces this one. Nodes want 10 % more, and some want more than exactly that.</summary>
+    public GasPrice Raised() => new(Wei.Plus(Wei.Divide(8, out _)).Plus(1));
+
+    /// <summary>The highest price that this one can replace; 0 where there is none.</summary>
+    internal GasPrice Lowered()
+    {
+        if (!Wei.TrySubtract(1, out var below)) return this;
+
+        // Raising takes 8n + r to 9n + r + 1, for r up to 7.
+        var ninth = below.Divide(9, out var rest);
+        return new(ninth.Times(8).Plus(Math.Min(rest, 7)));
+    }
+
     /// <summary>What so much gas costs, in wei.</summary>
     public UInt256 Times(Gas gas) => Wei.Times(gas.Units);
 

@@ -11,13 +11,13 @@ namespace VaultGrid.Chain.Evm;
 /// <param name="Logs">Its events.</param>
 public sealed record Receipt(Hash256 Transaction, ulong BlockNumber, Hash256 BlockHash, bool Succeeded, Gas GasUsed, UInt256 Fee, EthereumAddress? Contract, IReadOnlyList<EventLog> Logs)
 {
-    internal static Receipt Of(JsonElement json)
+    internal static Receipt Of(JsonElement json, UInt256 gasPrice)
     {
         var gas = json.Count("gasUsed");
 
         // The OP Stack reports blob gas without a price, for something that isn't charged.
         var blobs = json.Member("blobGasPrice")?.Number().Times(json.Member("blobGasUsed")?.Count() ?? 0) ?? 0;
-        var fee = json.Number("effectiveGasPrice").Times(gas).Plus(blobs).Plus(json.Member("l1Fee")?.Number() ?? 0);
+        var fee = gasPrice.Times(gas).Plus(blobs).Plus(json.Member("l1Fee")?.Number() ?? 0);
         var logs = new ValueList<EventLog>(json.GetProperty("logs").EnumerateArray().Select(EventLog.Of));
         return new(json.Hash("transactionHash"), json.Count("blockNumber"), json.Hash("blockHash"), json.Count("status") == 1, new(gas), fee, json.Member("contractAddress")?.Address(), logs);
     }
