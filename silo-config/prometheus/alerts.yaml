@@ -42,6 +42,10 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations: { summary: "Blockchain nodes cause {{ $labels.code }}" }
+      - alert: VaultGridFinalPaymentLost
+        expr: max(vaultgrid_wallet_alarms) > 0
+        labels: { severity: critical }
+        annotations: { summary: "A reorganisation undid final payments of {{ $value }} accounts" }
       - alert: VaultGridSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(vaultgrid_requests_execution_duration_seconds_bucket{action="sign"}[5m]))) > 2
         for: 15m

@@ -47,6 +47,9 @@ internal sealed class GrainWallet(IGrainFactory grains, string caller) : IWallet
     public Task<Outcome<PaymentStatus>> CancelAsync(string account, string payment, ReplacementOrder order, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Door.ReplaceAsync(account, WalletMapping.Command(payment, cancels: true, order, caller), cancellationToken), WalletMapping.Status);
 
+    public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => Door.RepairAsync(account, cancellationToken), WalletMapping.Account);
+
     private static async Task<Outcome<Page<T>>> PageAsync<TReport, T>(PageQuery page, Func<Task<Answer<WalletPage<TReport>>>> list, Func<TReport, Outcome<T>> map)
         where T : notnull => page.Limit is < 1 or > PageQuery.LimitMax
         ? new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {PageQuery.LimitMax} items, not {page.Limit}")

@@ -9,7 +9,7 @@ public interface IWallet
     /// <summary>The chains that the grid has nodes of.</summary>
     Task<Outcome<Page<WalletChain>>> ListChainsAsync(CancellationToken cancellationToken);
 
-    /// <summary>Opens an account; <c>wallet.conflict</c> where its name or its address is another account's.</summary>
+    /// <summary>Opens an account; <c>wallet.conflict</c> where its name is taken, or it is open under another name.</summary>
     Task<Outcome<WalletAccountStatus>> OpenAccountAsync(AccountOpening opening, CancellationToken cancellationToken);
 
     /// <summary>The accounts by page, in order of name.</summary>
@@ -47,4 +47,11 @@ public interface IWallet
 
     /// <summary>Drops a payment that nobody has signed. One that is signed is replaced by a transaction that pays nobody, and the chain decides which of the two happens.</summary>
     Task<Outcome<PaymentStatus>> CancelAsync(string account, string payment, ReplacementOrder order, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Compares an account's final payments with the chain, and sends lost ones again. Its <see cref="WalletAccountStatus.Alarm"/> ends
+    /// once each of them is in a block or was given up.
+    /// </summary>
+    Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<WalletAccountStatus>>(new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet repairs no accounts"));
 }

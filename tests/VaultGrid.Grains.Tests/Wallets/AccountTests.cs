@@ -56,7 +56,7 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
         await Site.Site.ChangeRightsAsync("grant see to client/see on cluster 1", "grant file to client/file on cluster 1", "grant file,execute to client/pay on key 1/treasury", "grant all to client/nova on cluster 2", "grant all to client/next on key 1/other");
         Assert.Equal("ListChains ListAccounts GetAccount GetBalances GetAddressBook Preview GetPayment FindPayment ListPayments", await OpenToAsync("client/see"));
         Assert.Equal("OpenAccount", await OpenToAsync("client/file"));
-        Assert.Equal("OpenAccount Send SubmitSigned SpeedUp Cancel", await OpenToAsync("client/pay"));
+        Assert.Equal("OpenAccount Send SubmitSigned SpeedUp Cancel RepairAccount", await OpenToAsync("client/pay"));
         Assert.Equal(("ListChains", "ListChains", ""), (await OpenToAsync("client/nova"), await OpenToAsync("client/next"), await OpenToAsync("client/stranger")));
         var nova = Site.Site.As("client/nova").Wallet;
         Assert.Equal((await nova.GetAccountAsync("none", Cancellation)).Refusal, (await nova.GetAccountAsync(account.Name, Cancellation)).Refusal);

@@ -39,6 +39,21 @@ internal sealed class TestAccount(WalletSite site, WalletAccountStatus status)
 
     public async Task<IReadOnlyList<AssetBalance>> BalancesAsync() => (await site.Wallet.GetBalancesAsync(Name, Cancellation)).Value.Items;
 
+    public async Task<string?> AlarmAsync() => (await site.Wallet.GetAccountAsync(Name, Cancellation)).Value.Alarm;
+
+    public async Task<WalletAccountStatus> RepairAsync() => (await site.Wallet.RepairAccountAsync(Name, Cancellation)).Value;
+
+    /// <summary>The lines of its statement, each by the names of the columns.</summary>
+    public async Task<List<Dictionary<string, string>>> StatementAsync(DateTimeOffset? since = null, DateTimeOffset? before = null)
+    {
+        using var csv = new StringWriter();
+        Assert.Null((await site.Wallet.WriteStatementAsync(Name, csv, since, before, Cancellation)).Refusal);
+        using var parser = new Microsoft.VisualBasic.FileIO.TextFieldParser(new StringReader(csv.ToString())) { Delimiters = [","] };
+        var (names, lines) = (parser.ReadFields()!, new List<Dictionary<string, string>>());
+        while (parser.ReadFields() is { } cells) lines.Add(names.Zip(cells).ToDictionary());
+        return lines;
+    }
+
     /// <summary>These administrators approve, or the first two.</summary>
     public async Task<Outcome<RequestStatus>> ApproveAsync(PaymentStatus payment, params int[] admins)
     {

@@ -202,6 +202,9 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
 
         public Task<Outcome<PaymentStatus>> CancelAsync(string account, string payment, ReplacementOrder order, CancellationToken cancellationToken) =>
             grid.ReplyAsync<PaymentStatus>(caller, [account, payment, order], cancellationToken);
+
+        public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WalletAccountStatus>(caller, [account], cancellationToken);
     }
 
     private sealed class SeenShared(MemoryGrid grid, Caller caller) : ISharedKeyGrid

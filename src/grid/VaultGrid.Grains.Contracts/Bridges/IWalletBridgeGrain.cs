@@ -58,6 +58,10 @@ public interface IWalletBridgeGrain : IGrainWithStringKey
     [Alias("replace")]
     Task<Answer<Payment>> ReplaceAsync(string account, ReplacePayment command, CancellationToken cancellationToken);
 
+    /// <inheritdoc cref="IWalletAccountGrain.RepairAsync"/>
+    [Alias("repair")]
+    Task<Answer<WalletAccount>> RepairAsync(string account, CancellationToken cancellationToken);
+
     /// <summary>A request has one more approval. Where this is lost, its account finds out at its next look.</summary>
     [Alias("approved"), OneWay]
     Task NoticeApprovalAsync(RequestId request, CancellationToken cancellationToken);

@@ -24,6 +24,10 @@ public interface IWalletAccountGrain : IGrainWithStringKey
     [Alias("replace")]
     Task<Answer<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken);
 
+    /// <summary>Compares its final payments with the chain, sends lost ones again, and ends the alarm once none is missing.</summary>
+    [Alias("repair")]
+    Task<Answer<WalletAccount>> RepairAsync(CancellationToken cancellationToken);
+
     /// <summary>Goes on with its payments; with the named one at once.</summary>
     [Alias("wake")]
     Task WakeAsync(string? payment, CancellationToken cancellationToken);

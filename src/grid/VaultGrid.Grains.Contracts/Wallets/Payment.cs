@@ -72,7 +72,16 @@ public sealed record Payment
     /// <summary>True where it was dropped unsigned, and the next order under its id takes its place.</summary>
     [Id(21)] public bool FreesId { get; init; }
 
-    /// <summary>True where it changes no more.</summary>
+    /// <summary>What held it up at the last look: its chain, its nodes or its key.</summary>
+    [Id(22)] public string? Hindrance { get; init; }
+
+    /// <summary>What its transaction moved beside the ordered amount; where that amount was not paid, all that it moved.</summary>
+    [Id(23)] public ImmutableArray<AssetMove> Moves { get; init; } = [];
+
+    /// <summary>Its earlier ends, whose final blocks the chain has lost. Oldest first.</summary>
+    [Id(24)] public ImmutableArray<LostEnd> LostEnds { get; init; } = [];
+
+    /// <summary>True where it changes no more, unless the chain loses a final block.</summary>
     public bool HasEnded() => State is PaymentState.Final or PaymentState.Reverted or PaymentState.Cancelled or PaymentState.Dropped;
 
     /// <summary>The transaction that waits for its signature.</summary>
@@ -81,7 +90,7 @@ public sealed record Payment
     /// <summary>The newest transaction that is signed.</summary>
     public PaymentVersion? LastSigned() => Versions.LastOrDefault(version => version.Hash is not null);
 
-    /// <summary>The same without transactions' and requests' bytes: for listings, and once it has ended.</summary>
+    /// <summary>The same without transactions' and requests' bytes: for listings, and once it is dropped.</summary>
     public Payment WithoutBytes() => this with { Versions = [.. Versions.Select(version => version with { Transaction = default, Raw = default, Request = default })] };
 }
 
@@ -121,7 +130,33 @@ public sealed record PaymentVersion
 
     /// <summary>The number of the policy that its own request is written under.</summary>
     [Id(10)] public ulong? Policy { get; init; }
+
+    /// <summary>True where enclaves were asked to sign it, and their answer did not arrive.</summary>
+    [Id(11)] public bool MayBeSigned { get; init; }
 }
+
+/// <summary>An amount that left the account or came to it.</summary>
+/// <param name="Asset">The asset. A token that nobody has named has its contract for a symbol, and no decimals.</param>
+/// <param name="Party">Who got it, or whom it came from.</param>
+/// <param name="Amount">How much.</param>
+/// <param name="IsIncoming">True where the account got it.</param>
+[GenerateSerializer, Immutable, Alias("vg.wallet.move.v1")]
+public sealed record AssetMove(
+    [property: Id(0)] AssetUnit Asset, [property: Id(1)] string Party, [property: Id(2)] UInt256 Amount, [property: Id(3)] bool IsIncoming);
+
+/// <summary>How a payment had ended in a final block that the chain has lost. Statements keep it, and reverse it.</summary>
+/// <param name="State">The state that it had.</param>
+/// <param name="Receipt">Its receipt in that block.</param>
+/// <param name="Moves">Its moves in that block.</param>
+/// <param name="Ended">When it had ended.</param>
+/// <param name="Lost">When the wallet noticed the loss.</param>
+[GenerateSerializer, Immutable, Alias("vg.wallet.lost.v1")]
+public sealed record LostEnd(
+    [property: Id(0)] PaymentState State,
+    [property: Id(1)] PaymentReceipt Receipt,
+    [property: Id(2)] ImmutableArray<AssetMove> Moves,
+    [property: Id(3)] DateTimeOffset Ended,
+    [property: Id(4)] DateTimeOffset Lost);
 
 /// <summary>A transaction in a block.</summary>
 /// <param name="Hash">The transaction.</param>

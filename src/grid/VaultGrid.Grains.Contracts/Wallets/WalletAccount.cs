@@ -36,4 +36,20 @@ public sealed record WalletAccount
 
     /// <summary>Counts the changes of the account and its payments. A change is stored only by who knows the one before.</summary>
     [Id(10)] public long Version { get; init; }
+
+    /// <summary>The newest final block with one of its payments. A chain that has this block has the earlier ones too.</summary>
+    [Id(11)] public ChainBlock? FinalBlock { get; init; }
+
+    /// <summary>Until when that block is watched even though no payment is under way.</summary>
+    [Id(12)] public DateTimeOffset? WatchedUntil { get; init; }
+
+    /// <summary>Set when the chain has lost a final block with one of its payments, until the account is repaired.</summary>
+    [Id(13)] public string? Alarm { get; init; }
+
+    /// <summary>The fingerprint of the master key above a user's own Bitcoin account; its signer finds its inputs by it.</summary>
+    [Id(14)] public uint? MasterFingerprint { get; init; }
 }
+
+/// <summary>A block of a chain, by height and hash.</summary>
+[GenerateSerializer, Immutable, Alias("vg.wallet.block.v1")]
+public sealed record ChainBlock([property: Id(0)] ulong Number, [property: Id(1)] string Hash);

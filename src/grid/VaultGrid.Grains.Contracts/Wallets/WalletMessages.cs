@@ -38,7 +38,11 @@ public sealed record WalletChainReport([property: Id(0)] string Name, [property:
 
 /// <summary>What the chain shows of an asset, and what payments under way leave of it.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.balance.v1")]
-public sealed record BalanceReport([property: Id(0)] AssetUnit Asset, [property: Id(1)] UInt256 Amount, [property: Id(2)] UInt256 Available);
+public sealed record BalanceReport([property: Id(0)] AssetUnit Asset, [property: Id(1)] UInt256 Amount, [property: Id(2)] UInt256 Available)
+{
+    /// <summary>Why the nodes don't tell this asset's balance; the amounts then mean nothing.</summary>
+    [Id(3)] public string? Problem { get; init; }
+}
 
 /// <summary>An address of the book, the policy's lists that have it, and the one that has no other.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.payee.v1")]

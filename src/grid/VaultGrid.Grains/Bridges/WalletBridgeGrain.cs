@@ -58,6 +58,9 @@ internal sealed class WalletBridgeGrain(BridgeAdmission admission, IWalletStore 
     public Task<Answer<Payment>> ReplaceAsync(string account, ReplacePayment command, CancellationToken cancellationToken) =>
         EnterAsync(account, command.Id, grain => grain.ReplaceAsync(command, cancellationToken));
 
+    public Task<Answer<WalletAccount>> RepairAsync(string account, CancellationToken cancellationToken) =>
+        EnterAsync(account, null, grain => grain.RepairAsync(cancellationToken));
+
     public async Task NoticeApprovalAsync(RequestId request, CancellationToken cancellationToken)
     {
         try

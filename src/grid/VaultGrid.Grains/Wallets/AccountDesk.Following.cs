@@ -3,74 +3,105 @@ namespace VaultGrid.Grains.Wallets;
 /// <content>What the account does without being asked.</content>
 internal sealed partial class AccountDesk
 {
-    private const int LooksPerPolicyCheck = 10;
+    private const int PollsPerRound = 10;
 
     // A gap that can't be filled, or whose filling people cancel, is not tried at every look.
     private static readonly TimeSpan FillingPause = TimeSpan.FromMinutes(10);
 
-    private (ulong Nonce, DateTimeOffset At)? _filled;
-    private long _looks;
+    private (ulong Nonce, DateTimeOffset At, Refusal? Refusal)? _filled;
+    private long _polls;
 
-    public bool IsBusy => _ledger.UnderWay.Count > 0;
+    public bool IsBusy => _ledger.UnderWay.Count > 0 || _ledger.Account.WatchedUntil is not null;
+
+    public string? Alarm => _ledger.Account.Alarm;
 
     public TimeSpan PollInterval => _chain.PollInterval;
 
     /// <summary>Goes on with a payment whose request has a new approval; without one, reads what another activation has stored.</summary>
     public async Task WakeAsync(string? id, CancellationToken cancellationToken)
     {
-        if (id is null) await _ledger.RefreshAsync();
-        else if (await _ledger.FindAsync(id) is { } payment) await GoOnAsync(payment, isNews: true, cancellationToken);
-    }
-
-    /// <summary>One look at the chain and at the requests. Answers why the chain could not be asked, if it could not.</summary>
-    public async Task<Refusal?> FollowAsync(CancellationToken cancellationToken)
-    {
-        var looked = await _onChain.LookAsync(cancellationToken);
-        if (looked.Refusal is null) await RecordAsync(looked.Value, cancellationToken);
-        await _sending.SendAsync();
-
-        if (++_looks % LooksPerPolicyCheck == 0) await DropSupersededAsync(cancellationToken);
-        foreach (var some in _ledger.UnderWay.Where(payment => payment.Pending() is not null).OrderBy(payment => payment.Number).ToList().Chunk(WalletLimits.Questions))
-            await Task.WhenAll(some.Select(payment => GoOnAsync(payment, isNews: false, cancellationToken)));
-        if (looked.Refusal is null && _onChain.FirstUnsignedNonce() is { } barrier) await UnblockAsync(barrier, cancellationToken);
-        return looked.Refusal;
-    }
-
-    private async Task RecordAsync(Func<Payment, Task<Sighting?>> find, CancellationToken cancellationToken)
-    {
-        var changes = new List<(Payment, Payment)>();
-        foreach (var some in _ledger.UnderWay.ToList().Chunk(WalletLimits.Questions))
+        if (id is null)
         {
-            foreach (var (payment, sighting) in some.Zip(await Task.WhenAll(some.Select(find))))
-            {
-                // Its request tells whether it was signed. Of a signature that a caller makes, nobody here knows.
-                if (sighting is Sighting.Spent or Sighting.InBlock && payment.Pending() is { RequestId: not null })
-                    await _signing.WithdrawAsync(payment, "another transaction has used its nonce or coins", cancellationToken);
-                else if (sighting is not null)
-                    changes.Add((payment, payment.After(sighting)));
-            }
+            await _ledger.RefreshAsync();
+            return;
         }
 
-        await _ledger.ChangeAsync(changes);
+        // The chain was not asked while it waited for people. Where its nonce is gone, it is dropped before it is signed.
+        if (await _ledger.FindAsync(id) is { Nonce: not null } waiting && waiting.AwaitsApprovals())
+            _ = await _looking.LookForAsync([waiting], cancellationToken);
+        if (await _ledger.FindAsync(id) is { } payment) await GoOnAsync(payment, isNews: true, cancellationToken);
     }
 
-    // No approval can have these signed any more, and they would hold their nonces until they expire.
-    private async Task DropSupersededAsync(CancellationToken cancellationToken)
+    /// <summary>One poll of the chain and of the requests. Answers why the chain could not be asked, if it could not.</summary>
+    public async Task<Refusal?> FollowAsync(CancellationToken cancellationToken)
+    {
+        var isRound = _polls++ % PollsPerRound == 0;
+        if (_ledger.UnderWay.Any(payment => payment.State == PaymentState.AwaitsNode)) await _ledger.Siblings.RefreshAsync();
+        var trouble = await _looking.PollAsync(isRound, cancellationToken);
+        await _sending.SendAsync();
+
+        if (isRound) await CheckKeyAsync(cancellationToken);
+        var unsigned = _ledger.UnderWay.Where(payment => payment.Pending() is not null).OrderBy(payment => payment.Number).ToList();
+        foreach (var some in unsigned.Chunk(WalletLimits.Questions))
+            await Task.WhenAll(some.Select(payment => GoOnAsync(payment, isNews: false, cancellationToken)));
+
+        if (trouble is not null) return trouble;
+        if (_looking.HasLooked && _onChain.FirstUnsignedNonce() is { } barrier) await UnblockAsync(barrier, cancellationToken);
+        if (_ledger.Account.WatchedUntil < _time.GetUtcNow())
+            await _ledger.ChangeAccountAsync(account => account.WatchedUntil < _time.GetUtcNow() ? account with { WatchedUntil = null } : account);
+        return null;
+    }
+
+    /// <summary>Compares the final payments with the chain and sends lost ones again. The alarm ends once none of them is missing.</summary>
+    public async Task<Outcome<WalletAccount>> RepairAsync(CancellationToken cancellationToken)
+    {
+        if (await _finality.ReopenAsync(orUnreached: true) is { } uncompared) return uncompared;
+        if (await _looking.LookForAsync([.. Missing()], cancellationToken) is { } unseen) return unseen;
+        await _sending.SendAsync();
+        await _ledger.ChangeAccountAsync(account => Missing().Any() ? account : account with { Alarm = null });
+        return _ledger.Account;
+
+        IEnumerable<Payment> Missing() => _ledger.UnderWay.Where(payment => !payment.LostEnds.IsEmpty && payment.Receipt is null);
+    }
+
+    private async Task CheckKeyAsync(CancellationToken cancellationToken)
     {
         var waiting = _ledger.UnderWay.Where(payment => payment.Pending()?.Policy is not null).ToList();
-        if (waiting.Count == 0 || !(await _writer.TermsAsync(cancellationToken)).Is(out var terms, out _)) return;
+        if (waiting.Count == 0) return;
+
+        // A key that is gone may be restored, so its payments wait until they are cancelled or expire.
+        var found = await _writer.TermsAsync(cancellationToken);
+        var hindrance = found.Refusal is { } refusal ? $"its key can't sign now ({refusal.Detail})" : null;
+        var unsigned = _ledger.UnderWay.Where(payment => payment.AwaitsApprovals());
+        await _ledger.ChangeAsync([.. unsigned.Select(payment => (payment, payment with { Hindrance = hindrance }))]);
+        if (!found.Is(out var terms, out _)) return;
+
+        // No approval can have these signed any more, and they would hold their nonces until they expire.
         foreach (var payment in waiting.Where(payment => payment.Pending()!.Policy < terms.Key!.Policy.Number))
-            await _signing.WithdrawAsync(payment, "the key has a new policy; order it anew", cancellationToken);
+            await _signing.SupersedeAsync(payment, cancellationToken);
     }
 
-    // Signed payments behind a nonce that has no signature say what they wait for; where no payment has that nonce, a transfer of nothing is ordered for it.
+    // Signed payments behind a nonce without a signature say what they wait for. Where no payment has it, a transfer of nothing is ordered.
     private async Task UnblockAsync(ulong barrier, CancellationToken cancellationToken)
     {
-        var held = _ledger.UnderWay.Where(payment => payment.Nonce > barrier && payment.State == PaymentState.AwaitsNode && payment.Pending() is null).ToList();
-        if (held.Count == 0) return;
-        var first = _ledger.UnderWay.FirstOrDefault(payment => payment.Nonce == barrier) ?? await FillAsync(barrier, held[0].Caller, cancellationToken);
-        var detail = first is null ? $"waits for the account's next payment, which takes the free nonce {barrier}" : $"waits for payment {first.Id}, which has nonce {barrier} and is not signed";
-        await _ledger.ChangeAsync([.. held.Select(payment => (payment, payment with { Detail = detail }))]);
+        if (!_ledger.UnderWay.Any(IsHeld)) return;
+        await _ledger.Siblings.RefreshAsync();
+        if (_onChain.FirstUnsignedNonce() != barrier || _ledger.UnderWay.FirstOrDefault(IsHeld) is not { } some) return;
+
+        var first = _ledger.Holding().FirstOrDefault(payment => payment.Nonce == barrier) ?? await FillAsync(barrier, some.Caller, cancellationToken);
+        var unfilled = _filled?.Refusal is { } refusal ? $"; no transfer of nothing could be ordered for it ({refusal.Detail})" : "";
+        var detail = first switch
+        {
+            null => $"waits for the account's next payment, which takes the free nonce {barrier}{unfilled}",
+            _ when first.Account != some.Account => $"waits for a payment of another account of this address, which has nonce {barrier}",
+            { State: PaymentState.Unknown } => $"waits for payment {first.Id}, which has nonce {barrier} and is unknown",
+            _ => $"waits for payment {first.Id}, which has nonce {barrier} and is not signed",
+        };
+        var held = _ledger.UnderWay.Where(IsHeld);
+        await _ledger.ChangeAsync([.. held.Select(payment => (payment, payment with { State = PaymentState.AwaitsNode, Detail = detail }))]);
+
+        bool IsHeld(Payment payment) =>
+            payment.Nonce > barrier && payment.State is PaymentState.AwaitsNode or PaymentState.Sent && payment.Pending() is null;
     }
 
     private async Task<Payment?> FillAsync(ulong nonce, string caller, CancellationToken cancellationToken)
@@ -78,11 +109,13 @@ internal sealed partial class AccountDesk
         var (account, now) = (_ledger.Account, _time.GetUtcNow());
         if (_filled is { } last && last.Nonce == nonce && now.IsWithin(FillingPause, last.At)) return null;
 
-        var order = new OrderPayment($"gap-{nonce}-{account.Payments + 1}", account.Address, "0", caller, Purpose: $"uses up nonce {nonce} of {account.Name}, which later payments wait for");
+        var purpose = $"uses up nonce {nonce} of {account.Name}, which later payments wait for";
+        var order = new OrderPayment($"gap-{nonce}-{account.Payments + 1}", account.Address, "0", caller, Purpose: purpose);
         var prepared = await _writer.PrepareAsync(order, cancellationToken);
-        if (prepared.Refusal?.Code.IsRetriable() is not true) _filled = (nonce, now);
-        var added = await _ledger.AddAsync(order.Id, () => prepared.Then(make => make()).Then<Payment>(
-            filler => filler.Nonce == nonce ? filler with { Order = null } : new Refusal(RefusalCode.WalletConflict, "a payment has taken the nonce")));
+        var added = await _ledger.AddAsync(order.Id, () => prepared.Then(make => make()).Then<Payment>(filler => filler.Nonce == nonce
+            ? filler with { Order = null }
+            : new Refusal(RefusalCode.GridUnavailable, "a payment has taken the nonce")));
+        _filled = added.Refusal?.Code.IsRetriable() is true ? null : (nonce, now, added.Refusal);
         return added.Is(out var payment, out _) ? await GoOnAsync(payment, isNews: false, cancellationToken) : null;
     }
 }

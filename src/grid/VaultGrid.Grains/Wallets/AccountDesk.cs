@@ -1,6 +1,7 @@
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Authorities;
+using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Grains.Wallets;
 
@@ -13,6 +14,8 @@ internal sealed partial class AccountDesk
     private readonly PaymentWriter _writer;
     private readonly PaymentSigning _signing;
     private readonly PaymentSending _sending;
+    private readonly FinalityCheck _finality;
+    private readonly PaymentLooking _looking;
     private readonly TimeProvider _time;
     private readonly Turns _drafts = new();
 
@@ -22,18 +25,31 @@ internal sealed partial class AccountDesk
         _writer = new PaymentWriter(requests.Grains, authorities, chain, _onChain, ledger, _time);
         _signing = new PaymentSigning(requests, _onChain, ledger);
         _sending = new PaymentSending(_onChain, ledger, chain.PollInterval, _time);
+        _finality = new FinalityCheck(chain, ledger, _time);
+        _looking = new PaymentLooking(chain, _onChain, ledger, _finality, _signing, _writer);
     }
 
     public static Refusal NoAccount(string account) => new(RefusalCode.ResourceUnknown, $"the wallet has no account '{account}'");
 
     public static Refusal NoPayment(string account, string id) => new(RefusalCode.ResourceUnknown, $"the account '{account}' has no payment '{id}'");
 
-    public async Task<Outcome<WalletPage<BalanceReport>>> BalancesAsync(CancellationToken cancellationToken) => (await _writer.TermsAsync(cancellationToken)).Is(out var terms, out var refusal)
-        ? (await _onChain.BalancesAsync(_chain.Assets(terms.Tokens), cancellationToken)).Then<WalletPage<BalanceReport>>(balances => new WalletPage<BalanceReport>(balances))
-        : refusal;
+    // A key that is deleted or away hides only the tokens that its rules name.
+    public async Task<Outcome<WalletPage<BalanceReport>>> BalancesAsync(CancellationToken cancellationToken)
+    {
+        var tokens = (await _writer.TermsAsync(cancellationToken)).Is(out var terms, out _) ? terms.Tokens : TokenBook.BuiltIn;
+        var assets = _chain.Assets(tokens);
+        await CatchUpAsync();
+        if (!(await _onChain.BalancesAsync(assets.All, cancellationToken)).Is(out var balances, out var refusal)) return refusal;
+        return new WalletPage<BalanceReport>([.. balances.Zip(assets.All, (balance, asset) => balance with { Asset = assets.UnitOf(asset) })]);
+    }
 
-    public async Task<Outcome<Payment>> PreviewAsync(OrderPayment order, CancellationToken cancellationToken) =>
-        (await _writer.PrepareAsync(order with { CallerSigns = true }, cancellationToken)).Then(make => make()).Then<Payment>(payment => payment with { Detail = "a preview: nothing was ordered" });
+    public async Task<Outcome<Payment>> PreviewAsync(OrderPayment order, CancellationToken cancellationToken)
+    {
+        await CatchUpAsync();
+        return (await _writer.PrepareAsync(order with { CallerSigns = true }, cancellationToken))
+            .Then(make => make())
+            .Then<Payment>(payment => payment with { Detail = "a preview: nothing was ordered" });
+    }
 
     public async Task<Outcome<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken)
     {
@@ -123,16 +139,39 @@ internal sealed partial class AccountDesk
         return payment.State == PaymentState.Dropped ? payment : new Refusal(RefusalCode.WalletConflict, "only a payment whose state is 'unknown' is given up; others are cancelled");
     }
 
+    // Nonces and coins are free unless a sibling holds them, or a payment whose final block is lost. Nodes that fail here fail the command too.
+    private async Task CatchUpAsync()
+    {
+        await _ledger.Siblings.RefreshAsync();
+        _ = await _finality.CheckAsync();
+    }
+
     private async Task<Outcome<Payment>> AddAsync(OrderPayment order, CancellationToken cancellationToken)
     {
+        await CatchUpAsync();
         if (!(await _writer.PrepareAsync(order, cancellationToken)).Is(out var make, out var refusal)) return refusal;
 
         // A real payment closes a gap as well, and saves its fee.
         if (_ledger.UnderWay.FirstOrDefault(payment => payment is { Order: null, State: PaymentState.AwaitsSignature }) is { } filler && make().Refusal is null)
             await _signing.WithdrawAsync(filler, $"payment {order.Id} takes its nonce", cancellationToken);
-        return await _ledger.AddAsync(order.Id, () => _ledger.UnderWay.Count < WalletLimits.UnderWay
-            ? make()
+
+        Payment? made = null;
+        var added = await _ledger.AddAsync(order.Id, () => _ledger.UnderWay.Count < WalletLimits.UnderWay
+            ? make().Then<Payment>(payment => made = payment)
             : new Refusal(RefusalCode.WalletLimit, $"the account has {WalletLimits.UnderWay} payments under way; order this one when some have ended"));
+        return added.Is(out var stored, out _) && ReferenceEquals(stored, made) ? await YieldToSiblingsAsync(stored, cancellationToken) : added;
+    }
+
+    // Each account stores its nonce before it reads the others', so of two that take the same one at least one sees that.
+    private async Task<Outcome<Payment>> YieldToSiblingsAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        if (!_ledger.Siblings.Exist || payment.Nonce is null) return payment;
+        await _ledger.Siblings.RefreshAsync();
+        if (_ledger.Siblings.Holding(payment.Caller).All(other => other.Nonce != payment.Nonce)) return payment;
+
+        const string Why = "another account of this address has just taken the same nonce; the order may be repeated";
+        payment = await _signing.WithdrawAsync(payment, Why, freesId: true, cancellationToken);
+        return payment.FreesId ? new Refusal(RefusalCode.GridUnavailable, Why) : payment;
     }
 
     private async Task<Payment> GoOnAsync(Payment payment, bool isNews, CancellationToken cancellationToken)

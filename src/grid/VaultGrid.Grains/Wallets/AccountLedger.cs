@@ -10,6 +10,9 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
 {
     private const int Tries = 8;
 
+    // How long an account with nothing under way goes on watching its newest final block. Later, its next command looks.
+    private static readonly TimeSpan WatchTime = TimeSpan.FromDays(1);
+
     private readonly Turns _turns = new();
     private Dictionary<string, Payment> _underWay = [];
     private bool _isCurrent;
@@ -19,8 +22,10 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
     /// <summary>In no order. Whoever waits while going through them takes a copy.</summary>
     public IReadOnlyCollection<Payment> UnderWay => _underWay.Values;
 
+    public SiblingAccounts Siblings => field ??= new SiblingAccounts(store, this);
+
     /// <summary>The payments whose nonces or coins an order of this caller must leave alone.</summary>
-    public IEnumerable<Payment> Holding(string? caller = null) => UnderWay;
+    public IEnumerable<Payment> Holding(string? caller = null) => UnderWay.Concat(Siblings.Holding(caller));
 
     /// <summary>Reads what another activation has stored.</summary>
     public Task RefreshAsync() => _turns.TakeAsync(async () =>
@@ -33,6 +38,9 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
     /// <summary>A payment, ended or not.</summary>
     public async ValueTask<Payment?> FindAsync(string id) =>
         _isCurrent && _underWay.TryGetValue(id, out var known) ? known : await store.FindPaymentAsync(Account.Name, id, CancellationToken.None);
+
+    /// <summary>Payments below a number, ended or not, newest first.</summary>
+    public Task<IReadOnlyList<Payment>> ListAsync(long below, int limit) => store.ListPaymentsAsync(Account.Name, below, limit, CancellationToken.None);
 
     /// <summary>Adds a payment, which is made of the ledger as it is in its turn; where its id is taken, answers the one that has it.</summary>
     public Task<Outcome<Payment>> AddAsync(string id, Func<Outcome<Payment>> make) => DecideAsync<Outcome<Payment>>(async () =>
@@ -54,28 +62,68 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
     public Task ChangeAsync(IReadOnlyList<(Payment Before, Payment After)> changes) => DecideAsync(() => Task.FromResult<(bool, Payment[])>(
         (true, [.. changes.Where(change => change.After != change.Before && ReferenceEquals(_underWay.GetValueOrDefault(change.Before.Id), change.Before)).Select(change => Stamped(change.After))])));
 
-    private Payment Stamped(Payment payment) => (payment.HasEnded() ? payment.WithoutBytes() : payment) with { Changed = time.GetUtcNow().NotBefore(payment.Changed) };
+    /// <summary>Changes the account alone, as it is in its turn.</summary>
+    public Task ChangeAccountAsync(Func<WalletAccount, WalletAccount> change) => CommitInTurnAsync(
+        () => Task.FromResult<(bool, WalletAccount, Payment[])>((true, change(Account), [])));
 
-    private Task<T> DecideAsync<T>(Func<Task<(T Answer, Payment[] Changed)>> decide) => _turns.TakeAsync(async () =>
+    /// <summary>Takes back the ends of payments whose final blocks are lost, and raises the alarm.</summary>
+    /// <param name="lost">The payments, as they had ended.</param>
+    /// <param name="examined">The account's final block when the search began. Where it has another by now, nothing is done.</param>
+    /// <param name="kept">The newest final block with one of its payments that the chain still has.</param>
+    /// <param name="alarm">What people are told.</param>
+    /// <returns>False where nothing was done.</returns>
+    public Task<bool> ReopenAsync(IReadOnlyList<Payment> lost, ChainBlock? examined, ChainBlock? kept, string alarm) => CommitInTurnAsync<bool>(async () =>
+    {
+        if (Account.FinalBlock != examined) return (false, Account, []);
+        foreach (var payment in lost)
+        {
+            if (await FindAsync(payment.Id) is not { } stored || !stored.HasEnded() || stored.Receipt != payment.Receipt) return (false, Account, []);
+        }
+
+        var nonces = Math.Min(Account.FinalNonces, lost.Min(payment => payment.Nonce) ?? 0);
+        var account = Account with { FinalBlock = kept, FinalNonces = nonces, Alarm = alarm };
+        return (true, account, [.. lost.Select(payment => Stamped(payment.Reopened(time.GetUtcNow())))]);
+    });
+
+    // What is in a block keeps its bytes: they are sent again if the chain loses that block.
+    private Payment Stamped(Payment payment) => (payment.State == PaymentState.Dropped ? payment.WithoutBytes() : payment) with
+    {
+        Changed = time.GetUtcNow().NotBefore(payment.Changed),
+        Hindrance = payment.HasEnded() ? null : payment.Hindrance,
+    };
+
+    private Task<T> DecideAsync<T>(Func<Task<(T Answer, Payment[] Changed)>> decide) => CommitInTurnAsync<T>(async () =>
+    {
+        var (answer, changed) = await decide();
+        return (answer, changed.Aggregate(Account, With), changed);
+    });
+
+    private WalletAccount With(WalletAccount account, Payment changed)
+    {
+        account = account with { Payments = Math.Max(account.Payments, changed.Number) };
+        if (!changed.HasEnded() || changed.Receipt is not { } receipt) return account;
+        return account with
+        {
+            FinalNonces = Math.Max(account.FinalNonces, changed.Nonce + 1 ?? 0),
+            FinalBlock = account.FinalBlock?.Number > receipt.BlockNumber ? account.FinalBlock : receipt.Block(),
+            WatchedUntil = time.GetUtcNow() + WatchTime,
+        };
+    }
+
+    private Task<T> CommitInTurnAsync<T>(Func<Task<(T Answer, WalletAccount Account, Payment[] Changed)>> decide) => _turns.TakeAsync(async () =>
     {
         for (var tried = 0; tried < Tries; tried++)
         {
             await LoadAsync();
-            var (answer, changed) = await decide();
-            if (changed.Length == 0 || await CommitAsync(changed)) return answer;
+            var (answer, next, changed) = await decide();
+            if ((changed.Length == 0 && next == Account) || await CommitAsync(next with { Version = Account.Version + 1 }, changed)) return answer;
         }
 
         throw new InconsistentStateException($"Another activation keeps changing the account '{Account.Name}'.");
     });
 
-    private async Task<bool> CommitAsync(Payment[] changed)
+    private async Task<bool> CommitAsync(WalletAccount next, Payment[] changed)
     {
-        var next = Account with
-        {
-            Version = Account.Version + 1,
-            Payments = Math.Max(Account.Payments, changed.Max(payment => payment.Number)),
-            FinalNonces = Math.Max(Account.FinalNonces, changed.Max(payment => payment.HasEnded() && payment.Receipt is not null ? payment.Nonce + 1 : null) ?? 0),
-        };
         var isStored = false;
         try
         {

@@ -28,7 +28,7 @@ internal sealed class AddressBook
     /// <summary>Who is meant by a name of the book, or by any whole address.</summary>
     public Outcome<PayeeReport> Find(string payee)
     {
-        if (Entries.FirstOrDefault(entry => entry.Name == payee) is { } named) return named;
+        if (Entries.FirstOrDefault(entry => entry.Name == PastedText.Trim(payee)) is { } named) return named;
         return _chain.Spell(payee).Is(out var address, out var refusal)
             ? Entries.FirstOrDefault(entry => entry.Address == address) ?? new PayeeReport(address, [], null)
             : new Refusal(RefusalCode.WalletPayee, $"the payee is neither a name of the address book nor an address ({refusal.Detail})");

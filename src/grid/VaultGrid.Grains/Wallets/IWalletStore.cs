@@ -5,7 +5,7 @@ public interface IWalletStore
 {
     /// <summary>Adds an account, unless its name or its place is taken.</summary>
     /// <param name="account">The account.</param>
-    /// <param name="place">What no two accounts share, because they would hand out the same nonces or coins.</param>
+    /// <param name="place">Its chain, its address and whose it is, with a blank after each of the first two.</param>
     Task AddAsync(WalletAccount account, string place);
 
     /// <summary>Stores an account's next version with the payments that it changes, all or nothing. False where the stored version is not the one before.</summary>
@@ -17,7 +17,13 @@ public interface IWalletStore
     /// <summary>Accounts in order of name.</summary>
     Task<IReadOnlyList<WalletAccount>> ListAccountsAsync(string after, int limit, CancellationToken cancellationToken);
 
-    /// <summary>The accounts that have payments under way.</summary>
+    /// <summary>The other accounts of the same address on the same chain.</summary>
+    Task<IReadOnlyList<WalletAccount>> ListSiblingsAsync(WalletAccount account, CancellationToken cancellationToken);
+
+    /// <summary>Records a transaction as an account's. False where another account was first. A commit records those that are to be sent.</summary>
+    Task<bool> ClaimAsync(WalletAccount account, string hash);
+
+    /// <summary>The accounts that have payments under way, a final block to watch, or an alarm.</summary>
     Task<IReadOnlyList<WalletAccount>> ListBusyAsync(CancellationToken cancellationToken);
 
     /// <summary>One payment.</summary>

@@ -9,7 +9,7 @@ internal sealed class PaymentSending(IChainAccount onChain, AccountLedger ledger
     private const int PollsUntilResent = 10;
 
     private readonly Turns _turns = new();
-    private Dictionary<string, long> _tried = [];
+    private Dictionary<string, (long At, int Times)> _tried = [];
     private Task? _waiting;
 
     /// <summary>Sends what is due. All who ask while a round is under way share the next one.</summary>
@@ -24,7 +24,7 @@ internal sealed class PaymentSending(IChainAccount onChain, AccountLedger ledger
     private async Task RoundAsync()
     {
         var barrier = onChain.FirstUnsignedNonce();
-        var signed = ledger.UnderWay.Where(payment => payment.Receipt is null && payment.LastSigned() is not null && !(payment.Nonce > barrier)).OrderBy(payment => payment.Nonce).ToList();
+        var signed = ledger.UnderWay.Where(payment => payment.Receipt is null && payment.CanBeSent() && !(payment.Nonce > barrier)).OrderBy(payment => payment.Nonce).ToList();
         _tried = signed.Select(payment => payment.LastSigned()!.Hash!).Where(_tried.ContainsKey).ToDictionary(hash => hash, hash => _tried[hash]);
 
         var changes = new List<(Payment, Payment)>();
@@ -34,13 +34,18 @@ internal sealed class PaymentSending(IChainAccount onChain, AccountLedger ledger
             var version = payment.LastSigned()!;
             var answer = silence ?? await onChain.SendAsync(version, CancellationToken.None);
             if (answer.Verdict == SendVerdict.Unknown) silence = answer;
-            _tried[version.Hash!] = time.GetTimestamp();
+            _tried[version.Hash!] = (time.GetTimestamp(), answer.IsAccepted ? 1 : _tried.GetValueOrDefault(version.Hash!).Times + 1);
             changes.Add((payment, payment.AfterSending(version, answer)));
         }
 
         await ledger.ChangeAsync(changes);
     }
 
-    private bool IsDue(Payment payment) =>
-        !_tried.TryGetValue(payment.LastSigned()!.Hash!, out var tried) || time.GetElapsedTime(tried) >= pollInterval * (payment.State == PaymentState.AwaitsNode ? 1 : PollsUntilResent);
+    // What nodes keep refusing is offered less and less often.
+    private bool IsDue(Payment payment)
+    {
+        if (!_tried.TryGetValue(payment.LastSigned()!.Hash!, out var tried)) return true;
+        var polls = payment.State == PaymentState.AwaitsNode ? Math.Min(tried.Times, PollsUntilResent) : PollsUntilResent;
+        return time.GetElapsedTime(tried.At) >= pollInterval * polls;
+    }
 }

@@ -37,7 +37,27 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
         if (await LackAsync(version, record.Approvals, cancellationToken) is { } lack) return await NoteAsync(payment, version, lack);
 
         var answer = await desk.GrainOf(id).ExecuteAsync(cancellationToken);
-        return await (answer.Value is { } done ? CloseAsync(payment, version, done) : NoteAsync(payment, version, answer.Refusal!.Detail));
+        if (answer.Value is { } done) return await CloseAsync(payment, version, done);
+
+        var isUnheard = answer.Refusal!.ToRefusal().Code.IsRetriable();
+        return await ledger.ChangeAsync(
+            payment.Id, current => current.Awaits(version) ? (isUnheard ? current.PerhapsSigned() : current) with { Detail = answer.Refusal.Detail } : current);
+    }
+
+    /// <summary>Gives up a transaction whose request names a policy that is no longer in force.</summary>
+    public async Task SupersedeAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        var version = payment.Pending()!;
+        var id = version.RequestId!.Value;
+        using var turn = await _turns.TakeAsync(id, cancellationToken);
+
+        // Anybody with the right may have had the request carried out, and lost the answer.
+        if ((await desk.Records.FindAsync(id, cancellationToken)).Report?.Refusal?.ToRefusal().Code.IsRetriable() is true)
+            await ledger.ChangeAsync(payment.Id, current => current.Awaits(version) ? current.PerhapsSigned() : current);
+        var withdrawn = await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), "the key has a new policy", cancellationToken);
+        if (withdrawn.Refusal?.ToRefusal().Code.IsRetriable() is true) return;
+        if (withdrawn.Value is { State: RequestState.Done } done) await CloseAsync(payment, version, done);
+        else await ledger.ChangeAsync(payment.Id, current => current.Superseded(version));
     }
 
     /// <summary>To be asked before a payment is dropped: its caller may have signed and sent it, and then it is unknown.</summary>
@@ -69,12 +89,13 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
     {
         if (payment.Pending() is { } version && onChain.Verify(version, bytes.Span) is { } signed)
         {
+            if (await ledger.Siblings.AdmitAsync(payment, signed.Hash!) is { } taken) return taken;
             payment = await ledger.ChangeAsync(payment.Id, current => current.WithSignature(signed));
             if (payment.LastSigned()?.Hash == signed.Hash) return payment;
         }
 
         if (payment.State == PaymentState.Dropped) return new Refusal(RefusalCode.WalletConflict, $"the payment was dropped ({payment.Detail}); destroy its signed transaction");
-        return payment.HasEnded() || payment.Versions.Any(known => known.Hash is not null && onChain.Verify(known, bytes.Span) is not null)
+        return payment.HasEnded() || payment.Versions.Any(known => !known.Raw.IsEmpty && onChain.Verify(known, bytes.Span) is not null)
             ? payment
             : new Refusal(RefusalCode.WalletSignature, $"this is not the transaction that the payment waits for, signed by {ledger.Account.Address}");
     }
@@ -124,6 +145,8 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
 
     private Task<Payment> CloseAsync(Payment payment, PaymentVersion version, RequestReport report)
     {
+        if (report.State == RequestState.Refused && report.Refusal!.ToRefusal().Code == RefusalCode.PolicySuperseded)
+            return ledger.ChangeAsync(payment.Id, current => current.Superseded(version));
         if (report.State != RequestState.Done) return ledger.ChangeAsync(payment.Id, current => current.Without(version, RequestDecisions.WhyClosed(report)!.Detail));
         return onChain.Verify(version, SignedOf(version, report).Span) is { } signed
             ? ledger.ChangeAsync(payment.Id, current => current.WithSignature(signed))

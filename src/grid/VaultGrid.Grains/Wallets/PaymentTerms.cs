@@ -30,9 +30,14 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         SigningReader.Read(subject, Path, transaction.Span, Tokens).Then<SigningReading>(reading => reading.SeenBy(Account.Address));
 
     /// <summary>Refuses what no approval could have signed. Enclaves decide; this keeps such a payment from holding a nonce until it expires.</summary>
-    public Refusal? Screen(SigningReading reading) => Rules is { } rules && rules.Judge(reading, Account.Address, Key!.Policy.Quorum) is not Judgement.Permitted
-        ? new Refusal(RefusalCode.PolicyRules, $"the rules of '{Account.KeyId}' don't permit this transaction")
-        : null;
+    public Refusal? Screen(SigningReading reading)
+    {
+        var judgement = Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum);
+        if (judgement is null or Judgement.Permitted) return null;
+        var isTooDear = judgement is Judgement.Unpermitted unpermitted && unpermitted.Misfits.Any(misfit => misfit.Clause == "fee");
+        var why = isTooDear ? ": its fee is above a permit's; wait for lower fees, or raise that permit's 'fee'" : "";
+        return new Refusal(RefusalCode.PolicyRules, $"the rules of '{Account.KeyId}' don't permit this transaction{why}");
+    }
 
     /// <summary>A transaction with a request of its own.</summary>
     public PaymentVersion WithRequest(PaymentVersion version, SigningSubject subject, string purpose, DateTimeOffset now)

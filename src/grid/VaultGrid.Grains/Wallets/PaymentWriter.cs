@@ -15,6 +15,9 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
     // Room for a dozen of the smallest raises that nodes take.
     private const ulong CeilingFactor = 4;
 
+    // Room for a speed-up and a cancellation, even where each adds the whole fee of the first cancellation.
+    private const ulong CancelFactor = 3;
+
     private PaymentTerms? _terms;
 
     /// <summary>What two orders under one id must have in common to be the same payment.</summary>
@@ -33,10 +36,11 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
     /// <summary>Checks an order and asks the nodes. The function that it answers makes the payment of the ledger as it is when it is called.</summary>
     public async Task<Outcome<Func<Outcome<Payment>>>> PrepareAsync(OrderPayment order, CancellationToken cancellationToken)
     {
+        if (order.Purpose is { } written) order = order with { Purpose = PlainText.Tidy(written) };
         if (Check(order) is { } wrong) return wrong;
         if (!(await TermsAsync(cancellationToken)).Is(out var terms, out var refusal) || !terms.Book.Find(order.To).Is(out var payee, out refusal)) return refusal;
         if (!TransferOf(order, payee.Address, terms).Is(out var transfer, out refusal)) return refusal;
-        if (!(await onChain.DraftAsync(transfer, cancellationToken)).Is(out var place, out refusal)) return refusal;
+        if (!(await onChain.DraftAsync(transfer with { Caller = order.Caller }, cancellationToken)).Is(out var place, out refusal)) return refusal;
         return new Func<Outcome<Payment>>(() => place().Then(draft => Write(order, terms, transfer, payee.Name, draft)));
     }
 
@@ -63,7 +67,11 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
     private Refusal? Check(OrderPayment order)
     {
         if (order.Purpose is { } purpose && (purpose.Length is 0 or > Request.PurposeLimit || !PlainText.IsPlain(purpose) || !PlainText.IsSeen(purpose)))
-            return new Refusal(RefusalCode.InputMalformed, $"a purpose is one line of 1 to {Request.PurposeLimit} characters that can all be seen");
+        {
+            var which = PlainText.FirstUnseen(purpose) is { } unseen ? $" ({unseen})" : "";
+            return new Refusal(RefusalCode.InputMalformed, $"a purpose is one line of 1 to {Request.PurposeLimit} characters that can all be seen{which}");
+        }
+
         if (order.Data.Length > WalletLimits.Data) return new Refusal(RefusalCode.InputTooLarge, $"call data has at most {WalletLimits.Data} bytes");
         if (order.Expires <= time.GetUtcNow()) return new Refusal(RefusalCode.RequestExpired, "the order has expired already");
         return order.Expires > time.GetUtcNow() + Request.LongestLife ? new Refusal(RefusalCode.RequestExpiryTooFar, $"an order expires within {Request.LongestLife.Days} days") : null;
@@ -71,9 +79,7 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
 
     private Outcome<Transfer> TransferOf(OrderPayment order, string to, PaymentTerms terms)
     {
-        var assets = chain.Assets(terms.Tokens);
-        if (assets.FirstOrDefault(known => order.Asset is null || known.Symbol.Equals(order.Asset, StringComparison.OrdinalIgnoreCase)) is not { } asset)
-            return new Refusal(RefusalCode.ChainUnknown, $"the account knows no such asset, only {string.Join(", ", assets.Select(known => known.Symbol))}; a 'token' line in the key's rules adds one");
+        if (!chain.Assets(terms.Tokens).Find(order.Asset).Is(out var asset, out var refusal)) return refusal;
         if (!order.Data.IsEmpty && (asset.Contract is not null || order.Amount is null))
             return new Refusal(RefusalCode.InputMalformed, $"a call goes with an exact amount of {chain.Coin.Symbol}, which may be 0");
         return order.Amount is null ? new Transfer(to, asset, null, default) : asset.ParseAmount(order.Amount).Then<Transfer>(amount => new Transfer(to, asset, amount, order.Data));
@@ -81,11 +87,21 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
 
     private Outcome<UInt256> CeilingOf(string? wanted, UInt256 otherwise) => wanted is null ? otherwise : chain.Coin.ParseAmount(wanted);
 
+    // At rates of a few wei or satoshi, a multiple of the fee is less than the step that nodes want for a replacement.
+    private Outcome<UInt256> CeilingOf(OrderPayment order, Draft draft)
+    {
+        var usual = new[] { draft.MaxFee.Times(CeilingFactor), draft.CancelFee.Times(CancelFactor) }.Max();
+        var least = new[] { draft.MaxFee, draft.CancelFee }.Max();
+        return CeilingOf(order.FeeCeiling, usual).Then<UInt256>(ceiling => ceiling >= least ? ceiling : new Refusal(
+            RefusalCode.ChainFee,
+            $"the chain may take {chain.Coin.Words(draft.MaxFee)} now, and the ceiling of {chain.Coin.Words(ceiling)} must also leave room "
+            + $"to cancel: wait, or give a fee ceiling of at least {chain.Coin.Words(least)}"));
+    }
+
     private Outcome<Payment> Write(OrderPayment order, PaymentTerms terms, Transfer transfer, string? payee, Draft draft)
     {
         var (account, subject, now) = (ledger.Account, onChain.SubjectOf(draft.Transaction), time.GetUtcNow());
-        if (!CeilingOf(order.FeeCeiling, draft.MaxFee.Times(CeilingFactor)).Is(out var ceiling, out var refusal) || !terms.Explain(subject, draft.Transaction).Is(out var reading, out refusal)) return refusal;
-        if (draft.MaxFee > ceiling) return new Refusal(RefusalCode.ChainFee, $"the chain may take {chain.Coin.Words(draft.MaxFee)} now, more than the ceiling of {chain.Coin.Words(ceiling)}");
+        if (!CeilingOf(order, draft).Is(out var ceiling, out var refusal) || !terms.Explain(subject, draft.Transaction).Is(out var reading, out refusal)) return refusal;
 
         // Whoever gains by call data counts, not only the contract that is called.
         var stranger = reading.Effects.Select(effect => effect.Beneficiary).OfType<string>().Prepend(transfer.To).FirstOrDefault(address => address != account.Address && terms.Book.Lacks(address));
@@ -101,16 +117,16 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
             Id = order.Id,
             Number = account.Payments + 1,
             Order = HashOf(order),
-            Detail = callerSigns ? "waits for the caller's signature" : "waits for approvals",
+            Detail = callerSigns ? PaymentDecisions.WaitsForCaller : "waits for approvals",
             Chain = account.Chain,
             To = transfer.To,
             Payee = payee,
             Amount = draft.Amount,
-            Asset = transfer.Asset.Unit(),
+            Asset = chain.Assets(terms.Tokens).UnitOf(transfer.Asset),
             Coin = chain.Coin.Unit(),
             Purpose = purpose,
             Effects = [.. reading.Effects.Select(effect => effect.Text)],
-            Warnings = [.. doubts, .. reading.Warnings],
+            Warnings = [.. doubts, .. reading.Warnings, .. draft.Warnings],
             Nonce = draft.Nonce,
             Versions = [callerSigns ? version : terms.WithRequest(version, subject, purpose, now)],
             Caller = order.Caller,

@@ -4,13 +4,14 @@ using VaultGrid.Grains.Authorities;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Where an account's <see cref="AccountDesk"/> lives. It stays, and looks at the chain, as long as payments are under way.</summary>
+/// <summary>Where an account's <see cref="AccountDesk"/> lives. It stays, and looks at the chain, as long as payments are under way or a final block is watched.</summary>
 [Reentrant]
 internal sealed partial class WalletAccountGrain(IWalletStore store, WalletChains chains, RequestDesk requests, AuthoritiesView authorities, ILogger<WalletAccountGrain> logger) : Grain, IWalletAccountGrain
 {
     private AccountDesk? _desk;
     private IGrainTimer? _following;
     private RefusalCode? _trouble;
+    private string? _alarm;
 
     private string Name => this.GetPrimaryKeyString();
 
@@ -23,6 +24,9 @@ internal sealed partial class WalletAccountGrain(IWalletStore store, WalletChain
     public Task<Answer<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken) => AtDeskAsync(desk => desk.SubmitAsync(command, cancellationToken), cancellationToken);
 
     public Task<Answer<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken) => AtDeskAsync(desk => desk.ReplaceAsync(command, cancellationToken), cancellationToken);
+
+    public Task<Answer<WalletAccount>> RepairAsync(CancellationToken cancellationToken) =>
+        AtDeskAsync(desk => desk.RepairAsync(cancellationToken), cancellationToken);
 
     public Task WakeAsync(string? payment, CancellationToken cancellationToken) => AtDeskAsync<Nothing>(
         async desk =>
@@ -48,6 +52,7 @@ internal sealed partial class WalletAccountGrain(IWalletStore store, WalletChain
         }
         finally
         {
+            ReportAlarm(desk);
             if (desk.IsBusy) _following ??= this.RegisterGrainTimer(FollowAsync, new GrainTimerCreationOptions(TimeSpan.Zero, desk.PollInterval) { KeepAlive = true, Interleave = true });
         }
     }
@@ -75,10 +80,20 @@ internal sealed partial class WalletAccountGrain(IWalletStore store, WalletChain
             LogInterrupted(logger, exception, Name);
         }
 
+        ReportAlarm(_desk!);
         if (_desk!.IsBusy) return;
         _following?.Dispose();
         _following = null;
     }
+
+    private void ReportAlarm(AccountDesk desk)
+    {
+        if (desk.Alarm is { } alarm && alarm != _alarm) LogAlarm(logger, Name, alarm);
+        _alarm = desk.Alarm;
+    }
+
+    [LoggerMessage(EventId = 7104, Level = LogLevel.Error, Message = "Account {Account} has lost final payments: {Alarm}")]
+    private static partial void LogAlarm(ILogger logger, string account, string alarm);
 
     [LoggerMessage(EventId = 7101, Level = LogLevel.Warning, Message = "The payments of account {Account} wait for their chain's nodes: {Why}")]
     private static partial void LogBlind(ILogger logger, string account, string why);

@@ -23,6 +23,8 @@ internal static class WalletResource
         wallet.MapGet(Account, GetAccountAsync).Answers<WalletAccountStatus>(Tag, "getWalletAccount", "One account.");
         wallet.MapGet(Account + "/balances", GetBalancesAsync).Answers<Page<AssetBalance>>(Tag, "getBalances", "What an account holds now, and what payments under way leave of it.");
         wallet.MapGet(Account + "/address-book", GetAddressBookAsync).Answers<Page<BookEntry>>(Tag, "getAddressBook", "The payees that the administrators of the account's key approved.");
+        wallet.MapPost(Account + "/repair", RepairAsync).Answers<WalletAccountStatus>(
+            Tag, "repairWalletAccount", "Compares final payments with the chain, sends lost ones again, and ends the alarm once none is missing.");
         wallet.MapPost(Account + "/preview", PreviewAsync).Takes<PaymentOrder>().Answers<PaymentStatus>(Tag, "previewPayment", "Builds and explains a payment, and keeps nothing.");
         wallet.MapPost(Account + "/payments", SendAsync).Takes<PaymentOrder>()
             .Answers<PaymentStatus>(Tag, "sendPayment", "Orders a payment, which goes on by itself once its request is approved. The same id is paid once.");
@@ -52,6 +54,9 @@ internal static class WalletResource
     private static Task<IResult> GetBalancesAsync(string account, HttpContext http) => http.AnswerAsync(Answers.BalancePage, (grid, cancel) => grid.Wallet.GetBalancesAsync(account, cancel));
 
     private static Task<IResult> GetAddressBookAsync(string account, HttpContext http) => http.AnswerAsync(Answers.AddressBookPage, (grid, cancel) => grid.Wallet.GetAddressBookAsync(account, cancel));
+
+    private static Task<IResult> RepairAsync(string account, HttpContext http) =>
+        http.AnswerAsync(Answers.WalletAccountStatus, (grid, cancel) => grid.Wallet.RepairAccountAsync(account, cancel));
 
     private static Task<IResult> PreviewAsync(string account, HttpContext http) =>
         http.AnswerAsync(Bodies.PaymentOrder, Answers.PaymentStatus, (grid, body, cancel) => grid.Wallet.PreviewAsync(account, body, cancel));

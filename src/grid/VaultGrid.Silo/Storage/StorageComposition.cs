@@ -22,6 +22,7 @@ internal static class StorageComposition
     {
         if (storage.Kind == "postgres") AddPostgres(services, storage.Connection!);
         else AddSqlite(services, storage.Directory!);
+        services.AddSingleton<WalletAlarms>().AddHostedService(provider => provider.GetRequiredService<WalletAlarms>());
     }
 
     private static void AddPostgres(IServiceCollection services, string connection)

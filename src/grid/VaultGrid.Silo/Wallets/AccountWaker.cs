@@ -3,20 +3,28 @@ using VaultGrid.Grains.Wallets;
 
 namespace VaultGrid.Silo.Wallets;
 
-/// <summary>Wakes the accounts that have payments under way: after a start, and after the death of the silo where one lived. Unlike a reminder, this needs no second write that a crash could lose.</summary>
-internal sealed partial class AccountWaker(IGrainFactory grains, IWalletStore store, TimeProvider time, ILogger<AccountWaker> logger) : BackgroundService
+/// <summary>Wakes the accounts that have something to follow: after a start, and after the death of the silo where one lived. Unlike a reminder, this needs no second write that a crash could lose.</summary>
+internal sealed partial class AccountWaker(
+    IGrainFactory grains, IWalletStore store, WalletAlarms alarms, TimeProvider time, ILogger<AccountWaker> logger) : BackgroundService
 {
     private const int AtOnce = 8;
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var parallel = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = stoppingToken };
         while (!stoppingToken.IsCancellationRequested)
         {
-            await TryAsync(async () => await Parallel.ForEachAsync(await store.ListBusyAsync(stoppingToken), parallel, WakeAsync), stoppingToken);
+            await TryAsync(() => WakeAllAsync(stoppingToken), stoppingToken);
             await Task.Delay(Pause, time, stoppingToken);
         }
+    }
+
+    private async Task WakeAllAsync(CancellationToken cancellationToken)
+    {
+        var accounts = await store.ListBusyAsync(cancellationToken);
+        alarms.Set(accounts.Count(account => account.Alarm is not null));
+        var parallel = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken };
+        await Parallel.ForEachAsync(accounts, parallel, WakeAsync);
     }
 
     private ValueTask WakeAsync(WalletAccount account, CancellationToken cancellationToken) =>

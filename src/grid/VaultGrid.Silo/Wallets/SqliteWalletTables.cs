@@ -30,6 +30,16 @@ internal sealed class SqliteWalletTables(string file) : SqliteTables(file, "wall
             number INTEGER NOT NULL
         ) STRICT, WITHOUT ROWID;
         """,
+        """
+        ALTER TABLE wallet_account ADD COLUMN watched INTEGER NOT NULL DEFAULT 0;
+        CREATE INDEX wallet_account_watched ON wallet_account (name) WHERE watched;
+        CREATE TABLE wallet_transaction (
+            chain TEXT NOT NULL,
+            hash TEXT NOT NULL,
+            account TEXT NOT NULL,
+            PRIMARY KEY (chain, hash)
+        ) STRICT, WITHOUT ROWID;
+        """,
     ];
 
     public Task<List<byte[]>> ReadAsync(WalletStatement query, CancellationToken cancellationToken) => Task.FromResult(Database.Read(session =>

@@ -11,8 +11,26 @@ internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer 
         new("INSERT INTO wallet_account (name, place, version, record) VALUES (@name, @place, 0, @record) ON CONFLICT DO NOTHING", ("@name", account.Name), ("@place", place), Record(account)), []);
 
     public Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments) => tables.WriteAsync(
-        new("UPDATE wallet_account SET version = @version, record = @record WHERE name = @name AND version = @version - 1", ("@name", account.Name), ("@version", account.Version), Record(account)),
+        new(
+            "UPDATE wallet_account SET version = @version, watched = @watched, record = @record WHERE name = @name AND version = @version - 1",
+            ("@name", account.Name), ("@version", account.Version), ("@watched", account is not { WatchedUntil: null, Alarm: null }), Record(account)),
         [.. payments.SelectMany(Statements)]);
+
+    public async Task<bool> ClaimAsync(WalletAccount account, string hash)
+    {
+        if (await tables.WriteAsync(Claim(account.Chain, hash, account.Name), [])) return true;
+        var first = new WalletStatement(
+            "SELECT record FROM wallet_transaction JOIN wallet_account ON name = account WHERE chain = @chain AND hash = @hash",
+            ("@chain", account.Chain), ("@hash", hash));
+        return (await OneAsync<WalletAccount>(first, CancellationToken.None))?.Name == account.Name;
+    }
+
+    // '!' follows the blank, so the range has just the places that begin with this chain and address.
+    public Task<IReadOnlyList<WalletAccount>> ListSiblingsAsync(WalletAccount account, CancellationToken cancellationToken) => AllAsync<WalletAccount>(
+        new(
+            "SELECT record FROM wallet_account WHERE place > @after AND place < @before AND name <> @name",
+            ("@after", $"{account.Chain} {account.Address} "), ("@before", $"{account.Chain} {account.Address}!"), ("@name", account.Name)),
+        cancellationToken);
 
     public Task<WalletAccount?> FindAccountAsync(string name, CancellationToken cancellationToken) =>
         OneAsync<WalletAccount>(new("SELECT record FROM wallet_account WHERE name = @name", ("@name", name)), cancellationToken);
@@ -20,8 +38,12 @@ internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer 
     public Task<IReadOnlyList<WalletAccount>> ListAccountsAsync(string after, int limit, CancellationToken cancellationToken) =>
         AllAsync<WalletAccount>(new("SELECT record FROM wallet_account WHERE name > @after ORDER BY name LIMIT @limit", ("@after", after), ("@limit", limit)), cancellationToken);
 
-    public Task<IReadOnlyList<WalletAccount>> ListBusyAsync(CancellationToken cancellationToken) =>
-        AllAsync<WalletAccount>(new("SELECT record FROM wallet_account WHERE name IN (SELECT account FROM wallet_payment WHERE under_way)"), cancellationToken);
+    public Task<IReadOnlyList<WalletAccount>> ListBusyAsync(CancellationToken cancellationToken) => AllAsync<WalletAccount>(
+        new("""
+            SELECT record FROM wallet_account
+            WHERE name IN (SELECT account FROM wallet_payment WHERE under_way UNION SELECT name FROM wallet_account WHERE watched)
+            """),
+        cancellationToken);
 
     public Task<Payment?> FindPaymentAsync(string account, string id, CancellationToken cancellationToken) =>
         OneAsync<Payment>(new("SELECT record FROM wallet_payment WHERE account = @account AND id = @id", ("@account", account), ("@id", id)), cancellationToken);
@@ -36,6 +58,10 @@ internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer 
     public Task<IReadOnlyList<Payment>> ListUnderWayAsync(string account, CancellationToken cancellationToken) =>
         AllAsync<Payment>(new("SELECT record FROM wallet_payment WHERE account = @account AND under_way", ("@account", account)), cancellationToken);
 
+    private static WalletStatement Claim(string chain, string hash, string account) => new(
+        "INSERT INTO wallet_transaction (chain, hash, account) VALUES (@chain, @hash, @account) ON CONFLICT DO NOTHING",
+        ("@chain", chain), ("@hash", hash), ("@account", account));
+
     private IEnumerable<WalletStatement> Statements(Payment payment)
     {
         yield return new(
@@ -44,6 +70,7 @@ internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer 
             ON CONFLICT (account, id) DO UPDATE SET number = excluded.number, under_way = excluded.under_way, record = excluded.record
             """,
             ("@account", payment.Account), ("@id", payment.Id), ("@number", payment.Number), ("@under_way", !payment.HasEnded()), Record(payment));
+        if (payment.State == PaymentState.AwaitsNode) yield return Claim(payment.Chain, payment.LastSigned()!.Hash!, payment.Account);
         if (payment.Pending()?.RequestId is not { } request) yield break;
         yield return new(
             "INSERT INTO wallet_request (request, account, number) VALUES (@request, @account, @number) ON CONFLICT DO NOTHING",

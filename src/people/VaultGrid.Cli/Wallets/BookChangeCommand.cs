@@ -34,12 +34,12 @@ internal sealed class BookChangeCommand : LeafCommand
         var name = account.KeyId ?? throw CommandEndedException.Usage("the grid has no policy for a user's own key, so its account has no address book");
         var key = await NamedKey.FindAsync(run, account.Clusters[0], name);
         var (inForce, listed) = (key.Policy, key.Policy.Rules?.Addresses ?? []);
-        var addresses = _adds ? With(run, account, inForce.Rules) : Without(run.Get(_payee), account, inForce.Rules);
+        var addresses = _adds ? With(run, account, inForce.Rules) : Without(PastedText.Trim(run.Get(_payee)), account, inForce.Rules);
         if (addresses.Count == listed.Length) throw CommandEndedException.Usage(_adds ? "the address book has this payee already" : "the address book has no such payee");
         if (!addresses.Exists(named => named.List == Book)) throw CommandEndedException.Usage("this is the last payee of the address book", "add another first, or change the rules with 'vaultgrid key policy'");
 
         var next = PolicyInputs.Checked(Ruled(run, inForce, addresses) with { Number = inForce.Number + 1, Predecessor = inForce.Hash() });
-        run.Screen.Progress("note: payments of this key that still wait for approvals when the policy changes are dropped");
+        run.Screen.Progress("note: payments of this key that still wait for approvals when the policy changes are dropped, and can be ordered again");
         return await _request.WriteChangeAsync(run, account.Clusters[0], new KeyTerms(key.Key, inForce, key.Clusters), next);
     }
 
@@ -62,7 +62,11 @@ internal sealed class BookChangeCommand : LeafCommand
     private List<NamedAddress> With(Invocation run, WalletAccountStatus account, PolicyRules? rules)
     {
         var listed = rules?.Addresses ?? [];
-        var address = Spelled(run.Get(_payee), account) ?? throw CommandEndedException.Usage($"'{run.Get(_payee)}' is no address on {account.Chain}, or its checksum is wrong");
+        var address = Spelled(run.Get(_payee), account) ?? throw CommandEndedException.Usage(
+            $"the payee is no address on {account.Chain}: {WrittenAddress.Normalize(run.Get(_payee)).Refusal?.Detail ?? "it belongs to another chain"}");
+
+        // An address of a test network may be listed in another spelling.
+        address = listed.Select(other => other.Address).FirstOrDefault(other => Spelled(other, account) == address) ?? address;
         if (run.Get(_name) is not { } name) return [.. listed.Union([new NamedAddress(Book, address)])];
         if (!NamedAddress.TryParse($"{name} {address}", out var named)) throw CommandEndedException.Usage("--name is a lower-case letter, then up to 23 letters, digits and hyphens");
         if (name == Book || IsNamedByRule(rules, name) || listed.Any(other => other.List == name && other != named && Spelled(other.Address, account) is not null))
@@ -74,8 +78,9 @@ internal sealed class BookChangeCommand : LeafCommand
     private static List<NamedAddress> Without(string payee, WalletAccountStatus account, PolicyRules? rules)
     {
         var listed = rules?.Addresses ?? [];
-        var address = Spelled(payee, account) ?? (listed.Where(named => named.List == payee && Spelled(named.Address, account) is not null).ToList() is [var only] ? only.Address : null);
-        return [.. listed.Where(named => named.Address != address || (named.List != Book && IsNamedByRule(rules, named.List)))];
+        var address = Spelled(payee, account) ?? (listed.Where(named => named.List == payee && Spelled(named.Address, account) is not null).ToList() is [var only] ? Spelled(only.Address, account) : null);
+        if (address is null) return [.. listed];
+        return [.. listed.Where(named => Spelled(named.Address, account) != address || (named.List != Book && IsNamedByRule(rules, named.List)))];
     }
 
     private static bool IsNamedByRule(PolicyRules? rules, string list) =>
@@ -84,9 +89,9 @@ internal sealed class BookChangeCommand : LeafCommand
     // As enclaves read it: to them every test network of Bitcoin is testnet.
     private static string? Spelled(string address, WalletAccountStatus account)
     {
-        if (account.ExtendedPublicKey is null) return Crypto.Ethereum.EthereumAddress.Parse(address).Is(out var ethereum, out _) ? ethereum.ToString() : null;
+        if (account.ExtendedPublicKey is null) return WrittenAddress.ReadEthereum(address).Is(out var ethereum, out _) ? ethereum.ToString() : null;
         var network = Model.Effects.BitcoinAccount.NetworkOf(DerivationPath.Parse(account.Path).OrEnd());
-        return BitcoinAddress.Parse(address).Is(out var bitcoin, out _) && bitcoin.Network == BitcoinNetwork.Mainnet == (network == BitcoinNetwork.Mainnet)
+        return WrittenAddress.ReadBitcoin(address).Is(out var bitcoin, out _) && bitcoin.Network == BitcoinNetwork.Mainnet == (network == BitcoinNetwork.Mainnet)
             ? BitcoinAddress.Of(bitcoin.Script, network)?.ToString()
             : null;
     }

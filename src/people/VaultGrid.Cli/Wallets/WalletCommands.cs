@@ -13,7 +13,7 @@ internal static class WalletCommands
         new WalletStatusCommand(), new WalletSubmitCommand(),
         new WalletReplaceCommand("speed-up", "Replace a payment by the same with a higher fee; within its ceiling nobody approves again", cancels: false),
         new WalletReplaceCommand("cancel", "Drop a payment that is not signed, or replace one that is by a transaction that pays nobody", cancels: true),
-        new WalletHistoryCommand(), new WalletStatementCommand(),
+        new WalletHistoryCommand(), new WalletStatementCommand(), new WalletRepairCommand(),
         new GroupCommand(
             "book",
             "The address book: whom an account pays, as its key's administrators approved",

@@ -13,9 +13,19 @@ internal sealed class WalletShowCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var report = WalletText.Report(await run.Grid.Wallet.GetAccountAsync(run.Get(_account), run.Cancellation).OrEnd());
-        var balances = (await run.Grid.Wallet.GetBalancesAsync(run.Get(_account), run.Cancellation).OrEnd()).Items;
+        // The balances first: asking for them compares the account with the chain, which may raise its alarm.
+        var held = await run.Grid.Wallet.GetBalancesAsync(run.Get(_account), run.Cancellation);
+        var account = await run.Grid.Wallet.GetAccountAsync(run.Get(_account), run.Cancellation).OrEnd();
+        if (held.Refusal is { } refusal && account.Alarm is not null)
+            return WalletText.Report(account, ExitCode.Refused).Field("balances", refusal.Detail);
+
+        var (report, balances) = (WalletText.Report(account), held.OrEnd().Items);
         report.Json["balances"] = JsonSerializer.SerializeToNode(balances, VaultGridJson.Answers.IReadOnlyListAssetBalance);
-        return report.Table(["asset", "balance", "available", "contract"], balances.Select(balance => new[] { balance.Asset, balance.Amount, balance.Available, balance.Contract ?? "-" }));
+        report.Table(
+            ["asset", "balance", "available", "contract"],
+            balances.Select(balance => new[] { balance.Asset, balance.Amount, balance.Available, balance.Contract ?? "-" }));
+        foreach (var failed in balances.Where(balance => balance.Problem is not null))
+            report.Field("warning", $"the balance of {failed.Asset} can't be read: {failed.Problem}");
+        return report;
     }
 }

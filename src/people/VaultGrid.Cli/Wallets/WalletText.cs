@@ -19,9 +19,13 @@ internal static class WalletText
     public static string StateOf(PaymentStatus payment) =>
         payment.State + (payment.Block is { } block ? $" in block {block.Number}" : "") + (payment.Detail is { } detail ? $": {detail}" : "");
 
-    public static Report Report(WalletAccountStatus account) => new Report(Json(account))
-        .Field("account", account.Name).Field("chain", account.Chain).Field("address", account.Address)
-        .Field("key", account.KeyId is null ? KeyOf(account) : $"{KeyOf(account)} at {account.Path}");
+    public static Report Report(WalletAccountStatus account, ExitCode exit = ExitCode.Done)
+    {
+        var report = new Report(Json(account)) { Exit = exit }
+            .Field("account", account.Name).Field("chain", account.Chain).Field("address", account.Address)
+            .Field("key", account.KeyId is null ? KeyOf(account) : $"{KeyOf(account)} at {account.Path}");
+        return account.Alarm is { } alarm ? report.Field("alarm", alarm) : report;
+    }
 
     public static Report Report(PaymentStatus payment, ExitCode exit = ExitCode.Done)
     {
@@ -33,6 +37,8 @@ internal static class WalletText
             .Field("fee", FeeOf(payment))
             .Field("purpose", payment.Purpose);
         foreach (var effect in PaymentStates.IsEnd(payment.State) ? [] : payment.Effects) report.Field("does", effect);
+        foreach (var move in payment.Moves ?? []) report.Field("moved", $"{move.Amount} {move.Asset} {(move.Incoming ? "from" : "to")} {move.Party}");
+        foreach (var lost in payment.LostEnds ?? []) report.Field("lost", $"it was {lost.State} in block {lost.Block.Number}, which the chain lost");
         foreach (var warning in payment.Warnings) report.Field("warning", warning);
         if (payment.Nonce is { } nonce) report.Field("nonce", nonce);
         if (payment.RequestId is { } request) report.Field("request", request);

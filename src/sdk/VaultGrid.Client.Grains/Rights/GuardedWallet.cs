@@ -55,6 +55,9 @@ internal sealed class GuardedWallet(IWallet inner, Guard guard) : IWallet
     public Task<Outcome<PaymentStatus>> CancelAsync(string account, string payment, ReplacementOrder order, CancellationToken cancellationToken) =>
         OnAsync(Pay, account, () => inner.CancelAsync(account, payment, order, cancellationToken), cancellationToken);
 
+    public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
+        OnAsync(Pay, account, () => inner.RepairAccountAsync(account, cancellationToken), cancellationToken);
+
     private static RightsScope ScopeOf(ClusterId? cluster, KeyId? key) => cluster is not { } known ? Grid : key is { } name ? new OfKey(known, name) : new OfCluster(known);
 
     private static async ValueTask<Refusal?> CheckAsync(Access access, Right right, WalletAccountStatus account, CancellationToken cancellationToken)

@@ -1,4 +1,3 @@
-using System.Globalization;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
@@ -20,15 +19,19 @@ internal static class PaymentCheck
         var subject = new SigningSubject.Document(extended is null ? SigningAlgorithm.EthereumTransaction : SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(bytes), extended);
         if (!SigningReader.Read(subject, path, bytes, tokens).Is(out var reading, out refusal)) return refusal;
 
-        var (fee, ceiling) = (EtherAmount.Scale(reading.Fee, extended is null ? EtherDecimals : BitcoinDecimals), order?.FeeCeiling ?? payment.FeeCeiling);
-        if (!(NumberOf(fee) <= NumberOf(ceiling))) return new Refusal(RefusalCode.WalletSignature, $"the wallet built another transaction than was ordered: its fee of {fee} is above the ceiling");
+        var decimals = extended is null ? EtherDecimals : BitcoinDecimals;
+        if (!(reading.Fee <= UnitsOf(order?.FeeCeiling ?? payment.FeeCeiling, decimals)))
+        {
+            var fee = EtherAmount.Scale(reading.Fee, decimals);
+            return new Refusal(RefusalCode.WalletSignature, $"the wallet built another transaction than was ordered: its fee of {fee} is above the ceiling");
+        }
 
         var wanted = order is null && payment.Transactions is [.., { Cancels: true }]
             ? new Wanted(account.Address, "0", null, ReadOnlyMemory<byte>.Empty)
             : new Wanted(
                 order is not null && PlaceOf(order.To) is not null ? order.To : payment.To,
-                order is { Amount: not PaymentOrder.All } ? order.Amount : payment.Amount,
-                (order is null ? payment.Asset : order.Asset) is { } asset && !IsCoin(asset, payment, tokens) ? asset : null,
+                order is not null && PastedText.Trim(order.Amount) != PaymentOrder.All ? order.Amount : payment.Amount,
+                (order is null ? payment.Asset : order.Asset) is { } asset && !IsCoin(asset, payment, tokens) ? PastedText.Trim(asset) : null,
                 order is null ? default(ReadOnlyMemory<byte>?) : order.Data ?? ReadOnlyMemory<byte>.Empty);
         var fits = extended is null ? reading.Chain == account.Chain && Fits(EthereumTransaction.DecodeUnsigned(bytes).Value, reading, wanted, tokens) : FitsBitcoin(reading, wanted);
         return fits
@@ -38,15 +41,21 @@ internal static class PaymentCheck
 
     // The silo says what the coin is called: it must not get ether for an order of dollars.
     private static bool IsCoin(string asset, PaymentStatus payment, TokenBook tokens) =>
-        asset.Equals(payment.Coin, StringComparison.OrdinalIgnoreCase) && !tokens.All.Any(token => token.Symbol.Equals(asset, StringComparison.OrdinalIgnoreCase));
+        PastedText.Trim(asset).Equals(payment.Coin, StringComparison.OrdinalIgnoreCase) && PlaceOf(asset) is null
+        && !tokens.All.Any(token => IsCalled(token, PastedText.Trim(asset)));
+
+    private static bool IsCalled(Token token, string name) =>
+        token.Symbol.Equals(name, StringComparison.OrdinalIgnoreCase) || token.Address.ToString() == PlaceOf(name);
 
     private static bool Fits(EthereumTransaction transaction, SigningReading reading, Wanted wanted, TokenBook tokens)
     {
         if (transaction is not (Eip1559Transaction or Eip155Transaction)) return false;
         if (wanted.Token is null)
             return wanted.Is(transaction.To?.ToString(), transaction.Value, EtherDecimals) && (wanted.Data is not { } data || PublicBytes.Equal(data.Span, transaction.Data.Span));
-        return tokens.All.FirstOrDefault(known => known.Chain == transaction.ChainNumber && known.Address == transaction.To) is { } token
-            && token.Symbol.Equals(wanted.Token, StringComparison.OrdinalIgnoreCase) && transaction.Value.IsZero
+
+        // Where a symbol means two tokens, the silo must not be the one to choose.
+        return tokens.All.Where(known => known.Chain == transaction.ChainNumber && IsCalled(known, wanted.Token)).ToList() is [var token]
+            && token.Address == transaction.To && transaction.Value.IsZero
             && reading.Effects is [{ Kind: EffectKind.Transfer, Source: null, Amount: { } amount } effect] && wanted.Is(effect.Beneficiary, amount, token.Decimals);
     }
 
@@ -58,15 +67,14 @@ internal static class PaymentCheck
     };
 
     // What all spellings of an address have in common; null for anything else.
-    private static string? PlaceOf(string? address) => EthereumAddress.Parse(address).Is(out var account, out _) ? account.ToString()
-        : BitcoinAddress.Parse(address).Is(out var bitcoin, out _) ? BitcoinAddress.Of(bitcoin.Script, BitcoinNetwork.Mainnet)?.ToString() : null;
+    private static string? PlaceOf(string? address) => WrittenAddress.ReadEthereum(address).Is(out var account, out _) ? account.ToString()
+        : WrittenAddress.ReadBitcoin(address).Is(out var bitcoin, out _) ? BitcoinAddress.Of(bitcoin.Script, BitcoinNetwork.Mainnet)?.ToString() : null;
 
-    private static decimal? NumberOf(string amount) => decimal.TryParse(amount, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : null;
-
-    private static string WithoutZeros(string amount) => (amount.Contains('.', StringComparison.Ordinal) ? amount : amount + ".").Trim('0');
+    private static UInt256? UnitsOf(string amount, int decimals) =>
+        WrittenAmount.Read(amount, decimals, "the asset").Is(out var units, out _) ? units : default(UInt256?);
 
     private sealed record Wanted(string To, string Amount, string? Token, ReadOnlyMemory<byte>? Data)
     {
-        public bool Is(string? to, UInt256 amount, int decimals) => PlaceOf(to) is { } place && place == PlaceOf(To) && WithoutZeros(EtherAmount.Scale(amount, decimals)) == WithoutZeros(Amount);
+        public bool Is(string? to, UInt256 amount, int decimals) => PlaceOf(to) is { } place && place == PlaceOf(To) && amount == UnitsOf(Amount, decimals);
     }
 }

@@ -15,7 +15,7 @@ public sealed record PaymentOrder
     /// <summary>How much, or <c>all</c>.</summary>
     public required string Amount { get; init; }
 
-    /// <summary>A token's symbol; left out for the chain's coin.</summary>
+    /// <summary>A token's symbol or contract; left out for the chain's coin.</summary>
     public string? Asset { get; init; }
 
     /// <summary>Call data for the contract at <see cref="To"/>, at most 16 KiB; the amount is then of the coin and may be 0.</summary>

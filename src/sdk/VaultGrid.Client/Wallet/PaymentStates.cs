@@ -30,6 +30,6 @@ public static class PaymentStates
     /// <summary>It was given up.</summary>
     public const string Dropped = "dropped";
 
-    /// <summary>True where a state changes no more.</summary>
+    /// <summary>True where a state changes no more, unless the chain loses a final block.</summary>
     public static bool IsEnd(string state) => state is Final or Reverted or Cancelled or Dropped;
 }

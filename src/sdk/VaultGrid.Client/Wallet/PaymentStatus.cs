@@ -29,8 +29,11 @@ public sealed record PaymentStatus
     /// <summary>How much.</summary>
     public required string Amount { get; init; }
 
-    /// <summary>The symbol of what is paid.</summary>
+    /// <summary>The symbol of what is paid; the token's contract where its symbol also means another asset.</summary>
     public required string Asset { get; init; }
+
+    /// <summary>The token's contract; left out for the chain's coin.</summary>
+    public string? Contract { get; init; }
 
     /// <summary>The symbol of the coin that fees are in.</summary>
     public required string Coin { get; init; }
@@ -76,7 +79,35 @@ public sealed record PaymentStatus
 
     /// <summary>When it last changed.</summary>
     public required DateTimeOffset Changed { get; init; }
+
+    /// <summary>True where it was dropped before anything was signed, and its id may be ordered again.</summary>
+    public bool? IdIsFree { get; init; }
+
+    /// <summary>The tokens that its transaction moved beside <see cref="Amount"/>; where that was not paid, all that it moved.</summary>
+    public IReadOnlyList<PaymentMove>? Moves { get; init; }
+
+    /// <summary>Its earlier ends, whose final blocks the chain has lost. Oldest first.</summary>
+    public IReadOnlyList<LostPaymentEnd>? LostEnds { get; init; }
 }
+
+/// <summary>Tokens that left the account or came to it, by their contract's events.</summary>
+/// <param name="Asset">The symbol, or else the contract.</param>
+/// <param name="Contract">The contract.</param>
+/// <param name="Amount">How much; in smallest units where the account does not know the token.</param>
+/// <param name="Party">Who got them, or whom they came from.</param>
+/// <param name="Incoming">True where the account got them.</param>
+public sealed record PaymentMove(string Asset, string Contract, string Amount, string Party, bool Incoming);
+
+/// <summary>How a payment had ended in a final block that the chain has lost.</summary>
+/// <param name="State">The state that it had.</param>
+/// <param name="Hash">Its transaction in that block.</param>
+/// <param name="Block">The block.</param>
+/// <param name="Fee">What the chain had taken.</param>
+/// <param name="Ended">When it had ended.</param>
+/// <param name="Lost">When the wallet noticed the loss.</param>
+/// <param name="Moves">Its moves in that block.</param>
+public sealed record LostPaymentEnd(
+    string State, string Hash, PaymentBlock Block, string Fee, DateTimeOffset Ended, DateTimeOffset Lost, IReadOnlyList<PaymentMove>? Moves = null);
 
 /// <summary>A block of a chain.</summary>
 /// <param name="Number">Its height.</param>

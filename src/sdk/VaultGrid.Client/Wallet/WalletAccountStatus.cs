@@ -57,6 +57,9 @@ public sealed record WalletAccountStatus
 
     /// <summary>How many payments it has had.</summary>
     public required long Payments { get; init; }
+
+    /// <summary>Set when the chain has lost a final block with one of its payments, until <see cref="IWallet.RepairAccountAsync"/> ends it.</summary>
+    public string? Alarm { get; init; }
 }
 
 /// <summary>How much an account has of an asset, in whole units such as <c>1.5</c>.</summary>
@@ -64,7 +67,14 @@ public sealed record WalletAccountStatus
 /// <param name="Amount">What the chain shows.</param>
 /// <param name="Available">What payments under way leave of it.</param>
 /// <param name="Contract">The token's contract; left out for the chain's coin.</param>
-public sealed record AssetBalance(string Asset, string Amount, string Available, string? Contract = null);
+public sealed record AssetBalance(string Asset, string Amount, string Available, string? Contract = null)
+{
+    /// <summary>Both amounts of an asset that has a <see cref="Problem"/>.</summary>
+    public const string Unknown = "unknown";
+
+    /// <summary>Why the nodes don't tell this asset's balance.</summary>
+    public string? Problem { get; init; }
+}
 
 /// <summary>An address that administrators approved.</summary>
 /// <param name="Address">The whole address.</param>

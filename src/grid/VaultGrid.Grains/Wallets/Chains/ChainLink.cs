@@ -4,25 +4,38 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>A chain as the wallet reaches it: its nodes, its assets, and what its addresses and accounts look like.</summary>
-internal abstract class ChainLink(string name, string id, ChainSettings settings) : IDisposable
+internal abstract class ChainLink : IDisposable
 {
-    private readonly IReadOnlyList<Asset> _assets = settings.Assets();
+    private const int UsualConfirmations = 6;
 
-    public string Name => name;
+    private readonly ChainSettings _settings;
+    private readonly IReadOnlyList<Asset> _assets;
+
+    protected ChainLink(string name, string id, ChainSettings settings, TimeProvider? time = null)
+    {
+        (Name, Id, _settings, _assets) = (name, id, settings, settings.Assets());
+        Watch = new ChainWatch(this, time ?? TimeProvider.System);
+    }
+
+    public string Name { get; }
 
     /// <summary>Such as <c>eip155:1</c>. Accounts are stored with it, so that a name that is given to another chain moves none.</summary>
-    public string Id => id;
+    public string Id { get; }
 
-    public TimeSpan PollInterval => settings.PollInterval;
+    public ChainWatch Watch { get; }
+
+    public TimeSpan PollInterval => _settings.PollInterval;
 
     public Asset Coin => _assets[0];
 
     /// <summary>The coin and the tokens. What administrators approved comes before the silo's settings.</summary>
-    public IReadOnlyList<Asset> Assets(TokenBook approved) =>
-    [
-        .. approved.All.Where(token => token.Chain == settings.ChainId).Select(token => new Asset(token.Symbol, token.Decimals, token.Address)).OrderBy(token => token.Symbol, StringComparer.Ordinal)
-            .Prepend(Coin).Concat(_assets).DistinctBy(asset => asset.Contract).DistinctBy(asset => asset.Symbol, StringComparer.OrdinalIgnoreCase),
-    ];
+    public ChainAssets Assets(TokenBook approved) => new(approved.All
+        .Where(token => token.Chain == _settings.ChainId)
+        .OrderBy(token => token.Symbol, StringComparer.Ordinal)
+        .ThenBy(token => token.Address.ToString(), StringComparer.Ordinal)
+        .Select(token => new Asset(token.Symbol, token.Decimals, token.Address))
+        .Prepend(Coin)
+        .Concat(_assets));
 
     /// <summary>The one spelling of an address of this chain.</summary>
     public abstract Outcome<string> Spell(string address);
@@ -38,6 +51,10 @@ internal abstract class ChainLink(string name, string id, ChainSettings settings
 
     /// <summary>The number of the newest block.</summary>
     public virtual Task<Outcome<ulong>> HeightAsync() => Task.FromResult<Outcome<ulong>>(0UL);
+
+    /// <summary>The number of the newest final block.</summary>
+    public virtual async Task<Outcome<ulong>> FinalHeightAsync() => (await Watch.HeadAsync()).Then<ulong>(
+        head => head.Block.Number - Math.Min(head.Block.Number, (ulong)(_settings.Confirmations ?? UsualConfirmations) - 1));
 
     /// <summary>The hash of the block at a height, spelled as in receipts; <c>chain.unknown</c> where the chain is shorter.</summary>
     public virtual Task<Outcome<string>> BlockHashAsync(ulong height) =>

@@ -5,7 +5,7 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>An address on an EVM chain. There is no counter that could run ahead: a payment takes the lowest nonce that neither the chain nor a payment under way has.</summary>
-internal sealed class EvmAccount(EvmChain chain, Asset coin, AccountLedger ledger) : IChainAccount
+internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLedger ledger) : IChainAccount
 {
     private readonly EthereumAddress _address = EthereumAddress.Parse(ledger.Account.Address).Value;
 
@@ -15,12 +15,18 @@ internal sealed class EvmAccount(EvmChain chain, Asset coin, AccountLedger ledge
 
     public bool DraftsInTurn => false;
 
+    private Asset Coin => link.Coin;
+
     public async Task<Outcome<ImmutableArray<BalanceReport>>> BalancesAsync(IReadOnlyList<Asset> assets, CancellationToken cancellationToken)
     {
-        if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal)) return refusal;
+        // Without a new count, the last one takes too much off what is available, and never too little.
+        _ = await MinedAsync(cancellationToken);
+        var mined = _mined;
         var held = await Task.WhenAll(assets.Select(asset => chain.BalanceAsync(_address, asset, cancellationToken: cancellationToken)));
-        if (held.Select(balance => balance.Refusal).FirstOrDefault(refused => refused is not null) is { } failed) return failed;
-        return assets.Zip(held, (asset, balance) => new BalanceReport(asset.Unit(), balance.Value, balance.Value.Minus(Promised(asset, mined)))).ToImmutableArray();
+        if (held.All(balance => balance.Refusal is not null)) return held[0].Refusal!;
+        return assets.Zip(held, (asset, balance) => balance.Is(out var amount, out var refusal)
+            ? new BalanceReport(asset.Unit(), amount, amount.Minus(Promised(asset, Unmined(mined, null))))
+            : new BalanceReport(asset.Unit(), 0, 0) { Problem = refusal.Detail }).ToImmutableArray();
     }
 
     public async Task<Outcome<Func<Outcome<Draft>>>> DraftAsync(Transfer transfer, CancellationToken cancellationToken)
@@ -30,30 +36,43 @@ internal sealed class EvmAccount(EvmChain chain, Asset coin, AccountLedger ledge
         if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal)) return refusal;
         if (!(await chain.BalanceAsync(_address, cancellationToken: cancellationToken)).Is(out var coins, out refusal)) return refusal;
         var held = coins;
-        if (isToken && !(await chain.BalanceAsync(_address, asset, cancellationToken: cancellationToken)).Is(out held, out refusal)) return refusal;
+        if (isToken && !(await chain.BalanceAsync(_address, asset, cancellationToken: cancellationToken)).Is(out held, out refusal))
+            return refusal with { Detail = $"the balance of {asset.Symbol} can't be read: {refusal.Detail}" };
 
-        var amount = transfer.Amount ?? (isToken ? held.Minus(Promised(asset, mined)) : default(UInt256?));
-        if (transfer.Amount is null && amount is { IsZero: true }) return new Refusal(RefusalCode.ChainFunds, $"no {asset.Symbol} is available to sweep");
-        if (Lack(asset, amount ?? 0, held, mined) is { } lack) return lack;
+        var before = Unmined(mined, transfer.Caller);
+        var amount = transfer.Amount ?? (isToken ? held.Minus(Promised(asset, before)) : default(UInt256?));
+        if (transfer.Amount is null && amount is { IsZero: true })
+            return new Refusal(RefusalCode.ChainFunds, $"no {asset.Symbol} is available to sweep");
+        if (Lack(asset, amount ?? 0, held, before) is { } lack) return lack;
         if (!(await PrepareAsync(transfer, amount, mined, cancellationToken)).Is(out var prepared, out refusal)) return refusal;
         return new Func<Outcome<Draft>>(() =>
         {
-            if (amount is null && Unmined(mined).Any()) return new Refusal(RefusalCode.WalletConflict, $"all {coin.Symbol} can be swept once the account's other payments are in blocks");
-            if ((Lack(coin, prepared.Transaction.Value.Plus(prepared.MostFee), coins, mined) ?? (isToken ? Lack(asset, amount!.Value, held, mined) : null)) is { } lacking) return lacking;
-            var nonce = FirstBeside(ledger.UnderWay, mined);
-            return new Draft(prepared.WithNonce(nonce).Transaction.EncodeUnsigned(), prepared.MostFee, amount ?? prepared.Transaction.Value, nonce);
+            var (others, transaction) = (Unmined(mined, transfer.Caller), prepared.Transaction);
+            if (amount is null && others.Count > 0)
+                return new Refusal(RefusalCode.WalletConflict, $"all {Coin.Symbol} can be swept once the account's other payments are in blocks");
+            if (Lack(Coin, transaction.Value.Plus(prepared.MostFee), coins, others) is { } lackOfCoin) return lackOfCoin;
+            if (isToken && Lack(asset, amount!.Value, held, others) is { } lackOfToken) return lackOfToken;
+
+            // A cancellation needs no more gas than what it replaces.
+            var nonce = FirstBeside(others, mined);
+            return new Draft(prepared.WithNonce(nonce).Transaction.EncodeUnsigned(), prepared.MostFee, amount ?? transaction.Value, nonce)
+            {
+                CancelFee = GasFees.Of(transaction).MaxFee.Raised().Times(new Gas(transaction.GasLimit)),
+            };
         });
     }
 
     public async Task<Outcome<Draft>> ReplaceAsync(PaymentVersion last, bool cancels, UInt256 feeCeiling, CancellationToken cancellationToken)
     {
         var before = EthereumTransaction.DecodeUnsigned(last.Transaction.Span).Value;
-        var raised = await (cancels ? chain.CancelAsync(_address, before, feeCeiling, cancellationToken) : chain.SpeedUpAsync(before, feeCeiling, cancellationToken));
+        var raised = await (cancels && !last.Cancels
+            ? chain.CancelAsync(_address, before, feeCeiling, cancellationToken)
+            : chain.SpeedUpAsync(before, feeCeiling, cancellationToken));
         if (!raised.Is(out var next, out var refusal) || !(await chain.DataFeeAsync(next, cancellationToken)).Is(out var dataFee, out refusal)) return refusal;
         if (!(await chain.BalanceAsync(_address, cancellationToken: cancellationToken)).Is(out var coins, out refusal)) return refusal;
         var fee = dataFee.Plus(next.FeeLimit ?? UInt256.MaxValue);
         return coins < next.Value.Plus(fee)
-            ? new Refusal(RefusalCode.ChainFunds, $"with the higher fee it takes {coin.Words(next.Value.Plus(fee))}, and the account has {coin.Words(coins)}")
+            ? new Refusal(RefusalCode.ChainFunds, $"with the higher fee it takes {Coin.Words(next.Value.Plus(fee))}, and the account has {Coin.Words(coins)}")
             : new Draft(next.EncodeUnsigned(), fee);
     }
 
@@ -65,7 +84,7 @@ internal sealed class EvmAccount(EvmChain chain, Asset coin, AccountLedger ledge
             ? version with { Raw = whole.Encoded, Hash = whole.Hash.ToString() }
             : null;
 
-    public ulong? FirstUnsignedNonce() => FirstBeside(ledger.UnderWay.Where(payment => payment.LastSigned() is not null), _mined);
+    public ulong? FirstUnsignedNonce() => FirstBeside(ledger.Holding().Where(payment => payment.CanBeSent()), _mined);
 
     public async Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken)
     {
@@ -75,56 +94,20 @@ internal sealed class EvmAccount(EvmChain chain, Asset coin, AccountLedger ledge
         return answer;
     }
 
-    // Two questions tell which receipts are worth asking for, however many payments are under way.
-    public async Task<Outcome<Func<Payment, Task<Sighting?>>>> LookAsync(CancellationToken cancellationToken)
-    {
-        if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal) || !(await chain.FinalHeightAsync(cancellationToken)).Is(out var final, out refusal)) return refusal;
-        return new Func<Payment, Task<Sighting?>>(async payment =>
-        {
-            if (payment.Receipt is null && payment.Nonce >= Math.Max(mined, _refusedBelow)) return new Sighting.Nowhere();
-            if (payment.Receipt?.BlockNumber > final && payment.Nonce < mined) return null;
-            foreach (var version in payment.Versions.Where(version => version.Hash is not null).Reverse())
-            {
-                if (!(await chain.StatusAsync(Hash256.Parse(version.Hash!), cancellationToken)).Is(out var status, out _)) return null;
-                if (status is { Stage: TransactionStage.Included or TransactionStage.Final, Receipt: { } receipt }) return Found(payment, version, receipt, status.Stage);
-            }
-
-            if (payment.Nonce >= mined) return new Sighting.Nowhere();
-            if (payment.AwaitsCaller()) return new Sighting.Spent();
-            if (!(await chain.NonceAsync(_address, BlockTag.At(final), cancellationToken)).Is(out var used, out _)) return null;
-            return payment.Nonce < used ? new Sighting.Spent() : new Sighting.Nowhere();
-        });
-    }
-
-    private Sighting.InBlock Found(Payment payment, PaymentVersion version, Receipt receipt, TransactionStage stage) => new(
-        version, new PaymentReceipt(version.Hash!, receipt.BlockNumber, receipt.BlockHash.ToString(), receipt.Fee), stage == TransactionStage.Final, version.Cancels ? null : Failure(payment, receipt));
-
-    // Some tokens answer false and don't revert: what counts is their Transfer event.
-    private string? Failure(Payment payment, Receipt receipt)
-    {
-        if (!receipt.Succeeded) return "the transaction reverted";
-        if (payment.Asset.Contract is not { } token) return null;
-        var paid = Erc20.Paid(receipt, EthereumAddress.Parse(token).Value, _address, EthereumAddress.Parse(payment.To).Value);
-        return paid >= payment.Amount ? null : $"the token's events show that {EtherAmount.Scale(paid, payment.Asset.Decimals)} {payment.Asset.Symbol} arrived";
-    }
-
-    // A count that the wallet's own transactions don't explain is somebody else's use of the key, or a lie that would leave a gap. Where no other node has confirmed it, a state proof tells which.
+    // A count that the wallet's own transactions don't explain is somebody else's use of the key, or a lie that would leave a gap.
+    // Where no other node has confirmed it, a state proof tells which.
     private async Task<Outcome<ulong>> MinedAsync(CancellationToken cancellationToken)
     {
         if (!(await chain.NonceAsync(_address, cancellationToken: cancellationToken)).Is(out var count, out var refusal)) return refusal;
-        if ((chain.Settings.Quorum ?? chain.Settings.Nodes.Count) == 1 && count > _mined && count > FirstUnsignedNonce())
-        {
-            if ((await chain.ProveAsync(_address, [], cancellationToken: cancellationToken)).Is(out var proven, out refusal)) count = proven.Nonce;
-            else if (refusal.Code != RefusalCode.ChainRefused) return refusal;
-        }
-
+        var isUnexplained = count > _mined && count > FirstUnsignedNonce();
+        if (isUnexplained && !(await chain.VerifyNonceAsync(_address, count, cancellationToken)).Is(out count, out refusal)) return refusal;
         return _mined = Math.Max(count, ledger.Account.FinalNonces);
     }
 
     private Task<Outcome<PreparedTransaction>> PrepareAsync(Transfer transfer, UInt256? amount, ulong nonce, CancellationToken cancellationToken)
     {
         var to = EthereumAddress.Parse(transfer.To).Value;
-        if (amount is not { } exact) return chain.PrepareSweepAsync(_address, to, coin, nonce, cancellationToken: cancellationToken);
+        if (amount is not { } exact) return chain.PrepareSweepAsync(_address, to, Coin, nonce, cancellationToken: cancellationToken);
         var call = transfer.Data.IsEmpty ? EvmCall.Transfer(_address, to, transfer.Asset, exact) : new EvmCall(to, transfer.Data) { From = _address, Value = exact };
         return chain.PrepareAsync(call, nonce, cancellationToken: cancellationToken);
     }
@@ -137,16 +120,20 @@ internal sealed class EvmAccount(EvmChain chain, Asset coin, AccountLedger ledge
         return nonce;
     }
 
-    private IEnumerable<Payment> Unmined(ulong mined) => ledger.UnderWay.Where(payment => payment.Nonce >= mined);
+    private List<Payment> Unmined(ulong mined, string? caller) => [.. ledger.Holding(caller).Where(payment => payment.Nonce >= mined)];
 
-    private UInt256 Promised(Asset asset, ulong mined)
+    private static UInt256 Promised(Asset asset, List<Payment> unmined)
     {
         var contract = asset.Contract?.ToString();
-        var amounts = Unmined(mined).Where(payment => payment.Asset.Contract == contract).Select(payment => payment.Amount).Total();
-        return contract is null ? amounts.Plus(Unmined(mined).Select(payment => payment.Versions.Max(version => version.MaxFee)).Total()) : amounts;
+        var amounts = unmined.Where(payment => payment.Asset.Contract == contract).Select(payment => payment.Amount).Total();
+        return contract is null ? amounts.Plus(unmined.Select(payment => payment.Versions.Max(version => version.MaxFee)).Total()) : amounts;
     }
 
-    private Refusal? Lack(Asset asset, UInt256 needed, UInt256 held, ulong mined) => Promised(asset, mined) is var promised && held.Minus(promised) < needed
-        ? new Refusal(RefusalCode.ChainFunds, $"the payment takes {asset.Words(needed)}; the account has {asset.Words(held)}" + (promised.IsZero ? "" : $", of which payments under way take {asset.Words(promised)}"))
-        : null;
+    private static Refusal? Lack(Asset asset, UInt256 needed, UInt256 held, List<Payment> unmined)
+    {
+        var promised = Promised(asset, unmined);
+        if (held.Minus(promised) >= needed) return null;
+        var taken = promised.IsZero ? "" : $", of which payments under way take {asset.Words(promised)}";
+        return new Refusal(RefusalCode.ChainFunds, $"the payment takes {asset.Words(needed)}; the account has {asset.Words(held)}{taken}");
+    }
 }

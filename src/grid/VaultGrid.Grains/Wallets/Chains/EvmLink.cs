@@ -6,11 +6,19 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>An EVM chain.</summary>
-internal sealed class EvmLink(string name, ChainSettings settings, TimeProvider time) : ChainLink(name, $"eip155:{settings.ChainId}", settings)
+internal sealed class EvmLink : ChainLink
 {
-    private readonly EvmChain _client = new(settings, time);
+    private readonly EvmChain _client;
+    private readonly Recent<Outcome<GasPrice>> _baseFee;
 
-    public override Outcome<string> Spell(string address) => EthereumAddress.Parse(address).Then<string>(parsed => parsed.ToString());
+    public EvmLink(string name, ChainSettings settings, TimeProvider time)
+        : base(name, $"eip155:{settings.ChainId}", settings, time)
+    {
+        _client = new(settings, time);
+        _baseFee = new(() => _client.BaseFeeAsync(), PollInterval, time);
+    }
+
+    public override Outcome<string> Spell(string address) => WrittenAddress.ReadEthereum(address).Then<string>(parsed => parsed.ToString());
 
     public override string FirstPath(KeyKind kind) => kind == KeyKind.Bip32 ? "m/44'/60'/0'/0/0" : "m/44/60/0/0/0";
 
@@ -20,7 +28,17 @@ internal sealed class EvmLink(string name, ChainSettings settings, TimeProvider 
 
     public override Outcome<AccountAddress> AddressOf(string ownKey, DerivationPath path) => Spell(ownKey).Then<AccountAddress>(address => new AccountAddress(address));
 
-    public override IChainAccount Open(AccountLedger ledger) => new EvmAccount(_client, Coin, ledger);
+    public override Task<Outcome<ulong>> HeightAsync() => _client.HeightAsync();
+
+    public override Task<Outcome<ulong>> FinalHeightAsync() => _client.FinalHeightAsync();
+
+    public override async Task<Outcome<string>> BlockHashAsync(ulong height) =>
+        (await _client.BlockHashAsync(height, CancellationToken.None)).Then<string>(hash => hash.ToString());
+
+    /// <summary>The next block's base fee, asked once in a poll interval for all accounts.</summary>
+    public Task<Outcome<GasPrice>> BaseFeeAsync() => _baseFee.GetAsync();
+
+    public override IChainAccount Open(AccountLedger ledger) => new EvmAccount(_client, this, ledger);
 
     public override void Dispose() => _client.Dispose();
 }

@@ -46,6 +46,9 @@ internal sealed record Draft(ReadOnlyMemory<byte> Transaction, UInt256 MaxFee, U
 {
     /// <summary>The least fee of a cancellation that nodes take in its place. A fee ceiling must cover it.</summary>
     public UInt256 CancelFee { get; init; }
+
+    /// <summary>What whoever orders it should know, such as the coins that a sweep leaves.</summary>
+    public ImmutableArray<string> Warnings { get; init; } = [];
 }
 
 /// <summary>What a chain shows of a payment.</summary>
@@ -63,5 +66,9 @@ internal abstract record Sighting
     public sealed record Spent : Sighting;
 
     /// <summary>One of its transactions is in a block; with a failure where it did not pay what was ordered.</summary>
-    public sealed record InBlock(PaymentVersion Version, PaymentReceipt Receipt, bool IsFinal, string? Failure = null) : Sighting;
+    public sealed record InBlock(PaymentVersion Version, PaymentReceipt Receipt, bool IsFinal, string? Failure = null) : Sighting
+    {
+        /// <summary>As <see cref="Payment.Moves"/>, with no names for the tokens yet.</summary>
+        public ImmutableArray<AssetMove> Moves { get; init; } = [];
+    }
 }

@@ -5,7 +5,7 @@ import { aside, badge, capital, card, code, columns, failure, hash, heading, lin
 const list = async () => [
   heading('Wallet', 'Accounts, their balances and their payments.'),
   card('Accounts', table('Accounts', await all('/v1/wallet/accounts'), {
-    Account: account => link(`wallet/${account.name}`, account.name),
+    Account: account => [link(`wallet/${account.name}`, account.name), account.alarm && aside(`Alarm: ${account.alarm}`)],
     Chain: account => account.chain,
     Address: account => code(account.address),
     Key: account => account.keyId ?? 'the user’s own',
@@ -31,7 +31,9 @@ async function one(name, query, live) {
     columns(
       card('Payments over time', timeline('Payments', payments.items.map(({ ordered, state }) => ({ at: ordered, state })))),
       card('Balances', balances.code ? failure(balances) : table('Balances', balances.items, {
-        Asset: balance => balance.asset, Balance: balance => balance.amount, Available: balance => balance.available,
+        Asset: balance => balance.asset,
+        Balance: balance => [balance.amount, balance.problem && aside(capital(balance.problem))],
+        Available: balance => balance.available,
       }))),
     card('Payments', table('Payments', payments.items, {
       Payment: what,

@@ -1,0 +1,62 @@
+using VaultGrid.Chain;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>The assets that an account knows: the coin, well-known tokens, and those of its key's rules and of the chain's settings.</summary>
+internal sealed class ChainAssets
+{
+    // Every name that any source gives, since two sources may give one symbol to two contracts.
+    private readonly IReadOnlyList<Asset> _named;
+
+    /// <summary>The coin comes first. Where a contract has several names, the first counts.</summary>
+    public ChainAssets(IEnumerable<Asset> named)
+    {
+        _named = [.. named];
+        All = [.. _named.DistinctBy(asset => asset.Contract)];
+    }
+
+    /// <summary>The coin, then each token once.</summary>
+    public IReadOnlyList<Asset> All { get; }
+
+    /// <summary>The asset that an order means by a symbol or a contract; the coin for null.</summary>
+    public Outcome<Asset> Find(string? written)
+    {
+        if (written is null) return All[0];
+        var name = PastedText.Trim(written);
+        var meant = Contracts(name).Select(Of).ToList();
+        if (meant is [var only]) return only;
+        if (meant.Count > 1) return Clash(meant);
+
+        if (name.StartsWith("0x", StringComparison.OrdinalIgnoreCase))
+        {
+            if (!WrittenAddress.ReadEthereum(name).Is(out var contract, out var refusal))
+                return refusal with { Detail = $"the asset is neither a symbol nor a contract ({refusal.Detail})" };
+            if (All.FirstOrDefault(asset => asset.Contract == contract) is { } token) return token;
+        }
+
+        var known = string.Join(", ", All.Select(asset => asset.Symbol));
+        return new Refusal(RefusalCode.ChainUnknown, $"the account knows no such asset, only {known}; a 'token' line in the key's rules adds one");
+    }
+
+    /// <summary>An asset as payments record it. A token whose symbol also means another asset goes by its contract.</summary>
+    public AssetUnit UnitOf(Asset asset) => asset.Contract is { } contract && Contracts(asset.Symbol).Skip(1).Any()
+        ? asset.Unit() with { Symbol = contract.ToString() }
+        : asset.Unit();
+
+    /// <summary>A move with the symbol and the decimals of its asset, where they are known.</summary>
+    public AssetMove Named(AssetMove move) =>
+        All.FirstOrDefault(asset => asset.Contract?.ToString() == move.Asset.Contract) is { } known ? move with { Asset = UnitOf(known) } : move;
+
+    private static Refusal Clash(List<Asset> meant)
+    {
+        var each = string.Join(" and ", meant.Select(asset => asset.Contract?.ToString() ?? "the chain's coin"));
+        var orCoin = meant[0].Contract is null ? ", or no asset for the coin" : "";
+        return new Refusal(RefusalCode.InputMalformed, $"the asset's symbol stands for {each}: give the token's contract as the asset{orCoin}");
+    }
+
+    private Asset Of(EthereumAddress? contract) => All.First(asset => asset.Contract == contract);
+
+    private IEnumerable<EthereumAddress?> Contracts(string symbol) =>
+        _named.Where(asset => asset.Symbol.Equals(symbol, StringComparison.OrdinalIgnoreCase)).Select(asset => asset.Contract).Distinct();
+}

@@ -1,0 +1,92 @@
+using VaultGrid.Chain;
+using VaultGrid.Chain.Evm;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <content>What the chain shows of the account's payments.</content>
+internal sealed partial class EvmAccount
+{
+    // For nonces that a foreign transaction has used: a height at or above that transaction's block.
+    private readonly Dictionary<ulong, ulong> _spentAt = [];
+
+    // One question tells which receipts are worth asking for, however many payments are under way.
+    public async Task<Outcome<Func<Payment, Task<Sighting?>>>> LookAsync(CancellationToken cancellationToken)
+    {
+        if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal)) return refusal;
+        foreach (var nonce in _spentAt.Keys.Where(nonce => nonce >= mined || ledger.UnderWay.All(payment => payment.Nonce != nonce)).ToList())
+            _spentAt.Remove(nonce);
+        var next = ledger.UnderWay.FirstOrDefault(payment => payment.Nonce == mined && payment.CanBeSent());
+        return new Func<Payment, Task<Sighting?>>(async payment => await FindAsync(payment, mined, next, cancellationToken));
+    }
+
+    private async Task<Sighting> FindAsync(Payment payment, ulong mined, Payment? next, CancellationToken cancellationToken)
+    {
+        if (payment.Receipt is null && payment.Nonce >= Math.Max(mined, _refusedBelow)) return await WaitingAsync(payment, next);
+        if (payment.LastSigned() is null) return payment.Nonce < mined ? new Sighting.Spent() : new Sighting.Nowhere();
+
+        // Before the receipts: a block that is on the chain after its height became final stays there.
+        var final = await link.Watch.FinalHeightAsync();
+        foreach (var version in payment.Versions.Where(version => version.Hash is not null).Reverse())
+        {
+            if (!(await chain.ReceiptAsync(Hash256.Parse(version.Hash!), cancellationToken)).Is(out var status, out var refusal))
+                return new Sighting.Unanswered(refusal);
+            if (status.Receipt is { } receipt) return Found(payment, version, receipt, final.Is(out var height, out _) && receipt.BlockNumber <= height);
+        }
+
+        if (payment.Nonce >= mined)
+            return new Sighting.Nowhere(payment.State == PaymentState.Sent ? "a node calls its nonce used, and no block shows that yet" : null);
+        if (payment.State == PaymentState.Unknown) return new Sighting.Spent();
+        return final.Is(out var finalHeight, out var unfinal)
+            ? await DisplacedAsync(payment.Nonce!.Value, finalHeight, cancellationToken)
+            : new Sighting.Nowhere($"its nonce is used, and the nodes don't say whether that is final ({unfinal.Detail})");
+    }
+
+    // A transaction that lost its nonce can come back until the winner is final.
+    private async Task<Sighting> DisplacedAsync(ulong nonce, ulong final, CancellationToken cancellationToken)
+    {
+        var undecided = new Sighting.Nowhere("its nonce is used, and the nodes show none of its transactions; waits until that block is final");
+        if ((await chain.NonceAsync(_address, BlockTag.At(final), cancellationToken)).Is(out var used, out _))
+            return nonce < used ? new Sighting.Spent() : undecided;
+
+        // A full node keeps 128 states, and a rollup's final block is older. The winner is no newer than the head at which it was seen.
+        if (!_spentAt.TryGetValue(nonce, out var height))
+        {
+            if (!(await chain.HeightAsync(cancellationToken)).Is(out height, out var refusal)) return new Sighting.Unanswered(refusal);
+            _spentAt[nonce] = height;
+        }
+
+        return height <= final ? new Sighting.Spent() : undecided;
+    }
+
+    // The next payment is the one that the chain must take first.
+    private async Task<Sighting> WaitingAsync(Payment payment, Payment? next)
+    {
+        if (next is null || !payment.CanBeSent()) return new Sighting.Nowhere();
+        var offer = GasFees.Of(EthereumTransaction.DecodeUnsigned(next.LastSigned()!.Transaction.Span).Value).MaxFee;
+        var isUnderpriced = (await link.BaseFeeAsync()).Is(out var baseFee, out _) && offer.Wei < baseFee.Wei;
+        if (next.Id == payment.Id)
+            return new Sighting.Nowhere(isUnderpriced ? $"it offers {offer} for gas, less than the base fee: wait for that to fall, or speed it up" : null);
+
+        var isHeldUp = isUnderpriced || (next.State == PaymentState.AwaitsNode && next.Detail is not null);
+        return new Sighting.Nowhere(isHeldUp ? $"waits for payment {next.Id}, which has nonce {next.Nonce} and is held up" : null);
+    }
+
+    private Sighting.InBlock Found(Payment payment, PaymentVersion version, Receipt receipt, bool isFinal)
+    {
+        var failure = version.Cancels ? null : Failure(payment, receipt);
+        var recorded = new PaymentReceipt(version.Hash!, receipt.BlockNumber, receipt.BlockHash.ToString(), receipt.Fee);
+        return new(version, recorded, isFinal, failure) { Moves = version.Cancels ? [] : ReceiptMoves.Of(receipt, _address, payment, isPaid: failure is null) };
+    }
+
+    // Some tokens answer false and don't revert: what counts is their Transfer event.
+    private string? Failure(Payment payment, Receipt receipt)
+    {
+        if (!receipt.Succeeded) return "the transaction reverted";
+        if (payment.Asset.Contract is not { } token) return null;
+        var paid = Erc20.Paid(receipt, EthereumAddress.Parse(token).Value, _address, EthereumAddress.Parse(payment.To).Value);
+        return paid >= payment.Amount
+            ? null
+            : $"the token's events show that {EtherAmount.Scale(paid, payment.Asset.Decimals)} {payment.Asset.Symbol} arrived";
+    }
+}

@@ -1,0 +1,82 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// The other accounts of an account's address. They can't be refused, since anybody can claim an address as their own and would keep its
+/// holder out. So they share its nonces, coins and transactions, as far as each has shown that it has the key.
+/// </summary>
+internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
+{
+    private IReadOnlyList<Sibling> _siblings = [];
+
+    public bool Exist => _siblings.Count > 0;
+
+    // A claim alone shows nothing: the account has a key of the grid, or has brought a signature.
+    private bool HasKey => ledger.Account is { Key: not null } or { FinalBlock: not null } or { FinalNonces: > 0 }
+        || ledger.UnderWay.Any(payment => payment.LastSigned() is not null);
+
+    private IEnumerable<Payment> Signed => _siblings.SelectMany(sibling => sibling.UnderWay).Where(payment => payment.LastSigned() is not null);
+
+    /// <summary>Reads them anew.</summary>
+    public async Task RefreshAsync()
+    {
+        var siblings = new List<Sibling>();
+        foreach (var account in await store.ListSiblingsAsync(ledger.Account, CancellationToken.None))
+        {
+            siblings.Add(_siblings.FirstOrDefault(known => (known.Account.Name, known.Account.Version) == (account.Name, account.Version))
+                ?? new Sibling(account, await store.ListUnderWayAsync(account.Name, CancellationToken.None)));
+        }
+
+        _siblings = siblings;
+    }
+
+    /// <summary>
+    /// Their payments that this account must leave room for: those of its own callers, and where both sides have shown the key, all.
+    /// A mere claim thus holds up nobody else's payments, and learns nothing of them.
+    /// </summary>
+    public IEnumerable<Payment> Holding(string? caller)
+    {
+        if (!Exist) return [];
+        var callers = ledger.UnderWay.Select(payment => payment.Caller).Append(caller).ToHashSet();
+        var hasKey = HasKey;
+        return _siblings.SelectMany(sibling => sibling.UnderWay.Where(
+            payment => callers.Contains(payment.Caller) || (hasKey && (sibling.Account.Key is not null || payment.LastSigned() is not null))));
+    }
+
+    /// <summary>Refuses a signed transaction that a caller brings, where one of them has the transaction or its nonce.</summary>
+    public async Task<Refusal?> AdmitAsync(Payment payment, string hash)
+    {
+        await RefreshAsync();
+        var isKnown = Signed.Any(other => Has(other, hash));
+        var isFirstInLine = payment is { Nonce: not null, State: PaymentState.AwaitsSignature };
+        if (!isKnown && isFirstInLine && Signed.Any(other => other.Nonce == payment.Nonce))
+        {
+            return new Refusal(
+                RefusalCode.WalletConflict,
+                $"another account of {ledger.Account.Address} has a signed payment with nonce {payment.Nonce}: "
+                + "destroy this transaction, cancel the payment, and order it anew once that one is in a block");
+        }
+
+        return !isKnown && await ClaimAsync(payment, hash) ? null : new Refusal(
+            RefusalCode.WalletConflict,
+            $"this very transaction is a payment of another account of {ledger.Account.Address}, and the chain pays it once: "
+            + "cancel this payment, and order it anew if a second one is due");
+    }
+
+    /// <summary>True where a transaction counts for this account's payment, and for no other.</summary>
+    public async Task<bool> ClaimAsync(Payment payment, string hash)
+    {
+        // Payments that ended before transactions were recorded by hash are only in their account's history.
+        foreach (var (account, _) in _siblings)
+        {
+            if (payment.Nonce is { } nonce ? account.FinalNonces <= nonce : payment.State != PaymentState.Unknown) continue;
+            var newest = await store.ListPaymentsAsync(account.Name, long.MaxValue, WalletLimits.UnderWay, CancellationToken.None);
+            if (newest.Any(other => other.HasEnded() && other.Receipt?.Hash == hash)) return false;
+        }
+
+        return !Exist || await store.ClaimAsync(ledger.Account, hash);
+    }
+
+    private static bool Has(Payment payment, string hash) => payment.Versions.Any(version => version.Hash == hash);
+
+    private sealed record Sibling(WalletAccount Account, IReadOnlyList<Payment> UnderWay);
+}

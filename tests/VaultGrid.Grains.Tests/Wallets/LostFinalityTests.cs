@@ -1,0 +1,139 @@
+using System.Diagnostics.Metrics;
+using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Grains.Wallets;
+using static VaultGrid.Client.PaymentStates;
+
+namespace VaultGrid.Grains.Tests.Wallets;
+
+/// <summary>The chain loses a block that was final.</summary>
+public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
+{
+    [Fact]
+    public async Task A_lost_final_payment_raises_the_alarm_and_is_paid_once_while_its_period_stays_closed()
+    {
+        var account = await OpenAsync();
+        var first = await account.PayAsync(account.Order("first", "1.5"), Final);
+        var closing = DateTimeOffset.UtcNow;
+        var closed = await account.StatementAsync(before: closing);
+
+        Site.Node.Fail("eth_sendRawTransaction", -32000, "txpool is full");
+        await LoseAsync(first);
+        await VaultSite.UntilAsync("the alarm is raised unasked", async () => await account.AlarmAsync() is not null);
+        Assert.Contains("first", (await account.RepairAsync()).Alarm, StringComparison.Ordinal);
+        Assert.Equal((Signed, "0"), ((await account.GetAsync("first")).State, await account.ReceivedAsync()));
+        await VaultSite.UntilAsync("the metric shows it", () => Task.FromResult(AlarmsInMetric() > 0));
+
+        Site.Node.Reset();
+        Assert.Equal(1, (await account.PayAsync(account.Order("second"), Final)).Nonce);
+        Assert.Equal((first.Hash, "2.5"), ((await account.UntilAsync("first", Final)).Hash, await account.ReceivedAsync()));
+        Assert.Null((await account.RepairAsync()).Alarm);
+
+        Assert.Equal(closed, await account.StatementAsync(before: closing));
+        var later = (await account.StatementAsync(since: closing)).Where(line => line["id"] == "first").ToList();
+        Assert.Equal([(Final, "1.5"), ("lost", "-1.5")], later.Select(line => (line["state"], line["paid"])));
+        Assert.Equal($"-{first.Fee}", later[1]["fee"]);
+    }
+
+    [Fact]
+    public async Task A_lost_payment_is_sent_again_and_not_the_cancellation_that_came_too_late()
+    {
+        var account = await OpenAsync();
+        await Site.Chain.AutomineAsync(false);
+        var sent = await account.PayAsync(account.Order("raced"), Sent);
+        Site.Node.Fail("eth_sendRawTransaction", -32000, "replacement transaction underpriced");
+        await account.CancelAsync("raced");
+        var paid = await account.UntilAsync("raced", Final);
+
+        await Site.ResetAsync();
+        await LoseAsync(paid);
+        await VaultSite.UntilAsync("the alarm is raised", async () => await account.AlarmAsync() is not null);
+        Assert.Equal((sent.Hash, "1"), ((await account.UntilAsync("raced", Final)).Hash, await account.ReceivedAsync()));
+    }
+
+    [Fact]
+    public async Task An_account_that_an_earlier_version_left_blocked_pays_again_once_its_lost_payment_is_given_up()
+    {
+        var account = await OpenAsync();
+        var old = await account.PayAsync(account.Order("old"), Final);
+        var store = Site.Site.Service<IWalletStore>();
+        var stored = (await store.FindAccountAsync(account.Name, Cancellation))!;
+        var bare = (await store.FindPaymentAsync(account.Name, "old", Cancellation))!.WithoutBytes();
+        Assert.True(await store.CommitAsync(stored with { FinalBlock = null, WatchedUntil = null, Version = stored.Version + 1 }, [bare]));
+        await Site.Site.StopSiloAsync();
+        await LoseAsync(old);
+        await Site.Site.StartSiloAsync();
+
+        await account.PayAsync(account.Order("next", "2"), Signed);
+        await account.UntilItSaysAsync("next", "waits for payment old");
+        Assert.Equal(Unknown, (await account.GetAsync("old")).State);
+        Assert.NotNull((await account.RepairAsync()).Alarm);
+
+        await account.CancelAsync("old", new() { GiveUp = true });
+        await account.UntilItSaysAsync("next", "gap-0-3");
+        await account.ApproveAsync(await account.GetAsync("gap-0-3"));
+        await account.UntilAsync("next", Final);
+        Assert.Equal((null, "2"), ((await account.RepairAsync()).Alarm, await account.ReceivedAsync()));
+    }
+
+    [Fact]
+    public async Task A_chain_that_ends_below_a_final_block_reopens_nothing_until_the_repair()
+    {
+        var account = await OpenAsync();
+        var snapshot = (await Site.Chain.CallAsync("evm_snapshot")).GetString();
+        var first = await account.PayAsync(account.Order("first"), Final);
+        await Site.Chain.CallAsync("evm_revert", snapshot);
+
+        await account.ApproveAsync(await account.SendAsync("second"));
+        await account.UntilItSaysAsync("second", "wallet repair");
+        Assert.Equal((Final, null), ((await account.GetAsync("first")).State, await account.AlarmAsync()));
+
+        await account.RepairAsync();
+        await account.UntilAsync("second", Final);
+        Assert.Equal((first.Hash, "2"), ((await account.UntilAsync("first", Final)).Hash, await account.ReceivedAsync()));
+    }
+
+    [Fact]
+    public async Task A_lost_Bitcoin_payment_takes_its_coins_back_and_becomes_final_again()
+    {
+        Site.Bitcoin.Need();
+        var account = await Site.OpenAsync(opening => opening with { Chain = "bitcoin:regtest", Path = "m/84'/1'/27'" });
+        await Site.Faucet.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, [BitcoinAmount.SatoshiPerBitcoin]);
+        var paid = await account.PayAsync(account.Order("coins", "0.25"), Final);
+
+        var height = (await Site.Bitcoin.CallAsync("", "getblockcount")).GetInt64();
+        await Site.Bitcoin.CallAsync("", "invalidateblock", paid.Block!.Hash);
+        for (var block = paid.Block.Number; block <= height + 1; block++)
+            await Site.Bitcoin.CallAsync("", "generateblock", "raw(53)", new System.Text.Json.Nodes.JsonArray());
+        await VaultSite.UntilAsync("the alarm is raised unasked", async () => await account.AlarmAsync() is not null);
+        Assert.Equal("0", (await account.BalancesAsync())[0].Available);
+
+        var again = await account.UntilAsync("coins", Final);
+        Assert.Equal((paid.Hash, paid.Block), (again.Hash, Assert.Single(again.LostEnds!).Block));
+        Assert.Null((await account.RepairAsync()).Alarm);
+    }
+
+    private static long AlarmsInMetric()
+    {
+        var most = 0;
+        using var listener = new MeterListener();
+        listener.InstrumentPublished = (instrument, _) =>
+        {
+            if (instrument.Name == "vaultgrid.wallet.alarms") listener.EnableMeasurementEvents(instrument);
+        };
+        listener.SetMeasurementEventCallback<int>((_, count, _, _) => most = Math.Max(most, count));
+        listener.Start();
+        listener.RecordObservableInstruments();
+        return most;
+    }
+
+    // Its funds are older than any block that a test takes away.
+    private async Task<TestAccount> OpenAsync()
+    {
+        var account = await Site.OpenAsync();
+        await Site.Chain.MineAsync(2);
+        return account;
+    }
+
+    private async Task LoseAsync(PaymentStatus payment) =>
+        await Site.Chain.ReorganiseAsync((int)((long)(await Site.Chain.Client.HeightAsync(Cancellation)).Value - payment.Block!.Number + 1));
+}
