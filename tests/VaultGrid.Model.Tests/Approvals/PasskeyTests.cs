@@ -66,7 +66,10 @@ public sealed class PasskeyTests
     [InlineData(",\"crossOrigin\":false", "", true)]
     [InlineData("false", "false,\"later\":[1]", true)]
     [InlineData("//", "\\/\\/", true)]
+    [InlineData("{", "\uFEFF{", true)]
     [InlineData("webauthn.get", "webauthn.create", false)]
+    [InlineData("\"challenge", "\"other", false)]
+    [InlineData("\"origin", "\"other", false)]
     [InlineData("\",\"origin", "A\",\"origin", false)]
     [InlineData("8443", "8444", false)]
     [InlineData("//", "//other.", false)]
@@ -89,6 +92,15 @@ public sealed class PasskeyTests
         Assert.Null(With(Touch(First), Policy(isDeviceBound: true)));
         Assert.Equal(RefusalCode.ApprovalInvalid, With(Touch(First, flags: Synced), Policy(isDeviceBound: true)));
     }
+
+    [Theory]
+    [InlineData(0x0d, true)]
+    [InlineData(0x15, false)]
+    public void A_backup_is_believed_only_of_a_credential_that_can_have_one(byte flags, bool counts) =>
+        Assert.Equal(counts ? null : RefusalCode.ApprovalInvalid, With(Touch(First, flags: flags)));
+
+    [Fact]
+    public void Extension_outputs_are_ignored() => Assert.Null(With(Touch(First, flags: 0x85, extensions: [0xa1, 0x61, 0x78, 0xf5])));
 
     [Fact]
     public void No_byte_of_an_assertion_can_be_changed_cut_off_or_added()
@@ -136,10 +148,12 @@ public sealed class PasskeyTests
     private static string ClientData(RequestDocument request) =>
         $$"""{"type":"webauthn.get","challenge":"{{Base64Url.EncodeToString(ApprovalStatement.For(request.Hash))}}","origin":"{{Origin}}","crossOrigin":false}""";
 
-    private static Approval Touch(ForgedCertificate passkey, string? clientData = null, byte flags = Verified, string host = "vault.example")
+    private static Approval Touch(
+        ForgedCertificate passkey, string? clientData = null, byte flags = Verified, string host = "vault.example",
+        byte[]? extensions = null)
     {
         var client = Encoding.UTF8.GetBytes(clientData ?? ClientData(Request));
-        byte[] data = [.. SHA256.HashData(Encoding.ASCII.GetBytes(host)), flags, 0, 0, 0, 1];
+        byte[] data = [.. SHA256.HashData(Encoding.ASCII.GetBytes(host)), flags, 0, 0, 0, 1, .. extensions ?? []];
         return new Approval(passkey.Der, new WireWriter().Fixed("VaultGrid/v1/webauthn\0"u8).Bytes(data).Bytes(client).Bytes(Signed(passkey, [.. data, .. SHA256.HashData(client)])).ToArray());
     }
 

@@ -7,7 +7,10 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Model;
 
-/// <summary>What stands in <see cref="Approval.Signature"/> for a passkey: a tag, then authenticator data, client data and signature. Verified as in WebAuthn §7.2.</summary>
+/// <summary>
+/// What stands in <see cref="Approval.Signature"/> for a passkey: a tag, then authenticator data, client data and signature.
+/// Verified as in WebAuthn level 3, §7.2; docs/console.md lists the steps.
+/// </summary>
 /// <remarks>The signature counter is ignored: an approval is shown to many enclaves, in any order, and most passkeys keep none.</remarks>
 internal static class PasskeyAssertion
 {
@@ -31,7 +34,11 @@ internal static class PasskeyAssertion
         if (key.IsRsa || !key.VerifiesStatement([.. data, .. SHA256.HashData(client)], signature)) return "it is not signed by the P-256 key of its certificate";
         if (new Hash256(data[..FlagsAt]) != Hash256.Sha256(Encoding.ASCII.GetBytes(new Uri(origin).Host))) return $"it was not made for the host of {origin}";
         if ((data[FlagsAt] & (UserPresent | UserVerified)) != (UserPresent | UserVerified)) return "the device did not ask for both a touch and a PIN or biometrics";
+        if ((data[FlagsAt] & (BackupEligible | BackedUp)) == BackedUp) return "it claims a backup of a credential that can't be backed up";
         if (isDeviceBound && (data[FlagsAt] & (BackupEligible | BackedUp)) != 0) return "it can be copied to other devices, and the policy takes device-bound ones alone";
+
+        // The standard's UTF-8 decode drops a byte order mark.
+        if (client.StartsWith(Encoding.UTF8.Preamble)) client = client[Encoding.UTF8.Preamble.Length..];
         return ClientFault(client.ToArray(), Base64Url.EncodeToString(challenge), origin);
     }
 
