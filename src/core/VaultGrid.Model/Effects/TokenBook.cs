@@ -29,8 +29,14 @@ public sealed class TokenBook
         Of(42161, "0x82aF49447D8a07e3bd95BD0d56f35241523fBab1", "WETH", 18, isWrappedCoin: true),
         Of(11155111, "0x1c7D4B196Cb0C7B01d743Fbc6116a902379C7238", "USDC", 6));
 
-    /// <summary>All tokens, in no order.</summary>
-    public IEnumerable<Token> All => _tokens.Values;
+    /// <summary>
+    /// All tokens, in the same order in every process, and a policy's own before the well-known ones. Where a stored policy gave its token
+    /// a well-known symbol, the first with that symbol is the one that the policy's rules mean.
+    /// </summary>
+    public IEnumerable<Token> All => field ??= _tokens.Values
+        .OrderBy(token => BuiltIn._tokens.ContainsKey((token.Chain, token.Address)))
+        .ThenBy(token => token.ToString(), StringComparer.Ordinal)
+        .ToImmutableArray();
 
     /// <summary>The book with further tokens. One that it has already stays as it is, so that nobody can give a known token other decimals.</summary>
     public TokenBook With(params IEnumerable<Token> tokens)

@@ -126,6 +126,18 @@ public sealed record KeyPolicy
         return reader.End(out refusal) ? policy : refusal;
     }
 
+    /// <summary>Checks that its document isn't too large to be read; <c>input.too-large</c> with the way out.</summary>
+    public Outcome<Done> CheckSize()
+    {
+        var size = ToUtf8().Length;
+        return size <= CanonicalObject.SizeLimit
+            ? default(Done)
+            : new Refusal(
+                RefusalCode.InputTooLarge,
+                $"the policy has {size} bytes; at most {CanonicalObject.SizeLimit} are allowed: "
+                    + "list fewer addresses, give lists shorter names, or divide them among several keys");
+    }
+
     /// <summary>Checks that this policy may follow another: same key, next number, names it by hash.</summary>
     public Outcome<Done> CheckFollows(KeyPolicy predecessor)
     {

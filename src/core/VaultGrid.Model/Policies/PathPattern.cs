@@ -46,6 +46,11 @@ public sealed record PathPattern
         return path.Depth <= _steps.Length && Fits(path);
     }
 
+    /// <summary>True where some path fits both patterns.</summary>
+    internal bool Overlaps(PathPattern other) => _steps.Length == other._steps.Length && _steps.Zip(other._steps).All(pair =>
+        pair.First.Hardened == pair.Second.Hardened
+        && (pair.First.Index is null || pair.Second.Index is null || pair.First.Index == pair.Second.Index));
+
     /// <inheritdoc/>
     public bool Equals(PathPattern? other) => other?._text == _text;
 

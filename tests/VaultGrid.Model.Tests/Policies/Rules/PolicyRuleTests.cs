@@ -41,8 +41,6 @@ public sealed class PolicyRuleTests
     [InlineData("permit transfer to 0x52908400098527886E0F7030069857D2E4169Ee7", "nothing that stands behind 'to'")]
     [InlineData("permit transfer on eip155:0", "nothing that stands behind 'on'")]
     [InlineData("permit transfer on ethereum", "nothing that stands behind 'on'")]
-    [InlineData("permit transfer each 1.50 ETH", "nothing that stands behind 'each'")]
-    [InlineData("permit transfer each 01 ETH", "nothing that stands behind 'each'")]
     [InlineData("permit transfer each -1 ETH", "nothing that stands behind 'each'")]
     [InlineData("permit transfer each 1 ETH, 2 ETH", "one limit")]
     [InlineData("permit transfer total 1 ETH in 59m", "nothing that stands behind 'total'")]

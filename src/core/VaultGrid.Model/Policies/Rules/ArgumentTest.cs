@@ -23,7 +23,9 @@ public sealed record ArgumentTest(int Argument, string Operator, string Value)
         {
             "in" => RuleNames.IsName(value) ? value : null,
             "<=" => UInt256.TryParse(value, out _) ? value : null,
-            "=" => value == RuleNames.Self || UInt256.TryParse(value, out _) ? value : value.StartsWith("0x", StringComparison.Ordinal) ? RuleNames.Address(value) : null,
+            "=" => value == RuleNames.Self || UInt256.TryParse(value, out _)
+                ? value
+                : WrittenAddress.ReadEthereum(value).Is(out var address, out _) ? address.ToString() : null,
             _ => null,
         };
         if (spelled is null) return false;

@@ -20,9 +20,9 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
         Forbids = text.Verb == RuleText.Forbid;
         Kinds = RuleKinds.Parse(text.Kinds);
         Assets = text.All<string>("of", Checked(RuleNames.IsSymbol), Same);
-        Beneficiaries = text.All<string>("to", TryAddress, Same);
+        Beneficiaries = text.All<string>("to", TryBeneficiary, Same);
         Chains = text.All<string>("on", Checked(RuleNames.IsChain), Same);
-        Paths = text.All<PathPattern>("from", PathPattern.TryParse, path => path.ToString());
+        Paths = text.All<PathPattern>("from", TryPath, path => path.ToString());
         Contracts = text.All<string>("at", TryAddress, Same);
         Functions = text.All<RuleFunction>("calling", RuleFunction.TryParse, function => function.ToString());
         Tests = text.All<ArgumentTest>("where", ArgumentTest.TryParse, test => test.ToString());
@@ -84,10 +84,16 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
     /// <summary>Until when the rule permits, behind <c>until</c>.</summary>
     public DateTimeOffset? Ends { get; }
 
-    internal uint? Kinds { get; }
+    /// <summary>True for a permit with <c>each</c> or <c>total</c>.</summary>
+    internal bool HasAmounts => Each.Length > 0 || Totals.Length > 0;
+
+    /// <summary>True for a permit whose fee is limited by <see cref="DefaultFeeCeiling"/>.</summary>
+    internal bool HasDefaultFeeCeiling => HasAmounts && Fees.IsEmpty && Callers.IsEmpty;
 
     /// <summary>The rule without amounts and times: what it is for, and who may.</summary>
     internal string Scope { get; }
+
+    private uint? Kinds { get; }
 
     private string? Fault { get; }
 
@@ -102,7 +108,13 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
     public static Outcome<PolicyRule> Understand(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
-        if (!PlainText.IsPlain(text)) return new Refusal(RefusalCode.PolicyMalformed, "a rule holds characters that can't be shown plainly");
+        var written = RuleText.WordsOf(text);
+        if (!Array.TrueForAll(written, PlainText.IsPlain))
+            return new Refusal(RefusalCode.PolicyMalformed, "a rule holds characters that can't be shown plainly");
+
+        // What doesn't begin like a rule may come from any file, also from one with a secret, and isn't quoted.
+        if (written is [not (RuleText.Permit or RuleText.Forbid), ..])
+            return new Refusal(RefusalCode.PolicyMalformed, $"a rule begins with '{RuleText.Permit}' or '{RuleText.Forbid}'");
         if (RuleText.Split(text, out var fault) is not { } words) return Malformed(text, fault!);
         var rule = new PolicyRule(words);
         return rule.Fault is null ? rule : Malformed(text, rule.Fault);
@@ -120,7 +132,14 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
     /// <summary>The rule in its one spelling.</summary>
     public override string ToString() => _text;
 
-    private static Refusal Malformed(string text, string why) => new(RefusalCode.PolicyMalformed, $"the rule '{(text.Length > 120 ? text[..120] + "…" : text)}' is not valid: {why}");
+    /// <summary>True where the rule is about a kind of effect.</summary>
+    internal bool Covers(Effects.EffectKind kind) => (Kinds!.Value & RuleKinds.Bit(kind)) != 0;
+
+    /// <summary>True where the rule names a kind itself, and doesn't only mean it by <c>any</c> or <c>readable</c>.</summary>
+    internal bool Names(Effects.EffectKind kind) => RuleKinds.Names(Kinds!.Value, kind);
+
+    private static Refusal Malformed(string text, string why) =>
+        new(RefusalCode.PolicyMalformed, $"the rule {RuleText.Quoted(text)} is not valid: {why}");
 
     private static string Same(string text) => text;
 
@@ -132,9 +151,17 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
 
     private static bool TryAddress(string text, [NotNullWhen(true)] out string? item)
     {
-        item = text == RuleNames.Self || RuleNames.IsName(text) ? text : RuleNames.Address(text);
-        return item is not null;
+        item = text;
+        return text == RuleNames.Self || RuleNames.IsName(text) || WrittenAddress.Normalize(text).Is(out item, out _);
     }
+
+    private static bool TryBeneficiary(string text, [NotNullWhen(true)] out string? item) =>
+        TryAddress(text, out item) || RuleNames.UnderstandAddress(text).Is(out item, out _);
+
+    // Wallets write h for a hardened step, and word processors curl the apostrophe.
+    private static bool TryPath(string text, [NotNullWhen(true)] out PathPattern? path) =>
+        PathPattern.TryParse(text, out path)
+        || PathPattern.TryParse(text.Replace('h', '\'').Replace('H', '\'').Replace('\u2019', '\''), out path);
 
     private static bool IsClient(string text) => Certificates.CertificateIdentity.Client(text).Refusal is null;
 

@@ -26,7 +26,7 @@ public sealed class PolicyRules
 
     private PolicyRules(ImmutableArray<PolicyRule> rules, ImmutableArray<PolicyToken> tokens, ImmutableArray<NamedAddress> addresses, ImmutableArray<ApproverGroup> groups, ImmutableArray<Hash256> descriptors, RuleLookups lookups)
     {
-        (Rules, Tokens, Addresses, Groups, Descriptors) = (rules, tokens, addresses, groups, descriptors);
+        (Rules, Tokens, Addresses, Groups, Descriptors, Lookups) = (rules, tokens, addresses, groups, descriptors, lookups);
         RuleMatcher[] matchers = [.. rules.Select(rule => new RuleMatcher(rule, lookups))];
         _forbids = [.. matchers.Where(matcher => matcher.Rule.Forbids)];
 
@@ -58,6 +58,22 @@ public sealed class PolicyRules
 
     /// <summary>True where a rule asks whether something is the account that signs, so that <see cref="Judge"/> wants its address.</summary>
     public bool NamesSelf { get; }
+
+    /// <summary>True where a permit has a <c>total</c>, so that the enclave that signs also counts.</summary>
+    public bool HasTotals => Rules.Any(rule => rule.Totals.Length > 0);
+
+    internal RuleLookups Lookups { get; }
+
+    /// <summary>The fee ceilings of a permit that limits amounts and names no fee, on the chains that it or its assets name.</summary>
+    /// <returns>Empty for a permit with <c>fee</c> or <c>by</c>, for one without limits, and for a forbid.</returns>
+    public ImmutableArray<DefaultFeeCeiling> DefaultFeeCeilingsOf(PolicyRule rule)
+    {
+        ArgumentNullException.ThrowIfNull(rule);
+        if (!rule.HasDefaultFeeCeiling) return [];
+        var limited = rule.Each.Concat(rule.Totals.Select(total => total.Amount)).Select(amount => amount.Symbol).ToList();
+        var chains = rule.Chains.IsEmpty ? Tokens.Where(token => limited.Contains(token.Symbol)).Select(token => token.Chain) : rule.Chains;
+        return [.. chains.Distinct().Select(chain => DefaultFeeCeiling.Of(chain, Lookups.SymbolOf(chain, Effect.Coin)))];
+    }
 
     /// <summary>Puts rules together with what they name, in whatever order; <c>policy.malformed</c> where a name stands for nothing, or for two things.</summary>
     public static Outcome<PolicyRules> Create(
@@ -130,19 +146,23 @@ public sealed class PolicyRules
             : reading.Effects;
         foreach (var effect in effects)
         {
-            if (_forbids.FirstOrDefault(rule => rule.Fits(effect, judged, out _) != Fit.No) is { } forbids) return new Judgement.Forbidden(effect, forbids.Rule);
+            if (_forbids.FirstOrDefault(rule => rule.Match(effect, judged, out _) != Fit.No) is { } forbids)
+                return new Judgement.Forbidden(effect, forbids.Rule);
         }
 
         var permits = ImmutableArray.CreateBuilder<EffectPermits>(effects.Length);
         foreach (var effect in effects)
         {
-            var fitting = _permits.Where(permit => permit.Fits(effect, judged, out _) == Fit.Yes).ToImmutableArray();
-            if (fitting.IsEmpty) return new Judgement.Unpermitted(effect, [.. _permits.Select(permit => (permit.Rule, permit.Fits(effect, judged, out var misfit) == Fit.Yes ? "" : misfit!))]);
+            var fitting = _permits.Where(permit => permit.Match(effect, judged, out _) == Fit.Yes).ToImmutableArray();
+            if (fitting.IsEmpty) return new Judgement.Unpermitted(effect, [.. _permits.Select(permit => MisfitOf(permit, effect, judged))]);
             permits.Add(new EffectPermits(effect, fitting));
         }
 
         return new Judgement.Permitted(new RuleSettlement(reading, permits.ToImmutable(), Groups, quorum));
     }
+
+    private static (PolicyRule Permit, string Clause) MisfitOf(RuleMatcher permit, Effect effect, RuleCase judged) =>
+        (permit.Rule, permit.Match(effect, judged, out var misfit) == Fit.Yes ? "" : misfit!);
 
     private static bool IsRaw(SigningAlgorithm algorithm) =>
         algorithm is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.Schnorr or SigningAlgorithm.Taproot or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls;
@@ -168,7 +188,16 @@ public sealed class PolicyRules
     private static string? Fault(PolicyRule rule, RuleLookups lookups, ImmutableArray<ApproverGroup> groups)
     {
         var amounts = rule.Each.Concat(rule.Fees).Concat(rule.Totals.Select(total => total.Amount)).ToList();
-        if (rule.Assets.Concat(amounts.Select(amount => amount.Symbol)).FirstOrDefault(symbol => lookups.DecimalsOf(symbol) is null) is { } symbol) return $"no token has the symbol {symbol}, which a rule names: declare it, as in 'token eip155:1/coin ETH 18', 'token bitcoin:mainnet/coin BTC 8' or 'token eip155:1/0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48 USDC 6'";
+        var symbols = rule.Assets.Concat(amounts.Select(amount => amount.Symbol));
+        if (symbols.FirstOrDefault(symbol => lookups.DecimalsOf(symbol) is null) is { } symbol)
+        {
+            var way = lookups.SpellingOf(symbol) is { } declared
+                ? $"write {declared}, as it is declared"
+                : "declare it, as in 'token eip155:1/coin ETH 18', 'token bitcoin:mainnet/coin BTC 8' or "
+                    + "'token eip155:1/0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48 USDC 6'";
+            return $"no token has the symbol {symbol}, which a rule names: {way}";
+        }
+
         if (amounts.FirstOrDefault(amount => !amount.TryCount(lookups.DecimalsOf(amount.Symbol)!.Value, out _)) is { } amount) return $"{amount} is no amount: it has more decimals than the token, or is too large";
         var lists = rule.Beneficiaries.Concat(rule.Contracts).Where(name => name != RuleNames.Self).Concat(rule.Tests.Where(test => test.Operator == "in").Select(test => test.Value));
         if (lists.FirstOrDefault(name => !lookups.Knows(name)) is { } list) return $"there is no list '{list}', which a rule names";

@@ -14,7 +14,8 @@ namespace VaultGrid.Model.Rules;
 /// <param name="Decimals">How many decimals its unit has; rules write amounts in that unit, and count its smallest part.</param>
 public sealed record PolicyToken(string Chain, string Contract, string Symbol, int Decimals)
 {
-    private const int DecimalsOfEvmCoins = 18, DecimalsOfBitcoin = 8;
+    private const string Form = "a token is its chain, contract, symbol and decimals: "
+        + "token eip155:1/0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48 USDC 6, or token eip155:1/coin ETH 18";
 
     /// <summary>The token as readings show it; null for a coin.</summary>
     public Token? Token => Contract == Effect.Coin ? null : Effects.Token.Parse(ToString()).Value;
@@ -31,13 +32,44 @@ public sealed record PolicyToken(string Chain, string Contract, string Symbol, i
         }
         else if (text.Split(' ') is [var place, var symbol, var digits] && place.Split('/') is [var chain, Effect.Coin] && RuleNames.IsChain(chain) && RuleNames.IsSymbol(symbol))
         {
-            var decimals = RuleNames.IsEvm(chain) ? DecimalsOfEvmCoins : DecimalsOfBitcoin;
+            var decimals = RuleNames.DecimalsOfCoin(chain);
             token = digits == decimals.ToString(CultureInfo.InvariantCulture) ? new PolicyToken(chain, Effect.Coin, symbol, decimals) : null;
         }
 
         return token is not null && RuleNames.IsSymbol(token.Symbol);
     }
 
+    /// <summary>Reads a token as people write it, with its contract in any case; <c>policy.malformed</c> names the cause.</summary>
+    public static Outcome<PolicyToken> Understand(string text)
+    {
+        ArgumentNullException.ThrowIfNull(text);
+        if (RuleText.WordsOf(text) is not [var place, .. var middle, var digits] || place.Split('/') is not [var chain, var contract])
+            return Malformed(Form);
+        if (middle.Length == 0) return Malformed(Form);
+        if (!RuleNames.IsChain(chain)) return Malformed(RuleHints.Chain);
+        if (middle is not [var symbol] || !RuleNames.IsSymbol(symbol))
+            return Malformed($"{RuleHints.Symbol}; it need not be the contract's own, so choose one that fits");
+
+        if (contract != Effect.Coin)
+        {
+            if (!RuleNames.IsEvm(chain)) return Malformed($"Bitcoin has no tokens: write {chain}/coin");
+            if (!WrittenAddress.ReadEthereum(contract).Is(out var address, out var refusal))
+                return Malformed($"its contract is {refusal.Detail}");
+            contract = address.ToString();
+            if (TokenBook.BuiltIn.Find(RuleNames.NumberOf(chain), address) is { } known && known.ToString() != Spelled())
+                return Malformed($"a well-known token has its own symbol and decimals: token {known}");
+        }
+
+        if (TryParse(Spelled(), out var token)) return token;
+        return Malformed(contract == Effect.Coin
+            ? $"the coin of {chain} has {RuleNames.DecimalsOfCoin(chain)} decimals"
+            : $"a token's decimals are a number from 0 to {Effects.Token.MaxDecimals}");
+
+        string Spelled() => $"{chain}/{contract} {symbol} {digits}";
+    }
+
     /// <inheritdoc/>
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Chain}/{Contract} {Symbol} {Decimals}");
+
+    private static Refusal Malformed(string why) => new(RefusalCode.PolicyMalformed, why);
 }

@@ -12,13 +12,17 @@ internal sealed class RuleLookups
 
     private readonly ILookup<string, string> _lists;
     private readonly Dictionary<string, int> _decimals;
-    private readonly Dictionary<(string Chain, string Contract), string> _symbols;
+    private readonly Dictionary<(string Chain, string Contract), string> _symbols = [];
+    private readonly HashSet<string> _coins;
 
     public RuleLookups(ImmutableArray<PolicyToken> tokens, ImmutableArray<NamedAddress> addresses)
     {
         _lists = addresses.ToLookup(named => named.List, named => named.Address, StringComparer.Ordinal);
         _decimals = tokens.GroupBy(token => token.Symbol, StringComparer.Ordinal).ToDictionary(group => group.Key, group => group.First().Decimals, StringComparer.Ordinal);
-        _symbols = tokens.ToDictionary(token => (token.Chain, RuleNames.KeyOf(token.Contract)), token => token.Symbol);
+        _coins = tokens.Where(token => token.Contract == Effect.Coin).Select(token => token.Symbol).ToHashSet(StringComparer.Ordinal);
+
+        // A stored policy may name the coins of both regtest and testnet. Testnet stands later, and wins.
+        foreach (var token in tokens) _symbols[(RuleNames.ChainKeyOf(token.Chain), RuleNames.KeyOf(token.Contract))] = token.Symbol;
     }
 
     /// <summary>True for the name of a list that has addresses, and for an address.</summary>
@@ -28,14 +32,25 @@ internal sealed class RuleLookups
     public int? DecimalsOf(string symbol) => _decimals.TryGetValue(symbol, out var decimals) ? decimals : null;
 
     /// <summary>The symbol of an asset there; null where the policy doesn't name it.</summary>
-    public string? SymbolOf(string chain, string asset) => _symbols.GetValueOrDefault((chain, RuleNames.KeyOf(asset)));
+    public string? SymbolOf(string chain, string asset) =>
+        _symbols.GetValueOrDefault((RuleNames.ChainKeyOf(chain), RuleNames.KeyOf(asset)));
 
-    /// <summary>The addresses behind names and addresses, as <see cref="RuleNames.KeyOf"/> has them.</summary>
+    /// <summary>True where a symbol stands for some chain's own coin.</summary>
+    public bool IsCoin(string symbol) => _coins.Contains(symbol);
+
+    /// <summary>The declared symbol that differs from this one only in case; null where there is none.</summary>
+    public string? SpellingOf(string symbol) => _decimals.Keys.FirstOrDefault(declared => Token.AreAlike(declared, symbol));
+
+    /// <summary>The words of a clause, with each list's addresses and sites in the place of its name.</summary>
+    public IEnumerable<string> Expand(IEnumerable<string> names) =>
+        names.SelectMany(name => RuleNames.IsName(name) ? _lists[name] : [name]);
+
+    /// <summary>The addresses behind names and addresses, as <see cref="RuleNames.MatchKeyOf"/> has them.</summary>
     public HashSet<string> Addresses(IEnumerable<string> names) =>
-        names.SelectMany(name => RuleNames.IsName(name) ? _lists[name] : [name]).Select(RuleNames.KeyOf).ToHashSet(StringComparer.Ordinal);
+        Expand(names).Select(RuleNames.MatchKeyOf).ToHashSet(StringComparer.Ordinal);
 
     /// <summary>The addresses of a list as they stand among arguments.</summary>
-    public HashSet<UInt256> Words(string list) => [.. _lists[list].Where(address => address.StartsWith("0x", StringComparison.Ordinal)).Select(Word)];
+    public HashSet<UInt256> Words(string list) => [.. _lists[list].Where(RuleNames.IsEvmAddress).Select(Word)];
 
     /// <summary>An address of Ethereum as it stands among arguments.</summary>
     public static UInt256 Word(string address) => UInt256.FromBigEndian(EthereumAddress.Parse(address).Value.AsSpan());

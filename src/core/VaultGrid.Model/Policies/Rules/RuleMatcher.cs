@@ -5,9 +5,12 @@ using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Model.Rules;
 
-/// <summary>A rule with what its names stand for: says how far an effect fits, and at which clause it doesn't. One look-up for each clause.</summary>
+/// <summary>A rule with what its names stand for: says how far an effect fits, and at which clause it doesn't.</summary>
 internal sealed class RuleMatcher
 {
+    // The selector of multiSend(bytes), which carries calls only at Safe's own batch contracts: elsewhere it is an unknown call.
+    private const string MultiSend = "0x8d80ff0a";
+
     private readonly List<(string Name, Func<Effect, RuleCase, Fit> Judge)> _clauses = [];
     private readonly RuleLookups _lookups;
     private readonly Dictionary<string, UInt256> _each;
@@ -19,8 +22,8 @@ internal sealed class RuleMatcher
         _each = rule.Each.ToDictionary(amount => amount.Symbol, lookups.Count, StringComparer.Ordinal);
         _fees = rule.Fees.ToDictionary(amount => amount.Symbol, lookups.Count, StringComparer.Ordinal);
         Limits = [.. rule.Totals.Select(Limit)];
-        AddKinds(rule.Kinds!.Value);
-        AddWhere(rule);
+        _clauses.Add(("kinds", (effect, _) => Is(rule.Covers(effect.Kind))));
+        AddScope(rule);
         if (rule.Functions.Length > 0) AddCalls(rule);
         if (!rule.Forbids) AddAmounts();
     }
@@ -31,7 +34,7 @@ internal sealed class RuleMatcher
     public ImmutableArray<RuleLimit> Limits { get; }
 
     /// <summary>How far an effect fits; and the first clause that it doesn't fit well enough.</summary>
-    public Fit Fits(Effect effect, RuleCase judged, out string? misfit)
+    public Fit Match(Effect effect, RuleCase judged, out string? misfit)
     {
         (var fit, misfit) = (Fit.Yes, null);
         foreach (var (name, judge) in _clauses)
@@ -54,103 +57,130 @@ internal sealed class RuleMatcher
     /// <summary>The most of an asset that one signature lets out by this permit; null for any amount.</summary>
     public UInt256? MostOf(string symbol) => _each.TryGetValue(symbol, out var most) ? most : null;
 
-    private static Fit Is(bool fits) => fits ? Fit.Yes : Fit.No;
+    /// <summary>
+    /// True where <c>total</c> lets an asset pass. Totals in coins alone are a budget for fees, and leave a token to <c>each</c>.
+    /// </summary>
+    public bool TotalsAllow(string symbol, bool isCoin) => Limits.IsEmpty
+        || Limits.Any(limit => limit.Symbol == symbol)
+        || (!isCoin && _each.ContainsKey(symbol) && Limits.All(limit => _lookups.IsCoin(limit.Symbol)));
+
+    /// <summary>
+    /// True where a permit with amounts allows an effect without an asset. A call needs its function named, so that the permit's author
+    /// knew what it does. Whoever gets power over an account or a contract may take all that it holds, so that has to be named too.
+    /// </summary>
+    public bool AllowsUncounted(EffectKind kind) => kind switch
+    {
+        EffectKind.Call => Rule.Functions.Length > 0,
+        EffectKind.Delegation => Rule.Names(kind),
+        EffectKind.Ownership => Rule.Names(kind) || Rule.Functions.Length > 0,
+        _ => true,
+    };
+
+    private static Fit Is(bool fits) => Fits.Of(fits);
 
     // What isn't said of a call may be anything; of everything else nothing is left out.
     private Fit Unsaid(Effect effect) => effect.Kind == EffectKind.Call ? Fit.Unknown : Said(effect, Fit.No);
 
-    // Code that gets an account's power may pay anybody and call anything, so all that is said of it is about the code. Only a rule that names delegations means that.
-    private Fit Said(Effect effect, Fit fit) => fit == Fit.No && effect.Kind == EffectKind.Delegation && !Names(effect.Kind) ? Fit.Unknown : fit;
+    // Code that gets an account's power may pay anybody and call anything. Only a rule that names delegations speaks of the code itself.
+    private Fit Said(Effect effect, Fit fit) =>
+        fit == Fit.No && effect.Kind == EffectKind.Delegation && !Rule.Names(effect.Kind) ? Fit.Unknown : fit;
 
-    private bool Names(EffectKind kind) => RuleKinds.Names(Rule.Kinds!.Value, kind);
-
-    private void AddKinds(uint kinds) => _clauses.Add(("kinds", (effect, _) => Is((kinds & RuleKinds.Bit(effect.Kind)) != 0)));
-
-    private void AddWhere(PolicyRule rule)
+    private void AddScope(PolicyRule rule)
     {
         if (rule.Assets.Length > 0) _clauses.Add(("of", (effect, _) => Asset(effect, rule.Assets)));
         if (rule.Beneficiaries.Length > 0)
         {
-            var (listed, self) = (_lookups.Addresses(rule.Beneficiaries.Remove(RuleNames.Self)), rule.Beneficiaries.Contains(RuleNames.Self));
-            _clauses.Add(("to", (effect, judged) => effect.Beneficiary is { } gains
-                ? Said(effect, Address(gains, listed, self, judged))
-                : effect.Kind is EffectKind.Message or EffectKind.Revocation ? Fit.No : Fit.Unknown));
+            var beneficiaries = new RuleAddresses(rule.Beneficiaries, _lookups);
+            _clauses.Add(("to", (effect, judged) => Beneficiary(effect, beneficiaries, judged)));
         }
 
         if (rule.Chains.Length > 0) _clauses.Add(("on", (effect, _) => Chain(effect.Chain, rule.Chains)));
-        if (rule.Paths.Length > 0)
-        {
-            _clauses.Add(("from", (_, judged) =>
-            {
-                var fitting = judged.Reading.Parts.Count(part => rule.Paths.Any(path => path.Allows(part.Path)));
-                return fitting == judged.Reading.Parts.Length ? Fit.Yes : fitting == 0 ? Fit.No : Fit.Unknown;
-            }));
-        }
-
+        if (rule.Paths.Length > 0) _clauses.Add(("from", (_, judged) => Accounts(judged.Reading.Parts, rule.Paths)));
         if (rule.Contracts.Length > 0)
         {
-            var (listed, self) = (_lookups.Addresses(rule.Contracts.Remove(RuleNames.Self)), rule.Contracts.Contains(RuleNames.Self));
-            _clauses.Add(("at", (effect, judged) => effect.Contract is { } contract ? Said(effect, Address(contract, listed, self, judged)) : Unsaid(effect)));
+            var contracts = new RuleAddresses(rule.Contracts, _lookups);
+            _clauses.Add(("at", (effect, judged) => rule.Forbids ? AtAny(effect, contracts, judged) : AtAll(effect, contracts, judged)));
         }
+    }
+
+    private Fit Beneficiary(Effect effect, RuleAddresses listed, RuleCase judged) => effect switch
+    {
+        // Losing an allowance benefits nobody, so a forbid stops it only by naming revocations.
+        { Kind: EffectKind.Revocation, RevokedFrom: { } spender } when !Rule.Forbids || Rule.Names(effect.Kind) =>
+            listed.Has(spender, judged),
+        { Kind: EffectKind.Revocation } => Fit.No,
+        { Kind: EffectKind.Message } => Is(effect.Beneficiary is { } site && listed.HasSite(site, onAnyPort: Rule.Forbids)),
+        { Beneficiary: { } gains } => Said(effect, listed.Has(gains, judged)),
+        _ => Fit.Unknown,
+    };
+
+    // A forbid stops an effect for any contract on its way. Permit2 and a Safe's refund call a token that only the asset names.
+    private Fit AtAny(Effect effect, RuleAddresses listed, RuleCase judged)
+    {
+        var others = effect.Via.Select(call => call.Contract);
+        if (effect.Asset is { } token and not Effect.Coin) others = others.Append(token);
+        var own = effect.Contract is { } contract ? Said(effect, listed.Has(contract, judged)) : Unsaid(effect);
+        return Fits.Any(others.Select(other => listed.Has(other, judged)).Append(own));
+    }
+
+    // A permit needs every contract on the way, or it would lend the power of any Safe that the account controls. Safe's batch contracts
+    // have no power of their own. A transfer or revocation is known in full, so either its own contract or its carriers are enough.
+    private static Fit AtAll(Effect effect, RuleAddresses listed, RuleCase judged)
+    {
+        var carriers = effect.Via.Where(call => listed.Has(call.Contract, judged) == Fit.Yes || call.Function != MultiSend).ToList();
+        var carried = carriers.Count > 0 && carriers.TrueForAll(call => listed.Has(call.Contract, judged) == Fit.Yes);
+        if (effect.Contract is not { } contract) return Is(carried);
+
+        var own = listed.Has(contract, judged) == Fit.Yes;
+        return Is(effect.Kind is EffectKind.Transfer or EffectKind.Revocation ? own || carried : own && (carried || carriers.Count == 0));
     }
 
     private void AddCalls(PolicyRule rule)
     {
-        var functions = rule.Functions.Select(function => function.Selector).ToHashSet(StringComparer.Ordinal);
-        _clauses.Add(("calling", (effect, _) => effect.Function is { } function ? Said(effect, Is(functions.Contains(function.ToLowerInvariant()))) : Unsaid(effect)));
-        var types = rule.Functions.DistinctBy(function => function.Selector).ToDictionary(function => function.Selector, function => AbiFunction.Parse(function.Name).Is(out var type, out _) ? type : null, StringComparer.Ordinal);
-        foreach (var test in rule.Tests)
-        {
-            var (fits, place) = (Test(test), test.Argument - 1);
-            _clauses.Add(("where", (effect, judged) =>
-            {
-                if (effect.Arguments.Length < (place + 1) * UInt256.Size) return Fit.Unknown;
-                var word = effect.Arguments.Span.Slice(place * UInt256.Size, UInt256.Size);
-
-                // Some contracts pass over what doesn't belong into a word: to them it is another value than here.
-                return types.GetValueOrDefault(effect.Function?.ToLowerInvariant() ?? "")?.Holds(place, word) == false ? Fit.Unknown : fits(UInt256.FromBigEndian(word), judged);
-            }));
-        }
+        var calls = new RuleCalls(rule, _lookups);
+        _clauses.Add(("calling", (effect, _) => Called(effect, calls.Calling)));
+        if (rule.Tests.Length > 0) _clauses.Add(("where", (effect, judged) => Called(effect, call => calls.Where(call, judged))));
     }
 
-    private Func<UInt256, RuleCase, Fit> Test(ArgumentTest test)
+    // A forbid stops an effect for any call on its way. A permit needs the effect's own call: one that names a carrier, such as
+    // multicall, would else allow whatever that carries.
+    private Fit Called(Effect effect, Func<CallFrame, Fit> fits)
     {
-        if (test.Operator == "in")
-        {
-            var words = _lookups.Words(test.Value);
-            return (word, _) => IsAddress(word, words.Contains(word));
-        }
+        var own = effect.Function is null
+            ? Unsaid(effect)
+            : Said(effect, fits(new CallFrame(effect.Contract ?? "", effect.Function, effect.Arguments)));
+        if (Rule.Forbids) return Fits.Any(effect.Via.Select(fits).Append(own));
 
-        if (test.Value == RuleNames.Self) return (word, judged) => judged.Self is { } self ? IsAddress(word, word == RuleLookups.Word(self)) : Fit.Unknown;
-        if (!UInt256.TryParse(test.Value, out var wanted)) return (word, _) => IsAddress(word, word == RuleLookups.Word(test.Value));
-        return test.Operator == "=" ? (word, _) => Is(word == wanted) : (word, _) => Is(word <= wanted);
+        // A Safe's plain payment has no call but the Safe's.
+        return effect is { Kind: EffectKind.Transfer, Contract: null, Via: [.., var carrier] } ? fits(carrier) : own;
     }
 
-    // The same where a rule names the function by its selector, which says nothing of types.
-    private static Fit IsAddress(UInt256 word, bool fits) => fits || word <= RuleLookups.GreatestAddress ? Is(fits) : Fit.Unknown;
-
-    // A permit with amounts is for what can be counted: an asset that it limits, or a call whose function it names, so that its author knew what that does. Whoever gets power over an account or a
-    // contract may take all that it holds, so that has to be named too.
     private void AddAmounts()
     {
-        if (_each.Count > 0) _clauses.Add(("each", (effect, _) => Counted(effect, symbol => _each.TryGetValue(symbol, out var most) && effect.Amount <= most)));
-        if (Limits.Length > 0) _clauses.Add(("total", (effect, _) => Counted(effect, symbol => Limits.Any(limit => limit.Symbol == symbol) && effect.Amount is not null)));
+        if (_each.Count > 0)
+            _clauses.Add(("each", (effect, _) => Counted(effect, symbol => effect.Amount <= MostOf(symbol))));
+        if (Limits.Length > 0)
+        {
+            _clauses.Add(("total", (effect, _) =>
+                Counted(effect, symbol => effect.Amount is not null && TotalsAllow(symbol, effect.Asset == Effect.Coin))));
+        }
 
-        // Nobody looks at a fee that is taken without people, so none is allowed but what the permit says.
-        if (_fees.Count == 0 && Rule.Callers.IsEmpty) return;
-        _clauses.Add(("fee", (_, judged) => Is(judged.Reading.Fee.IsZero
-            || (_lookups.CoinOf(judged.Reading) is { } coin && _fees.TryGetValue(coin, out var most) && judged.Reading.Fee <= most))));
+        // Every permit of a batch is asked about the whole fee, so the strictest one decides.
+        if (Rule.HasAmounts || _fees.Count > 0 || Rule.Callers.Length > 0)
+            _clauses.Add(("fee", (_, judged) => Is(judged.Reading.Fee.IsZero || judged.Reading.Fee <= HighestFee(judged.Reading))));
+    }
+
+    // Nobody looks at a fee that is taken without people, so a permit with 'by' allows none but what it says.
+    private UInt256 HighestFee(SigningReading reading)
+    {
+        var coin = _lookups.CoinOf(reading);
+        if (Rule.HasDefaultFeeCeiling) return DefaultFeeCeiling.Of(reading.Chain, coin).Most;
+        return coin is null ? UInt256.Zero : _fees.GetValueOrDefault(coin);
     }
 
     private Fit Counted(Effect effect, Func<string, bool> fits) => effect.Asset is { } asset
         ? Is(_lookups.SymbolOf(effect.Chain, asset) is { } symbol && fits(symbol))
-        : Is(effect.Kind switch
-        {
-            EffectKind.Call => Rule.Functions.Length > 0,
-            EffectKind.Delegation => Names(effect.Kind),
-            EffectKind.Ownership => Names(effect.Kind) || Rule.Functions.Length > 0,
-            _ => true,
-        });
+        : Is(AllowsUncounted(effect.Kind));
 
     private Fit Asset(Effect effect, ImmutableArray<string> symbols)
     {
@@ -159,23 +189,23 @@ internal sealed class RuleMatcher
         return Is(_lookups.SymbolOf(effect.Chain, asset) is { } symbol && symbols.Contains(symbol));
     }
 
-    private static Fit Address(string address, HashSet<string> listed, bool self, RuleCase judged)
+    private static Fit Accounts(ImmutableArray<SigningPart> parts, ImmutableArray<PathPattern> paths)
     {
-        if (listed.Contains(RuleNames.KeyOf(address))) return Fit.Yes;
-        if (!self) return address == RuleNames.Self && judged.Self is { } own ? Is(listed.Contains(RuleNames.KeyOf(own))) : Fit.No;
-        return address == RuleNames.Self ? Fit.Yes : judged.Self is { } account ? Is(RuleNames.KeyOf(account) == RuleNames.KeyOf(address)) : Fit.Unknown;
+        var fitting = parts.Count(part => paths.Any(path => path.Allows(part.Path)));
+        return fitting == parts.Length ? Fit.Yes : fitting == 0 ? Fit.No : Fit.Unknown;
     }
 
     private static Fit Chain(string chain, ImmutableArray<string> chains)
     {
-        if (!RuleNames.IsEveryChain(chain)) return Is(chains.Contains(chain));
+        if (!RuleNames.IsEveryChain(chain)) return Is(chains.Any(one => RuleNames.ChainKeyOf(one) == RuleNames.ChainKeyOf(chain)));
         return chains.Any(one => RuleNames.AreOfOneKind(one, chain)) ? Fit.Unknown : Fit.No;
     }
 
     private RuleLimit Limit(RuleTotal total)
     {
-        var (symbol, rule) = (total.Amount.Symbol, Rule);
+        var symbol = total.Amount.Symbol;
         var decimals = _lookups.DecimalsOf(symbol)!.Value.ToString(CultureInfo.InvariantCulture);
-        return new RuleLimit($"{rule.Scope} | {symbol}/{decimals} in {RuleSpan.Name(total.Window)}", symbol, total.Window, _lookups.Count(total.Amount));
+        var name = $"{Rule.Scope} | {symbol}/{decimals} in {RuleSpan.Name(total.Window)}";
+        return new RuleLimit(name, symbol, total.Window, _lookups.Count(total.Amount));
     }
 }

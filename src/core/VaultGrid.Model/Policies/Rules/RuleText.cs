@@ -19,18 +19,34 @@ internal sealed class RuleText
         ("of", 1), ("to", 1), ("on", 1), ("from", 1), ("at", 1), ("calling", 1), ("where", 3), ("each", 2), ("total", 4), ("fee", 2), ("with", 3), ("by", 1), ("after", 1), ("until", 1),
     ];
 
+    private const int LongestQuote = 120, LongestQuotedWord = 44;
+
     private readonly Dictionary<string, ImmutableArray<string>> _clauses = new(StringComparer.Ordinal);
     private readonly string[] _words;
     private int _at;
     private string? _fault;
 
-    private RuleText(string text) => _words = text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    private RuleText(string text) => _words = WordsOf(text);
 
     /// <summary><see cref="Permit"/> or <see cref="Forbid"/>.</summary>
     public string Verb { get; private set; } = "";
 
     /// <summary>The kinds of effects.</summary>
     public ImmutableArray<string> Kinds { get; private set; } = [];
+
+    /// <summary>The words of a line: between blanks of any width, and without the invisible characters that pasting brings along.</summary>
+    public static string[] WordsOf(string text) =>
+        [.. text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(PastedText.Trim).Where(word => word.Length > 0)];
+
+    /// <summary>A text for a message. A word that is longer than an Ethereum address may be a private key, and is cut short.</summary>
+    public static string Quoted(string text)
+    {
+        var words = WordsOf(text).Select(word => word.Length > LongestQuotedWord && !word.Contains('(', StringComparison.Ordinal)
+            ? word[..4] + "…"
+            : word);
+        var shown = string.Join(' ', words);
+        return shown.Length > LongestQuote ? $"'{shown[..LongestQuote]}…'" : $"'{shown}'";
+    }
 
     /// <summary>Reads the words, in any order of clauses.</summary>
     /// <returns>Null with a fault.</returns>
@@ -55,7 +71,8 @@ internal sealed class RuleText
         var (items, spelled) = (new SortedDictionary<string, T>(StringComparer.Ordinal), "");
         foreach (var text in texts)
         {
-            if (!parser(text, out var item)) _fault ??= $"'{text}' is nothing that stands behind '{clause}'";
+            if (!parser(text, out var item))
+                _fault ??= $"{Quoted(text)} is nothing that stands behind '{clause}': {RuleHints.Of(clause, text)}";
             else if (!items.TryAdd(spelled = spell(item), item)) _fault ??= $"'{spelled}' stands twice behind '{clause}'";
         }
 
@@ -81,13 +98,13 @@ internal sealed class RuleText
     private void Take()
     {
         Verb = Next();
-        if (Verb is not (Permit or Forbid)) _fault ??= $"a rule begins with '{Permit}' or '{Forbid}'";
         Kinds = [.. List(1).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
         while (_fault is null && _at < _words.Length)
         {
             var name = Next();
             var clause = Clauses.FirstOrDefault(clause => clause.Name == name);
-            if (clause.Name is null) _fault ??= $"'{name}' is no clause; there are {string.Join(", ", Clauses.Select(known => known.Name))}";
+            if (clause.Name is null)
+                _fault ??= $"{Quoted(name)} is no clause; there are {string.Join(", ", Clauses.Select(known => known.Name))}";
             else if (!_clauses.TryAdd(name, List(clause.Words))) _fault ??= $"'{name}' stands twice";
         }
     }

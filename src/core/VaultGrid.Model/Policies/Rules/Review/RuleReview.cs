@@ -1,0 +1,34 @@
+namespace VaultGrid.Model.Rules;
+
+/// <summary>
+/// Finds mistakes in rules that are being written. Parsing never asks for this: a stored policy has to load, sign and be changed
+/// whatever it says. The same mistake is always told in the same words, so that callers can tell new ones from those in force.
+/// </summary>
+public static class RuleReview
+{
+    /// <summary>The symbols that stand for two assets, and the rules that can never match: each with its cause and the way out.</summary>
+    /// <param name="rules">The rules.</param>
+    /// <param name="now">The time, for permits that have ended.</param>
+    public static IReadOnlyList<string> Mistakes(PolicyRules rules, DateTimeOffset now)
+    {
+        ArgumentNullException.ThrowIfNull(rules);
+        return [.. SymbolClashes.Of(rules.Tokens), .. Told(rules, rule => new RuleReach(rule, rules).WhyNever(now))];
+    }
+
+    /// <summary>The same for a policy's rules, with those that its algorithms and paths leave nothing to match.</summary>
+    /// <param name="policy">The policy.</param>
+    /// <param name="now">The time, for permits that have ended.</param>
+    public static IReadOnlyList<string> Mistakes(KeyPolicy policy, DateTimeOffset now)
+    {
+        ArgumentNullException.ThrowIfNull(policy);
+        return policy.Rules is { } rules
+            ? [.. Mistakes(rules, now), .. Told(rules, rule => new RuleReach(rule, rules).WhyNever(policy))]
+            : [];
+    }
+
+    private static IEnumerable<string> Told(PolicyRules rules, Func<PolicyRule, string?> whyNever) =>
+        from rule in rules.Rules
+        let why = whyNever(rule)
+        where why is not null
+        select $"the rule '{rule}' {why}";
+}
