@@ -49,10 +49,21 @@ internal sealed partial class RequestHandling
     private async Task<Outcome<Served<Performed>>> SignAsync(SignRequest request, PerformCall call, CancellationToken cancellationToken)
     {
         var routes = new RoutedCall(desk.Grains, request.Cluster);
-        var route = await desk.Holders.RouteAsync(desk.Grains, request, cancellationToken);
-        if (route.IsEmpty) route = await routes.RouteAsync(nodes => NodeRoute.For(request, nodes), cancellationToken);
-        return await routes.AskAsync(route, call, cancellationToken);
+        var isCounted = await IsCountedAsync(request, cancellationToken);
+        var route = await desk.Holders.RouteAsync(desk.Grains, request, isCounted, cancellationToken);
+        if (route.IsEmpty)
+            route = await routes.RouteAsync(nodes => new SigningRoutes(nodes, _ => true).For(request.Key, isCounted), cancellationToken);
+        if (!isCounted) return await routes.AskAsync(route, call, cancellationToken);
+
+        var outcome = await routes.AskAsync(desk.Holders.Signers.Prefer(request, route), call, cancellationToken);
+        if (outcome.Is(out var served, out _)) desk.Holders.Signers.Remember(request, served.Node);
+        return outcome;
     }
+
+    // A client's own call names no policy, and is always under rules. A policy that the grid hasn't seen yet may have totals too.
+    private async ValueTask<bool> IsCountedAsync(SignRequest request, CancellationToken cancellationToken) =>
+        request.Policy == default
+        || await desk.Policies.FindAsync(desk.Grains, request, cancellationToken) is null or { Rules.HasTotals: true };
 
     private async Task<Outcome<Served<Performed>>> ChangeAsync(Request request, PerformCall call, CancellationToken cancellationToken)
     {

@@ -18,13 +18,17 @@ internal sealed class HolderBook(IEnclaveAttachments attachments, TimeProvider t
     private readonly ConcurrentDictionary<ClusterId, (Task<SigningRoutes> Routes, DateTimeOffset At, int Changes)> _routes = new();
     private int _changes;
 
+    /// <summary>The nodes that have counted payments lately.</summary>
+    public RecentSigners Signers { get; } = new();
+
     /// <summary>The nodes that a signature of one cluster of this grid is brought to. Those who come while the cluster is asked share its answer.</summary>
-    public async ValueTask<ImmutableArray<NodeId>> RouteAsync(IGrainFactory grains, SignRequest request, CancellationToken cancellationToken)
+    public async ValueTask<ImmutableArray<NodeId>> RouteAsync(
+        IGrainFactory grains, SignRequest request, bool isCounted, CancellationToken cancellationToken)
     {
         var (now, changes) = (time.GetUtcNow(), Volatile.Read(ref _changes));
         if (!_routes.TryGetValue(request.Cluster, out var known) || known.Changes != changes || !now.IsWithin(KnownFor, known.At) || known.Routes.IsFaulted)
             _routes[request.Cluster] = known = (AskAsync(grains, request.Cluster), now, changes);
-        return (await known.Routes.WaitAsync(cancellationToken)).For(request.Key);
+        return (await known.Routes.WaitAsync(cancellationToken)).For(request.Key, isCounted);
     }
 
     /// <summary>The nodes that may serve in a session, in the order in which the cluster would have them serve.</summary>

@@ -1,3 +1,6 @@
+using System.Buffers.Binary;
+using VaultGrid.Model.Wire;
+
 namespace VaultGrid.Grains.Clusters;
 
 /// <summary>Which nodes may serve a call, in the order in which they are tried; pure but for the turn that spreads the load.</summary>
@@ -11,7 +14,7 @@ internal static class NodeRoute
     /// <summary>The nodes that an approved request is brought to.</summary>
     public static ImmutableArray<NodeId> For(Request request, ImmutableArray<NodeReport> reports) => request switch
     {
-        SignRequest sign => Holding(reports, key => key.Key == sign.Key),
+        SignRequest sign => Holding(UpToDate(sign.Key, reports), key => key.Key == sign.Key),
         ChangePolicyRequest change => Holding(reports, key => key.Key == change.Key),
         DeleteKeyRequest delete => Holding(reports, key => key.Key == delete.Key),
         RestoreKeyRequest restore => [new NodeId(request.Cluster, restore.Node)],
@@ -35,22 +38,54 @@ internal static class NodeRoute
     public static ImmutableArray<NodeId> Holding(ImmutableArray<NodeReport> reports, Func<HeldKeyReport, bool> wanted) => Holding(reports, report => report.Keys.Any(wanted), _ => true);
 
     /// <summary>The same, with those holders first that are reached without another silo.</summary>
-    public static ImmutableArray<NodeId> Holding(ImmutableArray<NodeReport> reports, Func<NodeReport, bool> holds, Func<NodeId, bool> isAttached) => Order(
-        reports,
-        report => (report.Phase, holds(report)) switch
-        {
-            (NodeReport.Member, true) => isAttached(report.Node) ? 0 : 1,
-            (NodeReport.Member, false) => 2,
-            (NodeReport.Detached, true) => 3,
-            _ => null,
-        });
+    public static ImmutableArray<NodeId> Holding(
+        ImmutableArray<NodeReport> reports, Func<NodeReport, bool> holds, Func<NodeId, bool> isAttached) =>
+        Order(reports, report => Rank(report, holds(report), isAttached(report.Node)));
+
+    /// <summary>
+    /// The nodes for a key whose rules count what it signs: in one order for every call and every silo, so that a repetition or a
+    /// replacement meets the node that counted the payment. Keys differ in their orders, which spreads the load.
+    /// </summary>
+    public static ImmutableArray<NodeId> Counting(Hash256 key, ImmutableArray<NodeReport> reports, Func<NodeReport, bool> holds) =>
+    [
+        .. reports.Select(report => (report.Node, Rank: Rank(report, holds(report), isAttached: true)))
+            .Where(candidate => candidate.Rank is not null)
+            .OrderBy(candidate => candidate.Rank).ThenBy(candidate => PlaceFor(key, candidate.Node))
+            .Select(candidate => candidate.Node),
+    ];
 
     /// <summary>The members that hold a key, where each cluster sends one: the same first, as long as it serves, so that what was prepared with it is used.</summary>
     public static ImmutableArray<NodeId> InSession(Hash256 key, ImmutableArray<NodeReport> reports) =>
     [
-        .. reports.Where(report => report.Phase == NodeReport.Member && report.Keys.Any(held => held.Key == key))
+        .. UpToDate(key, reports).Where(report => report.Phase == NodeReport.Member && report.Keys.Any(held => held.Key == key))
             .Select(report => report.Node).OrderBy(node => node.Index),
     ];
+
+    /// <summary>The nodes that lack a key's newest policy, and would sign a client's own call under an older one.</summary>
+    public static HashSet<(NodeId Node, Hash256 Key)> Outdated(ImmutableArray<NodeReport> reports)
+    {
+        var held = reports.SelectMany(report => report.Keys.Select(key => (report.Node, key.Key, key.PolicyNumber))).ToList();
+        var newest = held.GroupBy(one => one.Key).ToDictionary(same => same.Key, same => same.Max(one => one.PolicyNumber));
+        return [.. held.Where(one => one.PolicyNumber < newest[one.Key]).Select(one => (one.Node, one.Key))];
+    }
+
+    private static ImmutableArray<NodeReport> UpToDate(Hash256 key, ImmutableArray<NodeReport> reports)
+    {
+        var outdated = Outdated(reports);
+        return reports.RemoveAll(report => outdated.Contains((report.Node, key)));
+    }
+
+    private static int? Rank(NodeReport report, bool holds, bool isAttached) => (report.Phase, holds) switch
+    {
+        (NodeReport.Member, true) => isAttached ? 0 : 1,
+        (NodeReport.Member, false) => 2,
+        (NodeReport.Detached, true) => 3,
+        _ => null,
+    };
+
+    // Rendezvous hashing: a node that joins or leaves doesn't change the order of the others.
+    private static ulong PlaceFor(Hash256 key, NodeId node) =>
+        BinaryPrimitives.ReadUInt64BigEndian(Hash256.Of("route", new WireWriter().Hash(key).U32(node.Index).Written).AsSpan());
 
     private static ImmutableArray<NodeId> Order(ImmutableArray<NodeReport> reports, Func<NodeReport, int?> rank)
     {

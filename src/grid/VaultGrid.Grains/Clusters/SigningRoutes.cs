@@ -6,6 +6,14 @@ namespace VaultGrid.Grains.Clusters;
 internal sealed class SigningRoutes(ImmutableArray<NodeReport> reports, Func<NodeId, bool> isAttached)
 {
     private readonly HashSet<(NodeId Node, Hash256 Key)> _held = [.. reports.SelectMany(report => report.Keys.Select(key => (report.Node, key.Key)))];
+    private readonly HashSet<(NodeId Node, Hash256 Key)> _outdated = NodeRoute.Outdated(reports);
 
-    public ImmutableArray<NodeId> For(Hash256 key) => NodeRoute.Holding(reports, report => _held.Contains((report.Node, key)), isAttached);
+    /// <summary>The route of a key; a fixed one where its signatures are counted under a limit over time.</summary>
+    public ImmutableArray<NodeId> For(Hash256 key, bool isCounted)
+    {
+        bool Holds(NodeReport report) => _held.Contains((report.Node, key));
+
+        var current = _outdated.Count == 0 ? reports : reports.RemoveAll(report => _outdated.Contains((report.Node, key)));
+        return isCounted ? NodeRoute.Counting(key, current, Holds) : NodeRoute.Holding(current, Holds, isAttached);
+    }
 }

@@ -94,7 +94,12 @@ internal sealed partial class SharedKeyGrain(
             return new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{key.Birth.Kind.Name()}' does not sign '{wish.Subject.Algorithm.Name()}'");
 
         var started = desk.Time.GetTimestamp();
-        var stock = SharedKeyProtocols.TakesSecondRound(protocol) && desk.Options.Pool > 0 ? _stock : null;
+
+        // Prepared sessions come with any signers, and each of those would count the payment.
+        var stock = SharedKeyProtocols.TakesSecondRound(protocol) && desk.Options.Pool > 0
+            && key.Policy.Rules is not { HasTotals: true }
+                ? _stock
+                : null;
         _signing++;
         try
         {
@@ -187,7 +192,8 @@ internal sealed partial class SharedKeyGrain(
     private async Task<Outcome<MessageSignatureReport>> SignAsync(
         KnownKey key, SigningWish wish, string protocol, SignMessage command, NonceStock? stock, CancellationToken cancellationToken)
     {
-        var signing = new MessageSigning(desk, GrainFactory, key.Version, protocol, wish, command, _standing, stock);
+        var isCounted = key.Policy.Rules is { HasTotals: true };
+        var signing = new MessageSigning(desk, GrainFactory, key.Version, protocol, wish, command, _standing, stock, isCounted);
         var outcome = await signing.RunAsync(cancellationToken);
         foreach (var blame in signing.Blames.ToReports())
         {

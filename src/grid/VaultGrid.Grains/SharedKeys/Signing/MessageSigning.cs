@@ -7,13 +7,16 @@ namespace VaultGrid.Grains.SharedKeys;
 /// share is named and left out of the next try; a try that hangs gets another beside it. Not trusted: it holds no secret and can forge nothing.
 /// </summary>
 internal sealed class MessageSigning(
-    SharedKeyDesk desk, IGrainFactory grains, KeyVersion version, string protocol, SigningWish wish, SignMessage order, HolderStanding standing, NonceStock? stock)
+    SharedKeyDesk desk, IGrainFactory grains, KeyVersion version, string protocol, SigningWish wish, SignMessage order,
+    HolderStanding standing, NonceStock? stock, bool isCounted)
 {
     private const string Late = "late";
 
     private readonly SigningRecord _record = new(version.Faulty);
     private readonly IReadOnlyList<Approval> _approvals = [.. order.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))];
-    private readonly IReadOnlyList<NodeId> _order = standing.Order([.. version.Holders.Select(holder => holder.Node).Where(node => wish.Clusters.Contains(node.Cluster))]);
+    private readonly IReadOnlyList<NodeId> _order = Order(
+        [.. version.Holders.Select(holder => holder.Node).Where(node => wish.Clusters.Contains(node.Cluster))], standing, isCounted);
+
     private readonly AwaitedSignature _awaited = new(wish.Subject.Algorithm, version.PublicKey, wish.Subject.Bytes);
     private readonly List<SigningTry> _underWay = [];
     private bool _pooled;
@@ -37,7 +40,8 @@ internal sealed class MessageSigning(
                 if (crew.Length == Needed) running.Add(TryAsync(crew, running.Count == 0 && _record.Strikes(crew[0]) == 0, either.Token));
                 else if (running.Count == 0) return _record.Telling(Needed, crew.Length);
 
-                var made = await FirstAsync(running, mayHedge: crew.Length == Needed, either.Token);
+                // A try beside a slow one would have more holders count the payment.
+                var made = await FirstAsync(running, mayHedge: crew.Length == Needed && !isCounted, either.Token);
                 if (made is not null) return made with { Blamed = Told(), IsPooled = _pooled };
                 if (_record.Agreed is { } agreed) return agreed;
             }
@@ -51,6 +55,10 @@ internal sealed class MessageSigning(
 
         return _record.Telling(Needed, 0);
     }
+
+    // Under a limit over time the same holders are asked first, so that they count each input and each repetition of a payment once.
+    private static IReadOnlyList<NodeId> Order(IReadOnlyList<NodeId> holders, HolderStanding standing, bool isCounted) =>
+        isCounted ? [.. holders.OrderBy(standing.IsGrudged)] : standing.Order(holders);
 
     private ImmutableArray<BlameReport> Told()
     {
@@ -203,7 +211,8 @@ internal sealed class MessageSigning(
         {
             _record.Take(mishap);
             stock?.Drop(mishap.Node);
-            if (_record.IsOut(mishap.Node)) standing.Hold(mishap.Node, desk.Options.Grudge);
+            if (_record.IsOut(mishap.Node) && mishap.Refusal.Code != RefusalCode.PolicyRules)
+                standing.Hold(mishap.Node, desk.Options.Grudge);
         }
 
         Forget(crew);

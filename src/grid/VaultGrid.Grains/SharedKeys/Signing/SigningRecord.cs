@@ -42,7 +42,8 @@ internal sealed class SigningRecord(int faulty)
     {
         get
         {
-            var said = _said.Values.Where(refusal => IsOfTheRequest(refusal.Code)).ToList();
+            // Holders that have let out their parts of a limit say policy.rules, while others may have room.
+            var said = _said.Values.Where(refusal => IsOfTheRequest(refusal.Code) && refusal.Code != RefusalCode.PolicyRules).ToList();
             return said.Count > faulty ? said.GroupBy(refusal => refusal.Code).MaxBy(same => same.Count())!.First() : null;
         }
     }
