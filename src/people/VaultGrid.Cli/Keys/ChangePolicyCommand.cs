@@ -47,6 +47,7 @@ internal sealed class ChangePolicyCommand : LeafCommand
             Rules = run.Get(_noRules) ? null : run.Get(_rules) is { } rules ? RuleFile.Read(rules) : inForce.Rules,
         });
         _ = next.CheckFollows(inForce).OrEnd();
+        NewRules.Check(run, next, run.Get(_rules), inForce);
         NoteLost(run, inForce, next);
         return await _request.WriteChangeAsync(run, cluster, key, next);
     }

@@ -43,6 +43,7 @@ internal sealed class CreateKeyCommand : LeafCommand
             Permissions = PermitOption.Read(run.Get(_clients), KeyKind.Bip32),
             Rules = run.Get(_rules) is { } rules ? RuleFile.Read(rules) : null,
         });
+        NewRules.Check(run, policy, run.Get(_rules));
         var terms = await _request.ReadAsync(run);
         var request = new CreateKeyRequest
         {

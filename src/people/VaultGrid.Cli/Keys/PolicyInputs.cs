@@ -64,5 +64,5 @@ internal static class PolicyInputs
         before.Passkeys?.For(before.Passkeys.Keys.Where(passkey => before.Admins.Intersect(admins).Any(admin => admin.Identity == passkey.Holder.Identity)));
 
     /// <summary>The policy as everyone else will read it.</summary>
-    public static KeyPolicy Checked(KeyPolicy policy) => KeyPolicy.Parse(policy.ToUtf8()).OrEnd();
+    public static KeyPolicy Checked(KeyPolicy policy) => policy.CheckSize().Then(_ => KeyPolicy.Parse(policy.ToUtf8())).OrEnd();
 }

@@ -1,6 +1,8 @@
 using System.CommandLine;
+using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Policies;
 
@@ -23,6 +25,20 @@ internal sealed class PolicyShowCommand : LeafCommand
         var policy = PolicyFile.Read(path);
         if (run.Get(_rules) is { } file)
             new OutputFiles().Add(file, RuleFile.Write(policy.Rules ?? throw CommandEndedException.Usage($"{path} has no rules"))).Write();
-        return Task.FromResult(new Report(PolicyText.Json(policy)).AddAll(PolicyText.Lines(policy)));
+        foreach (var mistake in RuleReview.Mistakes(policy, run.Now)) run.Screen.Progress($"note: {mistake}");
+
+        var json = PolicyText.Json(policy);
+        if (policy.Rules is { } rules && FeeCeilings(rules) is { Count: > 0 } ceilings) json["defaultFeeCeilings"] = ceilings;
+        return Task.FromResult(new Report(json).AddAll(PolicyText.Lines(policy)));
     }
+
+    private static JsonArray FeeCeilings(PolicyRules rules) => new(
+    [
+        .. from rule in rules.Rules
+           from ceiling in rules.DefaultFeeCeilingsOf(rule)
+           select new JsonObject
+           {
+               ["rule"] = rule.ToString(), ["chain"] = ceiling.Chain, ["amount"] = ceiling.Amount, ["coin"] = ceiling.Coin,
+           },
+    ]);
 }

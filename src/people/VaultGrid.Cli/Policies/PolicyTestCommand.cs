@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Text;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Policies;
@@ -29,10 +28,10 @@ internal sealed class PolicyTestCommand : LeafCommand
 
     protected override Task<Report> RunAsync(Invocation run)
     {
-        var (rules, policy) = ReadPolicy(run.Get(_policy));
+        var (rules, policy) = ReadPolicy(run, run.Get(_policy));
         var quorum = policy?.Quorum ?? 1;
         var account = run.Get(_account) is { } xpub ? ExtendedPublicKey.Parse(xpub).OrEnd("--xpub") : null;
-        var self = run.Get(_self) is { } address ? EthereumAddress.Parse(address).OrEnd("--address").ToString() : null;
+        var self = run.Get(_self) is { } address ? WrittenAddress.ReadEthereum(address).OrEnd("--address").ToString() : null;
         var (algorithm, reading) = SubjectFile.Read(run.Get(_subject), run.Get(_path) ?? DerivationPath.Parse("m/44'/60'/0'/0/0").Value, account, rules.Book);
         if (policy is not null && reading.Parts.FirstOrDefault(part => policy.CheckUse(algorithm, part.Path).Refusal is not null) is { } part) return Task.FromResult(Outside(policy, algorithm, part.Path));
 
@@ -52,11 +51,18 @@ internal sealed class PolicyTestCommand : LeafCommand
     }
 
     // Rules alone are asked as those of a key that may sign everything everywhere.
-    private static (PolicyRules Rules, KeyPolicy? Policy) ReadPolicy(string path)
+    private static (PolicyRules Rules, KeyPolicy? Policy) ReadPolicy(Invocation run, string path)
     {
         var utf8 = InputFile.Utf8(path);
         var text = Encoding.UTF8.GetString(utf8);
-        if (!text.StartsWith('{')) return (RuleFile.Parse(text, path), null);
+        if (!text.AsSpan().TrimStart().StartsWith('{'))
+        {
+            var written = RuleFile.Parse(text, path);
+            NewRules.Check(run, written, path);
+            NewRules.CheckSize(written, path);
+            return (written, null);
+        }
+
         var policy = PolicyFile.Read(utf8, path);
         return policy.Rules is { } rules
             ? (rules, policy)

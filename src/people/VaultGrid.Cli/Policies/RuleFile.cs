@@ -19,20 +19,17 @@ internal static class RuleFile
     {
         var (rules, tokens, addresses, groups) = (new List<PolicyRule>(), new List<PolicyToken>(), new List<NamedAddress>(), new List<ApproverGroup>());
         var descriptors = new List<Hash256>();
-        foreach (var (number, line) in text.Split('\n').Index())
+        foreach (var (where, words) in CommentedLines.Of(text, path, RefusalCode.PolicyMalformed))
         {
-            var words = string.Join(' ', line.Split('#')[0].Split((char[])[' ', '\t', '\r'], StringSplitOptions.RemoveEmptyEntries));
-            if (words.Length == 0) continue;
             var end = words.IndexOf(' ', StringComparison.Ordinal);
             var (kind, rest) = end < 0 ? (words, "") : (words[..end], words[(end + 1)..]);
-            var where = $"{path}:{number + 1}";
             switch (kind)
             {
                 case Token:
-                    tokens.Add(PolicyToken.TryParse(rest, out var token) ? token : throw Wrong(where, "a token is its chain, contract, symbol and decimals: token eip155:1/0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48 USDC 6, or token eip155:1/coin ETH 18; a well-known one has its own symbol and decimals"));
+                    tokens.Add(PolicyToken.Understand(rest).OrEnd(where));
                     break;
                 case List:
-                    addresses.Add(NamedAddress.TryParse(rest, out var address) ? address : throw Wrong(where, "a line of a list has its name and one whole address: list clients 0x52908400098527886E0F7030069857D2E4169EE7"));
+                    addresses.Add(NamedAddress.Understand(rest).OrEnd(where));
                     break;
                 case Group:
                     groups.Add(ApproverGroup.TryParse(rest, out var group) ? group : throw Wrong(where, "a group has its name and the numbers of its administrators: group desk 1 2 3"));

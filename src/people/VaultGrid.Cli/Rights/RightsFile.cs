@@ -10,10 +10,8 @@ internal static class RightsFile
     /// <summary>Reads a file; whatever is wrong is told with its line.</summary>
     public static List<RightsLine> Read(string path) =>
     [
-        .. from line in InputFile.Text(path).ReplaceLineEndings("\n").Split('\n').Index()
-           let words = line.Item.Split('#')[0]
-           where !string.IsNullOrWhiteSpace(words)
-           select RightsLine.Understand(words).OrEnd($"{path}:{line.Index + 1}"),
+        .. CommentedLines.Of(InputFile.Text(path), path, RefusalCode.InputMalformed)
+            .Select(line => RightsLine.Understand(line.Text).OrEnd(line.Where)),
     ];
 
     /// <summary>The lines to begin a change from: those in force; for a grid without any, a new grid's with the assignments that it has.</summary>

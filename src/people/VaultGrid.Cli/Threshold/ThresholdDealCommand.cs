@@ -101,7 +101,7 @@ internal sealed class ThresholdDealCommand : LeafCommand
     private KeyPolicy Policy(Invocation run)
     {
         string[] paths = run.Get(_paths) is { Length: > 0 } given ? given : run.Get(_existing.File) is null ? ["m/44/60/*/0/*"] : ["m", "m/44/60/*/0/*"];
-        return PolicyInputs.Checked(new KeyPolicy
+        var policy = PolicyInputs.Checked(new KeyPolicy
         {
             KeyId = run.Get(_key),
             Number = 1,
@@ -113,5 +113,7 @@ internal sealed class ThresholdDealCommand : LeafCommand
             Permissions = PermitOption.Read(run.Get(_clients), KeyKind.ThresholdEcdsa),
             Rules = run.Get(_rules) is { } rules ? RuleFile.Read(rules) : null,
         });
+        NewRules.Check(run, policy, run.Get(_rules));
+        return policy;
     }
 }

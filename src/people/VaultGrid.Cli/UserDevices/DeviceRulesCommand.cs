@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Policies;
 using VaultGrid.Client.Device;
+using VaultGrid.Model.Rules;
 using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
@@ -17,13 +18,19 @@ internal sealed class DeviceRulesCommand : InstructingCommand
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
-        var rules = run.Get(_set) is { } file ? new KeyRules(RuleFile.Read(file)) : null;
+        var file = run.Get(_set);
+        var rules = file is null ? null : new KeyRules(RuleFile.Read(file));
         if (rules is not null && run.Get(_lift)) throw CommandEndedException.Usage("give --set or --lift, not both");
         if (rules is { Rules.Descriptors.Length: > 0 }) throw CommandEndedException.Usage("the rules of a user's key have no descriptors");
         var key = await FindAsync(run, device, _key);
+        if (rules is not null && RuleReview.Mistakes(rules.Rules, run.Now).Count > 0)
+            NewRules.Check(run, rules.Rules, file!, await InForceAsync(run, device, key));
         if (rules is not null || run.Get(_lift)) return await InstructAsync(run, device, new UserCommand.ChangeRules(key.View.Name, rules), key.Nodes);
 
-        var text = (await device.RulesAsync(key, run.Cancellation).OrEnd()).Items is [var inForce] ? RuleFile.Write(inForce.Rules) : null;
+        var text = await InForceAsync(run, device, key) is { } inForce ? RuleFile.Write(inForce) : null;
         return (text ?? "no rules").TrimEnd().Split('\n').Aggregate(new Report(new JsonObject { ["rules"] = text }), (report, line) => report.Line(line));
     }
+
+    private static async Task<PolicyRules?> InForceAsync(Invocation run, UserDevice device, RemoteKey key) =>
+        (await device.RulesAsync(key, run.Cancellation).OrEnd()).Items is [var inForce] ? inForce.Rules : null;
 }

@@ -24,7 +24,13 @@ public static class PolicySummary
         if (policy.Refresh is { } refresh) lines.Add(new SummaryLine("refreshed every", refresh.ToString("c", CultureInfo.InvariantCulture)));
         if (policy.Rules is { } rules)
         {
-            lines.AddRange(rules.Rules.Select(rule => new SummaryLine("rule", rule.ToString())));
+            foreach (var rule in rules.Rules)
+            {
+                lines.Add(new SummaryLine("rule", rule.ToString()));
+                if (rules.DefaultFeeCeilingsOf(rule) is { IsEmpty: false } ceilings)
+                    lines.Add(new SummaryLine("fee ceiling", $"{string.Join(", ", ceilings)}, since the rule above names no fee"));
+            }
+
             lines.AddRange(rules.Tokens.Select(token => new SummaryLine("token", token.ToString())));
             lines.AddRange(rules.Addresses.GroupBy(named => named.List).Select(list => new SummaryLine($"list {list.Key}", string.Join(", ", list.Select(named => named.Address)))));
             lines.AddRange(rules.Groups.Select(group => new SummaryLine("group", group.ToString())));
