@@ -204,6 +204,25 @@ step('history, keys, nodes and sessions are shown, with who failed', async () =>
   }
 });
 
+step('a call that only looks like an allowance, and a text with a tab, show their words', async () => {
+  async function file(name, order) {
+    shell(`vaultgrid request new ${order} --cluster 1 --key treasury --path m/44h/60h/0h/0/0 --purpose ${name} --out ${name}.json`);
+    shell(`vaultgrid request submit ${name}.json`);
+    await open(`request/${JSON.parse(readFileSync(`${name}.json`)).requestId}`);
+  }
+  const spender = '0x3C44CdDdB6a900fa2b585dd299e03d12FA4293BC';
+  const data = `0x095ea7b3${spender.slice(2).padStart(64, '0')}${'f'.repeat(64)}8021`;
+  writeFileSync('tagged.tx', JSON.stringify({ chainId: 1, nonce: 0, to: `0x${'11'.repeat(20)}`, data, gas: 90000, gasPrice: 2e9 }));
+  await file('tagged', 'sign-ethereum --transaction tagged.tx');
+  await sees(`It looks like this: UNLIMITED: lets ${spender} take`);
+  await sees('Warning: if it does what it looks like: UNLIMITED APPROVAL');
+  await inspect('guess', { phone: true });
+
+  writeFileSync('text.txt', `Hello\t${MARKUP}`);
+  await file('text', 'sign-personal --in text.txt');
+  await sees(`Hello\\u{9}${MARKUP}`);
+});
+
 step('the audit log is verified', async () => {
   await follow('Audit log');
   await press('Verify the log');

@@ -56,7 +56,8 @@ public sealed class PsbtPromiseTests(LiveGrid live)
         foreach (var (refusal, psbt) in others) Assert.Contains(refusal, await ReplaceAsync(psbt), StringComparison.Ordinal);
     }
 
-    private static string Order(string key, string file) => $"request new sign-psbt --cluster 1 --key {key} --path \"{Account}\" --psbt {file}";
+    private static string Order(string key, string file) =>
+        $"request new sign-psbt --cluster 1 --key {key} --path \"{Account}\" --psbt {file}";
 
     private static async Task<WatchingWallet> CreateAsync(Desk desk, string key)
     {

@@ -94,6 +94,13 @@ public sealed class TransactionSummaryTests
         Assert.Contains("malformed", Assert.Single(summary.Warnings).Value, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_malformed_approval_says_what_it_looks_like()
+    {
+        var warning = Assert.Single(Of("095ea7b3" + OtherWord + Everything + "8021").Warnings).Value;
+        Assert.EndsWith($"looks like an UNLIMITED allowance for 0x{OtherWord[^40..]}", warning, StringComparison.OrdinalIgnoreCase);
+    }
+
     [Theory]
     [InlineData("deadbeef", "unknown, selector 0xdeadbeef")]
     [InlineData("a9059c", "unknown, data too short for a selector")]

@@ -46,8 +46,9 @@ public sealed class CarriedCallTests
     {
         var effects = Read(Unknown, CallData.Of("upgradeToAndCall(address,bytes)", Alice, Payment(5))).Effects;
         Assert.Equal([EffectKind.Ownership, EffectKind.Call], effects.Select(effect => effect.Kind));
-        Assert.Equal((Unknown, "0xa9059cbb", "0x4f1ef286"), (effects[1].Contract, effects[1].Function, Assert.Single(effects[1].Via).Function));
-        Assert.Contains($"It looks like this: pays 5 smallest units of the token {Unknown} to {Bob}", effects[1].Text, StringComparison.Ordinal);
+        var run = effects[1];
+        Assert.Equal((Unknown, "0xa9059cbb", "0x4f1ef286"), (run.Contract, run.Function, Assert.Single(run.Via).Function));
+        Assert.Contains($"It looks like this: pays 5 smallest units of the token {Unknown} to {Bob}", run.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -79,10 +79,13 @@ public sealed class PersonalMessageReadingTests
     [Fact]
     public void A_message_that_counts_as_a_call_still_shows_what_can_be_read()
     {
-        Assert.EndsWith("\"pay \\u{202E}back \\u{1B}[2J\"", Read("pay \u202Eback \u001B[2J").Effects[0].Text, StringComparison.Ordinal);
-        Assert.EndsWith("\"a text of exactly thirty-2 bytes\"", Read("a text of exactly thirty-2 bytes").Effects[0].Text, StringComparison.Ordinal);
-        Assert.EndsWith("\"caf\\u{FFFD} noir\"", PersonalMessageReading.Of([.. "caf"u8, 0xE9, .. " noir"u8], Account).Effects[0].Text, StringComparison.Ordinal);
-        Assert.EndsWith(": 0x00ff01", PersonalMessageReading.Of([0, 0xFF, 1], Account).Effects[0].Text, StringComparison.Ordinal);
+        static void Shows(string end, ReadOnlySpan<byte> message) =>
+            Assert.EndsWith(end, PersonalMessageReading.Of(message, Account).Effects[0].Text, StringComparison.Ordinal);
+
+        Shows("\"pay \\u{202E}back \\u{1B}[2J\"", "pay \u202Eback \u001B[2J"u8);
+        Shows("\"a text of exactly thirty-2 bytes\"", "a text of exactly thirty-2 bytes"u8);
+        Shows("\"caf\\u{FFFD} noir\"", [.. "caf"u8, 0xE9, .. " noir"u8]);
+        Shows(": 0x00ff01", [0, 0xFF, 1]);
     }
 
     [Theory]

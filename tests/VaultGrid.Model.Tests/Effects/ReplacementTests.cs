@@ -130,7 +130,8 @@ public sealed class ReplacementTests
 
     private static SigningReading Read(EthereumTransaction transaction) => EthereumReading.Of(transaction, Path, TokenBook.BuiltIn);
 
-    internal static ApprovedTransaction Approved(SigningAlgorithm algorithm, byte[] bytes, ulong ceiling, DerivationPath path, ExtendedPublicKey? account = null)
+    internal static ApprovedTransaction Approved(
+        SigningAlgorithm algorithm, byte[] bytes, ulong ceiling, DerivationPath path, ExtendedPublicKey? account = null)
     {
         var subject = new SigningSubject.Document(algorithm, Hash256.Sha256(bytes), account);
         return new ReplacementDocument(RequestDocument.Of(Request(subject, ceiling, path)).Utf8, bytes, default).Read().Value;

@@ -117,7 +117,9 @@ public sealed class TypedDataReadingTests
 
     [Fact]
     public void An_authorised_payment_says_when_it_can_be_used() => Assert.EndsWith(
-        "after 1970-01-01T00:00:00Z and before 1970-01-01T00:00:09Z", Read(Known[6].Type, Usdc, Pay).Effects[0].Text, StringComparison.Ordinal);
+        "after 1970-01-01T00:00:00Z and before 1970-01-01T00:00:09Z",
+        Read(Known[6].Type, Usdc, Pay).Effects[0].Text,
+        StringComparison.Ordinal);
 
     [Theory]
     [InlineData("Permit(address spender,uint256 amount)", "5", "take tokens")]

@@ -17,7 +17,7 @@ internal static class CallSummary
             (_, Erc20Call.TransferFrom call) => ["moves tokens of another account, or of this one by an allowance", .. Receiver(transaction, call.To)],
             (_, Erc20Call.Approve call) => Allowance(call),
             _ when Erc20Call.HasSelector(transaction.Data.Span) =>
-                ["begins like an ERC-20 call but its arguments are malformed: what it would do is unknown"],
+                ["begins like an ERC-20 call but its arguments are malformed: what it would do is unknown" + Looks(transaction)],
             _ => (IEnumerable<string>)["the call is not one that can be shown: approve it only if you know its data by other means"],
         };
         return texts.Select(text => new SummaryLine(SummaryLine.WarningLabel, text));
@@ -30,6 +30,15 @@ internal static class CallSummary
             ? []
             : [new("access list", $"{list.Count} addresses, {list.Sum(entry => entry.StorageKeys.Count)} storage keys")];
     }
+
+    private static string Looks(EthereumTransaction transaction) => Erc20Call.Guess(transaction.Data) switch
+    {
+        Erc20Call.Approve call when IsUnlimited(call) => $". It looks like an UNLIMITED allowance for {call.Spender}",
+        Erc20Call.Approve call => $". It looks like an allowance of {call.Amount} smallest units for {call.Spender}",
+        Erc20Call.Transfer call => $". It looks like a transfer of {call.Amount} smallest units to {call.To}",
+        Erc20Call.TransferFrom call => $". It looks like a transfer of {call.Amount} smallest units from {call.From} to {call.To}",
+        _ => "",
+    };
 
     private static Erc20Call? Read(EthereumTransaction transaction) => transaction.To is null ? null : Erc20Call.Read(transaction.Data);
 

@@ -21,10 +21,15 @@ internal abstract record Erc20Call(UInt256 Amount)
         AbiFunction.SelectorOf(data) is { } selector && (selector == TransferFunction.Selector || selector == ApproveFunction.Selector || selector == TransferFromFunction.Selector);
 
     /// <summary>The call, or null where the data is not exactly one.</summary>
-    internal static Erc20Call? Read(ReadOnlyMemory<byte> data)
+    internal static Erc20Call? Read(ReadOnlyMemory<byte> data) => Read(function => function.Arguments(data));
+
+    /// <summary>The call that the data looks like, however it is encoded; null where it looks like none.</summary>
+    internal static Erc20Call? Guess(ReadOnlyMemory<byte> data) => Read(function => function.LikelyArguments(data));
+
+    private static Erc20Call? Read(Func<AbiFunction, AbiValue.List?> argumentsOf)
     {
-        if (TransferFunction.Arguments(data) is { } transfer) return new Transfer(transfer[0].Address, transfer[1].Number);
-        if (ApproveFunction.Arguments(data) is { } approve) return new Approve(approve[0].Address, approve[1].Number);
-        return TransferFromFunction.Arguments(data) is { } from ? new TransferFrom(from[0].Address, from[1].Address, from[2].Number) : null;
+        if (argumentsOf(TransferFunction) is { } transfer) return new Transfer(transfer[0].Address, transfer[1].Number);
+        if (argumentsOf(ApproveFunction) is { } approve) return new Approve(approve[0].Address, approve[1].Number);
+        return argumentsOf(TransferFromFunction) is { } from ? new TransferFrom(from[0].Address, from[1].Address, from[2].Number) : null;
     }
 }

@@ -49,7 +49,9 @@ public static class SubjectText
     private static IEnumerable<(string Label, string Value)> Terms(SignRequest request, byte[]? document, SigningReading reading)
     {
         if (Transaction(request, document) is { } transaction) return TransactionSummary.Terms(transaction).Select(line => (line.Label, line.Value));
-        var terms = request.Algorithm == SigningAlgorithm.EthereumTypedData ? TypedDataTerms(TypedData.Parse(document!).Value) : BitcoinTerms(reading, document);
+        var terms = request.Algorithm == SigningAlgorithm.EthereumTypedData
+            ? TypedDataTerms(TypedData.Parse(document!).Value)
+            : BitcoinTerms(reading, document);
         return [.. terms, .. reading.Parts.Select(part => ("signs", $"{part.Digest} with {part.Path}"))];
     }
 

@@ -17,7 +17,10 @@ internal static class TimeLocks
     {
         var lockTime = transaction.LockTime;
         if (lockTime > 0 && transaction.Inputs.Any(input => input.Sequence != TransactionInput.Final))
-            yield return lockTime < FirstTime ? $"after block {lockTime}" : $"after {UtcTime.Format(DateTimeOffset.FromUnixTimeSeconds(lockTime))}";
+        {
+            var moment = lockTime < FirstTime ? $"block {lockTime}" : UtcTime.Format(DateTimeOffset.FromUnixTimeSeconds(lockTime));
+            yield return $"after {moment}";
+        }
 
         if (transaction.Version < 2) yield break;
         foreach (var (place, input) in transaction.Inputs.Index())

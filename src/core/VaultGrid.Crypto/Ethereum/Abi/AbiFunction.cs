@@ -71,7 +71,7 @@ public sealed class AbiFunction
         return _arguments.Guess(data[SelectorLength..], ref budget) as AbiValue.List;
     }
 
-    /// <summary>The bytes behind a call's canonical arguments, such as a tag of attribution; empty where it has no such arguments.</summary>
+    /// <summary>The bytes behind a call's canonical arguments, such as a tag; empty where it has no such arguments.</summary>
     public ReadOnlyMemory<byte> Suffix(ReadOnlyMemory<byte> data) =>
         SelectorOf(data.Span) == Selector && _arguments.Read(data[SelectorLength..], out var length) is not null
             ? data[(SelectorLength + length)..]

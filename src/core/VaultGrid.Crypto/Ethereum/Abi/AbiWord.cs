@@ -52,7 +52,7 @@ internal sealed record AbiWord
         _ => !word[..^_size].ContainsAnyExcept((byte)0),
     };
 
-    /// <summary>The value that a contract without checks reads at the start of the bytes: padding is ignored, and missing bytes are zeros.</summary>
+    /// <summary>The first word as a contract without checks reads it: padding is ignored, and missing bytes are zeros.</summary>
     internal byte[] Clean(ReadOnlySpan<byte> data)
     {
         var word = new byte[Length];

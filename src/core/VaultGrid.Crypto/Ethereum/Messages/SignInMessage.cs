@@ -108,7 +108,8 @@ public sealed class SignInMessage
         return isUri && site!.Host.TrimEnd('.').Length > 0 ? site : null;
     }
 
-    private static string DomainOf(string origin) => origin[(origin.IndexOf("://", StringComparison.Ordinal) is >= 0 and var end ? end + 3 : 0)..];
+    private static string DomainOf(string origin) =>
+        origin[(origin.IndexOf("://", StringComparison.Ordinal) is >= 0 and var end ? end + 3 : 0)..];
 
     private static string Canonical(Uri site)
     {

@@ -50,7 +50,9 @@ internal static class PsbtReplacement
     private static string? CancellationFault(PsbtLayout approved, PsbtLayout next)
     {
         var (highest, allowed) = (next.ChangeIndexes.Max(), (approved.ChangeIndexes.Max() ?? 0) + GapLimit);
-        return highest > allowed ? $"cancels it to the change address {highest}, where a wallet may not look: use one up to {allowed}" : null;
+        return highest > allowed
+            ? $"cancels it to the change address {highest}, where a wallet may not look: use one up to {allowed}"
+            : null;
     }
 
     private static bool IsAtMost(TransactionOutput next, TransactionOutput approved) =>

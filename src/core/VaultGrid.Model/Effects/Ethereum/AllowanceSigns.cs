@@ -3,7 +3,7 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Model.Effects;
 
-/// <summary>Looks for signs of an allowance in calls and messages that can't be read. It gives warnings alone: rules don't see them.</summary>
+/// <summary>Looks for signs of an allowance in calls and messages that can't be read. Rules don't see these warnings.</summary>
 internal static class AllowanceSigns
 {
     private const int MostWarnings = 5;
@@ -21,7 +21,7 @@ internal static class AllowanceSigns
     private static readonly string[] SpenderWords = ["spender", "operator"];
     private static readonly string[] AmountWords = ["value", "amount", "allow", "approved"];
 
-    /// <summary>Warns of allowances that stand anywhere in a call's data, as they do in the batches of other accounts and routers.</summary>
+    /// <summary>Warns of allowances that stand anywhere in a call's data, as they do in the batches of routers.</summary>
     public static void WarnOf(Call call)
     {
         var (data, found) = (call.Data, 0);
@@ -34,7 +34,8 @@ internal static class AllowanceSigns
                 if (arguments[amount ?? 1].Number.IsZero) continue;
                 var quantity = amount is { } place ? EffectList.Quantity(arguments[place].Number) : null;
                 var what = quantity is { } units ? $"up to {units} smallest units of a token" : "an UNLIMITED amount of a token";
-                call.List.Warn($"the data for {call.Contract} holds what looks like an allowance: it may let {arguments[spender]} take {what}");
+                var risk = $"it may let {arguments[spender]} take {what}";
+                call.List.Warn($"the data for {call.Contract} holds what looks like an allowance: {risk}");
                 found++;
             }
         }
@@ -49,7 +50,8 @@ internal static class AllowanceSigns
 
         var isUnlimited = members.Exists(member => Has(member.Name, AmountWords) && MeansEverything(member.Value));
         var what = isUnlimited ? "an UNLIMITED amount of tokens" : "tokens";
-        list.Warn($"the message looks like an allowance, but is none that is known here: it may let {spender?.ToString() ?? "somebody"} take {what}");
+        var risk = $"it may let {spender?.ToString() ?? "somebody"} take {what}";
+        list.Warn($"the message looks like an allowance, but is none that is known here: {risk}");
     }
 
     private static IEnumerable<(string Name, AbiValue.Word Value)> Members(string name, AbiValue value) => value switch

@@ -84,7 +84,9 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
     public void Allows(EthereumAddress token, UInt256? amount, EthereumAddress spender, EthereumAddress? owner, string more = "")
     {
         var what = $"{List.Amount(token, amount)}{Whose(owner)}";
-        var text = amount is null ? $"UNLIMITED: lets {spender} take {what}, now and later{more}" : $"lets {spender} take up to {what}{more}";
+        var text = amount is null
+            ? $"UNLIMITED: lets {spender} take {what}, now and later{more}"
+            : $"lets {spender} take up to {what}{more}";
         Tell(EffectKind.Allowance, text, token.ToString(), amount, spender, owner);
         if (amount is null) List.Warn($"UNLIMITED APPROVAL: {spender} may take {what}, now and later");
     }
@@ -96,7 +98,7 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
         Restricts(token, spender, owner, $"takes back what {spender} may take of {name} ({token}){Whose(owner)}{more}");
     }
 
-    /// <summary>A permission shrinks or ends, told in the caller's words. Nobody benefits; the spender is null where it isn't named.</summary>
+    /// <summary>A permission shrinks or ends, told in the caller's words. The spender is null where it isn't named.</summary>
     public void Restricts(EthereumAddress token, EthereumAddress? spender, EthereumAddress? owner, string text) =>
         List.Add(EffectOf(EffectKind.Revocation, text, owner) with { Asset = token.ToString(), RevokedFrom = spender?.ToString() });
 
@@ -113,10 +115,12 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
     public void Unread(string text) => Tell(EffectKind.Call, text);
 
     /// <summary>Something happens that moves no asset.</summary>
-    public void Tell(EffectKind kind, string text, EthereumAddress? beneficiary = null) => Tell(kind, text, null, UInt256.Zero, beneficiary);
+    public void Tell(EffectKind kind, string text, EthereumAddress? beneficiary = null) =>
+        Tell(kind, text, null, UInt256.Zero, beneficiary);
 
     /// <summary>Something happens with an asset; its amount is null for all of it.</summary>
-    public void Tell(EffectKind kind, string text, string? asset, UInt256? amount, EthereumAddress? beneficiary, EthereumAddress? source = null) =>
+    public void Tell(
+        EffectKind kind, string text, string? asset, UInt256? amount, EthereumAddress? beneficiary, EthereumAddress? source = null) =>
         List.Add(EffectOf(kind, text, source) with { Asset = asset, Amount = amount, Beneficiary = beneficiary?.ToString() });
 
     /// <summary>A time as contracts have it, in seconds since 1970.</summary>

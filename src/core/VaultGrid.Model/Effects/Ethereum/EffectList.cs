@@ -33,7 +33,7 @@ internal sealed class EffectList(ulong? chain, TokenBook tokens, bool isGuess = 
     public bool IsEmpty => _effects.Count == 0;
 
     /// <summary>What the reading found grave, in the order of the effects.</summary>
-    public IEnumerable<string> Warnings => _warnings.Distinct(StringComparer.Ordinal);
+    public IEnumerable<string> Warnings => _warnings;
 
     private int Most => isGuess ? MostGuesses : MostEffects;
 
@@ -46,12 +46,14 @@ internal sealed class EffectList(ulong? chain, TokenBook tokens, bool isGuess = 
     public void Add(Effect effect)
     {
         if (_effects.Count < Most - 1) _effects.Add(effect);
-        else if (_effects.Count < Most) _effects.Add(Unread("does more than can be shown: there are further effects that nobody reads here"));
+        else if (_effects.Count < Most)
+            _effects.Add(Unread("does more than can be shown: there are further effects that nobody reads here"));
     }
 
     public void Warn(string what)
     {
-        if (_warnings.Count < MostEffects) _warnings.Add(what);
+        if (_warnings.Count > MostEffects || _warnings.Contains(what)) return;
+        _warnings.Add(_warnings.Count < MostEffects ? what : "there are more warnings than can be shown");
     }
 
     public Token? Find(EthereumAddress contract) => tokens.Find(chain, contract);

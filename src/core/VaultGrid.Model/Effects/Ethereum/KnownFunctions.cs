@@ -78,7 +78,8 @@ internal static class KnownFunctions
         }
     }
 
-    private static string EncodingFault(AbiFunction function, ReadOnlyMemory<byte> data) => function.Suffix(data) is { IsEmpty: false } suffix
-        ? $"with {suffix.Length} more bytes behind the arguments ({MessageText.ShowData(suffix.Span)})"
-        : "with arguments that are cut short, misplaced or padded with other bytes than zeros";
+    private static string EncodingFault(AbiFunction function, ReadOnlyMemory<byte> data) =>
+        function.Suffix(data) is { IsEmpty: false } suffix
+            ? $"with {suffix.Length} more bytes behind the arguments ({MessageText.ShowData(suffix.Span)})"
+            : "with arguments that are cut short, misplaced or padded with other bytes than zeros";
 }

@@ -14,7 +14,7 @@ internal static class KnownMessages
         + "uint256 gasPrice,address gasToken,address refundReceiver,uint256 nonce)";
 
     /// <summary>Tells the effects of a message, and none where its type isn't known.</summary>
-    /// <returns>What it uses up at its contract: of two messages with the same, only one can be used. Null where there is nothing like that.</returns>
+    /// <returns>The nonce that it uses up at its contract, so that no other message can; null where it has none.</returns>
     public static string? Read(Call call, TypedData data)
     {
         var message = data.Message;

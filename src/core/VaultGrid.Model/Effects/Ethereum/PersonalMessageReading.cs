@@ -46,16 +46,19 @@ public static class PersonalMessageReading
         {
             warnings.Insert(0, "a message of 32 bytes can approve a transaction that nobody sees");
             var words = MessageText.IsMostlyText(message) ? $". They read: {MessageText.Show(message)}" : "";
-            return Unread($"signs the 32 bytes {Hex.Encode(message)}, which could be the hash of a Safe's transaction or of anything else{words}");
+            const string Risk = "which could be the hash of a Safe's transaction or of anything else";
+            return Unread($"signs the 32 bytes {Hex.Encode(message)}, {Risk}{words}");
         }
 
-        if (MessageText.IsText(message))
-            return new Effect { Kind = EffectKind.Message, Chain = "", Text = $"says as the owner of the account: {MessageText.Escape(text)}" };
+        if (MessageText.IsText(message)) return Says(text);
 
         warnings.Add("the message is no plain text: a program may read more in it than a person does");
         return Unread($"signs {message.Length} bytes that are no plain text, with Keccak-256 {Hex.Encode(Keccak256.Hash(message))}: "
             + MessageText.Show(message));
     }
+
+    private static Effect Says(string text) =>
+        new() { Kind = EffectKind.Message, Chain = "", Text = $"says as the owner of the account: {MessageText.Escape(text)}" };
 
     private static Effect Unread(string text) => new() { Kind = EffectKind.Call, Chain = EffectList.NameOf(null), Text = text };
 

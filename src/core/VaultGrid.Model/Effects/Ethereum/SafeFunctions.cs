@@ -20,16 +20,19 @@ internal static class SafeFunctions
         ("swapOwner(address,address,address)",
             (call, a) => call.Controls($"makes {a[2]} an owner of the Safe {call.Contract} in place of {a[1]}", a[2].Address)),
         ("changeThreshold(uint256)", (call, a) => call.Controls($"lets {a[0]} owners of the Safe {call.Contract} sign for it")),
-        ("enableModule(address)",
-            (call, a) => call.Controls($"lets the module {a[0]} do anything with the Safe {call.Contract}, without its owners", a[0].Address)),
+        ("enableModule(address)", (call, a) => EnablesModule(call, a[0].Address)),
         ("disableModule(address,address)", (call, a) => call.Controls($"removes the module {a[1]} of the Safe {call.Contract}")),
-        ("setGuard(address)", (call, a) => Appoints(call, a[0].Address, "guard", "refuse any of its transactions, all of them if it is faulty")),
+        ("setGuard(address)",
+            (call, a) => Appoints(call, a[0].Address, "guard", "refuse any of its transactions, all of them if it is faulty")),
         ("setModuleGuard(address)", (call, a) => Appoints(call, a[0].Address, "module guard", "refuse what its modules do")),
         ("setFallbackHandler(address)",
             (call, a) => Appoints(call, a[0].Address, "fallback handler", "answer for it, and declare any signature to be the Safe's")),
     ];
 
     private static string Threshold(AbiValue count) => $"where {count} must sign from now on";
+
+    private static bool EnablesModule(Call call, EthereumAddress module) =>
+        call.Controls($"lets the module {module} do anything with the Safe {call.Contract}, without its owners", module);
 
     // A Safe has one of each office, and the zero address leaves it empty.
     private static bool Appoints(Call call, EthereumAddress holder, string office, string power) => call.Controls(

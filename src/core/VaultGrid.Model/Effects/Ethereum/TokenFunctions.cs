@@ -74,7 +74,8 @@ internal static class TokenFunctions
         }
         else if (amount.IsZero)
         {
-            var text = $"takes back what {spender} may take of {token} if that is an ERC-20 token; if it is an NFT, lets {spender} take number 0";
+            var text = $"takes back what {spender} may take of {token} if that is an ERC-20 token; "
+                + $"if it is an NFT, lets {spender} take number 0";
             call.Tell(EffectKind.Allowance, text, token.ToString(), 1, spender);
         }
         else

@@ -18,7 +18,11 @@ public static class TypedDataReading
         // No chain has the id 0: contracts that accept it mean every chain.
         var chain = data.Domain.ChainId is { IsZero: false } id && id.TryToUInt64(out var number) ? number : (ulong?)null;
         var list = new EffectList(chain, tokens);
-        var call = new Call(list, data.Domain.VerifyingContract, null) { Function = data.TypeHash.ToString(), Arguments = data.EncodedMessage };
+        var call = new Call(list, data.Domain.VerifyingContract, null)
+        {
+            Function = data.TypeHash.ToString(),
+            Arguments = data.EncodedMessage,
+        };
         var nonce = call.Contract is null ? null : KnownMessages.Read(call, data);
         if (list.IsEmpty) TellUnknown(call, data);
         return new SigningReading

@@ -1,6 +1,6 @@
 namespace VaultGrid.Model.Effects;
 
-/// <summary>Tells a call or message whose effect isn't certain. Rules see a <see cref="EffectKind.Call"/>; people see what it resembles.</summary>
+/// <summary>Tells a call or message whose effect isn't certain. Rules see a call; people see what it resembles.</summary>
 internal static class UnreadCall
 {
     /// <summary>The words that mark such an effect.</summary>
