@@ -1,3 +1,5 @@
+using System.Buffers;
+using System.Text;
 using System.Text.Json;
 
 namespace VaultGrid.Crypto;
@@ -21,11 +23,16 @@ public static class JsonFault
     }
 
     /// <summary>Line and reason of a configuration file that was refused. The parser counts from 0, editors from 1.</summary>
+    /// <remarks>The parser's own words are left out: they quote the file, which may hold secrets.</remarks>
     public static string InConfiguration(Exception fault)
     {
         ArgumentNullException.ThrowIfNull(fault);
         var cause = fault.GetBaseException();
-        return cause is JsonException { LineNumber: { } line, BytePositionInLine: var place } ? $"line {line + 1}, character {place + 1}: {cause.Message.Split(" LineNumber:")[0]}" : cause.Message;
+        if (cause is JsonException { LineNumber: { } line, BytePositionInLine: var place })
+            return $"line {line + 1}, character {place + 1}: this is not JSON; look for a missing comma, quote or bracket";
+        return cause.Message.Split('\'') is [var words, var path, ..] && words.Contains("duplicate", StringComparison.Ordinal)
+            ? $"{SettingsText.ShownPath(path)} stands twice, and the case of a name makes no difference"
+            : "it is not a JSON object";
     }
 
     /// <summary>Says it: <c>it is empty</c>, <c>it has a comment in line 3, …</c>.</summary>
@@ -42,6 +49,10 @@ public static class JsonFault
         var at = PlaceOf(utf8, line, fault.BytePositionInLine ?? 0);
         var here = utf8[at..];
         var before = utf8[..at].TrimEnd(" \t\r\n"u8);
+        if (here is [(byte)'[' or (byte)'{', ..] && fault.Message.Contains("depth", StringComparison.OrdinalIgnoreCase)) return "it is nested too deeply";
+        if (here is [>= 0x80, ..] && Rune.DecodeFromUtf8(here, out var stray, out _) == OperationStatus.Done)
+            return $"it has U+{stray.Value:X4} in line {line + 1}, where JSON takes only plain spaces and straight quotes";
+        if (here.StartsWith("'"u8)) return $"it has a single quote in line {line + 1}, as JavaScript and Python print objects; write it out as JSON";
         if (here.StartsWith("/"u8) || here.StartsWith("#"u8)) return $"it has a comment in line {line + 1}, which JSON doesn't know";
         if (before.EndsWith(","u8) && (here.StartsWith("}"u8) || here.StartsWith("]"u8))) return $"it has a comma too many before line {line + 1}, character {fault.BytePositionInLine + 1}";
         return here.IsEmpty ? $"it ends too early, in line {line + 1}" : $"it is not JSON (line {line + 1}, character {fault.BytePositionInLine + 1})";

@@ -18,6 +18,20 @@ public static class PastedText
         return rest.ToString();
     }
 
+    /// <summary>A long value such as hex or Base64 in one piece: without the quotes around it, and the blanks and line ends in it.</summary>
+    public static string Join(string? text)
+    {
+        var trimmed = Trim(text);
+        if (trimmed is ['"', .., '"'] or ['\'', .., '\'']) trimmed = trimmed[1..^1];
+        var joined = new StringBuilder(trimmed.Length);
+        foreach (var character in trimmed)
+        {
+            if (!IsPadding(character)) joined.Append(character);
+        }
+
+        return joined.ToString();
+    }
+
     /// <summary>True for a blank of any width, a line end, and a character that shows nothing, such as U+200B or a byte order mark.</summary>
     public static bool IsPadding(char character) => char.IsWhiteSpace(character)
         || (character != RightToLeftOverride && char.GetUnicodeCategory(character) == UnicodeCategory.Format);

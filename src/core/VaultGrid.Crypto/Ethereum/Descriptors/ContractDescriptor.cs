@@ -40,7 +40,17 @@ public sealed class ContractDescriptor
     public static Outcome<ContractDescriptor> Parse(ReadOnlyMemory<byte> utf8) =>
         WalletJson.Read<ContractDescriptor>(utf8, MaxLength, "a descriptor", RefusalCode.InputMalformed, root => new ContractDescriptor(new DescriptorFile(root)), mayRepeat: false);
 
-    /// <summary>Puts a file and the one that its <c>includes</c> names together, for people to approve the whole.</summary>
+    /// <summary>The file that a descriptor's <c>includes</c> names, as it is written there; empty where it includes none.</summary>
+    /// <returns>The name, or <see cref="RefusalCode.InputMalformed"/>, <see cref="RefusalCode.InputTooLarge"/>.</returns>
+    public static Outcome<string> IncludedBy(ReadOnlyMemory<byte> utf8) => WalletJson.Read<string>(
+        utf8,
+        MaxLength,
+        "a descriptor",
+        RefusalCode.InputMalformed,
+        root => LibraryJson.Find(root, "includes") is { } included ? WalletJson.Text(included, "includes") : "",
+        mayRepeat: false);
+
+    /// <summary>Puts a file and the one that its <c>includes</c> names together.</summary>
     /// <returns>The merged file, or <see cref="RefusalCode.InputMalformed"/>, <see cref="RefusalCode.InputTooLarge"/>.</returns>
     public static Outcome<byte[]> Merge(ReadOnlySpan<byte> file, ReadOnlySpan<byte> included) => Math.Max(file.Length, included.Length) > MaxLength
         ? new Refusal(RefusalCode.InputTooLarge, $"a descriptor has at most {MaxLength} bytes")

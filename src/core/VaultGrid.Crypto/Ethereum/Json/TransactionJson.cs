@@ -21,9 +21,10 @@ public sealed class TransactionJson
     public EthereumAddress? From { get; }
 
     /// <summary>Reads a transaction.</summary>
-    /// <param name="utf8">The JSON text; a byte order mark may stand before it.</param>
+    /// <param name="utf8">The JSON text: the object, a string of it, or a JSON-RPC call or its params.</param>
     /// <returns>The transaction, or <see cref="RefusalCode.TransactionMalformed"/> with the member that is wrong, or <see cref="RefusalCode.InputTooLarge"/>.</returns>
-    public static Outcome<TransactionJson> Parse(ReadOnlyMemory<byte> utf8) => WalletJson.Read(utf8, MaxLength, "a transaction", RefusalCode.TransactionMalformed, Read);
+    public static Outcome<TransactionJson> Parse(ReadOnlyMemory<byte> utf8) =>
+        LibraryJson.Read(utf8, MaxLength, "a transaction", RefusalCode.TransactionMalformed, Read);
 
     /// <summary>Writes a transaction so that <see cref="Parse"/> and the libraries read it; numbers are decimal strings.</summary>
     public static byte[] Write(EthereumTransaction transaction)
@@ -34,10 +35,10 @@ public sealed class TransactionJson
         return output.WrittenSpan.ToArray();
     }
 
-    private static Outcome<TransactionJson> Read(JsonElement root)
+    private static Outcome<TransactionJson> Read(JsonElement root, EthereumAddress? account)
     {
         var members = new TransactionMembers(root);
-        var from = members.From();
+        var from = members.From() ?? account;
         var transaction = members.Transaction();
         return EthereumTransaction.DecodeUnsigned(transaction.EncodeUnsigned()).Then<TransactionJson>(decoded => new TransactionJson(decoded, from));
     }

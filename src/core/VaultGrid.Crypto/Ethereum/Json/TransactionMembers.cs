@@ -17,10 +17,14 @@ internal sealed class TransactionMembers : ITransactionFields
     /// <summary>Libraries write these as null before a transaction is signed.</summary>
     private static readonly string[] OfSigned = ["sig", "signature", "hash", "r", "s", "v", "yParity", "blockHash", "blockNumber", "blockTimestamp", "transactionIndex"];
 
-    private static readonly string[] OfBlobs = ["blobs", "sidecars", "commitments", "proofs", "kzg"];
+    private static readonly string[] OfBlobs = ["blobs", "sidecars", "commitments", "proofs", "kzg", "blobWrapperVersion"];
+
+    /// <summary>These steer viem, ethers and web3 while they prepare a transaction. None of them is signed.</summary>
+    private static readonly string[] OfLibraries =
+        ["nonceManager", "parameters", "blockTag", "enableCcipRead", "ccipReadEnabled", "hardfork", "networkId"];
 
     private readonly Dictionary<string, JsonElement> _members;
-    private readonly bool _isCall;
+    private readonly byte[] _data = [];
 
     internal TransactionMembers(JsonElement root)
     {
@@ -28,6 +32,10 @@ internal sealed class TransactionMembers : ITransactionFields
         Rename("gasLimit", "gas");
         Rename("input", "data");
         if (_members.Remove("account", out var account)) TakeAccount(account);
+        TakeChain();
+        DropEmptySignature();
+        foreach (var name in OfLibraries) _members.Remove(name);
+        if (LibraryJson.Find(root, "customData") is null) _members.Remove("customData");
         foreach (var (name, value) in _members.ToArray())
         {
             if (!Known.Contains(name)) CheckForeign(name, value);
@@ -36,10 +44,11 @@ internal sealed class TransactionMembers : ITransactionFields
             if (value.ValueKind == JsonValueKind.Null && name != "to") _members.Remove(name);
         }
 
-        _isCall = _members.TryGetValue("data", out var data) && WalletJson.Text(data, "data").Length > "0x".Length;
+        // web3 takes an empty string for no data.
+        if (Take("data") is { } data && data.GetRawText() != "\"\"") _data = LibraryJson.Bytes(data, "data");
     }
 
-    internal EthereumAddress? From() => Take("from") is { } from ? WalletJson.Address(from, "from") : null;
+    internal EthereumAddress? From() => Take("from") is { } from ? LibraryJson.Address(from, "from") : null;
 
     internal EthereumTransaction Transaction()
     {
@@ -55,18 +64,18 @@ internal sealed class TransactionMembers : ITransactionFields
         return transaction;
     }
 
-    public ulong Small(string name) => WalletJson.Small(Needed(name), name);
+    public ulong Small(string name) => LibraryJson.Small(Needed(name), name);
 
     // Libraries leave out the recipient of a creation and the value of a call. A payment has to say both.
-    public UInt256 Number(string name) => name == "value" && _isCall && !_members.ContainsKey(name) ? UInt256.Zero : WalletJson.Number(Needed(name), name);
+    public UInt256 Number(string name) => name == "value" && _data.Length > 0 && !_members.ContainsKey(name) ? UInt256.Zero : LibraryJson.Number(Needed(name), name);
 
     public EthereumAddress? Recipient()
     {
-        if (Take("to") is { } to) return to.ValueKind == JsonValueKind.Null ? null : WalletJson.Address(to, "to");
-        return _isCall ? null : throw new FormatException("'to' is missing; null creates a contract");
+        if (Take("to") is { } to) return to.ValueKind == JsonValueKind.Null ? null : LibraryJson.Address(to, "to");
+        return _data.Length > 0 ? null : throw new FormatException("'to' is missing; null creates a contract");
     }
 
-    public ReadOnlyMemory<byte> Data() => Take("data") is { } data ? WalletJson.Bytes(data, "data") : default(ReadOnlyMemory<byte>);
+    public ReadOnlyMemory<byte> Data() => _data;
 
     public IReadOnlyList<AccessListEntry> AccessList() => Take("accessList") is { } list ? [.. WalletJson.Items(list, "accessList").Select(AccessListEntry)] : [];
 
@@ -77,7 +86,7 @@ internal sealed class TransactionMembers : ITransactionFields
     private static ulong Type(JsonElement value)
     {
         var named = value.ValueKind == JsonValueKind.String ? Array.IndexOf(TypeNames, value.GetString()) : -1;
-        var type = named >= 0 ? (ulong)named : WalletJson.Small(value, "type");
+        var type = named >= 0 ? (ulong)named : LibraryJson.Small(value, "type");
         return type < (ulong)TypeNames.Length ? type : throw new FormatException($"'type' is {type}; known are 0 to {TypeNames.Length - 1}");
     }
 
@@ -86,12 +95,16 @@ internal sealed class TransactionMembers : ITransactionFields
         var members = WalletJson.Members(value, "authorizationList");
         JsonElement Part(string name) => members.TryGetValue(name, out var part) ? part : throw new FormatException($"'{name}' is missing in 'authorizationList'");
 
-        var (chain, code, nonce) = (WalletJson.Small(Part("chainId"), "chainId"), WalletJson.Address(Part("address"), "address"), WalletJson.Small(Part("nonce"), "nonce"));
+        var (chain, nonce) = (LibraryJson.Small(Part("chainId"), "chainId"), LibraryJson.Small(Part("nonce"), "nonce"));
+
+        // viem had 'contractAddress' at first.
+        var isOfOldViem = members.ContainsKey("contractAddress") && !members.ContainsKey("address");
+        var code = LibraryJson.Address(Part(isOfOldViem ? "contractAddress" : "address"), "address");
 
         // ethers keeps the signature in an object of its own, with the parity as v of old.
         if (members.TryGetValue("signature", out var nested)) members = WalletJson.Members(nested, "signature");
-        var parity = members.ContainsKey("yParity") ? WalletJson.Small(Part("yParity"), "yParity") : WalletJson.Small(Part("v"), "v") - LegacyTransaction.FirstV;
-        return TransactionDecoder.Signature(parity, WalletJson.Number(Part("r"), "r"), WalletJson.Number(Part("s"), "s")).Is(out var signature, out var refusal)
+        var parity = members.ContainsKey("yParity") ? LibraryJson.Small(Part("yParity"), "yParity") : LibraryJson.Small(Part("v"), "v") - LegacyTransaction.FirstV;
+        return TransactionDecoder.Signature(parity, LibraryJson.Number(Part("r"), "r"), LibraryJson.Number(Part("s"), "s")).Is(out var signature, out var refusal)
             ? new Eip7702Authorization(chain, code, nonce, signature)
             : throw new FormatException($"'authorizationList': {refusal.Detail}");
     }
@@ -99,10 +112,14 @@ internal sealed class TransactionMembers : ITransactionFields
     private static AccessListEntry AccessListEntry(JsonElement value)
     {
         const string Name = "accessList";
-        var members = WalletJson.Members(value, Name);
-        if (members.Count != 2 || !members.TryGetValue("address", out var address) || !members.TryGetValue("storageKeys", out var keys))
+        JsonElement address, keys;
+
+        // ethers also takes a pair.
+        if (value.ValueKind == JsonValueKind.Array && value.GetArrayLength() == 2) (address, keys) = (value[0], value[1]);
+        else if (WalletJson.Members(value, Name) is not { Count: 2 } members
+            || !members.TryGetValue("address", out address) || !members.TryGetValue("storageKeys", out keys))
             throw new FormatException($"an entry of '{Name}' has not exactly an address and storageKeys");
-        return new AccessListEntry(WalletJson.Address(address, Name), [.. WalletJson.Items(keys, Name).Select(key => WalletJson.Hash(key, Name))]);
+        return new AccessListEntry(LibraryJson.Address(address, Name), [.. WalletJson.Items(keys, Name).Select(key => WalletJson.Hash(key, Name))]);
     }
 
     private void CheckForeign(string name, JsonElement value)
@@ -117,7 +134,35 @@ internal sealed class TransactionMembers : ITransactionFields
     {
         if (!_members.Remove(alias, out var value) || value.ValueKind == JsonValueKind.Null) return;
         if (!_members.TryGetValue(name, out var other) || other.ValueKind == JsonValueKind.Null) _members[name] = value;
-        else if (!JsonElement.DeepEquals(value, other)) throw new FormatException($"'{alias}' and '{name}' mean the same and differ");
+        else if (!AreSame(value, other, name)) throw new FormatException($"'{alias}' and '{name}' mean the same and differ");
+    }
+
+    private static bool AreSame(JsonElement one, JsonElement other, string name) => name == "gas"
+        ? LibraryJson.Number(one, name) == LibraryJson.Number(other, name)
+        : PublicBytes.Equal(LibraryJson.Bytes(one, name), LibraryJson.Bytes(other, name));
+
+    // viem keeps the chain's definition, and web3 the options of its signer. web3's 'chain' is a name that it fills in whatever the chain.
+    private void TakeChain()
+    {
+        if (Take("chain") is { } chain) AgreeOnChain(LibraryJson.Find(chain, "id"), "chain.id");
+        if (Take("common") is { } common && LibraryJson.Find(common, "customChain") is { } custom)
+            AgreeOnChain(LibraryJson.Find(custom, "chainId"), "common.customChain.chainId");
+    }
+
+    private void AgreeOnChain(JsonElement? said, string name)
+    {
+        if (said is not { } id) return;
+        if (!_members.TryGetValue("chainId", out var own) || own.ValueKind == JsonValueKind.Null) _members["chainId"] = own = id;
+        var (one, other) = (LibraryJson.Small(id, name), LibraryJson.Small(own, "chainId"));
+        if (one != other) throw new FormatException($"'{name}' is {one} and 'chainId' is {other}: a transaction is for one chain");
+    }
+
+    // ethers 5 gives an unsigned legacy transaction that it has parsed a signature of zeros.
+    private void DropEmptySignature()
+    {
+        string[] parts = ["v", "r", "s"];
+        if (!Array.TrueForAll(parts, name => _members.TryGetValue(name, out var part) && part.GetRawText().AsSpan().Trim("\"0x").IsEmpty)) return;
+        foreach (var name in parts) _members.Remove(name);
     }
 
     // What libraries make of a transaction without a type.

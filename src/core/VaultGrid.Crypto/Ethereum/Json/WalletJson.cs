@@ -17,6 +17,13 @@ internal static class WalletJson
     /// <summary>Reads a text whose root is an object, and says what is wrong with it if it can't be read.</summary>
     /// <remarks>Whoever reads by <see cref="Members"/> finds repeated members by name; others let the parser refuse them.</remarks>
     internal static Outcome<T> Read<T>(ReadOnlyMemory<byte> utf8, int maxLength, string what, RefusalCode code, Func<JsonElement, Outcome<T>> read, bool mayRepeat = true)
+        where T : notnull =>
+        ReadAny(
+            utf8, maxLength, what, code, root => root.ValueKind == JsonValueKind.Object ? read(root) : new Refusal(code, "it is not a JSON object"), mayRepeat);
+
+    /// <summary>The same for a root of any kind.</summary>
+    internal static Outcome<T> ReadAny<T>(
+        ReadOnlyMemory<byte> utf8, int maxLength, string what, RefusalCode code, Func<JsonElement, Outcome<T>> read, bool mayRepeat = true)
         where T : notnull
     {
         if (utf8.Length > maxLength) return new Refusal(RefusalCode.InputTooLarge, $"{what} has at most {maxLength} bytes");
@@ -26,10 +33,7 @@ internal static class WalletJson
         try
         {
             using var json = JsonDocument.Parse(text, new JsonDocumentOptions { AllowDuplicateProperties = mayRepeat });
-            if (json.RootElement.ValueKind != JsonValueKind.Object) return new Refusal(code, "it is not a JSON object");
-            return json.RootElement.TryGetProperty("method", out _) && json.RootElement.TryGetProperty("params", out _)
-                ? new Refusal(code, "it is a call to a wallet (JSON-RPC): give what its 'params' hold, alone")
-                : read(json.RootElement);
+            return read(json.RootElement);
         }
         catch (FormatException fault)
         {
@@ -81,7 +85,8 @@ internal static class WalletJson
     /// <summary>A whole number that may be negative: its sign and the number without it.</summary>
     internal static (bool IsNegative, UInt256 Magnitude) Signed(JsonElement value, string name)
     {
-        var text = value.ValueKind == JsonValueKind.Number ? value.GetRawText() : Text(value, name);
+        if (value.ValueKind is not (JsonValueKind.Number or JsonValueKind.String)) throw new FormatException($"'{name}' is not a string or a number");
+        var text = value.ValueKind == JsonValueKind.Number ? value.GetRawText() : value.GetString()!;
         if (text[..Math.Min(1, text.Length)] != "-") return (false, Number(value, name));
         if (!UInt256.TryParse(text[1..], out var magnitude) || magnitude.IsZero) throw new FormatException($"'{name}' is not a whole number");
         return value.ValueKind != JsonValueKind.Number || magnitude <= MaxExact
@@ -101,7 +106,7 @@ internal static class WalletJson
         var isPlain = digits.All(char.IsAsciiHexDigit) && !digits.Any(char.IsAsciiLetterLower);
         return EthereumAddress.Parse(isPlain ? text.ToLowerInvariant() : text).Is(out var address, out var refusal)
             ? address
-            : throw new FormatException($"'{name}': {refusal.Detail}");
+            : throw new FormatException($"'{name}': {(WrittenAddress.ReadEthereum(text).Refusal ?? refusal).Detail}");
     }
 
     internal static bool Flag(JsonElement value, string name) =>

@@ -15,14 +15,14 @@ public sealed class TypedData
 
     private TypedData(TypedDataDomain domain, TypedDataStruct type, AbiValue.List message, byte[] words)
     {
-        (Domain, TypeName, TypeText, TypeHash, Message, EncodedMessage) = (domain, type.Name, type.Text, type.Hash, message, words);
+        (Domain, TypeName, TypeText, TypeHash, Message, EncodedMessage) = (domain, TypedDataName.Shown(type.Name), type.Text, type.Hash, message, words);
         Digest = new Hash256(Keccak256.Hash([0x19, 0x01, .. domain.Separator.AsSpan(), .. Keccak256.Hash([.. TypeHash.AsSpan(), .. words])]));
     }
 
     /// <summary>For whom it is signed.</summary>
     public TypedDataDomain Domain { get; }
 
-    /// <summary>The name of the message's type.</summary>
+    /// <summary>The name of the message's type, in ASCII; in quotes where it has spaces or other unusual characters.</summary>
     public string TypeName { get; }
 
     /// <summary>The message's type in words, with the types that it uses: <c>Mail(Person from,Person to,string contents)Person(…)</c>.</summary>

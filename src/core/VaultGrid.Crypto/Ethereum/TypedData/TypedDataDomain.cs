@@ -37,12 +37,15 @@ public sealed class TypedDataDomain
     /// <summary>Each member that is there, as text in ASCII.</summary>
     public IEnumerable<SummaryLine> Lines => _members.Select(member => new SummaryLine($"domain {member.Key}", member.Value.ToString()!));
 
+    /// <summary>The type that EIP-712 gives a member of a domain; null for a member that it doesn't have.</summary>
+    internal static string? TypeOf(string member) => Array.Find(Known, known => known.Name == member).Type;
+
     internal static TypedDataDomain Read(TypedDataTypes types, JsonElement json)
     {
         var type = types.Find(TypeName) ?? Implied(types, json);
         foreach (var member in type.Members)
         {
-            if (!Known.Contains((member.Name, member.TypeName))) throw new FormatException($"'{member.TypeName} {member.Name}' is no member of a domain");
+            if (!Known.Contains((member.Name, member.TypeName))) throw new FormatException($"'{WalletJson.Shown($"{member.TypeName} {member.Name}")}' is no member of a domain");
         }
 
         var (values, words) = type.ReadMembers(json, "domain");

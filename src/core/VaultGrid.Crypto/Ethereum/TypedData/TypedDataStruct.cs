@@ -26,7 +26,7 @@ internal sealed class TypedDataStruct(string name) : TypedDataType
         }
     }
 
-    internal Hash256 Hash => _hash ??= new Hash256(Keccak256.Hash(Encoding.ASCII.GetBytes(Text)));
+    internal Hash256 Hash => _hash ??= new Hash256(Keccak256.Hash(Encoding.UTF8.GetBytes(Text)));
 
     private string Own => $"{Name}({string.Join(',', _members.Select(member => $"{member.TypeName} {member.Name}"))})";
 
@@ -53,7 +53,7 @@ internal sealed class TypedDataStruct(string name) : TypedDataType
         }
 
         return given.Count == 0
-            ? (new AbiValue.List(values, _names ??= [.. _members.Select(member => member.Name)]), words)
+            ? (new AbiValue.List(values, _names ??= [.. _members.Select(member => TypedDataName.Shown(member.Name))]), words)
             : throw new FormatException($"'{WalletJson.Shown(given.First().Key)}' is no member of {Name}: it would be shown and not signed");
     }
 

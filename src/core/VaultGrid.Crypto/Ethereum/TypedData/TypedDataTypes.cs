@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Globalization;
 using System.Text.Json;
 
@@ -9,13 +8,9 @@ internal sealed class TypedDataTypes
 {
     private const int MaxStructs = 100;
     private const int MaxMembers = 200;
-    private const int MaxNameLength = 128;
 
     /// <summary>Orders in bulk are trees of arrays in arrays, up to 24 deep.</summary>
     private const int MaxArrayDepth = 32;
-
-    // Some protocols put a colon into a type's name; what separates names in a struct's text can't be in one.
-    private static readonly SearchValues<char> NameCharacters = SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_$:.-");
 
     private readonly Dictionary<string, TypedDataStruct> _structs = new(StringComparer.Ordinal);
 
@@ -26,7 +21,7 @@ internal sealed class TypedDataTypes
         foreach (var name in given.Keys)
         {
             if (AbiWord.Of(name) is not null || name is "bytes" or "string") throw new FormatException($"'{name}' is a type of its own and can't be a struct");
-            _structs.Add(Name(name), new TypedDataStruct(name));
+            _structs.Add(TypedDataName.OfStruct(name), new TypedDataStruct(name));
         }
 
         foreach (var (name, members) in given) AddMembers(_structs[name], members);
@@ -36,6 +31,13 @@ internal sealed class TypedDataTypes
 
     internal TypedDataStruct? Find(string name) => _structs.GetValueOrDefault(name);
 
+    /// <summary>The structs that no other one uses, less the domain's.</summary>
+    internal List<TypedDataStruct> Unused()
+    {
+        var used = _structs.Values.SelectMany(type => type.Members).Select(member => member.Struct).ToHashSet();
+        return [.. _structs.Values.Where(type => type.Name != TypedDataDomain.TypeName && !used.Contains(type))];
+    }
+
     private void AddMembers(TypedDataStruct type, JsonElement members)
     {
         foreach (var json in WalletJson.Items(members, type.Name))
@@ -43,7 +45,7 @@ internal sealed class TypedDataTypes
             var member = WalletJson.Members(json, type.Name);
             if (member.Count != 2 || !member.TryGetValue("name", out var name) || !member.TryGetValue("type", out var typeName))
                 throw new FormatException($"a member of {type.Name} has not exactly a name and a type");
-            Add(type, Name(WalletJson.Text(name, "name")), WalletJson.Text(typeName, "type"));
+            Add(type, TypedDataName.OfMember(WalletJson.Text(name, "name")), WalletJson.Text(typeName, "type"));
         }
     }
 
@@ -53,14 +55,21 @@ internal sealed class TypedDataTypes
         if (type.Members.Any(member => member.Name == name)) throw new FormatException($"{type.Name} has two members '{name}'");
         var innermost = typeName.IndexOf('[', StringComparison.Ordinal) is >= 0 and var bracket ? typeName[..bracket] : typeName;
         var found = Find(innermost);
+        var label = $"{TypedDataName.Shown(type.Name)}.{TypedDataName.Shown(name)}";
+
+        // In the text of the types, the first space ends a member's type.
+        if (innermost.Contains(' ', StringComparison.Ordinal))
+            throw new FormatException($"'{label}' has a type with a space in its name, which could be read as part of the member's name");
+        if (found is null && innermost is "uint" or "int")
+            throw new FormatException($"'{label}' has the type '{innermost}', which 'types' doesn't define, and libraries hash in different ways; write {innermost}256");
         TypedDataType item = innermost switch
         {
             "string" => new TypedDataType.Content(isText: true),
             "bytes" => new TypedDataType.Content(isText: false),
             _ when AbiWord.Of(innermost) is { } word => new TypedDataType.OneWord(word),
-            _ => found ?? throw new FormatException($"'{type.Name}.{name}' has the type '{WalletJson.Shown(typeName)}', which 'types' doesn't define"),
+            _ => found ?? throw new FormatException($"'{label}' has the type '{WalletJson.Shown(typeName)}', which 'types' doesn't define"),
         };
-        type.Add(new TypedDataStruct.Member(name, typeName, Arrays(item, typeName[innermost.Length..], typeName), found, $"{type.Name}.{name}"));
+        type.Add(new TypedDataStruct.Member(name, typeName, Arrays(item, typeName[innermost.Length..], typeName), found, label));
     }
 
     // "[3][]" after a type: an array of any length of arrays of three.
@@ -92,8 +101,4 @@ internal sealed class TypedDataTypes
         above.Remove(type);
         finite.Add(type);
     }
-
-    private static string Name(string name) => name.Length is > 0 and <= MaxNameLength && !name.AsSpan().ContainsAnyExcept(NameCharacters)
-        ? name
-        : throw new FormatException($"'{WalletJson.Shown(name)}' can't be a name");
 }
