@@ -98,8 +98,8 @@ public sealed class ModuleTests(Site site) : IClassFixture<Site>
         Refused(RefusalCode.DpkExpired, await late.Tickets.RedeemAsync(ticket));
         Refused(RefusalCode.DpkExpired, await early.Tickets.RedeemAsync(ticket));
         Refused(RefusalCode.DpkReplayed, await gateway.Tickets.RedeemAsync(ticket));
-        Assert.All(Damaged(PastedText.Decode("dpk-ticket1.", $"{ticket}").Value), bytes =>
-            Assert.False(Ticket.Parse(PastedText.Encode("dpk-ticket1.", bytes)).Is(out var damaged, out _) && damaged.IsSignedBy(gateway.PublicKey, site.Network)));
+        Assert.All(Damaged(PrefixedText.Decode("dpk-ticket1.", $"{ticket}").Value), bytes =>
+            Assert.False(Ticket.Parse(PrefixedText.Encode("dpk-ticket1.", bytes)).Is(out var damaged, out _) && damaged.IsSignedBy(gateway.PublicKey, site.Network)));
 
         var raced = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => server.Tickets.RedeemAsync(Ticket.Parse($"{ticket}\r\n").Value)));
         var redeemed = Assert.Single(raced, outcome => outcome.Refusal is null).Value;

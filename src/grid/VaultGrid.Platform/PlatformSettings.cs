@@ -48,14 +48,16 @@ public sealed record PlatformSettings
 
     internal static Outcome<PlatformSettings> Load(string path)
     {
+        using var file = File.OpenRead(path);
+        if (!SettingsText.Load(file, path).Is(out var utf8, out var refusal)) return refusal;
         try
         {
-            return (JsonSerializer.Deserialize<PlatformSettings>(SavedText.Read(File.ReadAllBytes(path)), Json) ?? throw new JsonException()).Checked();
+            return (JsonSerializer.Deserialize<PlatformSettings>(SavedText.Read(utf8), Json) ?? throw new JsonException()).Checked();
         }
         catch (JsonException fault)
         {
-            // The serializer's own words name .NET types.
-            var what = fault.Path is ['$', '.', .. var setting] ? $"'{setting}' is no setting, or what follows it is wrong" : "expected a JSON object with Name, Address and Listen";
+            // The serializer's own words name .NET types. A name in brackets is an odd one, and may be a URL with a key.
+            var what = fault.Path?.Split("['")[0] is ['$', '.', .. var setting] ? $"'{setting}' is no setting, or what follows it is wrong" : "expected a JSON object with Name, Address and Listen";
             return new Refusal(RefusalCode.InputMalformed, $"{path}, line {(fault.LineNumber ?? 0) + 1}: {what}");
         }
     }

@@ -48,9 +48,10 @@ public static class TelemetryHosting
             var options = section.Get<TelemetryOptions>(binder => binder.ErrorOnUnknownConfiguration = true) ?? new TelemetryOptions();
             return TelemetryOptionsCheck.Fault(options) is { } fault ? throw new InvalidDataException(fault) : options;
         }
-        catch (InvalidOperationException failure)
+        catch (InvalidOperationException)
         {
-            throw new InvalidDataException($"{section.Path} can't be read ({failure.Message})", failure);
+            // The binder's message quotes the value, and a collector's address may hold a key.
+            throw new InvalidDataException($"{section.Path} has an unknown setting, or one of the wrong form");
         }
     }
 }

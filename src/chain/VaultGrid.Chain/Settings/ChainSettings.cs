@@ -1,3 +1,5 @@
+using VaultGrid.Model.Effects;
+
 namespace VaultGrid.Chain;
 
 /// <summary>A chain and the nodes that are asked about it. It binds from configuration, and must not change once a client has it.</summary>
@@ -52,7 +54,11 @@ public sealed class ChainSettings
 
     /// <summary>EVM: the contract whose <c>getL1Fee(bytes)</c> tells what a rollup charges for a transaction's data.</summary>
     /// <value>The OP Stack's, where the chain has it.</value>
-    public string? DataFeeOracle { get; set; }
+    public string? DataFeeOracle
+    {
+        get;
+        set => field = WrittenAddress.ReadEthereum(value).Is(out var address, out _) ? address.ToString() : value;
+    }
 
     /// <summary>Bitcoin: how many receiving addresses of an account are watched, and as many for change.</summary>
     public int Addresses { get; set; } = 1000;
@@ -71,22 +77,29 @@ public sealed class ChainSettings
     public static ChainSettings Evm(ulong chainId, params IEnumerable<Uri> nodes) => new() { ChainId = chainId, Nodes = [.. nodes.Select(url => new NodeSettings { Url = url })] };
 
     /// <summary>The coin, then the tokens.</summary>
-    public IReadOnlyList<Asset> Assets() =>
-        [CoinAsset, .. Tokens.Select(token => new Asset(token.Key, token.Value.Decimals.GetValueOrDefault(), EthereumAddress.Parse(token.Value.Address).Value))];
+    public IReadOnlyList<Asset> Assets() => [CoinAsset, .. Tokens.Select(token => AssetOf(token.Key, token.Value))];
 
     /// <summary>The asset with a symbol, in any case; the coin for null. <c>chain.unknown</c> where there is none.</summary>
-    public Outcome<Asset> AssetOf(string? symbol) => Assets().FirstOrDefault(asset => symbol is null || asset.Symbol.Equals(symbol, StringComparison.OrdinalIgnoreCase)) is { } found
+    public Outcome<Asset> AssetOf(string? symbol) => Assets().FirstOrDefault(asset => symbol is null || IsCalled(asset, symbol)) is { } found
         ? found
         : new Refusal(RefusalCode.ChainUnknown, $"the chain's settings have no such asset, only {string.Join(", ", Assets().Select(asset => asset.Symbol))}");
 
     /// <summary>The first thing that is wrong with these settings, or null.</summary>
-    public Refusal? Fault() => NodeFaults().Concat(NumberFaults()).Concat(ContractFaults()).FirstOrDefault() is { } fault ? new Refusal(RefusalCode.InputMalformed, fault) : null;
+    public Refusal? Fault() => NodeFaults().Concat(NumberFaults()).Concat(ContractFaults()).Concat(SymbolFaults()).FirstOrDefault() is { } fault
+        ? new Refusal(RefusalCode.InputMalformed, fault)
+        : null;
+
+    private static Asset AssetOf(string symbol, TokenSettings token) =>
+        new(PastedText.Trim(symbol), token.Decimals.GetValueOrDefault(), WrittenAddress.ReadEthereum(token.Address).Value);
+
+    private static bool IsCalled(Asset asset, string symbol) => asset.Symbol.Equals(PastedText.Trim(symbol), StringComparison.OrdinalIgnoreCase);
 
     private IEnumerable<string> NodeFaults()
     {
         if (ChainId is null == Network is null) yield return "a chain has either a ChainId (EVM) or a Network (Bitcoin)";
         if (Network is { } network && !Enum.IsDefined(network)) yield return "Network is Mainnet, Testnet or Regtest";
         if (Nodes.Count is 0 or > MostNodes) yield return $"a chain has 1 to {MostNodes} Nodes";
+        if (Nodes.Any(node => node is null)) yield return "each of the Nodes is an object with a Url";
         foreach (var (index, node) in Nodes.Index())
         {
             if (node.Url is not { IsAbsoluteUri: true, Scheme: "http" or "https" }) yield return $"the Url of node {index + 1} must begin with http:// or https://";
@@ -113,13 +126,39 @@ public sealed class ChainSettings
 
     private IEnumerable<string> ContractFaults()
     {
-        if (DataFeeOracle is not null && EthereumAddress.Parse(DataFeeOracle).Refusal is { } oracle) yield return $"DataFeeOracle: {oracle.Detail}";
+        if (DataFeeOracle is not null && WrittenAddress.ReadEthereum(DataFeeOracle).Refusal is { } oracle) yield return $"DataFeeOracle: {oracle.Detail}";
         if (IsBitcoin && Tokens.Count > 0) yield return "Bitcoin has no Tokens";
-        foreach (var (symbol, token) in Tokens)
+        foreach (var (key, token) in Tokens)
         {
-            if (symbol.Equals(CoinAsset.Symbol, StringComparison.OrdinalIgnoreCase)) yield return $"the token {symbol} has the symbol of the chain's coin";
-            if (EthereumAddress.Parse(token.Address).Refusal is { } address) yield return $"the Address of {symbol}: {address.Detail}";
-            if (token.Decimals is not (>= 0 and <= Asset.MostDecimals)) yield return $"{symbol} needs its Decimals, 0 to {Asset.MostDecimals}";
+            var symbol = PastedText.Trim(key);
+            if (symbol.Length == 0) yield return "a token's symbol is empty";
+            if (Model.Json.PlainText.FirstUnseen(symbol) is { } unseen) yield return $"in a token's symbol, {unseen}, which nobody sees";
+            if (WrittenAddress.ReadEthereum(token?.Address).Refusal is { } address) yield return $"the Address of {symbol}: {address.Detail}";
+            if (token?.Decimals is not (>= 0 and <= Asset.MostDecimals)) yield return $"{symbol} needs its Decimals, 0 to {Asset.MostDecimals}";
+        }
+    }
+
+    // An order names its asset by a symbol in any case, so each symbol has to mean one contract.
+    private IEnumerable<string> SymbolFaults()
+    {
+        var builtIn = TokenBook.BuiltIn.All.Where(token => token.Chain == ChainId).ToList();
+        var symbols = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        foreach (var asset in Assets())
+        {
+            if (!symbols.Add(asset.Symbol))
+            {
+                var other = IsCalled(CoinAsset, asset.Symbol) ? "the chain's coin" : "another token";
+                yield return $"the token {asset.Symbol} has the symbol of {other}; give it another, such as {asset.Symbol}.e";
+            }
+
+            if (builtIn.Find(token => IsCalled(asset, token.Symbol) && token.Address != asset.Contract) is { } namesake)
+            {
+                yield return $"{asset.Symbol} is the symbol of the built-in token {namesake.Address} on chain {ChainId}; "
+                    + (asset.Contract is { } own ? $"give {own} another symbol, such as {asset.Symbol}.e" : "give the Coin another symbol");
+            }
+
+            if (builtIn.Find(token => token.Address == asset.Contract && token.Decimals != asset.Decimals) is { } same)
+                yield return $"{asset.Symbol} is the built-in token {same.Symbol}, which has {same.Decimals} Decimals, not {asset.Decimals}";
         }
     }
 }

@@ -36,7 +36,7 @@ public sealed record Ticket
     private byte[] Signature { get; init; } = [];
 
     /// <summary>Reads one. Nothing in it is checked yet.</summary>
-    public static Outcome<Ticket> Parse(string text) => PastedText.Decode(Prefix, text).Then<Ticket>(bytes =>
+    public static Outcome<Ticket> Parse(string text) => PrefixedText.Decode(Prefix, text).Then<Ticket>(bytes =>
     {
         var reader = new WireReader(bytes);
         var ticket = new Ticket(DeviceId.Read(ref reader), DeviceId.Read(ref reader), DeviceId.Read(ref reader), reader.Time(), reader.Hash())
@@ -48,7 +48,7 @@ public sealed record Ticket
     });
 
     /// <summary>What the device passes on.</summary>
-    public override string ToString() => PastedText.Encode(Prefix, Body().Bytes(Signature).Written);
+    public override string ToString() => PrefixedText.Encode(Prefix, Body().Bytes(Signature).Written);
 
     internal static (Ticket Ticket, PreSharedKey Key) Issue(
         DpkNetwork network, DeviceId gateway, DeviceKeys keys, DeviceId device, DeviceId server, DevicePublicKey serverKey, DateTimeOffset now)

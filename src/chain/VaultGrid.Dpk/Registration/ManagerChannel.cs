@@ -19,7 +19,7 @@ internal static class ManagerChannel
         if (registry.Network.Manager is not { } manager) return new Refusal(RefusalCode.InputMalformed, "the network file names no manager");
         if (!(await registry.ManagerKeyAsync(cancellationToken)).Is(out var managerKey, out var refusal)) return refusal;
         using var psk = SecretBytes.Random(Secrets.Length);
-        var identity = PastedText.Encode(Prefix, Hpke.Seal(managerKey, registry.Network.Statement(Tag), psk));
+        var identity = PrefixedText.Encode(Prefix, Hpke.Seal(managerKey, registry.Network.Statement(Tag), psk));
         return await Endpoints.TalkAsync(Endpoints.Parse(manager).Value, Patience, TalkAsync, cancellationToken);
 
         async Task<Outcome<byte[]>> TalkAsync(Stream transport, CancellationToken limit)
@@ -39,7 +39,7 @@ internal static class ManagerChannel
 
     public static Task<TlsPskStream> AcceptAsync(Stream transport, DpkNetwork network, P256AgreementKey key, CancellationToken cancellationToken) => TlsPskStream.AcceptAsync(
         transport,
-        identity => PastedText.Decode(Prefix, identity).Is(out var box, out _) && box.Length == Hpke.Overhead + Secrets.Length
+        identity => PrefixedText.Decode(Prefix, identity).Is(out var box, out _) && box.Length == Hpke.Overhead + Secrets.Length
             && Hpke.Open(key, network.Statement(Tag), box).Is(out var psk, out _) ? psk : null,
         cancellationToken);
 }

@@ -20,14 +20,14 @@ public sealed record RegistrationToken(DeviceId Id, EthereumAddress Wallet, ulon
     private byte[] Signature { get; init; } = new byte[AccountSignature.Length];
 
     /// <summary>Reads one. Nothing in it is checked yet.</summary>
-    public static Outcome<RegistrationToken> Parse(string text) => PastedText.Decode(Prefix, text).Then(bytes => Decode(bytes));
+    public static Outcome<RegistrationToken> Parse(string text) => PrefixedText.Decode(Prefix, text).Then(bytes => Decode(bytes));
 
     /// <summary>Signs it as typed data (EIP-712), which the rules of a vault's key can tell from anything else.</summary>
     public async Task<Outcome<RegistrationToken>> SignAsync(DpkNetwork network, ISigningAccount owner, CancellationToken cancellationToken = default) =>
         (await owner.SignTypedDataAsync(ToTypedData(network), cancellationToken)).Then<RegistrationToken>(signature => this with { Signature = AccountSignature.ToBytes(signature) });
 
     /// <summary>What is handed to the device.</summary>
-    public override string ToString() => PastedText.Encode(Prefix, ToBytes());
+    public override string ToString() => PrefixedText.Encode(Prefix, ToBytes());
 
     internal static Outcome<RegistrationToken> Decode(ReadOnlySpan<byte> bytes)
     {

@@ -11,7 +11,7 @@ internal sealed class TokenIssuer(KeyRegistry registry, ISigningAccount owner, K
 
     public async Task<Outcome<DeviceRegistrationStatus>> RegisterAsync(DeviceRegistration registration, CancellationToken cancellationToken)
     {
-        if (!DeviceId.Parse(registration.Identity).Is(out var id, out var refusal) || !EthereumAddress.Parse(registration.Wallet.Trim()).Is(out var wallet, out refusal)) return refusal;
+        if (!DeviceId.Parse(registration.Identity).Is(out var id, out var refusal) || !WrittenAddress.ReadEthereum(registration.Wallet).Is(out var wallet, out refusal)) return refusal;
         return id.IsOfSubscriber
             ? new Refusal(RefusalCode.DpkControl, $"{id} is the identity of a SIM card, so only that card can ask for its token")
             : await IssueAsync(id, wallet, cancellationToken);
@@ -73,7 +73,7 @@ internal sealed class TokenIssuer(KeyRegistry registry, ISigningAccount owner, K
 
     // Of this identity and wallet alone, so whoever reads it where it is published gains nothing; and nobody knows a later day's in advance.
     private string Challenge(Hash256 token, DateTimeOffset day) =>
-        PastedText.Encode("dpk-", challengeKey.Proof("dpk-control", new WireWriter().Hash(token).U64((ulong)(day.UtcTicks / TimeSpan.TicksPerDay)).Written));
+        PrefixedText.Encode("dpk-", challengeKey.Proof("dpk-control", new WireWriter().Hash(token).U64((ulong)(day.UtcTicks / TimeSpan.TicksPerDay)).Written));
 
     private async Task<Outcome<UInt256>> DueAsync(DeviceId id, EthereumAddress wallet, Hash256 token, CancellationToken cancellationToken)
     {

@@ -32,7 +32,7 @@ public sealed record DpkNetwork
         Converters =
         {
             new JsonStringEnumConverter<RegistryReading>(JsonNamingPolicy.CamelCase, allowIntegerValues: false),
-            new AsText<EthereumAddress>(text => EthereumAddress.Parse(text).Is(out var address, out _) ? address : null),
+            new AsText<EthereumAddress>(text => WrittenAddress.ReadEthereum(text).Is(out var address, out _) ? address : null),
             new AsText<Hash256>(text => Hash256.TryParse(text, out var hash) ? hash : null),
         },
     };
@@ -67,13 +67,16 @@ public sealed record DpkNetwork
     /// <summary>Reads a network file.</summary>
     public static Outcome<DpkNetwork> Parse(ReadOnlySpan<byte> file)
     {
+        if (file.Length > SettingsText.MaxLength) return new Refusal(RefusalCode.InputTooLarge, $"a network file has at most {SettingsText.MaxLength} bytes");
         try
         {
             return JsonSerializer.Deserialize<DpkNetwork>(SavedText.ToUtf8(file.ToArray()), Json)?.Checked() ?? Wrong("a network file holds a JSON object");
         }
         catch (JsonException fault)
         {
-            return Wrong($"line {fault.LineNumber + 1}, at {fault.Path}: a network file is JSON with chainId, contract and nodes, and optionally quorum, reading (light or full), checkpoint, cacheSeconds, maxBlockAgeSeconds and manager");
+            // A name in brackets is an odd one, and may be a URL with a key.
+            var place = fault.Path?.Split("['")[0];
+            return Wrong($"line {fault.LineNumber + 1}, at {place}: a network file is JSON with chainId, contract and nodes, and optionally quorum, reading (light or full), checkpoint, cacheSeconds, maxBlockAgeSeconds and manager");
         }
     }
 

@@ -14,7 +14,7 @@ internal sealed class Arguments
         var (parsed, rest) = (new Arguments(), new Queue<string>(words));
         while (rest.TryDequeue(out var name))
         {
-            if (!known.Contains(name)) return Misuse($"'{name}' is not an option of this command");
+            if (!known.Contains(name)) return Misuse($"{Shown(name)} is not an option of this command");
             var value = "";
             if (!Flags.Contains(name) && !(rest.TryDequeue(out value) && value.Length > 0)) return Misuse($"{name} needs a value");
             if (!parsed._given.TryAdd(name, InnerOptions.Files.Contains(name) ? Path.GetFullPath(value) : value)) return Misuse($"{name} is given twice");
@@ -24,6 +24,9 @@ internal sealed class Arguments
     }
 
     public static Refusal Misuse(string what) => new(RefusalCode.InputMalformed, what);
+
+    // What is no option's name may be a PIN or a passphrase in the wrong place.
+    private static string Shown(string word) => word.StartsWith('-') ? $"'{word.Split('=')[0]}'" : "a word without -- before it";
 
     public string[] Words(IEnumerable<string> names) => [.. names.Where(_given.ContainsKey).SelectMany(name => (string[])[name, _given[name]])];
 }

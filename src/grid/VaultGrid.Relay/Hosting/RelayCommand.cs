@@ -47,16 +47,18 @@ internal static class RelayCommand
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
         if (ServerProgram.AddFile(builder.Configuration, config.FullName) is { } fault) throw new RelayStartException(fault);
         builder.Configuration.AddEnvironmentVariables();
+        if (ServerProgram.CommonFault(builder.Configuration) is { } wrong) throw new RelayStartException(wrong);
+        var settings = RelayHosting.ReadOptions(builder.Configuration);
         ServerProgram.AddLogging(builder);
         builder.WebHost.UseKestrelHttpsConfiguration().UseKestrelCore();
         builder.Services.AddRoutingCore();
         if (builder.Configuration.GetSection($"{RelayOptions.Section}:{nameof(RelayOptions.Remotes)}").Exists())
             throw new RelayStartException($"{RelayOptions.Section}:Remotes belongs to the silos, whose coordinators go there: a relay on its own has none");
-        upstream ??= builder.Configuration.GetValue<Uri?>($"{RelayOptions.Section}:{nameof(RelayOptions.Upstream)}");
+        upstream ??= settings.Upstream;
 
         // Hosted services start in order: the grid is reached before it is asked for anything, and before anybody can call.
         var isTraced = builder.AddVaultGridTelemetry("vaultgrid-relay", Environment.MachineName);
-        GridBehind.Add(builder, upstream, isTraced);
+        GridBehind.Add(builder, upstream, settings.Membership, isTraced);
         builder.AddVaultGridRelay(options => options.Upstream = upstream);
         return builder.Build().UseVaultGridTelemetry().UseVaultGridRelay();
     }

@@ -22,7 +22,7 @@ public static class RelayHosting
     public static WebApplicationBuilder AddVaultGridRelay(this WebApplicationBuilder builder, Action<RelayOptions>? configure = null)
     {
         ArgumentNullException.ThrowIfNull(builder);
-        CheckSection(builder.Configuration.GetSection(RelayOptions.Section));
+        _ = ReadOptions(builder.Configuration);
         var services = builder.Services;
         var options = services.AddOptions<RelayOptions>().BindConfiguration(RelayOptions.Section, binder => binder.ErrorOnUnknownConfiguration = true);
         if (configure is not null) options.Configure(configure);
@@ -52,18 +52,11 @@ public static class RelayHosting
         return builder;
     }
 
-    // The binder's own failures are a programmer's; what it can't bind here is an operator's.
-    private static void CheckSection(IConfigurationSection section)
-    {
-        try
-        {
-            section.Get<RelayOptions>(binder => binder.ErrorOnUnknownConfiguration = true);
-        }
-        catch (InvalidOperationException failure)
-        {
-            throw new RelayStartException($"{section.Path} can't be read ({failure.Message})", failure);
-        }
-    }
+    /// <exception cref="RelayStartException">The section holds something that is no option.</exception>
+    internal static RelayOptions ReadOptions(IConfiguration configuration) =>
+        SettingsBinder.Bind<RelayOptions>(configuration.GetSection(RelayOptions.Section)).Is(out var options, out var refusal)
+            ? options
+            : throw new RelayStartException(refusal.Detail);
 
     /// <summary>Serves the REST interface, its OpenAPI document and its health: everything of <see cref="MapVaultGrid"/> behind the caller's check.</summary>
     public static WebApplication UseVaultGridRelay(this WebApplication app)

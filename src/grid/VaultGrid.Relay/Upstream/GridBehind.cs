@@ -9,7 +9,7 @@ internal static class GridBehind
     private const string Invariant = "Npgsql";
     private static readonly TimeSpan RefreshPeriod = TimeSpan.FromSeconds(5);
 
-    public static void Add(WebApplicationBuilder builder, Uri? upstream, bool isTraced)
+    public static void Add(WebApplicationBuilder builder, Uri? upstream, RelayMembership? membership, bool isTraced)
     {
         if (builder.Configuration.GetSection($"{RelayOptions.Section}:{nameof(RelayOptions.Channel)}").Exists())
         {
@@ -23,9 +23,10 @@ internal static class GridBehind
             return;
         }
 
-        var membership = builder.Configuration.GetSection($"{RelayOptions.Section}:{nameof(RelayOptions.Membership)}").Get<RelayMembership>();
         if (membership is not { Connection.Length: > 0 })
             throw new RelayStartException($"{RelayOptions.Section} names neither an Upstream relay nor the silos' Membership:Connection");
+        if (SettingsBinder.ConnectionFault($"{RelayOptions.Section}:Membership:Connection", membership.Connection) is { } fault)
+            throw new RelayStartException(fault);
 
         builder.UseOrleansClient(client =>
         {

@@ -38,10 +38,10 @@ internal static class SiloCommand
     private static Dictionary<string, string?> Settings(string[] settings)
     {
         var all = new Dictionary<string, string?>(StringComparer.OrdinalIgnoreCase);
-        foreach (var setting in settings)
+        foreach (var (index, setting) in settings.Index())
         {
             var equals = setting.IndexOf('=', StringComparison.Ordinal);
-            if (equals < 1) throw new SiloStartException($"'{setting}' is no setting: KEY=VALUE is expected");
+            if (equals < 1) throw new SiloStartException($"--set number {index + 1} is no setting: KEY=VALUE is expected");
             all[setting[..equals]] = setting[(equals + 1)..];
         }
 

@@ -57,11 +57,14 @@ internal static class SiloHost
         var section = configuration.GetSection(SiloOptions.Section);
         foreach (var child in section.GetChildren())
         {
-            if (!Known.Contains(child.Key)) throw new SiloStartException($"VaultGrid:{child.Key} is no setting of a silo");
+            if (!Known.Contains(child.Key)) throw new SiloStartException($"{SettingsText.ShownPath(child.Path)} is no setting of a silo");
         }
 
-        var options = Bind(section);
-        return SiloOptionsCheck.Fault(options) is { } fault ? throw new SiloStartException(fault) : options;
+        _ = Bind<GridGrainOptions>(configuration.GetSection(GrainSection));
+        var options = Bind<SiloOptions>(section, refusesUnknown: false);
+        return (SiloOptionsCheck.Fault(options) ?? ServerProgram.CommonFault(configuration)) is { } fault
+            ? throw new SiloStartException(fault)
+            : options;
     }
 
     /// <summary>Settings within sections that nothing reads, as sentences: a misspelt one leaves its default in force. They stop no silo, since they never did.</summary>
@@ -79,20 +82,13 @@ internal static class SiloHost
     {
         var known = typeof(T).GetProperties().Select(property => property.Name).ToList();
         return section.GetChildren().Where(child => !known.Contains(child.Key, StringComparer.OrdinalIgnoreCase))
-            .Select(child => $"{child.Path} is no setting of a silo and is ignored; {section.Path} has {string.Join(", ", known)}");
+            .Select(child => $"{SettingsText.ShownPath(child.Path)} is no setting of a silo and is ignored; {section.Path} has {string.Join(", ", known)}");
     }
 
-    private static SiloOptions Bind(IConfigurationSection section)
-    {
-        try
-        {
-            return section.Get<SiloOptions>() ?? new SiloOptions();
-        }
-        catch (InvalidOperationException fault)
-        {
-            throw new SiloStartException($"{section.Path} can't be read ({fault.Message})");
-        }
-    }
+    /// <exception cref="SiloStartException">A setting of the section can't be read.</exception>
+    internal static T Bind<T>(IConfigurationSection section, bool refusesUnknown = true)
+        where T : class, new() =>
+        SettingsBinder.Bind<T>(section, refusesUnknown).Is(out var options, out var refusal) ? options : throw new SiloStartException(refusal.Detail);
 
     private static void AddLogging(WebApplicationBuilder builder, Func<bool> isStopping)
     {

@@ -1,4 +1,5 @@
 using System.Net;
+using VaultGrid.Relay;
 
 namespace VaultGrid.Silo.Hosting;
 
@@ -23,9 +24,10 @@ internal static class SiloOptionsCheck
         "sqlite" when string.IsNullOrWhiteSpace(storage.Directory) => "VaultGrid:Storage:Directory must name the directory of the SQLite files",
         "postgres" when storage.Directory is not null => "VaultGrid:Storage:Directory belongs to sqlite, not to postgres",
         "postgres" when string.IsNullOrWhiteSpace(storage.Connection) => "VaultGrid:Storage:Connection must be a PostgreSQL connection string",
-        "sqlite" or "postgres" => null,
+        "postgres" => SettingsBinder.ConnectionFault("VaultGrid:Storage:Connection", storage.Connection!),
+        "sqlite" => null,
         "" => "VaultGrid:Storage:Kind must be chosen: sqlite or postgres",
-        var other => $"VaultGrid:Storage:Kind is '{other}': sqlite or postgres is expected",
+        var other => $"VaultGrid:Storage:Kind is {SettingsText.Quoted(other) ?? "wrong"}: sqlite or postgres is expected",
     };
 
     private static string? Enclaves(IList<EnclaveAttachment> enclaves)
@@ -35,7 +37,8 @@ internal static class SiloOptionsCheck
         for (var i = 0; i < enclaves.Count; i++)
         {
             var (node, socket) = (enclaves[i].Node, enclaves[i].Socket);
-            if (!NodeId.TryParse(node, out _)) return $"VaultGrid:Enclaves:{i}:Node is '{node}': cluster/node is expected, such as 1/2";
+            if (!NodeId.TryParse(node, out _))
+                return $"VaultGrid:Enclaves:{i}:Node is {SettingsText.Quoted(node) ?? "wrong"}: cluster/node is expected, such as 1/2";
             if (!nodes.Add(node)) return $"VaultGrid:Enclaves names node {node} twice";
             if (!Path.IsPathFullyQualified(socket)) return $"VaultGrid:Enclaves:{i}:Socket must be the full path of the enclave's socket";
             if (System.Text.Encoding.UTF8.GetByteCount(socket) > SocketPathMax)

@@ -28,16 +28,7 @@ internal static class WalletComposition
 
     private static ChainSettings Bind(IConfigurationSection section)
     {
-        try
-        {
-            var settings = section.Get<ChainSettings>(binder => binder.ErrorOnUnknownConfiguration = true) ?? new ChainSettings();
-            return settings.Fault() is { } fault ? throw new SiloStartException($"{section.Path}: {fault.Detail}") : settings;
-        }
-        catch (InvalidOperationException fault)
-        {
-            // The binder quotes what it can't convert, and a node's URL may hold a provider's key.
-            var cause = fault.GetBaseException();
-            throw new SiloStartException($"{section.Path} can't be read ({(cause is UriFormatException ? "a node's Url is no URL" : cause.Message)})");
-        }
+        var settings = SiloHost.Bind<ChainSettings>(section);
+        return settings.Fault() is { } fault ? throw new SiloStartException($"{SettingsText.ShownPath(section.Path)}: {fault.Detail}") : settings;
     }
 }

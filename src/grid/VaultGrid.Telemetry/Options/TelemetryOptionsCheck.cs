@@ -20,7 +20,7 @@ internal static class TelemetryOptionsCheck
     {
         if (otlp.Endpoint is not { IsAbsoluteUri: true, Scheme: "http" or "https", UserInfo: "" })
             return $"{TelemetryOptions.Section}:Otlp:Endpoint is a collector's address: http://host:4318";
-        if (otlp.Protocol is not ("http/protobuf" or "grpc")) return $"{TelemetryOptions.Section}:Otlp:Protocol is '{otlp.Protocol}': http/protobuf or grpc is expected";
+        if (otlp.Protocol is not ("http/protobuf" or "grpc")) return $"{TelemetryOptions.Section}:Otlp:Protocol is http/protobuf or grpc";
         return otlp.MetricsEvery >= Least ? null : $"{TelemetryOptions.Section}:Otlp:MetricsEvery is at least one second";
     }
 }

@@ -3,7 +3,7 @@ using System.Buffers.Text;
 namespace VaultGrid.Dpk;
 
 /// <summary>Bytes that people and programs pass on as text: a prefix that says what they are, then base64url.</summary>
-internal static class PastedText
+internal static class PrefixedText
 {
     private const int Limit = 2048;
 
@@ -11,7 +11,7 @@ internal static class PastedText
 
     public static Outcome<byte[]> Decode(string prefix, string text)
     {
-        var trimmed = text.AsSpan().Trim();
+        var trimmed = PastedText.Trim(text).AsSpan();
         return trimmed.Length <= Limit && trimmed.StartsWith(prefix, StringComparison.Ordinal) && Base64Url.IsValid(trimmed[prefix.Length..])
             ? Base64Url.DecodeFromChars(trimmed[prefix.Length..])
             : new Refusal(RefusalCode.InputMalformed, $"expected the whole of a text that begins with '{prefix}'");
