@@ -39,7 +39,7 @@ internal static class CommandLine
 
         // No response files: an argument that starts with @ means itself.
         var parsed = Root().Parse(arguments, new ParserConfiguration { ResponseFileTokenReplacer = null });
-        if (parsed.Action is ParseErrorAction || (parsed.Action is null && parsed.Errors.Count > 0)) return Misused(parsed);
+        if (parsed.Action is ParseErrorAction || (parsed.Action is null && parsed.Errors.Count > 0)) return Misused(parsed, arguments);
 
         var configuration = new InvocationConfiguration { EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = TimeSpan.FromSeconds(15) };
         return await parsed.InvokeAsync(configuration);
@@ -64,19 +64,20 @@ internal static class CommandLine
         new EncryptCommand(), new DecryptCommand(), HsmCommands.Group(), UserDevices.DeviceCommands.Group(), DpkCommands.Group(), RelayCommands.Group(), GridCommands.Group(),
     ];
 
-    private static int Misused(ParseResult parsed)
+    private static int Misused(ParseResult parsed, string[] arguments)
     {
-        var screen = new Screen(Console.Out, Console.Error, parsed.Tokens.Any(token => token.Value == CommonOptions.Json.Name), terminal: false);
+        var screen = new Screen(Console.Out, Console.Error, parsed.Tokens.Any(token => token.Value == CommonOptions.Json.Name), terminal: false)
+        {
+            Secrets = new GivenSecrets(arguments),
+        };
 
         // A word that nobody knows is why something else is missing.
         var what = parsed.Errors.Select(error => error.Message).OrderByDescending(message => parsed.UnmatchedTokens.Any(word => message.Contains($"'{word}'", StringComparison.Ordinal)))
             .FirstOrDefault() ?? "the command line can't be read";
         var command = string.Join(' ', Path(parsed.CommandResult));
-        screen.Error(CommandEndedException.Usage(Lowered(what), $"see '{command} --help'"));
+        screen.Error(CommandEndedException.Usage(ParserWords.Plain(what), $"see '{command} --help'"));
         return (int)ExitCode.Usage;
     }
-
-    private static string Lowered(string sentence) => char.ToLowerInvariant(sentence[0]) + sentence[1..].TrimEnd('.');
 
     private static IEnumerable<string> Path(System.CommandLine.Parsing.CommandResult result) =>
         result.Parent is System.CommandLine.Parsing.CommandResult parent ? Path(parent).Append(result.Command.Name) : ["vaultgrid"];

@@ -30,7 +30,7 @@ internal static class ClaimOption
     {
         if (text.Split('=') is not [var id, var names] || !DomainId.TryParse(id, out var domain)) throw Misused(text);
         var operations = DomainOperations.None;
-        foreach (var name in names.Split(','))
+        foreach (var name in Inputs.Items(names))
         {
             var found = Operations.FirstOrDefault(each => each.Name == name).Operation;
             if (found == DomainOperations.None || (operations & found) != 0) throw Misused(text);

@@ -17,7 +17,7 @@ internal sealed class MembershipOptions
 
     public MembershipRecord Next(Invocation run, ClusterId cluster, ulong number, Hash256? predecessor)
     {
-        var nodes = run.Get(_nodes).Split(',').Select(Parse).Order().ToList();
+        var nodes = Inputs.Items(run.Get(_nodes)).Select(Parse).Order().ToList();
         var (write, read) = MembershipRecord.Witnesses(nodes.Count);
         var record = new MembershipRecord
         {
@@ -27,13 +27,15 @@ internal sealed class MembershipOptions
             Nodes = [.. nodes],
             WriteWitnesses = run.Get(_write) ?? write,
             ReadWitnesses = run.Get(_read) ?? read,
-            Adapters = [.. Items(run.Get(_adapters)).Order(StringComparer.Ordinal)],
-            Measurements = [.. Items(run.Get(_measurements)).Order(StringComparer.Ordinal).Select(Measurement)],
+            Adapters = [.. Inputs.Items(run.Get(_adapters)).Select(Adapter).Order(StringComparer.Ordinal)],
+            Measurements = [.. Inputs.Items(run.Get(_measurements)?.ToLowerInvariant()).Order(StringComparer.Ordinal).Select(Measurement)],
         };
         return MembershipRecord.Parse(record.ToUtf8()).OrEnd();
     }
 
-    private static string[] Items(string? list) => list?.Split(',') ?? [];
+    private static string Adapter(string text) => AuditActions.IsName(text)
+        ? text
+        : throw CommandEndedException.Usage($"'{text}' in --adapters is not an adapter's name, such as pkcs11 or tpm");
 
     private static Hash256 Measurement(string text) =>
         Hash256.TryParse(text, out var hash) ? hash : throw CommandEndedException.Usage($"'{text}' in --measurements is not a measurement: 0x and 64 lower-case hex digits");

@@ -4,7 +4,10 @@ namespace VaultGrid.Cli.Files;
 internal static class InputFile
 {
     /// <summary>The bytes of a file; <c>-</c> is standard input.</summary>
-    public static byte[] Bytes(string path, int limit = 1 << 20)
+    /// <param name="path">The file.</param>
+    /// <param name="limit">The most bytes.</param>
+    /// <param name="tooLarge">Gets the beginning of a longer file, and may give a refusal that says more than the usual one.</param>
+    public static byte[] Bytes(string path, int limit = 1 << 20, Func<byte[], CommandEndedException?>? tooLarge = null)
     {
         using var stream = Open(path);
         using var read = new MemoryStream();
@@ -12,7 +15,9 @@ internal static class InputFile
         for (int count; (count = stream.Read(buffer)) > 0;)
         {
             read.Write(buffer, 0, count);
-            if (read.Length > limit) throw CommandEndedException.Refused(new Refusal(RefusalCode.InputTooLarge, $"{path} has more than {limit} bytes"));
+            if (read.Length <= limit) continue;
+            throw tooLarge?.Invoke(read.ToArray())
+                ?? CommandEndedException.Refused(new Refusal(RefusalCode.InputTooLarge, $"{path} has more than {limit} bytes"));
         }
 
         return read.ToArray();
@@ -42,6 +47,7 @@ internal static class InputFile
     public static Stream Open(string path)
     {
         if (path == "-") return Console.OpenStandardInput();
+        if (path.Length == 0) throw CommandEndedException.Usage("a file's name is empty");
         if (Directory.Exists(path)) throw CommandEndedException.Usage($"{path} is a directory, not a file");
         if (!File.Exists(path)) throw CommandEndedException.Usage($"there is no file {path}");
         return new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read, bufferSize: 0, FileOptions.SequentialScan);

@@ -19,6 +19,7 @@ internal sealed class OutputFiles
     public static string Check(string path)
     {
         if (IsStream(path)) return path;
+        if (path.Length == 0) throw CommandEndedException.Usage("a file's name is empty");
         if (Path.Exists(path)) throw CommandEndedException.Usage($"{path} exists already", "choose another name or remove the file: nothing is overwritten");
         var directory = Path.GetDirectoryName(Path.GetFullPath(path))!;
         return Directory.Exists(directory) ? path : throw CommandEndedException.Usage($"there is no directory {directory}");

@@ -19,7 +19,7 @@ internal sealed class HolderOptions
 
     public HolderSet Read(Invocation run)
     {
-        var nodes = run.Get(_holders).Split(',').Select(text => NodeId.TryParse(text, out var node)
+        var nodes = Inputs.Items(run.Get(_holders)).Select(text => NodeId.TryParse(text, out var node)
             ? node
             : throw CommandEndedException.Usage($"'{text}' in --holders is not a node: expected cluster/node, such as 1/2"));
         var ordered = nodes.OrderBy(node => node.Cluster.Number).ThenBy(node => node.Index);

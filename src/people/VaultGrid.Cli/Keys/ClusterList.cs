@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Keys;
 internal static class ClusterList
 {
     public static ClusterSet Read(string list, string option) =>
-        ClusterSet.TryCreate([.. list.Split(',').Select(text => Parse(text, option)).OrderBy(cluster => cluster.Number)], out var set)
+        ClusterSet.TryCreate([.. Inputs.Items(list).Select(text => Parse(text, option)).OrderBy(cluster => cluster.Number)], out var set)
             ? set
             : throw CommandEndedException.Usage($"{option} names 2 to {ClusterSet.Limit} different clusters");
 

@@ -25,7 +25,7 @@ internal sealed class ClearAlarmsCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var node = run.Get(_node);
-        var about = run.Get(_about).Split(',').Select(Parse).OrderBy(id => id.Cluster.Number).ThenBy(id => id.Index).Distinct().ToList();
+        var about = Inputs.Items(run.Get(_about)).Select(Parse).OrderBy(id => id.Cluster.Number).ThenBy(id => id.Index).Distinct().ToList();
         var terms = await _request.ReadAsync(run);
         var (key, alarms) = run.Get(_key) is { } named && run.Get(_state) is { } known ? (named, known) : await AskAsync(run, node, about);
         return _request.Write(

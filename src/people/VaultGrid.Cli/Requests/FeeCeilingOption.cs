@@ -1,6 +1,5 @@
 using System.CommandLine;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Requests;
 
@@ -18,9 +17,9 @@ internal static class FeeCeilingOption
     public static UInt256? Read(string? text, SigningAlgorithm algorithm)
     {
         if (text is null) return null;
-        return RuleAmount.TryParse($"{text} {CoinOf(algorithm)}", out var amount) && amount.TryCount(DecimalsOf(algorithm), out var ceiling)
+        return WrittenAmount.Read(text, DecimalsOf(algorithm), CoinOf(algorithm)).Is(out var ceiling, out var refusal)
             ? ceiling
-            : throw CommandEndedException.Usage($"'{text}' is no amount in {CoinOf(algorithm)}, such as 0.01");
+            : throw CommandEndedException.Usage($"--fee-ceiling is no amount in {CoinOf(algorithm)}: {refusal.Detail}");
     }
 
     private static int DecimalsOf(SigningAlgorithm algorithm) => algorithm == SigningAlgorithm.BitcoinTransaction ? BitcoinDecimals : EtherDecimals;

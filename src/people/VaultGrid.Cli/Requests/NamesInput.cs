@@ -1,7 +1,6 @@
 using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
-using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Cli.Requests;
 
@@ -26,15 +25,6 @@ internal sealed class NamesInput
         if (policy.Hash() != request.Request.Policy) throw CommandEndedException.Refused(new Refusal(RefusalCode.PolicySuperseded, $"{path} is not the policy that the request is for ({request.Request.Policy})"));
         var approved = policy.Rules?.Descriptors ?? [];
         var names = KnownNames.Of(policy);
-        return names with { Book = names.Book.With(files.Select(file => Descriptor(file, approved))) };
-    }
-
-    private static ContractDescriptor Descriptor(string file, IReadOnlyCollection<Hash256> approved)
-    {
-        var bytes = InputFile.Bytes(file);
-        var hash = Hash256.Sha256(bytes);
-        return approved.Contains(hash)
-            ? ContractDescriptor.Parse(bytes).OrEnd(file)
-            : throw CommandEndedException.Refused(new Refusal(RefusalCode.PolicyRules, $"the policy doesn't approve {file}: its rules need a line 'descriptor {hash}'"));
+        return names with { Book = names.Book.With(new DescriptorFiles(files, approved).Read()) };
     }
 }

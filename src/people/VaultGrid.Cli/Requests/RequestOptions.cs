@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Json;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Requests;
@@ -32,9 +33,9 @@ internal sealed class RequestOptions
         var life = run.Get(Expires) ?? TimeSpan.FromHours(24) + delay;
         if (life > Request.LongestLife) throw CommandEndedException.Usage($"--expires is at most {Request.LongestLife.Days}d");
         if (life <= delay) run.Screen.Progress($"note: the key's rules have some signatures wait {RuleSpan.Name(delay)} after their approval, and this request expires before: give a longer --expires");
-        var purpose = run.Get(Purpose);
-        if (purpose.Length > Request.PurposeLimit || !Model.Json.PlainText.IsPlain(purpose))
-            throw CommandEndedException.Usage($"--purpose is one line of at most {Request.PurposeLimit} plain characters");
+        var purpose = PlainText.Tidy(run.Get(Purpose));
+        var fault = purpose.Length > Request.PurposeLimit ? $"it has {purpose.Length}" : PlainText.FirstUnseen(purpose);
+        if (fault is not null) throw CommandEndedException.Usage($"--purpose is one line of at most {Request.PurposeLimit} plain characters; {fault}");
 
         return new RequestTerms(
             RequestId.At(run.Now, RandomNumberGenerator.GetBytes(16)), await RevocationsAsync(run), run.Now + life, purpose);

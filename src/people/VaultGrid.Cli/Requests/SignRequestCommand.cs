@@ -50,7 +50,11 @@ internal abstract class SignRequestCommand : LeafCommand
         if (input.Reading(request).SelectMany(place => policy.CheckUse(request.Algorithm, place).Refusal is { } refusal ? [refusal] : Array.Empty<Refusal>()).FirstOrDefault() is { } refused)
             run.Screen.Progress($"note: {refused.Detail}; enclaves will refuse this request");
         if (input.From is { } from && !_inForce.IsGiven(run) && (await (await AccountKey.FetchAsync(run, cluster, keyId)).ExtendedAsync(path)).Is(out var account, out _) && EthereumAddress.Of(account.PublicKey) is var signer && signer != from)
-            run.Screen.Progress($"note: the transaction was made for {from}, and {signer} signs it: check --key and --path, and the nonce");
+        {
+            var what = request.Algorithm == SigningAlgorithm.EthereumTypedData ? "typed data" : "transaction";
+            run.Screen.Progress($"note: the {what} was made for {from}, and {signer} signs it: check --key and --path, and the nonce");
+        }
+
         return _request.Write(run, request, input.Document);
     }
 }

@@ -19,6 +19,9 @@ internal sealed class SignTypedDataCommand : SignRequestCommand
             data) =>
         _data = data;
 
-    protected override Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path) =>
-        Task.FromResult(SubjectInput.Of(SigningAlgorithm.EthereumTypedData, TypedDataFile.Read(run.Get(_data))));
+    protected override Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)
+    {
+        var data = TypedDataFile.Read(run, run.Get(_data));
+        return Task.FromResult(SubjectInput.Of(SigningAlgorithm.EthereumTypedData, data.Document.ToArray()) with { From = data.Account });
+    }
 }

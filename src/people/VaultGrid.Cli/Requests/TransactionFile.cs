@@ -13,13 +13,15 @@ internal static class TransactionFile
     /// <summary>Reads the text of one.</summary>
     public static (EthereumTransaction Transaction, EthereumAddress? From) Read(byte[] utf8, string name)
     {
-        if (utf8.AsSpan().TrimStart(" \t\r\n"u8).StartsWith("0x"u8)) return (ReadRaw(Encoding.UTF8.GetString(utf8).Trim(), name), null);
+        var text = PastedText.Trim(Encoding.UTF8.GetString(utf8));
+        if (text.AsSpan().TrimStart("\"'").StartsWith("0x", StringComparison.OrdinalIgnoreCase) || WrittenHex.TryRead(text, out _))
+            return (ReadRaw(text, name), null);
         var json = TransactionJson.Parse(utf8).OrEnd(name);
         return (json.Transaction, json.From);
     }
 
     /// <summary>Reads unsigned transaction bytes from hex.</summary>
-    public static EthereumTransaction ReadRaw(string hex, string name = "--raw") => Hex.TryDecode(hex.ToLowerInvariant(), out var bytes)
+    public static EthereumTransaction ReadRaw(string hex, string name = "--raw") => WrittenHex.TryRead(hex, out var bytes)
         ? EthereumTransaction.DecodeUnsigned(bytes).OrEnd(name)
         : throw CommandEndedException.Usage($"{name} is not 0x and an even number of hex digits");
 }

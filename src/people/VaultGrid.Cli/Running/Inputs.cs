@@ -59,8 +59,11 @@ internal static class Inputs
         Description = description, HelpName = "PATH", CustomParser = One<DerivationPath?>(TryPath, "is not a derivation path, such as m/44'/60'/0'/0/0"),
     };
 
-    /// <summary>A path in the one spelling that requests and policies have. Wallets and descriptors mark hardened steps with an h.</summary>
-    public static string PathText(string text) => text.Replace('h', '\'').Replace('H', '\'');
+    /// <summary>A path in the one spelling that requests and policies have. Hardened steps may have an h, or a curly apostrophe.</summary>
+    public static string PathText(string text) => text.Replace('h', '\'').Replace('H', '\'').Replace('\u2019', '\'').Replace('\u2032', '\'');
+
+    /// <summary>The items of a list with commas, without the blanks around them; none for null.</summary>
+    public static string[] Items(string? list) => list is null ? [] : [.. list.Split(',').Select(PastedText.Trim)];
 
     public static Option<Hash256?> Hash(string name, string description) => new(name)
     {
@@ -106,7 +109,7 @@ internal static class Inputs
 
     private static Func<System.CommandLine.Parsing.ArgumentResult, T?> One<T>(TryParse<T> parse, string complaint) => result =>
     {
-        if (result.Tokens.Count == 1 && parse(result.Tokens[0].Value, out var value)) return value;
+        if (result.Tokens.Count == 1 && parse(PastedText.Trim(result.Tokens[0].Value), out var value)) return value;
         result.AddError(result.Tokens.Count == 1 ? $"'{result.Tokens[0].Value}' {complaint}" : "one value is expected");
         return default;
     };

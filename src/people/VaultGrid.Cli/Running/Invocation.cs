@@ -17,7 +17,10 @@ internal sealed class Invocation : IDisposable
 
         // Where a file's bytes go to standard output, the words about them go to the other.
         var isTaken = parsed.Tokens.Zip(parsed.Tokens.Skip(1)).Any(pair => (pair.First.Value.EndsWith("out", StringComparison.Ordinal) || pair.First.Value == "--gif") && OutputFiles.IsStandardOutput(pair.Second.Value));
-        Screen = new Screen(isTaken ? Console.Error : Console.Out, Console.Error, parsed.GetValue(CommonOptions.Json), terminal);
+        Screen = new Screen(isTaken ? Console.Error : Console.Out, Console.Error, parsed.GetValue(CommonOptions.Json), terminal)
+        {
+            Secrets = new GivenSecrets(parsed.Tokens.Select(token => token.Value)),
+        };
         _door = new Lazy<Grids.GridDoor>(() => Grids.GridDoor.Open(this));
     }
 

@@ -17,6 +17,10 @@ internal abstract class LeafCommand : Command
         {
             foreach (var token in result.Children.OfType<ArgumentResult>().SelectMany(child => child.Tokens).Where(token => token.Value.StartsWith("--", StringComparison.Ordinal)))
                 result.AddError($"'{token.Value}' is not an option of this command");
+
+            // An unset variable in a script must not pass for a file or a directory.
+            foreach (var given in result.Children.Where(child => IsPath(child) && child.Tokens.Any(token => token.Value.Length == 0)))
+                result.AddError($"the name for {(given is OptionResult option ? option.Option.Name : ((ArgumentResult)given).Argument.Name)} is empty");
         });
     }
 
@@ -24,6 +28,9 @@ internal abstract class LeafCommand : Command
     public string Example { get; }
 
     protected abstract Task<Report> RunAsync(Invocation run);
+
+    private static bool IsPath(SymbolResult given) =>
+        given is OptionResult { Option.HelpName: "FILE" or "DIR" } or ArgumentResult { Argument.Name: "FILE" or "DIR" };
 
     private async Task<int> RunGuardedAsync(ParseResult parsed, CancellationToken cancellationToken)
     {

@@ -18,6 +18,9 @@ internal sealed class Screen(TextWriter output, TextWriter error, bool json, boo
     /// <summary>True where somebody watches stderr.</summary>
     public bool ShowsProgress { get; } = !Console.IsErrorRedirected;
 
+    /// <summary>What was given to the command and must not appear in an error.</summary>
+    public GivenSecrets Secrets { get; init; } = new([]);
+
     public void Show(Report report)
     {
         if (Json)
@@ -48,11 +51,13 @@ internal sealed class Screen(TextWriter output, TextWriter error, bool json, boo
 
     public void Error(CommandEndedException ended)
     {
-        error.WriteLine($"vaultgrid: error: {Shown.Plain(ended.Message)}");
-        if (ended.Hint is { } hint) error.WriteLine($"vaultgrid: hint: {Shown.Plain(hint)}");
+        var isMisuse = ended.Exit == ExitCode.Usage;
+        var (detail, hint) = (Secrets.Hide(ended.Message, isMisuse), ended.Hint is null ? null : Secrets.Hide(ended.Hint, isMisuse));
+        error.WriteLine($"vaultgrid: error: {Shown.Named(detail)}");
+        if (hint is not null) error.WriteLine($"vaultgrid: hint: {Shown.Plain(hint)}");
         if (!Json) return;
-        var problem = new JsonObject { ["code"] = ended.Code, ["detail"] = ended.Message };
-        if (ended.Hint is { } text) problem["hint"] = text;
+        var problem = new JsonObject { ["code"] = ended.Code, ["detail"] = detail };
+        if (hint is not null) problem["hint"] = hint;
         output.WriteLine(new JsonObject { ["error"] = problem }.ToJsonString(Indented));
     }
 

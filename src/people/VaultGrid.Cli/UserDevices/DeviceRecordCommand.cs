@@ -15,7 +15,7 @@ internal sealed class DeviceRecordCommand : UnlockedCommand
     public DeviceRecordCommand()
         : base("record", "Have a platform bring a signed transaction to its chain, or say how far it is", "vaultgrid device record signed.hex") => Takes(_file, _chain);
 
-    public static byte[] BytesOf(string hex, string source) => hex.Trim().ToLowerInvariant() is var text && Hex.TryDecode(text.StartsWith("0x", StringComparison.Ordinal) ? text : $"0x{text}", out var bytes)
+    public static byte[] BytesOf(string hex, string source) => WrittenHex.TryRead(hex, out var bytes)
         ? bytes
         : throw CommandEndedException.Usage($"{source} is not hex");
 

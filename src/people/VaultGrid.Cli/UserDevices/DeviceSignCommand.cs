@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text;
-using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client.Device;
@@ -53,10 +52,15 @@ internal sealed class DeviceSignCommand : InstructingCommand
         }
 
         var file = run.Get(_file)!;
-        var bytes = InputFile.Bytes(file);
+        var bytes = PsbtFile.Load(file);
         if (PsbtFile.Is(bytes)) return (SigningAlgorithm.BitcoinTransaction, PsbtFile.Read(bytes, file).ToBytes(), null);
         var utf8 = SavedText.ToUtf8(bytes);
-        if (TypedDataFile.Is(utf8)) return (SigningAlgorithm.EthereumTypedData, TypedDataFile.Read(utf8), null);
+        if (TypedDataFile.Is(utf8))
+        {
+            var data = TypedDataFile.Read(run, utf8, file);
+            return (SigningAlgorithm.EthereumTypedData, data.Document.ToArray(), data.Account);
+        }
+
         var (transaction, from) = TransactionFile.Read(utf8, file);
         return (SigningAlgorithm.EthereumTransaction, transaction.EncodeUnsigned(), from);
     }

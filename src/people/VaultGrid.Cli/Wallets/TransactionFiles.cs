@@ -19,10 +19,9 @@ internal static class TransactionFiles
     /// <summary>A PSBT in any of its forms, or a signed transaction in hex.</summary>
     public static byte[] ReadSigned(string path)
     {
-        var file = InputFile.Bytes(path, SigningSubject.Document.Limit);
+        var file = PsbtFile.Load(path);
         if (PsbtFile.Is(file)) return PsbtFile.Read(file, path).ToBytes();
-        var text = SavedText.Read(file).Trim().ToLowerInvariant();
-        return Hex.TryDecode(text.StartsWith("0x", StringComparison.Ordinal) ? text : "0x" + text, out var bytes)
+        return WrittenHex.TryRead(SavedText.Read(file), out var bytes)
             && (EthereumTransaction.DecodeSigned(bytes).Refusal is null || Crypto.Bitcoin.BitcoinTransaction.Parse(bytes).Refusal is null)
             ? bytes
             : throw CommandEndedException.Refused(new Refusal(RefusalCode.WalletSignature, $"{path} is neither a signed transaction in hex nor a PSBT"));

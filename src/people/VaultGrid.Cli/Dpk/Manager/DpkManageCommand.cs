@@ -55,7 +55,7 @@ internal sealed class DpkManageCommand : LeafCommand
     }
 
     private (DeviceId, EthereumAddress) HeirOf(string text) => text.Split('=') is [var id, var wallet]
-        ? (DeviceId.Parse(id).OrUsage(_reinstate), EthereumAddress.Parse(wallet).OrUsage(_reinstate))
+        ? (DeviceId.Parse(id).OrUsage(_reinstate), WrittenAddress.ReadEthereum(wallet).OrUsage(_reinstate))
         : throw CommandEndedException.Usage("--reinstate takes UUID=WALLET, with the wallet that 'vaultgrid dpk show' prints on the new device");
 
     private static IPNetwork NetworkOf(string text) =>

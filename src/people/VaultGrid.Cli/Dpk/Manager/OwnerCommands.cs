@@ -27,7 +27,7 @@ internal abstract class OwnerCommand : LeafCommand
 
     protected static Argument<string> SuccessorArgument() => new("SUCCESSOR") { Description = "The address of the new owner" };
 
-    protected EthereumAddress Successor(Invocation run) => EthereumAddress.Parse(run.Get(Subject)).OrUsage(Subject);
+    protected EthereumAddress Successor(Invocation run) => WrittenAddress.ReadEthereum(run.Get(Subject)).OrUsage(Subject);
 
     /// <summary>The call; it is the owner's unless it says otherwise.</summary>
     protected abstract EvmCall CallOf(Invocation run, RegistryContract contract);

@@ -25,7 +25,7 @@ internal sealed class OwnerSendCommand : LeafCommand
     {
         var path = run.Get(_signed);
         var hex = InputFile.Text(path).Split("raw transaction:")[^1].Trim();
-        var signed = Hex.TryDecode(hex, out var bytes)
+        var signed = WrittenHex.TryRead(hex, out var bytes)
             ? EthereumTransaction.DecodeSigned(bytes).OrEnd(path)
             : throw CommandEndedException.Usage($"{path} must hold what 'vaultgrid sign' printed without --json, or the raw transaction alone, beginning with 0x");
         using var registry = new KeyRegistry(DpkInputs.ReadNetwork(run.Get(_network)));
