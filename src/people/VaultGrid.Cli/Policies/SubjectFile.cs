@@ -1,4 +1,5 @@
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
@@ -9,6 +10,16 @@ namespace VaultGrid.Cli.Policies;
 internal static class SubjectFile
 {
     private const int Limit = 4 * 1024 * 1024;
+
+    private static readonly DerivationPath FirstEthereumAccount = DerivationPath.Parse("m/44'/60'/0'/0/0").Value;
+
+    /// <summary>Reads a file for the account that <c>--path</c> and <c>--xpub</c> name; the key's origin stands in for the path.</summary>
+    public static (SigningAlgorithm Algorithm, SigningReading Reading) Read(string file, DerivationPath? path, string? xpub, TokenBook tokens)
+    {
+        var account = xpub is null ? null : AccountKeyInput.Read(xpub, path);
+        if (account is { Path: null }) throw CommandEndedException.Usage("--xpub has no origin: give its account's --path, such as m/84'/0'/0'");
+        return Read(file, account?.Path ?? path ?? FirstEthereumAccount, account?.Key, tokens);
+    }
 
     /// <summary>Reads how it would be signed, and what its signature would let happen.</summary>
     /// <param name="file">The file; <c>-</c> is standard input.</param>

@@ -13,6 +13,7 @@ internal sealed class SignBitcoinMessageCommand : SignRequestCommand
 
     private readonly TextInput _message;
     private readonly Option<string?> _format;
+    private readonly Option<string?> _account = AccountKeyInput.RequestOption();
 
     public SignBitcoinMessageCommand()
         : this(new TextInput(), new Option<string?>("--format") { Description = $"{Simple} for addresses that start with bc1 [their default], {Legacy} for 1…, 3… and bc1q…", HelpName = "FORMAT" })
@@ -24,15 +25,18 @@ internal sealed class SignBitcoinMessageCommand : SignRequestCommand
             "sign-bitcoin-message",
             "Write a request to sign a text as the owner of a Bitcoin address",
             "vaultgrid request new sign-bitcoin-message --cluster 1 --key treasury --path \"m/84'/0'/0'/0/0\" --message 'this address is ours' --purpose 'proof for the auditor' --out request.json",
-            message.All.Append(format)) =>
+            message.All.Append(format))
+    {
         (_message, _format) = (message, format);
+        Options.Add(_account);
+    }
 
     protected override async Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)
     {
         if (path.Depth != AddressDepth) throw CommandEndedException.Usage($"--path leads to an address, such as m/84'/0'/0'/0/0; {path} doesn't");
         var message = _message.Read(run);
         var at = new DerivationPath(path.Steps[..AccountDepth]);
-        var account = await (await AccountKey.FetchAsync(run, cluster, key)).ExtendedAsync(at).OrEnd();
+        var account = await AccountKeyInput.OfAsync(run, run.Get(_account), cluster, key, at);
         var isSegwit = BitcoinAccount.Of(at, account).OrEnd().Type is Crypto.Bitcoin.BitcoinAccountType.P2wpkh or Crypto.Bitcoin.BitcoinAccountType.P2tr;
         var algorithm = (run.Get(_format) ?? (isSegwit ? Simple : Legacy)) switch
         {

@@ -7,6 +7,7 @@ internal sealed class SignPsbtCommand : SignRequestCommand
 {
     private readonly Option<string> _psbt;
     private readonly Option<string?> _ceiling;
+    private readonly Option<string?> _account = AccountKeyInput.RequestOption();
 
     public SignPsbtCommand()
         : this(new Option<string>("--psbt") { Description = "The PSBT, version 0 or 2, binary, Base64 or hex, or a node's answer with it", HelpName = "FILE", Required = true }, FeeCeilingOption.Option())
@@ -19,8 +20,11 @@ internal sealed class SignPsbtCommand : SignRequestCommand
             "Write a request to sign all inputs of a Bitcoin transaction that an account can spend",
             "vaultgrid request new sign-psbt --cluster 1 --key treasury --path \"m/84'/0'/0'\" --psbt payout.psbt --purpose 'withdrawal 17' --out request.json",
             psbt,
-            ceiling) =>
+            ceiling)
+    {
         (_psbt, _ceiling) = (psbt, ceiling);
+        Options.Add(_account);
+    }
 
     protected override async Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)
     {
@@ -28,6 +32,7 @@ internal sealed class SignPsbtCommand : SignRequestCommand
         var ceiling = FeeCeilingOption.Read(run.Get(_ceiling), SigningAlgorithm.BitcoinTransaction);
         var bytes = psbt.ToBytes();
         if (ceiling is not null && bytes.Length > ReplacementDocument.ApprovedLimit) throw CommandEndedException.Usage($"a PSBT that may be replaced has at most {ReplacementDocument.ApprovedLimit} bytes: leave out --fee-ceiling, or split it");
-        return SubjectInput.Of(SigningAlgorithm.BitcoinTransaction, bytes, await (await AccountKey.FetchAsync(run, cluster, key)).ExtendedAsync(path).OrEnd()) with { FeeCeiling = ceiling };
+        var account = await AccountKeyInput.OfAsync(run, run.Get(_account), cluster, key, path);
+        return SubjectInput.Of(SigningAlgorithm.BitcoinTransaction, bytes, account) with { FeeCeiling = ceiling };
     }
 }

@@ -5,6 +5,7 @@ using VaultGrid.Client;
 using VaultGrid.Client.Json;
 using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Requests;
 
 namespace VaultGrid.Cli.Verifying;
@@ -14,8 +15,8 @@ internal sealed class VerifySignatureCommand : LeafCommand
 {
     private readonly Argument<string> _answer = new("FILE") { Description = "The answer of 'sign --json' or 'key audit --json'" };
     private readonly Option<string?> _request = new("--request") { Description = "The request that it answers", HelpName = "FILE" };
-    private readonly Option<string?> _xpub = new("--xpub") { Description = "Extended public key of an account above the path, from 'key xpub'", HelpName = "XPUB" };
-    private readonly Option<DerivationPath?> _xpubPath = Inputs.Path("Path of --xpub", "--xpub-path");
+    private readonly Option<string?> _xpub = AccountKeyInput.Option("the signer must be below it");
+    private readonly Option<DerivationPath?> _xpubPath = Inputs.Path("Path of --xpub [default: that of its origin]", "--xpub-path");
 
     public VerifySignatureCommand()
         : base("signature", "Verify a signature answer", "vaultgrid verify signature answer.json --request request.json")
@@ -38,7 +39,8 @@ internal sealed class VerifySignatureCommand : LeafCommand
 
         if (run.Get(_xpub) is { } xpub)
         {
-            CheckKey(answer, ExtendedPublicKey.Parse(xpub).OrEnd("--xpub"), run.Need(_xpubPath, "it says where --xpub belongs"));
+            var account = AccountKeyInput.Read(xpub, run.Get(_xpubPath));
+            CheckKey(answer, account.Key, account.Path ?? run.Need(_xpubPath, "it says where --xpub belongs"));
             checks.Add("key of xpub and path");
         }
 

@@ -1,5 +1,7 @@
 using System.CommandLine;
+using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
+using VaultGrid.Crypto.Bitcoin;
 
 namespace VaultGrid.Cli.Wallets;
 
@@ -9,15 +11,27 @@ internal sealed class WalletOpenCommand : LeafCommand
     private readonly Option<string> _chain = new("--chain") { Description = "The chain, by its name in 'wallet list' or as eip155:1, bitcoin:mainnet", HelpName = "CHAIN", Required = true };
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
     private readonly Option<string?> _key = new("--key") { Description = "Name of the key in that cluster", HelpName = "KEY" };
-    private readonly Option<DerivationPath?> _path = Inputs.Path("Path of an Ethereum address or a Bitcoin account [default: the key's first]");
-    private readonly Option<string?> _own = new("--own-key") { Description = "Instead of --key, one that you hold: its Ethereum address, or its Bitcoin account's xpub", HelpName = "PUBLIC" };
+    private readonly Option<DerivationPath?> _path =
+        Inputs.Path("Path of an Ethereum address or a Bitcoin account [default: the key's first, or that of --own-key's origin]");
+
+    private readonly Option<string?> _own = new("--own-key")
+    {
+        Description = "Instead of --key, one that you hold: its Ethereum address, or its Bitcoin account's xpub, descriptor or export file",
+        HelpName = "PUBLIC",
+    };
+
+    private readonly Option<string?> _fingerprint = new("--fingerprint")
+    {
+        Description = "The master key's fingerprint, where --own-key lacks it: hardware signers find their inputs by it",
+        HelpName = "HEX",
+    };
 
     public WalletOpenCommand()
         : base("open", "Open an account of a key on a chain", "vaultgrid wallet open treasury --chain ethereum --cluster 1 --key treasury")
     {
         _cluster.Required = false;
         Arguments.Add(_account);
-        foreach (var option in new Option[] { _chain, _cluster, _key, _path, _own }) Options.Add(option);
+        foreach (var option in new Option[] { _chain, _cluster, _key, _path, _own, _fingerprint }) Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -25,18 +39,41 @@ internal sealed class WalletOpenCommand : LeafCommand
         var (name, own) = (run.Get(_key), run.Get(_own));
         if (own is null ? name is null || !run.IsGiven(_cluster) : name is not null) throw CommandEndedException.Usage("give --cluster and --key, or --own-key");
 
-        // Looked at here, so that a private key that was given by mistake goes nowhere.
-        if (own is not null && Crypto.Ethereum.EthereumAddress.Parse(own).Refusal is not null && ExtendedPublicKey.Parse(own).Refusal is not null)
-            throw CommandEndedException.Usage("--own-key is neither an Ethereum address with a right checksum nor an extended public key");
+        // Read here, so that a private key that was given by mistake goes nowhere.
+        var bitcoin = own is null || IsEthereum(own) ? null : AccountKeyInput.Read(own, run.Get(_path), Fingerprint(run), _own.Name);
+        if (bitcoin is null && run.IsGiven(_fingerprint))
+            throw CommandEndedException.Usage("--fingerprint goes with a Bitcoin account's --own-key");
+
         var opening = new AccountOpening
         {
             Name = run.Get(_account),
             Chain = run.Get(_chain),
             Cluster = run.IsGiven(_cluster) ? run.Get(_cluster) : null,
             KeyId = name is null ? null : KeyId.TryParse(name, out var key) ? key : throw CommandEndedException.Usage($"'{name}' is not a key's name"),
-            Path = run.Get(_path)?.ToString(),
-            OwnKey = own,
+            Path = (bitcoin?.Path ?? run.Get(_path))?.ToString(),
+            OwnKey = own is null ? null : bitcoin?.ToString() ?? WrittenAddress.ReadEthereum(own).OrEnd(_own.Name).ToString(),
         };
-        return WalletText.Report(await run.Grid.Wallet.OpenAccountAsync(opening, run.Cancellation).OrEnd());
+        var account = await run.Grid.Wallet.OpenAccountAsync(opening, run.Cancellation).OrEnd();
+        if (bitcoin is { MasterFingerprint: null })
+            run.Screen.Progress("note: hardware signers need the master key's fingerprint; to add it, repeat this with --fingerprint");
+        return WalletText.Report(account);
+    }
+
+    // Also what is meant as an address and is none, so that its reader names the cause.
+    private static bool IsEthereum(string own)
+    {
+        var text = PastedText.Trim(own);
+        return !File.Exists(own) && (WrittenAddress.ReadEthereum(text).Refusal is null
+            || text.StartsWith("0x", StringComparison.OrdinalIgnoreCase)
+            || text.Contains(":0x", StringComparison.OrdinalIgnoreCase)
+            || text.EndsWith(".eth", StringComparison.OrdinalIgnoreCase));
+    }
+
+    private uint? Fingerprint(Invocation run)
+    {
+        if (run.Get(_fingerprint) is not { } text) return null;
+        return ExportedKey.TryParseFingerprint(text, out var fingerprint)
+            ? fingerprint
+            : throw CommandEndedException.Usage("--fingerprint is 8 hex digits, such as d34db33f");
     }
 }
