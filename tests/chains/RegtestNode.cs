@@ -24,6 +24,11 @@ public sealed class RegtestNode : IAsyncLifetime
     /// <summary>The file with its <c>user:password</c>.</summary>
     public string CookieFile => Path.Combine(_folder, "regtest", ".cookie");
 
+    public bool IsInstalled => _node is not null;
+
+    /// <summary>More options to start it with.</summary>
+    public IReadOnlyList<string> Options { get; init; } = [];
+
     public async ValueTask InitializeAsync()
     {
         if (!(Environment.GetEnvironmentVariable("PATH") ?? "").Split(':').Any(path => File.Exists(Path.Combine(path, Program)))) return;
@@ -34,6 +39,7 @@ public sealed class RegtestNode : IAsyncLifetime
 
             // What Litecoin has beyond Bitcoin would begin at block 432.
             "-vbparams=mweb:9999999999:9999999999",
+            .. Options,
         ];
         _node = Process.Start(Program, arguments);
         for (var tries = 0; tries < 600 && !_node.HasExited; tries++)
@@ -48,8 +54,17 @@ public sealed class RegtestNode : IAsyncLifetime
         throw new InvalidOperationException($"{Program} doesn't answer");
     }
 
+    /// <summary>Stops it as its operator would, and starts it again.</summary>
+    public async Task RestartAsync()
+    {
+        await CallAsync("", "stop");
+        await _node!.WaitForExitAsync();
+        _node.Dispose();
+        await InitializeAsync();
+    }
+
     /// <summary>Skips the test where there is no node.</summary>
-    public void Need() => Assert.SkipUnless(_node is not null, $"{Program} is not installed (eng/setup test)");
+    public void Need() => Assert.SkipUnless(IsInstalled, $"{Program} is not installed (eng/setup test)");
 
     /// <summary>Calls a method of the node, or of one of its wallets.</summary>
     public async Task<JsonElement> CallAsync(string wallet, string method, params JsonNode?[] parameters)

@@ -59,10 +59,10 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
         var first = await PaymentAsync(wallet, 800_000);
         var least = FeeBump.SpeedUp(wallet.Account, first.Psbt, Rate).Value;
         var capped = FeeBump.SpeedUp(wallet.Account, least.Psbt, FeeRate.PerVByte(400), feeCeiling: 10_000).Value;
-        var cancelled = FeeBump.Cancel(wallet.Account, capped.Psbt, Rate).Value;
-        Assert.Equal(10_000UL, capped.Fee);
+        var cancelled = FeeBump.Cancel(wallet.Account, capped.Psbt, Rate, feeCeiling: 10_000).Value;
+        Assert.Equal(10_000UL, cancelled.Fee);
         Assert.Equal(800_000UL, Assert.Single(PsbtReading.Of(capped.Psbt, wallet.Account).Value.Effects).Amount);
-        Assert.Equal(RefusalCode.ChainFee, FeeBump.Cancel(wallet.Account, capped.Psbt, Rate, feeCeiling: 10_000).Refusal?.Code);
+        Assert.Equal(RefusalCode.ChainFee, FeeBump.SpeedUp(wallet.Account, capped.Psbt, Rate, feeCeiling: 10_000).Refusal?.Code);
         foreach (var version in new[] { first, least, capped, cancelled })
         {
             Assert.Equal(Inputs(first), Inputs(version));
@@ -91,6 +91,8 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
         await faucet.MineAsync();
         var second = await _client.StatusAsync(wallet.Account, signed.Id).Value();
         Assert.True(second.Stage == TransactionStage.Included && second.BlockHash != first.BlockHash);
+        Assert.Equal(second.BlockHash, await _client.BlockHashAsync(second.BlockNumber!.Value).Value());
+        await _client.BlockHashAsync(second.BlockNumber.Value + 1).Refused(RefusalCode.ChainUnknown);
     }
 
     [Fact]
@@ -173,15 +175,19 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
 
         // This node is built without descriptor wallets, but its importmulti takes the same requests.
         node.Lie("getwalletinfo", _ => new JsonObject { ["descriptors"] = true, ["scanning"] = false });
-        node.On("listdescriptors", call => call.AnswerAsync(new JsonObject { ["descriptors"] = new JsonArray() }));
+        var imported = new JsonArray();
+        node.On("listdescriptors", call => call.AnswerAsync(new JsonObject { ["descriptors"] = imported.DeepClone() }));
         node.On("importdescriptors", call =>
         {
+            foreach (var import in call.Parameters[0]!.AsArray()) imported.Add(import!.DeepClone());
             call.Parameters.Root["method"] = "importmulti";
             return call.PassAsync();
         });
-        using var client = new BitcoinChain(faucet.Settings(node));
+        using BitcoinChain client = new(faucet.Settings(node)), later = new(faucet.Settings(node));
         Assert.Equal(3U, Assert.Single(await client.UnspentAsync(wallet.Account).Value()).Index);
-        Assert.Equal(1, node.CountOf("importdescriptors"));
+        var imports = node.CountOf("importdescriptors");
+        Assert.Single(await later.UnspentAsync(wallet.Account).Value());
+        Assert.Equal(imports, node.CountOf("importdescriptors"));
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using VaultGrid.Chain.Bitcoin;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Model.Effects;
@@ -16,7 +17,7 @@ public sealed class BitcoinFaucet : IAsyncLifetime
     private readonly TestWallet _wallet = new(255, coin: 1);
     private bool _isRich;
 
-    public RegtestNode Node { get; } = new();
+    public RegtestNode Node { get; init; } = new();
 
     public ValueTask InitializeAsync() => Node.InitializeAsync();
 
@@ -47,11 +48,33 @@ public sealed class BitcoinFaucet : IAsyncLifetime
         await MineAsync();
     }
 
+    /// <summary>
+    /// Mines a block for each list of outputs, with a transaction that has them and may be larger than nodes pass on. They are paid from
+    /// the reward of a block of its own.
+    /// </summary>
+    public async Task MineTransactionsAsync(IEnumerable<IEnumerable<TransactionOutput>> transactions)
+    {
+        Node.Need();
+        var block = (await Node.MineAsync(101, Stranger.Bytes))[0].GetString();
+        var reward = (await Node.CallAsync("", "getblock", block, 2)).GetProperty("tx")[0].GetProperty("hex").GetString()!;
+        var previous = BitcoinTransaction.Parse(Convert.FromHexString(reward)).Value;
+        foreach (var outputs in transactions.Select(outputs => outputs.ToList()))
+        {
+            var rest = previous.Outputs[0].Amount - (ulong)outputs.Sum(output => (long)output.Amount);
+            var input = new TransactionInput(new Outpoint(previous.Id, 0), TransactionInput.Final) { Witness = [new byte[] { 0x51 }] };
+            previous = new BitcoinTransaction { Inputs = [input], Outputs = [new(rest, Stranger.Bytes), .. outputs] };
+            await Node.CallAsync("", "generateblock", "raw(51)", new JsonArray(Convert.ToHexString(previous.ToBytes())));
+        }
+    }
+
     public ValueTask DisposeAsync()
     {
         _wallet.Dispose();
         return Node.DisposeAsync();
     }
+
+    /// <summary>An output that only makes its transaction longer.</summary>
+    public static TransactionOutput Padding(int bytes) => new(0, (byte[])[0x6A, .. new byte[bytes]]);
 
     /// <summary>Signs what the enclave's decoder finds to sign.</summary>
     internal static BitcoinTransaction Sign(TestWallet wallet, PreparedPsbt prepared) =>

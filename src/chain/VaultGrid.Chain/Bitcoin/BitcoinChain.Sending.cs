@@ -5,7 +5,7 @@ namespace VaultGrid.Chain.Bitcoin;
 // A signed transaction on its way into a final block.
 public sealed partial class BitcoinChain
 {
-    private const int UsualConfirmations = 6, NoSuchTransaction = -5;
+    private const int UsualConfirmations = 6;
 
     /// <summary>Hands a transaction to all nodes and returns at the first acceptance. Store it before: after a crash, send the same bytes again.</summary>
     public Task<SendAnswer> SendAsync(BitcoinTransaction signed, CancellationToken cancellationToken = default) =>
@@ -30,7 +30,7 @@ public sealed partial class BitcoinChain
 
     private async Task<BitcoinStatus> StatusOfAsync(RpcNode node, WatchedAccount watched, TransactionId id)
     {
-        if (await IfKnownAsync(watched.CallAsync(node, "gettransaction", id.ToString())) is { } known && known.GetProperty("confirmations").GetInt64() is not 0 and var depth)
+        if (await CoreErrors.IfKnownAsync(watched.CallAsync(node, "gettransaction", id.ToString())) is { } known && known.GetProperty("confirmations").GetInt64() is not 0 and var depth)
         {
             if (depth < 0) return new(TransactionStage.Conflicted, (ulong)Math.Abs(depth));
             var stage = depth >= (Settings.Confirmations ?? UsualConfirmations) ? TransactionStage.Final : TransactionStage.Included;
@@ -38,18 +38,19 @@ public sealed partial class BitcoinChain
         }
 
         // A wallet remembers transactions that the pool has dropped.
-        return new(await IfKnownAsync(node.CallAsync("getmempoolentry", id.ToString())) is null ? TransactionStage.Unknown : TransactionStage.Pending);
+        return new(await IsInPoolAsync(node, id) ? TransactionStage.Pending : TransactionStage.Unknown);
     }
 
-    private static async Task<JsonElement?> IfKnownAsync(Task<JsonElement> call)
+    private static async Task<bool> IsInPoolAsync(RpcNode node, TransactionId id)
     {
         try
         {
-            return await call;
+            return await CoreErrors.IfKnownAsync(node.CallAsync("getmempoolentry", id.ToString())) is not null;
         }
-        catch (NodeException failure) when (failure.Error?.Code == NoSuchTransaction)
+        catch (NodeException failure) when (failure.IsForbidden)
         {
-            return null;
+            // The outputs of a waiting transaction count as unspent, until another waiting one spends them.
+            return (await node.CallAsync("gettxout", id.ToString(), 0, true)).OrNull() is not null;
         }
     }
 }

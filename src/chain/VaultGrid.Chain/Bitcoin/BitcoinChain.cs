@@ -10,9 +10,9 @@ namespace VaultGrid.Chain.Bitcoin;
 public sealed partial class BitcoinChain : IDisposable
 {
     private const string MainGenesis = "000000000019d6689c085ae165831e934ff763ae46a2a6c172b3f1b60a8ce26f";
-    private const int MostRemembered = 256;
 
-    private readonly ConcurrentDictionary<string, WatchedAccount> _accounts = new();
+    private readonly ConcurrentDictionary<RpcNode, NodeWallets> _wallets = new();
+    private readonly TimeProvider _time;
     private readonly NodeSet _nodes;
     private readonly StageWatch _watch;
 
@@ -22,8 +22,9 @@ public sealed partial class BitcoinChain : IDisposable
     {
         ArgumentNullException.ThrowIfNull(settings);
         (Settings, Network) = (settings, settings.Network ?? throw new ArgumentException("Bitcoin has a Network.", nameof(settings)));
-        _nodes = new NodeSet(settings, IdentifyAsync, time ??= TimeProvider.System);
-        _watch = new StageWatch(settings.PollInterval, time);
+        _time = time ?? TimeProvider.System;
+        _nodes = new NodeSet(settings, IdentifyAsync, _time, new BitcoinHeadReader());
+        _watch = new StageWatch(settings.PollInterval, _time);
     }
 
     /// <summary>Its settings.</summary>
@@ -36,25 +37,27 @@ public sealed partial class BitcoinChain : IDisposable
     public Task<Outcome<ulong>> HeightAsync(CancellationToken cancellationToken = default) =>
         _nodes.HeightAsync(async node => (await node.CallAsync("getblockcount")).GetUInt64(), cancellationToken);
 
-    /// <summary>The rate to pay now; <c>chain.fee</c> where it is above <see cref="ChainSettings.MaxFeeRate"/>, or the nodes have no estimate.</summary>
-    public async Task<Outcome<FeeRate>> FeeRateAsync(Urgency urgency = Urgency.Normal, CancellationToken cancellationToken = default) =>
-        (await _nodes.GatherAsync(node => EstimateAsync(node, urgency), cancellationToken)).Then(poll => Allowed(new FeeRate(poll.AtLeast(rate => rate))));
+    /// <summary>The hash of the block at a height, as <see cref="BitcoinStatus"/> has it; <c>chain.unknown</c> where there is none.</summary>
+    public async Task<Outcome<string>> BlockHashAsync(ulong height, CancellationToken cancellationToken = default)
+    {
+        var agreed = await _nodes.AgreeAsync(HashOfAsync, hash => hash, cancellationToken);
+        return agreed.Then<string>(hash => hash.Length > 0 ? hash : new Refusal(RefusalCode.ChainUnknown, $"the chain has no block {height}"));
+
+        async Task<string> HashOfAsync(RpcNode node)
+        {
+            try
+            {
+                return new NBitcoin.uint256((await node.CallAsync("getblockhash", height)).Text()).ToString();
+            }
+            catch (NodeException failure) when (failure.Error?.Code == CoreErrors.InvalidParameter)
+            {
+                return "";
+            }
+        }
+    }
 
     /// <summary>Closes the connections.</summary>
     public void Dispose() => _nodes.Dispose();
-
-    private async Task<ulong> EstimateAsync(RpcNode node, Urgency urgency)
-    {
-        var floor = (await node.CallAsync("getmempoolinfo")).GetProperty("mempoolminfee").Satoshi();
-        var estimate = await node.CallAsync("estimatesmartfee", urgency switch { Urgency.Slow => 72, Urgency.Fast => 2, _ => 6 });
-        if (estimate.Member("feerate") is { } rate) return Math.Max(rate.Satoshi(), floor);
-        if (Settings.FallbackFeeRate is { } fallback) return Math.Max(FeeRate.PerVByte(fallback).SatoshiPerKvB, floor);
-        return Network != BitcoinNetwork.Mainnet ? floor : throw new NodeException(RefusalCode.ChainFee, "it has seen too few blocks to estimate fees: wait, or set FallbackFeeRate");
-    }
-
-    private Outcome<FeeRate> Allowed(FeeRate rate) => FeeRate.PerVByte(Settings.MaxFeeRate) is var most && rate.SatoshiPerKvB > most.SatoshiPerKvB
-        ? new Refusal(RefusalCode.ChainFee, $"{rate} is more than the chain's MaxFeeRate of {most}")
-        : rate;
 
     private async Task IdentifyAsync(RpcNode node)
     {
@@ -71,9 +74,6 @@ public sealed partial class BitcoinChain : IDisposable
     {
         if (account.Network == BitcoinNetwork.Mainnet != (Network == BitcoinNetwork.Mainnet))
             return new Refusal(RefusalCode.ChainMismatch, $"{account.Path} is an account on {account.Network.Name()}, and the chain is {Network.Name()}");
-
-        // The wallets stay on the nodes: to forget one here costs a few calls.
-        if (_accounts.Count > MostRemembered) _accounts.Clear();
-        return _accounts.GetOrAdd(account.Descriptor(AccountScripts.Receiving), _ => new WatchedAccount(account, Settings));
+        return new WatchedAccount(account, Settings, node => _wallets.GetOrAdd(node, _ => new NodeWallets(node, Settings, _time)));
     }
 }

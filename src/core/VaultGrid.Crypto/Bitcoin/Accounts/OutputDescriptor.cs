@@ -28,6 +28,13 @@ public static class OutputDescriptor
         });
     }
 
+    /// <summary>The descriptor of one script: <c>raw(0014…)#…</c> (BIP-385).</summary>
+    public static string Of(LockingScript script)
+    {
+        ArgumentNullException.ThrowIfNull(script);
+        return WithChecksum($"raw({Hex.Encode(script.Bytes.Span)[2..]})");
+    }
+
     /// <summary>A descriptor with <c>#</c> and the 8 characters that find its errors (BIP-380).</summary>
     internal static string WithChecksum(string descriptor)
     {

@@ -35,6 +35,9 @@ public sealed class BitcoinAccount
     /// </summary>
     public BitcoinNetwork Network { get; }
 
+    /// <summary>The fingerprint of the master key, for PSBTs that are built for it; null where unknown. No check relies on it.</summary>
+    public uint? MasterFingerprint { get; private init; }
+
     /// <summary>The network as effects name it, such as <c>bitcoin:mainnet</c>.</summary>
     public string Chain => $"bitcoin:{Network.Name()}";
 
@@ -94,8 +97,12 @@ public sealed class BitcoinAccount
     /// <summary>The same account on another test network.</summary>
     /// <exception cref="ArgumentException">One of the two is the main network.</exception>
     public BitcoinAccount On(BitcoinNetwork network) => network == Network || (network != BitcoinNetwork.Mainnet && Network != BitcoinNetwork.Mainnet)
-        ? new(Path, Key, _branches, Type, network, Wallet)
+        ? new(Path, Key, _branches, Type, network, Wallet) { MasterFingerprint = MasterFingerprint }
         : throw new ArgumentException($"{Path} is an account on {Network.Name()}.", nameof(network));
+
+    /// <summary>The same account with its master key's fingerprint, by which hardware signers find their inputs in a PSBT.</summary>
+    public BitcoinAccount WithMasterFingerprint(uint? fingerprint) =>
+        new(Path, Key, _branches, Type, Network, Wallet) { MasterFingerprint = fingerprint };
 
     /// <summary>The key at a place, such as <c>0/7</c> or <c>1/0</c>.</summary>
     internal PublicKey? KeyAt(AccountPlace place) => _branches[place.Branch].Derive(place.Index).Is(out var key, out _) ? key.PublicKey : null;

@@ -1,0 +1,59 @@
+using NBitcoin;
+
+namespace VaultGrid.Chain.Bitcoin;
+
+/// <summary>Fetches the transactions that created an account's coins, for one PSBT. Any node may supply one: its id proves it.</summary>
+internal sealed class PreviousTransactions(NodeSet nodes, WatchedAccount watched, CancellationToken cancellationToken)
+{
+    // A witness may fill a block, and NBitcoin's default limit is lower.
+    private const int LongestTransaction = 4_000_000;
+
+    // Selection may look at far more than one PSBT holds. What is beyond this is fetched again if it is selected.
+    private const int MostBytesKept = 8 * 1024 * 1024;
+
+    private readonly Dictionary<TransactionId, Transaction> _kept = [];
+    private long _bytesKept;
+
+    /// <summary>The coin with its transaction; <c>chain.proof</c> where the nodes have misreported the coin.</summary>
+    public async Task<Outcome<ProvenCoin>> ProveAsync(Coin coin)
+    {
+        var (id, index) = (coin.Outpoint.Transaction, coin.Outpoint.Index);
+        if (!_kept.TryGetValue(id, out var previous))
+        {
+            if (!(await nodes.AnyAsync(node => FetchAsync(node, id), cancellationToken)).Is(out previous, out var refusal)) return refusal;
+            _bytesKept += previous.GetSerializedSize();
+            if (_bytesKept <= MostBytesKept) _kept[id] = previous;
+        }
+
+        // What a node understates would go to the miner.
+        var isTrue = index < previous.Outputs.Count
+            && previous.Outputs[index].Value == Money.Satoshis(coin.Amount)
+            && previous.Outputs[index].ScriptPubKey == watched.Scripts.ScriptAt(new Place(coin.Branch, coin.Index));
+        return isTrue
+            ? new ProvenCoin(coin, previous)
+            : new Refusal(RefusalCode.ChainProof, $"the coin {coin.Outpoint} isn't what the nodes say it is");
+    }
+
+    private static Transaction? Decode(byte[] bytes)
+    {
+        try
+        {
+            var transaction = PsbtBuilder.NewTransaction();
+            transaction.ReadWrite(new BitcoinStream(bytes) { MaxArraySize = LongestTransaction });
+            foreach (var input in transaction.Inputs) input.WitScript = WitScript.Empty;
+            return transaction;
+        }
+        catch (Exception fault) when (fault is IOException or FormatException or ArgumentException or InvalidDataException)
+        {
+            return null;
+        }
+    }
+
+    private async Task<Transaction> FetchAsync(RpcNode node, TransactionId id)
+    {
+        var known = await watched.CallAsync(node, "gettransaction", id.ToString());
+        return Decode(Convert.FromHexString(known.Text("hex"))) is { } previous && previous.GetHash().ToString() == id.ToString()
+            ? previous
+            : throw new NodeException(RefusalCode.ChainProof, $"what it gives as transaction {id} has another id");
+    }
+}

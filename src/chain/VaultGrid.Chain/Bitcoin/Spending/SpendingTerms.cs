@@ -1,0 +1,15 @@
+namespace VaultGrid.Chain.Bitcoin;
+
+/// <summary>The price and the limits of a payment or a sweep.</summary>
+/// <param name="Rate">The rate to pay.</param>
+public sealed record SpendingTerms(FeeRate Rate)
+{
+    /// <summary>The inputs of all PSBTs that may still be sent.</summary>
+    public IReadOnlySet<Outpoint>? Reserved { get; init; }
+
+    /// <summary>The most bytes of the PSBT, with its previous transactions. The default is what enclaves sign.</summary>
+    public int MaxPsbtLength { get; init; } = Model.SigningSubject.Document.Limit;
+
+    /// <summary>The nodes' <see cref="FeeQuote.Increment"/>. With it, only coins that can also pay for a cancellation are selected.</summary>
+    public FeeRate? Increment { get; init; }
+}
