@@ -131,6 +131,56 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         Psbt SignPsbt(PaymentStatus unsigned) => Psbt.Parse(unsigned.Unsigned!.Value.Span).Then(psbt => psbt.WithSignatures(PsbtReading.Of(psbt, own.Account).Value.Parts.Select(own.Sign))).Value;
     }
 
+    [Fact]
+    public async Task An_own_key_is_given_its_origin_later_and_its_PSBTs_then_name_the_master_key()
+    {
+        using var own = new TestWallet(8, coin: 1);
+        var vpub = own.Account.Key.ToString(ExtendedKeyPrefix.Vpub);
+        var account = await OpenAsync(opening => opening with { KeyId = null, OwnKey = vpub }, coins: 2);
+        Assert.Equal(("m/84'/1'/0'", own.Account.Key.ToString()), (account.Status.Path, account.Status.ExtendedPublicKey));
+        Assert.Equal(0U, FingerprintOf(await account.SendAsync("anonymous", "0.25")));
+
+        var descriptor = OutputDescriptor.Of(own.Account.Type, BitcoinNetwork.Regtest, own.Fingerprint, own.Account.Path, own.Account.Key, 0);
+        foreach (var key in new[] { descriptor, vpub })
+        {
+            var again = new AccountOpening { Name = account.Name, Chain = "bitcoin:regtest", Cluster = VaultSite.Cluster, OwnKey = key };
+            Assert.Null((await Site.Wallet.OpenAccountAsync(again, Cancellation)).Refusal);
+        }
+
+        Assert.Equal(own.Fingerprint, FingerprintOf(await account.SendAsync("named", "0.25")));
+
+        static uint FingerprintOf(PaymentStatus payment) => Psbt.Parse(payment.Unsigned!.Value.Span).Value.Inputs[0].Keys.Single().Fingerprint;
+    }
+
+    [Fact]
+    public async Task A_sweep_of_coins_from_large_transactions_says_what_it_leaves_and_can_be_cancelled()
+    {
+        var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/3'" }, coins: 1);
+        var coin = new TransactionOutput(10_000_000, BitcoinAddress.Parse(account.Status.Address).Value.Script.Bytes);
+        await Site.Faucet.MineTransactionsAsync(Enumerable.Repeat(new[] { coin, Chain.Tests.BitcoinFaucet.Padding(90_000) }, 7));
+
+        var sweep = await account.PayAsync(account.Order("all", PaymentOrder.All), Sent);
+        Assert.Contains(sweep.Warnings, warning => warning.Contains("leaves 0.2 BTC in 2 of the coins", StringComparison.Ordinal));
+        Assert.Null((await account.CancelAsync("all")).Refusal);
+        await account.UntilAsync("all", Cancelled);
+    }
+
+    [Fact]
+    public async Task A_payment_says_that_fees_have_risen_and_is_cancelled_after_a_speed_up_to_its_ceiling()
+    {
+        var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/4'" }, coins: 1);
+        await account.PayAsync(account.Order("late", "0.25"), Sent);
+        Site.BitcoinNode.Lie("estimatesmartfee", _ => new JsonObject { ["feerate"] = 0.004m });
+        await account.UntilItSaysAsync("late", "less than the nodes estimate");
+
+        Site.BitcoinNode.Lie("getmempoolinfo", _ => new JsonObject { ["mempoolminfee"] = 0.001m });
+        Assert.Contains("nothing below 100 sat/vB", (await account.SpeedUpAsync("late")).Refusal?.Detail, StringComparison.Ordinal);
+        Site.BitcoinNode.On("getmempoolinfo", call => call.PassAsync());
+        Assert.Null((await account.SpeedUpAsync("late")).Refusal);
+        Assert.Null((await account.CancelAsync("late")).Refusal);
+        await account.UntilAsync("late", Cancelled);
+    }
+
     private async Task<TestAccount> OpenAsync(Func<AccountOpening, AccountOpening> change, int coins)
     {
         Site.Bitcoin.Need();

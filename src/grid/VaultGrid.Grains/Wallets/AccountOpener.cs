@@ -1,3 +1,5 @@
+using VaultGrid.Crypto.Bitcoin;
+
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Opens accounts.</summary>
@@ -10,8 +12,7 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
         var described = command switch
         {
             { Cluster: { } cluster, KeyId: { } key, OwnKey: null } => await OfGridAsync(command, chain, cluster, key, cancellationToken),
-            { KeyId: null, OwnKey: not null, Path: null } when chain is BitcoinLink =>
-                new Refusal(RefusalCode.InputMalformed, $"an extended public key doesn't say which addresses its holder signs for: give its account's path, such as {chain.FirstPath(KeyKind.Bip32)}"),
+            { KeyId: null, OwnKey: not null } when chain is BitcoinLink => OfExport(command, chain),
             { KeyId: null, OwnKey: { } own } => DerivationPath.Parse(command.Path ?? chain.FirstPath(KeyKind.Bip32))
                 .Then(path => chain.AddressOf(own, path).Then<WalletAccount>(address => Describe(command, chain, path, address))),
             _ => new Refusal(RefusalCode.InputMalformed, "an account is either of a key of the grid, given by cluster and name, or of a user's own key"),
@@ -23,8 +24,36 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
         {
             null => new Refusal(RefusalCode.WalletConflict, $"{account.Address} on {account.Chain} is an account under another name already"),
             var stored when PlaceOf(stored) != PlaceOf(account) => new Refusal(RefusalCode.WalletConflict, $"another account has the name '{account.Name}'"),
+            var stored when account.MasterFingerprint is { } master && master != stored.MasterFingerprint =>
+                await SetFingerprintAsync(stored, master, cancellationToken),
             var stored => stored,
         };
+    }
+
+    private static Outcome<WalletAccount> OfExport(OpenAccount command, ChainLink chain)
+    {
+        DerivationPath? given = null;
+        if (command.Path is not null && !DerivationPath.Parse(command.Path).Is(out given, out var refusal)) return refusal;
+        if (!ExportedKey.From(command.OwnKey, given).Is(out var own, out refusal)) return refusal;
+        if (own.Path is not { } path)
+        {
+            return new Refusal(
+                RefusalCode.InputMalformed,
+                $"the key doesn't say which addresses its holder signs for: give its origin or its path, such as {chain.FirstPath(KeyKind.Bip32)}");
+        }
+
+        return chain.AddressOf(own.Key.ToString(), path)
+            .Then<WalletAccount>(address => Describe(command, chain, path, address) with { MasterFingerprint = own.MasterFingerprint });
+    }
+
+    // The fingerprint is only a hint for signers, so opening the account again may add or correct it.
+    private async Task<Outcome<WalletAccount>> SetFingerprintAsync(WalletAccount stored, uint master, CancellationToken cancellationToken)
+    {
+        var changed = stored with { MasterFingerprint = master, Version = stored.Version + 1 };
+        if (!await store.CommitAsync(changed, []))
+            return new Refusal(RefusalCode.GridUnavailable, "a payment has just changed the account; open it again");
+        await grains.GetGrain<IWalletAccountGrain>(stored.Name).WakeAsync(null, cancellationToken);
+        return changed;
     }
 
     // Anybody can claim an address as their own. That must keep neither its key's holders nor another customer from opening it.

@@ -6,12 +6,12 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>A network of Bitcoin.</summary>
-internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvider time) : ChainLink(name, $"bitcoin:{settings.Network!.Value.Name()}", settings)
+internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvider time) : ChainLink(name, $"bitcoin:{settings.Network!.Value.Name()}", settings, time)
 {
     private readonly BitcoinChain _client = new(settings, time);
     private readonly BitcoinNetwork _network = settings.Network!.Value;
 
-    public override Outcome<string> Spell(string address) => BitcoinAddress.Parse(address).Then<string>(parsed => Fits(parsed.Network)
+    public override Outcome<string> Spell(string address) => WrittenAddress.ReadBitcoin(address).Then<string>(parsed => Fits(parsed.Network)
         ? BitcoinAddress.Of(parsed.Script, _network)!.ToString()
         : new Refusal(RefusalCode.InputMalformed, $"{parsed} is an address on {parsed.Network.Name()}, and the account is on {_network.Name()}"));
 
@@ -26,6 +26,10 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
         AddressUse.Check(key.Kind, key.Policy, path.Child(0).Child(0), account.Type).Then(_ => key.Policy.CheckUse(SigningAlgorithm.BitcoinTransaction, path.Child(1).Child(0))).Then(_ => AddressOf(account)));
 
     public override Outcome<AccountAddress> AddressOf(string ownKey, DerivationPath path) => ExtendedPublicKey.Parse(ownKey).Then(extended => AccountAt(path, extended)).Then(AddressOf);
+
+    public override Task<Outcome<ulong>> HeightAsync() => _client.HeightAsync();
+
+    public override Task<Outcome<string>> BlockHashAsync(ulong height) => _client.BlockHashAsync(height);
 
     public override IChainAccount Open(AccountLedger ledger) =>
         new UtxoAccount(_client, AccountAt(DerivationPath.Parse(ledger.Account.Path).Value, ExtendedPublicKey.Parse(ledger.Account.ExtendedKey!).Value).Value, ledger);

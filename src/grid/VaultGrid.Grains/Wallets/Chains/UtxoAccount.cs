@@ -9,12 +9,19 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>An account of Bitcoin. A payment has its coins to itself until it ends, and every replacement spends them all.</summary>
 internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, AccountLedger ledger) : IChainAccount
 {
+    private BitcoinAccount _account = account;
+
     public bool DraftsInTurn => true;
+
+    // An account may be given its fingerprint while it is in use.
+    private BitcoinAccount Account => _account.MasterFingerprint == ledger.Account.MasterFingerprint
+        ? _account
+        : _account = _account.WithMasterFingerprint(ledger.Account.MasterFingerprint);
 
     public async Task<Outcome<ImmutableArray<BalanceReport>>> BalancesAsync(IReadOnlyList<Asset> assets, CancellationToken cancellationToken)
     {
-        if (!(await chain.UnspentAsync(account, cancellationToken)).Is(out var coins, out var refusal)) return refusal;
-        var reserved = Reserved();
+        if (!(await chain.UnspentAsync(Account, cancellationToken)).Is(out var coins, out var refusal)) return refusal;
+        var reserved = Reserved(caller: null);
         var free = coins.Where(coin => coin.Confirmations > 0 && !reserved.Contains(coin.Outpoint));
         return ImmutableArray.Create(new BalanceReport(assets[0].Unit(), coins.Select(coin => (UInt256)coin.Amount).Total(), free.Select(coin => (UInt256)coin.Amount).Total()));
     }
@@ -23,27 +30,40 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
     {
         if (!transfer.Data.IsEmpty) return new Refusal(RefusalCode.InputMalformed, "call data is for contracts on EVM chains");
         if (transfer.Amount > TransactionOutput.MostAmount) return new Refusal(RefusalCode.InputMalformed, "the amount is more than all bitcoin there are; amounts are in BTC, not in satoshi");
-        if (!(await chain.FeeRateAsync(cancellationToken: cancellationToken)).Is(out var rate, out var refusal)) return refusal;
-        var to = BitcoinAddress.Parse(transfer.To).Value.Script;
-        var built = await (transfer.Amount is { } amount
-            ? chain.PrepareAsync(account, [new Payee(to, Satoshi(amount))], rate, Reserved(), cancellationToken)
-            : chain.PrepareSweepAsync(account, to, rate, Reserved(), cancellationToken));
-        if (!built.Is(out var prepared, out refusal)) return refusal;
+        if (!(await chain.QuoteAsync(cancellationToken: cancellationToken)).Is(out var fees, out var refusal)) return refusal;
 
-        var (transaction, bytes) = (prepared.Psbt.Transaction, prepared.Psbt.ToBytes());
-        if (bytes.Length > ReplacementDocument.ApprovedLimit)
-            return new Refusal(RefusalCode.InputTooLarge, $"the payment takes {transaction.Inputs.Length} coins, and its PSBT more than {ReplacementDocument.ApprovedLimit / 1024} KiB; pay it in parts");
-        return new Func<Outcome<Draft>>(() => Reserved().Overlaps(transaction.Inputs.Select(input => input.Spends))
+        // A replacement's request carries the approved PSBT, which bounds its size.
+        var to = BitcoinAddress.Parse(transfer.To).Value.Script;
+        var terms = new SpendingTerms(fees.Rate)
+        {
+            Reserved = Reserved(transfer.Caller), Increment = fees.Increment, MaxPsbtLength = ReplacementDocument.ApprovedLimit,
+        };
+        var built = await (transfer.Amount is { } amount
+            ? chain.PrepareAsync(Account, [new Payee(to, Satoshi(amount))], terms, cancellationToken)
+            : chain.PrepareSweepAsync(Account, to, terms, cancellationToken));
+        if (!built.Is(out var prepared, out refusal)) return refusal;
+        if (!FeeBump.LeastCancellationFee(Account, prepared.Psbt, fees).Is(out var cancelFee, out refusal)) return refusal;
+
+        var transaction = prepared.Psbt.Transaction;
+        var draft = new Draft(prepared.Psbt.ToBytes(), prepared.Fee, transfer.Amount ?? transaction.Outputs[0].Amount)
+        {
+            CancelFee = cancelFee,
+            Warnings = prepared.Left.Count > 0 ? [LeftBehind(prepared.Left)] : [],
+        };
+        return new Func<Outcome<Draft>>(() => Reserved(transfer.Caller).Overlaps(transaction.Inputs.Select(input => input.Spends))
             ? new Refusal(RefusalCode.GridUnavailable, "another payment has just taken the same coins; the order may be repeated")
-            : new Draft(bytes, prepared.Fee, transfer.Amount ?? transaction.Outputs[0].Amount));
+            : draft);
     }
 
-    public async Task<Outcome<Draft>> ReplaceAsync(PaymentVersion last, bool cancels, UInt256 feeCeiling, CancellationToken cancellationToken) =>
-        (await chain.FeeRateAsync(Urgency.Fast, cancellationToken))
-            .Then(rate => cancels ? FeeBump.Cancel(account, PsbtOf(last), rate, Satoshi(feeCeiling)) : FeeBump.SpeedUp(account, PsbtOf(last), rate, Satoshi(feeCeiling)))
-            .Then<Draft>(next => new Draft(next.Psbt.ToBytes(), next.Fee));
+    public async Task<Outcome<Draft>> ReplaceAsync(PaymentVersion last, bool cancels, UInt256 feeCeiling, CancellationToken cancellationToken)
+    {
+        if (!(await chain.QuoteReplacementAsync(IdOf(last), cancellationToken)).Is(out var fees, out var refusal)) return refusal;
+        var (psbt, ceiling) = (PsbtOf(last), Satoshi(feeCeiling));
+        var replacement = cancels ? FeeBump.Cancel(Account, psbt, fees, ceiling) : FeeBump.SpeedUp(Account, psbt, fees, ceiling);
+        return replacement.Then<Draft>(next => new Draft(next.Psbt.ToBytes(), next.Fee));
+    }
 
-    public SigningSubject SubjectOf(ReadOnlyMemory<byte> transaction) => new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(transaction.Span), account.Key);
+    public SigningSubject SubjectOf(ReadOnlyMemory<byte> transaction) => new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(transaction.Span), Account.Key);
 
     // Only the signatures are taken from what came: they are verified, and put into the PSBT that was built here.
     public PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed)
@@ -61,49 +81,84 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
 
     public Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken) => chain.SendAsync(SignedOf(version), cancellationToken);
 
-    public async Task<Outcome<Func<Payment, Task<Sighting?>>>> LookAsync(CancellationToken cancellationToken) =>
-        (await chain.HeightAsync(cancellationToken)).Then<Func<Payment, Task<Sighting?>>>(_ => new Func<Payment, Task<Sighting?>>(payment => FindAsync(payment, cancellationToken)));
-
-    private async Task<Sighting?> FindAsync(Payment payment, CancellationToken cancellationToken)
+    public Task<Outcome<Func<Payment, Task<Sighting?>>>> LookAsync(CancellationToken cancellationToken)
     {
-        if (payment.LastSigned() is null && !payment.AwaitsCaller()) return new Sighting.Nowhere();
-        var sighting = await AskAsync(payment, cancellationToken);
-
-        // Its own transaction may have spent them, between two of the questions.
-        return sighting is Sighting.Spent && payment.State != PaymentState.Unknown ? await AskAsync(payment, cancellationToken) : sighting;
+        // Asked once for all payments of a look, and only if one of them waits in a pool.
+        var rate = new Lazy<Task<Outcome<FeeRate>>>(() => chain.FeeRateAsync(cancellationToken: cancellationToken));
+        Func<Payment, Task<Sighting?>> find = payment => FindAsync(payment, rate, cancellationToken);
+        return Task.FromResult<Outcome<Func<Payment, Task<Sighting?>>>>(find);
     }
 
-    private async Task<Sighting?> AskAsync(Payment payment, CancellationToken cancellationToken)
+    private async Task<Sighting?> FindAsync(Payment payment, Lazy<Task<Outcome<FeeRate>>> rate, CancellationToken cancellationToken)
     {
-        var stages = new List<TransactionStage>();
+        if (payment.LastSigned() is null && !payment.AwaitsCaller()) return new Sighting.Nowhere();
+        var sighting = await AskAsync(payment, rate, cancellationToken);
+
+        // Its own transaction may have spent them, between two of the questions.
+        return sighting is Sighting.Spent && payment.State != PaymentState.Unknown ? await AskAsync(payment, rate, cancellationToken) : sighting;
+    }
+
+    private async Task<Sighting?> AskAsync(Payment payment, Lazy<Task<Outcome<FeeRate>>> rate, CancellationToken cancellationToken)
+    {
+        var (waiting, isConflicted) = (default(PaymentVersion), false);
         foreach (var version in payment.Versions.Where(version => version.Hash is not null).Reverse())
         {
-            if (!(await chain.StatusAsync(account, SignedOf(version).Id, cancellationToken)).Is(out var status, out _)) return null;
+            if (!(await chain.StatusAsync(Account, IdOf(version), cancellationToken)).Is(out var status, out var refusal))
+                return new Sighting.Unanswered(refusal);
             if (status is { Stage: TransactionStage.Included or TransactionStage.Final, BlockNumber: { } number, BlockHash: { } block })
-                return new Sighting.InBlock(version, new PaymentReceipt(version.Hash!, number, block, version.MaxFee), status.Stage == TransactionStage.Final);
-            stages.Add(status.Stage);
+            {
+                var receipt = new PaymentReceipt(version.Hash!, number, block, version.MaxFee);
+                return new Sighting.InBlock(version, receipt, status.Stage == TransactionStage.Final);
+            }
+
+            if (status.Stage == TransactionStage.Pending) waiting ??= version;
+            isConflicted |= status.Stage == TransactionStage.Conflicted;
         }
 
-        if (stages.Contains(TransactionStage.Pending)) return new Sighting.Nowhere();
-        if (stages.Contains(TransactionStage.Conflicted)) return new Sighting.Spent();
+        if (waiting is not null) return new Sighting.Nowhere(Hindrance(waiting, await rate.Value));
+        if (isConflicted) return new Sighting.Spent();
 
         // No node has it: it is not sent yet, the pools have dropped it, or its coins are gone.
-        if (payment.State == PaymentState.AwaitsNode) return null;
+        return payment.State == PaymentState.AwaitsNode ? null : await AskForCoinsAsync(payment, cancellationToken);
+    }
 
+    private async Task<Sighting> AskForCoinsAsync(Payment payment, CancellationToken cancellationToken)
+    {
         // Whether a caller has sent it, one coin tells as well as all.
         foreach (var coin in payment.AwaitsCaller() ? InputsOf(payment).Take(1) : InputsOf(payment))
         {
-            if (!(await chain.IsUnspentAsync(coin, withPool: true, cancellationToken)).Is(out var isUnspent, out _)) return null;
+            var answer = await chain.IsUnspentAsync(coin, withPool: true, cancellationToken);
 
             // Only a block ends a signed payment's chances; what the pools have may be its own versions, another on each node.
-            if (!isUnspent && payment.LastSigned() is not null && !(await chain.IsUnspentAsync(coin, withPool: false, cancellationToken)).Is(out isUnspent, out _)) return null;
+            if (answer is { Refusal: null, Value: false } && payment.LastSigned() is not null)
+                answer = await chain.IsUnspentAsync(coin, withPool: false, cancellationToken);
+            if (!answer.Is(out var isUnspent, out var refusal)) return new Sighting.Unanswered(refusal);
             if (!isUnspent) return new Sighting.Spent();
         }
 
-        return new Sighting.Nowhere();
+        return new Sighting.Nowhere(payment.LastSigned() is null ? null : "no node has it in its pool; it is sent again");
     }
 
-    private HashSet<Outpoint> Reserved() => [.. ledger.UnderWay.SelectMany(InputsOf)];
+    private HashSet<Outpoint> Reserved(string? caller) => [.. ledger.Holding(caller).SelectMany(InputsOf)];
+
+    // Without the current rate, which would change the stored payment with every block.
+    private static string? Hindrance(PaymentVersion waiting, Outcome<FeeRate> needed)
+    {
+        if (waiting.Raw.IsEmpty) return null;
+        if (!needed.Is(out var rate, out var refusal))
+            return refusal.Code == RefusalCode.ChainFee ? "fees are above MaxFeeRate, or the nodes have no estimate" : null;
+
+        var (signed, fee) = (SignedOf(waiting), Satoshi(waiting.MaxFee));
+        if (fee >= rate.For(signed.VirtualSize)) return null;
+        var wayOut = waiting.Cancels || signed.Outputs.Length > 1 ? "wait, or speed it up" : "wait, or cancel it and pay again";
+        return $"it pays {new FeeRate(fee * 1000 / (ulong)signed.VirtualSize)}, less than the nodes estimate for the next blocks; {wayOut}";
+    }
+
+    private static string LeftBehind(IReadOnlyList<Coin> coins)
+    {
+        var amount = BitcoinAmount.ToBitcoin(coins.Aggregate(0UL, (sum, coin) => sum + coin.Amount));
+        return $"the sweep leaves {amount} BTC in {coins.Count} of the coins, which don't fit into one PSBT: sweep again under another id";
+    }
 
     private static KeySignature? SignatureOf(PsbtInput built, TransactionInput given) => given.Witness switch
     {
@@ -112,7 +167,12 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
         _ => null,
     };
 
-    private static IEnumerable<Outpoint> InputsOf(Payment payment) => PsbtOf(payment.Versions[0]).Transaction.Inputs.Select(input => input.Spends);
+    // A payment that had ended before a reorganisation may have only its hashes left.
+    private static IEnumerable<Outpoint> InputsOf(Payment payment) =>
+        payment.Versions[0].Transaction.IsEmpty ? [] : PsbtOf(payment.Versions[0]).Transaction.Inputs.Select(input => input.Spends);
+
+    // An id is written backwards.
+    private static TransactionId IdOf(PaymentVersion version) => new(new Hash256([.. Enumerable.Reverse(Convert.FromHexString(version.Hash!))]));
 
     private static Psbt PsbtOf(PaymentVersion version) => Psbt.Parse(version.Transaction.Span).Value;
 
