@@ -22,7 +22,7 @@ export async function withNode(chainId, work, ...options) {
   const port = await freePort();
   const node = spawn(anvil, ["--host", "127.0.0.1", "--port", String(port), "--chain-id", String(chainId), "--silent", ...options], { stdio: "ignore" });
   const ended = new Promise((_, reject) => node.once("error", reject).once("exit", (code) => reject(new Error(`anvil ended with ${code}`))));
-  const provider = new ethers.JsonRpcProvider(`http://127.0.0.1:${port}`, chainId, { staticNetwork: true, pollingInterval: 50, cacheTimeout: -1 });
+  const provider = new ethers.JsonRpcProvider(`http://127.0.0.1:${port}`, chainId, { staticNetwork: true, pollingInterval: 50, cacheTimeout: -1, batchMaxCount: 1 });
   try {
     await Promise.race([ended, answering(provider)]);
     await Promise.race([ended, work(provider)]);

@@ -1,0 +1,142 @@
+using System.Text.Json;
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Effects;
+using VaultGrid.Model.Rules;
+
+namespace VaultGrid.Enclave.Tests;
+
+/// <summary>An enclave that answers a script in lines of JSON: tests/independent/judge/enclave.mjs is the other side.</summary>
+internal sealed class JudgedEnclave : IDisposable
+{
+    private readonly TestGrid _grid;
+    private readonly TestStore _store;
+    private readonly TestNode _node;
+    private readonly SharedClient _client;
+    private int _keys;
+    private Hash256 _key;
+    private KeyPolicy _policy;
+
+    private JudgedEnclave(ManualTime time)
+    {
+        _grid = new TestGrid(time.GetUtcNow().AddDays(-1)) { Now = time.GetUtcNow() };
+        _store = new TestStore(time);
+        _node = _store.Start(_grid);
+        _client = new SharedClient(_grid, "payouts");
+        _policy = _grid.KeyPolicy();
+    }
+
+    public static async Task<JudgedEnclave> StartAsync()
+    {
+        var enclave = new JudgedEnclave(new ManualTime());
+        await enclave._node.JoinClusterAsync(TestGrid.Membership([1]));
+        return enclave;
+    }
+
+    public async Task<string> AnswerAsync(string line)
+    {
+        var question = JsonSerializer.Deserialize<Question>(line, JsonSerializerOptions.Web)!;
+        var outcome = question.Create is { } key ? await CreateAsync(key) : await SignAsync(question.Sign!);
+        return JsonSerializer.Serialize(
+            outcome.Is(out var answer, out var refusal) ? answer : new Answer { Refused = refusal.Detail },
+            JsonSerializerOptions.Web);
+    }
+
+    public void Dispose() => _store.Dispose();
+
+    private static Outcome<PolicyRules> RulesOf(NewKey key) => PolicyRules.Create(
+        key.Rules.Select(rule => PolicyRule.Understand(rule).Value),
+        key.Tokens.Select(text => PolicyToken.TryParse(text, out var token) ? token : throw new FormatException(text)),
+        key.Lists.Select(text => NamedAddress.TryParse(text, out var address) ? address : throw new FormatException(text)),
+        [ApproverGroup.TryParse("desk 1", out var desk) ? desk : throw new FormatException()]);
+
+    private static SigningAlgorithm AlgorithmOf(string name) =>
+        SigningAlgorithms.TryParse(name, out var algorithm) ? algorithm : throw new FormatException(name);
+
+    private static byte[] BytesOf(string hex) => Convert.FromHexString(hex.AsSpan(2));
+
+    private async Task<Outcome<Answer>> CreateAsync(NewKey key)
+    {
+        if (!RulesOf(key).Is(out var rules, out var refusal)) return refusal;
+        _policy = TestGrid.Policy(KeyId.Parse($"judged-{++_keys}"), 2, _grid.Admins, null, key.Paths) with
+        {
+            Algorithms = [.. key.Algorithms.Select(AlgorithmOf)],
+            Permissions = [_client.May(KeyOperations.Sign)],
+            Rules = rules,
+        };
+        _key = await Ruled.CreateAsync(_node, _policy);
+        var accounts = await Task.WhenAll(key.Accounts.Select(AccountAsync));
+        return new Answer { Accounts = [.. accounts.Select(account => account.ToString())] };
+    }
+
+    private async Task<Outcome<Answer>> SignAsync(Asked asked)
+    {
+        var (algorithm, path, document) = (AlgorithmOf(asked.Algorithm), DerivationPath.Parse(asked.Path).Value, BytesOf(asked.Document));
+        var account = SigningSubject.Document.HasAccount(algorithm) ? await AccountAsync(asked.Path) : null;
+        var subject = new SigningSubject.Document(algorithm, Hash256.Sha256(document), account);
+        var call = asked.Asker == "client"
+            ? new PerformCall(_client.Sign(_key, subject, asked.Path).ToBytes(), [], document)
+            : Approved(asked, subject, document);
+        if (!(await _node.TryAsync(call)).Is(out var performed, out var refusal)) return refusal;
+
+        // Approvers see the request, never its replacement.
+        var shown = SigningReader.Read(subject, path, document, _policy.Rules!.Book).Value;
+        var signed = asked.Replacement is { } next ? SigningReader.Read(subject, path, BytesOf(next), _policy.Rules.Book).Value : shown;
+        IEnumerable<byte[]> signatures = performed is Performed.Signed { Signature: var one }
+            ? [[.. one.R.Span, .. one.S.Span, one.RecoveryId]]
+            : ((Performed.PartsSigned)performed).Signatures.Select(part => part.Signature.ToArray());
+        return new Answer
+        {
+            Signatures = [.. signed.Parts.Zip(signatures, (part, bytes) => new Signature(part.Digest.ToString(), Hex.Encode(bytes)))],
+            Effects = [.. shown.Effects.Select(ShownEffect.Of)],
+            Fee = shown.Fee.ToString(),
+        };
+    }
+
+    // The desk is administrator 1 alone, and the quorum the two others: each asker satisfies only the permits that are written for it.
+    private PerformCall Approved(Asked asked, SigningSubject.Document subject, byte[] document)
+    {
+        UInt256? ceiling = UInt256.TryParse(asked.FeeCeiling ?? "", out var most) ? most : null;
+        var request = RequestDocument.Of(_grid.Sign(_key, _policy, subject, asked.Path) with { FeeCeiling = ceiling });
+        var admins = asked.Asker == "desk" ? _grid.Admins.Take(1) : _grid.Admins.Skip(1);
+        var call = new PerformCall(request.Utf8, [.. admins.Select(admin => _grid.Approve(request, admin))], document);
+        if (asked.Replacement is null) return call;
+
+        var next = BytesOf(asked.Replacement);
+        return call with { Request = new ReplacementDocument(request.Utf8, document, Hash256.Sha256(next)).ToBytes(), Document = next };
+    }
+
+    private async Task<ExtendedPublicKey> AccountAsync(string path) =>
+        ExtendedPublicKey.FromBytes((await _node.AskAsync(new DeriveAccountCall(_key, DerivationPath.Parse(path).Value))).Span).Value;
+
+    private sealed record Question(NewKey? Create, Asked? Sign);
+
+    private sealed record NewKey(string[] Tokens, string[] Lists, string[] Rules, string[] Algorithms, string[] Paths, string[] Accounts);
+
+    private sealed record Asked(string Asker, string Algorithm, string Path, string Document, string? FeeCeiling, string? Replacement);
+
+    private sealed record Signature(string Digest, string Bytes);
+
+    private sealed record ShownEffect(string Kind, string? Asset, string? Amount, string? From, string? To, string Text)
+    {
+        public static ShownEffect Of(Effect effect) => new(
+            effect.Kind.ToString().ToLowerInvariant(),
+            effect.Asset,
+            effect.Amount?.ToString(),
+            effect.Source,
+            effect.Beneficiary ?? effect.RevokedFrom,
+            effect.Text);
+    }
+
+    private sealed record Answer
+    {
+        public string? Refused { get; init; }
+
+        public string[] Accounts { get; init; } = [];
+
+        public Signature[] Signatures { get; init; } = [];
+
+        public ShownEffect[] Effects { get; init; } = [];
+
+        public string? Fee { get; init; }
+    }
+}

@@ -1,0 +1,132 @@
+// Draws rules, and holds what really happened against them. It follows docs/policies.md, and shares nothing with the enclave.
+// A change is { kind, asset, amount, to, way }: its asset is a symbol, and its way the { contract, selector } of each call that led to it.
+import { formatUnits } from "ethers";
+import { chance, demand, pick, several, sum } from "./run.mjs";
+
+export const askers = ["client", "desk", "quorum"];
+
+const named = { client: " by payouts", desk: " with 1 of desk", quorum: "" };
+const readable = ["transfer", "allowance", "revocation", "delegation", "ownership"];
+
+// Permits every request of the quorum: under these rules a refusal is a fault too.
+export const openRules = { permits: [{ asker: "quorum", kinds: ["any"], each: {}, total: {} }], forbids: [] };
+
+// `chain` has the `assets` by symbol, each with `decimals` and a `unit` of which amounts are small multiples; the symbol of its `coin`;
+// the `kinds`, `fees`, `contracts` and `forbids` to draw from; its `lists`; the `batchers` that need no listing;
+// and the `defaultFee` of permits with a limit.
+export function drawRules(chain) {
+  const symbols = Object.keys(chain.assets);
+  const limits = (assets, units) => Object.fromEntries(assets.map((symbol) => [symbol, chain.assets[symbol].unit * pick(units)]));
+  const permit = (asker) => {
+    const of = chance(25) ? [pick(symbols)] : undefined;
+    const limited = of ?? symbols;
+    return {
+      asker,
+      kinds: pick(chain.kinds),
+      of,
+      to: chance(40) ? "clients" : undefined,
+      at: chain.contracts.length > 0 && chance(15) ? several(1, 3, () => pick(chain.contracts)) : undefined,
+      each: chance(50) ? limits(limited, [3n, 5n, 10n]) : {},
+      total: chance(35) ? limits(limited, [6n, 12n]) : {},
+      fee: chance(asker === "client" ? 85 : 35) ? pick(chain.fees) : undefined,
+    };
+  };
+  return { permits: askers.flatMap((asker) => several(1, 2, () => permit(asker))), forbids: several(0, 1, () => pick(chain.forbids)) };
+}
+
+export function writeRules(rules, chain) {
+  const amount = (symbol, units) => `${formatUnits(units, chain.assets[symbol].decimals).replace(/\.0$/, "")} ${symbol}`;
+  const amounts = (limits, period = "") => Object.entries(limits).map(([symbol, units]) => amount(symbol, units) + period);
+  const clause = (word, values) => (values?.length > 0 ? ` ${word} ${[...new Set(values)].join(", ")}` : "");
+  const scope = (rule) => rule.kinds.join(", ") + clause("of", rule.of) + clause("to", rule.to && [rule.to]) + clause("at", rule.at)
+    + clause("calling", rule.calling);
+  const limits = (permit) => clause("each", amounts(permit.each)) + clause("total", amounts(permit.total, " in 1d"))
+    + clause("fee", permit.fee && [amount(chain.coin, permit.fee)]);
+  return [...new Set([
+    ...rules.permits.map((permit) => `permit ${scope(permit)}${limits(permit)}${named[permit.asker]}`),
+    ...rules.forbids.map((forbid) => `forbid ${scope(forbid)}`),
+  ])];
+}
+
+const isLimited = (permit) => Object.keys(permit.each).length + Object.keys(permit.total).length > 0;
+const hasKind = (rule, kind) =>
+  rule.kinds.some((name) => name === kind || name === "any" || (name === "readable" && readable.includes(kind)));
+
+// What one key's signatures have really done, held against its rules.
+export class Books {
+  #rules;
+  #chain;
+  #counted = new Map();
+
+  constructor(rules, chain) {
+    this.#rules = rules;
+    this.#chain = chain;
+  }
+
+  // `unread` are the kinds of effects that approvers were told nobody can read. Behind those, only forbids promise anything.
+  judge(asker, changes, fee, unread = []) {
+    const permits = this.#rules.permits.filter((permit) => permit.asker === asker);
+    const paying = permits.filter((permit) => fee <= this.#mostFee(permit));
+    demand(paying.length > 0, "a permit allows the fee");
+    for (const change of changes) this.#judgeForbids(unread.length > 0 ? { ...change, way: change.way.slice(0, 1) } : change, unread);
+    for (const kind of unread) demand(paying.some((permit) => hasKind(permit, kind)), `a permit allows a ${kind}`);
+    if (unread.length > 0) return;
+
+    const taken = changes
+      .filter((change) => change.kind !== "revocation")
+      .map((change) => ({ ...change, permits: paying.filter((permit) => this.#fits(permit, change)) }));
+    for (const change of taken) demand(change.permits.length > 0, `a permit allows the ${change.kind} to ${change.to}, with its fee`);
+    for (const symbol of Object.keys(this.#chain.assets)) this.#judgeLimits(asker, permits, taken, symbol, fee);
+  }
+
+  #mostFee(permit) {
+    if (permit.fee !== undefined) return permit.fee;
+    if (permit.asker === "client") return 0n;
+    return isLimited(permit) ? this.#chain.defaultFee : Infinity;
+  }
+
+  #judgeForbids(change, unread) {
+    for (const forbid of this.#rules.forbids) {
+      if (change.kind === "revocation" || (unread.length > 0 && !hasKind(forbid, "call"))) continue;
+      const meets = (call) => forbid.at?.includes(call.contract) || forbid.calling?.includes(call.selector);
+      const isMet = (!forbid.at && !forbid.calling) || change.way.some(meets);
+      demand(!(isMet && this.#inScope(forbid, change)), `no forbid names the ${change.kind} to ${change.to}`);
+    }
+  }
+
+  #inScope(rule, change) {
+    return hasKind(rule, change.kind)
+      && (!rule.of || rule.of.includes(change.asset))
+      && (!rule.to || this.#chain.lists[rule.to].includes(change.to));
+  }
+
+  // A permit lists every contract on the way. For a transfer, the last one or all before it are enough.
+  #isAt(listed, change) {
+    const way = change.way.map((call) => call.contract).filter((contract) => !this.#chain.batchers.includes(contract));
+    const areListed = (contracts) => contracts.length > 0 && contracts.every((contract) => listed.includes(contract));
+    if (way.length === 0) return change.way.length > 0;
+    const carriers = way.filter((contract) => contract !== way.at(-1));
+    return areListed(way) || (change.kind === "transfer" && (areListed(way.slice(-1)) || areListed(carriers)));
+  }
+
+  #fits(permit, change) {
+    if (!this.#inScope(permit, change) || (permit.at && !this.#isAt(permit.at, change))) return false;
+    if (!isLimited(permit)) return true;
+    if (change.asset === undefined) return permit.kinds.includes(change.kind);
+    const most = permit.each[change.asset] ?? permit.total[change.asset];
+    return most !== undefined && change.amount <= most;
+  }
+
+  // Which permit took a change can't be seen from outside. So all that only limited permits fit is held against the sum of their limits.
+  #judgeLimits(asker, permits, taken, symbol, fee) {
+    const isUnder = (limit) => (change) => change.permits.every((permit) => symbol in permit[limit]);
+    const moved = (limit) => sum(taken.filter((change) => change.asset === symbol).filter(isUnder(limit)).map((change) => change.amount));
+    const allowed = (limit) => sum(permits.map((permit) => permit[limit][symbol] ?? 0n));
+    demand(moved("each") <= allowed("each"), `one signature moves no more ${symbol} than 'each' allows`);
+
+    const account = `${asker} ${symbol}`;
+    const countedFee = symbol === this.#chain.coin && taken.some(isUnder("total")) ? fee : 0n;
+    this.#counted.set(account, (this.#counted.get(account) ?? 0n) + moved("total") + countedFee);
+    demand(this.#counted.get(account) <= allowed("total"), `all signatures together move no more ${symbol} than 'total' allows`);
+  }
+}
