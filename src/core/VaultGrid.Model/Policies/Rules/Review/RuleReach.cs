@@ -60,7 +60,8 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
     {
         if (address == RuleNames.Self) return true;
         if (RuleNames.IsEvm(chain)) return RuleNames.IsEvmAddress(address);
-        return BitcoinAddress.Parse(address).Is(out var bitcoin, out _)
+        return !RuleNames.IsEvmAddress(address)
+            && BitcoinAddress.Parse(address).Is(out var bitcoin, out _)
             && (bitcoin.Network == BitcoinNetwork.Mainnet) == (chain == "bitcoin:mainnet");
     }
 
