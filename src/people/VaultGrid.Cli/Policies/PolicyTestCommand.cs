@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Keys;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Policies;
@@ -12,7 +13,7 @@ internal sealed class PolicyTestCommand : LeafCommand
     private readonly Argument<string> _policy = new("POLICY") { Description = "A policy's document, what 'key show --json' answered, or a file of rules as --rules takes it" };
     private readonly Argument<string> _subject = new("FILE") { Description = "What would be signed: a request, a transaction (JSON or 0x hex), typed data or a PSBT" };
     private readonly Option<DerivationPath?> _path = Inputs.Path("The account that would sign; a request names its own [default: m/44'/60'/0'/0/0]");
-    private readonly Option<string?> _account = new("--xpub") { Description = "The account's extended public key: PSBTs are read with it", HelpName = "XPUB" };
+    private readonly Option<string?> _account = AccountKeyInput.Option("PSBTs are read with it");
     private readonly Option<string?> _self = new("--address") { Description = "The account's address, where rules say 'self'", HelpName = "0x…" };
     private readonly Option<uint[]> _approvers = new("--approved-by") { Description = "Number of an administrator who approved; may be given again", HelpName = "N", DefaultValueFactory = _ => [] };
     private readonly Option<string?> _caller = new("--caller") { Description = "Name of a client who calls without people", HelpName = "NAME" };
@@ -30,9 +31,8 @@ internal sealed class PolicyTestCommand : LeafCommand
     {
         var (rules, policy) = ReadPolicy(run, run.Get(_policy));
         var quorum = policy?.Quorum ?? 1;
-        var account = run.Get(_account) is { } xpub ? ExtendedPublicKey.Parse(xpub).OrEnd("--xpub") : null;
         var self = run.Get(_self) is { } address ? WrittenAddress.ReadEthereum(address).OrEnd("--address").ToString() : null;
-        var (algorithm, reading) = SubjectFile.Read(run.Get(_subject), run.Get(_path) ?? DerivationPath.Parse("m/44'/60'/0'/0/0").Value, account, rules.Book);
+        var (algorithm, reading) = SubjectFile.Read(run.Get(_subject), run.Get(_path), run.Get(_account), rules.Book);
         if (policy is not null && reading.Parts.FirstOrDefault(part => policy.CheckUse(algorithm, part.Path).Refusal is not null) is { } part) return Task.FromResult(Outside(policy, algorithm, part.Path));
 
         var judged = rules.Judge(reading, self, quorum);
