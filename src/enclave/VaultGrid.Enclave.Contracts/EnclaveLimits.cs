@@ -36,7 +36,7 @@ public static class EnclaveLimits
     /// <summary>The most Domains in one call.</summary>
     public const int Batch = 256;
 
-    /// <summary>The longest chain of approved records of one subject.</summary>
+    /// <summary>The most approved records in one message.</summary>
     public const int Records = 4096;
 
     /// <summary>The longest text, in bytes.</summary>

@@ -129,7 +129,7 @@ public sealed class ApprovedActionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Chains_that_no_message_would_hold_grow_no_further()
+    public async Task Administrators_and_members_change_after_more_records_than_a_message_holds()
     {
         var calls = await AllAsync();
         var large = _port.State.Memberships[0] with { Document = new byte[EnclaveLimits.Frame / 2] };
@@ -137,10 +137,10 @@ public sealed class ApprovedActionTests : IAsyncLifetime
         {
             AdminChanges = [large],
             Memberships = [large],
-            Keys = state.Keys.With(state.Keys.All.Single().With(state.Keys.All.Single().Evidence with { Changes = [large] }, state.Keys.All.Single().Policies)),
         });
-        foreach (var call in calls.Where(call => Of(call) is ChangePolicyRequest or ChangeAdminsRequest or ChangeMembershipRequest))
-            await _node.RefusesAsync(RefusalCode.InputTooLarge, call);
+        foreach (var call in calls.Where(call => Of(call) is ChangeAdminsRequest or ChangeMembershipRequest)
+            .OrderBy(call => Of(call) is ChangeAdminsRequest))
+            Assert.IsType<Performed.Recorded>(await _node.AskAsync(call));
     }
 
     [Fact]

@@ -150,16 +150,4 @@ public sealed class KeyUseTests : IAsyncLifetime
         Assert.Equal(RefusalCode.StateConflict, Births.FirstPolicy(second.ToUtf8(), second.Hash(), _policy.KeyId).Refusal?.Code);
         Assert.Equal(RefusalCode.PolicyMalformed, Births.FirstPolicy([1], Documents.PolicyHash([1]), _policy.KeyId).Refusal?.Code);
     }
-
-    [Fact]
-    public void A_chain_of_records_fits_half_a_frame()
-    {
-        var record = ((CorePort)_node.Port).State.Keys.Find(_key).Value.Evidence.Birth with { Document = default };
-        var writer = new WireWriter();
-        ApprovedRecord.Write(writer, record);
-        var rest = (EnclaveLimits.Frame / 2) - writer.Written.Length;
-        Assert.Null(RecordMaker.CheckRoom([record with { Document = new byte[rest] }]).Refusal);
-        Assert.Equal(RefusalCode.InputTooLarge, RecordMaker.CheckRoom([record with { Document = new byte[rest + 1] }]).Refusal?.Code);
-        Assert.Equal(RefusalCode.InputTooLarge, RecordMaker.CheckRoom([record, record with { Document = new byte[rest] }]).Refusal?.Code);
-    }
 }

@@ -51,7 +51,7 @@ public sealed class LearnedKeyGuardTests(HolderSite site) : IClassFixture<Holder
         await RefusesAsync(RefusalCode.RequestMalformed, key, evidence with { Changes = [change with { Request = change.Request[..^1] }] });
         await RefusesAsync(RefusalCode.ApprovalQuorum, key, evidence with { Changes = [change with { Approvals = [change.Approvals[0]] }] });
         await RefusesAsync(RefusalCode.SessionMismatch, key, evidence with { Changes = [Witnessed(change with { Document = another.ToUtf8() })] }, "does not follow");
-        await RefusesAsync(RefusalCode.SessionMismatch, key, evidence with { Changes = [change, change] }, "does not follow");
+        await RefusesAsync(RefusalCode.StateConflict, key, evidence with { Changes = [change, change] }, "replaces another policy");
 
         // A longer chain that went another way than the one that is known; and the chain of a key that isn't.
         await ChangePolicyAsync(site.Outsider, key, 3);

@@ -52,6 +52,25 @@ public sealed class KeyBackupTests
     }
 
     [Fact]
+    public async Task Key_whose_history_has_gaps_is_restored_under_its_newest_policy()
+    {
+        await using var grid = await StartAsync();
+        var (key, policy) = await grid["1/1"].CreateKeyAsync();
+        for (var i = 0; i < 5; i++)
+        {
+            var next = policy.NextWithBook();
+            await grid["1/1"].AskAsync(grid.Grid.Approved(grid.Grid.ChangePolicy(key, policy, next), next.ToUtf8()));
+            policy = next;
+        }
+
+        var (said, backup) = await BackUpAsync(grid, "1/1", key, policy);
+        await grid.ReplaceAsync("1/1");
+        await grid["1/1"].AskAsync(Restore(grid, said, backup, [.. await OpenAsync(grid, grid["1/1"], backup, 0, 1)]));
+
+        Assert.Equal(policy.Hash(), Assert.Single((await grid["1/1"].StatusAsync()).Keys).Policy);
+    }
+
+    [Fact]
     public async Task A_cluster_s_part_of_a_dealt_key_comes_back_too()
     {
         await using var grid = await StartAsync(clusters: 2);

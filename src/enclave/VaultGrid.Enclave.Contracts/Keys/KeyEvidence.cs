@@ -2,10 +2,12 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>Everything public about a key that travels with every copy: how it was born, and every policy since.</summary>
+/// <summary>Everything public about a key that travels with every copy: how it was born, and its policies since.</summary>
 /// <param name="Birth">The approved birth; its document is the birth record.</param>
 /// <param name="FirstPolicy">The policy that the birth record names, canonical bytes.</param>
-/// <param name="Changes">Every later policy as an approved record, in order.</param>
+/// <param name="Changes">
+/// Later policies as approved records, in order: those that <see cref="PolicyHistory"/> keeps. The last is in force.
+/// </param>
 public sealed record KeyEvidence(ApprovedRecord Birth, ReadOnlyMemory<byte> FirstPolicy, IReadOnlyList<ApprovedRecord> Changes)
 {
     /// <summary>Writes it in VaultGrid's binary encoding.</summary>

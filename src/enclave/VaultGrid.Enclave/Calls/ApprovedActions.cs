@@ -75,9 +75,10 @@ internal sealed class ApprovedActions(Standing standing, RequestCheck requests, 
         if (!KeyClusters.Check(request, key).Is(out _, out refusal)) return refusal;
         if (!requests.Approved(document, call.Approvals, key.Policies, state).Is(out _, out refusal)) return refusal;
         if (!Replaces(request.Replaces, key.Policies.CurrentHash, "policy").Is(out _, out refusal)) return refusal;
-        if (!Next(key.Policies, request.NextPolicy, call, key.Evidence.Changes, state).Is(out var next, out refusal)) return refusal;
+        if (!Next(key.Policies, request.NextPolicy, call, state).Is(out var next, out refusal)) return refusal;
 
-        var changed = key.With(key.Evidence with { Changes = [.. key.Evidence.Changes, next.Record] }, next.Policies);
+        var changed = key.After([next.Record], next.Policies);
+        if (!HandoverRoom.Check(key.Policies.Current, changed).Is(out _, out refusal)) return refusal;
         return new Step<Performed>(state with { Keys = state.Keys.With(changed) }, new Performed.Recorded(next.Record));
     }
 
@@ -86,7 +87,7 @@ internal sealed class ApprovedActions(Standing standing, RequestCheck requests, 
         if (!standing.Certified(state).Is(out _, out var refusal)) return refusal;
         if (!requests.Approved(document, call.Approvals, state.Admins!, state).Is(out _, out refusal)) return refusal;
         if (!Replaces(request.Replaces, state.Admins!.CurrentHash, "administrators' policy").Is(out _, out refusal)) return refusal;
-        if (!Next(state.Admins, request.NextPolicy, call, state.AdminChanges, state).Is(out var next, out refusal)) return refusal;
+        if (!Next(state.Admins, request.NextPolicy, call, state).Is(out var next, out refusal)) return refusal;
         return new Step<Performed>(state with { Admins = next.Policies, AdminChanges = state.AdminChanges.Add(next.Record) }, new Performed.Recorded(next.Record));
     }
 
@@ -97,7 +98,6 @@ internal sealed class ApprovedActions(Standing standing, RequestCheck requests, 
         if (!Memberships.Next(state, request, call.Document.Span).Is(out var membership, out refusal)) return refusal;
 
         var record = records.Make(call, call.Document, state);
-        if (!RecordMaker.CheckRoom([.. state.Memberships, record]).Is(out _, out refusal)) return refusal;
         return new Step<Performed>(Memberships.Take(state, membership, record), new Performed.Recorded(record));
     }
 
@@ -148,14 +148,13 @@ internal sealed class ApprovedActions(Standing standing, RequestCheck requests, 
     }
 
     private Outcome<(PolicyChain Policies, ApprovedRecord Record)> Next(
-        PolicyChain policies, Hash256 named, PerformCall call, IReadOnlyList<ApprovedRecord> before, VaultState state)
+        PolicyChain policies, Hash256 named, PerformCall call, VaultState state)
     {
         if (!Documents.Check(Documents.PolicyHash(call.Document.Span), named, "policy").Is(out _, out var refusal)) return refusal;
         if (!KeyPolicy.Parse(call.Document.Span).Is(out var policy, out refusal)) return refusal;
         if (!policy.CheckFollows(policies.Current).Is(out _, out refusal)) return refusal;
 
         var record = records.Make(call, call.Document, state);
-        if (!RecordMaker.CheckRoom([.. before, record]).Is(out _, out refusal)) return refusal;
         return (policies.Add(policy, record.Time).Value, record);
     }
 

@@ -1,7 +1,7 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>Takes approved records that other nodes carried out: all of a call or none. What is known is skipped. Runs under the vault's gate.</summary>
-internal sealed class Learning(RecordCheck records, EvidenceCheck evidence, KeyDeletion deletion)
+internal sealed class Learning(RecordCheck records, PolicyChangeCheck policies, KeyDeletion deletion)
 {
     private const int AnswerBytes = EnclaveLimits.Frame / 2;
 
@@ -24,9 +24,18 @@ internal sealed class Learning(RecordCheck records, EvidenceCheck evidence, KeyD
     public Outcome<Step<Done>> Learn(LearnCall call, VaultState state)
     {
         var next = state;
+        var changes = new List<(Hash256 Key, ApprovedRecord Record)>();
         foreach (var record in call.Records)
         {
-            if (!Learn(record, next).Is(out next, out var refusal)) return refusal;
+            if (RequestDocument.Parse(record.Request.Span).Is(out var document, out _) && document.Request is ChangePolicyRequest change)
+                changes.Add((change.Key, record));
+            else if (!Learn(record, next).Is(out next, out var refusal)) return refusal;
+        }
+
+        // A key's changes are verified together, since a gap is crossed by two of them.
+        foreach (var ofKey in changes.GroupBy(change => change.Key, change => change.Record))
+        {
+            if (!Policies(ofKey.Key, ofKey, next).Is(out next, out var refusal)) return refusal;
         }
 
         return new Step<Done>(next, default, deletion.Destroying(state, next));
@@ -39,7 +48,6 @@ internal sealed class Learning(RecordCheck records, EvidenceCheck evidence, KeyD
         {
             ChangeAdminsRequest request => Admins(record, document, request, state),
             ChangeMembershipRequest request => Membership(record, document, request, state),
-            ChangePolicyRequest request => Policy(record, request, state),
             DeleteKeyRequest request => deletion.Learn(record, document, request, state),
             _ => new Refusal(RefusalCode.RequestAction, $"a record of '{document.Request.Action}' can't be learned"),
         };
@@ -66,11 +74,11 @@ internal sealed class Learning(RecordCheck records, EvidenceCheck evidence, KeyD
         return records.Verify(record, document, state.Admins!, state).Is(out _, out refusal) ? Memberships.Take(state, membership, record) : refusal;
     }
 
-    private Outcome<VaultState> Policy(ApprovedRecord record, ChangePolicyRequest request, VaultState state)
+    private Outcome<VaultState> Policies(Hash256 name, IEnumerable<ApprovedRecord> changes, VaultState state)
     {
-        // A key that isn't here comes with all its policies when it comes.
-        if (!state.Keys.Find(request.Key).Is(out var key, out _) || key.Policies.Knows(Documents.PolicyHash(record.Document.Span))) return state;
-        if (!evidence.Change(record, key.Birth, key.Policies, state).Is(out var policies, out var refusal)) return refusal;
-        return state with { Keys = state.Keys.With(key.With(key.Evidence with { Changes = [.. key.Evidence.Changes, record] }, policies)) };
+        // A key that isn't here comes with its policies when it comes.
+        if (!state.Keys.Find(name).Is(out var key, out _)) return state;
+        if (!policies.Learn(key, changes, state).Is(out var changed, out var refusal)) return refusal;
+        return ReferenceEquals(changed, key) ? state : state with { Keys = state.Keys.With(changed) };
     }
 }

@@ -7,7 +7,7 @@ namespace VaultGrid.Enclave;
 internal sealed class ProvisioningModule(EnclaveServices services, Func<int> sessions, KeyDeletion deletion) : IEnclaveModule
 {
     private readonly Provisioning _provisioning = new(services.Clock, services.Certificates, services.Adapter);
-    private readonly Learning _learning = new(services.Records, services.Evidence, deletion);
+    private readonly Learning _learning = new(services.Records, services.Evidence.Changes, deletion);
 
     /// <inheritdoc/>
     public void Register(CallTable calls)

@@ -1,8 +1,15 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>Verifies a key's evidence under the own pins: its birth and every policy since (protocols §2).</summary>
+/// <summary>Verifies a key's evidence under the own pins: its birth and its policies since.</summary>
+/// <remarks>
+/// Only for evidence that comes sealed together with the key's secret: from a member, or in an approved backup. Whoever sealed it has the
+/// key, and gains nothing by lying about policies. So the sender's word is taken for the oldest change, where earlier ones were left out.
+/// </remarks>
 internal sealed class EvidenceCheck(RecordCheck records)
 {
+    /// <summary>Verifies changes of policies, on nobody's word.</summary>
+    public PolicyChangeCheck Changes { get; } = new(records);
+
     /// <summary>Verifies all of it.</summary>
     /// <returns>The birth record and the chain of policies.</returns>
     public Outcome<(BirthRecord Birth, PolicyChain Policies)> Verify(KeyEvidence evidence, VaultState state)
@@ -12,25 +19,15 @@ internal sealed class EvidenceCheck(RecordCheck records)
         if (policies.CurrentHash != birth.Policy || policies.Current.KeyId != birth.KeyId)
             return Mismatch("the first policy isn't the one that the birth record names");
 
-        foreach (var change in evidence.Changes)
+        var changes = evidence.Changes;
+        if (changes is [var oldest, _, ..]
+            && KeyPolicy.Parse(oldest.Document.Span).Is(out var vouched, out _)
+            && policies.IsFarAhead(vouched))
         {
-            if (!Change(change, birth, policies, state).Is(out policies, out refusal)) return refusal;
+            (policies, changes) = (policies.SkipTo(vouched, oldest.Time), [.. changes.Skip(1)]);
         }
 
-        return (birth, policies);
-    }
-
-    /// <summary>Verifies one more policy of a key.</summary>
-    /// <returns>The chain with it.</returns>
-    public Outcome<PolicyChain> Change(ApprovedRecord change, BirthRecord birth, PolicyChain policies, VaultState state)
-    {
-        if (!RecordCheck.Read(change, state).Is(out var document, out var refusal)) return refusal;
-        if (document.Request is not ChangePolicyRequest request || request.Key != birth.Hash()) return Mismatch("a record of another action stands among the policies");
-        if (request.Replaces != policies.CurrentHash || request.Policy != request.Replaces)
-            return new Refusal(RefusalCode.StateConflict, $"a record replaces another policy of '{birth.KeyId}' than number {policies.Current.Number}");
-        if (Documents.PolicyHash(change.Document.Span) != request.NextPolicy) return Mismatch("a record's policy isn't the one that its request names");
-        if (!records.Verify(change, document, policies, state).Is(out _, out refusal)) return refusal;
-        return KeyPolicy.Parse(change.Document.Span).Then(next => policies.Add(next, change.Time));
+        return Changes.Follow(policies, changes, birth, state).Then<(BirthRecord, PolicyChain)>(all => (birth, all));
     }
 
     private Outcome<BirthRecord> Birth(KeyEvidence evidence, VaultState state)

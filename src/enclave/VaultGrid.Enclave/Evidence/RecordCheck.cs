@@ -19,7 +19,13 @@ internal sealed class RecordCheck(CertificateGate certificates)
     /// <param name="state">Authorities and cluster.</param>
     /// <param name="ofAnyCluster">True where a device of another cluster may have been the witness: for keys that several clusters share.</param>
     /// <returns>The witness.</returns>
-    public Outcome<RoleCertificate> Verify(ApprovedRecord record, RequestDocument document, PolicyChain policies, VaultState state, bool ofAnyCluster = false)
+    public Outcome<RoleCertificate> Verify(
+        ApprovedRecord record, RequestDocument document, PolicyChain policies, VaultState state, bool ofAnyCluster = false) =>
+        Verify(record, document, policies.InForceAt(document.Request.Policy, record.Time), state, ofAnyCluster);
+
+    /// <summary>The same under the policy whose quorum has to have approved, or the refusal for not knowing one.</summary>
+    public Outcome<RoleCertificate> Verify(
+        ApprovedRecord record, RequestDocument document, Outcome<KeyPolicy> under, VaultState state, bool ofAnyCluster)
     {
         var device = ofAnyCluster ? certificates.AnyDeviceAsOf(record.Witness.Span, state, record.Time) : certificates.DeviceAsOf(record.Witness.Span, state, record.Time);
         if (!device.Is(out var witness, out var refusal)) return refusal;
@@ -27,7 +33,7 @@ internal sealed class RecordCheck(CertificateGate certificates)
         if (!witness.Key.VerifiesStatement(statement, record.Signature.Span))
             return new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {witness} is not over this record");
         if (!document.CheckTime(record.Time).Is(out _, out refusal)) return refusal;
-        if (!policies.InForceAt(document.Request.Policy, record.Time).Is(out var policy, out refusal)) return refusal;
+        if (!under.Is(out var policy, out refusal)) return refusal;
 
         var authorities = state.Authorities!;
         return ApprovalCheck.Check(

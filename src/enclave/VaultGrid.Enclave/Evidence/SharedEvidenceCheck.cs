@@ -5,7 +5,10 @@ namespace VaultGrid.Enclave;
 /// <summary>Verifies what came from others about a shared key: its evidence under the own pins, and versions by the votes of their holders (protocols §5).</summary>
 internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCheck records)
 {
-    /// <summary>The evidence: birth and every policy since, whichever cluster's devices were the witnesses.</summary>
+    /// <summary>Verifies changes of policies.</summary>
+    public PolicyChangeCheck Changes { get; } = new(records);
+
+    /// <summary>The evidence: birth and policies, on nobody's word, whichever cluster's devices were the witnesses.</summary>
     public Outcome<(BirthRecord Birth, PolicyChain Policies)> Verify(KeyEvidence evidence, VaultState state)
     {
         if (!RequestDocument.Parse(evidence.Birth.Request.Span).Is(out var document, out var refusal)) return refusal;
@@ -16,12 +19,7 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
         if (witness.Identity.Node is not { } node || !request.Holders.Contains(node)) return Mismatch("its witness was none of the nodes that generated the key");
         if (!KeyPolicy.Parse(evidence.FirstPolicy.Span).Then(PolicyChain.Start).Is(out var policies, out refusal)) return refusal;
         if (policies.CurrentHash != birth.Policy || policies.Current.KeyId != birth.KeyId) return Mismatch("the first policy isn't the one that the birth record names");
-        foreach (var change in evidence.Changes)
-        {
-            if (!Change(change, birth, policies, state).Is(out policies, out refusal)) return refusal;
-        }
-
-        return (birth, policies);
+        return Changes.Follow(policies, evidence.Changes, birth, state).Then<(BirthRecord, PolicyChain)>(all => (birth, all));
     }
 
     /// <summary>A version: its public side belongs to the key, and a quorum of its holders voted for it.</summary>
@@ -76,15 +74,6 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
             && HolderSet.Of(version.Holders.Select(holder => holder.Node), version.Faulty).Refusal is null
             ? key
             : Mismatch("the version is not one of this key");
-    }
-
-    private Outcome<PolicyChain> Change(ApprovedRecord change, BirthRecord birth, PolicyChain policies, VaultState state)
-    {
-        if (!RequestDocument.Parse(change.Request.Span).Is(out var document, out var refusal)) return refusal;
-        if (document.Request is not ChangePolicyRequest request || request.Key != birth.Hash() || request.Replaces != policies.CurrentHash || request.Policy != request.Replaces
-            || Documents.PolicyHash(change.Document.Span) != request.NextPolicy) return Mismatch("a record among the policies does not follow the one before");
-        if (!records.Verify(change, document, policies, state, ofAnyCluster: true).Is(out _, out refusal)) return refusal;
-        return KeyPolicy.Parse(change.Document.Span).Then(next => policies.Add(next, change.Time));
     }
 
     private static Refusal NoQuorum() => new(RefusalCode.SessionMismatch, "the votes for the version are not those of a quorum of its holders");

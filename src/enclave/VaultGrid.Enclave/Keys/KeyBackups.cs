@@ -35,7 +35,7 @@ internal sealed class KeyBackups(EnclaveClock clock, Standing standing, RequestC
             var quorum = key.Policies.Current.Quorum;
             var (pieces, box) = BackupSealing.Seal(secret.Value, quorum, administrators, ClusterKeyBackup.Header(state.Node.Cluster, key.Hash, key.Policies.CurrentHash));
             var backup = new ClusterKeyBackup(state.Node, clock.NowInSeconds, key.Evidence, (byte)quorum, pieces, box).ToBytes();
-            return backup.Length <= Largest ? backup : new Refusal(RefusalCode.InputTooLarge, $"'{key.Birth.KeyId}' has had so many policies that a backup with them is larger than {Largest} bytes");
+            return backup.Length <= Largest ? backup : new Refusal(RefusalCode.InputTooLarge, $"'{key.Birth.KeyId}' has a history too large for a backup of {Largest} bytes; its next change of policy shortens it");
         }
     }
 }

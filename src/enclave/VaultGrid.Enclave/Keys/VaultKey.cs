@@ -96,6 +96,16 @@ internal sealed class VaultKey
     public VaultKey With(KeyEvidence evidence, PolicyChain policies) =>
         Shared is { } shared ? new(evidence, Birth, policies, shared) : new(evidence, Birth, policies, Seed, Threshold);
 
+    /// <summary>The same key after more changes of its policy, without those that it needn't keep.</summary>
+    /// <param name="changes">The changes, verified.</param>
+    /// <param name="policies">Its policies with those of the changes.</param>
+    public VaultKey After(IEnumerable<ApprovedRecord> changes, PolicyChain policies)
+    {
+        List<ApprovedRecord> all = [.. Evidence.Changes, .. changes];
+        var kept = PolicyHistory.Select(all, policies.All, isShared: Shared is not null);
+        return With(Evidence with { Changes = [.. kept.Select(index => all[index])] }, policies.Keeping(kept));
+    }
+
     /// <summary>The same shared key, in another version or state.</summary>
     public VaultKey With(SharedPart shared) => new(Evidence, Birth, Policies, shared);
 

@@ -67,8 +67,7 @@ internal sealed class Duplication(EnclaveClock clock, CertificateGate certificat
     {
         if (!Holder(call, release.Statement, release.Pending, state).Is(out _, out var refusal)) return refusal;
         if (!Verified(release.Statement, state).Is(out var verified, out refusal)) return refusal;
-        var (birth, policies) = verified;
-        if (state.Keys.Find(birth.KeyId) is not { } known)
+        if (state.Keys.Find(verified.Birth.KeyId) is not { } known)
         {
             if (!Births.Room(state).Is(out _, out refusal)) return refusal;
             var taken = release.Key.Take();
@@ -79,9 +78,9 @@ internal sealed class Duplication(EnclaveClock clock, CertificateGate certificat
             return new Step<HeldKey>(isFirst ? next : next with { Limits = state.Limits.Forgot(taken.Hash, clock.NowInSeconds) }, taken.Held);
         }
 
-        if (policies.CurrentHash == known.Policies.CurrentHash) return new Step<HeldKey>(state, known.Held);
-        var renewed = known.With(release.Statement.Evidence, policies);
-        return new Step<HeldKey>(state with { Keys = state.Keys.With(renewed) }, renewed.Held);
+        // The holder's word is not enough here: it may have been kept from a change of administrators that this enclave knows.
+        if (!evidence.Changes.Learn(known, release.Statement.Evidence.Changes, state).Is(out var renewed, out refusal)) return refusal;
+        return new Step<HeldKey>(ReferenceEquals(renewed, known) ? state : state with { Keys = state.Keys.With(renewed) }, renewed.Held);
     }
 
     private Outcome<SessionKey> Holder(AcceptCall call, ReleaseStatement release, PendingJoin pending, VaultState state)
@@ -107,8 +106,9 @@ internal sealed class Duplication(EnclaveClock clock, CertificateGate certificat
         if (state.Deleted.Has(birth.KeyId)) return new Refusal(RefusalCode.KeyExists, $"'{birth.KeyId}' was deleted here, and its name stays taken");
         if (state.Keys.Find(birth.KeyId) is not { } known) return default(Done);
         if (known.Hash != birth.Hash()) return new Refusal(RefusalCode.KeyExists, $"this enclave holds another key of the name '{birth.KeyId}'");
-        if (policies.StartsWith(known.Policies)) return default(Done);
-        return known.Policies.StartsWith(policies)
+        if (policies.Current.Number > known.Policies.Current.Number || policies.CurrentHash == known.Policies.CurrentHash)
+            return default(Done);
+        return (known.Policies.HashOf(policies.Current.Number) ?? policies.CurrentHash) == policies.CurrentHash
             ? new Refusal(RefusalCode.StateStale, $"the holder knows policies of '{birth.KeyId}' up to {policies.Current.Number}, this enclave up to {known.Policies.Current.Number}")
             : new Refusal(RefusalCode.StateConflict, $"holder and joiner know different policies of '{birth.KeyId}'");
     }

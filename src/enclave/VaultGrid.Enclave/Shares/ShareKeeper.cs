@@ -45,17 +45,20 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
 
     /// <summary>The key's policies went on while this enclave was away.</summary>
     /// <param name="key">The hash of the key's birth record.</param>
-    /// <param name="changes">All changes since its birth, verified.</param>
-    /// <param name="policies">The policies that they make.</param>
+    /// <param name="changes">The changes that its evidence keeps.</param>
+    /// <param name="check">Verifies them, from the policy in force here on.</param>
     /// <param name="context">The call that brought them.</param>
-    public static Outcome<Done> LearnPolicies(Hash256 key, IReadOnlyList<ApprovedRecord> changes, PolicyChain policies, CallContext context) => context.Change<Done>(state =>
-    {
-        if (!state.Keys.Find(key).Is(out var known, out var refusal)) return refusal;
-        if (known.Policies.StartsWith(policies)) return new Step<Done>(state, default);
-        if (!policies.StartsWith(known.Policies)) return new Refusal(RefusalCode.StateConflict, $"the policies of '{known.Birth.KeyId}' are not those that this enclave knows, and more");
-        var next = known.With(known.Evidence with { Changes = [.. known.Evidence.Changes, .. changes.Skip(known.Evidence.Changes.Count)] }, policies);
-        return new Step<Done>(state with { Keys = state.Keys.With(next) }, default, Note: new AuditNote(AuditActions.Learn) { Key = key, Subject = $"{known.Birth.KeyId} policy {policies.Current.Number}" });
-    });
+    public static Outcome<Done> LearnPolicies(
+        Hash256 key, IReadOnlyList<ApprovedRecord> changes, PolicyChangeCheck check, CallContext context) =>
+        context.Change<Done>(state =>
+        {
+            if (!state.Keys.Find(key).Is(out var known, out var refusal)) return refusal;
+            if (!check.Learn(known, changes, state).Is(out var next, out refusal)) return refusal;
+            if (ReferenceEquals(next, known)) return new Step<Done>(state, default);
+            var note =
+                new AuditNote(AuditActions.Learn) { Key = key, Subject = $"{known.Birth.KeyId} policy {next.Policies.Current.Number}" };
+            return new Step<Done>(state with { Keys = state.Keys.With(next) }, default, Note: note);
+        });
 
     /// <summary>A key that this enclave is a holder of, but missed the birth or sharing of.</summary>
     public Outcome<Done> Add(KeyEvidence evidence, BirthRecord birth, PolicyChain policies, CertifiedVersion certified, SharedKey version, CallContext context) => context.Change<Done>(state =>

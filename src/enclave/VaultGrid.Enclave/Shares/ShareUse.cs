@@ -30,10 +30,11 @@ internal sealed class ShareUse(EnclaveClock clock, Standing standing, RequestChe
 
         if (!state.Keys.Find(version.Key).Is(out var key, out refusal)) return call.Evidence is { } brought ? Add(call, brought, state, context) : refusal;
         if (key.Shared is not { State: not ShareState.Deleted } part) return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key, or was deleted");
-        if (call.Evidence is { } told && told.Changes.Count > key.Evidence.Changes.Count)
+        if (call.Evidence is { } told && IsAhead(told, key))
         {
             if (!evidence.Verify(told, state).Is(out var verified, out refusal)) return refusal;
-            if (!ShareKeeper.LearnPolicies(verified.Birth.Hash(), told.Changes, verified.Policies, context).Is(out _, out refusal)) return refusal;
+            if (!ShareKeeper.LearnPolicies(verified.Birth.Hash(), told.Changes, evidence.Changes, context).Is(out _, out refusal))
+                return refusal;
         }
 
         if (version.Number <= part.Number) return default(Done);
@@ -43,6 +44,10 @@ internal sealed class ShareUse(EnclaveClock clock, Standing standing, RequestChe
         table.EndOver();
         return default(Done);
     }
+
+    private static bool IsAhead(KeyEvidence told, VaultKey key) => told.Changes is [.., var last]
+        && KeyPolicy.Parse(last.Document.Span).Is(out var policy, out _)
+        && policy.Number > key.Policies.Current.Number;
 
     private Outcome<Done> Add(LearnVersionCall call, KeyEvidence brought, VaultState state, CallContext context)
     {

@@ -27,6 +27,9 @@ internal sealed class StoreSections
 
         /// <summary><see cref="DeletedKeys"/>.</summary>
         Deleted = 5,
+
+        /// <summary><see cref="Enclave.DroppedPolicies"/>.</summary>
+        DroppedPolicies = 6,
     }
 
     /// <summary>Numbers in the unversioned part.</summary>

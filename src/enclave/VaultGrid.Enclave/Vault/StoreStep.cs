@@ -18,6 +18,9 @@ internal static class StoreStep
         var added = ReferenceEquals(next.Keys, disk.Keys) ? null : next.Keys.AddedTo(disk.Keys);
         if (!IsSameBut(next with { Keys = disk.Keys, Version = disk.Version, TimeFloor = disk.TimeFloor }, disk)) return false;
         if (added is null ? !ReferenceEquals(next.Keys, disk.Keys) : added.Shared is null) return false;
+
+        // The file's header has to name the format that knows gaps.
+        if (added is { Policies.HasGaps: true }) return false;
         var step = new WireWriter().U64(next.Version).Time(next.TimeFloor);
         step.List<VaultKey>(added is null ? [] : [added], (writer, key) => writer.Fixed(SharesSection.Encoded(key)));
         Write(to, step.Written, next);

@@ -56,8 +56,8 @@ internal static class VersionedPart
         var certificate = reader.Memory(EnclaveLimits.Certificate);
         var authorities = reader.Memory(int.MaxValue);
         var pins = reader.List(EnclaveLimits.Records, (ref WireReader from) => from.Memory(EnclaveLimits.Document));
-        var adminChanges = reader.List(EnclaveLimits.Records, ApprovedRecord.Read);
-        var memberships = reader.List(EnclaveLimits.Records, ApprovedRecord.Read);
+        var adminChanges = reader.List(int.MaxValue, ApprovedRecord.Read);
+        var memberships = reader.List(int.MaxValue, ApprovedRecord.Read);
         var keys = reader.List(EnclaveLimits.Keys, KeyEvidence.Read);
         var moves = reader.List(int.MaxValue, (ref WireReader from) => new PhaseMove(from.Hash(), (EnclavePhase)from.U8()));
         var sections = ReadSections(ref reader, format);
@@ -91,7 +91,10 @@ internal static class VersionedPart
             .Then(next => TrustSection.Read(sections[StoreSections.Versioned.Trusts].Span, secrets).Then<VaultState>(chains => next with { Chains = chains }))
             .Then(next => SharesSection.Read(next, sections[StoreSections.Versioned.Shares], secrets))
             .Then(next => LimitBook.Parse(sections[StoreSections.Versioned.Limits].Span).Then<VaultState>(limits => next with { Limits = limits }))
-            .Then(next => DeletedKeys.Parse(sections[StoreSections.Versioned.Deleted].Span).Then<VaultState>(deleted => next with { Deleted = deleted }));
+            .Then(next => DeletedKeys.Parse(sections[StoreSections.Versioned.Deleted].Span)
+                .Then<VaultState>(deleted => next with { Deleted = deleted }))
+            .Then(next => DroppedPolicies.Read(sections[StoreSections.Versioned.DroppedPolicies].Span, next.Keys)
+                .Then<VaultState>(ring => next with { Keys = ring }));
     }
 
     private static Outcome<VaultState> ReadAdmins(VaultState state, IReadOnlyList<ReadOnlyMemory<byte>> pins)
@@ -119,7 +122,8 @@ internal static class VersionedPart
         var sections = new StoreSections();
         if (state.WrapKeys.Length > 0) sections.With(StoreSections.Versioned.WrapKeys, WriteWraps(new WireWriter(), state).ToArray());
         return sections.With(StoreSections.Versioned.Trusts, TrustSection.Write(state.Chains)).WithPieces(StoreSections.Versioned.Shares, SharesSection.Write(state))
-            .With(StoreSections.Versioned.Limits, state.Limits.ToBytes()).With(StoreSections.Versioned.Deleted, state.Deleted.ToBytes());
+            .With(StoreSections.Versioned.Limits, state.Limits.ToBytes()).With(StoreSections.Versioned.Deleted, state.Deleted.ToBytes())
+            .With(StoreSections.Versioned.DroppedPolicies, DroppedPolicies.Write(state.Keys));
     }
 
     private static StoreSections ReadSections(ref WireReader reader, uint format)

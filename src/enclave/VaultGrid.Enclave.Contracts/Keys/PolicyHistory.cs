@@ -1,0 +1,84 @@
+using VaultGrid.Model.Wire;
+
+namespace VaultGrid.Enclave.Contracts;
+
+/// <summary>Selects the policy changes that a key's evidence keeps, so that its size does not grow with their number.</summary>
+/// <remarks>
+/// Kept are the newest changes, and each <em>handover</em> (a change of the administrators or their quorum) with the change before it.
+/// Between two handovers the same quorum approves every policy, so a verifier can skip the changes that were left out.
+/// Every gap is followed by two consecutive changes: the first shows under which policy the second was approved.
+/// </remarks>
+public static class PolicyHistory
+{
+    /// <summary>Bytes of the newest changes that are kept. The last two are kept whatever their size.</summary>
+    public const int RecentBytes = 64 * 1024;
+
+    /// <summary>Bytes of older handovers that are kept of a key that nodes copy to each other. A shared key keeps all.</summary>
+    public const int HandoverBytes = 1024 * 1024;
+
+    /// <summary>True where the same approvals replace either policy.</summary>
+    public static bool HaveSameQuorum(KeyPolicy one, KeyPolicy other)
+    {
+        ArgumentNullException.ThrowIfNull(one);
+        ArgumentNullException.ThrowIfNull(other);
+        return one.Quorum == other.Quorum && one.Admins.SequenceEqual(other.Admins);
+    }
+
+    /// <summary>The encoded size of a record, in bytes.</summary>
+    public static int SizeOf(ApprovedRecord record)
+    {
+        var writer = new WireWriter();
+        ApprovedRecord.Write(writer, record);
+        return writer.Written.Length;
+    }
+
+    /// <summary>The indexes of the changes to keep, ascending.</summary>
+    /// <param name="changes">The changes, in order; at least one.</param>
+    /// <param name="policies">The key's first policy, then the policy of each change.</param>
+    /// <param name="isShared">True for a shared key: no single holder can vouch for handovers that were dropped.</param>
+    public static IReadOnlyList<int> Select(IReadOnlyList<ApprovedRecord> changes, IReadOnlyList<KeyPolicy> policies, bool isShared)
+    {
+        ArgumentNullException.ThrowIfNull(changes);
+        ArgumentNullException.ThrowIfNull(policies);
+        bool FollowsDirectly(int change) => policies[change + 1].Number == policies[change].Number + 1;
+        bool IsHandover(int change) => !HaveSameQuorum(policies[change + 1], policies[change]);
+
+        var firstRecent = changes.Count - 1;
+        var bytes = SizeOf(changes[firstRecent]);
+        while (firstRecent > 0 && FollowsDirectly(firstRecent))
+        {
+            bytes += SizeOf(changes[firstRecent - 1]);
+            if (bytes > RecentBytes && firstRecent < changes.Count - 1) break;
+            firstRecent--;
+        }
+
+        var older = Enumerable.Range(0, firstRecent).Where(change => IsHandover(change) || IsHandover(change + 1)).ToList();
+        var recent = Enumerable.Range(firstRecent, changes.Count - firstRecent);
+        if (isShared) return [.. older, .. recent];
+
+        var excess = older.Sum(change => SizeOf(changes[change])) - HandoverBytes;
+        var dropped = 0;
+        while (dropped < older.Count && excess > 0) excess -= SizeOf(changes[older[dropped++]]);
+
+        // The gap that dropping leaves needs its two consecutive changes as well.
+        List<int> kept = [.. older.Skip(dropped), .. recent];
+        ulong NumberAt(int place) => policies[kept[place] + 1].Number;
+        while (NumberAt(0) > 2 && NumberAt(1) != NumberAt(0) + 1) kept.RemoveAt(0);
+        return kept;
+    }
+
+    /// <summary>The evidence of a shared key after one more change. Its policies are read, and nothing else is verified.</summary>
+    public static Outcome<KeyEvidence> AppendShared(KeyEvidence evidence, ApprovedRecord change)
+    {
+        ArgumentNullException.ThrowIfNull(evidence);
+        List<ApprovedRecord> changes = [.. evidence.Changes, change];
+        var policies = new List<KeyPolicy>();
+        foreach (var document in changes.Select(record => record.Document).Prepend(evidence.FirstPolicy))
+        {
+            if (!KeyPolicy.Parse(document.Span).Is(out var policy, out var refusal)) return refusal;
+            policies.Add(policy);
+        }
+
+        return evidence with { Changes = [.. Select(changes, policies, isShared: true).Select(index => changes[index])] };
+    }
+}

@@ -1,0 +1,96 @@
+namespace VaultGrid.Enclave;
+
+/// <summary>
+/// Verifies changes of a key's policy that other enclaves carried out, also across the gaps of <see cref="PolicyHistory"/>.
+/// </summary>
+/// <remarks>
+/// Every change needs the approvals of the quorum that is in force here. A gap is crossed only to a policy with that same quorum, and
+/// only together with the change that follows it: its request names that policy, so its approvals are known to be all that it took.
+/// </remarks>
+internal sealed class PolicyChangeCheck(RecordCheck records)
+{
+    /// <summary>The key after those of some changes that are news to it.</summary>
+    public Outcome<VaultKey> Learn(VaultKey key, IEnumerable<ApprovedRecord> changes, VaultState state)
+    {
+        List<ApprovedRecord> news = [.. changes.DistinctBy(HashOf).Where(change => !IsPast(change, key.Policies))];
+        if (news.Count == 0) return key;
+        return Follow(key.Policies, news, key.Birth, state).Then<VaultKey>(policies => key.After(news, policies));
+    }
+
+    /// <summary>The chain after all of these changes.</summary>
+    public Outcome<PolicyChain> Follow(PolicyChain policies, IReadOnlyList<ApprovedRecord> changes, BirthRecord birth, VaultState state)
+    {
+        for (var i = 0; i < changes.Count; i++)
+        {
+            if (!Read(changes[i], birth, state).Is(out var change, out var refusal)) return refusal;
+            if (policies.IsFarAhead(change.Policy) && i + 1 < changes.Count)
+            {
+                if (!Read(changes[++i], birth, state).Is(out var following, out refusal)) return refusal;
+                if (!Skip(policies, change, following, birth, state).Is(out var skipped, out refusal)) return refusal;
+                (policies, change) = (skipped, following);
+            }
+
+            if (!Step(policies, change, birth, state).Is(out var next, out refusal)) return refusal;
+            policies = next;
+        }
+
+        return policies;
+    }
+
+    private Outcome<PolicyChain> Step(PolicyChain policies, Change change, BirthRecord birth, VaultState state)
+    {
+        var (request, current) = (change.Request, policies.Current);
+        if (request.Replaces != policies.CurrentHash || request.Policy != request.Replaces)
+            return new Refusal(
+                RefusalCode.StateConflict, $"a record replaces another policy of '{birth.KeyId}' than number {current.Number}");
+        return Approved(change, current, birth, state).Then(_ => policies.Add(change.Policy, change.Record.Time));
+    }
+
+    private Outcome<PolicyChain> Skip(PolicyChain policies, Change to, Change following, BirthRecord birth, VaultState state)
+    {
+        var current = policies.Current;
+        var later = $"policy {to.Policy.Number} of '{birth.KeyId}'";
+        if (!PolicyHistory.HaveSameQuorum(to.Policy, current))
+            return new Refusal(
+                RefusalCode.StateStale, $"{later} has another quorum than number {current.Number}; the change of it is missing");
+
+        // A higher number alone could be of a line of policies that the administrators have given up.
+        if (to.Record.Time < policies.Since || following.Record.Time < policies.Since)
+            return new Refusal(RefusalCode.StateConflict, $"{later} is older than number {current.Number}, which is in force here");
+        return Approved(to, current, birth, state).Then<PolicyChain>(_ => policies.SkipTo(to.Policy, to.Record.Time));
+    }
+
+    // Any cluster that holds the key may have carried the change out. Shared keys move, so their clusters are not those of today.
+    private Outcome<Done> Approved(Change change, KeyPolicy under, BirthRecord birth, VaultState state)
+    {
+        var verified = records.Verify(change.Record, change.Document, under, state, ofAnyCluster: birth.Kind != KeyKind.Bip32);
+        if (!verified.Is(out var witness, out var refusal)) return refusal;
+        return birth.Kind.IsShared() || (witness.Cluster is { } cluster && change.Request.IsFor(cluster))
+            ? default(Done)
+            : new Refusal(RefusalCode.NodeForeign, $"{witness} is of a cluster that was not asked to change the policy");
+    }
+
+    private static Outcome<Change> Read(ApprovedRecord record, BirthRecord birth, VaultState state)
+    {
+        var isShared = birth.Kind.IsShared();
+        var read = isShared ? RequestDocument.Parse(record.Request.Span) : RecordCheck.Read(record, state);
+        if (!read.Is(out var document, out var refusal)) return refusal;
+        if (document.Request is not ChangePolicyRequest request || request.Key != birth.Hash() || request.NextPolicy != HashOf(record))
+        {
+            var code = isShared ? RefusalCode.SessionMismatch : RefusalCode.JoinMismatch;
+            return new Refusal(code, $"a record among the policies of '{birth.KeyId}' does not follow from its request");
+        }
+
+        return KeyPolicy.Parse(record.Document.Span).Then<Change>(policy => new Change(record, document, request, policy));
+    }
+
+    // An earlier policy that contradicts a known one is not passed over: it shows a fork, and is refused as one.
+    private static bool IsPast(ApprovedRecord change, PolicyChain policies) => policies.Knows(HashOf(change))
+        || (KeyPolicy.Parse(change.Document.Span).Is(out var policy, out _)
+            && policy.Number < policies.Current.Number
+            && policies.HashOf(policy.Number) is null);
+
+    private static Hash256 HashOf(ApprovedRecord change) => Documents.PolicyHash(change.Document.Span);
+
+    private sealed record Change(ApprovedRecord Record, RequestDocument Document, ChangePolicyRequest Request, KeyPolicy Policy);
+}
