@@ -77,6 +77,7 @@ public interface IVaultGrid
     IClusterDoors Doors { get; }
 
     /// <summary>Brings every node of a cluster to the same records, lists and keys.</summary>
+    /// <returns>What was brought; <c>state.stale</c>, naming each node and what it lacks, while a member remains behind.</returns>
     Task<Outcome<SyncReport>> SynchroniseAsync(ClusterId cluster, CancellationToken cancellationToken);
 
     /// <summary>The journal of a signing session of several clusters.</summary>

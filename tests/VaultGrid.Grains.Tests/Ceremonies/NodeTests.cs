@@ -93,8 +93,8 @@ public sealed class NodeTests
         Assert.All(published.Nodes, node => Assert.Null(node.Refusal));
 
         await site.MakeKeyAsync();
-        var report = (await site.Grid.SynchroniseAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value.Nodes.Single(node => node.Node.Index == 2);
-        Assert.Equal("certificate.revoked", report.Refusal!.Code);
+        var behind = (await site.Grid.SynchroniseAsync(VaultSite.Cluster, VaultSite.Cancellation)).Refusal;
+        Assert.StartsWith("node 1/2 lacks the key 'treasury' (certificate.revoked: ", behind?.Detail, StringComparison.Ordinal);
         Assert.Empty((await site.Grid.GetNodeAsync(site.Enclaves[1].Node, VaultSite.Cancellation)).Value.Keys);
     }
 

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace VaultGrid.Grains;
 
 /// <summary>A request and where it stands.</summary>
@@ -72,6 +74,9 @@ public sealed record RequestReport
 
     /// <summary>The signatures of a document that takes one or more, in the order of its parts, where it is one that is done.</summary>
     [Id(22)] public ImmutableArray<PartSignatureReport> Signatures { get; init; } = [];
+
+    /// <summary>The members that still lack a change that is done. Told with each answer about one request, and never stored.</summary>
+    [Id(23), JsonIgnore] public ImmutableArray<NodeId> Behind { get; init; } = [];
 }
 
 /// <summary>One signature of a document.</summary>

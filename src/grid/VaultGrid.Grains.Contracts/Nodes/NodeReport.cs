@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace VaultGrid.Grains;
 
 /// <summary>A vault node as it last answered.</summary>
@@ -15,6 +17,9 @@ public sealed record NodeReport
 
     /// <summary>The phase of a node that found its store rolled back.</summary>
     public const string Held = "held";
+
+    /// <summary>The phase of a node that has destroyed its keys.</summary>
+    public const string Retired = "retired";
 
     /// <summary>The node.</summary>
     [Id(0)] public required NodeId Node { get; init; }
@@ -88,7 +93,11 @@ public sealed record HeldKeyReport(
     [property: Id(1)] Hash256 Key,
     [property: Id(2)] Hash256 Fingerprint,
     [property: Id(3)] Hash256 Policy,
-    [property: Id(4)] ulong PolicyNumber);
+    [property: Id(4)] ulong PolicyNumber)
+{
+    /// <summary>Its kind by name; never stored, so null for a node that has not answered since its grain was activated.</summary>
+    [Id(5), JsonIgnore] public string? Kind { get; init; }
+}
 
 /// <summary>How often checks of what a set of other nodes sent have failed in sessions of a key.</summary>
 /// <param name="Key">The key.</param>

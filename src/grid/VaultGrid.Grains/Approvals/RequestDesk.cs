@@ -43,8 +43,21 @@ internal sealed class RequestDesk(
         return await GrainOf(request).SubmitAsync(command, cancellationToken);
     }
 
+    /// <summary>Tells where a request stands.</summary>
+    public async Task<Answer<RequestReport>> GetAsync(RequestId request, CancellationToken cancellationToken) =>
+        await ChangeSpread.AddAsync(grains, (await OpenAsync(request, cancellationToken)).Get(), cancellationToken);
+
+    /// <summary>Executes a request with the approvals that it has gathered.</summary>
+    public async Task<Answer<RequestReport>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
+        await ChangeSpread.AddAsync(grains, await GrainOf(request).ExecuteAsync(cancellationToken), cancellationToken);
+
     /// <summary>Files, approves and executes.</summary>
-    public async Task<Answer<RequestReport>> ExecuteApprovedAsync(RequestId request, ExecuteRequest command, CancellationToken cancellationToken)
+    public async Task<Answer<RequestReport>> ExecuteApprovedAsync(
+        RequestId request, ExecuteRequest command, CancellationToken cancellationToken) =>
+        await ChangeSpread.AddAsync(grains, await ExecuteInTurnAsync(request, command, cancellationToken), cancellationToken);
+
+    private async Task<Answer<RequestReport>> ExecuteInTurnAsync(
+        RequestId request, ExecuteRequest command, CancellationToken cancellationToken)
     {
         using var turn = await _turns.TakeAsync(request, cancellationToken);
         try

@@ -152,7 +152,8 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         }
 
         await DoneAsync(report, carried, _record.Approvals);
-        if (request is not SignRequest && request.Clusters is null && !SharedKeyExecution.LeavesAllAlike(request)) await SynchroniseAsync(cancellationToken);
+        var isSpread = request is not SignRequest && request.Clusters is null && !SharedKeyExecution.LeavesAllAlike(request);
+        if (isSpread || request is ChangePolicyRequest) await SynchroniseAsync(cancellationToken);
         return Report!;
     }
 

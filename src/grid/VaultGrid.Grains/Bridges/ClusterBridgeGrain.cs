@@ -3,6 +3,7 @@ using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Audit;
 using VaultGrid.Grains.Clusters;
+using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Grains.Sessions;
 
@@ -114,7 +115,7 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
         EnterAsync(() => KeyGrain(key).BackupAsync(command, cancellationToken), cancellationToken);
 
     public Task<Answer<SynchronisationReport>> SynchroniseAsync(CancellationToken cancellationToken) => EnterAsync<SynchronisationReport>(
-        async () => await Synchronisation.SynchroniseAsync(cancellationToken), cancellationToken);
+        async () => SyncVerdict.Of(await Synchronisation.SynchroniseAsync(cancellationToken)), cancellationToken);
 
     public Task<Answer<KeyReport>> FindKeyAsync(Hash256 key, CancellationToken cancellationToken) => EnterAsync(
         async () =>

@@ -23,7 +23,7 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
         EnterAsync(() => Authorities.PublishAsync(bundle, cancellationToken));
 
     public Task<Answer<RequestReport>> GetRequestAsync(RequestId request, CancellationToken cancellationToken) =>
-        EnterAsync(async () => (await requests.OpenAsync(request, cancellationToken)).Get());
+        EnterAsync(() => requests.GetAsync(request, cancellationToken));
 
     public Task<Answer<RequestReport>> SubmitAsync(RequestId request, SubmitRequest command, CancellationToken cancellationToken) =>
         EnterAsync(() => requests.SubmitAsync(request, command, cancellationToken));
@@ -38,7 +38,7 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
         EnterAsync(() => requests.GrainOf(request).ApproveAsync(approval, cancellationToken));
 
     public Task<Answer<RequestReport>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
-        EnterAsync(() => requests.GrainOf(request).ExecuteAsync(cancellationToken));
+        EnterAsync(() => requests.ExecuteAsync(request, cancellationToken));
 
     public Task<Answer<HistoryPage>> ListRequestsAsync(HistoryQuery query, CancellationToken cancellationToken) =>
         EnterAsync<HistoryPage>(async () => await history.ListAsync(query, cancellationToken));

@@ -1,4 +1,4 @@
-using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Grains.Enclaves;
 
 namespace VaultGrid.Grains.Clusters;
@@ -10,6 +10,8 @@ internal sealed partial class ClusterGrain(
     HolderBook holders,
     ILogger<ClusterGrain> logger) : Grain, IClusterGrain
 {
+    // Keys that went while a member refused to tell its deletions: asked about again at the next check.
+    private HashSet<Hash256> _unexplained = [];
     private ClusterId _cluster;
     private ImmutableArray<NodeReport> _nodes;
     private Task<ImmutableArray<NodeReport>>? _first;
@@ -113,24 +115,23 @@ internal sealed partial class ClusterGrain(
     private async Task<ImmutableArray<ClusterKey>> WithoutLeftAsync(ImmutableArray<ClusterKey> keys, ImmutableArray<ClusterKey> known, CancellationToken cancellationToken)
     {
         var gone = keys.Where(key => key.Holders.IsEmpty && known.Any(before => before.Key == key.Key && !before.Holders.IsEmpty)).Select(key => key.Key).ToHashSet();
+        gone.UnionWith(keys.Where(key => key.Holders.IsEmpty).Select(key => key.Key).Where(_unexplained.Contains));
+        _unexplained = [];
         if (gone.Count == 0) return keys;
         var shared = await GrainFactory.GetGrain<ISharedKeyListGrain>(IGridGrain.Key).ListAsync(null, null, int.MaxValue - 1, cancellationToken);
         var left = shared.Keys.Select(entry => entry.Key).Where(gone.Contains).ToHashSet();
         if (left.Count < gone.Count)
         {
-            var destroyed = gone.Except(left).Intersect(await DeletedAsync(cancellationToken)).ToHashSet();
+            var told = await Task.WhenAll(_nodes.Where(node => node.Phase == NodeReport.Member)
+                .Select(node => RecordPages.DeletedAsync(GrainFactory.Enclave(node.Node), cancellationToken)));
+            if (told.Any(outcome => outcome.Refusal is not null)) _unexplained = gone;
+            var destroyed = gone.Except(left)
+                .Intersect(told.SelectMany(outcome => outcome.Is(out var some, out _) ? some : [])).ToHashSet();
             var names = keys.Where(key => destroyed.Contains(key.Key)).Select(key => key.KeyId);
             await deleted.WriteAsync(state => state with { Names = [.. state.Names.Union(names)] }, cancellationToken);
             left.UnionWith(destroyed);
         }
 
         return keys.RemoveAll(key => left.Contains(key.Key));
-    }
-
-    private async Task<IEnumerable<Hash256>> DeletedAsync(CancellationToken cancellationToken)
-    {
-        var told = await Task.WhenAll(_nodes.Where(node => node.Phase == NodeReport.Member).Select(node => GrainFactory.Enclave(node.Node).AskAsync(new RecordsCall(), cancellationToken)));
-        return told.SelectMany(outcome => outcome.Is(out var records, out _) ? records : [])
-            .Select(record => RequestDocument.Parse(record.Request.Span).Is(out var document, out _) ? document.Request : null).OfType<DeleteKeyRequest>().Select(delete => delete.Key);
     }
 }

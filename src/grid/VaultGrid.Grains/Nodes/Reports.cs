@@ -21,7 +21,7 @@ internal static class Reports
         Membership = OrNull(status.Membership),
         MembershipNumber = status.MembershipNumber,
         RevocationLists = [.. status.RevocationLists.Select(list => new RevocationListReport(list.Issuer, list.Number, list.NextUpdate))],
-        Keys = [.. status.Keys.Select(key => new HeldKeyReport(key.KeyId, key.Key, key.Fingerprint, key.Policy, key.PolicyNumber))],
+        Keys = [.. status.Keys.Select(Of)],
         AlarmsHash = status.AlarmsHash,
         Alarms = [.. status.Alarms.Select(alarm => new AlarmReport(alarm.Key, [.. alarm.Nodes], alarm.Count))],
     };
@@ -29,6 +29,9 @@ internal static class Reports
     /// <summary>A node that does not answer keeps what was known of it.</summary>
     public static NodeReport Detached(NodeId node, NodeReport? last) =>
         (last ?? new NodeReport { Node = node, Phase = NodeReport.Detached }) with { Phase = NodeReport.Detached };
+
+    private static HeldKeyReport Of(HeldKey key) =>
+        new(key.KeyId, key.Key, key.Fingerprint, key.Policy, key.PolicyNumber) { Kind = key.Kind.Name() };
 
     private static Hash256? OrNull(Hash256 hash) => hash == default ? null : hash;
 
@@ -39,7 +42,7 @@ internal static class Reports
         EnclavePhase.Certified => NodeReport.Certified,
         EnclavePhase.Member => NodeReport.Member,
         EnclavePhase.Held => NodeReport.Held,
-        EnclavePhase.Retired => "retired",
+        EnclavePhase.Retired => NodeReport.Retired,
         _ => throw new ArgumentOutOfRangeException(nameof(phase), phase, "Not a phase."),
     };
 }

@@ -82,7 +82,8 @@ internal sealed partial class SharedKeyGrain
         var outcome = await AskAsync(command, node, command.Document, cancellationToken);
         if (outcome.Refusal is null || outcome.Refusal.Code == RefusalCode.EnclaveDetached) return outcome;
         if (!await BringVersionsAsync(key, node, cancellationToken)) return outcome;
-        if (!command.Document.IsEmpty) return HolderRecord.Nothing(command, node);
+        if (!command.Document.IsEmpty)
+            return await LacksPolicyAsync(node, key, cancellationToken) ? outcome : HolderRecord.Nothing(command, node);
         var hash = command.Hash();
         var shown = HolderRecord.Document(kept.State.Records.Where(record => record.Request == hash), key.Version.Faulty);
         outcome = await AskAsync(command, node, shown ?? command.Document, cancellationToken);
@@ -90,6 +91,11 @@ internal sealed partial class SharedKeyGrain
         // It knows the version in force: what it still doesn't know was deleted, and what isn't asked of its cluster concerns no share of its own.
         return outcome.Refusal?.Code is RefusalCode.KeyUnknown || (outcome.Refusal?.Code is RefusalCode.RequestCluster && !key.Nodes.Contains(node)) ? HolderRecord.Nothing(command, node) : outcome;
     }
+
+    // A holder that finishes a ceremony with the version that it is brought takes no policies in the same call.
+    private async Task<bool> LacksPolicyAsync(NodeId node, KnownKey key, CancellationToken cancellationToken) =>
+        !(await desk.AskAsync(GrainFactory, node, new StatusCall(), cancellationToken)).Is(out var status, out _)
+        || status.Keys.Any(held => held.Key == key.Version.Key && held.PolicyNumber < key.Policy.Number);
 
     // Whoever held a share once has it until it learns of a version that leaves it out.
     private async Task TellFormerAsync(KnownKey key, CancellationToken cancellationToken)

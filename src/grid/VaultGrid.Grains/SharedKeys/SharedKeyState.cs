@@ -146,7 +146,11 @@ internal sealed record SharedKeyState
 
         // Old holders may have dealt their shares to new ones by now, who know nothing of the key yet.
         if (next is { IsDeleted: true, InTurn: { } order }) next = (next with { InTurn = null }).WithFormer(RequestOf(order.Request) is ReshareKeyRequest reshare ? reshare.Holders.Nodes : [], version);
-        IEnumerable<PerformOnShares> all = !next.IsDeleted ? [.. Pending.Where(command => RequestOf(command) is not RepairShareRequest), .. devices] : next.Deletion is { } deletion ? [deletion] : [];
+
+        // Whoever lacks several policies learns them from the key's evidence, with the newest.
+        var overtaken = pending[typeof(ChangePolicyRequest)].SkipLast(1);
+        var others = Pending.Where(command => RequestOf(command) is not RepairShareRequest && !overtaken.Any(command.IsSameAs));
+        IEnumerable<PerformOnShares> all = !next.IsDeleted ? [.. others, .. devices] : next.Deletion is { } deletion ? [deletion] : [];
         ImmutableArray<PerformOnShares> open = [.. all.Where(command => next.Lacking(command, version).Count > 0)];
         var needed = open.Concat(next.Replacements).Append(next.Deletion).OfType<PerformOnShares>().Select(command => command.Hash()).ToHashSet();
         return next with { Pending = open, Records = [.. Records.Where(record => needed.Contains(record.Request))] };

@@ -7,6 +7,8 @@ namespace VaultGrid.Cli.Clusters;
 
 internal sealed class ClusterSyncCommand : LeafCommand
 {
+    private const string BehindHint = "start, upgrade or replace each of these nodes, or remove it from the membership; then sync again";
+
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
 
     public ClusterSyncCommand()
@@ -14,7 +16,12 @@ internal sealed class ClusterSyncCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var sync = await run.Grid.SynchroniseAsync(run.Get(_cluster), run.Cancellation).OrEnd();
+        var outcome = await run.Grid.SynchroniseAsync(run.Get(_cluster), run.Cancellation);
+
+        // The usual hint for this code is to run this very command.
+        if (outcome.Refusal is { Code: RefusalCode.StateStale } behind)
+            throw new CommandEndedException(ExitCode.Refused, behind.Code.Name(), behind.Detail, BehindHint);
+        var sync = outcome.OrEnd();
         return new Report(JsonSerializer.SerializeToNode(sync, VaultGridJson.Answers.SyncReport)!)
             .Table(["node", "records brought", "keys copied", "refusal"], sync.Nodes.Select(node => new[]
             {

@@ -20,11 +20,14 @@ internal static class StatusText
             .Field("request", status.RequestId)
             .Field("hash", status.Hash)
             .Field("action", $"{status.Action} in {(status.Clusters is { } together ? $"clusters {string.Join(", ", together)}" : $"cluster {status.Cluster}")}")
-            .Field("state", status.State)
+            .Field("state", status.Behind is { } behind ? $"{status.State}, but not yet on {Nodes(behind)}" : status.State)
             .Field("filed", $"{UtcTime.Format(status.Filed)} by {status.Caller}")
             .Field("expires", UtcTime.Format(status.Expires))
             .Field("approvals", status.Approvals == 0 ? "none" : $"{status.Approvals.ToString(CultureInfo.InvariantCulture)} ({string.Join(", ", status.Approvers)})");
         if (status.Node is { } node) report.Field("done by", $"node {node}");
+        if (status.Behind is { } lacking)
+            report.Field(
+                "behind", $"the old one still counts on {Nodes(lacking)}; 'vaultgrid cluster sync {lacking[0].Cluster}' tells why");
         foreach (var part in status.Parts ?? [])
             report.Field($"cluster {part.Cluster}", part.Node is { } doer ? $"done by node {doer}" : $"{part.Refusal?.Code}: {part.Refusal?.Detail}");
         if (status.Session is { } session && status.Signature is null) report.Field("session", session);
@@ -36,6 +39,8 @@ internal static class StatusText
         if (status.Refusal is { } refusal) report.Field("last refusal", $"{refusal.Code}: {refusal.Detail}");
         return report;
     }
+
+    private static string Nodes(IReadOnlyList<NodeId> nodes) => $"{(nodes.Count == 1 ? "node" : "nodes")} {string.Join(", ", nodes)}";
 
     // The request that was filed says what was to be signed; a status without it shows what can be checked later.
     private static MessageSignatureStatus Verified(RequestStatus status, MessageSignatureStatus message)

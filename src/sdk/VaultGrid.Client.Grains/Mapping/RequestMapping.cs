@@ -49,6 +49,7 @@ internal static class RequestMapping
         Parts = report.Parts.IsDefaultOrEmpty
             ? null
             : [.. report.Parts.Select(part => new ClusterProgress(part.Cluster, part.Node, GridMapping.ProblemOf(part.Refusal)))],
+        Behind = report.Behind.IsDefaultOrEmpty ? null : report.Behind,
         Session = report.Session,
         Message = report.Message is { } message ? SharedKeyMapping.ToStatus(message) : null,
         Ceremony = report.Ceremony,

@@ -63,6 +63,12 @@ public sealed record RequestStatus
     /// <summary>How far each of them has come, where each does a part of its own.</summary>
     public IReadOnlyList<ClusterProgress>? Parts { get; init; }
 
+    /// <summary>
+    /// The members that still lack a change of a policy, of administrators or of members that is done, as of the grid's last check. They go
+    /// by the old one until they are synchronised. Left out where there are none, and in listings.
+    /// </summary>
+    public IReadOnlyList<NodeId>? Behind { get; init; }
+
     /// <summary>The session that was last held for it, where several clusters sign.</summary>
     public Hash256? Session { get; init; }
 

@@ -10,21 +10,29 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
 {
     private readonly SortedDictionary<uint, NodeProgress> _progress = [];
     private ImmutableArray<NodeReport> _reports = [];
+    private ImmutableArray<NodeReport> _others = [];
+    private Dictionary<string, ulong> _lists = [];
+    private Refusal? _unread;
 
     /// <summary>The nodes as the run left them.</summary>
     public NodeReports Reports => new(_reports);
 
     public async Task<SynchronisationReport> RunAsync(CancellationToken cancellationToken)
     {
-        var nodes = (await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken)).Of(cluster);
+        var all = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
+        var nodes = all.Of(cluster);
         foreach (var node in nodes) _progress[node.Index] = new NodeProgress(node);
         _reports = await AskAsync(nodes, cancellationToken);
         foreach (var report in _reports.Where(report => report.Phase == NodeReport.Detached))
             Of(report.Node).Refusal = new Refusal(RefusalCode.EnclaveDetached, $"node {report.Node} does not answer");
 
+        _others = await OthersAsync(all.Nodes, cancellationToken);
+        var found = _reports;
         await BringListsAsync(cancellationToken);
-        if (SyncPlan.LacksRecords(_reports)) await BringRecordsAsync(cancellationToken);
+        if (SyncPlan.LacksRecords(_reports) || _others.Any(other => SyncPlan.NewerPolicies(other, _reports).Count > 0))
+            await BringRecordsAsync(cancellationToken);
         await CopyKeysAsync(cancellationToken);
+        await FindLacksAsync(found, cancellationToken);
         return new SynchronisationReport([.. _progress.Values.Select(progress => progress.ToReport())]);
     }
 
@@ -33,9 +41,10 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
     private async Task BringListsAsync(CancellationToken cancellationToken)
     {
         if (await authorities.GetAsync(grains, fresh: true, cancellationToken) is not { } known) return;
-        var lists = known.Authorities.Where(authority => known.ListOf(authority) is not null)
+        _lists = known.Authorities.Where(authority => known.ListOf(authority) is not null)
             .GroupBy(NameOf).ToDictionary(same => same.Key, same => same.Max(authority => known.ListOf(authority)!.Number));
-        var behind = _reports.Where(report => SyncPlan.Takes(report) && SyncPlan.LacksLists(report, lists)).Select(report => report.Node).ToList();
+        var behind = _reports.Where(report => SyncPlan.Takes(report) && SyncPlan.LacksLists(report, _lists))
+            .Select(report => report.Node).ToList();
         if (behind.Count == 0) return;
 
         var call = new AddAuthoritiesCall(known.ToBytes());
@@ -48,23 +57,107 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
         await AskAgainAsync(behind, cancellationToken);
     }
 
+    // A cluster that was away when a key of several clusters got a new policy has to learn it from the others.
+    private async Task<ImmutableArray<NodeReport>> OthersAsync(IEnumerable<NodeId> attached, CancellationToken cancellationToken)
+    {
+        var joint = _reports.SelectMany(report => report.Keys)
+            .Where(key => key.Kind != KeyKind.Bip32.Name()).Select(key => key.Key).ToHashSet();
+        if (joint.Count == 0) return [];
+        var clusters = attached.Select(node => node.Cluster).Distinct().Where(other => other != cluster);
+        var told = await Task.WhenAll(
+            clusters.Select(other => grains.GetGrain<IClusterGrain>(other.ToString()).GetNodesAsync(cancellationToken)));
+        return [.. told.SelectMany(reports => reports.Nodes)
+            .Where(node => SyncPlan.Takes(node) && node.Keys.Any(key => joint.Contains(key.Key)))];
+    }
+
     private async Task BringRecordsAsync(CancellationToken cancellationToken)
     {
-        var told = await Task.WhenAll(_reports.Where(SyncPlan.Takes).Select(report => grains.Enclave(report.Node).AskAsync(new RecordsCall(), cancellationToken)));
-        var records = told.SelectMany(outcome => outcome.Is(out var some, out _) ? some : []).ToList();
+        var learners = _reports.Where(SyncPlan.Takes).ToList();
+        var sources = learners.Concat(_others.Where(other => SyncPlan.NewerPolicies(other, _reports).Count > 0));
+        var told = await Task.WhenAll(sources.Select(source => ReadAsync(source, cancellationToken)));
+        var taught = await Task.WhenAll(learners.Select(learner => TeachAsync(learner, told, cancellationToken)));
+        await AskAgainAsync([.. learners.Where((_, place) => taught[place]).Select(learner => learner.Node)], cancellationToken);
+    }
 
-        var behind = _reports.Where(SyncPlan.Takes)
-            .Select(report => (report.Node, Chains: SyncPlan.RecordsFor(report, records))).Where(pair => pair.Chains.Count > 0).ToList();
-        await Task.WhenAll(behind.Select(async pair =>
+    private async Task<IReadOnlyList<PlacedRecord>> ReadAsync(NodeReport source, CancellationToken cancellationToken)
+    {
+        var newer = SyncPlan.NewerPolicies(source, _reports);
+        var last = newer.Count > 0 ? RecordChain.KeyPolicy : RecordChain.Deletion;
+        var isOwn = source.Node.Cluster == cluster;
+        if ((await RecordPages.ReadAsync(grains.Enclave(source.Node), last, cancellationToken)).Is(out var records, out var refusal))
+            return [.. records.Where(record => record.Chain == RecordChain.KeyPolicy ? newer.Contains(record.Key!.Value) : isOwn)];
+
+        _unread = new Refusal(refusal.Code, $"node {source.Node} did not tell its records: {refusal.Detail}");
+        if (isOwn) Of(source.Node).Refusal = _unread;
+        return [];
+    }
+
+    // True where there was anything to bring.
+    private async Task<bool> TeachAsync(NodeReport learner, IReadOnlyList<PlacedRecord>[] told, CancellationToken cancellationToken)
+    {
+        var chains = SyncPlan.RecordsFor(learner, told.SelectMany(records => records)).ToList();
+        var policies = SyncPlan.PoliciesFor(learner, told).ToList();
+        foreach (var chain in chains)
         {
-            foreach (var chain in pair.Chains)
+            foreach (var batch in SyncPlan.InBatches(chain))
             {
-                var outcome = await grains.Enclave(pair.Node).AskAsync(new LearnCall(chain), cancellationToken);
-                if (outcome.Is(out _, out var refusal)) Of(pair.Node).Records += chain.Count;
-                else Of(pair.Node).Refusal = refusal;
+                if (!await OfferAsync(learner.Node, [batch], cancellationToken)) break;
             }
-        }));
-        await AskAgainAsync([.. behind.Select(pair => pair.Node)], cancellationToken);
+        }
+
+        foreach (var offers in policies) await OfferAsync(learner.Node, offers, cancellationToken);
+        return chains.Count + policies.Count > 0;
+    }
+
+    // Until the node takes one: a source that lies or has forked must not hide the others.
+    private async Task<bool> OfferAsync(NodeId node, IEnumerable<IReadOnlyList<ApprovedRecord>> offers, CancellationToken cancellationToken)
+    {
+        foreach (var records in offers)
+        {
+            if ((await grains.Enclave(node).AskAsync(new LearnCall(records), cancellationToken)).Is(out _, out var refusal))
+            {
+                Of(node).Records += records.Count;
+                return true;
+            }
+
+            Of(node).Refusal = refusal;
+        }
+
+        return false;
+    }
+
+    // Measured against what nodes had when the run began: a change that is made meanwhile has a run of its own.
+    private async Task FindLacksAsync(ImmutableArray<NodeReport> found, CancellationToken cancellationToken)
+    {
+        var deleted = new HashSet<Hash256>();
+        var target = new SyncTarget(found, _others);
+        if (!_reports.Any(report => LacksOf(report, target, deleted).Any())) return;
+
+        var members = await MemberList.AmongAsync(grains, _reports, cancellationToken);
+        target = new SyncTarget([.. found.Where(report => members.Any(member => member.Node == report.Node))], _others);
+        if (!members.Any(member => LacksOf(member, target, deleted).Any())) return;
+
+        foreach (var member in members.Where(SyncPlan.Takes))
+        {
+            if ((await RecordPages.DeletedAsync(grains.Enclave(member.Node), cancellationToken)).Is(out var keys, out _))
+                deleted.UnionWith(keys);
+        }
+
+        foreach (var member in members)
+        {
+            var progress = Of(member.Node);
+            progress.Lacks = [.. LacksOf(member, target, deleted)];
+            if (progress.Lacks.IsEmpty) continue;
+            progress.Refusal ??= member.Phase == NodeReport.Member
+                ? _unread
+                : new Refusal(RefusalCode.PhaseRefused, $"it is {member.Phase}");
+        }
+    }
+
+    private IEnumerable<string> LacksOf(NodeReport report, SyncTarget target, IReadOnlySet<Hash256> deleted)
+    {
+        var lacksLists = Of(report.Node).Refusal is not null && SyncPlan.LacksLists(report, _lists);
+        return target.LackedBy(report, deleted).Concat(lacksLists ? ["the newest revocation lists"] : []);
     }
 
     private async Task CopyKeysAsync(CancellationToken cancellationToken)
@@ -92,9 +185,14 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
         if (missing.Count == 0) return missing;
 
         // Of a shared key each holder has a share of its own, which is never copied; ceremonies bring it.
-        var shared = await grains.GetGrain<ISharedKeyListGrain>(IGridGrain.Key).ListAsync(null, null, int.MaxValue - 1, cancellationToken);
-        var ofShares = shared.Keys.Select(entry => entry.Key).ToHashSet();
+        var ofShares = await SharedKeysAsync(cancellationToken);
         return [.. missing.Where(key => !_reports.Any(report => report.Keys.Any(held => held.KeyId == key.KeyId && ofShares.Contains(held.Key))))];
+    }
+
+    private async Task<HashSet<Hash256>> SharedKeysAsync(CancellationToken cancellationToken)
+    {
+        var shared = await grains.GetGrain<ISharedKeyListGrain>(IGridGrain.Key).ListAsync(null, null, int.MaxValue - 1, cancellationToken);
+        return [.. shared.Keys.Select(entry => entry.Key)];
     }
 
     private async Task<ImmutableArray<NodeReport>> AskAsync(IEnumerable<NodeId> nodes, CancellationToken cancellationToken) =>

@@ -9,7 +9,10 @@ internal sealed class NodeProgress(NodeId node)
 
     public Refusal? Refusal { get; set; }
 
+    public ImmutableArray<string> Lacks { get; set; } = [];
+
     public void Copied(KeyId key) => _keys.Add(key);
 
-    public NodeSynchronisation ToReport() => new(node, Records, [.. _keys], Refusal is { } refusal ? Refused.Of(refusal) : null);
+    public NodeSynchronisation ToReport() =>
+        new(node, Records, [.. _keys], Refusal is { } refusal ? Refused.Of(refusal) : null) { Lacks = Lacks };
 }

@@ -20,25 +20,43 @@ internal static class SyncPlan
         var answering = reports.Where(Takes).ToList();
         if (answering.Count == 0) return false;
         var (admins, membership) = (answering.Max(report => report.AdminsNumber), answering.Max(report => report.MembershipNumber));
-        var policies = answering.SelectMany(report => report.Keys).GroupBy(key => key.Key).ToDictionary(keys => keys.Key, keys => keys.Max(key => key.PolicyNumber));
-        return answering.Exists(report => report.AdminsNumber < admins || report.MembershipNumber < membership
-            || report.Keys.Any(key => key.PolicyNumber < policies[key.Key]));
+        return answering.Exists(report => report.AdminsNumber < admins || report.MembershipNumber < membership)
+            || answering.Exists(source => NewerPolicies(source, reports).Count > 0);
     }
 
-    /// <summary>The records that a node lacks, chain by chain, each in order and each document once.</summary>
-    public static IReadOnlyList<IReadOnlyList<ApprovedRecord>> RecordsFor(NodeReport report, IEnumerable<ApprovedRecord> records) =>
-    [
-        .. records
-            .Select(record => (Record: record, Place: RecordPlace.Of(record)))
-            .Where(pair => pair.Place is { } place && place.IsMissingFrom(report))
-            .GroupBy(pair => (pair.Place!.Value.Chain, pair.Place.Value.Key))
-            .OrderBy(chain => chain.Key.Chain)
-            .Select(chain => (IReadOnlyList<ApprovedRecord>)
-            [
-                // Two nodes may have carried out the same change: one record of each document is enough.
-                .. chain.DistinctBy(pair => Hash256.Sha256(pair.Record.Document.Span)).OrderBy(pair => pair.Place!.Value.Number).Select(pair => pair.Record),
-            ]),
-    ];
+    /// <summary>The keys of which a node has a newer policy than one of these that answers.</summary>
+    public static IReadOnlySet<Hash256> NewerPolicies(NodeReport source, ImmutableArray<NodeReport> reports)
+    {
+        var known = reports.Where(Takes).SelectMany(report => report.Keys).ToLookup(key => key.Key, key => key.PolicyNumber);
+        return source.Keys.Where(key => known[key.Key].Any(number => number < key.PolicyNumber)).Select(key => key.Key).ToHashSet();
+    }
+
+    /// <summary>The cluster's own records that a node lacks, chain by chain, each in order and each document once.</summary>
+    public static IEnumerable<IReadOnlyList<ApprovedRecord>> RecordsFor(NodeReport report, IEnumerable<PlacedRecord> records) => records
+        .Where(record => record.Chain != RecordChain.KeyPolicy && record.IsMissingFrom(report))
+        .GroupBy(record => (record.Chain, record.Key))
+        .OrderBy(chain => chain.Key.Chain)
+        .Select(chain => (IReadOnlyList<ApprovedRecord>)
+        [
+            // Two nodes may have carried out the same change: one record of each document is enough.
+            .. chain.DistinctBy(one => Hash256.Sha256(one.Record.Document.Span)).OrderBy(one => one.Number).Select(one => one.Record),
+        ]);
+
+    /// <summary>A chain in parts that each fit one call.</summary>
+    public static IEnumerable<IReadOnlyList<ApprovedRecord>> InBatches(IReadOnlyList<ApprovedRecord> chain) =>
+        chain.Chunk(Math.Clamp(EnclaveLimits.Frame / 2 / chain.Max(PolicyHistory.SizeOf), 1, EnclaveLimits.Records));
+
+    /// <summary>
+    /// The policies that a node lacks: for each key, the changes that each source offers, the newest offer first. Offers are not merged,
+    /// because each source leaves its own gaps.
+    /// </summary>
+    public static IEnumerable<IGrouping<Hash256, IReadOnlyList<ApprovedRecord>>> PoliciesFor(
+        NodeReport report, IEnumerable<IReadOnlyList<PlacedRecord>> sources) => sources
+        .SelectMany(records => records
+            .Where(record => record.Chain == RecordChain.KeyPolicy && record.IsMissingFrom(report))
+            .GroupBy(record => record.Key!.Value))
+        .OrderByDescending(offer => offer.Last().Number)
+        .GroupBy(offer => offer.Key, offer => (IReadOnlyList<ApprovedRecord>)[.. offer.Select(one => one.Record)]);
 
     /// <summary>The keys that each member lacks, with the members that hold them.</summary>
     public static IReadOnlyList<MissingKey> KeysLacking(ImmutableArray<NodeReport> reports)

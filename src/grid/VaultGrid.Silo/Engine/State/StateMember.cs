@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Linq.Expressions;
 using System.Reflection;
+using System.Text.Json.Serialization;
 
 namespace VaultGrid.Silo.Engine.State;
 
@@ -16,6 +17,9 @@ internal sealed record StateMember(string Key, FieldInfo Field)
     }
 
     /// <summary>The members with an <c>[Id]</c>, in the order of their keys, base classes last.</summary>
+    /// <remarks>
+    /// A <c>[JsonIgnore]</c> property travels in messages and is not stored: older silos refuse state with a member that they don't know.
+    /// </remarks>
     /// <exception cref="NotSupportedException">Two members have the same id, or a property with an id is not automatic.</exception>
     public static IReadOnlyList<StateMember> Of(Type type)
     {
@@ -49,7 +53,7 @@ internal sealed record StateMember(string Key, FieldInfo Field)
 
         foreach (var property in level.GetProperties(Declared))
         {
-            if (property.GetCustomAttribute<IdAttribute>(inherit: false) is { } id)
+            if (property.GetCustomAttribute<IdAttribute>(inherit: false) is { } id && !property.IsDefined(typeof(JsonIgnoreAttribute)))
             {
                 yield return (id.Id, level.GetField($"<{property.Name}>k__BackingField", Declared)
                     ?? throw new NotSupportedException($"{level}.{property.Name} has an [Id] but is no automatic property."));

@@ -1,0 +1,35 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.DependencyInjection;
+using VaultGrid.Grains.Enclaves;
+using VaultGrid.Silo.Attachment;
+
+namespace VaultGrid.Grains.Tests.Clusters;
+
+/// <summary>The silo's real attachments, which note each call with its size, and refuse those that a test names.</summary>
+internal sealed class WatchedCalls
+{
+    public ConcurrentQueue<(NodeId Node, EnclaveCallKind Kind, int Bytes)> Passed { get; } = new();
+
+    /// <summary>The refusal that is answered in place of a call; null lets it pass.</summary>
+    public Func<NodeId, EnclaveCallKind, RefusalCode?>? Refuses { get; set; }
+
+    public void Attach(IServiceCollection services) =>
+        services.AddSingleton<IEnclaveAttachments>(provider => new Attachments(this, provider.GetRequiredService<SocketAttachments>()));
+
+    private sealed class Attachments(WatchedCalls owner, SocketAttachments inner) : IEnclaveAttachments
+    {
+        public IEnclavePort? Find(NodeId node) => inner.Find(node) is { } port ? new Port(owner, node, port) : null;
+    }
+
+    private sealed class Port(WatchedCalls owner, NodeId node, IEnclavePort inner) : IEnclavePort
+    {
+        public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(
+            EnclaveCallKind kind, ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
+        {
+            if (owner.Refuses?.Invoke(node, kind) is { } code) return new Refusal(code, "not now");
+            var answer = await inner.CallAsync(kind, body, cancellationToken);
+            owner.Passed.Enqueue((node, kind, body.Length + (answer.Is(out var said, out _) ? said.Length : 0)));
+            return answer;
+        }
+    }
+}
