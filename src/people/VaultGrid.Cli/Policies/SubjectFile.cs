@@ -9,15 +9,15 @@ namespace VaultGrid.Cli.Policies;
 /// <summary>What somebody would like signed, in whatever form it is there: a request, a transaction as JSON or hex, typed data, a PSBT.</summary>
 internal static class SubjectFile
 {
-    private const int Limit = 4 * 1024 * 1024;
-
     private static readonly DerivationPath FirstEthereumAccount = DerivationPath.Parse("m/44'/60'/0'/0/0").Value;
 
     /// <summary>Reads a file for the account that <c>--path</c> and <c>--xpub</c> name; the key's origin stands in for the path.</summary>
-    public static (SigningAlgorithm Algorithm, SigningReading Reading) Read(string file, DerivationPath? path, string? xpub, TokenBook tokens)
+    public static (SigningAlgorithm Algorithm, SigningReading Reading) Read(
+        string file, DerivationPath? path, string? xpub, TokenBook tokens)
     {
         var account = xpub is null ? null : AccountKeyInput.Read(xpub, path);
-        if (account is { Path: null }) throw CommandEndedException.Usage("--xpub has no origin: give its account's --path, such as m/84'/0'/0'");
+        if (account is { Path: null })
+            throw CommandEndedException.Usage("--xpub has no origin: give its account's --path, such as m/84'/0'/0'");
         return Read(file, account?.Path ?? path ?? FirstEthereumAccount, account?.Key, tokens);
     }
 
@@ -28,12 +28,12 @@ internal static class SubjectFile
     /// <param name="tokens">The tokens to tell amounts of.</param>
     public static (SigningAlgorithm Algorithm, SigningReading Reading) Read(string file, DerivationPath path, ExtendedPublicKey? account, TokenBook tokens)
     {
-        var bytes = InputFile.Bytes(file, Limit);
+        var bytes = PsbtFile.Load(file);
         if (PsbtFile.Is(bytes)) return (SigningAlgorithm.BitcoinTransaction, ReadPsbt(file, bytes, path, account));
         var utf8 = SavedText.ToUtf8(bytes);
         if (RequestDocument.Parse(utf8).Is(out var request, out _)) return ReadRequest(file, request, tokens);
         return TypedDataFile.Is(utf8)
-            ? (SigningAlgorithm.EthereumTypedData, TypedDataReading.Of(TypedData.Parse(TypedDataFile.Read(utf8)).OrEnd(file), path, tokens))
+            ? (SigningAlgorithm.EthereumTypedData, TypedDataReading.Of(TypedData.Parse(TypedDataFile.Read(utf8, file)).OrEnd(file), path, tokens))
             : (SigningAlgorithm.EthereumTransaction, EthereumReading.Of(TransactionFile.Read(utf8, file).Transaction, path, tokens));
     }
 
