@@ -21,13 +21,15 @@ public sealed class BitcoinBuilderTests
     [Fact]
     public void No_project_of_core_or_enclave_reaches_the_chain_client()
     {
-        var projects = Directory.GetDirectories(Repository.PathOf("src", "core")).Concat(Directory.GetDirectories(Repository.PathOf("src", "enclave")));
+        var projects = Directory.GetDirectories(Repository.PathOf("src", "core"))
+            .Concat(Directory.GetDirectories(Repository.PathOf("src", "enclave")));
         Assert.All(projects, project => Assert.DoesNotContain(Builder, ProjectReferences.Reachable(Path.GetFileName(project))));
     }
 
     [Fact]
     public void The_enclave_is_shipped_without_NBitcoin() =>
-        Assert.DoesNotContain(Library, File.ReadAllText(Built("VaultGrid.Enclave", "vaultgrid-enclave.deps.json")), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            Library, File.ReadAllText(Built("VaultGrid.Enclave", "vaultgrid-enclave.deps.json")), StringComparison.Ordinal);
 
     [Fact]
     public void The_chain_client_builds_with_NBitcoin_and_with_nothing_of_the_enclaves()
@@ -36,7 +38,8 @@ public sealed class BitcoinBuilderTests
         var metadata = file.GetMetadataReader();
         var used = metadata.MemberReferences.Select(metadata.GetMemberReference)
             .Where(member => member.Parent.Kind == HandleKind.TypeReference)
-            .Select(member => $"{metadata.GetString(metadata.GetTypeReference((TypeReferenceHandle)member.Parent).Name)}.{metadata.GetString(member.Name)}")
+            .Select(member => (Type: metadata.GetTypeReference((TypeReferenceHandle)member.Parent).Name, member.Name))
+            .Select(member => $"{metadata.GetString(member.Type)}.{metadata.GetString(member.Name)}")
             .ToList();
 
         string[] enclaves =

@@ -34,7 +34,8 @@ public sealed class BitcoinFeeTests(BitcoinFeeTests.CheapNode node) : IClassFixt
             await SendAsync(wallet, last);
         }
 
-        Assert.Contains("leave room to cancel", FeeBump.SpeedUp(wallet.Account, last.Psbt, fees, Ceiling).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "leave room to cancel", FeeBump.SpeedUp(wallet.Account, last.Psbt, fees, Ceiling).Refusal?.Detail, StringComparison.Ordinal);
         await SendAsync(wallet, FeeBump.Cancel(wallet.Account, last.Psbt, fees, Ceiling).Value);
     }
 
@@ -115,7 +116,8 @@ public sealed class BitcoinFeeTests(BitcoinFeeTests.CheapNode node) : IClassFixt
         var funding = await Faucet.Node.CallAsync("", "getrawtransaction", coin.Transaction.ToString(), false, block);
 
         var creator = new PsbtCreator();
-        creator.Spend(BitcoinTransaction.Parse(Convert.FromHexString(funding.GetString()!)).Value, coin.Index, OriginOf(wallet, 0, 0), 0xFFFF_FFF0);
+        creator.Spend(
+            BitcoinTransaction.Parse(Convert.FromHexString(funding.GetString()!)).Value, coin.Index, OriginOf(wallet, 0, 0), 0xFFFF_FFF0);
         creator.Pay(new(499_000, wallet.Script(1, 2).Bytes), OriginOf(wallet, 1, 2));
         creator.Pay(new(100_000, Stranger.Bytes));
         var first = new PreparedPsbt(creator.Create(lockTime: 7).Value, 1000);

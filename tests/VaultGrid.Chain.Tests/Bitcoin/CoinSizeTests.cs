@@ -69,19 +69,24 @@ public sealed class CoinSizeTests(BitcoinFaucet faucet) : IClassFixture<BitcoinF
 
         foreach (var psbt in new[] { named.Psbt, FeeBump.SpeedUp(account, anonymous.Psbt, Rate).Value.Psbt })
         {
-            var origins = psbt.Inputs[0].Keys.Concat(psbt.Outputs.SelectMany(output => output.Keys)).Select(key => (key.Fingerprint, key.Path));
-            Assert.Equal([(wallet.Fingerprint, account.Path.Child(0).Child(1)), (wallet.Fingerprint, account.Path.Child(1).Child(0))], origins);
+            var origins = psbt.Inputs[0].Keys.Concat(psbt.Outputs.SelectMany(output => output.Keys))
+                .Select(key => (key.Fingerprint, key.Path));
+            Assert.Equal(
+                [(wallet.Fingerprint, account.Path.Child(0).Child(1)), (wallet.Fingerprint, account.Path.Child(1).Child(0))], origins);
         }
     }
 
-    private static ulong[] AmountsOf(PreparedPsbt prepared) => [.. prepared.Psbt.Inputs.Select(input => input.Spent.Value.Output.Amount).Order()];
+    private static ulong[] AmountsOf(PreparedPsbt prepared) =>
+        [.. prepared.Psbt.Inputs.Select(input => input.Spent.Value.Output.Amount).Order()];
 
-    private Task<Outcome<PreparedPsbt>> PayAsync(TestWallet wallet, ulong amount) => _client.PrepareAsync(wallet.Account, [new(Stranger, amount)], Terms);
+    private Task<Outcome<PreparedPsbt>> PayAsync(TestWallet wallet, ulong amount) =>
+        _client.PrepareAsync(wallet.Account, [new(Stranger, amount)], Terms);
 
     private async Task<TestWallet> FundedAsync(byte seed, (ulong Amount, int Padding)[] coins)
     {
         var wallet = new TestWallet(seed, coin: 1);
-        await faucet.MineTransactionsAsync(coins.Select(coin => new[] { new(coin.Amount, wallet.Script(0, 0).Bytes), Padding(coin.Padding) }));
+        await faucet.MineTransactionsAsync(
+            coins.Select(coin => new[] { new(coin.Amount, wallet.Script(0, 0).Bytes), Padding(coin.Padding) }));
         return wallet;
     }
 }

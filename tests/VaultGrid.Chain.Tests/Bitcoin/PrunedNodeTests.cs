@@ -36,7 +36,8 @@ public sealed class PrunedNodeTests(PrunedNodeTests.History history) : IClassFix
         foreach (var client in new[] { history.Client, history.Client, restarted })
             await client.UnspentAsync(wallet.Account).Refused(RefusalCode.ChainRefused, "lacks the blocks with 0.006 BTC");
 
-        var named = (await restarted.UnspentAsync(wallet.Account)).Refusal!.Detail.Split(' ').Single(word => word.StartsWith("vaultgrid-", StringComparison.Ordinal));
+        var named = (await restarted.UnspentAsync(wallet.Account)).Refusal!.Detail.Split(' ')
+            .Single(word => word.StartsWith("vaultgrid-", StringComparison.Ordinal));
         await history.Faucet.Node.CallAsync(named, "importprunedfunds", history.OldCoin.Transaction, history.OldCoin.Proof);
         Assert.Single(await restarted.UnspentAsync(wallet.Account).Value());
     }

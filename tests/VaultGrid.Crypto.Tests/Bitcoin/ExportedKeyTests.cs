@@ -3,7 +3,9 @@ using VaultGrid.Crypto.Bitcoin;
 
 namespace VaultGrid.Crypto.Tests;
 
-/// <summary>In the texts, <c>zpub84</c> stands for the key of m/84'/0'/5' with that prefix, and FP for the master key's fingerprint.</summary>
+/// <summary>
+/// In the texts, <c>zpub84</c> stands for the key of m/84'/0'/5' with that prefix, and FP for the master key's fingerprint.
+/// </summary>
 public sealed class ExportedKeyTests
 {
     private const string Coldcard = """
@@ -26,7 +28,8 @@ public sealed class ExportedKeyTests
     [Theory]
     [InlineData("[FP/84h/0h/5h]xpub84"), InlineData("[FP/84'/0'/5']zpub84"), InlineData("[FP/84H/0H/5H]xpub84/0/*")]
     [InlineData("[FP/84\u2019/0\u2019/5\u2019]xpub84"), InlineData("\uFEFF [FP/m/84h/0h/5h]xpub84\u200B\r\n"), InlineData("[FP]zpub84")]
-    [InlineData("wpkh([FP/84h/0h/5h]xpub84/<0;1>/*)"), InlineData("wpkh([FP/84h/0h/5h]xpub84/**)"), InlineData("wpkh([FP/84h/0h/5h]xpub84)")]
+    [InlineData("wpkh([FP/84h/0h/5h]xpub84/<0;1>/*)"), InlineData("wpkh([FP/84h/0h/5h]xpub84/**)")]
+    [InlineData("wpkh([FP/84h/0h/5h]xpub84)")]
     [InlineData("# Receive descriptor:\r\nwpkh([FP/84h/0h/5h]xpub84/0/*)\r\n\r\n# Change descriptor:\r\nwpkh([FP/84h/0h/5h]xpub84/1/*)")]
     [InlineData(Coldcard), InlineData(Core), InlineData($$"""{ "result": {{Core}}, "error": null }""")]
     [InlineData("""{ "label": "cold", "blockheight": 1, "descriptor": "wpkh([FP/84h/0h/5h]xpub84/0/*)", "devices": [] }""")]
@@ -42,7 +45,8 @@ public sealed class ExportedKeyTests
     }
 
     [Theory]
-    [InlineData(BitcoinAccountType.P2pkh), InlineData(BitcoinAccountType.P2shP2wpkh), InlineData(BitcoinAccountType.P2wpkh), InlineData(BitcoinAccountType.P2tr)]
+    [InlineData(BitcoinAccountType.P2pkh), InlineData(BitcoinAccountType.P2shP2wpkh)]
+    [InlineData(BitcoinAccountType.P2wpkh), InlineData(BitcoinAccountType.P2tr)]
     public void A_descriptor_with_its_checksum_is_read_on_a_test_network(BitcoinAccountType type)
     {
         var path = PathOf($"m/{type.Purpose()}'/1'/0'");
@@ -90,7 +94,8 @@ public sealed class ExportedKeyTests
     [InlineData("{ \"descriptor\": \"\\ud800\" }", null, "starts as JSON")]
     [InlineData(Coldcard, "m/49'/0'/5'", "several accounts (m/44'/0'/5', m/84'/0'/5', m/86'/0'/5')")]
     public void A_mismatch_is_refused_with_its_cause(string text, string? path, string cause) =>
-        Assert.Contains(cause, ExportedKey.From(Filled(text), path is null ? null : PathOf(path)).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            cause, ExportedKey.From(Filled(text), path is null ? null : PathOf(path)).Refusal?.Detail, StringComparison.Ordinal);
 
     [Fact]
     public void A_fingerprint_that_is_not_the_master_keys_is_refused()

@@ -140,7 +140,8 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal(("m/84'/1'/0'", own.Account.Key.ToString()), (account.Status.Path, account.Status.ExtendedPublicKey));
         Assert.Equal(0U, FingerprintOf(await account.SendAsync("anonymous", "0.25")));
 
-        var descriptor = OutputDescriptor.Of(own.Account.Type, BitcoinNetwork.Regtest, own.Fingerprint, own.Account.Path, own.Account.Key, 0);
+        var descriptor = OutputDescriptor.Of(
+            own.Account.Type, BitcoinNetwork.Regtest, own.Fingerprint, own.Account.Path, own.Account.Key, 0);
         foreach (var key in new[] { descriptor, vpub })
         {
             var again = new AccountOpening { Name = account.Name, Chain = "bitcoin:regtest", Cluster = VaultSite.Cluster, OwnKey = key };
@@ -149,7 +150,8 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
 
         Assert.Equal(own.Fingerprint, FingerprintOf(await account.SendAsync("named", "0.25")));
 
-        static uint FingerprintOf(PaymentStatus payment) => Psbt.Parse(payment.Unsigned!.Value.Span).Value.Inputs[0].Keys.Single().Fingerprint;
+        static uint FingerprintOf(PaymentStatus payment) =>
+            Psbt.Parse(payment.Unsigned!.Value.Span).Value.Inputs[0].Keys.Single().Fingerprint;
     }
 
     [Fact]

@@ -5,7 +5,9 @@ public sealed partial class BitcoinChain
 {
     private FeeRate MaxFeeRate => FeeRate.PerVByte(Settings.MaxFeeRate);
 
-    /// <summary>The rate to pay now; <c>chain.fee</c> where it is above <see cref="ChainSettings.MaxFeeRate"/>, or there is no estimate.</summary>
+    /// <summary>
+    /// The rate to pay now; <c>chain.fee</c> where it is above <see cref="ChainSettings.MaxFeeRate"/>, or there is no estimate.
+    /// </summary>
     public async Task<Outcome<FeeRate>> FeeRateAsync(Urgency urgency = Urgency.Normal, CancellationToken cancellationToken = default) =>
         (await QuoteAsync(urgency, cancellationToken)).Then<FeeRate>(fees => fees.Rate);
 
@@ -31,7 +33,8 @@ public sealed partial class BitcoinChain
         return fees with { Rate = new FeeRate(Math.Min(fees.Rate.SatoshiPerKvB, MaxFeeRate.SatoshiPerKvB)) };
 
         async Task<FeeQuote> AskAsync(RpcNode node) =>
-            await QuoteOfAsync(node, Urgency.Fast, needsEstimate: false) with { DescendantFees = await DescendantFeesAsync(node, replaced) };
+            await QuoteOfAsync(node, Urgency.Fast, needsEstimate: false)
+                with { DescendantFees = await DescendantFeesAsync(node, replaced) };
     }
 
     private static FeeRate Higher(FeeRate one, FeeRate other) => one.SatoshiPerKvB > other.SatoshiPerKvB ? one : other;
@@ -70,7 +73,8 @@ public sealed partial class BitcoinChain
         if (estimate is null && needsEstimate && Network == BitcoinNetwork.Mainnet)
         {
             throw new NodeException(
-                RefusalCode.ChainFee, "estimatesmartfee gives no rate: wait until it has seen more blocks, allow that method, or set FallbackFeeRate");
+                RefusalCode.ChainFee,
+                "estimatesmartfee gives no rate: wait until it has seen more blocks, allow that method, or set FallbackFeeRate");
         }
 
         return new FeeQuote(Higher(estimate ?? minimum, minimum), minimum, increment);

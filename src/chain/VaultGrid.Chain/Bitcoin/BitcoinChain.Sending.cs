@@ -30,7 +30,8 @@ public sealed partial class BitcoinChain
 
     private async Task<BitcoinStatus> StatusOfAsync(RpcNode node, WatchedAccount watched, TransactionId id)
     {
-        if (await CoreErrors.IfKnownAsync(watched.CallAsync(node, "gettransaction", id.ToString())) is { } known && known.GetProperty("confirmations").GetInt64() is not 0 and var depth)
+        if (await CoreErrors.IfKnownAsync(watched.CallAsync(node, "gettransaction", id.ToString())) is { } known
+            && known.GetProperty("confirmations").GetInt64() is not 0 and var depth)
         {
             if (depth < 0) return new(TransactionStage.Conflicted, (ulong)Math.Abs(depth));
             var stage = depth >= (Settings.Confirmations ?? UsualConfirmations) ? TransactionStage.Final : TransactionStage.Included;

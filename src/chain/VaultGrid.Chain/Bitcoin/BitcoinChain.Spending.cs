@@ -56,7 +56,8 @@ public sealed partial class BitcoinChain
         PrepareSweepAsync(account, to, new SpendingTerms(rate) { Reserved = reserved }, cancellationToken);
 
     /// <summary>
-    /// A PSBT that pays all confirmed coins that are worth their fee to one address. Those that don't fit are <see cref="PreparedPsbt.Left"/>.
+    /// A PSBT that pays all confirmed coins that are worth their fee to one address. Those that don't fit are
+    /// <see cref="PreparedPsbt.Left"/>.
     /// </summary>
     public Task<Outcome<PreparedPsbt>> PrepareSweepAsync(
         BitcoinAccount account, LockingScript to, SpendingTerms terms, CancellationToken cancellationToken = default) =>
@@ -71,7 +72,8 @@ public sealed partial class BitcoinChain
             if (watched.Scripts.PlaceOf(script, Settings.Addresses) is not var (branch, index)) continue;
 
             var outpoint = new Outpoint(json.Id("txid"), json.GetProperty("vout").GetUInt32());
-            coins.Add(new Coin(outpoint, json.GetProperty("amount").Satoshi(), branch, index, json.GetProperty("confirmations").GetUInt64()));
+            coins.Add(
+                new Coin(outpoint, json.GetProperty("amount").Satoshi(), branch, index, json.GetProperty("confirmations").GetUInt64()));
         }
 
         // A coin that one node names twice must not count as two nodes' word.
@@ -85,7 +87,10 @@ public sealed partial class BitcoinChain
     }
 
     private async Task<Outcome<PreparedPsbt>> SpendAsync(
-        BitcoinAccount account, SpendingTerms terms, Func<CoinSelection, Task<Outcome<PreparedPsbt>>> spend, CancellationToken cancellationToken)
+        BitcoinAccount account,
+        SpendingTerms terms,
+        Func<CoinSelection, Task<Outcome<PreparedPsbt>>> spend,
+        CancellationToken cancellationToken)
     {
         if (Allowed(terms.Rate).Refusal is { } tooHigh) return tooHigh;
         if (!(await UnspentAsync(account, cancellationToken)).Is(out var coins, out var refusal)) return refusal;

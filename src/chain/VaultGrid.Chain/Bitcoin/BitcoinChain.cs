@@ -37,11 +37,13 @@ public sealed partial class BitcoinChain : IDisposable
     public Task<Outcome<ulong>> HeightAsync(CancellationToken cancellationToken = default) =>
         _nodes.HeightAsync(async node => (await node.CallAsync("getblockcount")).GetUInt64(), cancellationToken);
 
-    /// <summary>The hash of the block at a height, as <see cref="BitcoinStatus"/> has it; <c>chain.unknown</c> where there is none.</summary>
+    /// <summary>
+    /// The hash of the block at a height, as <see cref="BitcoinStatus"/> has it; <c>chain.unknown</c> where there is none.
+    /// </summary>
     public async Task<Outcome<string>> BlockHashAsync(ulong height, CancellationToken cancellationToken = default)
     {
         var agreed = await _nodes.AgreeAsync(HashOfAsync, hash => hash, cancellationToken);
-        return agreed.Then<string>(hash => hash.Length > 0 ? hash : new Refusal(RefusalCode.ChainUnknown, $"the chain has no block {height}"));
+        return agreed is { Refusal: null, Value: "" } ? new Refusal(RefusalCode.ChainUnknown, $"the chain has no block {height}") : agreed;
 
         async Task<string> HashOfAsync(RpcNode node)
         {

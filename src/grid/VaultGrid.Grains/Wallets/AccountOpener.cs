@@ -39,7 +39,8 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
         {
             return new Refusal(
                 RefusalCode.InputMalformed,
-                $"the key doesn't say which addresses its holder signs for: give its origin or its path, such as {chain.FirstPath(KeyKind.Bip32)}");
+                "the key doesn't say which addresses its holder signs for: "
+                    + $"give its origin or its path, such as {chain.FirstPath(KeyKind.Bip32)}");
         }
 
         return chain.AddressOf(own.Key.ToString(), path)

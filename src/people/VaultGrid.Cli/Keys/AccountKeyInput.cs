@@ -35,8 +35,7 @@ internal static class AccountKeyInput
     public static async Task<ExtendedPublicKey> OfAsync(Invocation run, string? given, ClusterId cluster, KeyId key, DerivationPath path)
     {
         if (given is not null) return Read(given, path).Key;
-        if (!run.HasGrid)
-            throw CommandEndedException.Usage($"give --grid, or {Name}", $"the request holds the key of {path}: 'vaultgrid key xpub' prints it");
+        if (!run.HasGrid) throw CommandEndedException.Usage($"give --grid, or {Name}", $"'vaultgrid key xpub' prints the key of {path}");
         return await (await AccountKey.FetchAsync(run, cluster, key)).ExtendedAsync(path).OrEnd();
     }
 }

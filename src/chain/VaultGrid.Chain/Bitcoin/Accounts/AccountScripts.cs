@@ -13,7 +13,9 @@ internal readonly record struct Place(uint Branch, uint Index)
     public static readonly uint[] Branches = [Receiving, Change];
 }
 
-/// <summary>The keys and scripts of an account, derived by NBitcoin: neither a node nor the enclave's code says where change goes.</summary>
+/// <summary>
+/// The keys and scripts of an account, derived by NBitcoin: neither a node nor the enclave's code says where change goes.
+/// </summary>
 internal sealed class AccountScripts
 {
     // Derived scripts are remembered for as long as the caller keeps the account.
@@ -52,7 +54,8 @@ internal sealed class AccountScripts
 
     /// <summary>The script of a wallet of several keys; null for other accounts.</summary>
     public Script? WitnessScriptAt(Place place) => _account.Wallet is { } wallet
-        ? PayToMultiSigTemplate.Instance.GenerateScriptPubKey(wallet.Needed, sort: true, [.. _signers.Select(signer => signer.KeyAt(place))])
+        ? PayToMultiSigTemplate.Instance.GenerateScriptPubKey(
+            wallet.Needed, sort: true, [.. _signers.Select(signer => signer.KeyAt(place))])
         : null;
 
     /// <summary>The place of a script among the first addresses of both branches. Derives no further than it has to.</summary>

@@ -59,7 +59,8 @@ internal sealed class ReplaceablePsbt
         if (least > MostToCancel)
         {
             return new Refusal(
-                RefusalCode.ChainFunds, $"a cancellation must pay {Btc(least)}{Why([_refund], fees)}, and its coins hold {Btc(_spent)}: wait");
+                RefusalCode.ChainFunds,
+                $"a cancellation must pay {Btc(least)}{Why([_refund], fees)}, and its coins hold {Btc(_spent)}: wait");
         }
 
         if (least > ceiling) return CeilingTooLow($"a cancellation must pay {Btc(least)}{Why([_refund], fees)}", least, ceiling);

@@ -32,7 +32,8 @@ internal sealed class CoinSelection
         if (payees.FirstOrDefault(payee => payee.Amount < payee.Dust) is { } tiny)
         {
             return new Refusal(
-                RefusalCode.InputMalformed, $"{tiny.Amount} satoshi are dust: nodes pass on no payment of less than {tiny.Dust} to such an address");
+                RefusalCode.InputMalformed,
+                $"{tiny.Amount} satoshi are dust: nodes pass on no payment of less than {tiny.Dust} to such an address");
         }
 
         var paid = payees.Aggregate(0UL, (sum, payee) => sum + payee.Amount);

@@ -15,6 +15,8 @@ public sealed record PreparedPsbt(Psbt Psbt, ulong Fee)
     {
         if (!Psbt.Parse(built.ToBytes()).Is(out var psbt, out var refusal)) return refusal;
         if (!PsbtReading.Of(psbt, account).Is(out var reading, out refusal)) return refusal;
-        return reading.Fee == fee ? new PreparedPsbt(psbt, fee) : throw new InvalidOperationException("Builder and decoder differ on the fee.");
+        return reading.Fee == fee
+            ? new PreparedPsbt(psbt, fee)
+            : throw new InvalidOperationException("Builder and decoder differ on the fee.");
     }
 }

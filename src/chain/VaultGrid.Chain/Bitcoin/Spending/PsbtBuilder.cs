@@ -70,7 +70,8 @@ internal static class PsbtBuilder
     }
 
     /// <summary>The bytes that a coin adds to a PSBT. Each input carries its own copy of the previous transaction.</summary>
-    public static int LengthOf(AccountScripts account, ProvenCoin coin) => BareInputLength + Build(account, [coin], []).Inputs[0].ToBytes().Length;
+    public static int LengthOf(AccountScripts account, ProvenCoin coin) =>
+        BareInputLength + Build(account, [coin], []).Inputs[0].ToBytes().Length;
 
     /// <summary>The bytes of a PSBT with these outputs, before any coin is added.</summary>
     public static int LengthOf(AccountScripts account, IReadOnlyList<PlannedOutput> outputs)

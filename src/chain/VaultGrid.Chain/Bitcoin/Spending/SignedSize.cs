@@ -2,7 +2,9 @@ using NBitcoin;
 
 namespace VaultGrid.Chain.Bitcoin;
 
-/// <summary>The size of an account's transaction with given outputs once it is signed, measured on one with placeholder signatures.</summary>
+/// <summary>
+/// The size of an account's transaction with given outputs once it is signed, measured on one with placeholder signatures.
+/// </summary>
 internal sealed class SignedSize
 {
     // ECDSA with a low s in DER, with its type; BIP-340; a compressed key.
@@ -40,7 +42,8 @@ internal sealed class SignedSize
     private static int Virtual(int weight) => (weight + WitnessScale - 1) / WitnessScale;
 
     private static int WeightOf(Transaction transaction) =>
-        ((WitnessScale - 1) * transaction.GetSerializedSize(TransactionOptions.None)) + transaction.GetSerializedSize(TransactionOptions.Witness);
+        ((WitnessScale - 1) * transaction.GetSerializedSize(TransactionOptions.None))
+        + transaction.GetSerializedSize(TransactionOptions.Witness);
 
     private static TxIn SignedInput(AccountScripts account)
     {

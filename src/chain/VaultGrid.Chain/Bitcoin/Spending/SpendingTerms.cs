@@ -10,6 +10,8 @@ public sealed record SpendingTerms(FeeRate Rate)
     /// <summary>The most bytes of the PSBT, with its previous transactions. The default is what enclaves sign.</summary>
     public int MaxPsbtLength { get; init; } = Model.SigningSubject.Document.Limit;
 
-    /// <summary>The nodes' <see cref="FeeQuote.Increment"/>. With it, only coins that can also pay for a cancellation are selected.</summary>
+    /// <summary>
+    /// The nodes' <see cref="FeeQuote.Increment"/>. With it, only coins that can also pay for a cancellation are selected.
+    /// </summary>
     public FeeRate? Increment { get; init; }
 }

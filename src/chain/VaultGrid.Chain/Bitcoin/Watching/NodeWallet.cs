@@ -1,6 +1,8 @@
 namespace VaultGrid.Chain.Bitcoin;
 
-/// <summary>One account's wallet on one node. It answers only once it is loaded and has searched the chain, which goes on in the background.</summary>
+/// <summary>
+/// One account's wallet on one node. It answers only once it is loaded and has searched the chain, which goes on in the background.
+/// </summary>
 internal sealed class NodeWallet(string name, NodeWallets wallets)
 {
     // A pruned node can't load a wallet whose last block it has deleted. That wallet gets a successor, this often at most.
@@ -31,7 +33,8 @@ internal sealed class NodeWallet(string name, NodeWallets wallets)
         Opening opening;
         lock (_gate)
         {
-            if (_opening is null || _opening == outdated) _opening = new Opening(Task.Run(() => OpenAsync(account)), wallets.Time.GetTimestamp());
+            if (_opening is null || _opening == outdated)
+                _opening = new Opening(Task.Run(() => OpenAsync(account)), wallets.Time.GetTimestamp());
             opening = _opening;
         }
 
@@ -52,8 +55,16 @@ internal sealed class NodeWallet(string name, NodeWallets wallets)
 
     private async Task<NodeException> ProgressAsync()
     {
-        if (_search is { } search) await search.IdleWalletAsync();
-        return new NodeException(RefusalCode.ChainUnavailable, "it is still preparing the account's wallet, and does so for one account at a time");
+        try
+        {
+            if (_search is { } search) await search.IdleWalletAsync();
+        }
+        catch (NodeException failure) when (failure.Error?.Code == CoreErrors.WalletNotFound)
+        {
+            return new NodeException(RefusalCode.ChainUnavailable, "it is loading the account's wallet again");
+        }
+
+        return new NodeException(RefusalCode.ChainUnavailable, "it is still preparing the account's wallet, one account at a time");
     }
 
     private async Task OpenAsync(WatchedAccount account)
@@ -73,7 +84,8 @@ internal sealed class NodeWallet(string name, NodeWallets wallets)
         }
         catch (NodeException failure) when (failure.Error?.Code == RpcError.MethodNotFound)
         {
-            throw new NodeException(RefusalCode.ChainRefused, $"{failure.Message}; watching an account takes a node without -disablewallet");
+            throw new NodeException(
+                RefusalCode.ChainRefused, $"{failure.Message}; watching an account takes a node without -disablewallet");
         }
     }
 

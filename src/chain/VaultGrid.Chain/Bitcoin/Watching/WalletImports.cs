@@ -27,10 +27,12 @@ internal sealed class WalletImports
     /// <summary>True once the search has finished. Earlier versions set no marks, and their wallets are taken as they are.</summary>
     public bool IsComplete => HasAccount && (HasMark(Finished) || !HasMark(Begun));
 
-    public static async Task<WalletImports> ReadAsync(RpcNode node, string path, WatchedAccount account, ChainSettings settings, bool hasDescriptors)
+    public static async Task<WalletImports> ReadAsync(
+        RpcNode node, string path, WatchedAccount account, ChainSettings settings, bool hasDescriptors)
     {
         var entries = hasDescriptors
-            ? (await node.CallBelowAsync(path, "listdescriptors")).GetProperty("descriptors").EnumerateArray().Select(one => one.Text("desc"))
+            ? (await node.CallBelowAsync(path, "listdescriptors")).GetProperty("descriptors").EnumerateArray()
+                .Select(one => one.Text("desc"))
             : (await node.CallBelowAsync(path, "listlabels")).EnumerateArray().Select(label => label.Text());
         return new WalletImports(node, path, account, settings, hasDescriptors) { _entries = [.. entries] };
     }
@@ -45,7 +47,8 @@ internal sealed class WalletImports
 
     public Task MarkFinishedAsync() => ImportAsync([Mark(Finished)], "now");
 
-    private static JsonObject ScriptImport(string hex, string label) => new() { ["scriptPubKey"] = hex, ["watchonly"] = true, ["label"] = label };
+    private static JsonObject ScriptImport(string hex, string label) =>
+        new() { ["scriptPubKey"] = hex, ["watchonly"] = true, ["label"] = label };
 
     // A descriptor that is there is left alone: the node has widened its range, and refuses a narrower one.
     private IEnumerable<JsonObject> Descriptors() => Place.Branches.Where(branch => !HasBranch(branch)).Select(branch => new JsonObject
@@ -54,7 +57,8 @@ internal sealed class WalletImports
     });
 
     // Wallets of the older kind know no taproot descriptors.
-    private IEnumerable<JsonObject> Scripts() => _account.Scripts.First(_settings.Addresses).Select(script => ScriptImport(script.ToHex(), AccountLabel));
+    private IEnumerable<JsonObject> Scripts() =>
+        _account.Scripts.First(_settings.Addresses).Select(script => ScriptImport(script.ToHex(), AccountLabel));
 
     private bool HasBranch(uint branch) => _entries.Exists(descriptor => descriptor.Contains($"/{branch}/*", StringComparison.Ordinal));
 

@@ -96,7 +96,8 @@ internal sealed class WalletSearch(string wallet, NodeWallets wallets)
         foreach (var coin in _coinsOnChain)
         {
             var isKnown = await CoreErrors.IfKnownAsync(_node.CallBelowAsync(Path, "gettransaction", coin.Transaction)) is not null;
-            if (!isKnown && (await _node.CallAsync("gettxout", coin.Transaction, coin.Index, false)).OrNull() is not null) missing.Add(coin);
+            if (!isKnown && (await _node.CallAsync("gettxout", coin.Transaction, coin.Index, false)).OrNull() is not null)
+                missing.Add(coin);
         }
 
         _coinsOnChain = missing;

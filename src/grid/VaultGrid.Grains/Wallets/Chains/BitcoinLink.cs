@@ -6,7 +6,8 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>A network of Bitcoin.</summary>
-internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvider time) : ChainLink(name, $"bitcoin:{settings.Network!.Value.Name()}", settings, time)
+internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvider time)
+    : ChainLink(name, $"bitcoin:{settings.Network!.Value.Name()}", settings, time)
 {
     private readonly BitcoinChain _client = new(settings, time);
     private readonly BitcoinNetwork _network = settings.Network!.Value;

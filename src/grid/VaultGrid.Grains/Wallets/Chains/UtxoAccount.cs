@@ -55,7 +55,8 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
             : draft);
     }
 
-    public async Task<Outcome<Draft>> ReplaceAsync(PaymentVersion last, bool cancels, UInt256 feeCeiling, CancellationToken cancellationToken)
+    public async Task<Outcome<Draft>> ReplaceAsync(
+        PaymentVersion last, bool cancels, UInt256 feeCeiling, CancellationToken cancellationToken)
     {
         if (!(await chain.QuoteReplacementAsync(IdOf(last), cancellationToken)).Is(out var fees, out var refusal)) return refusal;
         var (psbt, ceiling) = (PsbtOf(last), Satoshi(feeCeiling));
@@ -63,7 +64,8 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
         return replacement.Then<Draft>(next => new Draft(next.Psbt.ToBytes(), next.Fee));
     }
 
-    public SigningSubject SubjectOf(ReadOnlyMemory<byte> transaction) => new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(transaction.Span), Account.Key);
+    public SigningSubject SubjectOf(ReadOnlyMemory<byte> transaction) =>
+        new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(transaction.Span), Account.Key);
 
     // Only the signatures are taken from what came: they are verified, and put into the PSBT that was built here.
     public PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed)
@@ -95,7 +97,9 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
         var sighting = await AskAsync(payment, rate, cancellationToken);
 
         // Its own transaction may have spent them, between two of the questions.
-        return sighting is Sighting.Spent && payment.State != PaymentState.Unknown ? await AskAsync(payment, rate, cancellationToken) : sighting;
+        return sighting is Sighting.Spent && payment.State != PaymentState.Unknown
+            ? await AskAsync(payment, rate, cancellationToken)
+            : sighting;
     }
 
     private async Task<Sighting?> AskAsync(Payment payment, Lazy<Task<Outcome<FeeRate>>> rate, CancellationToken cancellationToken)
@@ -172,7 +176,8 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
         payment.Versions[0].Transaction.IsEmpty ? [] : PsbtOf(payment.Versions[0]).Transaction.Inputs.Select(input => input.Spends);
 
     // An id is written backwards.
-    private static TransactionId IdOf(PaymentVersion version) => new(new Hash256([.. Enumerable.Reverse(Convert.FromHexString(version.Hash!))]));
+    private static TransactionId IdOf(PaymentVersion version) =>
+        new(new Hash256([.. Enumerable.Reverse(Convert.FromHexString(version.Hash!))]));
 
     private static Psbt PsbtOf(PaymentVersion version) => Psbt.Parse(version.Transaction.Span).Value;
 

@@ -95,6 +95,7 @@ internal static partial class WalletExport
     private static partial Regex JsonStart();
 
     // An extended private key or a key in WIF anywhere; 32 bytes in hex, or the words of BIP-39, alone.
-    [GeneratedRegex(@"\b[xyztuvYZUV]prv\w{16}|\b[59KLc][1-9A-HJ-NP-Za-km-z]{50,51}\b|^(0x)?[0-9a-fA-F]{64}$|^[a-z]{3,8}(\s+[a-z]{3,8}){11,23}$")]
+    [GeneratedRegex(@"\b[xyztuvYZUV]prv\w{16}|\b[59KLc][1-9A-HJ-NP-Za-km-z]{50,51}\b"
+        + @"|^(0x)?[0-9a-fA-F]{64}$|^[a-z]{3,8}(\s+[a-z]{3,8}){11,23}$")]
     private static partial Regex Secret();
 }
