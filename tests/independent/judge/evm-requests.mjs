@@ -86,7 +86,7 @@ function priced(transaction, price) {
 }
 
 export function drawTransaction({ to, value, data }, nonce) {
-  const price = chance(15) ? gwei(pick([40, 100_000])) : gwei(1);
+  const price = chance(25) ? gwei(pick([40, 100_000, 100_000])) : gwei(1);
   return priced({ type: pick([0, 1, 2, 2]), chainId, nonce, gasLimit, to, value, data }, price);
 }
 

@@ -26,12 +26,15 @@ export function drawRules(chain) {
       of,
       to: chance(40) ? "clients" : undefined,
       at: chain.contracts.length > 0 && chance(15) ? several(1, 3, () => pick(chain.contracts)) : undefined,
-      each: chance(50) ? limits(limited, [3n, 5n, 10n]) : {},
-      total: chance(35) ? limits(limited, [6n, 12n]) : {},
-      fee: chance(asker === "client" ? 85 : 35) ? pick(chain.fees) : undefined,
+      each: chance(65) ? limits(limited, [3n, 5n, 10n]) : {},
+      total: chance(30) ? limits(limited, [6n, 12n]) : {},
+      fee: chance(asker === "client" ? 85 : 25) ? pick(chain.fees) : undefined,
     };
   };
-  return { permits: askers.flatMap((asker) => several(1, 2, () => permit(asker))), forbids: several(0, 1, () => pick(chain.forbids)) };
+
+  // Most askers get one permit, because a generous second one would hide a fault in the first.
+  const permits = askers.flatMap((asker) => (chance(25) ? [permit(asker), permit(asker)] : [permit(asker)]));
+  return { permits, forbids: several(0, 1, () => pick(chain.forbids)) };
 }
 
 export function writeRules(rules, chain) {
