@@ -1,6 +1,7 @@
 using System.Text.Json;
 using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.LocalGrid;
+using VaultGrid.Model;
 
 namespace VaultGrid.Cli.Tests.Commands;
 
@@ -14,6 +15,7 @@ public sealed class BehindNodeTests
     {
         var options = new LocalGridOptions { Inside = new SiloInside(), Nodes = 3 };
         await using var grid = await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, Cancel);
+        await grid.CreateKeysAsync(KeyId.Parse("payouts"), Cancel);
         var files = Directory.CreateTempSubdirectory("vg-behind-").FullName;
         async Task<CommandRun> RunAsync(int exitCode, string command)
         {
@@ -22,7 +24,7 @@ public sealed class BehindNodeTests
             return run;
         }
 
-        await RunAsync(0, "vaultgrid key policy treasury --cluster 1 --quorum 1 --admin \"$C/admin-1.pem\" --purpose fewer --out change.json");
+        await RunAsync(0, "vaultgrid key policy payouts --cluster 1 --quorum 1 --admin \"$C/admin-1.pem\" --purpose fewer --out change.json");
         foreach (var n in (int[])[1, 2])
         {
             var admin = $"--admin-cert \"$C/admin-{n}.pem\" --admin-key \"$C/admin-{n}.key\" --admin-passphrase-file \"$C/passphrase\"";
@@ -35,7 +37,7 @@ public sealed class BehindNodeTests
         using var status = JsonDocument.Parse((await RunAsync(0, $"{Execute} --json")).Output);
         Assert.Equal("1/3", Assert.Single(status.RootElement.GetProperty("behind").EnumerateArray()).GetString());
         var failed = await RunAsync(1, "vaultgrid cluster sync 1");
-        Assert.Contains("node 1/3 lacks policy 2 of 'treasury' (enclave.detached", failed.Error, StringComparison.Ordinal);
+        Assert.Contains("node 1/3 lacks policy 2 of 'payouts' (enclave.detached", failed.Error, StringComparison.Ordinal);
 
         await grid.RestartAsync(grid.Nodes[2].Id, Cancel);
         await RunAsync(0, "vaultgrid cluster sync 1");

@@ -164,6 +164,25 @@ public sealed class PolicySpreadTests
     }
 
     [Fact]
+    public async Task Holders_that_all_missed_a_policy_do_not_sign_under_the_old_one()
+    {
+        var noTending = ("VaultGrid:Grains:SharedKeys:TendEvery", "00:10:00");
+        await using var site = await VaultSite.StartClustersAsync(1, 4, null, NoChecks, noTending);
+        var (key, policy) = await site.MakeSharedAsync("shared");
+        await Task.WhenAll(site.Enclaves.Skip(2).Select(enclave => enclave.KillAsync()));
+        await ChangeAsync(site, key, policy, policy.Next());
+        await Task.WhenAll(site.Enclaves.Take(2).Select(enclave => enclave.KillAsync()));
+        await Task.WhenAll(site.Enclaves.Skip(2).Select(enclave => enclave.StartAsync()));
+
+        var request = site.SignShared(key, policy);
+        Outcome<RequestStatus> signed = default;
+        await VaultSite.UntilAsync(
+            "they answer", async () => (signed = await site.ExecuteAsync(request)).Refusal?.Code.IsRetriable() != true);
+
+        Assert.Equal(RefusalCode.PolicySuperseded, signed.Refusal?.Code);
+    }
+
+    [Fact]
     public void Chain_that_is_larger_than_a_frame_is_brought_in_batches()
     {
         var record = new ApprovedRecord(default, [], new byte[EnclaveLimits.Document], DateTimeOffset.UnixEpoch, default, default);
@@ -190,8 +209,8 @@ public sealed class PolicySpreadTests
         return site;
     }
 
-    private static async Task<RequestStatus> ChangeAsync(VaultSite site, Hash256 key, KeyPolicy from, KeyPolicy to) =>
-        (await site.ExecuteAsync(site.Admins.ChangePolicy(key, from, to), to.ToUtf8())).EnsureDone();
+    private static Task<RequestStatus> ChangeAsync(VaultSite site, Hash256 key, KeyPolicy from, KeyPolicy to) =>
+        site.DoAsync(site.Admins.ChangePolicy(key, from, to), to.ToUtf8());
 
     private static async Task<ulong> NumberAsync(VaultSite site, NodeId node, Hash256 key) =>
         (await site.AskAsync(node, new StatusCall())).Is(out var status, out _)

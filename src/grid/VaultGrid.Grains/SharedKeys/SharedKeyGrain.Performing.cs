@@ -62,6 +62,12 @@ internal sealed partial class SharedKeyGrain
         return (await desk.AskAsync(GrainFactory, node, call, cancellationToken)).Then<HolderRecord>(performed => HolderRecord.Of(command, node, performed));
     }
 
+    // Where more than f holders lack the newest policy they could serve by themselves, without one that would refuse.
+    private bool MayServeUnderOldPolicy() => !kept.State.Pending.IsEmpty
+        && Known().Is(out var key, out _)
+        && kept.State.Pending.Any(command => !command.Document.IsEmpty
+            && kept.State.Lacking(command, key.Version).Count > key.Version.Faulty);
+
     private async Task CarryOutPendingAsync(CancellationToken cancellationToken)
     {
         foreach (var command in kept.State.Pending)

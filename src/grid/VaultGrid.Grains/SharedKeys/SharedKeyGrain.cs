@@ -87,6 +87,7 @@ internal sealed partial class SharedKeyGrain(
 
     public async Task<Answer<MessageSignatureReport>> SignAsync(SignMessage command, CancellationToken cancellationToken)
     {
+        if (MayServeUnderOldPolicy()) await CarryOutPendingAsync(cancellationToken);
         if (!InUse().Is(out var key, out var refusal)) return refusal;
         if (!SigningWish.Of(command.Request).Is(out var wish, out refusal)) return refusal;
         if (wish.Key != key.Version.Key) return new Refusal(RefusalCode.KeyUnknown, "this is asked of another key");
@@ -123,6 +124,7 @@ internal sealed partial class SharedKeyGrain(
 
     public async Task<Answer<EvaluationsReport>> EvaluateAsync(EvaluateKey command, CancellationToken cancellationToken)
     {
+        if (MayServeUnderOldPolicy()) await CarryOutPendingAsync(cancellationToken);
         if (!InUse().Is(out var key, out var refusal)) return refusal;
         if (key.Birth.Kind != KeyKind.Dise) return new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{key.Birth.Kind.Name()}' encrypts nothing");
         var outcome = await new KeyEvaluation(desk, GrainFactory, key.Version, _standing).RunAsync(command, cancellationToken);
