@@ -14,6 +14,8 @@ public sealed class SignInMessage
     private static readonly string[] Labels = ["URI: ", "Version: ", "Chain ID: ", "Nonce: ", "Issued At: ", "Expiration Time: ", "Not Before: ", "Request ID: "];
     private const int FirstOptional = 5;
 
+    private static readonly System.Buffers.SearchValues<char> UriDelimiters = System.Buffers.SearchValues.Create("@/\\?#%");
+
     private readonly string _text;
     private readonly string?[] _values;
 
@@ -103,7 +105,7 @@ public sealed class SignInMessage
     private static Uri? SiteOf(string origin)
     {
         var domain = DomainOf(origin);
-        if (domain.AsSpan().ContainsAny("@/\\?#%") || origin.Contains(' ', StringComparison.Ordinal)) return null;
+        if (domain.AsSpan().ContainsAny(UriDelimiters) || origin.Contains(' ', StringComparison.Ordinal)) return null;
         var isUri = Uri.TryCreate(domain.Length < origin.Length ? origin : $"https://{origin}", UriKind.Absolute, out var site);
         return isUri && site!.Host.TrimEnd('.').Length > 0 ? site : null;
     }
