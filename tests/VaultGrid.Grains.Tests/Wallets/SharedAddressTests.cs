@@ -58,9 +58,11 @@ public sealed class SharedAddressTests(WalletSite site) : WalletTests(site)
         var (first, second) = (await one.SendAsync("invoice"), (await wallet.SendAsync(two.Name, one.Order("invoice", amount), Cancellation)).Value);
 
         if (state == Signed) Site.Node.Fail("eth_sendRawTransaction", -32000, "txpool is full");
-        await one.SubmitAsync("invoice", Sign(key, first));
+        var signed = Sign(key, first);
+        await one.SubmitAsync("invoice", signed);
         await one.UntilAsync("invoice", state);
-        Assert.Contains(why, (await two.SubmitAsync("invoice", Sign(key, second))).Refusal!.Detail, StringComparison.Ordinal);
+        var brought = amount == first.Amount ? signed : Sign(key, second);
+        Assert.Contains(why, (await two.SubmitAsync("invoice", brought)).Refusal!.Detail, StringComparison.Ordinal);
 
         Site.Node.Reset();
         await one.UntilAsync("invoice", Final);
