@@ -53,5 +53,6 @@ public interface IWallet
     /// once each of them is in a block or was given up.
     /// </summary>
     Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
-        Task.FromResult<Outcome<WalletAccountStatus>>(new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet repairs no accounts"));
+        Task.FromResult<Outcome<WalletAccountStatus>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet repairs no accounts"));
 }

@@ -13,7 +13,8 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
     {
         var namesake = await Site.Chain.DeployTokenAsync("USDC", 18);
         var token = new PolicyToken("eip155:31337", namesake.Contract.ToString()!, "USDC", 18);
-        var policy = Site.Policy("clashing", rules: PolicyRules.Create([PolicyRule.Understand("permit transfer").Value], [token], [], []).Value);
+        var policy = Site.Policy(
+            "clashing", rules: PolicyRules.Create([PolicyRule.Understand("permit transfer").Value], [token], [], []).Value);
         await Site.MakeKeyAsync(policy);
         var account = await Site.OpenAsync(opening => opening with { KeyId = policy.KeyId });
         await Site.Chain.MintAsync(namesake, account.Address, 5 * EtherAmount.WeiPerEther);
@@ -38,7 +39,8 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
         var balances = await account.BalancesAsync();
         Assert.Equal([("ETH", "10"), ("USDC", AssetBalance.Unknown)], balances.Select(balance => (balance.Asset, balance.Amount)));
         Assert.NotNull(balances[1].Problem);
-        Assert.Contains("USDC", (await account.TryAsync(account.Order("token") with { Asset = "USDC" })).Refusal!.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "USDC", (await account.TryAsync(account.Order("token") with { Asset = "USDC" })).Refusal!.Detail, StringComparison.Ordinal);
         await account.PayAsync(account.Order("coin"), Final);
     }
 
@@ -50,7 +52,9 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
         var built = (await Site.Wallet.PreviewAsync(account.Name, pasted, Cancellation)).Value;
         Assert.Equal((account.Payee, "0.5"), (built.To, built.Amount));
         Assert.Contains("ENS", (await account.TryAsync(pasted with { To = "acme.eth" })).Refusal!.Detail, StringComparison.Ordinal);
-        Assert.Contains("URI", (await account.TryAsync(pasted with { To = $"ethereum:{account.Payee}?value=1" })).Refusal!.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "URI", (await account.TryAsync(pasted with { To = $"ethereum:{account.Payee}?value=1" })).Refusal!.Detail,
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -61,7 +65,8 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
         foreach (var (id, token) in new[] { ("known", Site.Usdc), ("unknown", unknown) })
         {
             await Site.Chain.MintAsync(token, account.Address, 9_000_000);
-            await account.PayAsync(account.Order(id, "0") with { To = token.Contract.ToString()!, Data = Erc20.Transfer(payee, 1_500_000) }, Final);
+            await account.PayAsync(
+                account.Order(id, "0") with { To = token.Contract.ToString()!, Data = Erc20.Transfer(payee, 1_500_000) }, Final);
         }
 
         await account.PayAsync(account.Order("plain", "2") with { Asset = "USDC" }, Final);

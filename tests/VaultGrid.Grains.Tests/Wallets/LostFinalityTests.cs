@@ -135,5 +135,6 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
     }
 
     private async Task LoseAsync(PaymentStatus payment) =>
-        await Site.Chain.ReorganiseAsync((int)((long)(await Site.Chain.Client.HeightAsync(Cancellation)).Value - payment.Block!.Number + 1));
+        await Site.Chain.ReorganiseAsync(
+            (int)((long)(await Site.Chain.Client.HeightAsync(Cancellation)).Value - payment.Block!.Number + 1));
 }

@@ -13,8 +13,8 @@ public sealed class PaymentRecordTests
 
     private static readonly Payment Call = new()
     {
-        Account = "a", Id = "p", Number = 1, Order = null, Chain = "eip155:1", To = Token.ToString(), Amount = 0, Asset = Ether, Coin = Ether,
-        Purpose = "p", Caller = "c", Ordered = DateTimeOffset.UnixEpoch,
+        Account = "a", Id = "p", Number = 1, Order = null, Chain = "eip155:1", To = Token.ToString(), Amount = 0, Asset = Ether,
+        Coin = Ether, Purpose = "p", Caller = "c", Ordered = DateTimeOffset.UnixEpoch,
         Versions = [new() { Transaction = new byte[1], MaxFee = 1, FeeCeiling = 4, Expires = DateTimeOffset.UnixEpoch }],
     };
 
@@ -22,8 +22,9 @@ public sealed class PaymentRecordTests
     public void A_token_that_keeps_a_share_shows_both_parts()
     {
         var payment = Call with { To = Payee.ToString(), Amount = 100, Asset = new AssetUnit("FEE", 0, Token.ToString()) };
-        EventLog[] logs = [Log([Transfer, Abi.Word(Account), Abi.Word(Payee)], 98), Log([Transfer, Abi.Word(Account), Abi.Word(Keeper)], 2)];
-        Assert.Equal([$"98 to {Payee}", $"2 to {Keeper}"], MovesOf(payment, isPaid: false, logs));
+        var arrived = Log([Transfer, Abi.Word(Account), Abi.Word(Payee)], 98);
+        var kept = Log([Transfer, Abi.Word(Account), Abi.Word(Keeper)], 2);
+        Assert.Equal([$"98 to {Payee}", $"2 to {Keeper}"], MovesOf(payment, isPaid: false, arrived, kept));
     }
 
     [Fact]
@@ -43,7 +44,8 @@ public sealed class PaymentRecordTests
     {
         Hash256[] parties = [Abi.Word(Keeper), Abi.Word(Account), Abi.Word(Payee)];
         var single = Log([Abi.Topic("TransferSingle(address,address,address,uint256,uint256)"), .. parties], 77, 5);
-        var batch = Log([Abi.Topic("TransferBatch(address,address,address,uint256[],uint256[])"), .. parties], 64, 160, 2, 77, 78, 2, 10, 20);
+        var batch = Log(
+            [Abi.Topic("TransferBatch(address,address,address,uint256[],uint256[])"), .. parties], 64, 160, 2, 77, 78, 2, 10, 20);
         Assert.Equal([$"1 to {Payee}"], MovesOf(Call, isPaid: true, Log([Transfer, Abi.Word(Account), Abi.Word(Payee), Abi.Word(77UL)])));
         Assert.Equal([$"5 to {Payee}"], MovesOf(Call, isPaid: true, single));
         Assert.Equal([$"30 to {Payee}"], MovesOf(Call, isPaid: true, batch));

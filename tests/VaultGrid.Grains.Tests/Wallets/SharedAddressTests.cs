@@ -55,7 +55,8 @@ public sealed class SharedAddressTests(WalletSite site) : WalletTests(site)
         var one = await OpenOwnAsync(key);
         var two = await OpenBesideAsync(one);
         var wallet = await OtherCustomerAsync();
-        var (first, second) = (await one.SendAsync("invoice"), (await wallet.SendAsync(two.Name, one.Order("invoice", amount), Cancellation)).Value);
+        var first = await one.SendAsync("invoice");
+        var second = (await wallet.SendAsync(two.Name, one.Order("invoice", amount), Cancellation)).Value;
 
         if (state == Signed) Site.Node.Fail("eth_sendRawTransaction", -32000, "txpool is full");
         var signed = Sign(key, first);
@@ -82,8 +83,10 @@ public sealed class SharedAddressTests(WalletSite site) : WalletTests(site)
 
         // As earlier versions stored it, when the same signed transaction was brought to both.
         var store = Site.Site.Service<IWalletStore>();
-        var twin = (await store.FindPaymentAsync(one.Name, "invoice", Cancellation))! with { Account = two.Name, State = PaymentState.Sent };
-        Assert.True(await store.CommitAsync((await store.FindAccountAsync(two.Name, Cancellation))! with { Version = 1, Payments = 1 }, [twin]));
+        var stored = (await store.FindPaymentAsync(one.Name, "invoice", Cancellation))!;
+        var twin = stored with { Account = two.Name, State = PaymentState.Sent };
+        Assert.True(
+            await store.CommitAsync((await store.FindAccountAsync(two.Name, Cancellation))! with { Version = 1, Payments = 1 }, [twin]));
         await Site.Site.Grains.GetGrain<IWalletAccountGrain>(two.Name).WakeAsync(null, Cancellation);
 
         await one.UntilAsync("invoice", Final);

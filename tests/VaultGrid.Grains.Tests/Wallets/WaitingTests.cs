@@ -39,7 +39,8 @@ public sealed class WaitingTests(WalletSite site) : WalletTests(site)
     {
         using var key = PrivateKey.Generate();
         var account = await OpenOwnAsync(key);
-        Site.Node.On(Count, call => (string?)call.Parameters[1] == "latest" ? call.PassAsync() : call.FailAsync(-32000, "missing trie node"));
+        Site.Node.On(
+            Count, call => (string?)call.Parameters[1] == "latest" ? call.PassAsync() : call.FailAsync(-32000, "missing trie node"));
         Site.Node.Fail("eth_sendRawTransaction", -32000, "txpool is full");
         var elsewhere = Sign(key, (await Site.Wallet.PreviewAsync(account.Name, account.Order("elsewhere", "2"), Cancellation)).Value);
         await account.SubmitAsync("displaced", Sign(key, await account.SendAsync("displaced")));
@@ -79,7 +80,9 @@ public sealed class WaitingTests(WalletSite site) : WalletTests(site)
     {
         var account = await Site.OpenAsync();
         var fee = (await Site.Wallet.PreviewAsync(account.Name, account.Order("dear"), Cancellation)).Value.Transactions[0].MaxFee;
-        Assert.Contains("room to cancel", (await account.TryAsync(account.Order("dear") with { FeeCeiling = fee })).Refusal!.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "room to cancel", (await account.TryAsync(account.Order("dear") with { FeeCeiling = fee })).Refusal!.Detail,
+            StringComparison.Ordinal);
 
         await Site.Chain.AutomineAsync(false);
         await account.PayAsync(account.Order("dear"), Sent);
@@ -109,14 +112,16 @@ public sealed class WaitingTests(WalletSite site) : WalletTests(site)
     {
         var (unapproved, unfinal) = (await Site.OpenAsync(), await Site.OpenAsync());
         var (asked, final) = (0, (await Site.Chain.CallAsync("eth_getBlockByNumber", "finalized", false)).GetRawText());
-        Site.Node.On("eth_getBlockByNumber", call => (string?)call.Parameters[0] == "finalized" ? call.AnswerAsync(JsonNode.Parse(final)) : call.PassAsync());
+        Site.Node.On("eth_getBlockByNumber", call =>
+            (string?)call.Parameters[0] == "finalized" ? call.AnswerAsync(JsonNode.Parse(final)) : call.PassAsync());
         await unapproved.SendAsync("people");
         await unfinal.PayAsync(unfinal.Order("finality"), Included);
         await LetBlocksComeAsync(2);
 
         Site.Node.On(Count, call =>
         {
-            if (new[] { unapproved, unfinal }.Any(account => account.Status.Address == (string?)call.Parameters[0])) Interlocked.Increment(ref asked);
+            if (new[] { unapproved, unfinal }.Any(account => account.Status.Address == (string?)call.Parameters[0]))
+                Interlocked.Increment(ref asked);
             return call.PassAsync();
         });
         await LetBlocksComeAsync(6);

@@ -39,7 +39,8 @@ public sealed partial class EvmChain
         var isAbsent = fee.Refusal?.Code switch
         {
             RefusalCode.ChainUnknown => true,
-            RefusalCode.ChainRefused => (await CodeAsync(oracle, BlockTag.Latest, cancellationToken)).Is(out var code, out _) && code.Length == 0,
+            RefusalCode.ChainRefused =>
+                (await CodeAsync(oracle, BlockTag.Latest, cancellationToken)).Is(out var code, out _) && code.Length == 0,
             _ => false,
         };
         if (!isAbsent) return fee;

@@ -44,7 +44,8 @@ public sealed partial class EvmChain
 
         // A payment that offers MaxFeeRate can still be cancelled, by the one step beyond it.
         if (draft.Fees.MaxFee.Wei > MaxGasPrice.Wei)
-            return new Refusal(RefusalCode.ChainFee, $"a cancellation must offer {least} for gas: raise the chain's MaxFeeRate of {MaxGasPrice}");
+            return new Refusal(
+                RefusalCode.ChainFee, $"a cancellation must offer {least} for gas: raise the chain's MaxFeeRate of {MaxGasPrice}");
         var fees = market.Outbid(draft.Fees, new(Min(allowed.Wei, Max(MaxGasPrice.Wei, least.Wei))));
         return (draft with { Call = nothing, Gas = gas, AccessList = [], Fees = fees }).Build().Checked();
     }

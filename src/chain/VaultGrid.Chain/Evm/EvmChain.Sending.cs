@@ -49,7 +49,8 @@ public sealed partial class EvmChain
         if ((await node.CallAsync("eth_getTransactionReceipt", transaction.ToString())).OrNull() is not { } json || json.Member("blockHash") is null) return new(TransactionStage.Unknown);
 
         // Receipts from before EIP-1559 have no price: it is the transaction's own.
-        var price = json.Member("effectiveGasPrice")?.Number() ?? (await node.CallAsync("eth_getTransactionByHash", transaction.ToString())).Number("gasPrice");
+        var price = json.Member("effectiveGasPrice")?.Number()
+            ?? (await node.CallAsync("eth_getTransactionByHash", transaction.ToString())).Number("gasPrice");
         var receipt = Receipt.Of(json, price);
         return receipt.Transaction == transaction ? new(TransactionStage.Included, receipt) : throw new NodeException(RefusalCode.ChainUnavailable, "it gives the receipt of another transaction");
     }
@@ -57,8 +58,11 @@ public sealed partial class EvmChain
     private static async Task<bool> HasBlockAsync(RpcNode node, Receipt receipt) =>
         (await node.CallAsync("eth_getBlockByNumber", EvmJson.Quantity(receipt.BlockNumber), false)).OrNull()?.Hash("hash") == receipt.BlockHash;
 
+    private static async Task<bool> KnowsAsync(RpcNode node, Hash256 transaction) =>
+        await node.TryCallAsync("eth_getTransactionByHash", transaction.ToString()) is not null;
+
     private async Task<Outcome<EvmStatus>> PoolStatusAsync(Hash256 transaction, CancellationToken cancellationToken) =>
-        (await _nodes.GatherAsync(async node => await node.TryCallAsync("eth_getTransactionByHash", transaction.ToString()) is not null, cancellationToken))
+        (await _nodes.GatherAsync(node => KnowsAsync(node, transaction), cancellationToken))
             .Then<EvmStatus>(poll => new EvmStatus(poll.AtLeast(isKnown => isKnown) ? TransactionStage.Pending : TransactionStage.Unknown));
 
     private Refusal? ForeignChain(EthereumTransaction transaction) => transaction.ChainNumber == ChainId

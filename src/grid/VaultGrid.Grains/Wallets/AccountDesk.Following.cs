@@ -48,11 +48,14 @@ internal sealed partial class AccountDesk
         if (trouble is not null) return trouble;
         if (_looking.HasLooked && _onChain.FirstUnsignedNonce() is { } barrier) await UnblockAsync(barrier, cancellationToken);
         if (_ledger.Account.WatchedUntil < _time.GetUtcNow())
-            await _ledger.ChangeAccountAsync(account => account.WatchedUntil < _time.GetUtcNow() ? account with { WatchedUntil = null } : account);
+            await _ledger.ChangeAccountAsync(
+                account => account.WatchedUntil < _time.GetUtcNow() ? account with { WatchedUntil = null } : account);
         return null;
     }
 
-    /// <summary>Compares the final payments with the chain and sends lost ones again. The alarm ends once none of them is missing.</summary>
+    /// <summary>
+    /// Compares the final payments with the chain and sends lost ones again. The alarm ends once none of them is missing.
+    /// </summary>
     public async Task<Outcome<WalletAccount>> RepairAsync(CancellationToken cancellationToken)
     {
         if (await _finality.ReopenAsync(orUnreached: true) is { } uncompared) return uncompared;
@@ -88,7 +91,8 @@ internal sealed partial class AccountDesk
         await _ledger.Siblings.RefreshAsync();
         if (_onChain.FirstUnsignedNonce() != barrier || _ledger.UnderWay.FirstOrDefault(IsHeld) is not { } some) return;
 
-        var first = _ledger.Holding().FirstOrDefault(payment => payment.Nonce == barrier) ?? await FillAsync(barrier, some.Caller, cancellationToken);
+        var first = _ledger.Holding().FirstOrDefault(payment => payment.Nonce == barrier)
+            ?? await FillAsync(barrier, some.Caller, cancellationToken);
         var unfilled = _filled?.Refusal is { } refusal ? $"; no transfer of nothing could be ordered for it ({refusal.Detail})" : "";
         var detail = first switch
         {
@@ -98,7 +102,8 @@ internal sealed partial class AccountDesk
             _ => $"waits for payment {first.Id}, which has nonce {barrier} and is not signed",
         };
         var held = _ledger.UnderWay.Where(IsHeld);
-        await _ledger.ChangeAsync([.. held.Select(payment => (payment, payment with { State = PaymentState.AwaitsNode, Detail = detail }))]);
+        await _ledger.ChangeAsync(
+            [.. held.Select(payment => (payment, payment with { State = PaymentState.AwaitsNode, Detail = detail }))]);
 
         bool IsHeld(Payment payment) =>
             payment.Nonce > barrier && payment.State is PaymentState.AwaitsNode or PaymentState.Sent && payment.Pending() is null;

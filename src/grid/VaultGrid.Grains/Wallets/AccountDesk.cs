@@ -40,7 +40,8 @@ internal sealed partial class AccountDesk
         var assets = _chain.Assets(tokens);
         await CatchUpAsync();
         if (!(await _onChain.BalancesAsync(assets.All, cancellationToken)).Is(out var balances, out var refusal)) return refusal;
-        return new WalletPage<BalanceReport>([.. balances.Zip(assets.All, (balance, asset) => balance with { Asset = assets.UnitOf(asset) })]);
+        return new WalletPage<BalanceReport>(
+            [.. balances.Zip(assets.All, (balance, asset) => balance with { Asset = assets.UnitOf(asset) })]);
     }
 
     public async Task<Outcome<Payment>> PreviewAsync(OrderPayment order, CancellationToken cancellationToken)
@@ -139,7 +140,8 @@ internal sealed partial class AccountDesk
         return payment.State == PaymentState.Dropped ? payment : new Refusal(RefusalCode.WalletConflict, "only a payment whose state is 'unknown' is given up; others are cancelled");
     }
 
-    // Nonces and coins are free unless a sibling holds them, or a payment whose final block is lost. Nodes that fail here fail the command too.
+    // Nonces and coins are free unless a sibling holds them, or a payment whose final block is lost. Nodes that fail here fail the command
+    // too.
     private async Task CatchUpAsync()
     {
         await _ledger.Siblings.RefreshAsync();
@@ -159,7 +161,9 @@ internal sealed partial class AccountDesk
         var added = await _ledger.AddAsync(order.Id, () => _ledger.UnderWay.Count < WalletLimits.UnderWay
             ? make().Then<Payment>(payment => made = payment)
             : new Refusal(RefusalCode.WalletLimit, $"the account has {WalletLimits.UnderWay} payments under way; order this one when some have ended"));
-        return added.Is(out var stored, out _) && ReferenceEquals(stored, made) ? await YieldToSiblingsAsync(stored, cancellationToken) : added;
+        return added.Is(out var stored, out _) && ReferenceEquals(stored, made)
+            ? await YieldToSiblingsAsync(stored, cancellationToken)
+            : added;
     }
 
     // Each account stores its nonce before it reads the others', so of two that take the same one at least one sees that.

@@ -40,7 +40,8 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
         _isCurrent && _underWay.TryGetValue(id, out var known) ? known : await store.FindPaymentAsync(Account.Name, id, CancellationToken.None);
 
     /// <summary>Payments below a number, ended or not, newest first.</summary>
-    public Task<IReadOnlyList<Payment>> ListAsync(long below, int limit) => store.ListPaymentsAsync(Account.Name, below, limit, CancellationToken.None);
+    public Task<IReadOnlyList<Payment>> ListAsync(long below, int limit) =>
+        store.ListPaymentsAsync(Account.Name, below, limit, CancellationToken.None);
 
     /// <summary>Adds a payment, which is made of the ledger as it is in its turn; where its id is taken, answers the one that has it.</summary>
     public Task<Outcome<Payment>> AddAsync(string id, Func<Outcome<Payment>> make) => DecideAsync<Outcome<Payment>>(async () =>
@@ -72,18 +73,20 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
     /// <param name="kept">The newest final block with one of its payments that the chain still has.</param>
     /// <param name="alarm">What people are told.</param>
     /// <returns>False where nothing was done.</returns>
-    public Task<bool> ReopenAsync(IReadOnlyList<Payment> lost, ChainBlock? examined, ChainBlock? kept, string alarm) => CommitInTurnAsync<bool>(async () =>
-    {
-        if (Account.FinalBlock != examined) return (false, Account, []);
-        foreach (var payment in lost)
+    public Task<bool> ReopenAsync(IReadOnlyList<Payment> lost, ChainBlock? examined, ChainBlock? kept, string alarm) =>
+        CommitInTurnAsync<bool>(async () =>
         {
-            if (await FindAsync(payment.Id) is not { } stored || !stored.HasEnded() || stored.Receipt != payment.Receipt) return (false, Account, []);
-        }
+            if (Account.FinalBlock != examined) return (false, Account, []);
+            foreach (var payment in lost)
+            {
+                if (await FindAsync(payment.Id) is not { } stored || !stored.HasEnded() || stored.Receipt != payment.Receipt)
+                    return (false, Account, []);
+            }
 
-        var nonces = Math.Min(Account.FinalNonces, lost.Min(payment => payment.Nonce) ?? 0);
-        var account = Account with { FinalBlock = kept, FinalNonces = nonces, Alarm = alarm };
-        return (true, account, [.. lost.Select(payment => Stamped(payment.Reopened(time.GetUtcNow())))]);
-    });
+            var nonces = Math.Min(Account.FinalNonces, lost.Min(payment => payment.Nonce) ?? 0);
+            var account = Account with { FinalBlock = kept, FinalNonces = nonces, Alarm = alarm };
+            return (true, account, [.. lost.Select(payment => Stamped(payment.Reopened(time.GetUtcNow())))]);
+        });
 
     // What is in a block keeps its bytes: they are sent again if the chain loses that block.
     private Payment Stamped(Payment payment) => (payment.State == PaymentState.Dropped ? payment.WithoutBytes() : payment) with
@@ -110,17 +113,19 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
         };
     }
 
-    private Task<T> CommitInTurnAsync<T>(Func<Task<(T Answer, WalletAccount Account, Payment[] Changed)>> decide) => _turns.TakeAsync(async () =>
-    {
-        for (var tried = 0; tried < Tries; tried++)
+    private Task<T> CommitInTurnAsync<T>(Func<Task<(T Answer, WalletAccount Account, Payment[] Changed)>> decide) =>
+        _turns.TakeAsync(async () =>
         {
-            await LoadAsync();
-            var (answer, next, changed) = await decide();
-            if ((changed.Length == 0 && next == Account) || await CommitAsync(next with { Version = Account.Version + 1 }, changed)) return answer;
-        }
+            for (var tried = 0; tried < Tries; tried++)
+            {
+                await LoadAsync();
+                var (answer, next, changed) = await decide();
+                if ((changed.Length == 0 && next == Account) || await CommitAsync(next with { Version = Account.Version + 1 }, changed))
+                    return answer;
+            }
 
-        throw new InconsistentStateException($"Another activation keeps changing the account '{Account.Name}'.");
-    });
+            throw new InconsistentStateException($"Another activation keeps changing the account '{Account.Name}'.");
+        });
 
     private async Task<bool> CommitAsync(WalletAccount next, Payment[] changed)
     {

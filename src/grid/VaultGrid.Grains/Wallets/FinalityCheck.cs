@@ -13,6 +13,8 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
     private bool _isSearched;
     private ChainBlock? _found;
 
+    private string RepairCommand => $"'vaultgrid wallet repair {ledger.Account.Name}'";
+
     /// <summary>Checks unless the head has only grown since the last check.</summary>
     public async Task<Refusal?> CheckAsync(ChainHead head)
     {
@@ -35,7 +37,7 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
             Presence.Replaced => await ReopenAsync(orUnreached: false),
             Presence.Unreached => new Refusal(
                 RefusalCode.ChainUnavailable,
-                $"the nodes have no block {block.Number}, which was final; if they don't lag, run 'vaultgrid wallet repair {ledger.Account.Name}'"),
+                $"the nodes have no block {block.Number}, which was final; if they don't lag, run {RepairCommand}"),
             _ => null,
         };
     }
@@ -76,8 +78,9 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
     {
         var ids = string.Join(", ", lost.Take(MostNamed).Select(payment => payment.Id));
         var more = lost.Count > MostNamed ? $" and {lost.Count - MostNamed} more" : "";
-        return $"a reorganisation, seen at {UtcTime.Format(time.GetUtcNow())}, undid final block {lost.Min(payment => payment.Receipt!.BlockNumber)} "
-            + $"and with it {ids}{more}; check these payments, then run 'vaultgrid wallet repair {ledger.Account.Name}'";
+        var oldest = lost.Min(payment => payment.Receipt!.BlockNumber);
+        return $"a reorganisation, seen at {UtcTime.Format(time.GetUtcNow())}, undid final block {oldest} "
+            + $"and with it {ids}{more}; check these payments, then run {RepairCommand}";
     }
 
     private async Task<ChainBlock?> SearchAsync()
@@ -90,7 +93,8 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
 
     private async Task<Outcome<Presence>> PresenceOfAsync(ChainBlock block)
     {
-        if ((await chain.BlockHashAsync(block.Number)).Is(out var hash, out var refusal)) return hash == block.Hash ? Presence.Kept : Presence.Replaced;
+        if ((await chain.BlockHashAsync(block.Number)).Is(out var hash, out var refusal))
+            return hash == block.Hash ? Presence.Kept : Presence.Replaced;
         if (refusal.Code.IsRetriable()) return refusal;
 
         // Nodes that have pruned an old block have not lost it.

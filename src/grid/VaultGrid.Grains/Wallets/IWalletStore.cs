@@ -20,7 +20,9 @@ public interface IWalletStore
     /// <summary>The other accounts of the same address on the same chain.</summary>
     Task<IReadOnlyList<WalletAccount>> ListSiblingsAsync(WalletAccount account, CancellationToken cancellationToken);
 
-    /// <summary>Records a transaction as an account's. False where another account was first. A commit records those that are to be sent.</summary>
+    /// <summary>
+    /// Records a transaction as an account's. False where another account was first. A commit records those that are to be sent.
+    /// </summary>
     Task<bool> ClaimAsync(WalletAccount account, string hash);
 
     /// <summary>The accounts that have payments under way, a final block to watch, or an alarm.</summary>

@@ -7,7 +7,8 @@ internal sealed class LookSchedule
 
     /// <summary>True where it is in no pool, as far as the wallet knows. Only its signer or a foreign transaction can move it.</summary>
     public static bool IsParked(Payment payment, ulong? barrier) =>
-        payment.AwaitsCaller() || payment.State == PaymentState.Unknown || (payment.State == PaymentState.AwaitsNode && payment.Nonce > barrier);
+        payment.AwaitsCaller() || payment.State == PaymentState.Unknown
+            || (payment.State == PaymentState.AwaitsNode && payment.Nonce > barrier);
 
     /// <summary>True where it is signed, and has changed since it was looked for.</summary>
     public bool IsNew(Payment payment) =>

@@ -15,7 +15,8 @@ internal static class PaymentDecisions
     public static bool AwaitsCaller(this Payment payment) => payment.Pending() is { RequestId: null } && payment.Versions.Length == 1;
 
     /// <summary>True where its first signature is to come from its request. Until then the chain can have nothing of it.</summary>
-    public static bool AwaitsApprovals(this Payment payment) => payment.Pending() is { RequestId: not null } && payment.Versions.Length == 1;
+    public static bool AwaitsApprovals(this Payment payment) =>
+        payment.Pending() is { RequestId: not null } && payment.Versions.Length == 1;
 
     /// <summary>True where it is signed, and the signed bytes are at hand.</summary>
     public static bool CanBeSent(this Payment payment) => payment.LastSigned() is { Raw.IsEmpty: false };
@@ -31,7 +32,9 @@ internal static class PaymentDecisions
         Hindrance = null,
     };
 
-    /// <summary>The chain has lost the final block that it had ended in. It keeps its nonce or coins, so it is still paid at most once.</summary>
+    /// <summary>
+    /// The chain has lost the final block that it had ended in. It keeps its nonce or coins, so it is still paid at most once.
+    /// </summary>
     public static Payment Reopened(this Payment payment, DateTimeOffset now)
     {
         // The transaction that had won goes last, so that it is sent again and not a rival that came too late.
@@ -39,7 +42,8 @@ internal static class PaymentDecisions
         var reopened = payment with
         {
             Versions = [.. payment.Versions.Where(version => version.Hash is not null).OrderBy(version => version.Hash == receipt.Hash)],
-            LostEnds = payment.LostEnds.Add(new LostEnd(payment.State, receipt, payment.Moves, payment.Changed, now.NotBefore(payment.Changed))),
+            LostEnds = payment.LostEnds.Add(
+                new LostEnd(payment.State, receipt, payment.Moves, payment.Changed, now.NotBefore(payment.Changed))),
             Receipt = null,
             Moves = [],
         };
@@ -60,11 +64,14 @@ internal static class PaymentDecisions
         ? payment with { Versions = payment.Versions.SetItem(payment.Versions.Length - 1, last with { MayBeSigned = true }) }
         : payment;
 
-    /// <summary>The key has a new policy, so a transaction will not be signed. Its id is free again where nothing can have been signed.</summary>
+    /// <summary>
+    /// The key has a new policy, so a transaction will not be signed. Its id is free again where nothing can have been signed.
+    /// </summary>
     public static Payment Superseded(this Payment payment, PaymentVersion version) => payment.Versions switch
     {
         [{ MayBeSigned: false }] => payment.Without(version, "the key has a new policy; order it anew, under the same id", freesId: true),
-        [_] => payment.Without(version, "the key has a new policy, and an enclave may have signed it before; check the chain, then take a new id"),
+        [_] => payment.Without(
+            version, "the key has a new policy, and an enclave may have signed it before; check the chain, then take a new id"),
         _ => payment.Without(version, "the key has a new policy"),
     };
 
@@ -96,11 +103,13 @@ internal static class PaymentDecisions
         },
         Sighting.Spent => payment.InDoubt(payment.Pending() is { RequestId: null }
             ? "its nonce or coins are spent; if its signer has sent it, it is paid: submit the signed transaction"
-            : "its nonce or coins are spent, and the nodes show none of its transactions; find out whether it was paid before you order it again"),
+            : "its nonce or coins are spent, and the nodes show none of its transactions; "
+                + "find out whether it was paid before you order it again"),
         Sighting.Nowhere nowhere => (payment.State switch
         {
             PaymentState.Included => payment.Unmined("the chain has lost its block; it is sent again"),
-            PaymentState.Unknown when payment.LastSigned() is null => payment with { State = PaymentState.AwaitsSignature, Detail = WaitsForCaller },
+            PaymentState.Unknown when payment.LastSigned() is null =>
+                payment with { State = PaymentState.AwaitsSignature, Detail = WaitsForCaller },
             PaymentState.Unknown => payment.Unmined(null),
             _ => payment,
         }) with { Hindrance = nowhere.Hindrance },

@@ -20,7 +20,8 @@ internal sealed class PaymentLooking(
         var (followed, barrier) = (Followed(), onChain.FirstUnsignedNonce());
         _schedule.Keep(followed);
         if (followed.Count == 0 && ledger.Account.WatchedUntil is null) return _trouble = null;
-        if (!isRound && followed.TrueForAll(payment => LookSchedule.IsParked(payment, barrier) && !_schedule.IsNew(payment))) return _trouble;
+        if (!isRound && followed.TrueForAll(payment => LookSchedule.IsParked(payment, barrier) && !_schedule.IsNew(payment)))
+            return _trouble;
 
         _trouble = await LookAsync(isRound, cancellationToken);
         if (_trouble is not null)
@@ -65,7 +66,8 @@ internal sealed class PaymentLooking(
         foreach (var some in payments.Chunk(WalletLimits.Questions)) sightings.AddRange(await Task.WhenAll(some.Select(find)));
 
         // A newer final block would hide the loss of the one before.
-        if (sightings.Exists(sighting => sighting is Sighting.InBlock { IsFinal: true }) && await finality.CheckAsync() is { } doubt) return doubt;
+        if (sightings.Exists(sighting => sighting is Sighting.InBlock { IsFinal: true }) && await finality.CheckAsync() is { } doubt)
+            return doubt;
         if (sightings.Exists(sighting => sighting is Sighting.InBlock)) await ledger.Siblings.RefreshAsync();
 
         var changes = new List<(Payment, Payment)>();

@@ -24,7 +24,10 @@ internal sealed class PaymentSending(IChainAccount onChain, AccountLedger ledger
     private async Task RoundAsync()
     {
         var barrier = onChain.FirstUnsignedNonce();
-        var signed = ledger.UnderWay.Where(payment => payment.Receipt is null && payment.CanBeSent() && !(payment.Nonce > barrier)).OrderBy(payment => payment.Nonce).ToList();
+        var signed = ledger.UnderWay
+            .Where(payment => payment.Receipt is null && payment.CanBeSent() && !(payment.Nonce > barrier))
+            .OrderBy(payment => payment.Nonce)
+            .ToList();
         _tried = signed.Select(payment => payment.LastSigned()!.Hash!).Where(_tried.ContainsKey).ToDictionary(hash => hash, hash => _tried[hash]);
 
         var changes = new List<(Payment, Payment)>();

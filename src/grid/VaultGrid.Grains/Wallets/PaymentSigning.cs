@@ -39,9 +39,8 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
         var answer = await desk.GrainOf(id).ExecuteAsync(cancellationToken);
         if (answer.Value is { } done) return await CloseAsync(payment, version, done);
 
-        var isUnheard = answer.Refusal!.ToRefusal().Code.IsRetriable();
-        return await ledger.ChangeAsync(
-            payment.Id, current => current.Awaits(version) ? (isUnheard ? current.PerhapsSigned() : current) with { Detail = answer.Refusal.Detail } : current);
+        if (answer.Refusal!.ToRefusal().Code.IsRetriable()) await MarkPerhapsSignedAsync(payment, version);
+        return await NoteAsync(payment, version, answer.Refusal.Detail);
     }
 
     /// <summary>Gives up a transaction whose request names a policy that is no longer in force.</summary>
@@ -53,7 +52,7 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
 
         // Anybody with the right may have had the request carried out, and lost the answer.
         if ((await desk.Records.FindAsync(id, cancellationToken)).Report?.Refusal?.ToRefusal().Code.IsRetriable() is true)
-            await ledger.ChangeAsync(payment.Id, current => current.Awaits(version) ? current.PerhapsSigned() : current);
+            await MarkPerhapsSignedAsync(payment, version);
         var withdrawn = await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), "the key has a new policy", cancellationToken);
         if (withdrawn.Refusal?.ToRefusal().Code.IsRetriable() is true) return;
         if (withdrawn.Value is { State: RequestState.Done } done) await CloseAsync(payment, version, done);
@@ -65,7 +64,8 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
     {
         if (!payment.AwaitsCaller()) return payment;
         if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal)) return refusal;
-        if (await find(payment) is not ({ } sighting and not Sighting.Unanswered)) return new Refusal(RefusalCode.ChainUnavailable, "the nodes don't say whether its signer has sent it");
+        if (await find(payment) is not ({ } sighting and not Sighting.Unanswered))
+            return new Refusal(RefusalCode.ChainUnavailable, "the nodes don't say whether its signer has sent it");
         return await ledger.ChangeAsync(payment.Id, current => current.Awaits(payment.Versions[0]) ? current.After(sighting) : current);
     }
 
@@ -139,6 +139,9 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
             ? $"has {approvers.Length} of the approvals that the rules ask for"
             : null;
     }
+
+    private Task<Payment> MarkPerhapsSignedAsync(Payment payment, PaymentVersion version) =>
+        ledger.ChangeAsync(payment.Id, current => current.Awaits(version) ? current.PerhapsSigned() : current);
 
     private Task<Payment> NoteAsync(Payment payment, PaymentVersion version, string detail) =>
         ledger.ChangeAsync(payment.Id, current => current.Awaits(version) ? current with { Detail = detail } : current);

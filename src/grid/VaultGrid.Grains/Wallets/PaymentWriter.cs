@@ -40,7 +40,8 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
         if (Check(order) is { } wrong) return wrong;
         if (!(await TermsAsync(cancellationToken)).Is(out var terms, out var refusal) || !terms.Book.Find(order.To).Is(out var payee, out refusal)) return refusal;
         if (!TransferOf(order, payee.Address, terms).Is(out var transfer, out refusal)) return refusal;
-        if (!(await onChain.DraftAsync(transfer with { Caller = order.Caller }, cancellationToken)).Is(out var place, out refusal)) return refusal;
+        if (!(await onChain.DraftAsync(transfer with { Caller = order.Caller }, cancellationToken)).Is(out var place, out refusal))
+            return refusal;
         return new Func<Outcome<Payment>>(() => place().Then(draft => Write(order, terms, transfer, payee.Name, draft)));
     }
 
@@ -69,7 +70,8 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
         if (order.Purpose is { } purpose && (purpose.Length is 0 or > Request.PurposeLimit || !PlainText.IsPlain(purpose) || !PlainText.IsSeen(purpose)))
         {
             var which = PlainText.FirstUnseen(purpose) is { } unseen ? $" ({unseen})" : "";
-            return new Refusal(RefusalCode.InputMalformed, $"a purpose is one line of 1 to {Request.PurposeLimit} characters that can all be seen{which}");
+            return new Refusal(
+                RefusalCode.InputMalformed, $"a purpose is one line of 1 to {Request.PurposeLimit} characters that can all be seen{which}");
         }
 
         if (order.Data.Length > WalletLimits.Data) return new Refusal(RefusalCode.InputTooLarge, $"call data has at most {WalletLimits.Data} bytes");
@@ -101,7 +103,8 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
     private Outcome<Payment> Write(OrderPayment order, PaymentTerms terms, Transfer transfer, string? payee, Draft draft)
     {
         var (account, subject, now) = (ledger.Account, onChain.SubjectOf(draft.Transaction), time.GetUtcNow());
-        if (!CeilingOf(order, draft).Is(out var ceiling, out var refusal) || !terms.Explain(subject, draft.Transaction).Is(out var reading, out refusal)) return refusal;
+        if (!CeilingOf(order, draft).Is(out var ceiling, out var refusal)) return refusal;
+        if (!terms.Explain(subject, draft.Transaction).Is(out var reading, out refusal)) return refusal;
 
         // Whoever gains by call data counts, not only the contract that is called.
         var stranger = reading.Effects.Select(effect => effect.Beneficiary).OfType<string>().Prepend(transfer.To).FirstOrDefault(address => address != account.Address && terms.Book.Lacks(address));

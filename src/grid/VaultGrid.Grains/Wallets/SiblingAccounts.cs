@@ -14,7 +14,8 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
     private bool HasKey => ledger.Account is { Key: not null } or { FinalBlock: not null } or { FinalNonces: > 0 }
         || ledger.UnderWay.Any(payment => payment.LastSigned() is not null);
 
-    private IEnumerable<Payment> Signed => _siblings.SelectMany(sibling => sibling.UnderWay).Where(payment => payment.LastSigned() is not null);
+    private IEnumerable<Payment> Signed =>
+        _siblings.SelectMany(sibling => sibling.UnderWay).Where(payment => payment.LastSigned() is not null);
 
     /// <summary>Reads them anew.</summary>
     public async Task RefreshAsync()
@@ -38,8 +39,8 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
         if (!Exist) return [];
         var callers = ledger.UnderWay.Select(payment => payment.Caller).Append(caller).ToHashSet();
         var hasKey = HasKey;
-        return _siblings.SelectMany(sibling => sibling.UnderWay.Where(
-            payment => callers.Contains(payment.Caller) || (hasKey && (sibling.Account.Key is not null || payment.LastSigned() is not null))));
+        return _siblings.SelectMany(sibling => sibling.UnderWay.Where(payment =>
+            callers.Contains(payment.Caller) || (hasKey && (sibling.Account.Key is not null || payment.LastSigned() is not null))));
     }
 
     /// <summary>Refuses a signed transaction that a caller brings, where one of them has the transaction or its nonce.</summary>

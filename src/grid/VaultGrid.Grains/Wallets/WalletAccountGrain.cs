@@ -4,7 +4,10 @@ using VaultGrid.Grains.Authorities;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Where an account's <see cref="AccountDesk"/> lives. It stays, and looks at the chain, as long as payments are under way or a final block is watched.</summary>
+/// <summary>
+/// Where an account's <see cref="AccountDesk"/> lives. It stays, and looks at the chain, as long as payments are under way or a final block
+/// is watched.
+/// </summary>
 [Reentrant]
 internal sealed partial class WalletAccountGrain(IWalletStore store, WalletChains chains, RequestDesk requests, AuthoritiesView authorities, ILogger<WalletAccountGrain> logger) : Grain, IWalletAccountGrain
 {

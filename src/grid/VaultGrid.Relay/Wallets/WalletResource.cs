@@ -24,7 +24,8 @@ internal static class WalletResource
         wallet.MapGet(Account + "/balances", GetBalancesAsync).Answers<Page<AssetBalance>>(Tag, "getBalances", "What an account holds now, and what payments under way leave of it.");
         wallet.MapGet(Account + "/address-book", GetAddressBookAsync).Answers<Page<BookEntry>>(Tag, "getAddressBook", "The payees that the administrators of the account's key approved.");
         wallet.MapPost(Account + "/repair", RepairAsync).Answers<WalletAccountStatus>(
-            Tag, "repairWalletAccount", "Compares final payments with the chain, sends lost ones again, and ends the alarm once none is missing.");
+            Tag, "repairWalletAccount",
+            "Compares final payments with the chain, sends lost ones again, and ends the alarm once none is missing.");
         wallet.MapPost(Account + "/preview", PreviewAsync).Takes<PaymentOrder>().Answers<PaymentStatus>(Tag, "previewPayment", "Builds and explains a payment, and keeps nothing.");
         wallet.MapPost(Account + "/payments", SendAsync).Takes<PaymentOrder>()
             .Answers<PaymentStatus>(Tag, "sendPayment", "Orders a payment, which goes on by itself once its request is approved. The same id is paid once.");

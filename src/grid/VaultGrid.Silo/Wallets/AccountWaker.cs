@@ -3,7 +3,10 @@ using VaultGrid.Grains.Wallets;
 
 namespace VaultGrid.Silo.Wallets;
 
-/// <summary>Wakes the accounts that have something to follow: after a start, and after the death of the silo where one lived. Unlike a reminder, this needs no second write that a crash could lose.</summary>
+/// <summary>
+/// Wakes the accounts that have something to follow: after a start, and after the death of the silo where one lived. Unlike a reminder,
+/// this needs no second write that a crash could lose.
+/// </summary>
 internal sealed partial class AccountWaker(
     IGrainFactory grains, IWalletStore store, WalletAlarms alarms, TimeProvider time, ILogger<AccountWaker> logger) : BackgroundService
 {

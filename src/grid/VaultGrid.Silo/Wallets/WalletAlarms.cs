@@ -12,7 +12,9 @@ internal sealed class WalletAlarms(IMeterFactory meters) : IHostedService
     public Task StartAsync(CancellationToken cancellationToken)
     {
         meters.Create("VaultGrid.Wallet").CreateObservableGauge(
-            "vaultgrid.wallet.alarms", () => _count, description: "Accounts whose chain has lost a final block with one of their payments.");
+            "vaultgrid.wallet.alarms",
+            () => _count,
+            description: "Accounts whose chain has lost a final block with one of their payments.");
         return Task.CompletedTask;
     }
 

@@ -12,8 +12,12 @@ internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer 
 
     public Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments) => tables.WriteAsync(
         new(
-            "UPDATE wallet_account SET version = @version, watched = @watched, record = @record WHERE name = @name AND version = @version - 1",
-            ("@name", account.Name), ("@version", account.Version), ("@watched", account is not { WatchedUntil: null, Alarm: null }), Record(account)),
+            """
+            UPDATE wallet_account SET version = @version, watched = @watched, record = @record
+            WHERE name = @name AND version = @version - 1
+            """,
+            ("@name", account.Name), ("@version", account.Version), ("@watched", account is not { WatchedUntil: null, Alarm: null }),
+            Record(account)),
         [.. payments.SelectMany(Statements)]);
 
     public async Task<bool> ClaimAsync(WalletAccount account, string hash)
@@ -26,11 +30,14 @@ internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer 
     }
 
     // '!' follows the blank, so the range has just the places that begin with this chain and address.
-    public Task<IReadOnlyList<WalletAccount>> ListSiblingsAsync(WalletAccount account, CancellationToken cancellationToken) => AllAsync<WalletAccount>(
-        new(
-            "SELECT record FROM wallet_account WHERE place > @after AND place < @before AND name <> @name",
-            ("@after", $"{account.Chain} {account.Address} "), ("@before", $"{account.Chain} {account.Address}!"), ("@name", account.Name)),
-        cancellationToken);
+    public Task<IReadOnlyList<WalletAccount>> ListSiblingsAsync(WalletAccount account, CancellationToken cancellationToken) =>
+        AllAsync<WalletAccount>(
+            new(
+                "SELECT record FROM wallet_account WHERE place > @after AND place < @before AND name <> @name",
+                ("@after", $"{account.Chain} {account.Address} "),
+                ("@before", $"{account.Chain} {account.Address}!"),
+                ("@name", account.Name)),
+            cancellationToken);
 
     public Task<WalletAccount?> FindAccountAsync(string name, CancellationToken cancellationToken) =>
         OneAsync<WalletAccount>(new("SELECT record FROM wallet_account WHERE name = @name", ("@name", name)), cancellationToken);

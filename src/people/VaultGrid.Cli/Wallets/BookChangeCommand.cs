@@ -39,7 +39,8 @@ internal sealed class BookChangeCommand : LeafCommand
         if (!addresses.Exists(named => named.List == Book)) throw CommandEndedException.Usage("this is the last payee of the address book", "add another first, or change the rules with 'vaultgrid key policy'");
 
         var next = PolicyInputs.Checked(Ruled(run, inForce, addresses) with { Number = inForce.Number + 1, Predecessor = inForce.Hash() });
-        run.Screen.Progress("note: payments of this key that still wait for approvals when the policy changes are dropped, and can be ordered again");
+        run.Screen.Progress(
+            "note: payments of this key that still wait for approvals when the policy changes are dropped, and can be ordered again");
         return await _request.WriteChangeAsync(run, account.Clusters[0], new KeyTerms(key.Key, inForce, key.Clusters), next);
     }
 
@@ -62,8 +63,11 @@ internal sealed class BookChangeCommand : LeafCommand
     private List<NamedAddress> With(Invocation run, WalletAccountStatus account, PolicyRules? rules)
     {
         var listed = rules?.Addresses ?? [];
-        var address = Spelled(run.Get(_payee), account) ?? throw CommandEndedException.Usage(
-            $"the payee is no address on {account.Chain}: {WrittenAddress.Normalize(run.Get(_payee)).Refusal?.Detail ?? "it belongs to another chain"}");
+        if (Spelled(run.Get(_payee), account) is not { } address)
+        {
+            var cause = WrittenAddress.Normalize(run.Get(_payee)).Refusal?.Detail ?? "it belongs to another chain";
+            throw CommandEndedException.Usage($"the payee is no address on {account.Chain}: {cause}");
+        }
 
         // An address of a test network may be listed in another spelling.
         address = listed.Select(other => other.Address).FirstOrDefault(other => Spelled(other, account) == address) ?? address;
@@ -78,9 +82,11 @@ internal sealed class BookChangeCommand : LeafCommand
     private static List<NamedAddress> Without(string payee, WalletAccountStatus account, PolicyRules? rules)
     {
         var listed = rules?.Addresses ?? [];
-        var address = Spelled(payee, account) ?? (listed.Where(named => named.List == payee && Spelled(named.Address, account) is not null).ToList() is [var only] ? Spelled(only.Address, account) : null);
-        if (address is null) return [.. listed];
-        return [.. listed.Where(named => Spelled(named.Address, account) != address || (named.List != Book && IsNamedByRule(rules, named.List)))];
+        var namesakes = listed.Where(named => named.List == payee).Select(named => Spelled(named.Address, account)).OfType<string>();
+        if ((Spelled(payee, account) ?? (namesakes.ToList() is [var only] ? only : null)) is not { } address) return [.. listed];
+        return [.. listed.Where(named => Spelled(named.Address, account) != address || IsKept(named.List))];
+
+        bool IsKept(string list) => list != Book && IsNamedByRule(rules, list);
     }
 
     private static bool IsNamedByRule(PolicyRules? rules, string list) =>
@@ -89,10 +95,12 @@ internal sealed class BookChangeCommand : LeafCommand
     // As enclaves read it: to them every test network of Bitcoin is testnet.
     private static string? Spelled(string address, WalletAccountStatus account)
     {
-        if (account.ExtendedPublicKey is null) return WrittenAddress.ReadEthereum(address).Is(out var ethereum, out _) ? ethereum.ToString() : null;
+        if (account.ExtendedPublicKey is null)
+            return WrittenAddress.ReadEthereum(address).Is(out var ethereum, out _) ? ethereum.ToString() : null;
         var network = Model.Effects.BitcoinAccount.NetworkOf(DerivationPath.Parse(account.Path).OrEnd());
-        return WrittenAddress.ReadBitcoin(address).Is(out var bitcoin, out _) && bitcoin.Network == BitcoinNetwork.Mainnet == (network == BitcoinNetwork.Mainnet)
-            ? BitcoinAddress.Of(bitcoin.Script, network)?.ToString()
-            : null;
+        return WrittenAddress.ReadBitcoin(address).Is(out var bitcoin, out _)
+            && bitcoin.Network == BitcoinNetwork.Mainnet == (network == BitcoinNetwork.Mainnet)
+                ? BitcoinAddress.Of(bitcoin.Script, network)?.ToString()
+                : null;
     }
 }

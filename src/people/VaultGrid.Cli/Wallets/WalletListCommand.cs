@@ -27,7 +27,8 @@ internal sealed class WalletListCommand : LeafCommand
         var report = new Report(json)
             .Field("chains", chains.Count == 0 ? "none: silos have them under VaultGrid:Chains, and 'grid up --chain' starts one" : string.Join(", ", chains.Select(chain => $"{chain.Name} ({chain.Chain})")))
             .Table(["account", "chain", "address", "key"], page.Items.Select(account => new[] { account.Name, account.Chain, account.Address, WalletText.KeyOf(account) }));
-        foreach (var account in page.Items.Where(account => account.Alarm is not null)) report.Field("alarm", $"{account.Name}: {account.Alarm}");
+        foreach (var account in page.Items.Where(account => account.Alarm is not null))
+            report.Field("alarm", $"{account.Name}: {account.Alarm}");
         return _page.More(report, page.Next);
     }
 }

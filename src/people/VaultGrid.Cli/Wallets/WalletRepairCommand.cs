@@ -7,7 +7,9 @@ internal sealed class WalletRepairCommand : LeafCommand
     private readonly Argument<string> _account = WalletCommands.Account();
 
     public WalletRepairCommand()
-        : base("repair", "Compare final payments with the chain, send lost ones again, and end the alarm", "vaultgrid wallet repair treasury") =>
+        : base(
+            "repair", "Compare final payments with the chain, send lost ones again, and end the alarm",
+            "vaultgrid wallet repair treasury") =>
         Arguments.Add(_account);
 
     protected override async Task<Report> RunAsync(Invocation run)

@@ -9,7 +9,8 @@ internal sealed class WalletSendCommand : LeafCommand
     private readonly Argument<string?> _account = new("ACCOUNT") { Description = "Name of the account; may be left out where you see only one", Arity = ArgumentArity.ZeroOrOne };
     private readonly Option<string> _to = new("--to") { Description = "Who is paid: a name of the address book, or a whole address", HelpName = "PAYEE", Required = true };
     private readonly Option<string> _amount = new("--amount") { Description = "How much, in whole units such as 1.5", HelpName = "AMOUNT", Required = true };
-    private readonly Option<string?> _asset = new("--asset") { Description = "A token's symbol or contract [default: the chain's coin]", HelpName = "SYMBOL" };
+    private readonly Option<string?> _asset =
+        new("--asset") { Description = "A token's symbol or contract [default: the chain's coin]", HelpName = "SYMBOL" };
     private readonly Option<string?> _id = new("--id") { Description = "Your name for the payment; the same id is never paid twice [default: a new one]", HelpName = "ID" };
     private readonly Option<string?> _purpose = new("--purpose") { Description = "What it is for; approvers and the statement show it", HelpName = "TEXT" };
     private readonly Option<string?> _data = new("--data") { Description = "Call data for the contract at --to", HelpName = "HEX" };
@@ -68,6 +69,8 @@ internal sealed class WalletSendCommand : LeafCommand
             Unlisted = run.Get(_unlisted),
         };
         if (_sweeps || run.Get(_data) is not { } hex) return order;
-        return Hex.TryDecode(PastedText.Trim(hex).ToLowerInvariant(), out var data) ? order with { Data = data } : throw CommandEndedException.Usage("--data is 0x and pairs of hex digits");
+        return Hex.TryDecode(PastedText.Trim(hex).ToLowerInvariant(), out var data)
+            ? order with { Data = data }
+            : throw CommandEndedException.Usage("--data is 0x and pairs of hex digits");
     }
 }

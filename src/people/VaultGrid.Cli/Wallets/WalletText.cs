@@ -37,8 +37,10 @@ internal static class WalletText
             .Field("fee", FeeOf(payment))
             .Field("purpose", payment.Purpose);
         foreach (var effect in PaymentStates.IsEnd(payment.State) ? [] : payment.Effects) report.Field("does", effect);
-        foreach (var move in payment.Moves ?? []) report.Field("moved", $"{move.Amount} {move.Asset} {(move.Incoming ? "from" : "to")} {move.Party}");
-        foreach (var lost in payment.LostEnds ?? []) report.Field("lost", $"it was {lost.State} in block {lost.Block.Number}, which the chain lost");
+        foreach (var move in payment.Moves ?? [])
+            report.Field("moved", $"{move.Amount} {move.Asset} {(move.Incoming ? "from" : "to")} {move.Party}");
+        foreach (var lost in payment.LostEnds ?? [])
+            report.Field("lost", $"it was {lost.State} in block {lost.Block.Number}, which the chain lost");
         foreach (var warning in payment.Warnings) report.Field("warning", warning);
         if (payment.Nonce is { } nonce) report.Field("nonce", nonce);
         if (payment.RequestId is { } request) report.Field("request", request);

@@ -9,7 +9,8 @@ internal static class WalletMapping
     public static OpenAccount Command(AccountOpening opening) => new(opening.Name, opening.Chain, opening.Cluster, opening.KeyId, opening.Path, opening.OwnKey);
 
     public static OrderPayment Command(PaymentOrder order, string caller) => new(
-        order.Id, order.To, PastedText.Trim(order.Amount) == PaymentOrder.All ? null : order.Amount ?? "", caller, order.Asset, order.Data ?? default, order.Purpose, order.FeeCeiling, order.Expires,
+        order.Id, order.To, PastedText.Trim(order.Amount) == PaymentOrder.All ? null : order.Amount ?? "", caller, order.Asset,
+        order.Data ?? default, order.Purpose, order.FeeCeiling, order.Expires,
         order.CallerSigns is true, order.Unlisted is true);
 
     public static ReplacePayment Command(string payment, bool cancels, ReplacementOrder order, string caller) =>
@@ -22,7 +23,8 @@ internal static class WalletMapping
 
     public static Outcome<AssetBalance> Balance(BalanceReport balance) => balance.Problem is { } problem
         ? new AssetBalance(balance.Asset.Symbol, AssetBalance.Unknown, AssetBalance.Unknown, balance.Asset.Contract) { Problem = problem }
-        : new AssetBalance(balance.Asset.Symbol, Whole(balance.Amount, balance.Asset), Whole(balance.Available, balance.Asset), balance.Asset.Contract);
+        : new AssetBalance(
+            balance.Asset.Symbol, Whole(balance.Amount, balance.Asset), Whole(balance.Available, balance.Asset), balance.Asset.Contract);
 
     public static Outcome<BookEntry> Entry(PayeeReport payee) => new BookEntry(payee.Address, payee.Lists, payee.Name);
 
@@ -89,10 +91,14 @@ internal static class WalletMapping
 
     private static List<PaymentMove>? MovesOf(ImmutableArray<AssetMove> moves) => moves.IsEmpty
         ? null
-        : [.. moves.Select(move => new PaymentMove(move.Asset.Symbol, move.Asset.Contract!, Whole(move.Amount, move.Asset), move.Party, move.IsIncoming))];
+        : [.. moves.Select(MoveOf)];
+
+    private static PaymentMove MoveOf(AssetMove move) =>
+        new(move.Asset.Symbol, move.Asset.Contract!, Whole(move.Amount, move.Asset), move.Party, move.IsIncoming);
 
     private static LostPaymentEnd LostEndOf(LostEnd lost, AssetUnit coin) => new(
-        NameOf(lost.State), lost.Receipt.Hash, BlockOf(lost.Receipt), Whole(lost.Receipt.Fee, coin), lost.Ended, lost.Lost, MovesOf(lost.Moves));
+        NameOf(lost.State), lost.Receipt.Hash, BlockOf(lost.Receipt), Whole(lost.Receipt.Fee, coin), lost.Ended, lost.Lost,
+        MovesOf(lost.Moves));
 
     private static string Whole(UInt256 amount, AssetUnit unit) => EtherAmount.Scale(amount, unit.Decimals);
 

@@ -52,7 +52,8 @@ internal sealed class WalletClient(GridHttp http, Forwarding? forwarding) : IWal
         http.PostAsync($"{Routes.Payment(account, payment)}/cancel", order, Bodies.ReplacementOrder, Answers.PaymentStatus, forwarding, Repeating.Harmless, cancellationToken);
 
     public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
-        http.PostAsync($"{Routes.WalletAccount(account)}/repair", Answers.WalletAccountStatus, forwarding, Repeating.Harmless, cancellationToken);
+        http.PostAsync(
+            $"{Routes.WalletAccount(account)}/repair", Answers.WalletAccountStatus, forwarding, Repeating.Harmless, cancellationToken);
 
     // Unless it names what it replaces, a repetition would raise the fee again.
     private static Repeating RepeatingOf(ReplacementOrder order) => order.Replaces is null ? Repeating.IfNothingWasDone : Repeating.Harmless;

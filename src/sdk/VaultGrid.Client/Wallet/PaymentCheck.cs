@@ -23,7 +23,9 @@ internal static class PaymentCheck
         if (!(reading.Fee <= UnitsOf(order?.FeeCeiling ?? payment.FeeCeiling, decimals)))
         {
             var fee = EtherAmount.Scale(reading.Fee, decimals);
-            return new Refusal(RefusalCode.WalletSignature, $"the wallet built another transaction than was ordered: its fee of {fee} is above the ceiling");
+            return new Refusal(
+                RefusalCode.WalletSignature,
+                $"the wallet built another transaction than was ordered: its fee of {fee} is above the ceiling");
         }
 
         var wanted = order is null && payment.Transactions is [.., { Cancels: true }]
@@ -31,7 +33,9 @@ internal static class PaymentCheck
             : new Wanted(
                 order is not null && PlaceOf(order.To) is not null ? order.To : payment.To,
                 order is not null && PastedText.Trim(order.Amount) != PaymentOrder.All ? order.Amount : payment.Amount,
-                (order is null ? payment.Asset : order.Asset) is { } asset && !IsCoin(asset, payment, tokens) ? PastedText.Trim(asset) : null,
+                (order is null ? payment.Asset : order.Asset) is { } asset && !IsCoin(asset, payment, tokens)
+                    ? PastedText.Trim(asset)
+                    : null,
                 order is null ? default(ReadOnlyMemory<byte>?) : order.Data ?? ReadOnlyMemory<byte>.Empty);
         var fits = extended is null ? reading.Chain == account.Chain && Fits(EthereumTransaction.DecodeUnsigned(bytes).Value, reading, wanted, tokens) : FitsBitcoin(reading, wanted);
         return fits
@@ -67,14 +71,20 @@ internal static class PaymentCheck
     };
 
     // What all spellings of an address have in common; null for anything else.
-    private static string? PlaceOf(string? address) => WrittenAddress.ReadEthereum(address).Is(out var account, out _) ? account.ToString()
-        : WrittenAddress.ReadBitcoin(address).Is(out var bitcoin, out _) ? BitcoinAddress.Of(bitcoin.Script, BitcoinNetwork.Mainnet)?.ToString() : null;
+    private static string? PlaceOf(string? address)
+    {
+        if (WrittenAddress.ReadEthereum(address).Is(out var account, out _)) return account.ToString();
+        return WrittenAddress.ReadBitcoin(address).Is(out var bitcoin, out _)
+            ? BitcoinAddress.Of(bitcoin.Script, BitcoinNetwork.Mainnet)?.ToString()
+            : null;
+    }
 
     private static UInt256? UnitsOf(string amount, int decimals) =>
         WrittenAmount.Read(amount, decimals, "the asset").Is(out var units, out _) ? units : default(UInt256?);
 
     private sealed record Wanted(string To, string Amount, string? Token, ReadOnlyMemory<byte>? Data)
     {
-        public bool Is(string? to, UInt256 amount, int decimals) => PlaceOf(to) is { } place && place == PlaceOf(To) && amount == UnitsOf(Amount, decimals);
+        public bool Is(string? to, UInt256 amount, int decimals) =>
+            PlaceOf(to) is { } place && place == PlaceOf(To) && amount == UnitsOf(Amount, decimals);
     }
 }

@@ -107,7 +107,8 @@ public sealed record PaymentMove(string Asset, string Contract, string Amount, s
 /// <param name="Lost">When the wallet noticed the loss.</param>
 /// <param name="Moves">Its moves in that block.</param>
 public sealed record LostPaymentEnd(
-    string State, string Hash, PaymentBlock Block, string Fee, DateTimeOffset Ended, DateTimeOffset Lost, IReadOnlyList<PaymentMove>? Moves = null);
+    string State, string Hash, PaymentBlock Block, string Fee, DateTimeOffset Ended, DateTimeOffset Lost,
+    IReadOnlyList<PaymentMove>? Moves = null);
 
 /// <summary>A block of a chain.</summary>
 /// <param name="Number">Its height.</param>

@@ -19,11 +19,15 @@ internal sealed record StatementRow(PaymentStatus Payment, DateTimeOffset? Booke
 
     public string Fee => Move is null && Booked is not null ? Payment.Fee ?? "0" : "0";
 
-    /// <summary>A payment's lines, newest first. One whose id is free has none: nothing was signed, and the next order replaces it.</summary>
+    /// <summary>
+    /// A payment's lines, newest first. One whose id is free has none: nothing was signed, and the next order replaces it.
+    /// </summary>
     public static IEnumerable<StatementRow> Of(PaymentStatus payment)
     {
         if (payment.IdIsFree is true) return [];
-        var rows = PaymentStates.IsEnd(payment.State) ? Of(payment, payment.Changed, reverses: false) : [new(payment, null, null, Reverses: false)];
+        var rows = PaymentStates.IsEnd(payment.State)
+            ? Of(payment, payment.Changed, reverses: false)
+            : [new(payment, null, null, Reverses: false)];
         foreach (var lost in (payment.LostEnds ?? []).Reverse())
         {
             var then = payment with { State = lost.State, Hash = lost.Hash, Block = lost.Block, Fee = lost.Fee, Moves = lost.Moves };

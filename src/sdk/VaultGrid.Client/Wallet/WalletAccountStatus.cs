@@ -58,7 +58,9 @@ public sealed record WalletAccountStatus
     /// <summary>How many payments it has had.</summary>
     public required long Payments { get; init; }
 
-    /// <summary>Set when the chain has lost a final block with one of its payments, until <see cref="IWallet.RepairAccountAsync"/> ends it.</summary>
+    /// <summary>
+    /// Set when the chain has lost a final block with one of its payments, until <see cref="IWallet.RepairAccountAsync"/> ends it.
+    /// </summary>
     public string? Alarm { get; init; }
 }
 

@@ -19,7 +19,9 @@ internal sealed record FeeMarket(UInt256 BaseFee, UInt256 Tip)
         ? new Refusal(RefusalCode.ChainFee, $"the nodes ask {new GasPrice(BaseFee.Plus(Tip))} for gas, more than the chain's MaxFeeRate of {most}")
         : new GasFees(new(Min(MaxFee, most.Wei)), BaseFee.IsZero ? null : new GasPrice(Tip));
 
-    /// <summary>What a replacement of <paramref name="last"/> offers: today's prices up to <paramref name="most"/>, which nodes take.</summary>
+    /// <summary>
+    /// What a replacement of <paramref name="last"/> offers: today's prices up to <paramref name="most"/>, which nodes take.
+    /// </summary>
     public GasFees Outbid(GasFees last, GasPrice most)
     {
         var maxFee = Min(Max(last.MaxFee.Raised().Wei, last.Tip is null ? BaseFee.Plus(Tip) : MaxFee), most.Wei);

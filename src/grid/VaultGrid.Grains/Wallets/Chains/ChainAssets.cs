@@ -3,7 +3,9 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>The assets that an account knows: the coin, well-known tokens, and those of its key's rules and of the chain's settings.</summary>
+/// <summary>
+/// The assets that an account knows: the coin, well-known tokens, and those of its key's rules and of the chain's settings.
+/// </summary>
 internal sealed class ChainAssets
 {
     // Every name that any source gives, since two sources may give one symbol to two contracts.
@@ -36,7 +38,8 @@ internal sealed class ChainAssets
         }
 
         var known = string.Join(", ", All.Select(asset => asset.Symbol));
-        return new Refusal(RefusalCode.ChainUnknown, $"the account knows no such asset, only {known}; a 'token' line in the key's rules adds one");
+        return new Refusal(
+            RefusalCode.ChainUnknown, $"the account knows no such asset, only {known}; a 'token' line in the key's rules adds one");
     }
 
     /// <summary>An asset as payments record it. A token whose symbol also means another asset goes by its contract.</summary>
@@ -46,13 +49,16 @@ internal sealed class ChainAssets
 
     /// <summary>A move with the symbol and the decimals of its asset, where they are known.</summary>
     public AssetMove Named(AssetMove move) =>
-        All.FirstOrDefault(asset => asset.Contract?.ToString() == move.Asset.Contract) is { } known ? move with { Asset = UnitOf(known) } : move;
+        All.FirstOrDefault(asset => asset.Contract?.ToString() == move.Asset.Contract) is { } known
+            ? move with { Asset = UnitOf(known) }
+            : move;
 
     private static Refusal Clash(List<Asset> meant)
     {
         var each = string.Join(" and ", meant.Select(asset => asset.Contract?.ToString() ?? "the chain's coin"));
         var orCoin = meant[0].Contract is null ? ", or no asset for the coin" : "";
-        return new Refusal(RefusalCode.InputMalformed, $"the asset's symbol stands for {each}: give the token's contract as the asset{orCoin}");
+        return new Refusal(
+            RefusalCode.InputMalformed, $"the asset's symbol stands for {each}: give the token's contract as the asset{orCoin}");
     }
 
     private Asset Of(EthereumAddress? contract) => All.First(asset => asset.Contract == contract);

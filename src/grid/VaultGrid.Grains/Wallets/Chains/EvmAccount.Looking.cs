@@ -14,8 +14,8 @@ internal sealed partial class EvmAccount
     public async Task<Outcome<Func<Payment, Task<Sighting?>>>> LookAsync(CancellationToken cancellationToken)
     {
         if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal)) return refusal;
-        foreach (var nonce in _spentAt.Keys.Where(nonce => nonce >= mined || ledger.UnderWay.All(payment => payment.Nonce != nonce)).ToList())
-            _spentAt.Remove(nonce);
+        var outdated = _spentAt.Keys.Where(nonce => nonce >= mined || ledger.UnderWay.All(payment => payment.Nonce != nonce));
+        foreach (var nonce in outdated.ToList()) _spentAt.Remove(nonce);
         var next = ledger.UnderWay.FirstOrDefault(payment => payment.Nonce == mined && payment.CanBeSent());
         return new Func<Payment, Task<Sighting?>>(async payment => await FindAsync(payment, mined, next, cancellationToken));
     }
@@ -31,11 +31,13 @@ internal sealed partial class EvmAccount
         {
             if (!(await chain.ReceiptAsync(Hash256.Parse(version.Hash!), cancellationToken)).Is(out var status, out var refusal))
                 return new Sighting.Unanswered(refusal);
-            if (status.Receipt is { } receipt) return Found(payment, version, receipt, final.Is(out var height, out _) && receipt.BlockNumber <= height);
+            if (status.Receipt is { } receipt)
+                return Found(payment, version, receipt, final.Is(out var height, out _) && receipt.BlockNumber <= height);
         }
 
         if (payment.Nonce >= mined)
-            return new Sighting.Nowhere(payment.State == PaymentState.Sent ? "a node calls its nonce used, and no block shows that yet" : null);
+            return new Sighting.Nowhere(
+                payment.State == PaymentState.Sent ? "a node calls its nonce used, and no block shows that yet" : null);
         if (payment.State == PaymentState.Unknown) return new Sighting.Spent();
         return final.Is(out var finalHeight, out var unfinal)
             ? await DisplacedAsync(payment.Nonce!.Value, finalHeight, cancellationToken)
@@ -45,7 +47,8 @@ internal sealed partial class EvmAccount
     // A transaction that lost its nonce can come back until the winner is final.
     private async Task<Sighting> DisplacedAsync(ulong nonce, ulong final, CancellationToken cancellationToken)
     {
-        var undecided = new Sighting.Nowhere("its nonce is used, and the nodes show none of its transactions; waits until that block is final");
+        var undecided = new Sighting.Nowhere(
+            "its nonce is used, and the nodes show none of its transactions; waits until that block is final");
         if ((await chain.NonceAsync(_address, BlockTag.At(final), cancellationToken)).Is(out var used, out _))
             return nonce < used ? new Sighting.Spent() : undecided;
 
@@ -66,7 +69,8 @@ internal sealed partial class EvmAccount
         var offer = GasFees.Of(EthereumTransaction.DecodeUnsigned(next.LastSigned()!.Transaction.Span).Value).MaxFee;
         var isUnderpriced = (await link.BaseFeeAsync()).Is(out var baseFee, out _) && offer.Wei < baseFee.Wei;
         if (next.Id == payment.Id)
-            return new Sighting.Nowhere(isUnderpriced ? $"it offers {offer} for gas, less than the base fee: wait for that to fall, or speed it up" : null);
+            return new Sighting.Nowhere(
+                isUnderpriced ? $"it offers {offer} for gas, less than the base fee: wait for that to fall, or speed it up" : null);
 
         var isHeldUp = isUnderpriced || (next.State == PaymentState.AwaitsNode && next.Detail is not null);
         return new Sighting.Nowhere(isHeldUp ? $"waits for payment {next.Id}, which has nonce {next.Nonce} and is held up" : null);
@@ -76,7 +80,8 @@ internal sealed partial class EvmAccount
     {
         var failure = version.Cancels ? null : Failure(payment, receipt);
         var recorded = new PaymentReceipt(version.Hash!, receipt.BlockNumber, receipt.BlockHash.ToString(), receipt.Fee);
-        return new(version, recorded, isFinal, failure) { Moves = version.Cancels ? [] : ReceiptMoves.Of(receipt, _address, payment, isPaid: failure is null) };
+        var moves = version.Cancels ? [] : ReceiptMoves.Of(receipt, _address, payment, isPaid: failure is null);
+        return new(version, recorded, isFinal, failure) { Moves = moves };
     }
 
     // Some tokens answer false and don't revert: what counts is their Transfer event.

@@ -49,7 +49,8 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         {
             var (others, transaction) = (Unmined(mined, transfer.Caller), prepared.Transaction);
             if (amount is null && others.Count > 0)
-                return new Refusal(RefusalCode.WalletConflict, $"all {Coin.Symbol} can be swept once the account's other payments are in blocks");
+                return new Refusal(
+                    RefusalCode.WalletConflict, $"all {Coin.Symbol} can be swept once the account's other payments are in blocks");
             if (Lack(Coin, transaction.Value.Plus(prepared.MostFee), coins, others) is { } lackOfCoin) return lackOfCoin;
             if (isToken && Lack(asset, amount!.Value, held, others) is { } lackOfToken) return lackOfToken;
 
@@ -72,7 +73,9 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         if (!(await chain.BalanceAsync(_address, cancellationToken: cancellationToken)).Is(out var coins, out refusal)) return refusal;
         var fee = dataFee.Plus(next.FeeLimit ?? UInt256.MaxValue);
         return coins < next.Value.Plus(fee)
-            ? new Refusal(RefusalCode.ChainFunds, $"with the higher fee it takes {Coin.Words(next.Value.Plus(fee))}, and the account has {Coin.Words(coins)}")
+            ? new Refusal(
+                RefusalCode.ChainFunds,
+                $"with the higher fee it takes {Coin.Words(next.Value.Plus(fee))}, and the account has {Coin.Words(coins)}")
             : new Draft(next.EncodeUnsigned(), fee);
     }
 
@@ -126,7 +129,9 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
     {
         var contract = asset.Contract?.ToString();
         var amounts = unmined.Where(payment => payment.Asset.Contract == contract).Select(payment => payment.Amount).Total();
-        return contract is null ? amounts.Plus(unmined.Select(payment => payment.Versions.Max(version => version.MaxFee)).Total()) : amounts;
+        return contract is null
+            ? amounts.Plus(unmined.Select(payment => payment.Versions.Max(version => version.MaxFee)).Total())
+            : amounts;
     }
 
     private static Refusal? Lack(Asset asset, UInt256 needed, UInt256 held, List<Payment> unmined)

@@ -12,7 +12,9 @@ internal static class ReceiptMoves
     private static readonly Hash256 Deposit = Abi.Topic("Deposit(address,uint256)");
     private static readonly Hash256 Withdrawal = Abi.Topic("Withdrawal(address,uint256)");
 
-    /// <summary>One sum for each token, party and direction. An ordered amount that was paid is left out: the payment itself shows it.</summary>
+    /// <summary>
+    /// One sum for each token, party and direction. An ordered amount that was paid is left out: the payment itself shows it.
+    /// </summary>
     public static ImmutableArray<AssetMove> Of(Receipt receipt, EthereumAddress account, Payment payment, bool isPaid)
     {
         var transfers = receipt.Logs.Select(TransferOf).OfType<TokenTransfer>().ToList();
@@ -37,7 +39,8 @@ internal static class ReceiptMoves
     private static AssetMove MoveOf(TokenTransfer transfer, EthereumAddress account)
     {
         var (token, isIncoming) = (transfer.Token.ToString(), transfer.To == account);
-        return new AssetMove(new AssetUnit(token, 0, token), (isIncoming ? transfer.From : transfer.To).ToString(), transfer.Amount, isIncoming);
+        return new AssetMove(
+            new AssetUnit(token, 0, token), (isIncoming ? transfer.From : transfer.To).ToString(), transfer.Amount, isIncoming);
     }
 
     // ERC-20, then ERC-721 and ERC-1155, whose items are counted.
@@ -46,7 +49,8 @@ internal static class ReceiptMoves
         [var topic, var from, var to, _] when topic == Transfer => new(log.Contract, AddressIn(from), AddressIn(to), 1),
         [var topic, _, var from, var to] when topic == TransferSingle && log.Data.Length == 2 * UInt256.Size =>
             new(log.Contract, AddressIn(from), AddressIn(to), UInt256.FromBigEndian(log.Data.Span[UInt256.Size..])),
-        [var topic, _, var from, var to] when topic == TransferBatch => new(log.Contract, AddressIn(from), AddressIn(to), BatchSum(log.Data)),
+        [var topic, _, var from, var to] when topic == TransferBatch =>
+            new(log.Contract, AddressIn(from), AddressIn(to), BatchSum(log.Data)),
         _ => null,
     };
 
@@ -55,7 +59,9 @@ internal static class ReceiptMoves
     {
         var words = data.Length / UInt256.Size;
         var count = Math.Max(words - 4, 0) / 2;
-        return Enumerable.Range(words - count, count).Select(word => UInt256.FromBigEndian(data.Span.Slice(word * UInt256.Size, UInt256.Size))).Total();
+        return Enumerable.Range(words - count, count)
+            .Select(word => UInt256.FromBigEndian(data.Span.Slice(word * UInt256.Size, UInt256.Size)))
+            .Total();
     }
 
     private static TokenTransfer? WrappingOf(EventLog log)

@@ -1,6 +1,8 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>An answer of a chain's nodes that all accounts of a silo share. The question is put at most once in its life. Thread-safe.</summary>
+/// <summary>
+/// An answer of a chain's nodes that all accounts of a silo share. The question is put at most once in its life. Thread-safe.
+/// </summary>
 internal sealed class Recent<T>(Func<Task<T>> ask, TimeSpan life, TimeProvider time)
 {
     private readonly Lock _lock = new();
