@@ -24,7 +24,9 @@ public sealed class ManyPaymentsTests
         };
         await using var grid = await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, token);
         var (chain, wallet) = (grid.Chain!, grid.Client.Wallet);
-        var account = await OpenAsync(grid, token);
+        var gold = await chain.DeployTokenAsync("GOLD", 6, token);
+        var account = await OpenAsync(grid, gold.Contract!.Value, token);
+        await chain.MintAsync(gold, EthereumAddress.Parse(account.Address).Value, 1_000_000, token);
         var payer = (await OwnCallPayer.OpenAsync(grid.Client, grid.Identity, account.Name, token)).Value;
         await chain.AutomineAsync(false, token);
 
@@ -58,6 +60,10 @@ public sealed class ManyPaymentsTests
         Assert.Equal(RefusalCode.PolicyRules, (await payer.PayAsync(large, token)).Code());
         Assert.Equal(Payments, (await payer.PayAsync(large with { Amount = "1.0" }, token)).Value.Nonce);
 
+        // The caller's own check reads a token's contract and an amount as the silo does.
+        var byContract = large with { Id = "gold", Amount = ".50", Asset = $"0x{gold.Contract!.Value.ToString()[2..].ToUpperInvariant()}" };
+        Assert.NotNull((await payer.PayAsync(byContract, token)).Value.Hash);
+
         // A silo that builds something else than it says gets no signature.
         var built = (await wallet.PreviewAsync(account.Name, large with { Amount = "1" }, token)).Value;
         PaymentStatus[] lies =
@@ -69,15 +75,17 @@ public sealed class ManyPaymentsTests
             Assert.StartsWith("the wallet built another", (await payer.SignAsync(said, token)).Refusal!.Detail, StringComparison.Ordinal);
     }
 
-    private static async Task<WalletAccountStatus> OpenAsync(LocalVaultGrid grid, CancellationToken token)
+    private static async Task<WalletAccountStatus> OpenAsync(LocalVaultGrid grid, EthereumAddress gold, CancellationToken token)
     {
         var client = grid.Identity.Certificate;
-        string[] rules = [$"permit transfer each 1 ETH fee 0.01 ETH by {client.Identity.Uri.Split('/')[^1]}", "permit transfer"];
+        var terms = $"fee 0.01 ETH by {client.Identity.Uri.Split('/')[^1]}";
+        string[] rules = [$"permit transfer each 1 ETH {terms}", $"permit transfer each 1 GOLD {terms}", "permit transfer"];
+        PolicyToken[] tokens = [new("eip155:31337", "coin", "ETH", 18), new("eip155:31337", gold.ToString(), "GOLD", 6)];
         var policy = grid.DefaultPolicy(KeyId.Parse("payouts")) with
         {
             Algorithms = [SigningAlgorithm.EthereumTransaction],
             Permissions = [KeyGrant.For(client, KeyOperations.Sign)],
-            Rules = PolicyRules.Create(rules.Select(rule => PolicyRule.Understand(rule).Value), [new PolicyToken("eip155:31337", "coin", "ETH", 18)], [], []).Value,
+            Rules = PolicyRules.Create(rules.Select(rule => PolicyRule.Understand(rule).Value), tokens, [], []).Value,
         };
         await grid.CreateKeyAsync(VaultSite.Cluster, policy, token);
         return await grid.OpenFundedAccountAsync(VaultSite.Cluster, policy.KeyId, token);

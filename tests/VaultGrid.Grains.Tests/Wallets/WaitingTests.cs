@@ -155,6 +155,20 @@ public sealed class WaitingTests(WalletSite site) : WalletTests(site)
         Assert.Equal("3", await account.ReceivedAsync());
     }
 
+    [Fact]
+    public async Task An_order_that_is_repeated_right_after_a_new_policy_gets_a_new_request()
+    {
+        var policy = Site.Policy("renewed");
+        var key = await Site.MakeKeyAsync(policy);
+        var account = await Site.OpenAsync(opening => opening with { KeyId = policy.KeyId });
+        var before = await account.SendAsync("again");
+        var next = Site.Policy("renewed", after: policy);
+        await Site.Site.DoAsync(Site.Site.Admins.ChangePolicy(key, policy, next), next.ToUtf8());
+
+        Assert.NotEqual(before.RequestId, (await account.PayAsync(account.Order("again"), Final)).RequestId);
+        Assert.Equal("1", await account.ReceivedAsync());
+    }
+
     private async Task LetBlocksComeAsync(int blocks)
     {
         for (var block = 0; block < blocks; block++)

@@ -54,6 +54,8 @@ internal sealed partial class AccountDesk
 
     public async Task<Outcome<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken)
     {
+        // Whoever repeats an order after a change of policy needs a new request, and not the old one until the next round.
+        if (_ledger.UnderWay.Any(waiting => waiting.Id == order.Id && waiting.AwaitsApprovals())) await CheckKeyAsync(cancellationToken);
         if (await _ledger.FindAsync(order.Id) is not { FreesId: false } payment)
         {
             var added = await (_onChain.DraftsInTurn ? _drafts.TakeAsync(() => AddAsync(order, cancellationToken)) : AddAsync(order, cancellationToken));
