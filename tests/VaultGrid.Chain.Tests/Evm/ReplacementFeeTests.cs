@@ -21,7 +21,8 @@ public sealed class ReplacementFeeTests(AnvilFixture anvil) : EvmTest(anvil)
     [Theory, InlineData(0UL), InlineData(1UL), InlineData(7UL), InlineData(8UL), InlineData(63UL), InlineData(Gwei)]
     public async Task The_last_speed_up_leaves_room_to_cancel_at_any_rate(ulong price)
     {
-        var (client, last, ceiling) = (await ThroughAsync(1), Offering(price), Math.Max(4 * price, 3) * Plain);
+        var (client, ceiling) = (await ThroughAsync(1), Math.Max(4 * price, 3) * Plain);
+        EthereumTransaction last = Offering(price);
         Nodes[0].Lie("eth_feeHistory", With("baseFeePerGas", new JsonArray("0x1")));
         var raises = 0;
         for (; (await client.SpeedUpAsync(last, ceiling)).Is(out var next, out _); raises++) last = next;
@@ -41,7 +42,7 @@ public sealed class ReplacementFeeTests(AnvilFixture anvil) : EvmTest(anvil)
         await client.CancelAsync(Payer, cancellation).Refused(RefusalCode.ChainFee, "MaxFeeRate");
     }
 
-    private EthereumTransaction Offering(ulong price) => new Eip1559Transaction
+    private Eip1559Transaction Offering(ulong price) => new()
     {
         ChainId = Local.ChainId, Nonce = 0, To = Payee, Value = 1, GasLimit = Plain, MaxFeePerGas = price, MaxPriorityFeePerGas = 0,
     };

@@ -6,7 +6,7 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
 {
-    private IReadOnlyList<Sibling> _siblings = [];
+    private List<Sibling> _siblings = [];
 
     public bool Exist => _siblings.Count > 0;
 
