@@ -24,8 +24,7 @@ internal sealed class WalletShowCommand : LeafCommand
         report.Table(
             ["asset", "balance", "available", "contract"],
             balances.Select(balance => new[] { balance.Asset, balance.Amount, balance.Available, balance.Contract ?? "-" }));
-        foreach (var failed in balances.Where(balance => balance.Problem is not null))
-            report.Field("warning", $"the balance of {failed.Asset} can't be read: {failed.Problem}");
+        foreach (var failed in balances.Where(balance => balance.Problem is not null)) report.Field(failed.Asset, failed.Problem);
         return report;
     }
 }

@@ -37,7 +37,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         if (!(await chain.BalanceAsync(_address, cancellationToken: cancellationToken)).Is(out var coins, out refusal)) return refusal;
         var held = coins;
         if (isToken && !(await chain.BalanceAsync(_address, asset, cancellationToken: cancellationToken)).Is(out held, out refusal))
-            return refusal with { Detail = $"the balance of {asset.Symbol} can't be read: {refusal.Detail}" };
+            return refusal;
 
         var before = Unmined(mined, transfer.Caller);
         var amount = transfer.Amount ?? (isToken ? held.Minus(Promised(asset, before)) : default(UInt256?));
