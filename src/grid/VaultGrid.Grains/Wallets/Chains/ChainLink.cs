@@ -11,10 +11,10 @@ internal abstract class ChainLink : IDisposable
     private readonly ChainSettings _settings;
     private readonly IReadOnlyList<Asset> _assets;
 
-    protected ChainLink(string name, string id, ChainSettings settings, TimeProvider? time = null)
+    protected ChainLink(string name, string id, ChainSettings settings, TimeProvider time)
     {
         (Name, Id, _settings, _assets) = (name, id, settings, settings.Assets());
-        Watch = new ChainWatch(this, time ?? TimeProvider.System);
+        Watch = new ChainWatch(this, time);
     }
 
     public string Name { get; }
@@ -50,15 +50,14 @@ internal abstract class ChainLink : IDisposable
     public abstract Outcome<AccountAddress> AddressOf(string ownKey, DerivationPath path);
 
     /// <summary>The number of the newest block.</summary>
-    public virtual Task<Outcome<ulong>> HeightAsync() => Task.FromResult<Outcome<ulong>>(0UL);
+    public abstract Task<Outcome<ulong>> HeightAsync();
 
     /// <summary>The number of the newest final block.</summary>
     public virtual async Task<Outcome<ulong>> FinalHeightAsync() => (await Watch.HeadAsync()).Then<ulong>(
         head => head.Block.Number - Math.Min(head.Block.Number, (ulong)(_settings.Confirmations ?? UsualConfirmations) - 1));
 
     /// <summary>The hash of the block at a height, spelled as in receipts; <c>chain.unknown</c> where the chain is shorter.</summary>
-    public virtual Task<Outcome<string>> BlockHashAsync(ulong height) =>
-        Task.FromResult<Outcome<string>>(new Refusal(RefusalCode.ChainUnknown, $"it has no block {height}"));
+    public abstract Task<Outcome<string>> BlockHashAsync(ulong height);
 
     public abstract IChainAccount Open(AccountLedger ledger);
 
