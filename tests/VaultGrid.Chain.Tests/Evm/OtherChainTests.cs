@@ -107,11 +107,11 @@ public sealed class OtherChainTests(AnvilFixture anvil) : EvmTest(anvil)
     [InlineData("0x0c", RefusalCode.ChainReverted)]
     [InlineData("0x00", RefusalCode.ChainUnknown)]
     [InlineData("0x", RefusalCode.ChainUnknown)]
-    public async Task A_token_that_gives_no_balance_is_named(string code, RefusalCode expected)
+    public async Task A_token_that_gives_no_balance_is_told_from_a_node_that_fails(string code, RefusalCode expected)
     {
         await Local.CallAsync("anvil_setCode", Payee.ToString(), code);
 
-        await Client.BalanceAsync(Payer, new Asset("GONE", 6, Payee)).Refused(expected, "GONE tells no balance");
+        await Client.BalanceAsync(Payer, new Asset("GONE", 6, Payee)).Refused(expected);
     }
 
     [Fact]

@@ -12,10 +12,7 @@ public sealed partial class EvmChain
         EthereumAddress address, Asset? asset = null, BlockTag at = default, CancellationToken cancellationToken = default)
     {
         if (asset?.Contract is not { } token) return await AgreeAtAsync(at, CoinsAsync, wei => wei, cancellationToken);
-        var balance = await NumberAsync(new EvmCall(token, Abi.Call(Erc20.BalanceOf, address)), at, cancellationToken);
-        return balance.Refusal is { Code: RefusalCode.ChainReverted or RefusalCode.ChainUnknown } refusal
-            ? refusal with { Detail = $"{asset.Symbol} tells no balance: {refusal.Detail}" }
-            : balance;
+        return await NumberAsync(new EvmCall(token, Abi.Call(Erc20.BalanceOf, address)), at, cancellationToken);
 
         async Task<UInt256> CoinsAsync(RpcNode node, BlockTag block) =>
             (await node.CallAsync("eth_getBalance", address.ToString(), block.ToString())).Number();
