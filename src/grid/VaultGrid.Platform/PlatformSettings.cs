@@ -57,7 +57,9 @@ public sealed record PlatformSettings
         catch (JsonException fault)
         {
             // The serializer's own words name .NET types. A name in brackets is an odd one, and may be a URL with a key.
-            var what = fault.Path?.Split("['")[0] is ['$', '.', .. var setting] ? $"'{setting}' is no setting, or what follows it is wrong" : "expected a JSON object with Name, Address and Listen";
+            var what = fault.Path?.Split("['")[0] is ['$', '.', .. var setting]
+                ? $"'{setting}' is no setting, or what follows it is wrong"
+                : "expected a JSON object with Name, Address and Listen";
             return new Refusal(RefusalCode.InputMalformed, $"{path}, line {(fault.LineNumber ?? 0) + 1}: {what}");
         }
     }

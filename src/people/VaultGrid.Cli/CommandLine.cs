@@ -66,7 +66,8 @@ internal static class CommandLine
 
     private static int Misused(ParseResult parsed, string[] arguments)
     {
-        var screen = new Screen(Console.Out, Console.Error, parsed.Tokens.Any(token => token.Value == CommonOptions.Json.Name), terminal: false)
+        var screen =
+            new Screen(Console.Out, Console.Error, parsed.Tokens.Any(token => token.Value == CommonOptions.Json.Name), terminal: false)
         {
             Secrets = new GivenSecrets(arguments),
         };

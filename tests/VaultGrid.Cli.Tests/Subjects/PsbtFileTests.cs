@@ -7,7 +7,8 @@ namespace VaultGrid.Cli.Tests.Subjects;
 public sealed class PsbtFileTests
 {
     // One input, and one output to a script of one byte.
-    private const string Transaction = "0200000001" + "fbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbff" + "0000000000fdffffff"
+    private const string Transaction =
+        "0200000001" + "fbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbff" + "0000000000fdffffff"
         + "01" + "e803000000000000" + "0151" + "00000000";
 
     private const string InHex = "70736274ff" + "01003d" + Transaction + "00" + "00" + "00";

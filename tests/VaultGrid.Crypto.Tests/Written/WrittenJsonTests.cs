@@ -1,11 +1,12 @@
 using System.Text;
 using System.Text.Json;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests;
 
-/// <summary>Transactions and typed data in the forms of libraries; ethers and viem are the judges (tests/vectors/written-live.mjs).</summary>
+/// <summary>
+/// Transactions and typed data in the forms of libraries; ethers and viem are the judges (tests/vectors/written-live.mjs).
+/// </summary>
 public sealed class WrittenJsonTests
 {
     private const string Account = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
@@ -22,10 +23,12 @@ public sealed class WrittenJsonTests
     [Fact]
     public async Task Typed_data_has_the_digest_of_ethers_and_viem_in_every_form_and_with_any_names()
     {
-        (string Type, string Member)[] names =
-            [("HyperliquidTransaction:ApproveAgent", "agentName"), ("Sign In", "Market contract"), ("Order", "Amount (USD)"), ("注文", "größe")];
-        foreach (var answer in await AskAsync([.. names.Select(name => new { ask = "typedData", primaryType = name.Type, member = name.Member })]))
-            Assert.All(Texts(answer), text => Assert.Equal(answer.Text("digest"), TypedData.Parse(Typed(text).Value.Document).Value.Digest.ToString()));
+        var answers = await AskAsync(
+            new { ask = "typedData", primaryType = "HyperliquidTransaction:ApproveAgent", member = "agentName" },
+            new { ask = "typedData", primaryType = "Sign In", member = "Market contract" },
+            new { ask = "typedData", primaryType = "Order", member = "Amount (USD)" },
+            new { ask = "typedData", primaryType = "注文", member = "größe" });
+        foreach (var answer in answers) Assert.All(Texts(answer), text => Assert.Equal(answer.Text("digest"), Digest(text)));
     }
 
     [Theory]
@@ -59,6 +62,14 @@ public sealed class WrittenJsonTests
         Assert.Equal($" {Vote}\n", Encoding.UTF8.GetString(Typed($" {Vote}\n").Value.Document.Span));
 
     [Fact]
+    public void Typed_data_saved_as_latin_1_is_refused_and_not_rewritten()
+    {
+        var text = Vote.Replace("uint8", "string", StringComparison.Ordinal).Replace(":1}", ":\"Zoë\"}", StringComparison.Ordinal);
+        Assert.Null(Typed(text).Refusal);
+        Assert.Contains("UTF-8", WrittenTypedData.Read(Encoding.Latin1.GetBytes(text)).Refusal?.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Member_that_no_type_lists_is_named_and_left_out_of_the_document()
     {
         var read = Typed($"[\"{Account}\",{Vote.Replace("\"n\":1", "\"n\":1,\"refund\":\"all\"", StringComparison.Ordinal)}]").Value;
@@ -83,7 +94,8 @@ public sealed class WrittenJsonTests
     [Fact]
     public void Unusual_names_are_shown_escaped_and_in_quotes()
     {
-        var text = Vote.Replace("Vote", "Vote for free", StringComparison.Ordinal).Replace("\"n\"", "\"n\\u202E\"", StringComparison.Ordinal);
+        var text =
+            Vote.Replace("Vote", "Vote for free", StringComparison.Ordinal).Replace("\"n\"", "\"n\\u202E\"", StringComparison.Ordinal);
         var data = TypedData.Parse(Encoding.UTF8.GetBytes(text)).Value;
         Assert.Equal("\"Vote for free\"", data.TypeName);
         Assert.Equal(["\"n\\u{202E}\""], data.Message.Names!);
@@ -92,11 +104,14 @@ public sealed class WrittenJsonTests
     private static Task<JsonElement[]> AskAsync(params object[] questions) =>
         OtherLibrary.AskAsync("written-live.mjs", "viem", questions, TestContext.Current.CancellationToken);
 
-    private static IEnumerable<string> Texts(JsonElement answer) => answer.GetProperty("texts").EnumerateArray().Select(text => text.GetString()!);
+    private static IEnumerable<string> Texts(JsonElement answer) =>
+        answer.GetProperty("texts").EnumerateArray().Select(text => text.GetString()!);
 
     private static Outcome<TransactionJson> Transaction(string text) => TransactionJson.Parse(Encoding.UTF8.GetBytes(text));
 
     private static string Unsigned(string text) => Hex.Encode(Transaction(text).Value.Transaction.EncodeUnsigned());
+
+    private static string Digest(string text) => TypedData.Parse(Typed(text).Value.Document).Value.Digest.ToString();
 
     private static Outcome<WrittenTypedData> Typed(string text) => WrittenTypedData.Read(Encoding.UTF8.GetBytes(text));
 }

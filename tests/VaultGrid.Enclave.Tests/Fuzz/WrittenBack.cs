@@ -22,6 +22,7 @@ internal static class WrittenBack
         ["ContractDescriptor.Parse"] = "JSON that others write",
         ["TransactionJson.Parse"] = "likewise",
         ["TypedData.Parse"] = "likewise",
+        ["WrittenTypedData.Read"] = "likewise",
         ["Bech32.Decode"] = "BIP-173 has an upper and a lower case",
         ["ApprovedRequest.Parse"] = "it chooses among parsers that are compared themselves",
         ["SessionWish.Parse"] = "likewise",

@@ -80,19 +80,21 @@ public sealed class ChainSettings
     public IReadOnlyList<Asset> Assets() => [CoinAsset, .. Tokens.Select(token => AssetOf(token.Key, token.Value))];
 
     /// <summary>The asset with a symbol, in any case; the coin for null. <c>chain.unknown</c> where there is none.</summary>
-    public Outcome<Asset> AssetOf(string? symbol) => Assets().FirstOrDefault(asset => symbol is null || IsCalled(asset, symbol)) is { } found
+    public Outcome<Asset> AssetOf(string? symbol) =>
+        Assets().FirstOrDefault(asset => symbol is null || IsCalled(asset, symbol)) is { } found
         ? found
         : new Refusal(RefusalCode.ChainUnknown, $"the chain's settings have no such asset, only {string.Join(", ", Assets().Select(asset => asset.Symbol))}");
 
     /// <summary>The first thing that is wrong with these settings, or null.</summary>
-    public Refusal? Fault() => NodeFaults().Concat(NumberFaults()).Concat(ContractFaults()).Concat(SymbolFaults()).FirstOrDefault() is { } fault
+    public Refusal? Fault() =>
+        NodeFaults().Concat(NumberFaults()).Concat(ContractFaults()).Concat(SymbolFaults()).FirstOrDefault() is { } fault
         ? new Refusal(RefusalCode.InputMalformed, fault)
         : null;
 
     private static Asset AssetOf(string symbol, TokenSettings token) =>
         new(PastedText.Trim(symbol), token.Decimals.GetValueOrDefault(), WrittenAddress.ReadEthereum(token.Address).Value);
 
-    private static bool IsCalled(Asset asset, string symbol) => asset.Symbol.Equals(PastedText.Trim(symbol), StringComparison.OrdinalIgnoreCase);
+    private static bool IsCalled(Asset asset, string symbol) => Token.AreAlike(asset.Symbol, PastedText.Trim(symbol));
 
     private IEnumerable<string> NodeFaults()
     {
@@ -126,26 +128,29 @@ public sealed class ChainSettings
 
     private IEnumerable<string> ContractFaults()
     {
-        if (DataFeeOracle is not null && WrittenAddress.ReadEthereum(DataFeeOracle).Refusal is { } oracle) yield return $"DataFeeOracle: {oracle.Detail}";
+        if (DataFeeOracle is not null && WrittenAddress.ReadEthereum(DataFeeOracle).Refusal is { } oracle)
+            yield return $"DataFeeOracle: {oracle.Detail}";
         if (IsBitcoin && Tokens.Count > 0) yield return "Bitcoin has no Tokens";
         foreach (var (key, token) in Tokens)
         {
             var symbol = PastedText.Trim(key);
             if (symbol.Length == 0) yield return "a token's symbol is empty";
             if (Model.Json.PlainText.FirstUnseen(symbol) is { } unseen) yield return $"in a token's symbol, {unseen}, which nobody sees";
-            if (WrittenAddress.ReadEthereum(token?.Address).Refusal is { } address) yield return $"the Address of {symbol}: {address.Detail}";
-            if (token?.Decimals is not (>= 0 and <= Asset.MostDecimals)) yield return $"{symbol} needs its Decimals, 0 to {Asset.MostDecimals}";
+            if (WrittenAddress.ReadEthereum(token?.Address).Refusal is { } address)
+                yield return $"the Address of {symbol}: {address.Detail}";
+            if (token?.Decimals is not (>= 0 and <= Asset.MostDecimals))
+                yield return $"{symbol} needs its Decimals, 0 to {Asset.MostDecimals}";
         }
     }
 
-    // An order names its asset by a symbol in any case, so each symbol has to mean one contract.
+    // An order names its asset by a symbol in any case, and USD₮ as USDT, so each symbol has to mean one contract.
     private IEnumerable<string> SymbolFaults()
     {
         var builtIn = TokenBook.BuiltIn.All.Where(token => token.Chain == ChainId).ToList();
         var symbols = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         foreach (var asset in Assets())
         {
-            if (!symbols.Add(asset.Symbol))
+            if (!symbols.Add(asset.Symbol.Replace('₮', 'T')))
             {
                 var other = IsCalled(CoinAsset, asset.Symbol) ? "the chain's coin" : "another token";
                 yield return $"the token {asset.Symbol} has the symbol of {other}; give it another, such as {asset.Symbol}.e";
@@ -158,7 +163,7 @@ public sealed class ChainSettings
             }
 
             if (builtIn.Find(token => token.Address == asset.Contract && token.Decimals != asset.Decimals) is { } same)
-                yield return $"{asset.Symbol} is the built-in token {same.Symbol}, which has {same.Decimals} Decimals, not {asset.Decimals}";
+                yield return $"{asset.Symbol} is the built-in token {same.Symbol} and has {same.Decimals} Decimals, not {asset.Decimals}";
         }
     }
 }

@@ -70,7 +70,8 @@ public sealed class DeviceModule : IDisposable
         if (!File.Exists(folder.Identity)) return new Refusal(RefusalCode.ResourceUnknown, $"{directory} holds no device: 'vaultgrid dpk install' makes one");
         if (!DeviceId.Parse(File.ReadAllText(folder.Identity)).Is(out var id, out var refusal)) return refusal with { Detail = $"{folder.Identity}: {refusal.Detail}" };
         using var networkFile = File.OpenRead(folder.Network);
-        if (!SettingsText.Load(networkFile, "it").Then(text => DpkNetwork.Parse(text)).Is(out var network, out refusal)) return refusal with { Detail = $"{folder.Network}: {refusal.Detail}" };
+        if (!SettingsText.Load(networkFile, "it").Then(text => DpkNetwork.Parse(text)).Is(out var network, out refusal))
+            return refusal with { Detail = $"{folder.Network}: {refusal.Detail}" };
         return new DeviceModule(folder, id, network, time ?? TimeProvider.System);
     }
 

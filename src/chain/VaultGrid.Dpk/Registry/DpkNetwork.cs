@@ -67,7 +67,8 @@ public sealed record DpkNetwork
     /// <summary>Reads a network file.</summary>
     public static Outcome<DpkNetwork> Parse(ReadOnlySpan<byte> file)
     {
-        if (file.Length > SettingsText.MaxLength) return new Refusal(RefusalCode.InputTooLarge, $"a network file has at most {SettingsText.MaxLength} bytes");
+        if (file.Length > SettingsText.MaxLength)
+            return new Refusal(RefusalCode.InputTooLarge, $"a network file has at most {SettingsText.MaxLength} bytes");
         try
         {
             return JsonSerializer.Deserialize<DpkNetwork>(SavedText.ToUtf8(file.ToArray()), Json)?.Checked() ?? Wrong("a network file holds a JSON object");

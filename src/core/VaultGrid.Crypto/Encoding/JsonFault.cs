@@ -49,10 +49,12 @@ public static class JsonFault
         var at = PlaceOf(utf8, line, fault.BytePositionInLine ?? 0);
         var here = utf8[at..];
         var before = utf8[..at].TrimEnd(" \t\r\n"u8);
-        if (here is [(byte)'[' or (byte)'{', ..] && fault.Message.Contains("depth", StringComparison.OrdinalIgnoreCase)) return "it is nested too deeply";
+        if (here is [(byte)'[' or (byte)'{', ..] && fault.Message.Contains("depth", StringComparison.OrdinalIgnoreCase))
+            return "it is nested too deeply";
         if (here is [>= 0x80, ..] && Rune.DecodeFromUtf8(here, out var stray, out _) == OperationStatus.Done)
             return $"it has U+{stray.Value:X4} in line {line + 1}, where JSON takes only plain spaces and straight quotes";
-        if (here.StartsWith("'"u8)) return $"it has a single quote in line {line + 1}, as JavaScript and Python print objects; write it out as JSON";
+        if (here.StartsWith("'"u8))
+            return $"it has a single quote in line {line + 1}, as JavaScript and Python print objects; write it out as JSON";
         if (here.StartsWith("/"u8) || here.StartsWith("#"u8)) return $"it has a comment in line {line + 1}, which JSON doesn't know";
         if (before.EndsWith(","u8) && (here.StartsWith("}"u8) || here.StartsWith("]"u8))) return $"it has a comma too many before line {line + 1}, character {fault.BytePositionInLine + 1}";
         return here.IsEmpty ? $"it ends too early, in line {line + 1}" : $"it is not JSON (line {line + 1}, character {fault.BytePositionInLine + 1})";

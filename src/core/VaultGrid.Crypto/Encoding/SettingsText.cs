@@ -28,7 +28,9 @@ public static class SettingsText
             : new Refusal(RefusalCode.InputTooLarge, $"{name} is too large: a configuration file has at most {MaxLength} bytes (1 MiB)");
     }
 
-    /// <summary>A wrong number, time or choice in quotes, for a message; null unless it is one short word, which no URL or key is.</summary>
+    /// <summary>
+    /// A wrong number, time or choice in quotes, for a message; null unless it is one short word, which no URL or key is.
+    /// </summary>
     public static string? Quoted(string? value) =>
         value is { Length: <= LongestWord } && !value.AsSpan().ContainsAnyExcept(WordCharacters) ? $"'{value}'" : null;
 

@@ -3,7 +3,9 @@ using System.Text;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>Text that was copied from a web page, a chat or a spreadsheet, with the blanks and invisible characters that come along.</summary>
+/// <summary>
+/// Text that was copied from a web page, a chat or a spreadsheet, with the blanks and invisible characters that come along.
+/// </summary>
 public static class PastedText
 {
     // Reverses what follows, so the value that a person saw is not the one behind it.
@@ -18,7 +20,9 @@ public static class PastedText
         return rest.ToString();
     }
 
-    /// <summary>A long value such as hex or Base64 in one piece: without the quotes around it, and the blanks and line ends in it.</summary>
+    /// <summary>
+    /// A long value such as hex or Base64 in one piece: without the quotes around it, and the blanks and line ends in it.
+    /// </summary>
     public static string Join(string? text)
     {
         var trimmed = Trim(text);
@@ -32,7 +36,9 @@ public static class PastedText
         return joined.ToString();
     }
 
-    /// <summary>True for a blank of any width, a line end, and a character that shows nothing, such as U+200B or a byte order mark.</summary>
+    /// <summary>
+    /// True for a blank of any width, a line end, and a character that shows nothing, such as U+200B or a byte order mark.
+    /// </summary>
     public static bool IsPadding(char character) => char.IsWhiteSpace(character)
         || (character != RightToLeftOverride && char.GetUnicodeCategory(character) == UnicodeCategory.Format);
 

@@ -13,11 +13,14 @@ public static class WrittenAddress
     private const int EthereumDigits = 2 * EthereumAddress.Size;
 
     private static readonly SearchValues<char> HexDigits = SearchValues.Create("0123456789abcdefABCDEF");
-    private static readonly SearchValues<char> Base58Digits = SearchValues.Create("123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz");
+    private static readonly SearchValues<char> Base58Digits =
+        SearchValues.Create("123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz");
     private static readonly string[] PaymentSchemes = ["ethereum", "bitcoin", "litecoin", "lightning"];
     private static readonly string[] SegwitPrefixes = ["bc1", "tb1", "bcrt1"];
 
-    /// <summary>An address of either kind as documents write it: with the checksum of EIP-55, or as <see cref="BitcoinAddress"/> does.</summary>
+    /// <summary>
+    /// An address of either kind as documents write it: with the checksum of EIP-55, or as <see cref="BitcoinAddress"/> does.
+    /// </summary>
     /// <returns>The text, or <see cref="RefusalCode.InputMalformed"/> with the cause.</returns>
     public static Outcome<string> Normalize(string? text) => LooksLikeEthereum(PastedText.Trim(text))
         ? ReadEthereum(text).Then<string>(address => address.ToString())
@@ -55,8 +58,10 @@ public static class WrittenAddress
             if (PaymentSchemes.Contains(scheme, StringComparer.OrdinalIgnoreCase))
             {
                 // In ethereum:TOKEN/transfer?address=PAYEE (EIP-681), the first address is the token's.
-                var place = text.Contains("/transfer?", StringComparison.Ordinal) ? "behind 'address=' (the first is the token's)" : "in it";
-                return $"it is a payment URI, which can also name a chain and an amount; give the address {place} alone, and the rest separately";
+                var place = text.Contains("/transfer?", StringComparison.Ordinal)
+                    ? "behind 'address=' (the first is the token's)"
+                    : "in it";
+                return $"it is a payment URI; give the address {place} alone, and its amount and chain separately";
             }
 
             return text.Contains("://", StringComparison.Ordinal)
@@ -67,7 +72,7 @@ public static class WrittenAddress
         if (text.Contains('…', StringComparison.Ordinal) || text.Contains("..", StringComparison.Ordinal))
             return "it is shortened; copy the whole address";
         if (text.Split('.') is [{ Length: > 0 }, .., { Length: > 1 } ending] && ending.All(char.IsAsciiLetter))
-            return "it is an ENS name or another name, and names are not resolved; look up its address, confirm it with its owner, and give that";
+            return "it is an ENS name or the like, and names are not resolved; get the address from its owner, and give that";
 
         var stray = text.AsSpan().IndexOfAnyExceptInRange('!', '~');
         return stray < 0 ? null : $"its {PastedText.Describe(text, stray)}; copy the address again, in one piece";

@@ -63,7 +63,9 @@ public static class WrittenAmount
         if (stray is 'e' or 'E' && (char.IsAsciiDigit(next) || next is '+' or '-')) return "the amount has an exponent";
         if (char.IsAsciiDigit(next) && (PastedText.IsPadding(stray) || stray is '_' or '\'' or '\u2019'))
             return "the amount has a separator between its digits";
-        return char.IsAsciiLetter(rest[0]) ? "the amount has a unit or other letters behind it" : $"the amount's {PastedText.Describe(number, at)}";
+        return char.IsAsciiLetter(rest[0])
+            ? "the amount has a unit or other letters behind it"
+            : $"the amount's {PastedText.Describe(number, at)}";
     }
 
     private static Refusal Malformed(string what) => new(RefusalCode.InputMalformed, what);

@@ -71,7 +71,9 @@ public static class PlainText
         return tidy.ToString();
     }
 
-    /// <summary>Names the first character that fails <see cref="IsSeen"/>, such as <c>character 3 is U+202E</c>; null if none does.</summary>
+    /// <summary>
+    /// Names the first character that fails <see cref="IsSeen"/>, such as <c>character 3 is U+202E</c>; null if none does.
+    /// </summary>
     public static string? FirstUnseen(string text)
     {
         ArgumentNullException.ThrowIfNull(text);

@@ -20,7 +20,7 @@ public static class ServerProgram
         // A word that nobody knows may be the rest of a value with spaces, such as a connection string.
         if (parsed.Action is ParseErrorAction && parsed.UnmatchedTokens.Any(word => word.AsSpan().ContainsAny("=@/")))
         {
-            await Console.Error.WriteLineAsync("error: an argument belongs to no option, and is not shown since it may hold a secret; see --help");
+            await Console.Error.WriteLineAsync("error: an argument belongs to no option (not shown: it may hold a secret); see --help");
             return Usage;
         }
 
@@ -87,7 +87,9 @@ public static class ServerProgram
 
         // The binder's own words quote the value, and end in the setting's path and type.
         InvalidOperationException { InnerException: FormatException or ArgumentException } =>
-            failure.Message.Split("' at '") is [_, .., var place] ? $"the value at '{place.Split('\'')[0]}' can't be read" : failure.Message,
+            failure.Message.Split("' at '") is [_, .., var place]
+                ? $"the value at '{place.Split('\'')[0]}' can't be read"
+                : failure.Message,
         InvalidOperationException { InnerException: { } inner } => Sentence(inner, isTold) ?? failure.Message,
         AggregateException { InnerExceptions: [var only] } => Sentence(only, isTold),
         _ => isTold?.Invoke(failure) == true ? failure.Message : null,

@@ -43,7 +43,7 @@ public static class SettingsBinder
         }
         catch (Exception fault) when (fault is ArgumentException or FormatException or KeyNotFoundException or OverflowException)
         {
-            return $"{setting} has a keyword or value that Npgsql doesn't know; write it as {Form}, with quotes around a value that has a semicolon";
+            return $"{setting} has a keyword or value that Npgsql doesn't know; write it as {Form}, and quote a value that has a semicolon";
         }
     }
 
@@ -59,12 +59,14 @@ public static class SettingsBinder
         }
 
         if (section.Value is { Length: > 0 }) return $"{PathOf(section)} is {Expected(type)}, not a single value";
-        return section.GetChildren().Select(child => FaultOfChild(section, child, type, refusesUnknown)).FirstOrDefault(fault => fault is not null);
+        return section.GetChildren().Select(child => FaultOfChild(section, child, type, refusesUnknown))
+            .FirstOrDefault(fault => fault is not null);
     }
 
     private static string? FaultOfChild(IConfigurationSection parent, IConfigurationSection child, Type type, bool refusesUnknown)
     {
-        var childType = ItemOf(type) ?? Array.Find(type.GetProperties(), known => known.Name.Equals(child.Key, StringComparison.OrdinalIgnoreCase))?.PropertyType;
+        var childType = ItemOf(type)
+            ?? Array.Find(type.GetProperties(), known => known.Name.Equals(child.Key, StringComparison.OrdinalIgnoreCase))?.PropertyType;
         if (childType is not null) return FaultOf(child, childType, refusesUnknown);
         return refusesUnknown ? $"{PathOf(child)} is no setting; {PathOf(parent)} has {NamesOf(type)}" : null;
     }
@@ -92,7 +94,8 @@ public static class SettingsBinder
         TypeCode.Boolean => "true or false",
         TypeCode.Single or TypeCode.Double or TypeCode.Decimal => "a number such as 1.5",
         not TypeCode.Object => "a whole number in the setting's range",
-        _ when ItemOf(type) is { } item => $"{(type.GenericTypeArguments.Length == 2 ? "an object of named entries" : "a list")}, each {Expected(item)}",
+        _ when ItemOf(type) is { } item =>
+            $"{(type.GenericTypeArguments.Length == 2 ? "an object of named entries" : "a list")}, each {Expected(item)}",
         _ => $"an object with {NamesOf(type)}",
     };
 
@@ -100,7 +103,8 @@ public static class SettingsBinder
     private static Type? ItemOf(Type type) => type.IsArray ? type.GetElementType() : type.GenericTypeArguments.LastOrDefault();
 
     private static string NamesOf(Type type) =>
-        string.Join(", ", type.GetProperties().Where(known => known.CanWrite || !known.PropertyType.IsValueType).Select(known => known.Name));
+        string.Join(
+            ", ", type.GetProperties().Where(known => known.CanWrite || !known.PropertyType.IsValueType).Select(known => known.Name));
 
     private static string PathOf(IConfigurationSection section) => SettingsText.ShownPath(section.Path);
 }

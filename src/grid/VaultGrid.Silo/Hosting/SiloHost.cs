@@ -88,7 +88,9 @@ internal static class SiloHost
     /// <exception cref="SiloStartException">A setting of the section can't be read.</exception>
     internal static T Bind<T>(IConfigurationSection section, bool refusesUnknown = true)
         where T : class, new() =>
-        SettingsBinder.Bind<T>(section, refusesUnknown).Is(out var options, out var refusal) ? options : throw new SiloStartException(refusal.Detail);
+        SettingsBinder.Bind<T>(section, refusesUnknown).Is(out var options, out var refusal)
+            ? options
+            : throw new SiloStartException(refusal.Detail);
 
     private static void AddLogging(WebApplicationBuilder builder, Func<bool> isStopping)
     {

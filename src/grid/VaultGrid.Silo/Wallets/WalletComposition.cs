@@ -29,6 +29,8 @@ internal static class WalletComposition
     private static ChainSettings Bind(IConfigurationSection section)
     {
         var settings = SiloHost.Bind<ChainSettings>(section);
-        return settings.Fault() is { } fault ? throw new SiloStartException($"{SettingsText.ShownPath(section.Path)}: {fault.Detail}") : settings;
+        return settings.Fault() is { } fault
+            ? throw new SiloStartException($"{SettingsText.ShownPath(section.Path)}: {fault.Detail}")
+            : settings;
     }
 }

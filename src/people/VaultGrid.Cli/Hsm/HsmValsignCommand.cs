@@ -23,10 +23,13 @@ internal sealed class HsmValsignCommand : LeafCommand
     {
         var kind = SchemeOption.Read(run.Get(_scheme))!.Value;
         if (kind.Algorithm() is not { } algorithm) throw CommandEndedException.Usage("a symmetric key signs nothing");
-        if (!WrittenHex.TryRead(run.Get(_publicKey), out var publicKey)) throw CommandEndedException.Usage("--public-key is 0x and pairs of hex digits");
+        if (!WrittenHex.TryRead(run.Get(_publicKey), out var publicKey))
+            throw CommandEndedException.Usage("--public-key is 0x and pairs of hex digits");
         var signature = (run.Get(_signature), run.Get(_signatureFile)) switch
         {
-            ({ } hex, null) => WrittenHex.TryRead(hex, out var bytes) ? bytes : throw CommandEndedException.Usage("--signature is 0x and pairs of hex digits"),
+            ({ } hex, null) => WrittenHex.TryRead(hex, out var bytes)
+                ? bytes
+                : throw CommandEndedException.Usage("--signature is 0x and pairs of hex digits"),
             (null, { } file) => InputFile.Bytes(file),
             _ => throw CommandEndedException.Usage("give the signature once: --signature or --signature-file"),
         };

@@ -19,7 +19,9 @@ internal sealed class MessageInput
         var bytes = (run.Get(_text), run.Get(_hex), run.Get(_file)) switch
         {
             ({ } text, null, null) => Encoding.UTF8.GetBytes(text),
-            (null, { } hex, null) => WrittenHex.TryRead(hex, out var decoded) ? decoded : throw CommandEndedException.Usage("--message-hex is 0x and pairs of hex digits"),
+            (null, { } hex, null) => WrittenHex.TryRead(hex, out var decoded)
+                ? decoded
+                : throw CommandEndedException.Usage("--message-hex is 0x and pairs of hex digits"),
             (null, null, { } file) => InputFile.Bytes(file),
             _ => throw CommandEndedException.Usage("give the message once: --message, --message-hex or --in"),
         };

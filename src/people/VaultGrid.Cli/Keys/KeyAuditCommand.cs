@@ -19,7 +19,8 @@ internal sealed class KeyAuditCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        if (!WrittenHex.TryRead(run.Get(_message), out var message)) throw CommandEndedException.Usage("--message is not 0x and pairs of hex digits");
+        if (!WrittenHex.TryRead(run.Get(_message), out var message))
+            throw CommandEndedException.Usage("--message is not 0x and pairs of hex digits");
         var answer = await run.Grid.AuditSignAsync(run.Get(_cluster), run.Get(_key), run.Get(_node), message, run.Cancellation).OrEnd();
         return SignatureText.AuditReport(answer);
     }

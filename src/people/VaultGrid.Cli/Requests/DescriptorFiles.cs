@@ -22,7 +22,8 @@ internal sealed class DescriptorFiles(IReadOnlyList<string> given, IReadOnlyColl
     public List<ContractDescriptor> Read()
     {
         var parsed = given.Select(file => (File: file, Outcome: ContractDescriptor.Parse(Merged(file, depth: 0)))).ToList();
-        return [.. parsed.Where(one => one.Outcome.Refusal is null || !_included.Contains(one.File)).Select(one => one.Outcome.OrEnd(one.File))];
+        parsed.RemoveAll(one => one.Outcome.Refusal is not null && _included.Contains(one.File));
+        return parsed.ConvertAll(one => one.Outcome.OrEnd(one.File));
     }
 
     // Null where the name leaves the tree, by its steps or through a link.
@@ -40,7 +41,8 @@ internal sealed class DescriptorFiles(IReadOnlyList<string> given, IReadOnlyColl
         return path;
     }
 
-    private static CommandEndedException Refused(RefusalCode code, string detail) => CommandEndedException.Refused(new Refusal(code, detail));
+    private static CommandEndedException Refused(RefusalCode code, string detail) =>
+        CommandEndedException.Refused(new Refusal(code, detail));
 
     private byte[] Merged(string file, int depth)
     {

@@ -36,7 +36,8 @@ internal static class PsbtFile
         var text = PastedText.Trim(SavedText.Read(file));
         if (!IsJson(text)) return Begins(text) || IsQrCode(text);
         string[] signs = ["\"psbt\"", $"\"{InBase64}", $"\"{InHex}"];
-        return Array.Exists(signs, sign => text.Contains(sign, StringComparison.Ordinal)) && !TypedDataFile.Is(Encoding.UTF8.GetBytes(text));
+        return Array.Exists(signs, sign => text.Contains(sign, StringComparison.Ordinal))
+            && !TypedDataFile.Is(Encoding.UTF8.GetBytes(text));
     }
 
     private static byte[] Decode(string file, string name)
@@ -53,7 +54,8 @@ internal static class PsbtFile
         }
 
         if (!Begins(text)) throw Malformed(name, "neither its binary form nor Base64 or hex of it");
-        if (!text.StartsWith(InBase64, StringComparison.Ordinal)) throw Malformed(name, "its hex is cut off, or has other characters in it");
+        if (!text.StartsWith(InBase64, StringComparison.Ordinal))
+            throw Malformed(name, "its hex is cut off, or has other characters in it");
 
         // Some tools leave out the padding, or use the alphabet for URLs.
         var base64 = text.Replace('-', '+').Replace('_', '/').PadRight((text.Length + 3) / 4 * 4, '=');
@@ -73,7 +75,8 @@ internal static class PsbtFile
         {
             [var only] => only,
             [_, _] => throw Malformed(name, "its JSON holds several; give the one that is to be signed alone"),
-            _ when answer.ValueKind == JsonValueKind.Object && answer.TryGetProperty("error", out var error) && error.ValueKind != JsonValueKind.Null =>
+            _ when answer.ValueKind == JsonValueKind.Object && answer.TryGetProperty("error", out var error)
+                && error.ValueKind != JsonValueKind.Null =>
                 throw Malformed(name, "it is a node's answer with an error; see its member 'error'"),
             _ => throw Malformed(name, "its JSON holds none"),
         };

@@ -35,7 +35,8 @@ internal sealed class RequestOptions
         if (life <= delay) run.Screen.Progress($"note: the key's rules have some signatures wait {RuleSpan.Name(delay)} after their approval, and this request expires before: give a longer --expires");
         var purpose = PlainText.Tidy(run.Get(Purpose));
         var fault = purpose.Length > Request.PurposeLimit ? $"it has {purpose.Length}" : PlainText.FirstUnseen(purpose);
-        if (fault is not null) throw CommandEndedException.Usage($"--purpose is one line of at most {Request.PurposeLimit} plain characters; {fault}");
+        if (fault is not null)
+            throw CommandEndedException.Usage($"--purpose is one line of at most {Request.PurposeLimit} plain characters; {fault}");
 
         return new RequestTerms(
             RequestId.At(run.Now, RandomNumberGenerator.GetBytes(16)), await RevocationsAsync(run), run.Now + life, purpose);

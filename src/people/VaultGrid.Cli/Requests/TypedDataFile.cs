@@ -24,6 +24,8 @@ internal static class TypedDataFile
     /// <summary>The document that is signed. A text that is no typed data ends the command.</summary>
     public static byte[] Read(byte[] utf8, string name = "typed data") => WrittenTypedData.Read(utf8).OrEnd(name).Document.ToArray();
 
-    /// <summary>True where a file is meant to be typed data, and nothing else that is signed. In a string, its quotes are escaped.</summary>
+    /// <summary>
+    /// True where a file is meant to be typed data, and nothing else that is signed. In a string, its quotes are escaped.
+    /// </summary>
     public static bool Is(ReadOnlySpan<byte> utf8) => utf8.IndexOf("\"types"u8) >= 0 || utf8.IndexOf("\"primaryType"u8) >= 0;
 }

@@ -60,7 +60,8 @@ internal static class Inputs
     };
 
     /// <summary>A path in the one spelling that requests and policies have. Hardened steps may have an h, or a curly apostrophe.</summary>
-    public static string PathText(string text) => text.Replace('h', '\'').Replace('H', '\'').Replace('\u2019', '\'').Replace('\u2032', '\'');
+    public static string PathText(string text) =>
+        text.Replace('h', '\'').Replace('H', '\'').Replace('\u2019', '\'').Replace('\u2032', '\'');
 
     /// <summary>The items of a list with commas, without the blanks around them; none for null.</summary>
     public static string[] Items(string? list) => list is null ? [] : [.. list.Split(',').Select(PastedText.Trim)];

@@ -20,7 +20,7 @@ internal abstract class LeafCommand : Command
 
             // An unset variable in a script must not pass for a file or a directory.
             foreach (var given in result.Children.Where(child => IsPath(child) && child.Tokens.Any(token => token.Value.Length == 0)))
-                result.AddError($"the name for {(given is OptionResult option ? option.Option.Name : ((ArgumentResult)given).Argument.Name)} is empty");
+                result.AddError($"the name for {NameOf(given)} is empty");
         });
     }
 
@@ -28,6 +28,9 @@ internal abstract class LeafCommand : Command
     public string Example { get; }
 
     protected abstract Task<Report> RunAsync(Invocation run);
+
+    private static string NameOf(SymbolResult given) =>
+        given is OptionResult option ? option.Option.Name : ((ArgumentResult)given).Argument.Name;
 
     private static bool IsPath(SymbolResult given) =>
         given is OptionResult { Option.HelpName: "FILE" or "DIR" } or ArgumentResult { Argument.Name: "FILE" or "DIR" };

@@ -20,8 +20,10 @@ internal static partial class ParserWords
     private static string Expected(string type) => type switch
     {
         _ when type.Contains("Boolean", StringComparison.Ordinal) => "true or false",
-        _ when type.Contains("Int", StringComparison.Ordinal) || type.Contains("Byte", StringComparison.Ordinal) => "a whole number in its range",
-        _ when type.Contains("Double", StringComparison.Ordinal) || type.Contains("Decimal", StringComparison.Ordinal) => "a number such as 1.5",
+        _ when type.Contains("Int", StringComparison.Ordinal) || type.Contains("Byte", StringComparison.Ordinal) =>
+            "a whole number in its range",
+        _ when type.Contains("Double", StringComparison.Ordinal) || type.Contains("Decimal", StringComparison.Ordinal) =>
+            "a number such as 1.5",
         _ when type.Contains("Date", StringComparison.Ordinal) => "a time such as 2026-01-31T00:00:00Z",
         _ => "a value that it takes",
     };
@@ -29,6 +31,7 @@ internal static partial class ParserWords
     [GeneratedRegex(@"not recognized\. Must be one of:(.*)$", RegexOptions.Singleline)]
     private static partial Regex Choices();
 
-    [GeneratedRegex(@"^Cannot parse argument ('.*?')(?: for (?:option|command) '([^']*)')? as expected type '([^']*)'.*$", RegexOptions.Singleline)]
+    [GeneratedRegex(
+        @"^Cannot parse argument ('.*?')(?: for (?:option|command) '([^']*)')? as expected type '([^']*)'.*$", RegexOptions.Singleline)]
     private static partial Regex WrongType();
 }

@@ -17,7 +17,8 @@ internal sealed class DescriptorFile
     internal DescriptorFile(JsonElement root)
     {
         _root = root;
-        if (Find(root, "includes") is not null) throw new FormatException("'includes' names another file, which has to be merged with it first");
+        if (Find(root, "includes") is not null)
+            throw new FormatException("'includes' names another file, which has to be merged with it first");
         var context = Needed(root, "context");
         var ofMessages = Find(context, "eip712");
         _isOfMessages = ofMessages is not null;

@@ -34,7 +34,8 @@ internal static class LibraryJson
             var items = given.EnumerateArray().Select(Unquoted).ToList();
             var (objects, others) = (items.FindAll(IsObject), items.FindAll(item => !IsObject(item)));
             var wrapper = isCall ? "a call to a wallet (JSON-RPC) whose 'params' hold" : "a list that holds";
-            if (objects.Count != 1 || others.Count > 1) throw new FormatException($"it is {wrapper} {items.Count} items; give {what} alone");
+            if (objects.Count != 1 || others.Count > 1)
+                throw new FormatException($"it is {wrapper} {items.Count} items; give {what} alone");
             return read(objects[0], others is [var account] ? Address(account, "params") : null);
         });
 
@@ -51,7 +52,9 @@ internal static class LibraryJson
 
     internal static byte[] Bytes(JsonElement value, string name) => WalletJson.Bytes(PlainBytes(value), name);
 
-    /// <summary>A number in a form that <see cref="WalletJson"/> reads. What is no known spelling of one stays, to be refused there.</summary>
+    /// <summary>
+    /// A number in a form that <see cref="WalletJson"/> reads. What is no known spelling of one stays, to be refused there.
+    /// </summary>
     internal static JsonElement PlainNumber(JsonElement value)
     {
         // Python writes 21000.0 for a whole number that was a float.

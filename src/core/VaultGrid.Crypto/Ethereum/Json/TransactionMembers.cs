@@ -67,7 +67,8 @@ internal sealed class TransactionMembers : ITransactionFields
     public ulong Small(string name) => LibraryJson.Small(Needed(name), name);
 
     // Libraries leave out the recipient of a creation and the value of a call. A payment has to say both.
-    public UInt256 Number(string name) => name == "value" && _data.Length > 0 && !_members.ContainsKey(name) ? UInt256.Zero : LibraryJson.Number(Needed(name), name);
+    public UInt256 Number(string name) =>
+        name == "value" && _data.Length > 0 && !_members.ContainsKey(name) ? UInt256.Zero : LibraryJson.Number(Needed(name), name);
 
     public EthereumAddress? Recipient()
     {
@@ -103,8 +104,11 @@ internal sealed class TransactionMembers : ITransactionFields
 
         // ethers keeps the signature in an object of its own, with the parity as v of old.
         if (members.TryGetValue("signature", out var nested)) members = WalletJson.Members(nested, "signature");
-        var parity = members.ContainsKey("yParity") ? LibraryJson.Small(Part("yParity"), "yParity") : LibraryJson.Small(Part("v"), "v") - LegacyTransaction.FirstV;
-        return TransactionDecoder.Signature(parity, LibraryJson.Number(Part("r"), "r"), LibraryJson.Number(Part("s"), "s")).Is(out var signature, out var refusal)
+        var parity = members.ContainsKey("yParity")
+            ? LibraryJson.Small(Part("yParity"), "yParity")
+            : LibraryJson.Small(Part("v"), "v") - LegacyTransaction.FirstV;
+        return TransactionDecoder.Signature(parity, LibraryJson.Number(Part("r"), "r"), LibraryJson.Number(Part("s"), "s"))
+            .Is(out var signature, out var refusal)
             ? new Eip7702Authorization(chain, code, nonce, signature)
             : throw new FormatException($"'authorizationList': {refusal.Detail}");
     }
@@ -119,7 +123,8 @@ internal sealed class TransactionMembers : ITransactionFields
         else if (WalletJson.Members(value, Name) is not { Count: 2 } members
             || !members.TryGetValue("address", out address) || !members.TryGetValue("storageKeys", out keys))
             throw new FormatException($"an entry of '{Name}' has not exactly an address and storageKeys");
-        return new AccessListEntry(LibraryJson.Address(address, Name), [.. WalletJson.Items(keys, Name).Select(key => WalletJson.Hash(key, Name))]);
+        return new AccessListEntry(
+            LibraryJson.Address(address, Name), [.. WalletJson.Items(keys, Name).Select(key => WalletJson.Hash(key, Name))]);
     }
 
     private void CheckForeign(string name, JsonElement value)
@@ -161,7 +166,8 @@ internal sealed class TransactionMembers : ITransactionFields
     private void DropEmptySignature()
     {
         string[] parts = ["v", "r", "s"];
-        if (!Array.TrueForAll(parts, name => _members.TryGetValue(name, out var part) && part.GetRawText().AsSpan().Trim("\"0x").IsEmpty)) return;
+        if (!Array.TrueForAll(parts, name => _members.TryGetValue(name, out var part) && part.GetRawText().AsSpan().Trim("\"0x").IsEmpty))
+            return;
         foreach (var name in parts) _members.Remove(name);
     }
 

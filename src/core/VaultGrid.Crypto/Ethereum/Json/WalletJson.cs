@@ -19,7 +19,12 @@ internal static class WalletJson
     internal static Outcome<T> Read<T>(ReadOnlyMemory<byte> utf8, int maxLength, string what, RefusalCode code, Func<JsonElement, Outcome<T>> read, bool mayRepeat = true)
         where T : notnull =>
         ReadAny(
-            utf8, maxLength, what, code, root => root.ValueKind == JsonValueKind.Object ? read(root) : new Refusal(code, "it is not a JSON object"), mayRepeat);
+            utf8,
+            maxLength,
+            what,
+            code,
+            root => root.ValueKind == JsonValueKind.Object ? read(root) : new Refusal(code, "it is not a JSON object"),
+            mayRepeat);
 
     /// <summary>The same for a root of any kind.</summary>
     internal static Outcome<T> ReadAny<T>(
@@ -85,7 +90,8 @@ internal static class WalletJson
     /// <summary>A whole number that may be negative: its sign and the number without it.</summary>
     internal static (bool IsNegative, UInt256 Magnitude) Signed(JsonElement value, string name)
     {
-        if (value.ValueKind is not (JsonValueKind.Number or JsonValueKind.String)) throw new FormatException($"'{name}' is not a string or a number");
+        if (value.ValueKind is not (JsonValueKind.Number or JsonValueKind.String))
+            throw new FormatException($"'{name}' is not a string or a number");
         var text = value.ValueKind == JsonValueKind.Number ? value.GetRawText() : value.GetString()!;
         if (text[..Math.Min(1, text.Length)] != "-") return (false, Number(value, name));
         if (!UInt256.TryParse(text[1..], out var magnitude) || magnitude.IsZero) throw new FormatException($"'{name}' is not a whole number");

@@ -15,7 +15,8 @@ public sealed class TypedData
 
     private TypedData(TypedDataDomain domain, TypedDataStruct type, AbiValue.List message, byte[] words)
     {
-        (Domain, TypeName, TypeText, TypeHash, Message, EncodedMessage) = (domain, TypedDataName.Shown(type.Name), type.Text, type.Hash, message, words);
+        (Domain, TypeName, TypeText, TypeHash, Message, EncodedMessage) =
+            (domain, TypedDataName.Shown(type.Name), type.Text, type.Hash, message, words);
         Digest = new Hash256(Keccak256.Hash([0x19, 0x01, .. domain.Separator.AsSpan(), .. Keccak256.Hash([.. TypeHash.AsSpan(), .. words])]));
     }
 

@@ -45,7 +45,8 @@ public sealed class TypedDataDomain
         var type = types.Find(TypeName) ?? Implied(types, json);
         foreach (var member in type.Members)
         {
-            if (!Known.Contains((member.Name, member.TypeName))) throw new FormatException($"'{WalletJson.Shown($"{member.TypeName} {member.Name}")}' is no member of a domain");
+            if (!Known.Contains((member.Name, member.TypeName)))
+                throw new FormatException($"'{WalletJson.Shown($"{member.TypeName} {member.Name}")}' is no member of a domain");
         }
 
         var (values, words) = type.ReadMembers(json, "domain");

@@ -11,7 +11,8 @@ internal static class TypedDataName
 {
     private const int MaxLength = 128;
 
-    private static readonly SearchValues<char> Bare = SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_$:.-");
+    private static readonly SearchValues<char> Bare =
+        SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_$:.-");
 
     internal static string OfStruct(string name) =>
         Checked(name, name.AsSpan().ContainsAny("()[]") ? "it has a bracket, which would end it in the text of the types" : null);
@@ -26,7 +27,8 @@ internal static class TypedDataName
     {
         if (name.Length is 0 or > MaxLength) fault = $"a name has 1 to {MaxLength} characters";
         else if (name.Contains(',', StringComparison.Ordinal)) fault = "it has a comma, which separates members in the text of the types";
-        else if (name.Any(character => char.IsControl(character) || character == '"')) fault = "it has a control character or a quotation mark";
+        else if (name.Any(character => char.IsControl(character) || character == '"'))
+            fault = "it has a control character or a quotation mark";
         return fault is null ? name : throw new FormatException($"'{WalletJson.Shown(name)}' can't be a name: {fault}");
     }
 

@@ -61,7 +61,8 @@ internal sealed class TypedDataTypes
         if (innermost.Contains(' ', StringComparison.Ordinal))
             throw new FormatException($"'{label}' has a type with a space in its name, which could be read as part of the member's name");
         if (found is null && innermost is "uint" or "int")
-            throw new FormatException($"'{label}' has the type '{innermost}', which 'types' doesn't define, and libraries hash in different ways; write {innermost}256");
+            throw new FormatException($"'{label}' has the type '{innermost}', which 'types' doesn't define, "
+                + $"and libraries hash in different ways; write {innermost}256");
         TypedDataType item = innermost switch
         {
             "string" => new TypedDataType.Content(isText: true),

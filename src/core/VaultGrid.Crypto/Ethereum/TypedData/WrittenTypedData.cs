@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.Unicode;
 
 namespace VaultGrid.Crypto.Ethereum;
 
@@ -33,15 +34,21 @@ public sealed class WrittenTypedData
     /// <summary>Reads typed data: the object, a string of it, or a call of <c>eth_signTypedData_v4</c> or its params.</summary>
     /// <param name="utf8">The JSON text.</param>
     /// <returns>The data, or <see cref="RefusalCode.InputMalformed"/> with the cause, or <see cref="RefusalCode.InputTooLarge"/>.</returns>
-    public static Outcome<WrittenTypedData> Read(ReadOnlyMemory<byte> utf8) => TypedData.Parse(utf8).Refusal is null
-        ? new WrittenTypedData(null) { Document = utf8 }
-        : LibraryJson.Read(utf8, MaxLength, "typed data", RefusalCode.InputMalformed, (root, account) => new WrittenTypedData(account).Rewrite(root));
+    public static Outcome<WrittenTypedData> Read(ReadOnlyMemory<byte> utf8)
+    {
+        if (TypedData.Parse(utf8).Refusal is null) return new WrittenTypedData(null) { Document = utf8 };
+
+        // The writer would put U+FFFD in place of such bytes, and another text would be signed.
+        if (!Utf8.IsValid(utf8.Span)) return new Refusal(RefusalCode.InputMalformed, "it is not text in UTF-8");
+        return LibraryJson.Read(
+            utf8, MaxLength, "typed data", RefusalCode.InputMalformed, (root, account) => new WrittenTypedData(account).Rewrite(root));
+    }
 
     // ethers takes no primary type: it is the one struct that no other uses.
     private static string PrimaryType(Dictionary<string, JsonElement> parts, TypedDataTypes types) =>
         parts.Remove("primaryType", out var named) ? WalletJson.Text(named, "primaryType")
         : types.Unused() is [var only] ? only.Name
-        : throw new FormatException($"'primaryType' is missing: {Form}; it can be left out only where one struct alone is used by no other");
+        : throw new FormatException($"'primaryType' is missing: {Form}; without it, just one struct may be unused");
 
     private static JsonElement Take(Dictionary<string, JsonElement> parts, params string[] names) =>
         Array.Find(names, parts.ContainsKey) is { } name && parts.Remove(name, out var part)

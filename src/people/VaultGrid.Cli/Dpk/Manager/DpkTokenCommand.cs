@@ -26,7 +26,8 @@ internal sealed class DpkTokenCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var registration = new DeviceRegistration(run.Id(_identity).ToString(), WrittenAddress.ReadEthereum(run.Get(_wallet)).OrUsage(_wallet).ToString());
+        var registration =
+            new DeviceRegistration(run.Id(_identity).ToString(), WrittenAddress.ReadEthereum(run.Get(_wallet)).OrUsage(_wallet).ToString());
         var status = await run.Grid.RegisterDeviceAsync(registration, run.Cancellation).OrEnd();
         var report = new Report(JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.DeviceRegistrationStatus)!) { Exit = status.Refusal is null ? ExitCode.Done : ExitCode.Refused }
             .Field("identity", status.Identity)
