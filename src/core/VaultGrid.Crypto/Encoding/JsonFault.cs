@@ -13,8 +13,17 @@ public static class JsonFault
         try
         {
             var reader = new Utf8JsonReader(utf8);
-            while (reader.Read()) reader.Skip();
+            while (reader.Read())
+            {
+                // The parser looks into a string only when it is asked for it.
+                if (reader.TokenType is JsonTokenType.String or JsonTokenType.PropertyName) _ = reader.GetString();
+            }
+
             return null;
+        }
+        catch (InvalidOperationException)
+        {
+            return "a string in it is no text: bytes that aren't UTF-8, or half a surrogate pair";
         }
         catch (JsonException fault)
         {

@@ -78,6 +78,8 @@ internal static class AuditFile
         {
             number++;
             if (line.Length > LineLimit) throw Damaged(path, $"line {number} is too long");
+            if (line.Contains("\\u", StringComparison.Ordinal) && JsonFault.Of(System.Text.Encoding.UTF8.GetBytes(line)) is not null)
+                throw Damaged(path, $"line {number} is no JSON");
             JsonNode? read;
             try
             {

@@ -29,7 +29,9 @@ internal sealed class CaInitCommand : LeafCommand
         var directory = OutputFiles.Check(run.Get(_directory));
         var options = _lifetimes.Read(run) with
         {
-            Organization = run.Get(_organization),
+            Organization = run.Get(_organization) is { Length: > 0 } organization
+                ? organization
+                : throw CommandEndedException.Usage("--organization is empty"),
             KeyKind = CaDirectory.ParseKind(run.Get(_kind)),
             Protection = run.Get(_fast) ? KeyProtection.UnsafeFast : KeyProtection.Standard,
         };

@@ -33,7 +33,7 @@ internal static class PolicyFile
                 ? policy
                 : null;
         }
-        catch (JsonException)
+        catch (Exception fault) when (fault is JsonException or InvalidOperationException)
         {
             return null;
         }

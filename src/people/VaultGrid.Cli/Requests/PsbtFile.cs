@@ -86,23 +86,9 @@ internal static class PsbtFile
     {
         JsonValueKind.Object => value.EnumerateObject().SelectMany(member => Strings(member.Value)),
         JsonValueKind.Array => value.EnumerateArray().SelectMany(Strings),
-
-        // Only what begins as a PSBT is unescaped: another string may be no valid text.
-        JsonValueKind.String when Begins(value.GetRawText()) => [Unescaped(value)],
+        JsonValueKind.String => [value.GetString()!],
         _ => [],
     };
-
-    private static string Unescaped(JsonElement text)
-    {
-        try
-        {
-            return text.GetString()!;
-        }
-        catch (InvalidOperationException)
-        {
-            return text.GetRawText();
-        }
-    }
 
     private static bool Begins(string text)
     {
