@@ -11,7 +11,13 @@ internal sealed class AuditVerifyCommand : LeafCommand
     {
         Description = "Number of the cluster (else --export)",
         Arity = ArgumentArity.ZeroOrOne,
-        CustomParser = result => result.Tokens.Count == 1 && ClusterId.TryParse(result.Tokens[0].Value, out var id) ? id : null,
+        CustomParser = result =>
+        {
+            if (result.Tokens is not [var token]) return null;
+            if (ClusterId.TryParse(token.Value, out var id)) return id;
+            result.AddError($"'{token.Value}' is not a cluster's number, such as 1");
+            return null;
+        },
     };
 
     private readonly Option<string?> _export = new("--export") { Description = "Verify an exported log instead", HelpName = "FILE" };
