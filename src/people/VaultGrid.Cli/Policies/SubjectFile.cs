@@ -21,12 +21,8 @@ internal static class SubjectFile
         return Read(file, account?.Path ?? path ?? FirstEthereumAccount, account?.Key, tokens);
     }
 
-    /// <summary>Reads how it would be signed, and what its signature would let happen.</summary>
-    /// <param name="file">The file; <c>-</c> is standard input.</param>
-    /// <param name="path">The account that would sign; a request names its own.</param>
-    /// <param name="account">The account's extended public key, which PSBTs are read with.</param>
-    /// <param name="tokens">The tokens to tell amounts of.</param>
-    public static (SigningAlgorithm Algorithm, SigningReading Reading) Read(string file, DerivationPath path, ExtendedPublicKey? account, TokenBook tokens)
+    private static (SigningAlgorithm Algorithm, SigningReading Reading) Read(
+        string file, DerivationPath path, ExtendedPublicKey? account, TokenBook tokens)
     {
         var bytes = PsbtFile.Load(file);
         if (PsbtFile.Is(bytes)) return (SigningAlgorithm.BitcoinTransaction, ReadPsbt(file, bytes, path, account));

@@ -18,7 +18,7 @@ internal sealed class ReplaceablePsbt
     private ReplaceablePsbt(AccountScripts account, PSBT psbt)
     {
         (_account, _psbt) = (account, psbt);
-        _outputs = [.. psbt.Outputs.Select(output => new PlannedOutput(output.ScriptPubKey, (ulong)output.Value.Satoshi, account.PlaceOf(output)))];
+        _outputs = [.. psbt.Outputs.Select(one => new PlannedOutput(one.ScriptPubKey, (ulong)one.Value.Satoshi, account.PlaceOf(one)))];
         _change = _outputs.FindLastIndex(output => output.Place?.Branch == Place.Change);
         _spent = (ulong)psbt.Inputs.Sum(input => input.GetTxOut()!.Value.Satoshi);
         _fee = _spent - (ulong)psbt.Outputs.Sum(output => output.Value.Satoshi);
