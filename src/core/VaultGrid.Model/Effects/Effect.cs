@@ -46,4 +46,10 @@ public sealed record Effect
 
     /// <summary>The calls and signed messages that carry this effect, outermost first. Empty where nothing carries it.</summary>
     public ImmutableArray<CallFrame> Via { get; init; } = [];
+
+    /// <summary>True for a call that is known to carry others, which were not read.</summary>
+    internal bool HidesCalls { get; init; }
+
+    /// <summary>True for what a Safe pays for gas, beside the payment or call that its transaction names.</summary>
+    internal bool IsRefund { get; init; }
 }

@@ -112,7 +112,18 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
     }
 
     /// <summary>Nobody here knows what happens.</summary>
-    public void Unread(string text) => Tell(EffectKind.Call, text);
+    public void Unread(string text) =>
+        List.Add(EffectOf(EffectKind.Call, text, null) with { HidesCalls = KnownFunctions.Carries(Data.Span) });
+
+    /// <summary>The Safe that is called pays for gas, without a limit. The payee is null for whoever hands the transaction in.</summary>
+    public void Refunds(string asset, EthereumAddress? payee, string text) => List.Add(
+        EffectOf(EffectKind.Transfer, text, Contract) with
+        {
+            Asset = asset,
+            Amount = null,
+            Beneficiary = payee?.ToString(),
+            IsRefund = true,
+        });
 
     /// <summary>Something happens that moves no asset.</summary>
     public void Tell(EffectKind kind, string text, EthereumAddress? beneficiary = null) =>

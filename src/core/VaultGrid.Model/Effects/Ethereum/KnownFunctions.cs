@@ -21,6 +21,13 @@ internal static class KnownFunctions
         .Select(function => (Function: new AbiFunction(function.Item1), Read: function.Item2))
         .ToFrozenDictionary(function => function.Function.Selector);
 
+    // The functions that make or approve other calls, by name.
+    private static readonly string[] Carriers =
+    [
+        "execTransaction", "execTransactionFromModule", "execTransactionFromModuleReturnData", "setup", "approveHash", "multiSend",
+        "multicall", "upgradeToAndCall",
+    ];
+
     /// <summary>Reads a payment, a call, or both at once.</summary>
     public static void Read(Call call)
     {
@@ -36,6 +43,11 @@ internal static class KnownFunctions
 
     /// <summary>True where data begins with the selector of a known function.</summary>
     public static bool Knows(ReadOnlySpan<byte> data) => AbiFunction.SelectorOf(data) is { } selector && All.ContainsKey(selector);
+
+    /// <summary>True where data begins with the selector of a function that carries other calls.</summary>
+    public static bool Carries(ReadOnlySpan<byte> data) => AbiFunction.SelectorOf(data) is { } selector
+        && All.TryGetValue(selector, out var known)
+        && Carriers.Contains(known.Function.Signature.Split('(')[0]);
 
     /// <summary>Reads the function of a call, without the coins that come with it.</summary>
     public static void ReadFunction(Call call)

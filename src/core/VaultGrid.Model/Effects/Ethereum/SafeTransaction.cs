@@ -46,7 +46,7 @@ internal static class SafeTransaction
         EthereumAddress? payee = receiver.IsZero ? null : receiver;
         var rate = token.IsZero ? $"up to {price} smallest units of {call.List.Coin}" : $"{price} smallest units of {token}";
         var text = $"pays {payee?.ToString() ?? "whoever hands it in"} for gas out of the Safe {call.Contract}, {rate} for each unit";
-        call.Tell(EffectKind.Transfer, text, token.IsZero ? Effect.Coin : token.ToString(), null, payee, call.Contract);
+        call.Refunds(token.IsZero ? Effect.Coin : token.ToString(), payee, text);
         call.List.Warn($"the Safe {call.Contract} pays for gas, without a limit that is signed");
     }
 }

@@ -11,6 +11,9 @@ internal sealed class RuleMatcher
     // The selector of multiSend(bytes), which carries calls only at Safe's own batch contracts: elsewhere it is an unknown call.
     private const string MultiSend = "0x8d80ff0a";
 
+    // The arguments of a Safe's transaction that set its refund: gas price, token and receiver.
+    private const int FirstOfRefund = 7, LastOfRefund = 9;
+
     private readonly List<(string Name, Func<Effect, RuleCase, Fit> Judge)> _clauses = [];
     private readonly RuleLookups _lookups;
     private readonly Dictionary<string, UInt256> _each;
@@ -81,6 +84,9 @@ internal sealed class RuleMatcher
     // What isn't said of a call may be anything; of everything else nothing is left out.
     private Fit Unsaid(Effect effect) => effect.Kind == EffectKind.Call ? Fit.Unknown : Said(effect, Fit.No);
 
+    // Calls that a carrier hides may go to any contract, with any function and arguments.
+    private static Fit Hidden(Effect effect) => effect.HidesCalls ? Fit.Unknown : Fit.No;
+
     // Code that gets an account's power may pay anybody and call anything. Only a rule that names delegations speaks of the code itself.
     private Fit Said(Effect effect, Fit fit) =>
         fit == Fit.No && effect.Kind == EffectKind.Delegation && !Rule.Names(effect.Kind) ? Fit.Unknown : fit;
@@ -120,18 +126,21 @@ internal sealed class RuleMatcher
         var others = effect.Via.Select(call => call.Contract);
         if (effect.Asset is { } token and not Effect.Coin) others = others.Append(token);
         var own = effect.Contract is { } contract ? Said(effect, listed.Has(contract, judged)) : Unsaid(effect);
-        return Fits.Any(others.Select(other => listed.Has(other, judged)).Append(own));
+        return Fits.Any(others.Select(other => listed.Has(other, judged)).Append(own).Append(Hidden(effect)));
     }
 
     // A permit needs every contract on the way, or it would lend the power of any Safe that the account controls. Safe's batch contracts
     // have no power of their own. A transfer or revocation is known in full, so either its own contract or its carriers are enough.
-    private static Fit AtAll(Effect effect, RuleAddresses listed, RuleCase judged)
+    private Fit AtAll(Effect effect, RuleAddresses listed, RuleCase judged)
     {
         var carriers = effect.Via.Where(call => listed.Has(call.Contract, judged) == Fit.Yes || call.Function != MultiSend).ToList();
         var carried = carriers.Count > 0 && carriers.TrueForAll(call => listed.Has(call.Contract, judged) == Fit.Yes);
         if (effect.Contract is not { } contract) return Is(carried);
 
         var own = listed.Has(contract, judged) == Fit.Yes;
+
+        // Coins that come with a call go to its contract, whatever the function and its arguments seem to say.
+        if (effect.Asset == Effect.Coin && Rule.Functions.Length > 0) return Is(own);
         return Is(effect.Kind is EffectKind.Transfer or EffectKind.Revocation ? own || carried : own && (carried || carriers.Count == 0));
     }
 
@@ -139,7 +148,13 @@ internal sealed class RuleMatcher
     {
         var calls = new RuleCalls(rule, _lookups);
         _clauses.Add(("calling", (effect, _) => Called(effect, calls.Calling)));
-        if (rule.Tests.Length > 0) _clauses.Add(("where", (effect, judged) => Called(effect, call => calls.Where(call, judged))));
+        if (rule.Tests.IsEmpty) return;
+        _clauses.Add(("where", (effect, judged) => Called(effect, call => calls.Where(call, judged))));
+
+        // Tests of a Safe's payee and value say nothing of its refund, which can pay any amount of any token to anybody.
+        var speaksOfRefunds = rule.Beneficiaries.Length > 0
+            || rule.Tests.Any(test => test.Argument is >= FirstOfRefund and <= LastOfRefund);
+        if (!rule.Forbids && !speaksOfRefunds) _clauses.Add(("where", (effect, _) => Is(!effect.IsRefund)));
     }
 
     // A forbid stops an effect for any call on its way. A permit needs the effect's own call: one that names a carrier, such as
@@ -149,7 +164,7 @@ internal sealed class RuleMatcher
         var own = effect.Function is null
             ? Unsaid(effect)
             : Said(effect, fits(new CallFrame(effect.Contract ?? "", effect.Function, effect.Arguments)));
-        if (Rule.Forbids) return Fits.Any(effect.Via.Select(fits).Append(own));
+        if (Rule.Forbids) return Fits.Any(effect.Via.Select(fits).Append(own).Append(Hidden(effect)));
 
         // A Safe's plain payment has no call but the Safe's.
         return effect is { Kind: EffectKind.Transfer, Contract: null, Via: [.., var carrier] } ? fits(carrier) : own;
