@@ -141,6 +141,30 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task History_whose_records_are_not_in_order_of_time_is_copied_and_learned()
+    {
+        var (first, handover) = (_policy, _policy.NextWithBook() with { Quorum = 1 });
+        var late = Change(first, handover);
+        await Joiner.CopyKeyAsync(One);
+        await ChangeAsync(handover);
+        var lessons = new List<LearnCall>();
+        for (var i = 0; i < 4; i++)
+        {
+            await ChangeAsync(_policy.NextWithBook());
+            lessons.Add(await LessonAsync(One));
+        }
+
+        // A node that carries a change out late has a record of it that is younger than those of the changes that follow.
+        _grid.Time.Advance(TimeSpan.FromSeconds(5));
+        await Away.AskAsync(late);
+        foreach (var lesson in lessons) await Away.AskAsync(lesson);
+        Assert.True(Away.Inside.Key(_key).Policies.HasGaps);
+
+        var release = await Away.AskAsync(new ReleaseCall(await Joiner.AskAsync(new JoinCall(_policy.KeyId))));
+        Assert.Equal(_policy.Hash(), (await Joiner.AskAsync(new AcceptCall(release))).Policy);
+    }
+
+    [Fact]
     public async Task Dismissed_quorum_gets_no_policy_onto_a_node_that_knows_of_the_dismissal()
     {
         await Away.AskAsync(Change(_policy, _policy.Next() with { Quorum = 3 }));

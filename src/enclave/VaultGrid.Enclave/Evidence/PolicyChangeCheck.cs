@@ -14,11 +14,16 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
     {
         List<ApprovedRecord> news = [.. changes.DistinctBy(HashOf).Where(change => !IsPast(change, key.Policies))];
         if (news.Count == 0) return key;
-        return Follow(key.Policies, news, key.Birth, state).Then<VaultKey>(policies => key.After(news, policies));
+        return Follow(key.Policies, news, key.Birth, state, own: key.Policies).Then<VaultKey>(policies => key.After(news, policies));
     }
 
     /// <summary>The chain after all of these changes.</summary>
-    public Outcome<PolicyChain> Follow(PolicyChain policies, IReadOnlyList<ApprovedRecord> changes, BirthRecord birth, VaultState state)
+    /// <remarks>
+    /// No gap leads to a change that is older than the policy in force by <c>own</c>, the chain of a key that is held here. The changes
+    /// themselves need not ascend in time: clocks differ, and a node may have carried one out after others carried out its successors.
+    /// </remarks>
+    public Outcome<PolicyChain> Follow(
+        PolicyChain policies, IReadOnlyList<ApprovedRecord> changes, BirthRecord birth, VaultState state, PolicyChain? own = null)
     {
         for (var i = 0; i < changes.Count; i++)
         {
@@ -26,7 +31,9 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
             if (policies.IsFarAhead(change.Policy) && i + 1 < changes.Count)
             {
                 if (!Read(changes[++i], birth, state).Is(out var following, out refusal)) return refusal;
-                if (!Skip(policies, change, following, birth, state).Is(out var skipped, out refusal)) return refusal;
+                if (!Skip(policies, change, birth, state).Is(out var skipped, out refusal)) return refusal;
+                if (own?.Since is { } since && (change.Record.Time < since || following.Record.Time < since))
+                    return Older(change, own, birth);
                 (policies, change) = (skipped, following);
             }
 
@@ -46,19 +53,20 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
         return Approved(change, current, birth, state).Then(_ => policies.Add(change.Policy, change.Record.Time));
     }
 
-    private Outcome<PolicyChain> Skip(PolicyChain policies, Change to, Change following, BirthRecord birth, VaultState state)
+    private Outcome<PolicyChain> Skip(PolicyChain policies, Change to, BirthRecord birth, VaultState state)
     {
         var current = policies.Current;
         var later = $"policy {to.Policy.Number} of '{birth.KeyId}'";
         if (!PolicyHistory.HaveSameQuorum(to.Policy, current))
             return new Refusal(
                 RefusalCode.StateStale, $"{later} has another quorum than number {current.Number}; the change of it is missing");
-
-        // A higher number alone could be of a line of policies that the administrators have given up.
-        if (to.Record.Time < policies.Since || following.Record.Time < policies.Since)
-            return new Refusal(RefusalCode.StateConflict, $"{later} is older than number {current.Number}, which is in force here");
         return Approved(to, current, birth, state).Then<PolicyChain>(_ => policies.SkipTo(to.Policy, to.Record.Time));
     }
+
+    // A higher number alone could be of a line of policies that the administrators have given up.
+    private static Refusal Older(Change change, PolicyChain own, BirthRecord birth) => new(
+        RefusalCode.StateConflict,
+        $"policy {change.Policy.Number} of '{birth.KeyId}' is older than number {own.Current.Number}, which is in force here");
 
     // Any cluster that holds the key may have carried the change out. Shared keys move, so their clusters are not those of today.
     private Outcome<Done> Approved(Change change, KeyPolicy under, BirthRecord birth, VaultState state)
