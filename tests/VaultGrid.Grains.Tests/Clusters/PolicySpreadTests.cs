@@ -122,6 +122,21 @@ public sealed class PolicySpreadTests
     }
 
     [Fact]
+    public async Task Node_with_an_outdated_policy_is_not_asked_for_a_competing_change()
+    {
+        await using var site = await StartAsync();
+        await site.Enclave("1/2").KillAsync();
+        await ChangeAsync(site, site.Key, site.Policy, site.Policy.Next());
+        await site.Enclave("1/1").KillAsync();
+        await site.Enclave("1/2").StartAsync();
+        await AssertBehindAsync(site, "node 1/2 lacks policy 2");
+
+        var other = site.Policy.Next() with { Quorum = 1 };
+        Assert.NotNull((await site.ExecuteAsync(site.Admins.ChangePolicy(site.Key, site.Policy, other), other.ToUtf8())).Refusal);
+        Assert.Equal(1UL, await NumberAsync(site, Two, site.Key));
+    }
+
+    [Fact]
     public async Task Cluster_that_missed_a_policy_of_a_dealt_key_learns_it_from_the_other()
     {
         await using var site = await VaultSite.StartClustersAsync(2, 1, null, NoChecks);

@@ -15,7 +15,8 @@ internal static class NodeRoute
     public static ImmutableArray<NodeId> For(Request request, ImmutableArray<NodeReport> reports) => request switch
     {
         SignRequest sign => Holding(UpToDate(sign.Key, reports), key => key.Key == sign.Key),
-        ChangePolicyRequest change => Holding(reports, key => key.Key == change.Key),
+        // A node that missed a change would carry out a competing one, and never agree with the others again.
+        ChangePolicyRequest change => Holding(UpToDate(change.Key, reports), key => key.Key == change.Key),
         DeleteKeyRequest delete => Holding(reports, key => key.Key == delete.Key),
         RestoreKeyRequest restore => [new NodeId(request.Cluster, restore.Node)],
         CreateKeyRequest create => [new NodeId(request.Cluster, create.Node)],
