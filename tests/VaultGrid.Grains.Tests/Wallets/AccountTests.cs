@@ -64,7 +64,8 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
         async Task<string> OpenToAsync(string caller)
         {
             var (wallet, passed) = (Site.Site.As(caller).Wallet, new List<string>());
-            object[] values = [payment.RequestId!, new PageQuery(), account.Order("seen"), new ReplacementOrder(), Filled.Of<SignedPayment>(), Cancellation, account.Name, Filled.Of<AccountOpening>() with { Cluster = VaultSite.Cluster, KeyId = VaultSite.Treasury }];
+            var all = new PageQuery { Limit = PageQuery.LimitMax };
+            object[] values = [payment.RequestId!, all, account.Order("seen"), new ReplacementOrder(), Filled.Of<SignedPayment>(), Cancellation, account.Name, Filled.Of<AccountOpening>() with { Cluster = VaultSite.Cluster, KeyId = VaultSite.Treasury }];
             foreach (var method in typeof(IWallet).GetMethods())
             {
                 var outcome = await (dynamic)method.Invoke(wallet, [.. method.GetParameters().Select(parameter => values.Single(parameter.ParameterType.IsInstanceOfType))])!;

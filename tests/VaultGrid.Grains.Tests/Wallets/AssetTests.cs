@@ -1,5 +1,7 @@
+using VaultGrid.Chain;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Grains.Wallets;
 using VaultGrid.Model.Rules;
 using static VaultGrid.Client.PaymentStates;
 
@@ -26,6 +28,29 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
         await account.PayAsync(account.Order("settings", "2") with { Asset = $" {Site.Usdc.Contract}\u00a0" }, Final);
         Assert.Equal(("1", "2"), (await account.ReceivedAsync(namesake), await account.ReceivedAsync(Site.Usdc)));
         Assert.Equal(["4", "3"], (await account.BalancesAsync()).Skip(1).Select(balance => balance.Amount));
+    }
+
+    [Fact]
+    public void A_symbol_with_the_sign_of_Tether_is_found_and_clashes_as_one_with_a_T()
+    {
+        var (coin, tether) = (new Asset("ETH", 18), Site.Usdc with { Symbol = "USD₮" });
+        var namesake = new Asset("USDT", 6, new EthereumAddress(Enumerable.Repeat((byte)1, EthereumAddress.Size).ToArray()));
+        Assert.Equal(RefusalCode.InputMalformed, new ChainAssets([coin, tether, namesake]).Find("USDT").Refusal?.Code);
+        Assert.Equal(tether, new ChainAssets([coin, tether]).Find("usdt").Value);
+    }
+
+    [Theory]
+    [InlineData("00", 0)] // STOP, as a wallet of several owners answers any call
+    [InlineData("60206000f3", 1)] // RETURN a number
+    public async Task A_payees_deposit_event_is_a_line_of_the_statement_only_if_it_tells_balances(string ending, int lines)
+    {
+        // LOG2 of Deposit(CALLER, CALLVALUE)
+        var account = await Site.OpenAsync();
+        var topic = Convert.ToHexString(Abi.Topic("Deposit(address,uint256)").AsSpan());
+        await Site.Chain.CallAsync("anvil_setCode", account.Payee, $"0x34600052337f{topic}60206000a2{ending}");
+
+        await account.PayAsync(account.Order("deposit"), Final);
+        Assert.Equal(lines, (await account.StatementAsync()).Count(line => line["received"] != "0"));
     }
 
     [Fact]

@@ -183,6 +183,65 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         await account.UntilAsync("late", Cancelled);
     }
 
+    [Fact]
+    public async Task A_node_that_lacks_a_final_payments_block_gets_no_order_for_its_coins()
+    {
+        var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/5'" }, coins: 1);
+        var height = (await Site.Bitcoin.CallAsync("", "getblockcount")).GetInt64();
+        await PayAndStillListItsCoinAsync(account, "january");
+        Site.BitcoinNode.Lie("getblockcount", _ => height);
+        Site.BitcoinNode.On("getblockhash", call =>
+            (long)call.Parameters[0]! > height ? call.FailAsync(-8, "Block height out of range") : call.PassAsync());
+
+        var refusal = (await account.TryAsync(account.Order("february", "0.25"))).Refusal;
+        Assert.Contains("wallet repair", refusal?.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_second_payment_with_the_very_transaction_of_the_first_is_not_called_paid()
+    {
+        var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/6'" }, coins: 1);
+        var first = await PayAndStillListItsCoinAsync(account, "january");
+        await account.ApproveAsync(await account.SendAsync("february", "0.25"));
+
+        var second = await account.UntilAsync("february", payment => payment.State is Unknown or Final);
+        Assert.Equal((first.Hash, Unknown), (second.Hash, second.State));
+        Assert.Contains("counts for payment january", second.Detail, StringComparison.Ordinal);
+        Assert.Equal(Dropped, (await account.CancelAsync("february", new() { GiveUp = true })).Value.State);
+    }
+
+    [Fact]
+    public async Task A_payment_is_not_given_up_while_the_block_of_its_rival_may_be_lost()
+    {
+        using var own = new TestWallet(9, coin: 1);
+        var account = await OpenAsync(
+            opening => opening with { KeyId = null, OwnKey = own.Account.Key.ToString(), Path = "m/84'/1'/0'" }, coins: 1);
+        var rival = Sign((await Site.Wallet.PreviewAsync(account.Name, account.Order("rival", "0.1"), Cancellation)).Value);
+        await account.SubmitAsync("displaced", Sign(await account.SendAsync("displaced", "0.25")));
+        await account.UntilAsync("displaced", Sent);
+
+        await Site.Bitcoin.CallAsync("", "generateblock", "raw(53)", new JsonArray(Convert.ToHexString(rival)));
+        await account.UntilItSaysAsync("displaced", "coins are spent");
+        Assert.Equal(RefusalCode.WalletConflict, (await account.CancelAsync("displaced", new() { GiveUp = true })).Refusal?.Code);
+        await account.UntilAsync("displaced", Unknown);
+        Assert.Equal(Dropped, (await account.CancelAsync("displaced", new() { GiveUp = true })).Value.State);
+
+        byte[] Sign(PaymentStatus payment)
+        {
+            var psbt = Psbt.Parse(payment.Unsigned!.Value.Span).Value;
+            var signatures = PsbtReading.Of(psbt, own.Account).Value.Parts.Select(own.Sign);
+            return psbt.WithSignatures(signatures).Value.ToTransaction().Value.ToBytes();
+        }
+    }
+
+    // As a node does that has seen neither the payment nor its block.
+    private async Task<PaymentStatus> PayAndStillListItsCoinAsync(TestAccount account, string id)
+    {
+        JsonNode? first = null;
+        Site.BitcoinNode.Lie("listunspent", coins => (first ??= coins)!.DeepClone());
+        return await account.PayAsync(account.Order(id, "0.25"), Final);
+    }
+
     private async Task<TestAccount> OpenAsync(Func<AccountOpening, AccountOpening> change, int coins)
     {
         Site.Bitcoin.Need();

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Wallets;
 using static VaultGrid.Client.PaymentStates;
 
@@ -73,6 +74,27 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
         await account.ApproveAsync(await account.GetAsync("gap-0-3"));
         await account.UntilAsync("next", Final);
         Assert.Equal((null, "2"), ((await account.RepairAsync()).Alarm, await account.ReceivedAsync()));
+    }
+
+    [Fact]
+    public async Task A_nonce_that_was_used_elsewhere_and_is_lost_before_a_final_payment_is_filled()
+    {
+        using var key = PrivateKey.Generate();
+        var account = await OpenOwnAsync(key);
+        await Site.Chain.MineAsync(2);
+        var before = (await Site.Chain.Client.HeightAsync(Cancellation)).Value;
+        var elsewhere = (await Site.Wallet.PreviewAsync(account.Name, account.Order("elsewhere", "2"), Cancellation)).Value;
+        await Site.Chain.Client.SendAsync(EthereumTransaction.DecodeSigned(Sign(key, elsewhere)).Value, Cancellation);
+        await VaultSite.UntilAsync("the other transaction is mined", async () => await account.ReceivedAsync() == "2");
+        await account.SubmitAsync("paid", Sign(key, await account.SendAsync("paid")));
+        await account.UntilAsync("paid", Final);
+
+        await Site.Chain.ReorganiseAsync((int)((await Site.Chain.Client.HeightAsync(Cancellation)).Value - before));
+        await VaultSite.UntilAsync("the alarm is raised", async () => await account.AlarmAsync() is not null);
+        await account.UntilItSaysAsync("paid", "gap-0-2");
+        await account.SubmitAsync("gap-0-2", Sign(key, await account.GetAsync("gap-0-2")));
+        await account.UntilAsync("paid", Final);
+        Assert.Equal((null, "1"), ((await account.RepairAsync()).Alarm, await account.ReceivedAsync()));
     }
 
     [Fact]

@@ -29,6 +29,24 @@ public sealed class SharedAddressTests(WalletSite site) : WalletTests(site)
     }
 
     [Fact]
+    public async Task A_sent_payment_says_that_another_account_of_its_address_holds_it_up()
+    {
+        using var key = PrivateKey.Generate();
+        var one = await OpenOwnAsync(key);
+        var two = await OpenBesideAsync(one);
+        var (first, second) = (Sign(key, await one.SendAsync("first")), Sign(key, await two.SendAsync("second")));
+        Site.Node.On("eth_sendRawTransaction", call => (string?)call.Parameters[0] == $"0x{Convert.ToHexStringLower(first)}"
+            ? call.FailAsync(-32000, "transaction underpriced")
+            : call.PassAsync());
+        await one.SubmitAsync("first", first);
+        await two.SubmitAsync("second", second);
+
+        await two.UntilItSaysAsync("second", "another account of this address, which has nonce 0 and is held up");
+        Site.Node.Reset();
+        await two.UntilAsync("second", Final);
+    }
+
+    [Fact]
     public async Task Somebody_who_only_claims_an_address_neither_holds_its_nonces_nor_sees_its_payments()
     {
         var holder = await Site.OpenAsync();

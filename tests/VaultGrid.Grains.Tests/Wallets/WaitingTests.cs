@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Grains.Wallets;
 using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
@@ -91,6 +92,38 @@ public sealed class WaitingTests(WalletSite site) : WalletTests(site)
         while (raised.Refusal is null);
         Assert.Null((await account.CancelAsync("dear")).Value.Unsigned);
         await account.UntilAsync("dear", Cancelled);
+    }
+
+    [Fact]
+    public async Task A_nonce_that_was_called_used_hides_no_cause_once_the_payment_is_accepted()
+    {
+        var account = await Site.OpenAsync();
+        await Site.Chain.AutomineAsync(false);
+        Site.Node.Fail("eth_sendRawTransaction", -32000, "nonce too low");
+        await account.PayAsync(account.Order("forked"), Sent);
+        await account.UntilItSaysAsync("forked", "calls its nonce used");
+
+        Site.Node.Reset();
+        await account.UntilItSaysAsync("forked", "waits for a block");
+        await account.UntilAsync("forked", Final);
+    }
+
+    [Fact]
+    public async Task A_payment_on_a_chain_that_the_settings_lack_says_so()
+    {
+        var account = await Site.OpenAsync();
+        await account.PayAsync(account.Order("stranded"), Final);
+        var store = Site.Site.Service<IWalletStore>();
+        var moved = (await store.FindAccountAsync(account.Name, Cancellation))! with { Name = "removed", Chain = "eip155:5" };
+        var sent = (await store.FindPaymentAsync(account.Name, "stranded", Cancellation))!
+            with { Account = moved.Name, Chain = moved.Chain, State = PaymentState.Sent, Receipt = null };
+        await store.AddAsync(moved, "eip155:5 removed");
+        Assert.True(await store.CommitAsync(moved with { Version = 1 }, [sent]));
+
+        var shown = (await Site.Wallet.GetPaymentAsync(moved.Name, sent.Id, Cancellation)).Value;
+        var listed = (await Site.Wallet.ListPaymentsAsync(moved.Name, new PageQuery(), Cancellation)).Value.Items[0];
+        Assert.All([shown, listed], payment => Assert.Contains("VaultGrid:Chains", payment.Detail, StringComparison.Ordinal));
+        Assert.True(await store.CommitAsync(moved with { Version = 2 }, [sent with { State = PaymentState.Dropped }]));
     }
 
     [Fact]

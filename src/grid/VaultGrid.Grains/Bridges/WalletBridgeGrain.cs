@@ -36,12 +36,15 @@ internal sealed class WalletBridgeGrain(BridgeAdmission admission, IWalletStore 
             if (after is not null && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out below))
                 return new Refusal(RefusalCode.PageInvalid, "the page's mark is none that a listing of payments gave");
             var payments = await store.ListPaymentsAsync(account, below, limit + 1, cancellationToken);
-            return PageOf([.. payments.Select(payment => payment.WithoutBytes())], limit, payment => payment.Number.ToString(CultureInfo.InvariantCulture));
+            List<Payment> listed = [.. payments.Select(payment => Told(payment.WithoutBytes()))];
+            return PageOf(listed, limit, payment => payment.Number.ToString(CultureInfo.InvariantCulture));
         },
         cancellationToken);
 
     public Task<Answer<Payment>> GetPaymentAsync(string account, string payment, CancellationToken cancellationToken) =>
-        EnterAsync<Payment>(account, payment, async _ => await store.FindPaymentAsync(account, payment, cancellationToken) is { } found ? found : AccountDesk.NoPayment(account, payment));
+        EnterAsync<Payment>(account, payment, async _ => await store.FindPaymentAsync(account, payment, cancellationToken) is { } found
+            ? Told(found)
+            : AccountDesk.NoPayment(account, payment));
 
     public Task<Answer<Payment>> FindPaymentAsync(RequestId request, CancellationToken cancellationToken) => admission.RunAsync<Payment>(
         Door, async () => await store.FindPaymentAsync(request, cancellationToken) is { } found ? found : new Refusal(RefusalCode.ResourceUnknown, $"request {request} is for no payment of the wallet"));
@@ -76,6 +79,11 @@ internal sealed class WalletBridgeGrain(BridgeAdmission admission, IWalletStore 
 
     // One more than the limit was asked for.
     private static WalletPage<T> PageOf<T>(IReadOnlyList<T> items, int limit, Func<T, string> mark) => new([.. items.Take(limit)], items.Count > limit ? mark(items[limit - 1]) : null);
+
+    // Nobody follows a payment whose chain is not in the settings, so nobody has stored what it waits for.
+    private Payment Told(Payment payment) => !payment.HasEnded() && chains.Find(payment.Chain).Refusal is { } missing
+        ? payment with { Hindrance = $"waits for the chain's nodes ({missing.Detail})" }
+        : payment;
 
     private Task<Answer<T>> ReadAsync<T>(string account, Func<WalletAccount, Task<Answer<T>>> read, CancellationToken cancellationToken)
         where T : class => EnterAsync(account, null, async _ => await store.FindAccountAsync(account, cancellationToken) is { } found ? await read(found) : AccountDesk.NoAccount(account));

@@ -142,17 +142,18 @@ internal sealed partial class AccountDesk
         return payment.State == PaymentState.Dropped ? payment : new Refusal(RefusalCode.WalletConflict, "only a payment whose state is 'unknown' is given up; others are cancelled");
     }
 
-    // Nonces and coins are free unless a sibling holds them, or a payment whose final block is lost. Nodes that fail here fail the command
-    // too.
-    private async Task CatchUpAsync()
+    // Nonces and coins are free unless a sibling holds them, or a payment whose final block is lost.
+    // Answers why the nodes' chain can't be taken for the one that the account knows, if it can't.
+    private async Task<Refusal?> CatchUpAsync()
     {
         await _ledger.Siblings.RefreshAsync();
-        _ = await _finality.CheckAsync();
+        return await _finality.CheckAsync();
     }
 
     private async Task<Outcome<Payment>> AddAsync(OrderPayment order, CancellationToken cancellationToken)
     {
-        await CatchUpAsync();
+        // The account remembers its final nonces, but not its spent coins: nodes that lack a final block would offer those again.
+        if (await CatchUpAsync() is { } doubt && _chain is BitcoinLink) return doubt;
         if (!(await _writer.PrepareAsync(order, cancellationToken)).Is(out var make, out var refusal)) return refusal;
 
         // A real payment closes a gap as well, and saves its fee.

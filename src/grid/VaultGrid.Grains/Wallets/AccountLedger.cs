@@ -71,9 +71,12 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
     /// <param name="lost">The payments, as they had ended.</param>
     /// <param name="examined">The account's final block when the search began. Where it has another by now, nothing is done.</param>
     /// <param name="kept">The newest final block with one of its payments that the chain still has.</param>
+    /// <param name="keptNonces">
+    /// The nonce after its last payment that is kept. Those between that and the lost ones were used elsewhere, and may be free again.
+    /// </param>
     /// <param name="alarm">What people are told.</param>
     /// <returns>False where nothing was done.</returns>
-    public Task<bool> ReopenAsync(IReadOnlyList<Payment> lost, ChainBlock? examined, ChainBlock? kept, string alarm) =>
+    public Task<bool> ReopenAsync(IReadOnlyList<Payment> lost, ChainBlock? examined, ChainBlock? kept, ulong keptNonces, string alarm) =>
         CommitInTurnAsync<bool>(async () =>
         {
             if (Account.FinalBlock != examined) return (false, Account, []);
@@ -83,7 +86,7 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
                     return (false, Account, []);
             }
 
-            var nonces = Math.Min(Account.FinalNonces, lost.Min(payment => payment.Nonce) ?? 0);
+            var nonces = Math.Min(keptNonces, lost.Min(payment => payment.Nonce) ?? 0);
             var account = Account with { FinalBlock = kept, FinalNonces = nonces, Alarm = alarm };
             return (true, account, [.. lost.Select(payment => Stamped(payment.Reopened(time.GetUtcNow())))]);
         });

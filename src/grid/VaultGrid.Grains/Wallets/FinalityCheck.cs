@@ -47,6 +47,7 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
     {
         var (examined, lost, seen) = (ledger.Account.FinalBlock, new List<Payment>(), new Dictionary<ChainBlock, Presence>());
         ChainBlock? kept = null;
+        var keptNonces = 0UL;
         for (var below = long.MaxValue; await ledger.ListAsync(below, PageSize) is [.., var oldest] page; below = oldest.Number)
         {
             foreach (var payment in page.Where(IsBooked))
@@ -60,13 +61,19 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
                     seen[block] = presence;
                 }
 
-                if (presence == Presence.Replaced || (orUnreached && presence == Presence.Unreached)) lost.Add(payment);
-                else if (!(kept?.Number >= block.Number)) kept = block;
+                if (presence == Presence.Replaced || (orUnreached && presence == Presence.Unreached))
+                {
+                    lost.Add(payment);
+                    continue;
+                }
+
+                if (!(kept?.Number >= block.Number)) kept = block;
+                keptNonces = Math.Max(keptNonces, payment.Nonce + 1 ?? 0);
             }
         }
 
         if (lost.Count == 0) return null;
-        if (!await ledger.ReopenAsync(lost, examined, kept, AlarmOf(lost)))
+        if (!await ledger.ReopenAsync(lost, examined, kept, keptNonces, AlarmOf(lost)))
             return new Refusal(RefusalCode.GridUnavailable, "the account has changed while it was compared with the chain; try again");
         _found = null;
         return null;

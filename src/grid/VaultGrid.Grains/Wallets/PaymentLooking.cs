@@ -90,11 +90,24 @@ internal sealed class PaymentLooking(
         return null;
     }
 
+    // Where nodes offer a spent coin again, the same order makes the very same Bitcoin transaction. It counts for the earlier payment.
+    private async Task<Payment?> TwinOfAsync(Payment payment, PaymentReceipt receipt)
+    {
+        if (payment.Nonce is not null || payment.Receipt is not null) return null;
+        var mayHaveEnded = receipt.BlockNumber <= ledger.Account.FinalBlock?.Number;
+        var others = mayHaveEnded ? await ledger.ListAsync(payment.Number, WalletLimits.UnderWay) : ledger.UnderWay;
+        return others.FirstOrDefault(other => other.Number < payment.Number
+            && other.State != PaymentState.Dropped
+            && other.Versions.Any(version => version.Hash == receipt.Hash));
+    }
+
     private async Task<Payment> AfterAsync(Payment payment, Sighting? sighting, CancellationToken cancellationToken)
     {
         if (sighting is not Sighting.InBlock found) return sighting is null ? payment with { Hindrance = null } : payment.After(sighting);
         if (!await ledger.Siblings.ClaimAsync(payment, found.Receipt.Hash))
             return payment.InDoubt("its transaction counts for a payment of another account of this address, and the chain paid it once");
+        if (await TwinOfAsync(payment, found.Receipt) is { } twin)
+            return payment.InDoubt($"its transaction counts for payment {twin.Id}, and the chain paid it once");
         if (found.Moves.IsEmpty) return payment.After(found);
 
         // Names are fixed now, so that no later policy changes a statement. A key that is away must not hold the payment up.

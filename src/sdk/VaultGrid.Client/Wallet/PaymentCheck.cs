@@ -49,7 +49,7 @@ internal static class PaymentCheck
         && !tokens.All.Any(token => IsCalled(token, PastedText.Trim(asset)));
 
     private static bool IsCalled(Token token, string name) =>
-        token.Symbol.Equals(name, StringComparison.OrdinalIgnoreCase) || token.Address.ToString() == PlaceOf(name);
+        Token.AreAlike(token.Symbol, name) || token.Address.ToString() == PlaceOf(name);
 
     private static bool Fits(EthereumTransaction transaction, SigningReading reading, Wanted wanted, TokenBook tokens)
     {

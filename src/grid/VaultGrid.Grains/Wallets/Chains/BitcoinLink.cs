@@ -32,8 +32,11 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
 
     public override Task<Outcome<string>> BlockHashAsync(ulong height) => _client.BlockHashAsync(height);
 
-    public override IChainAccount Open(AccountLedger ledger) =>
-        new UtxoAccount(_client, AccountAt(DerivationPath.Parse(ledger.Account.Path).Value, ExtendedPublicKey.Parse(ledger.Account.ExtendedKey!).Value).Value, ledger);
+    public override IChainAccount Open(AccountLedger ledger)
+    {
+        var (path, key) = (DerivationPath.Parse(ledger.Account.Path).Value, ExtendedPublicKey.Parse(ledger.Account.ExtendedKey!).Value);
+        return new UtxoAccount(_client, AccountAt(path, key).Value, ledger, Confirmations);
+    }
 
     public override void Dispose() => _client.Dispose();
 

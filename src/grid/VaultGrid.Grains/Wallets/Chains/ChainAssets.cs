@@ -1,5 +1,6 @@
 using VaultGrid.Chain;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Grains.Wallets;
 
@@ -64,5 +65,5 @@ internal sealed class ChainAssets
     private Asset Of(EthereumAddress? contract) => All.First(asset => asset.Contract == contract);
 
     private IEnumerable<EthereumAddress?> Contracts(string symbol) =>
-        _named.Where(asset => asset.Symbol.Equals(symbol, StringComparison.OrdinalIgnoreCase)).Select(asset => asset.Contract).Distinct();
+        _named.Where(asset => Token.AreAlike(asset.Symbol, symbol)).Select(asset => asset.Contract).Distinct();
 }

@@ -28,6 +28,9 @@ internal abstract class ChainLink : IDisposable
 
     public Asset Coin => _assets[0];
 
+    /// <summary>After how many blocks, counting its own, a transaction is final where the chain finalises none itself.</summary>
+    protected ulong Confirmations => (ulong)(_settings.Confirmations ?? UsualConfirmations);
+
     /// <summary>The coin and the tokens. What administrators approved comes before the silo's settings.</summary>
     public ChainAssets Assets(TokenBook approved) => new(approved.All
         .Where(token => token.Chain == _settings.ChainId)
@@ -54,7 +57,7 @@ internal abstract class ChainLink : IDisposable
 
     /// <summary>The number of the newest final block.</summary>
     public virtual async Task<Outcome<ulong>> FinalHeightAsync() => (await Watch.HeadAsync()).Then<ulong>(
-        head => head.Block.Number - Math.Min(head.Block.Number, (ulong)(_settings.Confirmations ?? UsualConfirmations) - 1));
+        head => head.Block.Number - Math.Min(head.Block.Number, Confirmations - 1));
 
     /// <summary>The hash of the block at a height, spelled as in receipts; <c>chain.unknown</c> where the chain is shorter.</summary>
     public abstract Task<Outcome<string>> BlockHashAsync(ulong height);

@@ -16,7 +16,11 @@ internal sealed partial class EvmAccount
         if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal)) return refusal;
         var outdated = _spentAt.Keys.Where(nonce => nonce >= mined || ledger.UnderWay.All(payment => payment.Nonce != nonce));
         foreach (var nonce in outdated.ToList()) _spentAt.Remove(nonce);
-        var next = ledger.UnderWay.FirstOrDefault(payment => payment.Nonce == mined && payment.CanBeSent());
+
+        // Where none of its own payments comes next, another account of the address may have that nonce.
+        var signed = ledger.UnderWay.Where(payment => payment.Nonce >= mined && payment.CanBeSent());
+        if (signed.Min(payment => payment.Nonce) > mined && ledger.Siblings.Exist) await ledger.Siblings.RefreshAsync();
+        var next = ledger.Holding().FirstOrDefault(payment => payment.Nonce == mined && payment.CanBeSent());
         return new Func<Payment, Task<Sighting?>>(async payment => await FindAsync(payment, mined, next, cancellationToken));
     }
 
@@ -32,7 +36,10 @@ internal sealed partial class EvmAccount
             if (!(await chain.ReceiptAsync(Hash256.Parse(version.Hash!), cancellationToken)).Is(out var status, out var refusal))
                 return new Sighting.Unanswered(refusal);
             if (status.Receipt is { } receipt)
-                return Found(payment, version, receipt, final.Is(out var height, out _) && receipt.BlockNumber <= height);
+            {
+                var isFinal = final.Is(out var height, out _) && receipt.BlockNumber <= height;
+                return await FoundAsync(payment, version, receipt, isFinal, cancellationToken);
+            }
         }
 
         if (payment.Nonce >= mined)
@@ -68,20 +75,34 @@ internal sealed partial class EvmAccount
         if (next is null || !payment.CanBeSent()) return new Sighting.Nowhere();
         var offer = GasFees.Of(EthereumTransaction.DecodeUnsigned(next.LastSigned()!.Transaction.Span).Value).MaxFee;
         var isUnderpriced = (await link.BaseFeeAsync()).Is(out var baseFee, out _) && offer.Wei < baseFee.Wei;
-        if (next.Id == payment.Id)
+        if (next.Nonce == payment.Nonce)
             return new Sighting.Nowhere(
                 isUnderpriced ? $"it offers {offer} for gas, less than the base fee: wait for that to fall, or speed it up" : null);
 
         var isHeldUp = isUnderpriced || (next.State == PaymentState.AwaitsNode && next.Detail is not null);
-        return new Sighting.Nowhere(isHeldUp ? $"waits for payment {next.Id}, which has nonce {next.Nonce} and is held up" : null);
+        var which = next.Account == payment.Account ? $"payment {next.Id}" : "a payment of another account of this address";
+        return new Sighting.Nowhere(isHeldUp ? $"waits for {which}, which has nonce {next.Nonce} and is held up" : null);
     }
 
-    private Sighting.InBlock Found(Payment payment, PaymentVersion version, Receipt receipt, bool isFinal)
+    private async Task<Sighting> FoundAsync(
+        Payment payment, PaymentVersion version, Receipt receipt, bool isFinal, CancellationToken cancellationToken)
     {
         var failure = version.Cancels ? null : Failure(payment, receipt);
         var recorded = new PaymentReceipt(version.Hash!, receipt.BlockNumber, receipt.BlockHash.ToString(), receipt.Fee);
         var moves = version.Cancels ? [] : ReceiptMoves.Of(receipt, _address, payment, isPaid: failure is null);
-        return new(version, recorded, isFinal, failure) { Moves = moves };
+
+        // Wallets of several owners and other contracts that take ether have the events of wrapped ether too. Only a token has balances.
+        if (moves.Any(IsOfPayee) && ReceiptMoves.MayWrap(receipt, payment))
+        {
+            var payee = new Asset("the payee", 0, EthereumAddress.Parse(payment.To).Value);
+            var refusal = (await chain.BalanceAsync(_address, payee, cancellationToken: cancellationToken)).Refusal;
+            if (refusal?.Code.IsRetriable() is true) return new Sighting.Unanswered(refusal);
+            if (refusal?.Code is RefusalCode.ChainReverted or RefusalCode.ChainUnknown) moves = moves.RemoveAll(IsOfPayee);
+        }
+
+        return new Sighting.InBlock(version, recorded, isFinal, failure) { Moves = moves };
+
+        bool IsOfPayee(AssetMove move) => move.Asset.Contract == payment.To;
     }
 
     // Some tokens answer false and don't revert: what counts is their Transfer event.

@@ -37,7 +37,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         if (!(await chain.BalanceAsync(_address, cancellationToken: cancellationToken)).Is(out var coins, out refusal)) return refusal;
         var held = coins;
         if (isToken && !(await chain.BalanceAsync(_address, asset, cancellationToken: cancellationToken)).Is(out held, out refusal))
-            return refusal;
+            return refusal with { Detail = $"the balance of {asset.Symbol} can't be read: {refusal.Detail}" };
 
         var before = Unmined(mined, transfer.Caller);
         var amount = transfer.Amount ?? (isToken ? held.Minus(Promised(asset, before)) : default(UInt256?));
@@ -94,6 +94,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         var signed = EthereumTransaction.DecodeSigned(version.Raw.Span).Value;
         var answer = await chain.SendAsync(signed, cancellationToken);
         if (answer.Verdict == SendVerdict.Spent) _refusedBelow = Math.Max(_refusedBelow, signed.Transaction.Nonce + 1);
+        if (answer.IsAccepted) _refusedBelow = Math.Min(_refusedBelow, signed.Transaction.Nonce);
         return answer;
     }
 

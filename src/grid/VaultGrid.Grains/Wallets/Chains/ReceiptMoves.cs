@@ -20,15 +20,22 @@ internal static class ReceiptMoves
         var transfers = receipt.Logs.Select(TransferOf).OfType<TokenTransfer>().ToList();
 
         // Wrapped ether tells of minting and burning in events of its own.
-        var called = EthereumAddress.Parse(payment.To).Value;
-        if (!transfers.Exists(transfer => transfer.Token == called))
-            transfers.AddRange(receipt.Logs.Where(log => log.Contract == called).Select(WrappingOf).OfType<TokenTransfer>());
+        if (MayWrap(receipt, payment)) transfers.AddRange(PayeeLogs(receipt, payment).Select(WrappingOf).OfType<TokenTransfer>());
 
         var sums = transfers
             .Where(transfer => (transfer.From == account) != (transfer.To == account))
             .GroupBy(transfer => (transfer.Token, transfer.From, transfer.To), transfer => transfer.Amount)
             .Select(same => MoveOf(new TokenTransfer(same.Key.Token, same.Key.From, same.Key.To, same.Total()), account));
         return [.. sums.Select(move => isPaid ? Beside(payment, move) : move).Where(move => !move.Amount.IsZero)];
+    }
+
+    /// <summary>True where the payee tells of no transfer, so that its deposits and withdrawals are read as a wrapper's.</summary>
+    public static bool MayWrap(Receipt receipt, Payment payment) => PayeeLogs(receipt, payment).All(log => TransferOf(log) is null);
+
+    private static IEnumerable<EventLog> PayeeLogs(Receipt receipt, Payment payment)
+    {
+        var payee = EthereumAddress.Parse(payment.To).Value;
+        return receipt.Logs.Where(log => log.Contract == payee);
     }
 
     private static AssetMove Beside(Payment payment, AssetMove move) =>

@@ -7,7 +7,7 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>An account of Bitcoin. A payment has its coins to itself until it ends, and every replacement spends them all.</summary>
-internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, AccountLedger ledger) : IChainAccount
+internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, AccountLedger ledger, ulong confirmations) : IChainAccount
 {
     private BitcoinAccount _account = account;
 
@@ -104,7 +104,7 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
 
     private async Task<Sighting?> AskAsync(Payment payment, Lazy<Task<Outcome<FeeRate>>> rate, CancellationToken cancellationToken)
     {
-        var (waiting, isConflicted) = (default(PaymentVersion), false);
+        var (waiting, rivalDepth) = (default(PaymentVersion), 0UL);
         foreach (var version in payment.Versions.Where(version => version.Hash is not null).Reverse())
         {
             if (!(await chain.StatusAsync(Account, IdOf(version), cancellationToken)).Is(out var status, out var refusal))
@@ -116,11 +116,14 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
             }
 
             if (status.Stage == TransactionStage.Pending) waiting ??= version;
-            isConflicted |= status.Stage == TransactionStage.Conflicted;
+            if (status.Stage == TransactionStage.Conflicted) rivalDepth = Math.Max(rivalDepth, status.Confirmations);
         }
 
         if (waiting is not null) return new Sighting.Nowhere(Hindrance(waiting, await rate.Value));
-        if (isConflicted) return new Sighting.Spent();
+
+        // A transaction that lost its coins can come back until the winner is final.
+        if (rivalDepth >= confirmations) return new Sighting.Spent();
+        if (rivalDepth > 0) return new Sighting.Nowhere("its coins are spent by another transaction; waits until that block is final");
 
         // No node has it: it is not sent yet, the pools have dropped it, or its coins are gone.
         return payment.State == PaymentState.AwaitsNode ? null : await AskForCoinsAsync(payment, cancellationToken);
@@ -140,7 +143,7 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
             if (!isUnspent) return new Sighting.Spent();
         }
 
-        return new Sighting.Nowhere(payment.LastSigned() is null ? null : "no node has it in its pool; it is sent again");
+        return new Sighting.Nowhere(payment.CanBeSent() ? "no node has it in its pool; it is sent again" : null);
     }
 
     private HashSet<Outpoint> Reserved(string? caller) => [.. ledger.Holding(caller).SelectMany(InputsOf)];
