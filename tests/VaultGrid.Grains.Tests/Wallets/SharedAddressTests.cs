@@ -1,4 +1,3 @@
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Wallets;
 using static VaultGrid.Client.PaymentStates;
 
