@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using VaultGrid.Testing.Guards;
 
 namespace VaultGrid.Enclave.Tests;
 

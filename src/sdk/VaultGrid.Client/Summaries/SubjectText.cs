@@ -102,7 +102,9 @@ public static class SubjectText
 
         Add("asset", effect.Asset);
         if (effect.Asset is not null) Add("amount", effect.Amount?.ToString() ?? "unlimited");
-        Add("beneficiary", effect.Beneficiary);
+
+        // Programs written against 0.2.0 find the spender of a revocation there.
+        Add("beneficiary", effect.Beneficiary ?? effect.RevokedFrom);
         Add("revokedFrom", effect.RevokedFrom);
         Add("source", effect.Source);
         Add("contract", effect.Contract);

@@ -3,7 +3,6 @@ using System.Text.Json;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Client.Json;
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Dpk;
