@@ -32,7 +32,7 @@ internal static class TransactionDecoder
                 transaction = form.Read(fields);
                 break;
             default:
-                return Malformed($"an unsigned transaction of this type has not {items.Count} fields");
+                return Malformed($"an unsigned transaction of this type doesn't have {items.Count} fields; is it signed already?");
         }
 
         if (fields.Fault is { } fault) return fault;
@@ -62,7 +62,7 @@ internal static class TransactionDecoder
                 v = fields.Small("yParity");
                 break;
             default:
-                return Malformed($"a signed transaction of this type has not {items.Count} fields");
+                return Malformed($"a signed transaction of this type doesn't have {items.Count} fields");
         }
 
         var (r, s) = (fields.Number("r"), fields.Number("s"));

@@ -5,10 +5,10 @@ internal sealed partial class AccountDesk
 {
     private const int PollsPerRound = 10;
 
-    // A gap that can't be filled, or whose filling people cancel, is not tried at every look.
+    // A gap that can't be filled, or whose filling people cancel, is not tried at every look. A new policy ends the pause.
     private static readonly TimeSpan FillingPause = TimeSpan.FromMinutes(10);
 
-    private (ulong Nonce, DateTimeOffset At, Refusal? Refusal)? _filled;
+    private (ulong Nonce, DateTimeOffset At, Hash256? Policy, Refusal? Refusal)? _filled;
     private long _polls;
 
     public bool IsBusy => _ledger.UnderWay.Count > 0 || _ledger.Account.WatchedUntil is not null;
@@ -112,7 +112,8 @@ internal sealed partial class AccountDesk
     private async Task<Payment?> FillAsync(ulong nonce, string caller, CancellationToken cancellationToken)
     {
         var (account, now) = (_ledger.Account, _time.GetUtcNow());
-        if (_filled is { } last && last.Nonce == nonce && now.IsWithin(FillingPause, last.At)) return null;
+        var policy = (await _writer.TermsAsync(cancellationToken)).Is(out var terms, out _) ? terms.Key?.PolicyHash : null;
+        if (_filled is { } last && (last.Nonce, last.Policy) == (nonce, policy) && now.IsWithin(FillingPause, last.At)) return null;
 
         var purpose = $"uses up nonce {nonce} of {account.Name}, which later payments wait for";
         var order = new OrderPayment($"gap-{nonce}-{account.Payments + 1}", account.Address, "0", caller, Purpose: purpose);
@@ -120,7 +121,7 @@ internal sealed partial class AccountDesk
         var added = await _ledger.AddAsync(order.Id, () => prepared.Then(make => make()).Then<Payment>(filler => filler.Nonce == nonce
             ? filler with { Order = null }
             : new Refusal(RefusalCode.GridUnavailable, "a payment has taken the nonce")));
-        _filled = added.Refusal?.Code.IsRetriable() is true ? null : (nonce, now, added.Refusal);
+        _filled = added.Refusal?.Code.IsRetriable() is true ? null : (nonce, now, policy, added.Refusal);
         return added.Is(out var payment, out _) ? await GoOnAsync(payment, isNews: false, cancellationToken) : null;
     }
 }

@@ -65,7 +65,7 @@ internal sealed partial class AccountDesk
             payment = stored;
         }
 
-        return payment.Order == PaymentWriter.HashOf(order)
+        return await _writer.RepeatsAsync(order, payment, cancellationToken)
             ? await GoOnAsync(payment, isNews: false, cancellationToken)
             : Taken(payment);
     }
@@ -110,10 +110,9 @@ internal sealed partial class AccountDesk
         return next.ApprovedIn is null ? new Refusal(RefusalCode.WalletConflict, payment.Detail ?? "it is in a block already") : await OutbidAsync(payment, command, asksAnew: true, cancellationToken);
     }
 
-    // Orders are compared by their spelling: who repeats 1.5 as 1.50 must not be sent for a new id.
     private static Refusal Taken(Payment payment) => new(
         RefusalCode.WalletConflict,
-        $"'{payment.Id}' was ordered in other words, as {EtherAmount.Scale(payment.Amount, payment.Asset.Decimals)} {payment.Asset.Symbol} to {payment.To}; take a new id only for a second payment");
+        $"'{payment.Id}' is another order, of {EtherAmount.Scale(payment.Amount, payment.Asset.Decimals)} {payment.Asset.Symbol} to {payment.To}; take a new id only for a second payment");
 
     private static bool IsRepetition(Payment payment, ReplacePayment command) => command.Cancels
         ? payment.Versions[^1].Cancels && payment.State is not (PaymentState.Final or PaymentState.Reverted)

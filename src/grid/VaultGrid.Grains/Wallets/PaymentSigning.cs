@@ -97,7 +97,10 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
         if (payment.State == PaymentState.Dropped) return new Refusal(RefusalCode.WalletConflict, $"the payment was dropped ({payment.Detail}); destroy its signed transaction");
         return payment.HasEnded() || payment.Versions.Any(known => !known.Raw.IsEmpty && onChain.Verify(known, bytes.Span) is not null)
             ? payment
-            : new Refusal(RefusalCode.WalletSignature, $"this is not the transaction that the payment waits for, signed by {ledger.Account.Address}");
+            : new Refusal(
+                RefusalCode.WalletSignature,
+                $"this is not the transaction that the payment waits for, signed by {ledger.Account.Address}"
+                + (payment.Nonce is null ? "" : "; sign every field as it is given (ethers wants 'gas' as 'gasLimit')"));
     }
 
     private static SignRequest RequestOf(PaymentVersion version) => (SignRequest)RecentRequests.Read(version.Request.Span).Value.Request;
@@ -135,9 +138,13 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
         var (request, address) = (RequestOf(version), ledger.Account.Address);
         var reading = SigningReader.Read(request.Subject, request.Path, version.Transaction.Span, rules.Book).Value.SeenBy(address);
         var claim = new RuleClaim { Approvers = approvers, Now = desk.Time.GetUtcNow() };
-        return rules.Judge(reading, address, policy.Quorum) is Judgement.Permitted permitted && permitted.Settlement.Decide(claim, _ => true) is RuleVerdict.Lacking
-            ? $"has {approvers.Length} of the approvals that the rules ask for"
-            : null;
+        if (rules.Judge(reading, address, policy.Quorum) is not Judgement.Permitted permitted) return null;
+        return permitted.Settlement.Decide(claim, _ => true) switch
+        {
+            RuleVerdict.Lacking { Permits: [{ Lack: RuleLack.Ended }, ..] } => "its permit has ended, so no approval helps: cancel it",
+            RuleVerdict.Lacking => $"has {approvers.Length} of the approvals that the rules ask for",
+            _ => null,
+        };
     }
 
     private Task<Payment> MarkPerhapsSignedAsync(Payment payment, PaymentVersion version) =>

@@ -20,9 +20,27 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
 
     private PaymentTerms? _terms;
 
-    /// <summary>What two orders under one id must have in common to be the same payment.</summary>
-    public static Hash256 HashOf(OrderPayment order) => Hash256.Of(
+    /// <summary>True where an order asks for this very payment, however it spells payee, amount and asset.</summary>
+    public async Task<bool> RepeatsAsync(OrderPayment order, Payment payment, CancellationToken cancellationToken)
+    {
+        if (payment.Order == HashOf(order)) return true;
+        return payment.Order is not null
+            && (await TermsAsync(cancellationToken)).Is(out var terms, out _)
+            && terms.Book.Find(order.To).Is(out var payee, out _)
+            && TransferOf(order, payee.Address, terms).Is(out var transfer, out _)
+            && (transfer.To, transfer.Amount, transfer.Asset.Contract?.ToString()) == (payment.To, payment.Amount, payment.Asset.Contract)
+            && HasCallData(payment, order.Data.Span);
+    }
+
+    // The order as it was spelt. It still tells a repetition after a payee or a token has been renamed.
+    private static Hash256 HashOf(OrderPayment order) => Hash256.Of(
         "payment-order", new[] { order.To, order.Amount, order.Asset }.Aggregate(new WireWriter(), (writer, text) => writer.Bytes(Encoding.UTF8.GetBytes(text ?? ""))).Bytes(order.Data.Span).ToArray());
+
+    // Only a payment of an EVM chain's coin can have call data.
+    private static bool HasCallData(Payment payment, ReadOnlySpan<byte> data) => payment.Nonce is null || payment.Asset.Contract is not null
+        ? data.IsEmpty
+        : EthereumTransaction.DecodeUnsigned(payment.Versions[0].Transaction.Span).Is(out var first, out _)
+            && first.Data.Span.SequenceEqual(data);
 
     public async Task<Outcome<PaymentTerms>> TermsAsync(CancellationToken cancellationToken)
     {
@@ -61,7 +79,7 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
 
         var subject = onChain.SubjectOf(draft.Transaction);
         if (!terms.Explain(subject, draft.Transaction).Is(out var reading, out refusal)) return refusal;
-        if (terms.Screen(reading) is { } unpermitted) return unpermitted;
+        if (terms.Screen(reading, now) is { } unpermitted) return unpermitted;
         return approved is null ? next : terms.WithRequest(next, subject, $"{(cancels ? "cancels" : "speeds up")} payment {payment.Id} of {payment.Account}", now);
     }
 
@@ -110,7 +128,7 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
         var stranger = reading.Effects.Select(effect => effect.Beneficiary).OfType<string>().Prepend(transfer.To).FirstOrDefault(address => address != account.Address && terms.Book.Lacks(address));
         string[] doubts = stranger is null || !terms.Book.Exists ? [] : [$"{stranger} is not in the address book", .. Lookalikes.Of(reading, terms.Rules!.Addresses)];
         if (doubts.Length > 0 && !order.Unlisted) return new Refusal(RefusalCode.WalletPayee, string.Join("; ", doubts));
-        if (terms.Screen(reading) is { } unpermitted) return unpermitted;
+        if (terms.Screen(reading, now) is { } unpermitted) return unpermitted;
 
         var (purpose, callerSigns) = (order.Purpose ?? $"payment {order.Id} of {account.Name}", order.CallerSigns || terms.Key is null);
         var version = new PaymentVersion { Transaction = draft.Transaction, MaxFee = draft.MaxFee, FeeCeiling = ceiling, Expires = terms.Expiry(order.Expires, now) };
