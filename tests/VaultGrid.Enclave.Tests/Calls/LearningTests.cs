@@ -43,6 +43,13 @@ public sealed class LearningTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_record_whose_request_cannot_be_read_is_refused()
+    {
+        var record = (await _node.AskAsync(new DescribeKeyCall(_key))).Birth with { Request = "{}"u8.ToArray() };
+        await _node.RefusesAsync(RefusalCode.RequestMalformed, new LearnCall([record]));
+    }
+
+    [Fact]
     public async Task What_was_approved_is_learned_and_what_is_known_is_skipped()
     {
         LearnCall call = new([

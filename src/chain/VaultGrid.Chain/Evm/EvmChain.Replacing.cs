@@ -50,7 +50,9 @@ public sealed partial class EvmChain
         return (draft with { Call = nothing, Gas = gas, AccessList = [], Fees = fees }).Build().Checked();
     }
 
-    private static GasPrice PriceWithin(UInt256? feeCeiling, Gas gas) => new((feeCeiling ?? UInt256.MaxValue).Divide(gas.Units, out _));
+    // A node may estimate any gas, also none.
+    private static GasPrice PriceWithin(UInt256? feeCeiling, Gas gas) =>
+        new((feeCeiling ?? UInt256.MaxValue).Divide(Math.Max(gas.Units, 1), out _));
 
     private Refusal AboveCeiling(string need, UInt256? feeCeiling, UInt256 needed) => new(
         RefusalCode.ChainFee,
