@@ -19,7 +19,7 @@ public sealed class HostingGuardTests(RelayFixture fixture) : IClassFixture<Rela
     [InlineData("{", ".json can't be read")]
     [InlineData("{}", "names neither")]
     [InlineData("""{"Upstream":"https://localhost","Prot":1}""", "VaultGrid:Relay:Prot is no setting")]
-    [InlineData("""{"Membership":{"Connection":"Host=db;garbage"}}""", "Membership:Connection is")]
+    [InlineData("""{"Membership":{"Connection":"Host=db;garbage"}}""", "Membership:Connection has")]
     [InlineData("""{}, "Telemetry": {"TraceRatio":"often"}""", "VaultGrid:Telemetry:TraceRatio")]
     [InlineData("""{"Upstream":"https://localhost","Remotes":[{"Clusters":[2]}]}""", "belongs to the silos")]
     public void A_configuration_is_there_is_understood_and_names_one_grid(string? section, string saying)
