@@ -46,7 +46,7 @@ public sealed class LearningTests : IAsyncLifetime
     public async Task A_record_whose_request_cannot_be_read_is_refused()
     {
         var record = (await _node.AskAsync(new DescribeKeyCall(_key))).Birth with { Request = "{}"u8.ToArray() };
-        await _node.RefusesAsync(RefusalCode.RequestMalformed, new LearnCall([record]));
+        await _node.RefusesAsync(RefusalCode.RequestAction, new LearnCall([record]));
     }
 
     [Fact]

@@ -22,7 +22,8 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal(paid.Hash, (await account.SendAsync("rent", "6")).Hash);
         Assert.Equal(paid.Hash, (await Site.Wallet.FindPaymentAsync(payment.RequestId!.Value, Cancellation)).Value.Hash);
         Assert.Equal(RefusalCode.WalletConflict, (await account.TryAsync(account.Order("rent", "2"))).Code());
-        Assert.Contains($"6 ETH to {account.Payee}", (await account.TryAsync(account.Order("rent", "6.0"))).Refusal!.Detail, StringComparison.Ordinal);
+        Assert.Contains($"6 ETH to {account.Payee}", (await account.TryAsync(account.Order("rent", "6.1"))).Refusal!.Detail, StringComparison.Ordinal);
+        Assert.Equal(paid.Hash, (await account.SendAsync("rent", "6.0")).Hash);
         Assert.Equal(RefusalCode.WalletConflict, (await account.CancelAsync("rent")).Code());
         Assert.Equal("6", await account.ReceivedAsync());
     }
