@@ -9,35 +9,69 @@ internal static class BenchmarkCommand
     {
         var output = new Option<DirectoryInfo>("--output")
         {
-            Description = "where latest.json and latest.md go", HelpName = "DIR", DefaultValueFactory = _ => new DirectoryInfo("benchmarks/results"),
+            Description = "where latest.json and latest.md go",
+            HelpName = "DIR",
+            DefaultValueFactory = _ => new DirectoryInfo("benchmarks/results"),
         };
         var quick = new Option<bool>("--quick") { Description = "fewer and shorter rounds: to see that everything runs, not to quote" };
         var full = new Option<bool>("--full") { Description = "also what takes many minutes: 1,000 keys of each scheme generated" };
-        var only = new Option<string[]>("--only") { Description = $"only these groups: {string.Join(", ", Suite.Groups)}", AllowMultipleArgumentsPerToken = true };
+        var only = new Option<string[]>("--only")
+        {
+            Description = $"only these groups: {string.Join(", ", Suite.Groups)}",
+            AllowMultipleArgumentsPerToken = true,
+        };
         only.AcceptOnlyFromAmong([.. Suite.Groups]);
-        var soak = new Option<int?>("--soak") { Description = $"how many requests the group 'soak' makes ({SoakRows.Usual}); a million takes ten minutes" };
+        var soak = new Option<int?>("--soak")
+        {
+            Description = $"how many requests the group 'soak' makes ({SoakRows.Usual}); a million takes ten minutes",
+        };
         soak.Validators.Add(given =>
         {
-            if (given.GetValueOrDefault<int?>() is < 100) given.AddError("--soak is at least 100");
+            if (given.GetValueOrDefault<int?>() is < 100)
+                given.AddError("--soak is at least 100");
         });
-        var rows = new Option<FileInfo?>("--rows") { Description = "where a process that measures a part leaves its rows", HelpName = "FILE", Hidden = true };
-        var root = new RootCommand("Measures VaultGrid against raw cryptography, in one run on one machine.") { output, quick, full, only, soak, rows };
-        root.SetAction((parsed, cancel) => ToldAsync(async () =>
+        var rows = new Option<FileInfo?>("--rows")
         {
-            var (effort, groups) = (Effort.Of(parsed.GetValue(quick), parsed.GetValue(full)), parsed.GetValue(only) is { Length: > 0 } some ? some : Suite.Groups);
-            var report = new Report();
-            if (parsed.GetValue(rows) is { } left)
-            {
-                await Suite.RunAsync(report, effort, groups, parsed.GetValue(soak), cancel);
-                PartProcess.Leave(report, left);
-                return;
-            }
+            Description = "where a process that measures a part leaves its rows",
+            HelpName = "FILE",
+            Hidden = true,
+        };
+        var root = new RootCommand("Measures VaultGrid against raw cryptography, in one run on one machine.")
+        {
+            output,
+            quick,
+            full,
+            only,
+            soak,
+            rows,
+        };
+        root.SetAction(
+            (parsed, cancel) =>
+                ToldAsync(async () =>
+                {
+                    var (effort, groups) = (
+                        Effort.Of(parsed.GetValue(quick), parsed.GetValue(full)),
+                        parsed.GetValue(only) is { Length: > 0 } some ? some : Suite.Groups
+                    );
+                    var report = new Report();
+                    if (parsed.GetValue(rows) is { } left)
+                    {
+                        await Suite.RunAsync(report, effort, groups, parsed.GetValue(soak), cancel);
+                        PartProcess.Leave(report, left);
+                        return;
+                    }
 
-            string[] options = [.. Said(parsed, quick), .. Said(parsed, full), .. parsed.GetValue(soak) is { } requests ? ["--soak", $"{requests}"] : (string[])[]];
-            foreach (var part in Suite.Parts.Select(part => part.Where(groups.Contains).ToList()).Where(part => part.Count > 0))
-                await PartProcess.MeasureAsync(report, part, options, cancel);
-            report.Write(parsed.GetValue(output)!, effort);
-        }));
+                    string[] options =
+                    [
+                        .. Said(parsed, quick),
+                        .. Said(parsed, full),
+                        .. parsed.GetValue(soak) is { } requests ? ["--soak", $"{requests}"] : (string[])[],
+                    ];
+                    foreach (var part in Suite.Parts.Select(part => part.Where(groups.Contains).ToList()).Where(part => part.Count > 0))
+                        await PartProcess.MeasureAsync(report, part, options, cancel);
+                    report.Write(parsed.GetValue(output)!, effort);
+                })
+        );
         return root;
     }
 

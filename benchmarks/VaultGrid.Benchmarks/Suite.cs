@@ -5,16 +5,42 @@ internal static class Suite
 {
     /// <summary>Groups that are measured in one process: rows of one are peers of another's, or they share a grid.</summary>
     public static readonly IReadOnlyList<IReadOnlyList<string>> Parts =
-        [["raw", "softhsm"], ["bls"], ["paillier"], ["engine"], ["files"], ["domains"], ["threshold"], ["hsm"], ["remote"], ["transit"], ["wallet"], ["dpk"], ["orleans"], ["overload", "soak"], ["log", "signing", "accounts"]];
+    [
+        ["raw", "softhsm"],
+        ["bls"],
+        ["paillier"],
+        ["engine"],
+        ["files"],
+        ["domains"],
+        ["threshold"],
+        ["hsm"],
+        ["remote"],
+        ["transit"],
+        ["wallet"],
+        ["dpk"],
+        ["orleans"],
+        ["overload", "soak"],
+        ["log", "signing", "accounts"],
+    ];
 
     public static readonly IReadOnlyCollection<string> Groups = [.. Parts.SelectMany(part => part)];
 
-    public static async Task RunAsync(Report report, Effort effort, IReadOnlyCollection<string> groups, int? soak, CancellationToken cancellationToken)
+    public static async Task RunAsync(
+        Report report,
+        Effort effort,
+        IReadOnlyCollection<string> groups,
+        int? soak,
+        CancellationToken cancellationToken
+    )
     {
-        if (groups.Contains("raw")) Group("raw cryptography", () => RawRows.Measure(report, effort));
-        if (groups.Contains("softhsm")) Group("SoftHSM2 over PKCS#11", () => SoftHsmRows.Measure(report, effort));
-        if (groups.Contains("bls")) Group("BLS12-381", () => BlsRows.Measure(report, effort));
-        if (groups.Contains("paillier")) Group("Paillier", () => PaillierRows.Measure(report, effort));
+        if (groups.Contains("raw"))
+            Group("raw cryptography", () => RawRows.Measure(report, effort));
+        if (groups.Contains("softhsm"))
+            Group("SoftHSM2 over PKCS#11", () => SoftHsmRows.Measure(report, effort));
+        if (groups.Contains("bls"))
+            Group("BLS12-381", () => BlsRows.Measure(report, effort));
+        if (groups.Contains("paillier"))
+            Group("Paillier", () => PaillierRows.Measure(report, effort));
         if (groups.Contains("engine"))
         {
             Progress.Say("grain engine");
@@ -33,7 +59,8 @@ internal static class Suite
             await FileRows.MeasureAsync(report, effort, cancellationToken);
         }
 
-        if (groups.Contains("dpk")) await DpkRows.MeasureAsync(report, effort, cancellationToken);
+        if (groups.Contains("dpk"))
+            await DpkRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("domains"))
         {
             Progress.Say("Domains: bringing up one cluster of three nodes");
@@ -60,27 +87,37 @@ internal static class Suite
             }
         }
 
-        if (groups.Contains("transit")) await TransitRows.MeasureAsync(report, effort, cancellationToken);
-        if (groups.Contains("wallet")) await PaymentRows.MeasureAsync(report, effort, cancellationToken);
-        if (groups.Contains("orleans")) await PostgresRows.MeasureAsync(report, effort, cancellationToken);
+        if (groups.Contains("transit"))
+            await TransitRows.MeasureAsync(report, effort, cancellationToken);
+        if (groups.Contains("wallet"))
+            await PaymentRows.MeasureAsync(report, effort, cancellationToken);
+        if (groups.Contains("orleans"))
+            await PostgresRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("overload") || groups.Contains("soak"))
         {
             await using var loaded = await PostgresRows.BringUpAsync(1, cancellationToken);
             await new Signer(effort, loaded, loaded.Rest, cancellationToken).WarmUpAsync();
-            if (groups.Contains("overload")) await OverloadRows.MeasureAsync(report, effort, loaded, cancellationToken);
-            if (groups.Contains("soak")) await SoakRows.MeasureAsync(report, effort, loaded, soak ?? effort.Count(SoakRows.Usual), cancellationToken);
+            if (groups.Contains("overload"))
+                await OverloadRows.MeasureAsync(report, effort, loaded, cancellationToken);
+            if (groups.Contains("soak"))
+                await SoakRows.MeasureAsync(report, effort, loaded, soak ?? effort.Count(SoakRows.Usual), cancellationToken);
         }
 
         string[] ofSigning = ["log", "signing", "accounts"];
-        if (!ofSigning.Any(groups.Contains)) return;
+        if (!ofSigning.Any(groups.Contains))
+            return;
 
         Progress.Say("bringing up one cluster of three nodes");
         await using var grid = await SigningGrid.BringUpAsync(cancellationToken);
         var log = new AuditLogRows(grid);
-        if (groups.Contains("log")) await log.BeginAsync(report, effort, cancellationToken);
-        if (groups.Contains("signing")) await SigningRows.MeasureAsync(report, effort, grid, cancellationToken);
-        if (groups.Contains("accounts")) await AccountRows.MeasureAsync(report, effort, grid, cancellationToken);
-        if (groups.Contains("log")) await log.EndAsync(report, effort, cancellationToken);
+        if (groups.Contains("log"))
+            await log.BeginAsync(report, effort, cancellationToken);
+        if (groups.Contains("signing"))
+            await SigningRows.MeasureAsync(report, effort, grid, cancellationToken);
+        if (groups.Contains("accounts"))
+            await AccountRows.MeasureAsync(report, effort, grid, cancellationToken);
+        if (groups.Contains("log"))
+            await log.EndAsync(report, effort, cancellationToken);
     }
 
     private static void Group(string name, Action measure)

@@ -1,7 +1,8 @@
 using VaultGrid.Guards;
 
 // guards watch ASSEMBLY             has every refusal of an assembly told of, and makes it possible to leave it out
-// guards try TESTS RESULTS SWITCH…  leaves each out once, runs the tests that reach it, and prints those that no test misses; the switches say which tests there are
+// guards try TESTS RESULTS SWITCH… leaves each out once, runs the tests that reach it, and prints those that no test misses; the switches
+// say which tests there are
 return args switch
 {
     ["watch", var assembly] => Watching.Run(assembly),

@@ -1,12 +1,14 @@
 using System.Reflection;
 
 /// <summary>
-/// The far end of <see cref="VaultGrid.Guards.WarmTests"/>, which the runtime finds by this name and calls in the tests' own process before their <c>Main</c>. For each line that comes (a check,
-/// then switches, behind tabs) it leaves the check out, runs the tests and answers with their exit code.
+/// The far end of <see cref="VaultGrid.Guards.WarmTests"/>, which the runtime finds by this name and calls in the tests' own process before
+/// their <c>Main</c>. For each line that comes (a check, then switches, behind tabs) it leaves the check out, runs the tests and answers
+/// with their exit code.
 /// </summary>
 internal static class StartupHook
 {
-    public const string Variable = "DOTNET_STARTUP_HOOKS", Answer = "guards: ";
+    public const string Variable = "DOTNET_STARTUP_HOOKS",
+        Answer = "guards: ";
 
     private const byte LeftOut = 2;
 
@@ -14,7 +16,12 @@ internal static class StartupHook
     {
         Environment.SetEnvironmentVariable(Variable, null);
         var (input, output) = (Console.In, Console.Out);
-        var state = (byte[])Assembly.Load("vaultgrid-enclave").GetType($"{VaultGrid.Guards.Watching.Namespace}.{VaultGrid.Guards.Watching.Type}")!.GetField("State")!.GetValue(null)!;
+        var state = (byte[])
+            Assembly
+                .Load("vaultgrid-enclave")
+                .GetType($"{VaultGrid.Guards.Watching.Namespace}.{VaultGrid.Guards.Watching.Type}")!
+                .GetField("State")!
+                .GetValue(null)!;
 
         // Not through Main, which ends the process some seconds after its run.
         var runners = Type.GetType("Xunit.Runner.InProc.SystemConsole.ConsoleRunner, xunit.v3.runner.inproc.console", throwOnError: true)!;
@@ -22,9 +29,12 @@ internal static class StartupHook
         while (input.ReadLine()?.Split('\t') is [var site, .. var switches])
         {
             Array.Clear(state);
-            if (int.TryParse(site, out var number)) state[number] = LeftOut;
+            if (int.TryParse(site, out var number))
+                state[number] = LeftOut;
             using var runner = (IDisposable)Activator.CreateInstance(runners, switches, Assembly.GetEntryAssembly())!;
-            output.WriteLine($"\n{Answer}{((Task<int>)run.Invoke(runner, [.. run.GetParameters().Select(parameter => parameter.DefaultValue)])!).Result}");
+            output.WriteLine(
+                $"\n{Answer}{((Task<int>)run.Invoke(runner, [.. run.GetParameters().Select(parameter => parameter.DefaultValue)])!).Result}"
+            );
         }
 
         Environment.Exit(0);

@@ -5,56 +5,91 @@ using Mono.Cecil.Rocks;
 namespace VaultGrid.Guards;
 
 /// <summary>
-/// Changes a built assembly, for tests alone: wherever a refusal is made or becomes an answer the tests are told, and where a condition led there it can be left out, as if the check stood
-/// nowhere. What stands where is written beside the assembly: number, file, line and source, behind tabs.
+/// Changes a built assembly, for tests alone: wherever a refusal is made or becomes an answer the tests are told, and where a condition led
+/// there it can be left out, as if the check stood nowhere. What stands where is written beside the assembly: number, file, line and
+/// source, behind tabs.
 /// </summary>
 internal static class Watching
 {
-    public const string Type = "Guards", Namespace = "VaultGrid.Watched";
+    public const string Type = "Guards",
+        Namespace = "VaultGrid.Watched";
 
     public static int Run(string path)
     {
         using var resolver = new DefaultAssemblyResolver();
         resolver.AddSearchDirectory(Path.GetDirectoryName(Path.GetFullPath(path)));
         resolver.AddSearchDirectory(Path.GetDirectoryName(typeof(object).Assembly.Location));
-        foreach (var web in Directory.GetDirectories(Path.Combine(typeof(object).Assembly.Location, "../../../Microsoft.AspNetCore.App"))) resolver.AddSearchDirectory(Path.GetFullPath(web));
-        var reading = new ReaderParameters { ReadSymbols = true, InMemory = true, AssemblyResolver = resolver };
+        foreach (var web in Directory.GetDirectories(Path.Combine(typeof(object).Assembly.Location, "../../../Microsoft.AspNetCore.App")))
+            resolver.AddSearchDirectory(Path.GetFullPath(web));
+        var reading = new ReaderParameters
+        {
+            ReadSymbols = true,
+            InMemory = true,
+            AssemblyResolver = resolver,
+        };
         using var assembly = AssemblyDefinition.ReadAssembly(path, reading);
         var module = assembly.MainModule;
-        if (module.GetType(Namespace, Type) is not null) return 0;
+        if (module.GetType(Namespace, Type) is not null)
+            return 0;
 
         var (state, refuses, reach) = Define(module);
         var sites = new List<string>();
-        foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody && method.DebugInformation.HasSequencePoints).ToArray())
+        foreach (
+            var method in module
+                .GetTypes()
+                .SelectMany(type => type.Methods)
+                .Where(method => method.HasBody && method.DebugInformation.HasSequencePoints)
+                .ToArray()
+        )
         {
             var file = method.DebugInformation.SequencePoints[0].Document.Url.Replace('\\', '/');
             var found = Sites(method).ToArray();
-            if (found.Length == 0) continue;
+            if (found.Length == 0)
+                continue;
             method.Body.SimplifyMacros();
             foreach (var site in found)
             {
                 Insert(method.Body, site.Call, sites.Count, Instruction.Create(OpCodes.Call, reach));
-                if (site.Otherwise is { } way) Insert(method.Body, site.Start, sites.Count, Instruction.Create(OpCodes.Call, refuses), Instruction.Create(OpCodes.Brfalse, way));
-                sites.Add(string.Join('\t', sites.Count, Short(file), site.Line, Text(file, site.Line), site.Otherwise is null ? "always" : "guard"));
+                if (site.Otherwise is { } way)
+                    Insert(
+                        method.Body,
+                        site.Start,
+                        sites.Count,
+                        Instruction.Create(OpCodes.Call, refuses),
+                        Instruction.Create(OpCodes.Brfalse, way)
+                    );
+                sites.Add(
+                    string.Join(
+                        '\t',
+                        sites.Count,
+                        Short(file),
+                        site.Line,
+                        Text(file, site.Line),
+                        site.Otherwise is null ? "always" : "guard"
+                    )
+                );
             }
 
             method.Body.OptimizeMacros();
         }
 
         Begin(module, state, sites.Count);
-        if (module.GetType("VaultGrid.Enclave.DurableFile") is { } files) TellOfSyncs(files.Methods.Single(method => method.Name == "SyncData"), state.DeclaringType);
+        if (module.GetType("VaultGrid.Enclave.DurableFile") is { } files)
+            TellOfSyncs(files.Methods.Single(method => method.Name == "SyncData"), state.DeclaringType);
 
         // Whole or not at all: an assembly that is cut off would be taken for one that is built.
         var folder = Directory.CreateTempSubdirectory("guards-").FullName;
         var written = Path.Combine(folder, Path.GetFileName(path));
         assembly.Write(written, new WriterParameters { WriteSymbols = true });
-        foreach (var file in Directory.GetFiles(folder)) File.Move(file, Path.Combine(Path.GetDirectoryName(path)!, Path.GetFileName(file)), overwrite: true);
+        foreach (var file in Directory.GetFiles(folder))
+            File.Move(file, Path.Combine(Path.GetDirectoryName(path)!, Path.GetFileName(file)), overwrite: true);
         Directory.Delete(folder);
         File.WriteAllLines(Path.ChangeExtension(path, ".guards"), sites);
         return 0;
     }
 
-    // Where a refusal is made or handed on; the instruction from which on nothing but that happens; and where the way goes on if it doesn't.
+    // Where a refusal is made or handed on; the instruction from which on nothing but that happens; and where the way goes on if it
+    // doesn't.
     private static IEnumerable<Site> Sites(MethodDefinition method)
     {
         var points = method.DebugInformation.SequencePoints.Where(point => !point.IsHidden).ToArray();
@@ -63,23 +98,30 @@ internal static class Watching
             var point = points.LastOrDefault(point => point.Offset <= call.Offset) ?? points[0];
             var first = method.Body.Instructions.Last(instruction => instruction.Offset <= point.Offset);
 
-            // A statement that a condition falls into is the refusal's own; in any other one the refusal is a part, behind its own condition.
+            // A statement that a condition falls into is the refusal's own; in any other one the refusal is a part, behind its own
+            // condition.
             var (start, otherwise) = (first, Over(first));
-            for (var at = call; otherwise is null && at != first; at = at.Previous) (start, otherwise) = (at, Otherwise(method, at) is { } way && !Leads(way, call) ? way : null);
+            for (var at = call; otherwise is null && at != first; at = at.Previous)
+                (start, otherwise) = (at, Otherwise(method, at) is { } way && !Leads(way, call) ? way : null);
             yield return new Site(call, start, otherwise, point.StartLine);
         }
     }
 
-    private static bool IsRefusal(Instruction instruction) => instruction.OpCode.Code is Code.Call or Code.Newobj && instruction.Operand switch
-    {
-        MethodReference { Name: "op_Implicit", DeclaringType.Name: "Outcome`1", Parameters: [{ ParameterType.Name: "Refusal" }] } => true,
-        MethodReference { Name: ".ctor", DeclaringType.Name: "Refusal" or "ProblemResult" or "RelayStartException" } => true,
-        MethodReference { Name: "Problem", Parameters: [{ ParameterType.Name: "Refusal" }] } => true,
+    private static bool IsRefusal(Instruction instruction) =>
+        instruction.OpCode.Code is Code.Call or Code.Newobj
+        && instruction.Operand switch
+        {
+            MethodReference { Name: "op_Implicit", DeclaringType.Name: "Outcome`1", Parameters: [{ ParameterType.Name: "Refusal" }] } =>
+                true,
+            MethodReference { Name: ".ctor", DeclaringType.Name: "Refusal" or "ProblemResult" or "RelayStartException" } => true,
+            MethodReference { Name: "Problem", Parameters: [{ ParameterType.Name: "Refusal" }] } => true,
 
-        // One that words refusals for several checks; one that may answer null is a check itself.
-        MethodDefinition { ReturnType.Name: "Refusal", HasBody: true, Body.Instructions: var body } => body.Any(one => one.OpCode == OpCodes.Newobj) && body.All(one => one.OpCode != OpCodes.Ldnull),
-        _ => false,
-    };
+            // One that words refusals for several checks; one that may answer null is a check itself.
+            MethodDefinition { ReturnType.Name: "Refusal", HasBody: true, Body.Instructions: var body } => body.Any(one =>
+                one.OpCode == OpCodes.Newobj
+            ) && body.All(one => one.OpCode != OpCodes.Ldnull),
+            _ => false,
+        };
 
     // A condition that only chooses the refusal's words is no check: both its ways end there.
     private static bool Leads(Instruction way, Instruction call)
@@ -93,7 +135,12 @@ internal static class Watching
         start.Previous is { OpCode.FlowControl: FlowControl.Cond_Branch, Operand: Instruction over } && over != start ? over : null;
 
     private static Instruction? Otherwise(MethodDefinition method, Instruction start) =>
-        Over(start) ?? method.Body.Instructions.LastOrDefault(instruction => instruction.OpCode.FlowControl == FlowControl.Cond_Branch && instruction.Operand == start)?.Next;
+        Over(start)
+        ?? method
+            .Body.Instructions.LastOrDefault(instruction =>
+                instruction.OpCode.FlowControl == FlowControl.Cond_Branch && instruction.Operand == start
+            )
+            ?.Next;
 
     // Whoever jumps to the instruction now comes to what stands before it.
     private static void Insert(MethodBody body, Instruction before, int number, params Instruction[] withNumber)
@@ -102,7 +149,8 @@ internal static class Watching
         (moved.OpCode, moved.Operand) = (before.OpCode, before.Operand);
         (before.OpCode, before.Operand) = (OpCodes.Ldc_I4, number);
         var at = body.Instructions.IndexOf(before);
-        foreach (var instruction in withNumber.Append(moved)) body.Instructions.Insert(++at, instruction);
+        foreach (var instruction in withNumber.Append(moved))
+            body.Instructions.Insert(++at, instruction);
     }
 
     // public static byte[] State;   not 0: left out
@@ -111,10 +159,19 @@ internal static class Watching
     // public static void Reach(int n) => Told?.Invoke(n);
     private static (FieldDefinition State, MethodDefinition Refuses, MethodDefinition Reach) Define(ModuleDefinition module)
     {
-        var type = new TypeDefinition(Namespace, Type, TypeAttributes.Public | TypeAttributes.Abstract | TypeAttributes.Sealed | TypeAttributes.Class, module.TypeSystem.Object);
+        var type = new TypeDefinition(
+            Namespace,
+            Type,
+            TypeAttributes.Public | TypeAttributes.Abstract | TypeAttributes.Sealed | TypeAttributes.Class,
+            module.TypeSystem.Object
+        );
         module.Types.Add(type);
         var state = new FieldDefinition("State", FieldAttributes.Public | FieldAttributes.Static, new ArrayType(module.TypeSystem.Byte));
-        var told = new FieldDefinition("Told", FieldAttributes.Public | FieldAttributes.Static, module.ImportReference(typeof(Action<int>)));
+        var told = new FieldDefinition(
+            "Told",
+            FieldAttributes.Public | FieldAttributes.Static,
+            module.ImportReference(typeof(Action<int>))
+        );
         type.Fields.Add(state);
         type.Fields.Add(told);
 
@@ -138,7 +195,11 @@ internal static class Watching
 
         MethodDefinition Method(string name, TypeReference answers, out ILProcessor body)
         {
-            var method = new MethodDefinition(name, MethodAttributes.Public | MethodAttributes.Static | MethodAttributes.HideBySig, answers);
+            var method = new MethodDefinition(
+                name,
+                MethodAttributes.Public | MethodAttributes.Static | MethodAttributes.HideBySig,
+                answers
+            );
             method.Parameters.Add(new ParameterDefinition("n", ParameterAttributes.None, module.TypeSystem.Int32));
             type.Methods.Add(method);
             body = method.Body.GetILProcessor();
@@ -149,17 +210,40 @@ internal static class Watching
     // For simulated power failures it begins with: Synced?.Invoke(file);
     private static void TellOfSyncs(MethodDefinition sync, TypeDefinition guards)
     {
-        var synced = new FieldDefinition("Synced", FieldAttributes.Public | FieldAttributes.Static, sync.Module.ImportReference(typeof(Action<object>)));
+        var synced = new FieldDefinition(
+            "Synced",
+            FieldAttributes.Public | FieldAttributes.Static,
+            sync.Module.ImportReference(typeof(Action<object>))
+        );
         guards.Fields.Add(synced);
-        var (il, first, invoke) = (sync.Body.GetILProcessor(), sync.Body.Instructions[0], sync.Module.ImportReference(typeof(Action<object>).GetMethod(nameof(Action.Invoke))));
-        Instruction[] telling = [il.Create(OpCodes.Ldsfld, synced), il.Create(OpCodes.Brfalse, first), il.Create(OpCodes.Ldsfld, synced), il.Create(OpCodes.Ldarg_0), il.Create(OpCodes.Callvirt, invoke)];
-        foreach (var instruction in telling) il.InsertBefore(first, instruction);
+        var (il, first, invoke) = (
+            sync.Body.GetILProcessor(),
+            sync.Body.Instructions[0],
+            sync.Module.ImportReference(typeof(Action<object>).GetMethod(nameof(Action.Invoke)))
+        );
+        Instruction[] telling =
+        [
+            il.Create(OpCodes.Ldsfld, synced),
+            il.Create(OpCodes.Brfalse, first),
+            il.Create(OpCodes.Ldsfld, synced),
+            il.Create(OpCodes.Ldarg_0),
+            il.Create(OpCodes.Callvirt, invoke),
+        ];
+        foreach (var instruction in telling)
+            il.InsertBefore(first, instruction);
     }
 
     private static void Begin(ModuleDefinition module, FieldDefinition state, int count)
     {
         var begin = new MethodDefinition(
-            ".cctor", MethodAttributes.Private | MethodAttributes.Static | MethodAttributes.SpecialName | MethodAttributes.RTSpecialName | MethodAttributes.HideBySig, module.TypeSystem.Void);
+            ".cctor",
+            MethodAttributes.Private
+                | MethodAttributes.Static
+                | MethodAttributes.SpecialName
+                | MethodAttributes.RTSpecialName
+                | MethodAttributes.HideBySig,
+            module.TypeSystem.Void
+        );
         state.DeclaringType.Methods.Add(begin);
         var il = begin.Body.GetILProcessor();
         il.Emit(OpCodes.Ldc_I4, count);
@@ -175,7 +259,12 @@ internal static class Watching
     {
         var lines = File.ReadAllLines(file);
         var text = lines[line - 1].Trim();
-        return text.StartsWith("return", StringComparison.Ordinal) && line > 1 && lines[line - 2].Trim() is ['i' or '|', 'f' or '|', .., not ';'] ? $"{lines[line - 2].Trim()} {text}" : text;
+        return
+            text.StartsWith("return", StringComparison.Ordinal)
+            && line > 1
+            && lines[line - 2].Trim() is ['i' or '|', 'f' or '|', .., not ';']
+            ? $"{lines[line - 2].Trim()} {text}"
+            : text;
     }
 
     /// <param name="Call">What makes the refusal or hands it on.</param>

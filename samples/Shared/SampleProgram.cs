@@ -11,14 +11,24 @@ internal static class SampleProgram
     {
         try
         {
-            if (!Uri.TryCreate(Setting("VAULTGRID_GRID"), UriKind.Absolute, out var address)) throw new SampleException("VAULTGRID_GRID is an address such as https://127.0.0.1:8443");
-            var authorities = KnownAuthorities.Open(await File.ReadAllTextAsync(Setting("VAULTGRID_AUTHORITIES")), DateTimeOffset.UtcNow).OrThrow();
+            if (!Uri.TryCreate(Setting("VAULTGRID_GRID"), UriKind.Absolute, out var address))
+                throw new SampleException("VAULTGRID_GRID is an address such as https://127.0.0.1:8443");
+            var authorities = KnownAuthorities
+                .Open(await File.ReadAllTextAsync(Setting("VAULTGRID_AUTHORITIES")), DateTimeOffset.UtcNow)
+                .OrThrow();
             using var identity = OpenIdentity();
             using var grid = VaultGridClient.Create(new() { Address = address }, identity, authorities, TimeProvider.System).OrThrow();
             await work(grid, identity, authorities);
             return 0;
         }
-        catch (Exception failure) when (failure is SampleException or IOException or UnauthorizedAccessException or InvalidDataException or OperationCanceledException)
+        catch (Exception failure)
+            when (failure
+                    is SampleException
+                        or IOException
+                        or UnauthorizedAccessException
+                        or InvalidDataException
+                        or OperationCanceledException
+            )
         {
             await Console.Error.WriteLineAsync($"error: {failure.Message}");
             return 1;
@@ -46,7 +56,9 @@ internal static class SampleProgram
     }
 
     private static string Setting(string name) =>
-        Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : throw new SampleException($"{name} isn't set: 'vaultgrid grid up' prints the variables to export");
+        Environment.GetEnvironmentVariable(name) is { Length: > 0 } value
+            ? value
+            : throw new SampleException($"{name} isn't set: 'vaultgrid grid up' prints the variables to export");
 }
 
 /// <summary>Ends a sample with a message for its user.</summary>

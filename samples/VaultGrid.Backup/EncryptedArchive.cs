@@ -9,7 +9,8 @@ internal sealed class EncryptedArchive(SharedKeyCaller caller, VerifiedKey key)
 {
     public async Task SaveAsync(string directory, string file, CancellationToken cancellationToken)
     {
-        if (Path.GetRelativePath(directory, file).Split(Path.DirectorySeparatorChar)[0] != "..") throw new SampleException("the backup would contain itself: write it outside the directory");
+        if (Path.GetRelativePath(directory, file).Split(Path.DirectorySeparatorChar)[0] != "..")
+            throw new SampleException("the backup would contain itself: write it outside the directory");
         var partial = PartialOf(file);
         try
         {
@@ -17,7 +18,8 @@ internal sealed class EncryptedArchive(SharedKeyCaller caller, VerifiedKey key)
             {
                 await PipeAsync(
                     tar => TarFile.CreateFromDirectoryAsync(directory, tar, includeBaseDirectory: false, cancellationToken),
-                    async tar => (await DiseFile.EncryptAsync(caller, key, tar, output, cancellationToken)).OrThrow());
+                    async tar => (await DiseFile.EncryptAsync(caller, key, tar, output, cancellationToken)).OrThrow()
+                );
                 output.Flush(flushToDisk: true);
             }
 
@@ -39,7 +41,8 @@ internal sealed class EncryptedArchive(SharedKeyCaller caller, VerifiedKey key)
         {
             await PipeAsync(
                 async tar => (await DiseFile.DecryptAsync(caller, key, input, tar, cancellationToken)).OrThrow(),
-                tar => TarFile.ExtractToDirectoryAsync(tar, partial, overwriteFiles: false, cancellationToken));
+                tar => TarFile.ExtractToDirectoryAsync(tar, partial, overwriteFiles: false, cancellationToken)
+            );
             Directory.Move(partial, directory);
         }
         catch
@@ -56,7 +59,10 @@ internal sealed class EncryptedArchive(SharedKeyCaller caller, VerifiedKey key)
     private static Task PipeAsync(Func<Stream, Task> write, Func<Stream, Task> read)
     {
         var pipe = new Pipe();
-        return Task.WhenAll(RunAsync(write, pipe.Writer.AsStream(leaveOpen: true), pipe.Writer.Complete), RunAsync(read, pipe.Reader.AsStream(leaveOpen: true), pipe.Reader.Complete));
+        return Task.WhenAll(
+            RunAsync(write, pipe.Writer.AsStream(leaveOpen: true), pipe.Writer.Complete),
+            RunAsync(read, pipe.Reader.AsStream(leaveOpen: true), pipe.Reader.Complete)
+        );
 
         static async Task RunAsync(Func<Stream, Task> step, Stream end, Action<Exception?> complete)
         {

@@ -3,7 +3,10 @@ using System.Net;
 
 namespace VaultGrid.Demo;
 
-/// <summary><c>openssl s_server</c> or <c>s_client</c> on the loopback. Its key stands on its command line, which is good for keys that protect nothing.</summary>
+/// <summary>
+/// <c>openssl s_server</c> or <c>s_client</c> on the loopback. Its key stands on its command line, which is good for keys that protect
+/// nothing.
+/// </summary>
 internal sealed class OpenSslPeer : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
@@ -11,11 +14,19 @@ internal sealed class OpenSslPeer : IDisposable
     private readonly Process _process;
 
     private OpenSslPeer(string[] arguments) =>
-        _process = Process.Start(new ProcessStartInfo("openssl", arguments) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true })!;
+        _process = Process.Start(
+            new ProcessStartInfo("openssl", arguments)
+            {
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
+        )!;
 
     public static OpenSslPeer Server(params string[] options) => new(["s_server", "-accept", "127.0.0.1:0", "-naccept", "1", .. options]);
 
-    public static OpenSslPeer Client(IPEndPoint server, params string[] options) => new(["s_client", "-connect", server.ToString(), .. options]);
+    public static OpenSslPeer Client(IPEndPoint server, params string[] options) =>
+        new(["s_client", "-connect", server.ToString(), .. options]);
 
     public static string[] Psk(string identity, SecretBytes key)
     {
@@ -32,7 +43,8 @@ internal sealed class OpenSslPeer : IDisposable
     public async Task<string> HearAsync(string beginning)
     {
         while (await _process.StandardOutput.ReadLineAsync().WaitAsync(Patience) is { } line)
-            if (line.StartsWith(beginning, StringComparison.Ordinal)) return line[beginning.Length..];
+            if (line.StartsWith(beginning, StringComparison.Ordinal))
+                return line[beginning.Length..];
         throw new IOException($"openssl ended without saying '{beginning}': {await _process.StandardError.ReadToEndAsync()}");
     }
 

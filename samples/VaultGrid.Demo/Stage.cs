@@ -3,7 +3,13 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Demo;
 
 /// <summary>What all acts share: the grid, the narrator, the record, the transaction.</summary>
-internal sealed record Stage(LocalVaultGrid Grid, Narrator Narrator, DemoRecord Record, EthereumTransaction Transaction, CancellationToken Cancellation)
+internal sealed record Stage(
+    LocalVaultGrid Grid,
+    Narrator Narrator,
+    DemoRecord Record,
+    EthereumTransaction Transaction,
+    CancellationToken Cancellation
+)
 {
     /// <summary>How many of the three administrators must approve.</summary>
     public const int Quorum = 2;
@@ -20,7 +26,8 @@ internal sealed record Stage(LocalVaultGrid Grid, Narrator Narrator, DemoRecord 
 
     public static ClusterId Cluster(uint number) => new(number);
 
-    public async Task<KeyStatus> KeyAsync(uint cluster, KeyId key) => Must(await Grid.Client.GetKeyAsync(Cluster(cluster), key, Cancellation), $"key {key}");
+    public async Task<KeyStatus> KeyAsync(uint cluster, KeyId key) =>
+        Must(await Grid.Client.GetKeyAsync(Cluster(cluster), key, Cancellation), $"key {key}");
 
     public async Task<AccountStatus> AccountAsync(uint cluster, KeyId key, DerivationPath path) =>
         Must(await Grid.Client.GetAccountAsync(Cluster(cluster), key, path, Cancellation), $"account {path}");
@@ -31,7 +38,8 @@ internal sealed record Stage(LocalVaultGrid Grid, Narrator Narrator, DemoRecord 
         var request = Requests.Sign(await KeyAsync(cluster, keyId), Account, subject, purpose);
         var approvals = Requests.Approve(request, Quorum);
         var status = Must(await Requests.ExecuteAsync(request, null, approvals, Cancellation), purpose);
-        var signature = status.Signature ?? throw new DemonstrationFailedException($"{purpose}: {status.Refusal?.Code ?? status.State} instead of a signature");
+        var signature = status.Signature
+            ?? throw new DemonstrationFailedException($"{purpose}: {status.Refusal?.Code ?? status.State} instead of a signature");
         Signatures.Verify(signature, request);
         Record.Sign(signature, kind, await AccountAsync(cluster, keyId, AccountParent), request, approvals);
         return signature;
@@ -43,7 +51,8 @@ internal sealed record Stage(LocalVaultGrid Grid, Narrator Narrator, DemoRecord 
         while (true)
         {
             var domain = Must(await domains.GetAsync(id, Cancellation), $"Domain {id}");
-            if (domain.Keys.Trust == trust.Hash) return domain;
+            if (domain.Keys.Trust == trust.Hash)
+                return domain;
             await Task.Delay(TimeSpan.FromMilliseconds(50), Cancellation);
         }
     }
@@ -52,8 +61,10 @@ internal sealed record Stage(LocalVaultGrid Grid, Narrator Narrator, DemoRecord 
     public void Refused<T>(string what, Outcome<T> outcome, RefusalCode expected)
         where T : notnull
     {
-        if (outcome.Is(out _, out var refusal)) throw new DemonstrationFailedException($"{what} was not refused");
-        if (refusal.Code != expected) throw new DemonstrationFailedException($"{what}: refused as {refusal}, expected {expected.Name()}");
+        if (outcome.Is(out _, out var refusal))
+            throw new DemonstrationFailedException($"{what} was not refused");
+        if (refusal.Code != expected)
+            throw new DemonstrationFailedException($"{what}: refused as {refusal}, expected {expected.Name()}");
         Record.Refuse(what, refusal);
         Narrator.Refused(what, $"{refusal.Code.Name()} ({refusal.Detail})");
     }

@@ -6,7 +6,8 @@ namespace VaultGrid.Demo;
 /// <summary>A Bitcoin transaction that spends one Taproot output into another by its key path (BIP-341, SIGHASH_DEFAULT).</summary>
 internal sealed class TaprootSpend
 {
-    private const ulong Amount = 100_000, Sent = 99_000;
+    private const ulong Amount = 100_000,
+        Sent = 99_000;
 
     private static readonly byte[] Previous = SHA256.HashData("VaultGrid demo, a transaction that paid the key"u8);
 
@@ -24,9 +25,17 @@ internal sealed class TaprootSpend
         var outpoint = Outpoint();
         byte[] message =
         [
-            0x00, 0x00, .. Number32(2), .. Number32(0),
-            .. SHA256.HashData(outpoint), .. SHA256.HashData(Number64(Amount)), .. SHA256.HashData((byte[])[(byte)_script.Length, .. _script]),
-            .. SHA256.HashData(Number32(0xffff_fffd)), .. SHA256.HashData(Output()), 0x00, .. Number32(0),
+            0x00,
+            0x00,
+            .. Number32(2),
+            .. Number32(0),
+            .. SHA256.HashData(outpoint),
+            .. SHA256.HashData(Number64(Amount)),
+            .. SHA256.HashData((byte[])[(byte)_script.Length, .. _script]),
+            .. SHA256.HashData(Number32(0xffff_fffd)),
+            .. SHA256.HashData(Output()),
+            0x00,
+            .. Number32(0),
         ];
         var tag = SHA256.HashData("TapSighash"u8);
         return SHA256.HashData((byte[])[.. tag, .. tag, .. message]);
@@ -34,7 +43,21 @@ internal sealed class TaprootSpend
 
     /// <summary>The transaction as the network takes it.</summary>
     public byte[] Signed(ReadOnlySpan<byte> signature) =>
-        [.. Number32(2), 0x00, 0x01, 0x01, .. Outpoint(), 0x00, .. Number32(0xffff_fffd), 0x01, .. Output(), 0x01, (byte)signature.Length, .. signature, .. Number32(0)];
+        [
+            .. Number32(2),
+            0x00,
+            0x01,
+            0x01,
+            .. Outpoint(),
+            0x00,
+            .. Number32(0xffff_fffd),
+            0x01,
+            .. Output(),
+            0x01,
+            (byte)signature.Length,
+            .. signature,
+            .. Number32(0),
+        ];
 
     private static byte[] Outpoint() => [.. Previous, .. Number32(0)];
 

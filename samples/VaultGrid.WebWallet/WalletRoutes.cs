@@ -14,21 +14,52 @@ internal static class WalletRoutes
         api.MapGet("/account", (CancellationToken aborted) => AnswerAsync(wallet.GetAccountAsync(account, aborted)));
         api.MapGet("/balances", (CancellationToken aborted) => AnswerAsync(wallet.GetBalancesAsync(account, aborted)));
         api.MapGet("/address-book", (CancellationToken aborted) => AnswerAsync(wallet.GetAddressBookAsync(account, aborted)));
-        api.MapGet("/payments", (CancellationToken aborted) => AnswerAsync(wallet.ListPaymentsAsync(account, new() { Limit = 20 }, aborted)));
-        api.MapPost("/preview", (PaymentForm form, CancellationToken aborted) => AnswerAsync(wallet.PreviewAsync(account, form.ToOrder(), aborted)));
-        api.MapPost("/payments", (PaymentForm form, CancellationToken aborted) => AnswerAsync(wallet.SendAsync(account, form.ToOrder(), aborted)));
-        api.MapPost("/payments/{id}/speed-up", (string id, ReplacementOrder order, CancellationToken aborted) => AnswerAsync(wallet.SpeedUpAsync(account, id, order, aborted)));
-        api.MapPost("/payments/{id}/cancel", (string id, ReplacementOrder order, CancellationToken aborted) => AnswerAsync(wallet.CancelAsync(account, id, order, aborted)));
+        api.MapGet("/payments", (CancellationToken aborted) =>
+            AnswerAsync(wallet.ListPaymentsAsync(account, new() { Limit = 20 }, aborted))
+        );
+        api.MapPost("/preview", (PaymentForm form, CancellationToken aborted) =>
+            AnswerAsync(wallet.PreviewAsync(account, form.ToOrder(), aborted))
+        );
+        api.MapPost("/payments", (PaymentForm form, CancellationToken aborted) =>
+            AnswerAsync(wallet.SendAsync(account, form.ToOrder(), aborted))
+        );
+        api.MapPost("/payments/{id}/speed-up", (string id, ReplacementOrder order, CancellationToken aborted) =>
+            AnswerAsync(wallet.SpeedUpAsync(account, id, order, aborted))
+        );
+        api.MapPost("/payments/{id}/cancel", (string id, ReplacementOrder order, CancellationToken aborted) =>
+            AnswerAsync(wallet.CancelAsync(account, id, order, aborted))
+        );
     }
 
     private static async Task<IResult> AnswerAsync<T>(Task<Outcome<T>> call)
-        where T : notnull => (await call).Is(out var value, out var refusal)
-        ? Results.Json(value, VaultGridJson.Answers.Options)
-        : Results.Problem(refusal.Detail, title: refusal.Code.Name(), statusCode: refusal.Code.IsRetriable() ? StatusCodes.Status503ServiceUnavailable : StatusCodes.Status422UnprocessableEntity);
+        where T : notnull =>
+        (await call).Is(out var value, out var refusal)
+            ? Results.Json(value, VaultGridJson.Answers.Options)
+            : Results.Problem(
+                refusal.Detail,
+                title: refusal.Code.Name(),
+                statusCode: refusal.Code.IsRetriable() ? StatusCodes.Status503ServiceUnavailable : StatusCodes.Status422UnprocessableEntity
+            );
 
     /// <summary>Less than an order can say: the page calls no contract, and can't set the address book aside.</summary>
-    internal sealed record PaymentForm(string Id, string To, string Amount, string? Asset = null, string? Purpose = null, string? FeeCeiling = null)
+    internal sealed record PaymentForm(
+        string Id,
+        string To,
+        string Amount,
+        string? Asset = null,
+        string? Purpose = null,
+        string? FeeCeiling = null
+    )
     {
-        public PaymentOrder ToOrder() => new() { Id = Id, To = To, Amount = Amount, Asset = Asset, Purpose = Purpose, FeeCeiling = FeeCeiling };
+        public PaymentOrder ToOrder() =>
+            new()
+            {
+                Id = Id,
+                To = To,
+                Amount = Amount,
+                Asset = Asset,
+                Purpose = Purpose,
+                FeeCeiling = FeeCeiling,
+            };
     }
 }

@@ -14,7 +14,9 @@ public sealed partial class LinkTests
             from page in Pages()
             from Match link in Target().Matches(File.ReadAllText(Repository.PathOf(page)))
             let target = link.Groups[1].Value
-            where !target.Contains("://", StringComparison.Ordinal) && !Path.Exists(Path.Combine(Path.GetDirectoryName(Repository.PathOf(page))!, target))
+            where
+                !target.Contains("://", StringComparison.Ordinal)
+                && !Path.Exists(Path.Combine(Path.GetDirectoryName(Repository.PathOf(page))!, target))
             select $"{page} → {target}";
         Assert.Empty(broken);
     }
@@ -26,16 +28,23 @@ public sealed partial class LinkTests
             from page in Pages()
             from Match link in Section().Matches(File.ReadAllText(Repository.PathOf(page)))
             let target = link.Groups[1].Success ? Path.Combine(Path.GetDirectoryName(page)!, link.Groups[1].Value) : page
-            where !File.ReadLines(Repository.PathOf(target)).Where(line => line.StartsWith('#')).Select(Anchor).Contains(link.Groups[2].Value)
+            where
+                !File.ReadLines(Repository.PathOf(target)).Where(line => line.StartsWith('#')).Select(Anchor).Contains(link.Groups[2].Value)
             select $"{page} → {link.Value}";
         Assert.True(!broken.Any(), string.Join('\n', broken));
     }
 
-    private static string Anchor(string heading) => string.Concat(heading.Where(letter => char.IsLetterOrDigit(letter) || letter is ' ' or '-' or '_')).Trim().Replace(' ', '-').ToLowerInvariant();
+    private static string Anchor(string heading) =>
+        string.Concat(heading.Where(letter => char.IsLetterOrDigit(letter) || letter is ' ' or '-' or '_'))
+            .Trim()
+            .Replace(' ', '-')
+            .ToLowerInvariant();
 
     private static string[] Pages()
     {
-        using var git = Process.Start(new ProcessStartInfo("git", ["ls-files", "*.md"]) { WorkingDirectory = Repository.Root, RedirectStandardOutput = true })!;
+        using var git = Process.Start(
+            new ProcessStartInfo("git", ["ls-files", "*.md"]) { WorkingDirectory = Repository.Root, RedirectStandardOutput = true }
+        )!;
         var pages = git.StandardOutput.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries);
         git.WaitForExit();
         Assert.NotEmpty(pages);

@@ -21,7 +21,8 @@ internal static class ProjectReferences
         {
             foreach (var reference in Direct[next])
             {
-                if (reached.Add(reference)) open.Push(reference);
+                if (reached.Add(reference))
+                    open.Push(reference);
             }
         }
 
@@ -30,7 +31,13 @@ internal static class ProjectReferences
 
     private static Dictionary<string, IReadOnlySet<string>> ReadAll()
     {
-        var start = new ProcessStartInfo("dotnet", ["msbuild", Repository.PathOf("eng", "references.proj"), "-t:All", "-getItem:Referenced", "-nologo"]) { RedirectStandardOutput = true };
+        var start = new ProcessStartInfo(
+            "dotnet",
+            ["msbuild", Repository.PathOf("eng", "references.proj"), "-t:All", "-getItem:Referenced", "-nologo"]
+        )
+        {
+            RedirectStandardOutput = true,
+        };
         using var process = Process.Start(start) ?? throw new InvalidOperationException("dotnet could not be started");
         var output = process.StandardOutput.ReadToEnd();
         process.WaitForExit();
@@ -38,11 +45,23 @@ internal static class ProjectReferences
 
         // What is only built before, to be started as a process, is none.
         using var json = JsonDocument.Parse(output);
-        var references = json.RootElement.GetProperty("Items").GetProperty("Referenced").EnumerateArray()
+        var references = json
+            .RootElement.GetProperty("Items")
+            .GetProperty("Referenced")
+            .EnumerateArray()
             .Where(item => !item.TryGetProperty("ReferenceOutputAssembly", out var isReferenced) || isReferenced.GetString() != "false")
-            .ToLookup(item => Path.GetFileNameWithoutExtension(item.GetProperty("MSBuildSourceProjectFile").GetString()), item => item.GetProperty("Filename").GetString()!);
+            .ToLookup(
+                item => Path.GetFileNameWithoutExtension(item.GetProperty("MSBuildSourceProjectFile").GetString()),
+                item => item.GetProperty("Filename").GetString()!
+            );
         Assert.NotEmpty(references);
-        return Directory.GetFiles(Repository.PathOf("src"), "*.csproj", SearchOption.AllDirectories).Select(path => Path.GetFileNameWithoutExtension(path))
-            .ToDictionary(project => project, project => (IReadOnlySet<string>)references[project].ToHashSet(StringComparer.Ordinal), StringComparer.Ordinal);
+        return Directory
+            .GetFiles(Repository.PathOf("src"), "*.csproj", SearchOption.AllDirectories)
+            .Select(path => Path.GetFileNameWithoutExtension(path))
+            .ToDictionary(
+                project => project,
+                project => (IReadOnlySet<string>)references[project].ToHashSet(StringComparer.Ordinal),
+                StringComparer.Ordinal
+            );
     }
 }

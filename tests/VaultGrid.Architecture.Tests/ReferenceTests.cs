@@ -24,16 +24,50 @@ public sealed class ReferenceTests
         ["VaultGrid.Grains.Contracts"] = ["VaultGrid.Model"],
         ["VaultGrid.Grains"] = ["VaultGrid.Chain", "VaultGrid.Grains.Contracts", "VaultGrid.Enclave.Contracts"],
         ["VaultGrid.Client"] = ["VaultGrid.Model"],
-        // The user's half of shared keys: it checks what enclaves sign and prove, and combines evaluations that are sealed to the user. No silo or relay reaches it.
+        // The user's half of shared keys: it checks what enclaves sign and prove, and combines evaluations that are sealed to the user. No
+        // silo or relay reaches it.
         ["VaultGrid.Client.Secrets"] = ["VaultGrid.Client", "VaultGrid.Enclave.Contracts", "VaultGrid.Protocols"],
         ["VaultGrid.Client.Grains"] = ["VaultGrid.Client", "VaultGrid.Grains.Contracts", "VaultGrid.Enclave.Contracts"],
         ["VaultGrid.Dpk"] = ["VaultGrid.Chain", "VaultGrid.Client"],
         ["VaultGrid.Telemetry"] = [],
         ["VaultGrid.Channels"] = ["VaultGrid.Client"],
-        ["VaultGrid.Relay"] = ["VaultGrid.Platform", "VaultGrid.Telemetry", "VaultGrid.Channels", "VaultGrid.Client", "VaultGrid.Client.Grains", "VaultGrid.Grains.Contracts"],
-        ["VaultGrid.Silo"] = ["VaultGrid.Telemetry", "VaultGrid.Grains", "VaultGrid.Relay", "VaultGrid.Client.Grains", "VaultGrid.Enclave.Contracts"],
-        ["VaultGrid.LocalGrid"] = ["VaultGrid.Dpk", "VaultGrid.Chain", "VaultGrid.Ceremony", "VaultGrid.Client", "VaultGrid.Client.Secrets", "VaultGrid.Dealer"], // it plays all parts on one machine, the dealer's too
-        ["VaultGrid.Cli"] = ["VaultGrid.Dpk", "VaultGrid.Client.Device", "VaultGrid.Ceremony", "VaultGrid.Dealer", "VaultGrid.Channels", "VaultGrid.Client", "VaultGrid.LocalGrid", "VaultGrid.Client.Secrets"],
+        ["VaultGrid.Relay"] =
+        [
+            "VaultGrid.Platform",
+            "VaultGrid.Telemetry",
+            "VaultGrid.Channels",
+            "VaultGrid.Client",
+            "VaultGrid.Client.Grains",
+            "VaultGrid.Grains.Contracts",
+        ],
+        ["VaultGrid.Silo"] =
+        [
+            "VaultGrid.Telemetry",
+            "VaultGrid.Grains",
+            "VaultGrid.Relay",
+            "VaultGrid.Client.Grains",
+            "VaultGrid.Enclave.Contracts",
+        ],
+        ["VaultGrid.LocalGrid"] =
+        [
+            "VaultGrid.Dpk",
+            "VaultGrid.Chain",
+            "VaultGrid.Ceremony",
+            "VaultGrid.Client",
+            "VaultGrid.Client.Secrets",
+            "VaultGrid.Dealer",
+        ], // it plays all parts on one machine, the dealer's too
+        ["VaultGrid.Cli"] =
+        [
+            "VaultGrid.Dpk",
+            "VaultGrid.Client.Device",
+            "VaultGrid.Ceremony",
+            "VaultGrid.Dealer",
+            "VaultGrid.Channels",
+            "VaultGrid.Client",
+            "VaultGrid.LocalGrid",
+            "VaultGrid.Client.Secrets",
+        ],
     };
 
     public static TheoryData<string> Projects => [.. ProjectReferences.Direct.Keys.Order()];
@@ -68,14 +102,22 @@ public sealed class ReferenceTests
         Assert.DoesNotContain("VaultGrid.Client", reached);
 
         var binaries = Path.GetDirectoryName(typeof(ReferenceTests).Assembly.Location)!;
-        var enclave = Path.Combine(binaries, "..", "..", "VaultGrid.Enclave", Path.GetFileName(binaries), "vaultgrid-enclave.runtimeconfig.json");
+        var enclave = Path.Combine(
+            binaries,
+            "..",
+            "..",
+            "VaultGrid.Enclave",
+            Path.GetFileName(binaries),
+            "vaultgrid-enclave.runtimeconfig.json"
+        );
         Assert.DoesNotContain("Microsoft.AspNetCore.App", File.ReadAllText(enclave), StringComparison.Ordinal);
     }
 
     [Fact]
     public void Only_crypto_and_the_enclave_may_use_unsafe_code()
     {
-        var unsafeProjects = Directory.GetFiles(Repository.PathOf("src"), "*.csproj", SearchOption.AllDirectories)
+        var unsafeProjects = Directory
+            .GetFiles(Repository.PathOf("src"), "*.csproj", SearchOption.AllDirectories)
             .Where(path => File.ReadAllText(path).Contains("<AllowUnsafeBlocks>true", StringComparison.Ordinal))
             .Select(path => Path.GetFileNameWithoutExtension(path)!)
             .Order();

@@ -14,13 +14,30 @@ internal static class ConsoleDevice
     {
         var directory = grid.Ceremony.Directory;
         await using var registry = new LocalRegistry(chain, directory);
-        await registry.DeployAsync((await registry.CreateOwnerAsync(grid, KeyId.Parse("dpk"), cancellationToken)).Address, cancellationToken);
+        await registry.DeployAsync(
+            (await registry.CreateOwnerAsync(grid, KeyId.Parse("dpk"), cancellationToken)).Address,
+            cancellationToken
+        );
         using var device = DeviceModule.Install(Path.Combine(directory, "dpk-device"), registry.Network).Value;
-        await chain.TransactAsync(device.Registry.Contract.PayFee(device.Id, device.Wallet, EtherAmount.WeiPerEther / 100), cancellationToken);
+        await chain.TransactAsync(
+            device.Registry.Contract.PayFee(device.Id, device.Wallet, EtherAmount.WeiPerEther / 100),
+            cancellationToken
+        );
 
         var names = new LocalNameServer();
         var manage = $"dpk manage dpk-device --cluster 1 --fee 0.01 --listen {registry.Network.Manager} --resolver {names.Endpoint}";
-        await File.WriteAllTextAsync(Path.Combine(directory, "device.json"), JsonSerializer.Serialize(new { identity = $"{device.Id}", wallet = $"{device.Wallet}", manage }), cancellationToken);
+        await File.WriteAllTextAsync(
+            Path.Combine(directory, "device.json"),
+            JsonSerializer.Serialize(
+                new
+                {
+                    identity = $"{device.Id}",
+                    wallet = $"{device.Wallet}",
+                    manage,
+                }
+            ),
+            cancellationToken
+        );
         return names;
     }
 }

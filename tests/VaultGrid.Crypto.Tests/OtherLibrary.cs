@@ -4,11 +4,18 @@ using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests;
 
-/// <summary>Asks a library that shares no code with VaultGrid, in a process of its own (tests/vectors, the files that end in -live.mjs).</summary>
+/// <summary>
+/// Asks a library that shares no code with VaultGrid, in a process of its own (tests/vectors, the files that end in -live.mjs).
+/// </summary>
 internal static class OtherLibrary
 {
     /// <summary>Hands the questions over and answers one for one; skips the test where the library isn't installed.</summary>
-    public static async Task<JsonElement[]> AskAsync(string script, string package, IReadOnlyList<object> questions, CancellationToken cancellationToken)
+    public static async Task<JsonElement[]> AskAsync(
+        string script,
+        string package,
+        IReadOnlyList<object> questions,
+        CancellationToken cancellationToken
+    )
     {
         var folder = Repository.PathOf("tests", "vectors");
         Assert.SkipUnless(Directory.Exists(Repository.PathOf("tests", "node_modules", package)), "npm ci was not run in tests");

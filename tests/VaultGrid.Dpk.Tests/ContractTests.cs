@@ -12,7 +12,8 @@ public sealed class ContractTests(Site site) : IClassFixture<Site>
         return JsonNode.Parse(result.Output)!;
     });
 
-    private static readonly DevicePublicKey Key = DeviceKeys.Generate().Public, OtherKey = DeviceKeys.Generate().Public;
+    private static readonly DevicePublicKey Key = DeviceKeys.Generate().Public,
+        OtherKey = DeviceKeys.Generate().Public;
 
     private RegistryContract Contract => site.Contract;
 
@@ -20,7 +21,10 @@ public sealed class ContractTests(Site site) : IClassFixture<Site>
 
     [Theory, InlineData("bin"), InlineData("abi.json")]
     public async Task What_is_committed_is_what_the_source_compiles_to(string ending) =>
-        Assert.Equal((string?)(await Compiled.Value)[ending], File.ReadAllText(Repository.PathOf("src", "chain", "VaultGrid.Dpk", "Contract", $"KeyRegistry.{ending}")));
+        Assert.Equal(
+            (string?)(await Compiled.Value)[ending],
+            File.ReadAllText(Repository.PathOf("src", "chain", "VaultGrid.Dpk", "Contract", $"KeyRegistry.{ending}"))
+        );
 
     [Fact]
     public async Task Every_function_is_open_to_exactly_those_who_may_call_it()
@@ -45,11 +49,17 @@ public sealed class ContractTests(Site site) : IClassFixture<Site>
         };
 
         var abi = JsonNode.Parse((string)(await Compiled.Value)["abi.json"]!)!.AsArray();
-        Assert.Equal(abi.Where(item => $"{item!["type"]}" == "function" && $"{item["stateMutability"]}" != "view").Select(item => $"{item!["name"]}"), functions.Keys);
+        Assert.Equal(
+            abi.Where(item => $"{item!["type"]}" == "function" && $"{item["stateMutability"]}" != "view")
+                .Select(item => $"{item!["name"]}"),
+            functions.Keys
+        );
         foreach (var (call, allowed, error) in functions.Values)
         {
-            foreach (var caller in allowed) Assert.Null((await site.Chain.Client.CallAsync(call with { From = caller })).Refusal);
-            foreach (var caller in everybody.Except(allowed)) await RevertsAsync(error, caller, call);
+            foreach (var caller in allowed)
+                Assert.Null((await site.Chain.Client.CallAsync(call with { From = caller })).Refusal);
+            foreach (var caller in everybody.Except(allowed))
+                await RevertsAsync(error, caller, call);
         }
     }
 
@@ -81,7 +91,11 @@ public sealed class ContractTests(Site site) : IClassFixture<Site>
     {
         var first = await FundedAsync();
         var (id, second, unused) = (first.Id, await FundedAsync(first.Id), DeviceId.NewUuid().Hash);
-        await RevertsAsync("KeyMalformed", first.Wallet, Contract.Call("addClient(string,bytes,bytes32)", id.ToString(), new byte[161], first.Token));
+        await RevertsAsync(
+            "KeyMalformed",
+            first.Wallet,
+            Contract.Call("addClient(string,bytes,bytes32)", id.ToString(), new byte[161], first.Token)
+        );
         await site.DoAsync(first.Wallet, Contract.AddClient(id, Key, first.Token));
         await site.DoAsync(second.Wallet, Contract.AddClient(id, OtherKey, second.Token));
         await site.DoAsync(Owner, Contract.ApproveClient(first.Token, id, Key.Hash));
@@ -110,7 +124,9 @@ public sealed class ContractTests(Site site) : IClassFixture<Site>
     [Fact]
     public async Task Gas_is_the_same_among_10_and_among_100000_devices()
     {
-        var crowded = new RegistryContract((await site.Chain.TransactAsync(new(null, Convert.FromHexString((string)(await Compiled.Value)["crowded"]!)))).Contract!.Value);
+        var crowded = new RegistryContract(
+            (await site.Chain.TransactAsync(new(null, Convert.FromHexString((string)(await Compiled.Value)["crowded"]!)))).Contract!.Value
+        );
         var few = await GasAsync(10);
         Assert.True(few > 100_000 && few < 500_000, $"{few} gas");
         Assert.Equal(few, await GasAsync(100_000));
@@ -129,7 +145,10 @@ public sealed class ContractTests(Site site) : IClassFixture<Site>
     {
         var device = (Id: id ?? DeviceId.NewUuid(), Wallet: NewAddress(), Token: DeviceId.NewUuid().Hash);
         await site.Chain.TransactAsync(Contract.PayFee(device.Id, device.Wallet, EtherAmount.WeiPerEther / 10));
-        await site.DoAsync(Owner, Contract.FundClient(device.Token, device.Id, device.Wallet, EtherAmount.WeiPerEther / 10, EtherAmount.WeiPerEther / 10));
+        await site.DoAsync(
+            Owner,
+            Contract.FundClient(device.Token, device.Id, device.Wallet, EtherAmount.WeiPerEther / 10, EtherAmount.WeiPerEther / 10)
+        );
         return device;
     }
 

@@ -6,14 +6,21 @@ namespace VaultGrid.Dpk.Tests;
 /// <summary>Proofs of control, against this class's own name server and web servers on the loopback.</summary>
 public sealed class ControlTests : IDisposable
 {
-    private const string Challenge = "dpk-challenge", Name = "pump.example";
+    private const string Challenge = "dpk-challenge",
+        Name = "pump.example";
 
     private readonly LocalNameServer _names = new();
     private int _asked;
 
     [Theory]
-    [InlineData(true, "1.0.0.0 9.255.255.255 11.0.0.0 100.63.255.255 100.128.0.0 172.15.255.255 172.32.0.0 223.255.255.255 2001:200::1 2a00::1")]
-    [InlineData(false, "0.0.0.0 10.0.0.1 100.64.0.1 127.0.0.1 169.254.0.1 172.31.255.255 192.0.0.1 192.168.0.1 198.19.0.1 203.0.113.1 224.0.0.1 255.255.255.255")]
+    [InlineData(
+        true,
+        "1.0.0.0 9.255.255.255 11.0.0.0 100.63.255.255 100.128.0.0 172.15.255.255 172.32.0.0 223.255.255.255 2001:200::1 2a00::1"
+    )]
+    [InlineData(
+        false,
+        "0.0.0.0 10.0.0.1 100.64.0.1 127.0.0.1 169.254.0.1 172.31.255.255 192.0.0.1 192.168.0.1 198.19.0.1 203.0.113.1 224.0.0.1 255.255.255.255"
+    )]
     [InlineData(false, ":: ::1 ::ffff:10.0.0.1 ::ffff:11.0.0.1 64:ff9b::a00:1 2001::1 2001:db8::1 2002:a00:1:: fd00::1 fe80::1 ff02::1")]
     public void Public_addresses_are_told_from_the_rest(bool isPublic, string addresses) =>
         Assert.All(addresses.Split(' '), address => Assert.Equal(isPublic, PublicAddresses.Contains(IPAddress.Parse(address))));
@@ -69,9 +76,20 @@ public sealed class ControlTests : IDisposable
         });
     }
 
-    private async Task<string?> FaultAsync(DpkListener server, string? allowed = "127.0.0.0/30", string id = Name, TimeSpan? patience = null)
+    private async Task<string?> FaultAsync(
+        DpkListener server,
+        string? allowed = "127.0.0.0/30",
+        string id = Name,
+        TimeSpan? patience = null
+    )
     {
-        var options = new ControlOptions { Resolver = _names.Endpoint, Port = server.Endpoint.Port, PrivateNetworks = allowed is null ? [] : [IPNetwork.Parse(allowed)], Patience = patience ?? Patience };
+        var options = new ControlOptions
+        {
+            Resolver = _names.Endpoint,
+            Port = server.Endpoint.Port,
+            PrivateNetworks = allowed is null ? [] : [IPNetwork.Parse(allowed)],
+            Patience = patience ?? Patience,
+        };
         return (await new ControlCheck(options).CheckAsync(DeviceId.Parse(id).Value, [Challenge], InTime))?.Detail;
     }
 }

@@ -6,7 +6,12 @@ public sealed class ListenerTests
     public async Task It_reports_and_outlives_more_failures_than_it_has_connections()
     {
         var failures = 0;
-        await using var listener = new DpkListener(AnyPort, Patience, (_, _) => throw new HttpRequestException(), _ => Interlocked.Increment(ref failures));
+        await using var listener = new DpkListener(
+            AnyPort,
+            Patience,
+            (_, _) => throw new HttpRequestException(),
+            _ => Interlocked.Increment(ref failures)
+        );
         for (var call = 0; call <= DpkListener.ConnectionLimit; call++)
         {
             await using var stream = await Endpoints.ConnectAsync(listener.Endpoint, InTime);

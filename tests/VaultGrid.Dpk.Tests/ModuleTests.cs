@@ -31,21 +31,45 @@ public sealed class ModuleTests(Site site) : IClassFixture<Site>
         var (ticket, ticketKey) = (await module.Tickets.IssueAsync(sensor, script.Id)).Value;
         using var listener = Listening();
         var talking = TalkAsync();
-        var result = await NodeScripts.RunAsync("dpk.mjs", JsonSerializer.Serialize(new
-        {
-            chainId = site.Network.ChainId, contract = $"{site.Network.Contract}", port = ((IPEndPoint)listener.LocalEndpoint).Port, ticket = $"{ticket}", token = $"{token}",
-            self = $"{script.Id}", ownKey = Hex.Encode(script.PublicKey.ToBytes()), scalars = HexOf(script.Keys.Export()), peer = $"{module.Id}", peerKey = Hex.Encode(module.PublicKey.ToBytes()),
-        })).WaitAsync(Patience);
+        var result = await NodeScripts
+            .RunAsync(
+                "dpk.mjs",
+                JsonSerializer.Serialize(
+                    new
+                    {
+                        chainId = site.Network.ChainId,
+                        contract = $"{site.Network.Contract}",
+                        port = ((IPEndPoint)listener.LocalEndpoint).Port,
+                        ticket = $"{ticket}",
+                        token = $"{token}",
+                        self = $"{script.Id}",
+                        ownKey = Hex.Encode(script.PublicKey.ToBytes()),
+                        scalars = HexOf(script.Keys.Export()),
+                        peer = $"{module.Id}",
+                        peerKey = Hex.Encode(module.PublicKey.ToBytes()),
+                    }
+                )
+            )
+            .WaitAsync(Patience);
 
         Assert.True(result.ExitCode == 0, result.Error);
         var lines = result.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-        Assert.Equal([Told(module.FindKey(lines[0].Split(' ')[0])!, false), Told(await talking, true), Told(ticketKey, true), $"{site.Owner.Address}"], lines);
+        Assert.Equal(
+            [
+                Told(module.FindKey(lines[0].Split(' ')[0])!, false),
+                Told(await talking, true),
+                Told(ticketKey, true),
+                $"{site.Owner.Address}",
+            ],
+            lines
+        );
 
         static string Told(PreSharedKey key, bool isInitiator) => $"{key.Identity} {HexOf(key.Key)} {HexOf(key.SrtpMaster(isInitiator))}";
 
         async Task<PreSharedKey> TalkAsync()
         {
-            await using (var first = await listener.NextAsync()) _ = (await module.RespondAsync(first, InTime)).Value;
+            await using (var first = await listener.NextAsync())
+                _ = (await module.RespondAsync(first, InTime)).Value;
             await using var second = await listener.NextAsync();
             return (await module.InitiateAsync(second, script.Id, InTime)).Value;
         }
@@ -62,7 +86,14 @@ public sealed class ModuleTests(Site site) : IClassFixture<Site>
         Refused(RefusalCode.DpkReplaced, await site.Registry.Install(client.Id).AgreeAsync(server.Id, listener.Endpoint));
         Refused(RefusalCode.DpkReplaced, await client.AgreeAsync(server.Id, impostor.Endpoint));
         Refused(RefusalCode.DpkUnreachable, await client.AgreeAsync(server.Id, mute.Endpoint));
-        foreach (var (header, code) in new[] { ("47455420", RefusalCode.FrameVersion), ("0101ffff", RefusalCode.FrameTooLarge), ("01030000", RefusalCode.FrameMalformed) })
+        foreach (
+            var (header, code) in new[]
+            {
+                ("47455420", RefusalCode.FrameVersion),
+                ("0101ffff", RefusalCode.FrameTooLarge),
+                ("01030000", RefusalCode.FrameMalformed),
+            }
+        )
         {
             await using var stream = await Endpoints.ConnectAsync(listener.Endpoint, InTime);
             await stream.WriteAsync(Convert.FromHexString(header));
@@ -76,7 +107,8 @@ public sealed class ModuleTests(Site site) : IClassFixture<Site>
     public async Task Peers_that_have_the_old_key_cached_follow_a_rotation_at_once()
     {
         var (old, caller, callee) = (await site.ListedAsync(), await site.ListedAsync(), await site.ListedAsync());
-        foreach (var peer in (DeviceModule[])[caller, callee]) _ = (await peer.Registry.LookupAsync(old.Id)).Value;
+        foreach (var peer in (DeviceModule[])[caller, callee])
+            _ = (await peer.Registry.LookupAsync(old.Id)).Value;
         _ = (await old.Entry.RotateAsync()).Value;
         using var rotated = Reopen(old);
         await using var own = rotated.Listen(AnyPort);
@@ -99,7 +131,11 @@ public sealed class ModuleTests(Site site) : IClassFixture<Site>
         Refused(RefusalCode.DpkExpired, await early.Tickets.RedeemAsync(ticket));
         Refused(RefusalCode.DpkReplayed, await gateway.Tickets.RedeemAsync(ticket));
         Assert.All(Damaged(PrefixedText.Decode("dpk-ticket1.", $"{ticket}").Value), bytes =>
-            Assert.False(Ticket.Parse(PrefixedText.Encode("dpk-ticket1.", bytes)).Is(out var damaged, out _) && damaged.IsSignedBy(gateway.PublicKey, site.Network)));
+            Assert.False(
+                Ticket.Parse(PrefixedText.Encode("dpk-ticket1.", bytes)).Is(out var damaged, out _)
+                    && damaged.IsSignedBy(gateway.PublicKey, site.Network)
+            )
+        );
 
         var raced = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => server.Tickets.RedeemAsync(Ticket.Parse($"{ticket}\r\n").Value)));
         var redeemed = Assert.Single(raced, outcome => outcome.Refusal is null).Value;
@@ -111,7 +147,12 @@ public sealed class ModuleTests(Site site) : IClassFixture<Site>
     [Fact]
     public async Task A_gateway_speaks_only_for_the_devices_that_the_registry_gives_it()
     {
-        var (gateway, other, server, sensor) = (site.Registry.Install(), await site.ListedAsync(), await site.ListedAsync(), DeviceId.NewUuid());
+        var (gateway, other, server, sensor) = (
+            site.Registry.Install(),
+            await site.ListedAsync(),
+            await site.ListedAsync(),
+            DeviceId.NewUuid()
+        );
         Refused(RefusalCode.DpkGateway, await gateway.Entry.RegisterAsync(await site.Registry.TokenAsync(gateway, sensor)));
         await site.Registry.RegisterAsync(await site.Registry.RegisterAsync(gateway), sensor);
         Refused(RefusalCode.DpkGateway, await other.Tickets.IssueAsync(sensor, server.Id));
@@ -126,7 +167,9 @@ public sealed class ModuleTests(Site site) : IClassFixture<Site>
         Refused(RefusalCode.DpkGateway, await RedeemAsync(heir.Id, heir, sensor));
 
         Task<Outcome<PreSharedKey>> RedeemAsync(DeviceId name, DeviceModule signer, DeviceId device) =>
-            server.Tickets.RedeemAsync(Ticket.Issue(site.Network, name, signer.Keys, device, server.Id, server.PublicKey, server.Now).Ticket);
+            server.Tickets.RedeemAsync(
+                Ticket.Issue(site.Network, name, signer.Keys, device, server.Id, server.PublicKey, server.Now).Ticket
+            );
     }
 
     [Fact]
@@ -134,7 +177,12 @@ public sealed class ModuleTests(Site site) : IClassFixture<Site>
     {
         var device = site.Registry.Install();
         foreach (var now in Enumerable.Range(0, 10).Select(hours => DateTimeOffset.UnixEpoch.AddHours(hours)))
-            Assert.True(new SpentTickets(device.Folder.Tickets).TrySpend(Ticket.Issue(site.Network, device.Id, device.Keys, device.Id, device.Id, device.PublicKey, now).Ticket, now));
+            Assert.True(
+                new SpentTickets(device.Folder.Tickets).TrySpend(
+                    Ticket.Issue(site.Network, device.Id, device.Keys, device.Id, device.Id, device.PublicKey, now).Ticket,
+                    now
+                )
+            );
         Assert.Equal(2, Directory.GetDirectories(device.Folder.Tickets).Length);
     }
 

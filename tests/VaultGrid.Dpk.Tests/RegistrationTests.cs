@@ -18,9 +18,12 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
         await site.ManageAsync(options => options with { Fee = Fee });
         var device = Registry.Install();
         var token = await Registry.TokenAsync(device);
-        if (steps > 0) Assert.Equal(TokenStage.Funded, (await EnrolAsync(device, token)).Value);
-        if (steps > 1) await site.DoAsync(device.Wallet, site.Contract.AddClient(device.Id, device.PublicKey, token.HashIn(site.Network)));
-        if (steps > 2) Assert.Equal(TokenStage.Spent, (await EnrolAsync(device, token)).Value);
+        if (steps > 0)
+            Assert.Equal(TokenStage.Funded, (await EnrolAsync(device, token)).Value);
+        if (steps > 1)
+            await site.DoAsync(device.Wallet, site.Contract.AddClient(device.Id, device.PublicKey, token.HashIn(site.Network)));
+        if (steps > 2)
+            Assert.Equal(TokenStage.Spent, (await EnrolAsync(device, token)).Value);
 
         await site.ManageAsync(options => options with { Fee = Fee });
         Assert.Equal(steps > 2 ? "listed" : "issued", (await Registry.ApplyAsync(device)).Value.State);
@@ -73,7 +76,10 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
         var rival = Registry.Install(device.Id);
         var (token, rivals) = (await Registry.TokenAsync(device), await Registry.TokenAsync(rival));
         Refused(RefusalCode.DpkForged, await device.Entry.RegisterAsync(token with { Id = DeviceId.NewUuid() }));
-        Refused(RefusalCode.DpkForged, await device.Entry.RegisterAsync((await token.SignAsync(site.Network with { ChainId = 1 }, site.Owner)).Value));
+        Refused(
+            RefusalCode.DpkForged,
+            await device.Entry.RegisterAsync((await token.SignAsync(site.Network with { ChainId = 1 }, site.Owner)).Value)
+        );
         Refused(RefusalCode.DpkReplayed, await rival.Entry.RegisterAsync(token));
 
         _ = (await device.Entry.RegisterAsync(token)).Value;
@@ -97,7 +103,8 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
     {
         var device = Registry.Install();
         var message = Enrolment.Sign(site.Network, await Registry.TokenAsync(device), device.Id, device.Keys, device.Account).ToBytes();
-        foreach (var damaged in Damaged(message)) Assert.NotNull((await Registry.Manager.EnrolAsync(damaged, InTime)).Refusal);
+        foreach (var damaged in Damaged(message))
+            Assert.NotNull((await Registry.Manager.EnrolAsync(damaged, InTime)).Refusal);
     }
 
     [Fact]
@@ -122,7 +129,8 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
     public async Task Devices_register_at_the_same_time()
     {
         var devices = Enumerable.Range(0, 6).Select(_ => Registry.Install()).ToList();
-        foreach (var device in devices) await site.Chain.TransactAsync(site.Contract.PayFee(device.Id, device.Wallet, Fee));
+        foreach (var device in devices)
+            await site.Chain.TransactAsync(site.Contract.PayFee(device.Id, device.Wallet, Fee));
         await Task.WhenAll(devices.Select(device => Registry.RegisterAsync(device)));
     }
 
@@ -152,7 +160,8 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
         var device = await site.ListedAsync();
         DeviceFolder.DrawKeys(device.Folder.NextKeys, null);
         using var next = DeviceFolder.ReadKeys(device.Folder.NextKeys);
-        if (wasMined) await site.DoAsync(device.Wallet, site.Contract.RotateClient(device.Id, next.Public));
+        if (wasMined)
+            await site.DoAsync(device.Wallet, site.Contract.RotateClient(device.Id, next.Public));
 
         var entry = (await device.Entry.RotateAsync()).Value;
         using var restarted = Reopen(device);
@@ -173,13 +182,17 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
         });
 
         Assert.Null((await sender.SendAsync(site.Contract.PayFee(DeviceId.NewUuid(), site.Owner.Address, 1), InTime)).Refusal);
-        Assert.True(offered[1].Transaction.IsSameButForFee(offered[0].Transaction) && offered[1].Transaction.GasPriceLimit > offered[0].Transaction.GasPriceLimit);
+        Assert.True(
+            offered[1].Transaction.IsSameButForFee(offered[0].Transaction)
+                && offered[1].Transaction.GasPriceLimit > offered[0].Transaction.GasPriceLimit
+        );
     }
 
     [Fact]
     public async Task A_SIM_card_gets_the_token_of_its_own_identity()
     {
-        const string Naf = "manager.example", Impi = "001010000000001@ims.example";
+        const string Naf = "manager.example",
+            Impi = "001010000000001@ims.example";
         var network = new GbaEmulator(Naf, _time);
         var (replaced, sim, device) = (network.IssueSim(Impi), network.IssueSim(Impi), Registry.Install(DeviceId.OfSubscriber(Impi)));
         Refused(RefusalCode.DpkControl, network.Bootstrap(replaced));
@@ -202,7 +215,14 @@ public sealed class RegistrationTests(Site site) : IClassFixture<Site>, IAsyncLi
     public async Task A_published_challenge_serves_its_own_wallet_until_the_next_day_ends()
     {
         using var names = new LocalNameServer();
-        await site.ManageAsync(options => options with { Time = _time, Fee = 0, Control = new() { Resolver = names.Endpoint, Patience = Patience } });
+        await site.ManageAsync(options =>
+            options with
+            {
+                Time = _time,
+                Fee = 0,
+                Control = new() { Resolver = names.Endpoint, Patience = Patience },
+            }
+        );
         var domain = DeviceId.Parse("pump.example").Value;
         var (device, reader) = (Registry.Install(domain), Registry.Install(domain));
         var challenge = (await Registry.ApplyAsync(device)).Value.Challenge!;

@@ -4,7 +4,9 @@ using VaultGrid.Chain.Evm;
 
 namespace VaultGrid.Dpk.Tests;
 
-/// <summary>A chain with a registry and its key manager. The owner's key is in this process; docs/dpk.md and the demonstration have it in a vault.</summary>
+/// <summary>
+/// A chain with a registry and its key manager. The owner's key is in this process; docs/dpk.md and the demonstration have it in a vault.
+/// </summary>
 public sealed class Site : IAsyncLifetime
 {
     public string Folder { get; } = Directory.CreateTempSubdirectory("vg-dpk-").FullName;
@@ -28,11 +30,13 @@ public sealed class Site : IAsyncLifetime
         await ManageAsync();
     }
 
-    public Task ManageAsync(Func<KeyManagerOptions, KeyManagerOptions>? change = null) => Registry.ManageAsync(Owner, change?.Invoke(Registry.NewMachine()) ?? Registry.NewMachine());
+    public Task ManageAsync(Func<KeyManagerOptions, KeyManagerOptions>? change = null) =>
+        Registry.ManageAsync(Owner, change?.Invoke(Registry.NewMachine()) ?? Registry.NewMachine());
 
     public Task<DeviceModule> ListedAsync() => Registry.RegisterAsync(Registry.Install());
 
-    public async Task DoAsync(EthereumAddress from, EvmCall call) => Assert.True((await Chain.TransactAsync(call with { From = from })).Succeeded);
+    public async Task DoAsync(EthereumAddress from, EvmCall call) =>
+        Assert.True((await Chain.TransactAsync(call with { From = from })).Succeeded);
 
     public async ValueTask DisposeAsync()
     {
@@ -60,7 +64,8 @@ internal static class Checks
 
     public static string HexOf(SecretBytes secret) => Convert.ToHexStringLower(secret.PublicPart(0));
 
-    public static DeviceModule Reopen(DeviceModule device, TimeProvider? time = null) => DeviceModule.Open(Path.GetDirectoryName(device.Folder.Identity)!, time).Value;
+    public static DeviceModule Reopen(DeviceModule device, TimeProvider? time = null) =>
+        DeviceModule.Open(Path.GetDirectoryName(device.Folder.Identity)!, time).Value;
 
     public static TcpListener Listening()
     {
@@ -69,7 +74,8 @@ internal static class Checks
         return listener;
     }
 
-    public static async Task<Stream> NextAsync(this TcpListener listener) => new NetworkStream(await listener.AcceptSocketAsync(InTime), ownsSocket: true);
+    public static async Task<Stream> NextAsync(this TcpListener listener) =>
+        new NetworkStream(await listener.AcceptSocketAsync(InTime), ownsSocket: true);
 
     public static async Task<(Stream Client, Stream Server)> PairAsync()
     {
@@ -78,6 +84,9 @@ internal static class Checks
     }
 
     /// <summary>The bytes cut at every place, with a bit changed at every place, and with one more.</summary>
-    public static IEnumerable<byte[]> Damaged(byte[] bytes) => Enumerable.Range(0, bytes.Length)
-        .SelectMany(at => (byte[][])[bytes[..at], [.. bytes[..at], (byte)(bytes[at] ^ (1 << (at % 8))), .. bytes[(at + 1)..]]]).Append([.. bytes, 0]);
+    public static IEnumerable<byte[]> Damaged(byte[] bytes) =>
+        Enumerable
+            .Range(0, bytes.Length)
+            .SelectMany(at => (byte[][])[bytes[..at], [.. bytes[..at], (byte)(bytes[at] ^ (1 << (at % 8))), .. bytes[(at + 1)..]]])
+            .Append([.. bytes, 0]);
 }

@@ -13,11 +13,20 @@ public sealed class TlsPskTests
     private static readonly SecretBytes Key = SecretBytes.Random(32);
     private static readonly string[] Psk = OpenSslPeer.Psk("known", Key);
 
-    [Theory, InlineData("-tls1_3", TlsCipherSuite.TLS_AES_128_GCM_SHA256), InlineData("-tls1_2", TlsCipherSuite.TLS_ECDHE_PSK_WITH_CHACHA20_POLY1305_SHA256)]
+    [
+        Theory,
+        InlineData("-tls1_3", TlsCipherSuite.TLS_AES_128_GCM_SHA256),
+        InlineData("-tls1_2", TlsCipherSuite.TLS_ECDHE_PSK_WITH_CHACHA20_POLY1305_SHA256)
+    ]
     public async Task It_is_a_client_of_OpenSSL(string version, TlsCipherSuite suite)
     {
         using var server = OpenSslPeer.Server(["-nocert", version, .. Psk]);
-        await using var tls = await TlsPskStream.ConnectAsync(await Endpoints.ConnectAsync(await server.ListeningAsync(), InTime), "known", Key, InTime);
+        await using var tls = await TlsPskStream.ConnectAsync(
+            await Endpoints.ConnectAsync(await server.ListeningAsync(), InTime),
+            "known",
+            Key,
+            InTime
+        );
         Assert.Equal(suite, tls.CipherSuite);
         await ExchangeAsync(tls, server);
     }
@@ -43,7 +52,13 @@ public sealed class TlsPskTests
         Assert.Equal("datagrams", await server.HearAsync("over "));
     }
 
-    [Theory, InlineData("-tls1_2 -cipher PSK-AES128-GCM-SHA256"), InlineData("-psk_identity unknown"), InlineData("-psk 00112233"), InlineData("-tls1_2 -psk 00112233")]
+    [
+        Theory,
+        InlineData("-tls1_2 -cipher PSK-AES128-GCM-SHA256"),
+        InlineData("-psk_identity unknown"),
+        InlineData("-psk 00112233"),
+        InlineData("-tls1_2 -psk 00112233")
+    ]
     public async Task A_client_without_the_key_or_without_an_ephemeral_exchange_is_refused(string options)
     {
         using var listener = Listening();
@@ -55,11 +70,17 @@ public sealed class TlsPskTests
     public async Task A_server_that_shows_a_certificate_instead_of_the_key_is_refused()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        using var certificate = new CertificateRequest("CN=server", key, HashAlgorithmName.SHA256).CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(200));
+        using var certificate = new CertificateRequest("CN=server", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            DateTimeOffset.UnixEpoch,
+            DateTimeOffset.UnixEpoch.AddYears(200)
+        );
         var (near, far) = await PairAsync();
         await using var server = new SslStream(far);
         var serving = server.AuthenticateAsServerAsync(new SslServerAuthenticationOptions { ServerCertificate = certificate }, InTime);
-        Assert.Contains("certificate verify failed", (await Assert.ThrowsAsync<AuthenticationException>(() => TlsPskStream.ConnectAsync(near, "known", Key, InTime))).Message);
+        Assert.Contains(
+            "certificate verify failed",
+            (await Assert.ThrowsAsync<AuthenticationException>(() => TlsPskStream.ConnectAsync(near, "known", Key, InTime))).Message
+        );
         await Assert.ThrowsAnyAsync<Exception>(() => serving);
     }
 
@@ -91,7 +112,8 @@ public sealed class TlsPskTests
         await Assert.ThrowsAsync<AuthenticationException>(() => calling);
     }
 
-    private static Task<TlsPskStream> AcceptAsync(Stream transport) => TlsPskStream.AcceptAsync(transport, identity => identity == "known" ? Key.Clone() : null, InTime);
+    private static Task<TlsPskStream> AcceptAsync(Stream transport) =>
+        TlsPskStream.AcceptAsync(transport, identity => identity == "known" ? Key.Clone() : null, InTime);
 
     private static async Task ExchangeAsync(TlsPskStream tls, OpenSslPeer peer)
     {

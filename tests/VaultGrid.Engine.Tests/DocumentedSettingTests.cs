@@ -24,21 +24,36 @@ public sealed class DocumentedSettingTests
 
     // Options say where they are bound by a constant, except those of libraries that know nothing of configuration.
     private static IEnumerable<(string Name, Type Type)> Sections() =>
-        Directory.GetFiles(AppContext.BaseDirectory, "vaultgrid*.dll", new EnumerationOptions { MatchCasing = MatchCasing.CaseInsensitive })
+        Directory
+            .GetFiles(AppContext.BaseDirectory, "vaultgrid*.dll", new EnumerationOptions { MatchCasing = MatchCasing.CaseInsensitive })
             .SelectMany(file => Assembly.LoadFrom(file).GetTypes())
             .Where(type => type.GetField("Section")?.IsLiteral == true)
             .Select(type => ((string)type.GetField("Section")!.GetRawConstantValue()!, type))
-            .Concat([("VaultGrid:Grains", typeof(GridGrainOptions)), ("VaultGrid:Chains", typeof(ChainSettings)), ("platform", typeof(PlatformSettings))]);
+            .Concat([
+                ("VaultGrid:Grains", typeof(GridGrainOptions)),
+                ("VaultGrid:Chains", typeof(ChainSettings)),
+                ("platform", typeof(PlatformSettings)),
+            ]);
 
     private static IEnumerable<string> Settings(string name, Type type)
     {
         var item = type.GetElementType() ?? type.GenericTypeArguments.LastOrDefault() ?? type;
-        if (!item.IsClass || !item.FullName!.StartsWith("VaultGrid.", StringComparison.Ordinal)) return [name];
+        if (!item.IsClass || !item.FullName!.StartsWith("VaultGrid.", StringComparison.Ordinal))
+            return [name];
         return item.GetProperties(BindingFlags.Public | BindingFlags.Instance)
-            .Where(property => property.CanWrite || item.GetField($"<{property.Name}>k__BackingField", BindingFlags.NonPublic | BindingFlags.Instance) is not null)
+            .Where(property =>
+                property.CanWrite
+                || item.GetField($"<{property.Name}>k__BackingField", BindingFlags.NonPublic | BindingFlags.Instance) is not null
+            )
             .SelectMany(property => Settings($"{name}:{property.Name}", property.PropertyType));
     }
 
     private static HashSet<string> WordsInCode(string page) =>
-        new(Regex.Matches(page, "```.*?```|`[^`\n]+`", RegexOptions.Singleline).SelectMany(code => Regex.Matches(code.Value, @"\w+")).Select(word => word.Value), StringComparer.OrdinalIgnoreCase);
+        new(
+            Regex
+                .Matches(page, "```.*?```|`[^`\n]+`", RegexOptions.Singleline)
+                .SelectMany(code => Regex.Matches(code.Value, @"\w+"))
+                .Select(word => word.Value),
+            StringComparer.OrdinalIgnoreCase
+        );
 }

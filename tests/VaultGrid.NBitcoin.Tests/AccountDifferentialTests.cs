@@ -1,7 +1,7 @@
 using NBitcoin;
 using NBitcoin.DataEncoders;
-using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto;
+using VaultGrid.Crypto.Bitcoin;
 
 namespace VaultGrid.NBitcoin.Tests;
 
@@ -15,14 +15,27 @@ public sealed class AccountDifferentialTests
     [Fact]
     public void Addresses_of_all_types_are_the_same_and_each_reads_the_others()
     {
-        ScriptPubKeyType[] theirTypes = [ScriptPubKeyType.Legacy, ScriptPubKeyType.SegwitP2SH, ScriptPubKeyType.Segwit, ScriptPubKeyType.TaprootBIP86];
+        ScriptPubKeyType[] theirTypes =
+        [
+            ScriptPubKeyType.Legacy,
+            ScriptPubKeyType.SegwitP2SH,
+            ScriptPubKeyType.Segwit,
+            ScriptPubKeyType.TaprootBIP86,
+        ];
         foreach (var (type, theirType) in BitcoinAccountTypes.OfOneKey.Zip(theirTypes))
         {
             for (var i = 0; i < Cases; i++)
             {
                 using var key = _random.PrivateKey();
                 var theirKey = new PubKey(key.PublicKey.Compressed.ToArray());
-                foreach (var (network, theirNetwork) in ((BitcoinNetwork, Network)[])[(BitcoinNetwork.Mainnet, Network.Main), (BitcoinNetwork.Testnet, Network.TestNet), (BitcoinNetwork.Regtest, Network.RegTest)])
+                foreach (
+                    var (network, theirNetwork) in ((BitcoinNetwork, Network)[])
+                        [
+                            (BitcoinNetwork.Mainnet, Network.Main),
+                            (BitcoinNetwork.Testnet, Network.TestNet),
+                            (BitcoinNetwork.Regtest, Network.RegTest),
+                        ]
+                )
                 {
                     var (ours, theirs) = (type.AddressOf(key.PublicKey, network), theirKey.GetAddress(theirType, theirNetwork));
                     Assert.True(theirs.ToString() == ours.ToString(), $"{_random}: NBitcoin {theirs}, ours {ours}");

@@ -44,5 +44,6 @@ public sealed class Bip32DifferentialTests
         }
     }
 
-    private void Same(string theirs, string ours, string where) => Assert.True(theirs == ours, $"{_random}: {where}: NBitcoin {theirs}, ours {ours}");
+    private void Same(string theirs, string ours, string where) =>
+        Assert.True(theirs == ours, $"{_random}: {where}: NBitcoin {theirs}, ours {ours}");
 }

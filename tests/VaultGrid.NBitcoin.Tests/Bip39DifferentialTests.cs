@@ -43,7 +43,8 @@ public sealed class Bip39DifferentialTests
             var valid = new global::NBitcoin.Mnemonic(changed, Wordlist.English).IsValidChecksum;
             var read = VaultGrid.Crypto.Mnemonic.ParseVarTime(Encoding.ASCII.GetBytes(changed));
             Assert.True(valid == read.Refusal is null, $"{_random}: '{changed}' is {(valid ? "valid" : "wrong")} to NBitcoin");
-            if (read.Is(out var taken, out _)) taken.Dispose();
+            if (read.Is(out var taken, out _))
+                taken.Dispose();
         }
     }
 

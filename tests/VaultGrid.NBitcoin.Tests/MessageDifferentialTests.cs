@@ -15,7 +15,12 @@ public sealed class MessageDifferentialTests
     [InlineData(BitcoinAccountType.P2pkh, ScriptPubKeyType.Legacy, BitcoinMessageFormat.Legacy, SignatureType.Legacy)]
     [InlineData(BitcoinAccountType.P2wpkh, ScriptPubKeyType.Segwit, BitcoinMessageFormat.Simple, SignatureType.Simple)]
     [InlineData(BitcoinAccountType.P2tr, ScriptPubKeyType.TaprootBIP86, BitcoinMessageFormat.Simple, SignatureType.Simple)]
-    public void Each_takes_what_the_other_signed(BitcoinAccountType type, ScriptPubKeyType theirType, BitcoinMessageFormat format, SignatureType theirFormat)
+    public void Each_takes_what_the_other_signed(
+        BitcoinAccountType type,
+        ScriptPubKeyType theirType,
+        BitcoinMessageFormat format,
+        SignatureType theirFormat
+    )
     {
         for (var i = 0; i < Cases; i++)
         {
@@ -34,7 +39,8 @@ public sealed class MessageDifferentialTests
 
     private static KeySignature Sign(VaultGrid.Crypto.PrivateKey key, BitcoinAccountType type, ReadOnlySpan<byte> digest)
     {
-        if (type != BitcoinAccountType.P2tr) return new KeySignature(key.PublicKey.Compressed.ToArray(), key.Sign(digest).Compact.ToArray());
+        if (type != BitcoinAccountType.P2tr)
+            return new KeySignature(key.PublicKey.Compressed.ToArray(), key.Sign(digest).Compact.ToArray());
         using var pair = VaultGrid.Crypto.SchnorrKeyPair.Tweaked(key, TaprootOutput.Of(key.PublicKey.ToXOnly()).Tweak.AsSpan()).Value;
         return new KeySignature(pair.PublicKey.Bytes.ToArray(), pair.Sign(digest));
     }

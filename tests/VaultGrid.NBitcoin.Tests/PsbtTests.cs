@@ -1,7 +1,7 @@
 using NBitcoin;
 using NBitcoin.Crypto;
-using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto;
+using VaultGrid.Crypto.Bitcoin;
 
 namespace VaultGrid.NBitcoin.Tests;
 
@@ -23,7 +23,10 @@ public sealed class PsbtTests
             var (psbt, input) = Spend(coin);
 
             var signature = at.Ours.PrivateKey.Sign(SignatureHash(input.GetSignatureHash(SigHash.All, null)));
-            input.PartialSigs.Add(new PubKey(at.Ours.PublicKey.Compressed.ToArray()), new TransactionSignature(ECDSASignature.FromDER(signature.ToDer()), SigHash.All));
+            input.PartialSigs.Add(
+                new PubKey(at.Ours.PublicKey.Compressed.ToArray()),
+                new TransactionSignature(ECDSASignature.FromDER(signature.ToDer()), SigHash.All)
+            );
             Spends(psbt, coin);
         }
     }
@@ -56,7 +59,10 @@ public sealed class PsbtTests
         var coin = Fund(SegwitAddress.P2wpkh(right.Ours.PublicKey, BitcoinNetwork.Regtest));
         var (psbt, input) = Spend(coin);
         var signature = wrong.Ours.PrivateKey.Sign(SignatureHash(input.GetSignatureHash(SigHash.All, null)));
-        input.PartialSigs.Add(new PubKey(right.Ours.PublicKey.Compressed.ToArray()), new TransactionSignature(ECDSASignature.FromDER(signature.ToDer()), SigHash.All));
+        input.PartialSigs.Add(
+            new PubKey(right.Ours.PublicKey.Compressed.ToArray()),
+            new TransactionSignature(ECDSASignature.FromDER(signature.ToDer()), SigHash.All)
+        );
         Assert.False(psbt.TryFinalize(out _), _random.ToString());
     }
 
@@ -72,7 +78,10 @@ public sealed class PsbtTests
     {
         var spend = Chain.CreateTransaction();
         spend.Inputs.Add(coin.Outpoint);
-        spend.Outputs.Add(coin.Amount - Money.Satoshis(1000), Script.FromBytesUnsafe(SegwitAddress.Create(BitcoinNetwork.Regtest, 0, _random.Next(20)).Value.ScriptPubKey));
+        spend.Outputs.Add(
+            coin.Amount - Money.Satoshis(1000),
+            Script.FromBytesUnsafe(SegwitAddress.Create(BitcoinNetwork.Regtest, 0, _random.Next(20)).Value.ScriptPubKey)
+        );
         var psbt = PSBT.FromTransaction(spend, Chain).AddCoins(coin);
         return (psbt, psbt.Inputs[0]);
     }
@@ -81,7 +90,9 @@ public sealed class PsbtTests
     {
         Assert.True(psbt.TryFinalize(out var errors), $"{_random}: {string.Join("; ", errors ?? [])}");
         var spend = psbt.ExtractTransaction();
-        var valid = spend.Inputs.FindIndexedInput(0).VerifyScript(coin, ScriptVerify.Standard, spend.PrecomputeTransactionData([coin.TxOut]), out var error);
+        var valid = spend
+            .Inputs.FindIndexedInput(0)
+            .VerifyScript(coin, ScriptVerify.Standard, spend.PrecomputeTransactionData([coin.TxOut]), out var error);
         Assert.True(valid, $"{_random}: {error}");
     }
 

@@ -24,8 +24,13 @@ internal sealed class Wallets : IDisposable
     public Wallets At(string path) => new(Ours.Derive(DerivationPath.Parse("m/" + path).Value).Value, Theirs.Derive(KeyPath.Parse(path)));
 
     /// <summary>One to six random steps, hardened or not.</summary>
-    public static string RandomPath(SeededBytes random) => string.Join('/', Enumerable.Range(0, 1 + random.NextInt(6)).Select(_ =>
-        random.NextInt(int.MaxValue).ToString(CultureInfo.InvariantCulture) + (random.NextInt(2) == 0 ? "'" : "")));
+    public static string RandomPath(SeededBytes random) =>
+        string.Join(
+            '/',
+            Enumerable
+                .Range(0, 1 + random.NextInt(6))
+                .Select(_ => random.NextInt(int.MaxValue).ToString(CultureInfo.InvariantCulture) + (random.NextInt(2) == 0 ? "'" : ""))
+        );
 
     public void Dispose() => Ours.Dispose();
 }

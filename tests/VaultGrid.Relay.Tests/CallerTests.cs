@@ -39,7 +39,11 @@ public sealed class CallerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
     public async Task A_self_signed_lookalike_ends_at_the_handshake()
     {
         using var key = System.Security.Cryptography.ECDsa.Create(System.Security.Cryptography.ECCurve.NamedCurves.nistP256);
-        var request = new System.Security.Cryptography.X509Certificates.CertificateRequest("CN=backend", key, System.Security.Cryptography.HashAlgorithmName.SHA256);
+        var request = new System.Security.Cryptography.X509Certificates.CertificateRequest(
+            "CN=backend",
+            key,
+            System.Security.Cryptography.HashAlgorithmName.SHA256
+        );
         using var lookalike = request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
         using var handler = new SocketsHttpHandler();
         handler.SslOptions.ClientCertificates = [lookalike];
@@ -112,7 +116,8 @@ public sealed class CallerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
         using var raw = Relay.Raw(Authorities.Relay("edge"));
         using var request = new HttpRequestMessage(HttpMethod.Get, "/v1/clusters/1");
         request.Headers.Add(GridHeaders.Caller, "vaultgrid://client/a");
-        if (hops is not null) request.Headers.TryAddWithoutValidation(GridHeaders.Hops, hops);
+        if (hops is not null)
+            request.Headers.TryAddWithoutValidation(GridHeaders.Hops, hops);
         using var response = await raw.SendAsync(request);
         Assert.Equal(status, response.StatusCode);
     }
@@ -150,7 +155,9 @@ public sealed class CallerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
     public async Task Newer_lists_come_from_the_grid_by_themselves()
     {
         using var authorities = new TestAuthorities();
-        await using var relay = await TestRelay.StartAsync(authorities, options => options.AuthorityRefresh = TimeSpan.FromMilliseconds(100));
+        await using var relay = await TestRelay.StartAsync(authorities, options =>
+            options.AuthorityRefresh = TimeSpan.FromMilliseconds(100)
+        );
         var thief = authorities.Client("thief");
         var stolen = relay.Connect(thief);
         Assert.Null(await stolen.GetGridAsync(default).Code());
@@ -159,7 +166,8 @@ public sealed class CallerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
         relay.Grid.Authorities = authorities.BundlePem;
 
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (await stolen.GetGridAsync(limit.Token).Code() is null) await Task.Delay(20, limit.Token);
+        while (await stolen.GetGridAsync(limit.Token).Code() is null)
+            await Task.Delay(20, limit.Token);
         Assert.Equal(RefusalCode.CallerUnauthenticated, await stolen.GetGridAsync(default).Code());
     }
 
@@ -189,7 +197,12 @@ public sealed class CallerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
         using var tls = new SslStream(socket.GetStream(), leaveInnerStreamOpen: false, (_, _, _, _) => true);
 #pragma warning restore CA5359
 #pragma warning disable CA5398 // the version is what this is about
-        var options = new SslClientAuthenticationOptions { TargetHost = "localhost", EnabledSslProtocols = SslProtocols.Tls12, ClientCertificateContext = identity.Context };
+        var options = new SslClientAuthenticationOptions
+        {
+            TargetHost = "localhost",
+            EnabledSslProtocols = SslProtocols.Tls12,
+            ClientCertificateContext = identity.Context,
+        };
 #pragma warning restore CA5398
         await Assert.ThrowsAnyAsync<Exception>(() => tls.AuthenticateAsClientAsync(options));
     }

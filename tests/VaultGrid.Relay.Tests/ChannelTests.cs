@@ -65,7 +65,10 @@ public sealed class ChannelTests : IAsyncLifetime
         // The id of an answered message in another one.
         var other = asked with { Route = "v1/clusters/3" };
         _site.Channel.Put(other.Subject, Signed(other));
-        Assert.Equal(RefusalCode.CallReplayed, (await restarted.ServeAsync(default)).Single(served => served.Subject == other.Subject).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.CallReplayed,
+            (await restarted.ServeAsync(default)).Single(served => served.Subject == other.Subject).Refusal?.Code
+        );
 
         // And when its time is over.
         _site.Channel.DropRequest(other.Subject);
@@ -132,8 +135,13 @@ public sealed class ChannelTests : IAsyncLifetime
         var odd = Path.Combine(files, new string('b', 64) + ".vgm");
         File.CreateSymbolicLink(odd, odd);
         Assert.NotNull(Assert.Single(await _site.Server.ServeAsync(default)).Refusal);
-        using (var pipe = Process.Start("mkfifo", [odd])) await pipe.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.NotNull(Assert.Single(await _site.Server.ServeAsync(default).WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken)).Refusal);
+        using (var pipe = Process.Start("mkfifo", [odd]))
+            await pipe.WaitForExitAsync(TestContext.Current.CancellationToken);
+        Assert.NotNull(
+            Assert
+                .Single(await _site.Server.ServeAsync(default).WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken))
+                .Refusal
+        );
 
         File.WriteAllBytes(Path.Combine(files, "what-is-this.vgm"), [1]);
         Assert.Empty(await _site.Server.ServeAsync(default));
@@ -173,7 +181,10 @@ public sealed class ChannelTests : IAsyncLifetime
         ChannelMessage[] wrong =
         [
             ChannelMessage.Sign(real.Content, other),
-            real with { Signature = new byte[70] },
+            real with
+            {
+                Signature = new byte[70],
+            },
             ChannelMessage.Sign((answer with { Request = Hash256.Sha256([1]) }).ToBytes(), hand),
             ChannelMessage.Sign((answer with { To = "vaultgrid://relay/other" }).ToBytes(), hand),
             ChannelMessage.Sign((answer with { From = "vaultgrid://relay/other" }).ToBytes(), hand),
@@ -235,7 +246,8 @@ public sealed class ChannelTests : IAsyncLifetime
     {
         await using var site = await ChannelSite.StartAsync(_authorities, TimeSpan.FromMilliseconds(50));
         var requests = Path.Combine(site.Channel.Path, "requests");
-        for (var i = 0; i < ChannelDirectory.MostFiles; i++) await File.WriteAllBytesAsync(Path.Combine(requests, $"{i:x64}.vgm"), [], TestContext.Current.CancellationToken);
+        for (var i = 0; i < ChannelDirectory.MostFiles; i++)
+            await File.WriteAllBytesAsync(Path.Combine(requests, $"{i:x64}.vgm"), [], TestContext.Current.CancellationToken);
         var refusal = (await site.Outer.Connect(_authorities.Client("backend")).GetGridAsync(default)).Refusal;
         Assert.Equal(RefusalCode.GridOverloaded, refusal?.Code);
         Assert.Contains(site.Channel.Path, refusal!.Detail, StringComparison.Ordinal);
@@ -247,8 +259,16 @@ public sealed class ChannelTests : IAsyncLifetime
         var now = DateTimeOffset.FromUnixTimeSeconds(_authorities.Time.GetUtcNow().ToUnixTimeSeconds());
         var asked = new ChannelRequest
         {
-            Id = new Hash256(RandomNumberGenerator.GetBytes(32)), From = "vaultgrid://relay/outer", To = "vaultgrid://relay/hand", Made = now, Expires = now.AddHours(1),
-            Caller = "vaultgrid://client/backend", Hops = 1, Method = "GET", Route = "v1/grid", Body = default,
+            Id = new Hash256(RandomNumberGenerator.GetBytes(32)),
+            From = "vaultgrid://relay/outer",
+            To = "vaultgrid://relay/hand",
+            Made = now,
+            Expires = now.AddHours(1),
+            Caller = "vaultgrid://client/backend",
+            Hops = 1,
+            Method = "GET",
+            Route = "v1/grid",
+            Body = default,
         };
         return (asked.Subject, Signed(asked), asked);
     }

@@ -7,7 +7,11 @@ namespace VaultGrid.Relay.Tests;
 /// <summary>Messages as lines and pictures: any order, any repetition, any damage.</summary>
 public sealed class ChunkTests
 {
-    private readonly ChannelMessage _message = new(RandomNumberGenerator.GetBytes(3000), RandomNumberGenerator.GetBytes(700), RandomNumberGenerator.GetBytes(72));
+    private readonly ChannelMessage _message = new(
+        RandomNumberGenerator.GetBytes(3000),
+        RandomNumberGenerator.GetBytes(700),
+        RandomNumberGenerator.GetBytes(72)
+    );
 
     [Theory, InlineData(1), InlineData(599), InlineData(600), InlineData(601), InlineData(40_000)]
     public void Lines_in_any_order_make_the_message_again(int length)
@@ -33,7 +37,8 @@ public sealed class ChunkTests
     {
         var lines = ChunkText.Split(_message.ToBytes());
         var assembler = new ChunkAssembler();
-        foreach (var line in lines.Skip(1).Take(lines.Count - 3)) assembler.Take(line, out _);
+        foreach (var line in lines.Skip(1).Take(lines.Count - 3))
+            assembler.Take(line, out _);
         var (_, missing) = Assert.Single(assembler.Missing);
         Assert.Equal([1, lines.Count - 1, lines.Count], missing);
     }
@@ -50,7 +55,14 @@ public sealed class ChunkTests
         }
     }
 
-    [Theory, InlineData(""), InlineData("VGC1"), InlineData("VGC1:A:1/1:A:A"), InlineData("VGC2:AAAAAAAAAAAAAAAAAAAAAAAAAA:1/1:AAAAAAAA:AAAA"), InlineData("https://example.org/")]
+    [
+        Theory,
+        InlineData(""),
+        InlineData("VGC1"),
+        InlineData("VGC1:A:1/1:A:A"),
+        InlineData("VGC2:AAAAAAAAAAAAAAAAAAAAAAAAAA:1/1:AAAAAAAA:AAAA"),
+        InlineData("https://example.org/")
+    ]
     public void What_is_no_line_is_refused(string line) =>
         Assert.Equal(RefusalCode.InputMalformed, new ChunkAssembler().Take(line, out _).Refusal?.Code);
 
@@ -65,7 +77,8 @@ public sealed class ChunkTests
 
         // All parts there, each with a good checksum, but not the message that they name.
         Assert.Null(assembler.Take(Forged(one[1], body: one[0].Split(':')[4]), out _).Refusal);
-        foreach (var line in one.Skip(2).SkipLast(1)) Assert.Null(assembler.Take(line, out _).Refusal);
+        foreach (var line in one.Skip(2).SkipLast(1))
+            Assert.Null(assembler.Take(line, out _).Refusal);
         Assert.Equal(RefusalCode.InputMalformed, assembler.Take(one[^1], out var whole).Refusal?.Code);
         Assert.Null(whole);
     }
@@ -76,26 +89,36 @@ public sealed class ChunkTests
         var assembler = new ChunkAssembler();
         for (var i = 0; i < ChunkAssembler.MostMessages; i++)
             Assert.Null(assembler.Take(ChunkText.Split(RandomNumberGenerator.GetBytes(1000))[0], out _).Refusal);
-        Assert.Equal(RefusalCode.InputTooLarge, assembler.Take(ChunkText.Split(RandomNumberGenerator.GetBytes(1000))[0], out _).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.InputTooLarge,
+            assembler.Take(ChunkText.Split(RandomNumberGenerator.GetBytes(1000))[0], out _).Refusal?.Code
+        );
     }
 
     [Fact]
     public async Task An_ordinary_reader_reads_the_pictures()
     {
-        if (!File.Exists("/usr/bin/zbarimg")) Assert.Skip("zbarimg (zbar-tools) is not installed");
+        if (!File.Exists("/usr/bin/zbarimg"))
+            Assert.Skip("zbarimg (zbar-tools) is not installed");
         var folder = Directory.CreateTempSubdirectory("vg-qr-");
         try
         {
             var lines = ChunkText.Split(_message.ToBytes());
-            for (var i = 0; i < lines.Count; i++) await File.WriteAllBytesAsync(Path.Combine(folder.FullName, $"{lines.Count - i:000}.png"), QrPicture.Png(lines[i]));
+            for (var i = 0; i < lines.Count; i++)
+                await File.WriteAllBytesAsync(Path.Combine(folder.FullName, $"{lines.Count - i:000}.png"), QrPicture.Png(lines[i]));
             var start = new ProcessStartInfo("/usr/bin/zbarimg") { RedirectStandardOutput = true, RedirectStandardError = true };
-            foreach (var argument in new[] { "-q" }.Concat(Directory.GetFiles(folder.FullName).Order())) start.ArgumentList.Add(argument);
+            foreach (var argument in new[] { "-q" }.Concat(Directory.GetFiles(folder.FullName).Order()))
+                start.ArgumentList.Add(argument);
             using var reader = Process.Start(start)!;
-            var read = (await reader.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken)).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+            var read = (await reader.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken)).Split(
+                '\n',
+                StringSplitOptions.RemoveEmptyEntries
+            );
 
             var assembler = new ChunkAssembler();
             ChannelMessage? whole = null;
-            foreach (var line in read.Where(ChunkText.IsIn)) Assert.Null(assembler.Take(line, out whole).Refusal);
+            foreach (var line in read.Where(ChunkText.IsIn))
+                Assert.Null(assembler.Take(line, out whole).Refusal);
             Assert.Equal(_message.ToBytes(), whole?.ToBytes());
         }
         finally

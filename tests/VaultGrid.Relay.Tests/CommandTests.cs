@@ -17,10 +17,16 @@ public sealed class CommandTests(RelayFixture fixture) : IClassFixture<RelayFixt
         try
         {
             var address = await ListeningAsync(process);
-            var client = fixture.Relay.Connect(fixture.Authorities.Client("through"), address: new UriBuilder(address) { Host = "localhost" }.Uri);
+            var client = fixture.Relay.Connect(
+                fixture.Authorities.Client("through"),
+                address: new UriBuilder(address) { Host = "localhost" }.Uri
+            );
             fixture.Relay.Grid.Calls.Clear();
             Same.Assert(Filled.Of<GridStatus>(), await client.GetGridAsync(default).Value());
-            Assert.Equal("vaultgrid://client/through via vaultgrid://relay/alone", Assert.Single(fixture.Relay.Grid.Calls).Caller.ToString());
+            Assert.Equal(
+                "vaultgrid://client/through via vaultgrid://relay/alone",
+                Assert.Single(fixture.Relay.Grid.Calls).Caller.ToString()
+            );
         }
         finally
         {
@@ -63,22 +69,23 @@ public sealed class CommandTests(RelayFixture fixture) : IClassFixture<RelayFixt
     [InlineData("serve")]
     public async Task Wrong_usage_is_exit_code_2(params string[] arguments) => Assert.Equal(2, (await RunAsync(arguments)).Code);
 
-    public static TheoryData<string, string> Wrong => new()
-    {
-        { "Listen", "\"somewhere\"" },
-        { "Port", "70000" },
-        { "CertificateFile", "\"\"" },
-        { "KeyFile", "\"/nowhere/key.pem\"" },
-        { "PassphraseFile", "\"/nowhere/passphrase\"" },
-        { "RootFile", "\"/dev/null\"" },
-        { "Limits", "{\"RequestBody\":1}" },
-        { "Limits", "{\"BurstPerCaller\":1}" },
-        { "Upstream", "\"http://localhost\"" },
-        { "Channel", "{\"Directory\":\"/nowhere\",\"Peer\":\"vaultgrid://client/inner\"}" },
-        { "Channel", "{\"Directory\":\"/nowhere\",\"Peer\":\"vaultgrid://relay/inner\",\"Patience\":\"00:01:00\"}" },
-        { "Remotes", "[{\"Clusters\":[2],\"Address\":\"https://localhost:1\"}]" },
-        { "NoSuchOption", "1" },
-    };
+    public static TheoryData<string, string> Wrong =>
+        new()
+        {
+            { "Listen", "\"somewhere\"" },
+            { "Port", "70000" },
+            { "CertificateFile", "\"\"" },
+            { "KeyFile", "\"/nowhere/key.pem\"" },
+            { "PassphraseFile", "\"/nowhere/passphrase\"" },
+            { "RootFile", "\"/dev/null\"" },
+            { "Limits", "{\"RequestBody\":1}" },
+            { "Limits", "{\"BurstPerCaller\":1}" },
+            { "Upstream", "\"http://localhost\"" },
+            { "Channel", "{\"Directory\":\"/nowhere\",\"Peer\":\"vaultgrid://client/inner\"}" },
+            { "Channel", "{\"Directory\":\"/nowhere\",\"Peer\":\"vaultgrid://relay/inner\",\"Patience\":\"00:01:00\"}" },
+            { "Remotes", "[{\"Clusters\":[2],\"Address\":\"https://localhost:1\"}]" },
+            { "NoSuchOption", "1" },
+        };
 
     [Theory, MemberData(nameof(Wrong))]
     public async Task A_wrong_option_stops_it_with_one_sentence(string option, string value)
@@ -102,21 +109,25 @@ public sealed class CommandTests(RelayFixture fixture) : IClassFixture<RelayFixt
             ["AuthoritiesFile"] = fixture.Authorities.AuthoritiesFile,
             ["Upstream"] = fixture.Relay.Address.ToString(),
         };
-        if (option is not null) relay[option] = JsonNode.Parse(value!);
+        if (option is not null)
+            relay[option] = JsonNode.Parse(value!);
         var file = Path.Combine(fixture.Authorities.Folder, $"{option}-{value?.Length}.json");
         File.WriteAllText(file, JsonSerializer.Serialize(new JsonObject { ["VaultGrid"] = new JsonObject { ["Relay"] = relay } }));
         return file;
     }
 
-    private static Process Start(params string[] arguments) => Process.Start(
-        new ProcessStartInfo("dotnet", [Program, .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+    private static Process Start(params string[] arguments) =>
+        Process.Start(
+            new ProcessStartInfo("dotnet", [Program, .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true }
+        )!;
 
     private static async Task<Uri> ListeningAsync(Process process)
     {
         const string Mark = "listening on ";
         while (await process.StandardError.ReadLineAsync(TestContext.Current.CancellationToken) is { } line)
         {
-            if (line.IndexOf(Mark, StringComparison.Ordinal) is >= 0 and var at) return new Uri(line[(at + Mark.Length)..]);
+            if (line.IndexOf(Mark, StringComparison.Ordinal) is >= 0 and var at)
+                return new Uri(line[(at + Mark.Length)..]);
         }
 
         throw new InvalidOperationException("The relay ended before it listened.");

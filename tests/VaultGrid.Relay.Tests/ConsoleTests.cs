@@ -27,7 +27,12 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
         await RefusesAsync(HttpMethod.Get, "/console", HttpStatusCode.Forbidden, RefusalCode.CallerRefused);
         _client.DefaultRequestHeaders.Add("Sec-Fetch-Dest", "document");
         await RefusesAsync(HttpMethod.Get, "/v1/grid", HttpStatusCode.Forbidden, RefusalCode.CallerRefused);
-        await RefusesAsync(HttpMethod.Post, $"/v1/requests/{Filled.Of<RequestId>()}/execute", HttpStatusCode.Forbidden, RefusalCode.CallerRefused);
+        await RefusesAsync(
+            HttpMethod.Post,
+            $"/v1/requests/{Filled.Of<RequestId>()}/execute",
+            HttpStatusCode.Forbidden,
+            RefusalCode.CallerRefused
+        );
         Assert.StartsWith("<!doctype html>", await TextAsync(_client, "/console"), StringComparison.Ordinal);
     }
 
@@ -35,7 +40,9 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
     public async Task The_token_stands_for_its_client_at_the_local_port_and_nowhere_else()
     {
         var (console, health) = (Local(Token + "\r\n"), FreePort.Take());
-        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options => (options.LocalConsole, options.HealthPort) = (console, health));
+        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options =>
+            (options.LocalConsole, options.HealthPort) = (console, health)
+        );
         using var browser = new HttpClient { BaseAddress = new Uri($"http://localhost:{console.Port}") };
         Assert.NotEmpty(await TextAsync(browser, "/console/pages/overview.js"));
         await RefusesAsync(HttpMethod.Get, "/v1/grid", HttpStatusCode.Unauthorized, RefusalCode.CallerUnauthenticated, browser);
@@ -43,7 +50,13 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
         await RefusesAsync(HttpMethod.Get, "/console/api/caller", HttpStatusCode.Unauthorized, RefusalCode.CallerUnauthenticated, browser);
         browser.DefaultRequestHeaders.Authorization = new("Bearer", Token);
         Assert.Equal("\"vaultgrid://client/desk\"", await TextAsync(browser, "/console/api/caller"));
-        await RefusesAsync(HttpMethod.Get, $"http://127.0.0.1:{health}/v1/grid", HttpStatusCode.Unauthorized, RefusalCode.CallerUnauthenticated, browser);
+        await RefusesAsync(
+            HttpMethod.Get,
+            $"http://127.0.0.1:{health}/v1/grid",
+            HttpStatusCode.Unauthorized,
+            RefusalCode.CallerUnauthenticated,
+            browser
+        );
     }
 
     [Theory]
@@ -54,7 +67,11 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
     {
         var console = Local(token);
         (console.Port, console.Client) = (port, client);
-        Assert.Contains(why, Assert.Throws<RelayStartException>(() => new LocalConsoleDoor(new RelayOptions { LocalConsole = console })).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            why,
+            Assert.Throws<RelayStartException>(() => new LocalConsoleDoor(new RelayOptions { LocalConsole = console })).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -64,15 +81,27 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
         await RefusesAsync(HttpMethod.Get, "/console/api/requests/17", HttpStatusCode.BadRequest, RefusalCode.InputMalformed);
         await RefusesAsync(HttpMethod.Get, Reading, HttpStatusCode.BadRequest, RefusalCode.RequestMalformed);
         await RefusesAsync(HttpMethod.Post, "/console/api/clusters/0/verify", HttpStatusCode.BadRequest, RefusalCode.InputMalformed);
-        await RefusesAsync(HttpMethod.Post, "/console/api/clusters/1/verify", HttpStatusCode.RequestEntityTooLarge, RefusalCode.InputTooLarge);
+        await RefusesAsync(
+            HttpMethod.Post,
+            "/console/api/clusters/1/verify",
+            HttpStatusCode.RequestEntityTooLarge,
+            RefusalCode.InputTooLarge
+        );
     }
 
     [Fact]
     public async Task The_grid_is_asked_with_the_rights_of_the_caller()
     {
         await using var relay = await TestRelay.StartAsync(fixture.Authorities);
-        relay.Grid.Before = (call, _) => Task.FromResult(call.Caller.Identity.Name == "raw" ? new Refusal(RefusalCode.CallerRefused, "no right") : null);
-        await RefusesAsync(HttpMethod.Post, "/console/api/clusters/1/verify", HttpStatusCode.Forbidden, RefusalCode.CallerRefused, relay.Raw());
+        relay.Grid.Before = (call, _) =>
+            Task.FromResult(call.Caller.Identity.Name == "raw" ? new Refusal(RefusalCode.CallerRefused, "no right") : null);
+        await RefusesAsync(
+            HttpMethod.Post,
+            "/console/api/clusters/1/verify",
+            HttpStatusCode.Forbidden,
+            RefusalCode.CallerRefused,
+            relay.Raw()
+        );
         await RefusesAsync(HttpMethod.Get, Reading, HttpStatusCode.Forbidden, RefusalCode.CallerRefused, relay.Raw());
     }
 
@@ -81,11 +110,20 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
     [InlineData("good night", "not the document that the request names")]
     public async Task Words_and_hash_come_from_the_bytes_whatever_the_grid_says(string document, string told)
     {
-        var request = RequestDocument.Of(new SignRequest
-        {
-            Id = Filled.Of<RequestId>(), Cluster = new ClusterId(1), Policy = default, Revocations = 1, Expires = DateTimeOffset.UnixEpoch.AddYears(60), Purpose = "a greeting", Key = default,
-            Path = DerivationPath.Master, Subject = new SigningSubject.Document(SigningAlgorithm.EthereumMessage, Hash256.Sha256("good morning"u8)),
-        });
+        var request = RequestDocument.Of(
+            new SignRequest
+            {
+                Id = Filled.Of<RequestId>(),
+                Cluster = new ClusterId(1),
+                Policy = default,
+                Revocations = 1,
+                Expires = DateTimeOffset.UnixEpoch.AddYears(60),
+                Purpose = "a greeting",
+                Key = default,
+                Path = DerivationPath.Master,
+                Subject = new SigningSubject.Document(SigningAlgorithm.EthereumMessage, Hash256.Sha256("good morning"u8)),
+            }
+        );
         await using var relay = await TestRelay.StartAsync(fixture.Authorities);
         relay.Grid.Prepared = [Filled.Of<RequestStatus>() with { Request = request.Utf8, Document = Encoding.UTF8.GetBytes(document) }];
         var reading = await TextAsync(relay.Raw(), Reading);
@@ -99,7 +137,12 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
     {
         var file = Path.Combine(fixture.Authorities.Folder, "token");
         File.WriteAllText(file, token);
-        return new LocalConsole { Port = FreePort.Take(), Client = "desk", TokenFile = file };
+        return new LocalConsole
+        {
+            Port = FreePort.Take(),
+            Client = "desk",
+            TokenFile = file,
+        };
     }
 
     private async Task RefusesAsync(HttpMethod method, string path, HttpStatusCode status, RefusalCode code, HttpClient? client = null)

@@ -17,7 +17,9 @@ public sealed class DeployedSettingsTests
         var lines = File.ReadLines(file).SkipWhile(line => !line.Contains("relay.json: |", StringComparison.Ordinal)).Skip(1);
         using var configuration = new ConfigurationManager();
         configuration.AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
-        var options = configuration.GetSection(RelayOptions.Section).Get<RelayOptions>(binder => binder.ErrorOnUnknownConfiguration = true)!;
+        var options = configuration
+            .GetSection(RelayOptions.Section)
+            .Get<RelayOptions>(binder => binder.ErrorOnUnknownConfiguration = true)!;
         Assert.Equal((8443, 8080, "*"), (options.Port, options.HealthPort, options.Listen));
         Assert.StartsWith("/run/secrets/", options.PassphraseFile, StringComparison.Ordinal);
     }

@@ -3,20 +3,26 @@ using VaultGrid.Relay.Tests.Grid;
 
 namespace VaultGrid.Relay.Tests;
 
-/// <summary>What the coordinator of another grid asks: over mutual TLS and over a channel, by relays for themselves, and by nobody else.</summary>
+/// <summary>
+/// What the coordinator of another grid asks: over mutual TLS and over a channel, by relays for themselves, and by nobody else.
+/// </summary>
 public sealed class DoorTests : IAsyncLifetime
 {
     private static readonly ClusterId Cluster = new(3);
     private static readonly NodeId Node = NodeId.Parse("3/2");
     private static readonly Hash256 Key = Hash256.Sha256("a key"u8);
 
-    private static readonly Dictionary<string, Func<IClusterDoors, Task<(object Answer, object?[] Arguments)>>> Calls = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, Func<IClusterDoors, Task<(object Answer, object?[] Arguments)>>> Calls = new(
+        StringComparer.Ordinal
+    )
     {
         ["find"] = async doors => (await doors.FindKeyAsync(Cluster, Key, default).Value(), [Cluster, Key]),
         ["holders"] = async doors => (await doors.GetHoldersAsync(Cluster, Key, fresh: false, default).Value(), [Cluster, Key, false]),
         ["holders now"] = async doors => (await doors.GetHoldersAsync(Cluster, Key, fresh: true, default).Value(), [Cluster, Key, true]),
-        ["call"] = async doors => (await doors.CallAsync(Node, Filled.Of<SessionCall>(), default).Value(), [Node, Filled.Of<SessionCall>()]),
-        ["perform"] = async doors => (await doors.PerformAsync(Cluster, Filled.Of<PartOrder>(), default).Value(), [Cluster, Filled.Of<PartOrder>()]),
+        ["call"] = async doors =>
+            (await doors.CallAsync(Node, Filled.Of<SessionCall>(), default).Value(), [Node, Filled.Of<SessionCall>()]),
+        ["perform"] = async doors =>
+            (await doors.PerformAsync(Cluster, Filled.Of<PartOrder>(), default).Value(), [Cluster, Filled.Of<PartOrder>()]),
     };
 
     private readonly TestAuthorities _authorities = new();
@@ -48,7 +54,9 @@ public sealed class DoorTests : IAsyncLifetime
         using var identity = _authorities.Relay("outer").Open();
         var options = new ChannelOptions { Peer = "vaultgrid://relay/hand" };
         var handler = new ChannelHandler(_site.Channel, options, identity, _authorities.Known(), _authorities.Time);
-        using var client = VaultGridClient.Over(new VaultGridClientOptions { Address = new Uri("https://channel.invalid"), Retries = 0 }, handler, _authorities.Time).Value;
+        using var client = VaultGridClient
+            .Over(new VaultGridClientOptions { Address = new Uri("https://channel.invalid"), Retries = 0 }, handler, _authorities.Time)
+            .Value;
         var (_, arguments) = await _site.WhileServingAsync(() => Calls[name](client.Doors));
         Same.Assert(arguments, Assert.Single(_site.Inner.Grid.Calls).Arguments);
     }

@@ -18,29 +18,43 @@ public sealed class FloodTests(RelayFixture fixture, ITestOutputHelper output) :
     public async Task While_many_connections_trickle_an_honest_caller_is_served_and_each_of_them_is_cut_off()
     {
         await using var relay = await TestRelay.StartAsync(fixture.Authorities, options =>
-            (options.Limits.HeadersTimeout, options.Limits.BodyTimeout) = (TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(2)));
+            (options.Limits.HeadersTimeout, options.Limits.BodyTimeout) = (TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(2))
+        );
         var slow = await Task.WhenAll(Enumerable.Range(0, Tricklers).Select(_ => OpenAsync(relay)));
         for (var i = 0; i < slow.Length; i++)
         {
-            await slow[i].WriteAsync(Encoding.ASCII.GetBytes(i % 2 == 0
-                ? "GET /v1/grid HTTP/1.1\r\nHost: local"
-                : "POST /v1/requests HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 5000\r\n\r\n{"), Token);
+            await slow[i]
+                .WriteAsync(
+                    Encoding.ASCII.GetBytes(
+                        i % 2 == 0
+                            ? "GET /v1/grid HTTP/1.1\r\nHost: local"
+                            : "POST /v1/requests HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 5000\r\n\r\n{"
+                    ),
+                    Token
+                );
         }
 
         var honest = relay.Connect(fixture.Authorities.Client("honest"));
-        for (var i = 0; i < 50; i++) Assert.Null(await honest.GetClusterAsync(new ClusterId(1), Token).Code());
+        for (var i = 0; i < 50; i++)
+            Assert.Null(await honest.GetClusterAsync(new ClusterId(1), Token).Code());
 
         var ends = await Task.WhenAll(slow.Select(ReadToEndAsync));
         Assert.All(ends, text => Assert.Matches("^(HTTP/1.1 408 |$)", text));
         Assert.All(relay.Grid.Calls, call => Assert.Equal("honest", call.Caller.Identity.Name));
-        foreach (var connection in slow) await connection.DisposeAsync();
+        foreach (var connection in slow)
+            await connection.DisposeAsync();
     }
 
     [Fact]
     public async Task A_flood_is_answered_429_with_a_time_to_come_back_and_the_admitted_go_on_as_before()
     {
         await using var relay = await TestRelay.StartAsync(fixture.Authorities, options =>
-            (options.Limits.BurstPerCaller, options.Limits.RequestsPerSecondPerCaller, options.Limits.ConcurrentRequestsPerCaller) = (200, 20, 8));
+            (options.Limits.BurstPerCaller, options.Limits.RequestsPerSecondPerCaller, options.Limits.ConcurrentRequestsPerCaller) = (
+                200,
+                20,
+                8
+            )
+        );
         var honest = relay.Connect(fixture.Authorities.Client("honest"));
         var idle = await MedianAsync(honest);
 
@@ -51,11 +65,15 @@ public sealed class FloodTests(RelayFixture fixture, ITestOutputHelper output) :
         await enough.CancelAsync();
         var answers = (await Task.WhenAll(flood)).SelectMany(each => each).ToList();
 
-        Assert.All(answers, answer => Assert.True(answer.Status is HttpStatusCode.OK or HttpStatusCode.TooManyRequests, $"{answer.Status}"));
+        Assert.All(answers, answer =>
+            Assert.True(answer.Status is HttpStatusCode.OK or HttpStatusCode.TooManyRequests, $"{answer.Status}")
+        );
         var refused = answers.Where(answer => answer.Status == HttpStatusCode.TooManyRequests).ToList();
         Assert.NotEmpty(refused);
         Assert.All(refused, answer => Assert.True(answer.RetryAfter >= TimeSpan.FromSeconds(1)));
-        output.WriteLine($"an honest call takes {idle.TotalMilliseconds:0.00} ms alone, {flooded.TotalMilliseconds:0.00} ms beside {answers.Count} of a flood, {refused.Count} of them refused");
+        output.WriteLine(
+            $"an honest call takes {idle.TotalMilliseconds:0.00} ms alone, {flooded.TotalMilliseconds:0.00} ms beside {answers.Count} of a flood, {refused.Count} of them refused"
+        );
     }
 
     [Fact]
@@ -63,7 +81,8 @@ public sealed class FloodTests(RelayFixture fixture, ITestOutputHelper output) :
     {
         await using var relay = await TestRelay.StartAsync(fixture.Authorities, options => options.Limits.Connections = 3);
         var open = new List<SslStream>();
-        for (var i = 0; i < 3; i++) open.Add(await OpenAsync(relay));
+        for (var i = 0; i < 3; i++)
+            open.Add(await OpenAsync(relay));
         await Assert.ThrowsAnyAsync<IOException>(() => OpenAsync(relay));
 
         await open[0].DisposeAsync();
@@ -82,7 +101,8 @@ public sealed class FloodTests(RelayFixture fixture, ITestOutputHelper output) :
         }
 
         await again.DisposeAsync();
-        foreach (var connection in open.Skip(1)) await connection.DisposeAsync();
+        foreach (var connection in open.Skip(1))
+            await connection.DisposeAsync();
     }
 
     private static async Task<List<(HttpStatusCode Status, TimeSpan? RetryAfter)>> FloodAsync(HttpClient caller, CancellationToken enough)
@@ -118,7 +138,9 @@ public sealed class FloodTests(RelayFixture fixture, ITestOutputHelper output) :
 #pragma warning disable CA5359 // the server's certificate is not what this is about
         var tls = new SslStream(socket.GetStream(), leaveInnerStreamOpen: false, (_, _, _, _) => true);
 #pragma warning restore CA5359
-        await tls.AuthenticateAsClientAsync(new SslClientAuthenticationOptions { TargetHost = "localhost", ClientCertificateContext = identity.Context });
+        await tls.AuthenticateAsClientAsync(
+            new SslClientAuthenticationOptions { TargetHost = "localhost", ClientCertificateContext = identity.Context }
+        );
         return tls;
     }
 

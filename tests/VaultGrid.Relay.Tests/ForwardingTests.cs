@@ -11,7 +11,9 @@ public sealed class ForwardingTests(RelayFixture fixture) : IClassFixture<RelayF
         await using var edge = await TestRelay.StartAsync(fixture.Authorities, upstream: fixture.Relay.Address, name: "edge");
         fixture.Relay.Grid.Calls.Clear();
 
-        var answer = await edge.Connect(fixture.Authorities.Client("backend")).ApproveAsync(Filled.Of<RequestId>(), Filled.Of<RequestApproval>(), default).Value();
+        var answer = await edge.Connect(fixture.Authorities.Client("backend"))
+            .ApproveAsync(Filled.Of<RequestId>(), Filled.Of<RequestApproval>(), default)
+            .Value();
 
         Same.Assert(Filled.Of<RequestStatus>(), answer);
         var call = Assert.Single(fixture.Relay.Grid.Calls);
@@ -26,7 +28,10 @@ public sealed class ForwardingTests(RelayFixture fixture) : IClassFixture<RelayF
         await using var edge = await TestRelay.StartAsync(fixture.Authorities, upstream: inner.Address, name: "edge");
         var refusal = new Refusal(RefusalCode.ApprovalQuorum, "two of three are needed");
         inner.Grid.Before = (_, _) => Task.FromResult<Refusal?>(refusal);
-        Assert.Equal(refusal, (await edge.Connect(fixture.Authorities.Client("backend")).ExecuteAsync(Filled.Of<RequestId>(), default)).Refusal);
+        Assert.Equal(
+            refusal,
+            (await edge.Connect(fixture.Authorities.Client("backend")).ExecuteAsync(Filled.Of<RequestId>(), default)).Refusal
+        );
     }
 
     [Fact]
@@ -44,7 +49,11 @@ public sealed class ForwardingTests(RelayFixture fixture) : IClassFixture<RelayF
         // A port that was free a moment ago: the circle needs to know its own address before it starts.
         var port = Testing.FreePort.Take();
         await using var circle = await TestRelay.StartAsync(
-            fixture.Authorities, options => options.Port = port, upstream: new Uri($"https://localhost:{port}"), name: "circle");
+            fixture.Authorities,
+            options => options.Port = port,
+            upstream: new Uri($"https://localhost:{port}"),
+            name: "circle"
+        );
 
         var refusal = (await circle.Connect(fixture.Authorities.Client("backend")).GetGridAsync(default)).Refusal;
         Assert.Equal(RefusalCode.CallerRefused, refusal?.Code);

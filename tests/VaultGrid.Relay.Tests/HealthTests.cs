@@ -19,7 +19,9 @@ public sealed class HealthTests(RelayFixture fixture) : IClassFixture<RelayFixtu
     [Fact]
     public async Task Ready_as_long_as_the_grid_answers()
     {
-        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options => (options.HealthPort, options.AuthorityRefresh) = (0, TimeSpan.FromMilliseconds(100)));
+        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options =>
+            (options.HealthPort, options.AuthorityRefresh) = (0, TimeSpan.FromMilliseconds(100))
+        );
         using var probe = new HttpClient { BaseAddress = relay.HealthAddress };
         await UntilAsync(probe, HttpStatusCode.OK);
 
@@ -36,7 +38,9 @@ public sealed class HealthTests(RelayFixture fixture) : IClassFixture<RelayFixtu
     public async Task Not_ready_once_its_own_lists_are_overdue()
     {
         using var authorities = new TestAuthorities();
-        await using var relay = await TestRelay.StartAsync(authorities, options => (options.HealthPort, options.AuthorityRefresh) = (0, TimeSpan.FromMilliseconds(100)));
+        await using var relay = await TestRelay.StartAsync(authorities, options =>
+            (options.HealthPort, options.AuthorityRefresh) = (0, TimeSpan.FromMilliseconds(100))
+        );
         using var probe = new HttpClient { BaseAddress = relay.HealthAddress };
         await UntilAsync(probe, HttpStatusCode.OK);
         authorities.Time.Shift = TimeSpan.FromDays(8);
@@ -47,6 +51,7 @@ public sealed class HealthTests(RelayFixture fixture) : IClassFixture<RelayFixtu
     private static async Task UntilAsync(HttpClient probe, HttpStatusCode status)
     {
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while ((await probe.GetAsync("/health/ready", limit.Token)).StatusCode != status) await Task.Delay(20, limit.Token);
+        while ((await probe.GetAsync("/health/ready", limit.Token)).StatusCode != status)
+            await Task.Delay(20, limit.Token);
     }
 }

@@ -9,7 +9,9 @@ using CertificateRequest = System.Security.Cryptography.X509Certificates.Certifi
 
 namespace VaultGrid.Relay.Tests;
 
-/// <summary>What a relay refuses at its start, and behind checks that usually come first: each part by itself, with one thing wrong.</summary>
+/// <summary>
+/// What a relay refuses at its start, and behind checks that usually come first: each part by itself, with one thing wrong.
+/// </summary>
 public sealed class HostingGuardTests(RelayFixture fixture) : IClassFixture<RelayFixture>
 {
     private RelayTls Tls => fixture.Relay.Services.GetRequiredService<RelayTls>();
@@ -25,8 +27,11 @@ public sealed class HostingGuardTests(RelayFixture fixture) : IClassFixture<Rela
     public void A_configuration_is_there_is_understood_and_names_one_grid(string? section, string saying)
     {
         var file = Path.Combine(fixture.Authorities.Folder, $"{Guid.NewGuid()}.json");
-        if (section is not null) File.WriteAllText(file, $$"""{ "VaultGrid": { "Relay": {{section}} } }""");
-        var build = typeof(RelayCommand).GetMethod("Build", BindingFlags.Static | BindingFlags.NonPublic)!.CreateDelegate<Func<FileInfo, Uri?, WebApplication>>();
+        if (section is not null)
+            File.WriteAllText(file, $$"""{ "VaultGrid": { "Relay": {{section}} } }""");
+        var build = typeof(RelayCommand)
+            .GetMethod("Build", BindingFlags.Static | BindingFlags.NonPublic)!
+            .CreateDelegate<Func<FileInfo, Uri?, WebApplication>>();
         DoesNotStart(() => build(new FileInfo(file), null), saying);
     }
 
@@ -42,7 +47,14 @@ public sealed class HostingGuardTests(RelayFixture fixture) : IClassFixture<Rela
         RelayTls Load(Action<RelayOptions> change)
         {
             var good = fixture.Relay.Services.GetRequiredService<RelayOptions>();
-            var options = new RelayOptions { CertificateFile = good.CertificateFile, KeyFile = good.KeyFile, PassphraseFile = good.PassphraseFile, RootFile = good.RootFile, AuthoritiesFile = good.AuthoritiesFile };
+            var options = new RelayOptions
+            {
+                CertificateFile = good.CertificateFile,
+                KeyFile = good.KeyFile,
+                PassphraseFile = good.PassphraseFile,
+                RootFile = good.RootFile,
+                AuthoritiesFile = good.AuthoritiesFile,
+            };
             change(options);
             return RelayTls.Load(options, TimeProvider.System);
         }
@@ -54,24 +66,49 @@ public sealed class HostingGuardTests(RelayFixture fixture) : IClassFixture<Rela
         var plain = new UriBuilder(fixture.Relay.Address) { Scheme = "http" }.Uri;
         var channel = new RelayChannel { Directory = Path.Combine(fixture.Authorities.Folder, "gap"), Peer = "vaultgrid://relay/inner" };
         DoesNotStart(() => new UpstreamRelay(new RelayOptions { Upstream = plain }, Tls, TimeProvider.System), "Upstream is refused");
-        DoesNotStart(() => new RemoteGrids(new RelayOptions { Remotes = { new RelayRemote { Address = plain } } }, Tls, TimeProvider.System), "Remotes is refused");
-        DoesNotStart(() => new ChannelRelay(new RelayOptions { Channel = channel, Limits = { RequestTimeout = TimeSpan.Zero } }, Tls, TimeProvider.System), "Channel is refused");
+        DoesNotStart(
+            () => new RemoteGrids(new RelayOptions { Remotes = { new RelayRemote { Address = plain } } }, Tls, TimeProvider.System),
+            "Remotes is refused"
+        );
+        DoesNotStart(
+            () =>
+                new ChannelRelay(
+                    new RelayOptions { Channel = channel, Limits = { RequestTimeout = TimeSpan.Zero } },
+                    Tls,
+                    TimeProvider.System
+                ),
+            "Channel is refused"
+        );
     }
 
     [Fact]
     public void A_certificate_without_a_role_names_no_caller()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        using var certificate = new CertificateRequest("CN=nobody", key, HashAlgorithmName.SHA256).CreateSelfSigned(DateTimeOffset.UtcNow, DateTimeOffset.UtcNow.AddDays(1));
-        Assert.Equal(RefusalCode.CallerUnauthenticated, new CallerCheck(Tls.Authorities, TimeProvider.System).Check(certificate, default, false, OverdueLists.Refused).Refusal?.Code);
+        using var certificate = new CertificateRequest("CN=nobody", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            DateTimeOffset.UtcNow,
+            DateTimeOffset.UtcNow.AddDays(1)
+        );
+        Assert.Equal(
+            RefusalCode.CallerUnauthenticated,
+            new CallerCheck(Tls.Authorities, TimeProvider.System).Check(certificate, default, false, OverdueLists.Refused).Refusal?.Code
+        );
     }
 
-    [Theory, InlineData(400, RefusalCode.InputMalformed), InlineData(408, RefusalCode.InputTimeout), InlineData(413, RefusalCode.InputTooLarge)]
+    [
+        Theory,
+        InlineData(400, RefusalCode.InputMalformed),
+        InlineData(408, RefusalCode.InputTimeout),
+        InlineData(413, RefusalCode.InputTooLarge)
+    ]
     public async Task What_the_web_server_refuses_in_a_body_is_a_problem_like_any_other(int status, RefusalCode code)
     {
         using var body = new MemoryStream();
         var http = new DefaultHttpContext { RequestServices = fixture.Relay.Services, Response = { Body = body } };
-        await new ProblemMiddleware(_ => throw new BadHttpRequestException("inner words", status), NullLogger<ProblemMiddleware>.Instance).InvokeAsync(http);
+        await new ProblemMiddleware(
+            _ => throw new BadHttpRequestException("inner words", status),
+            NullLogger<ProblemMiddleware>.Instance
+        ).InvokeAsync(http);
         Assert.Equal((status, code.Name()), (http.Response.StatusCode, (string?)JsonNode.Parse(body.ToArray())!["code"]));
     }
 
@@ -95,10 +132,12 @@ public sealed class HostingGuardTests(RelayFixture fixture) : IClassFixture<Rela
         var grid = new MemoryGrid("") { Before = (_, _) => throw new IOException("no silo") };
         using var refresh = ActivatorUtilities.CreateInstance<AuthorityRefresh>(fixture.Relay.Services, grid, readiness, time);
         await refresh.StartAsync(default);
-        while (time.TimersSet == 0 && !refresh.ExecuteTask!.IsCompleted) await Task.Yield();
+        while (time.TimersSet == 0 && !refresh.ExecuteTask!.IsCompleted)
+            await Task.Yield();
         Assert.Contains("for its authorities", readiness.Check()?.Detail, StringComparison.Ordinal);
         await refresh.StopAsync(default);
     }
 
-    private static void DoesNotStart(Func<object> start, string saying) => Assert.Contains(saying, Assert.Throws<RelayStartException>(start).Message, StringComparison.Ordinal);
+    private static void DoesNotStart(Func<object> start, string saying) =>
+        Assert.Contains(saying, Assert.Throws<RelayStartException>(start).Message, StringComparison.Ordinal);
 }

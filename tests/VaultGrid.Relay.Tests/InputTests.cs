@@ -21,12 +21,31 @@ public sealed class InputTests : IClassFixture<RelayFixture>, IDisposable
     }
 
     public static TheoryData<string> Bodies =>
-    [
-        "", "   ", "null", "[]", "\"text\"", "{", "{}", """{"request":"0x7b7d"} {}""", """{"request":"0x7b7d",}""", """{"request":"0x7b7d" /* why */}""",
-        """{"request":"7b7d"}""", """{"request":"0x7B7D"}""", """{"request":"0x7b7"}""", """{"request":"0xzz"}""", """{"request":null}""", """{"request":5}""",
-        """{"request":["0x7b7d"]}""", """{"request":"0x7b7d","request":"0x7b7d"}""", """{"Request":"0x7b7d"}""", """{"request":"0x7b7d","more":1}""",
-        """{"request":"0x7b7d","document":"hex"}""", """{"request":"0x\ud800"}""", "\ufeff{\"request\":\"0x7b7d\"}",
-    ];
+        [
+            "",
+            "   ",
+            "null",
+            "[]",
+            "\"text\"",
+            "{",
+            "{}",
+            """{"request":"0x7b7d"} {}""",
+            """{"request":"0x7b7d",}""",
+            """{"request":"0x7b7d" /* why */}""",
+            """{"request":"7b7d"}""",
+            """{"request":"0x7B7D"}""",
+            """{"request":"0x7b7"}""",
+            """{"request":"0xzz"}""",
+            """{"request":null}""",
+            """{"request":5}""",
+            """{"request":["0x7b7d"]}""",
+            """{"request":"0x7b7d","request":"0x7b7d"}""",
+            """{"Request":"0x7b7d"}""",
+            """{"request":"0x7b7d","more":1}""",
+            """{"request":"0x7b7d","document":"hex"}""",
+            """{"request":"0x\ud800"}""",
+            "\ufeff{\"request\":\"0x7b7d\"}",
+        ];
 
     [Theory, MemberData(nameof(Bodies))]
     public async Task A_body_that_is_not_what_the_resource_takes(string body)
@@ -48,7 +67,10 @@ public sealed class InputTests : IClassFixture<RelayFixture>, IDisposable
     [Fact]
     public async Task Bytes_that_are_not_UTF_8()
     {
-        var content = new ByteArrayContent([(byte)'{', (byte)'"', 0xff, 0xfe, (byte)'"', (byte)'}']) { Headers = { ContentType = new("application/json") } };
+        var content = new ByteArrayContent([(byte)'{', (byte)'"', 0xff, 0xfe, (byte)'"', (byte)'}'])
+        {
+            Headers = { ContentType = new("application/json") },
+        };
         using var response = await _http.PostAsync("/v1/requests", content);
         await Problems.AssertAsync(response, HttpStatusCode.BadRequest, RefusalCode.InputMalformed);
     }
@@ -75,7 +97,10 @@ public sealed class InputTests : IClassFixture<RelayFixture>, IDisposable
     [InlineData(true)]
     public async Task A_body_that_is_too_large_announced_or_not(bool chunked)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Post, "/v1/requests") { Content = TestRelay.Json(new string(' ', (5 << 20) + 1)) };
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/v1/requests")
+        {
+            Content = TestRelay.Json(new string(' ', (5 << 20) + 1)),
+        };
         request.Headers.TransferEncodingChunked = chunked;
         using var response = await _http.SendAsync(request);
         await Problems.AssertAsync(response, HttpStatusCode.RequestEntityTooLarge, RefusalCode.InputTooLarge);
@@ -83,13 +108,22 @@ public sealed class InputTests : IClassFixture<RelayFixture>, IDisposable
     }
 
     public static TheoryData<string> MediaTypes =>
-        ["", "text/plain", "application/jsonp", "application/json; charset=utf-16", "application/x-www-form-urlencoded", "multipart/form-data; boundary=x", "application/problem+json"];
+        [
+            "",
+            "text/plain",
+            "application/jsonp",
+            "application/json; charset=utf-16",
+            "application/x-www-form-urlencoded",
+            "multipart/form-data; boundary=x",
+            "application/problem+json",
+        ];
 
     [Theory, MemberData(nameof(MediaTypes))]
     public async Task A_body_of_another_kind(string type)
     {
         var content = new ByteArrayContent(Encoding.UTF8.GetBytes(Good));
-        if (type.Length > 0) content.Headers.ContentType = MediaTypeHeaderValue.Parse(type);
+        if (type.Length > 0)
+            content.Headers.ContentType = MediaTypeHeaderValue.Parse(type);
         using var response = await _http.PostAsync("/v1/requests", content);
         await Problems.AssertAsync(response, HttpStatusCode.UnsupportedMediaType, RefusalCode.InputUnsupported);
         Assert.Empty(_relay.Grid.Calls);
@@ -118,14 +152,30 @@ public sealed class InputTests : IClassFixture<RelayFixture>, IDisposable
     }
 
     public static TheoryData<string> Paths =>
-    [
-        "/v1/clusters/0", "/v1/clusters/01", "/v1/clusters/-1", "/v1/clusters/4294967296", "/v1/clusters/one", "/v1/clusters/1%2F2",
-        "/v1/clusters/1/nodes/0", "/v1/clusters/1/nodes/x", "/v1/clusters/0/nodes/1", "/v1/clusters/1/keys/Upper", "/v1/clusters/1/keys/1st",
-        "/v1/clusters/1/keys/a%20b", "/v1/clusters/x/keys", "/v1/requests/1", "/v1/requests/0B5F3C1E-9A67-4C58-8E7F-1D2C3B4A5968",
-        "/v1/requests/0b5f3c1e9a674c588e7f1d2c3b4a5968", "/v1/clusters/1/keys/main/accounts", "/v1/clusters/1/keys/main/accounts?path=",
-        "/v1/clusters/1/keys/main/accounts?path=44/60", "/v1/clusters/1/keys/main/accounts?path=m/2147483648", "/v1/clusters/1/keys/main/accounts?path=m/44h",
-        "/v1/clusters/1/keys/main/accounts?path=m/1/2/3/4/5/6/7/8/9/10/11",
-    ];
+        [
+            "/v1/clusters/0",
+            "/v1/clusters/01",
+            "/v1/clusters/-1",
+            "/v1/clusters/4294967296",
+            "/v1/clusters/one",
+            "/v1/clusters/1%2F2",
+            "/v1/clusters/1/nodes/0",
+            "/v1/clusters/1/nodes/x",
+            "/v1/clusters/0/nodes/1",
+            "/v1/clusters/1/keys/Upper",
+            "/v1/clusters/1/keys/1st",
+            "/v1/clusters/1/keys/a%20b",
+            "/v1/clusters/x/keys",
+            "/v1/requests/1",
+            "/v1/requests/0B5F3C1E-9A67-4C58-8E7F-1D2C3B4A5968",
+            "/v1/requests/0b5f3c1e9a674c588e7f1d2c3b4a5968",
+            "/v1/clusters/1/keys/main/accounts",
+            "/v1/clusters/1/keys/main/accounts?path=",
+            "/v1/clusters/1/keys/main/accounts?path=44/60",
+            "/v1/clusters/1/keys/main/accounts?path=m/2147483648",
+            "/v1/clusters/1/keys/main/accounts?path=m/44h",
+            "/v1/clusters/1/keys/main/accounts?path=m/1/2/3/4/5/6/7/8/9/10/11",
+        ];
 
     [Theory, MemberData(nameof(Paths))]
     public async Task A_path_with_something_wrong_in_it(string path)
@@ -136,12 +186,28 @@ public sealed class InputTests : IClassFixture<RelayFixture>, IDisposable
     }
 
     public static TheoryData<string> Queries =>
-    [
-        "/v1/requests?limit=0", "/v1/requests?limit=501", "/v1/requests?limit=-1", "/v1/requests?limit=07", "/v1/requests?limit=1e2", "/v1/requests?limit=",
-        "/v1/requests?limit=99999999999999999999", "/v1/requests?after=", "/v1/requests?after=%00", "/v1/requests?after=%E2%80%AE", "/v1/requests?state=none",
-        "/v1/requests?cluster=0", "/v1/requests?caller=alice", "/v1/requests?Limit=5", "/v1/requests?page=2", "/v1/requests?limit=5&limit=6",
-        "/v1/clusters/1/keys?cluster=2", "/v1/clusters/1/keys?limit=x", "/v1/grid?x=1", "/v1/clusters/1/keys/main/accounts?path=m&path=m",
-    ];
+        [
+            "/v1/requests?limit=0",
+            "/v1/requests?limit=501",
+            "/v1/requests?limit=-1",
+            "/v1/requests?limit=07",
+            "/v1/requests?limit=1e2",
+            "/v1/requests?limit=",
+            "/v1/requests?limit=99999999999999999999",
+            "/v1/requests?after=",
+            "/v1/requests?after=%00",
+            "/v1/requests?after=%E2%80%AE",
+            "/v1/requests?state=none",
+            "/v1/requests?cluster=0",
+            "/v1/requests?caller=alice",
+            "/v1/requests?Limit=5",
+            "/v1/requests?page=2",
+            "/v1/requests?limit=5&limit=6",
+            "/v1/clusters/1/keys?cluster=2",
+            "/v1/clusters/1/keys?limit=x",
+            "/v1/grid?x=1",
+            "/v1/clusters/1/keys/main/accounts?path=m&path=m",
+        ];
 
     [Theory, MemberData(nameof(Queries))]
     public async Task A_query_that_asks_for_no_page(string path)
@@ -192,7 +258,8 @@ public sealed class InputTests : IClassFixture<RelayFixture>, IDisposable
     public async Task A_flood_of_headers(int count, int length)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/v1/grid");
-        for (var i = 0; i < count; i++) request.Headers.Add($"X-Flood-{i}", new string('a', length));
+        for (var i = 0; i < count; i++)
+            request.Headers.Add($"X-Flood-{i}", new string('a', length));
         using var response = await _http.SendAsync(request);
         Assert.Equal(HttpStatusCode.RequestHeaderFieldsTooLarge, response.StatusCode);
         Assert.Empty(_relay.Grid.Calls);
@@ -215,7 +282,8 @@ public sealed class InputTests : IClassFixture<RelayFixture>, IDisposable
     }
 
     [Fact]
-    public void Every_code_has_a_status() => Assert.All(Enum.GetValues<RefusalCode>(), code => Assert.InRange(ProblemStatus.Of(code), 400, 503));
+    public void Every_code_has_a_status() =>
+        Assert.All(Enum.GetValues<RefusalCode>(), code => Assert.InRange(ProblemStatus.Of(code), 400, 503));
 
     public void Dispose() => _http.Dispose();
 }

@@ -6,7 +6,10 @@ using VaultGrid.Relay.Tests.Grid;
 
 namespace VaultGrid.Relay.Tests;
 
-/// <summary>Bytes that nobody meant, as bodies of every message of the REST interface: read, or refused as no such JSON, and what was read is written the same again.</summary>
+/// <summary>
+/// Bytes that nobody meant, as bodies of every message of the REST interface: read, or refused as no such JSON, and what was read is
+/// written the same again.
+/// </summary>
 public sealed class JsonFuzzTests(ITestOutputHelper output)
 {
     private const int UsualInputs = 400;
@@ -14,7 +17,14 @@ public sealed class JsonFuzzTests(ITestOutputHelper output)
     [Fact]
     public void No_body_breaks_a_message()
     {
-        var seed = int.TryParse(Environment.GetEnvironmentVariable("VAULTGRID_FUZZ_SEED"), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var given) ? given : Environment.TickCount;
+        var seed = int.TryParse(
+            Environment.GetEnvironmentVariable("VAULTGRID_FUZZ_SEED"),
+            NumberStyles.AllowLeadingSign,
+            CultureInfo.InvariantCulture,
+            out var given
+        )
+            ? given
+            : Environment.TickCount;
         output.WriteLine($"seed {seed}");
         foreach (var type in Messages())
         {
@@ -23,12 +33,17 @@ public sealed class JsonFuzzTests(ITestOutputHelper output)
         }
     }
 
-    private static IEnumerable<Type> Messages() => typeof(VaultGridJson).GetCustomAttributesData()
-        .Where(attribute => attribute.AttributeType == typeof(System.Text.Json.Serialization.JsonSerializableAttribute))
-        .Select(attribute => (Type)attribute.ConstructorArguments[0].Value!);
+    private static IEnumerable<Type> Messages() =>
+        typeof(VaultGridJson)
+            .GetCustomAttributesData()
+            .Where(attribute => attribute.AttributeType == typeof(System.Text.Json.Serialization.JsonSerializableAttribute))
+            .Select(attribute => (Type)attribute.ConstructorArguments[0].Value!);
 
     private static byte[] Sample(string how, Type type) =>
-        JsonSerializer.SerializeToUtf8Bytes(typeof(Filled).GetMethod(how)!.MakeGenericMethod(type).Invoke(null, []), VaultGridJson.Requests.GetTypeInfo(type)!);
+        JsonSerializer.SerializeToUtf8Bytes(
+            typeof(Filled).GetMethod(how)!.MakeGenericMethod(type).Invoke(null, []),
+            VaultGridJson.Requests.GetTypeInfo(type)!
+        );
 
     private static string Way(Type type, byte[] bytes)
     {
@@ -43,7 +58,8 @@ public sealed class JsonFuzzTests(ITestOutputHelper output)
             return refused.Path ?? "no JSON";
         }
 
-        if (value is null) return "null";
+        if (value is null)
+            return "null";
         var written = JsonSerializer.SerializeToUtf8Bytes(value, info);
         return written.AsSpan().SequenceEqual(JsonSerializer.SerializeToUtf8Bytes(JsonSerializer.Deserialize(written, info), info))
             ? "read"

@@ -9,17 +9,18 @@ public sealed class KeptAliveTests(RelayFixture fixture) : IClassFixture<RelayFi
     private const string Good = """{"request":"0x7b7d"}""";
     private const int Largest = 5 << 20;
 
-    public static TheoryData<string, string, bool, HttpStatusCode> Firsts => new()
-    {
-        { "/v1/requests", Good, false, HttpStatusCode.OK },
-        { "/v1/requests", Good, true, HttpStatusCode.OK },
-        { "/v1/requests", "{", false, HttpStatusCode.BadRequest },
-        { "/v1/requests", new string(' ', Largest + 1), false, HttpStatusCode.RequestEntityTooLarge },
-        { "/v1/requests", new string(' ', Largest + 1), true, HttpStatusCode.RequestEntityTooLarge },
-        { "/v1/requests", new string(' ', 4 * Largest), false, HttpStatusCode.RequestEntityTooLarge },
-        { "/v1/clusters/1/sync", Good, false, HttpStatusCode.BadRequest },
-        { "/v1/nothing", Good, false, HttpStatusCode.NotFound },
-    };
+    public static TheoryData<string, string, bool, HttpStatusCode> Firsts =>
+        new()
+        {
+            { "/v1/requests", Good, false, HttpStatusCode.OK },
+            { "/v1/requests", Good, true, HttpStatusCode.OK },
+            { "/v1/requests", "{", false, HttpStatusCode.BadRequest },
+            { "/v1/requests", new string(' ', Largest + 1), false, HttpStatusCode.RequestEntityTooLarge },
+            { "/v1/requests", new string(' ', Largest + 1), true, HttpStatusCode.RequestEntityTooLarge },
+            { "/v1/requests", new string(' ', 4 * Largest), false, HttpStatusCode.RequestEntityTooLarge },
+            { "/v1/clusters/1/sync", Good, false, HttpStatusCode.BadRequest },
+            { "/v1/nothing", Good, false, HttpStatusCode.NotFound },
+        };
 
     [Theory, MemberData(nameof(Firsts))]
     public async Task A_connection_serves_the_next_POST(string path, string body, bool chunked, HttpStatusCode status)

@@ -3,7 +3,9 @@ using Microsoft.AspNetCore.Http;
 
 namespace VaultGrid.Relay.Tests;
 
-/// <summary>What the relay makes of a key manager that is missing, refuses or talks nonsense. docs/dpk.md runs it with a real one.</summary>
+/// <summary>
+/// What the relay makes of a key manager that is missing, refuses or talks nonsense. docs/dpk.md runs it with a real one.
+/// </summary>
 public sealed class KeyManagerSocketTests
 {
     private readonly string _socket = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
@@ -35,5 +37,12 @@ public sealed class KeyManagerSocketTests
     }
 
     private static async Task<RefusalCode?> RefusalAsync(string? socket) =>
-        (await new KeyManagerSocket(new RelayOptions { DpkSocket = socket }).RegisterDeviceAsync(new DeviceRegistration("pump.example", "0x"), default)).Refusal?.Code;
+        (
+            await new KeyManagerSocket(new RelayOptions { DpkSocket = socket }).RegisterDeviceAsync(
+                new DeviceRegistration("pump.example", "0x"),
+                default
+            )
+        )
+            .Refusal
+            ?.Code;
 }

@@ -16,7 +16,8 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
         var (arrived, release) = (new SemaphoreSlim(0), new TaskCompletionSource());
         relay.Grid.Before = async (call, _) =>
         {
-            if (call.Caller.Identity.Name != "greedy") return null;
+            if (call.Caller.Identity.Name != "greedy")
+                return null;
             arrived.Release();
             await release.Task;
             return null;
@@ -24,11 +25,13 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
         using var greedy = relay.Raw(fixture.Authorities.Client("greedy"));
 
         var admitted = Enumerable.Range(0, 4).Select(_ => greedy.GetAsync("/v1/clusters/1")).ToArray();
-        for (var i = 0; i < admitted.Length; i++) await arrived.WaitAsync(TestContext.Current.CancellationToken);
+        for (var i = 0; i < admitted.Length; i++)
+            await arrived.WaitAsync(TestContext.Current.CancellationToken);
 
         var turnedAway = await Task.WhenAll(Enumerable.Range(0, 16).Select(_ => greedy.GetAsync("/v1/clusters/1")));
         Assert.All(turnedAway, response => Assert.NotNull(response.Headers.RetryAfter?.Delta));
-        foreach (var response in turnedAway) await Problems.AssertAsync(response, HttpStatusCode.TooManyRequests, RefusalCode.CallerRate);
+        foreach (var response in turnedAway)
+            await Problems.AssertAsync(response, HttpStatusCode.TooManyRequests, RefusalCode.CallerRate);
         Assert.Null(await relay.Connect(fixture.Authorities.Client("modest")).GetClusterAsync(new ClusterId(1), default).Code());
 
         release.SetResult();
@@ -39,24 +42,32 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
     [Fact]
     public async Task A_burst_is_paid_back_by_waiting()
     {
-        await using var relay = await TestRelay.StartAsync(
-            fixture.Authorities, options => (options.Limits.BurstPerCaller, options.Limits.RequestsPerSecondPerCaller) = (5, 1));
+        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options =>
+            (options.Limits.BurstPerCaller, options.Limits.RequestsPerSecondPerCaller) = (5, 1)
+        );
         using var hasty = relay.Raw(fixture.Authorities.Client("hasty"));
 
         var responses = new List<HttpResponseMessage>();
-        for (var i = 0; i < 12; i++) responses.Add(await hasty.GetAsync("/v1/grid"));
+        for (var i = 0; i < 12; i++)
+            responses.Add(await hasty.GetAsync("/v1/grid"));
 
         Assert.All(responses.Take(5), response => Assert.Equal(HttpStatusCode.OK, response.StatusCode));
-        await Problems.AssertAsync(responses.First(response => response.StatusCode != HttpStatusCode.OK), HttpStatusCode.TooManyRequests, RefusalCode.CallerRate);
+        await Problems.AssertAsync(
+            responses.First(response => response.StatusCode != HttpStatusCode.OK),
+            HttpStatusCode.TooManyRequests,
+            RefusalCode.CallerRate
+        );
     }
 
     [Fact]
     public async Task The_SDK_waits_as_it_is_told_and_gets_through()
     {
-        await using var relay = await TestRelay.StartAsync(
-            fixture.Authorities, options => (options.Limits.BurstPerCaller, options.Limits.RequestsPerSecondPerCaller) = (3, 1));
+        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options =>
+            (options.Limits.BurstPerCaller, options.Limits.RequestsPerSecondPerCaller) = (3, 1)
+        );
         var client = relay.Connect(fixture.Authorities.Client("patient"), retries: 5);
-        for (var i = 0; i < 4; i++) Assert.Null(await client.GetGridAsync(default).Code());
+        for (var i = 0; i < 4; i++)
+            Assert.Null(await client.GetGridAsync(default).Code());
     }
 
     [Fact]
@@ -66,7 +77,8 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
         var (arrived, release) = (new TaskCompletionSource(), new TaskCompletionSource());
         relay.Grid.Before = async (call, _) =>
         {
-            if (call.Caller.Identity.Role == CertificateRole.Relay) return null;
+            if (call.Caller.Identity.Role == CertificateRole.Relay)
+                return null;
             arrived.TrySetResult();
             await release.Task;
             return null;
@@ -82,10 +94,13 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
     [Fact]
     public async Task A_grid_that_takes_too_long_is_not_waited_for()
     {
-        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options => options.Limits.RequestTimeout = TimeSpan.FromMilliseconds(300));
+        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options =>
+            options.Limits.RequestTimeout = TimeSpan.FromMilliseconds(300)
+        );
         relay.Grid.Before = async (call, cancel) =>
         {
-            if (call.Caller.Identity.Role == CertificateRole.Client) await Task.Delay(Timeout.Infinite, cancel);
+            if (call.Caller.Identity.Role == CertificateRole.Client)
+                await Task.Delay(Timeout.Infinite, cancel);
             return null;
         };
         using var http = relay.Raw(fixture.Authorities.Client("waiting"));
@@ -96,9 +111,13 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
     [Fact]
     public async Task A_body_that_trickles_is_cut_off()
     {
-        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options => options.Limits.BodyTimeout = TimeSpan.FromMilliseconds(400));
+        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options =>
+            options.Limits.BodyTimeout = TimeSpan.FromMilliseconds(400)
+        );
         await using var connection = await OpenAsync(relay);
-        await connection.WriteAsync("POST /v1/requests HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{"u8.ToArray());
+        await connection.WriteAsync(
+            "POST /v1/requests HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{"u8.ToArray()
+        );
         Assert.StartsWith("HTTP/1.1 408 ", await ReadHeadAsync(connection), StringComparison.Ordinal);
         Assert.Empty(relay.Grid.Calls);
     }
@@ -106,9 +125,13 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
     [Fact]
     public async Task A_request_whose_own_time_is_up_first_is_not_told_of_its_body()
     {
-        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options => options.Limits.RequestTimeout = TimeSpan.FromMilliseconds(300));
+        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options =>
+            options.Limits.RequestTimeout = TimeSpan.FromMilliseconds(300)
+        );
         await using var connection = await OpenAsync(relay);
-        await connection.WriteAsync("POST /v1/requests HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{"u8.ToArray());
+        await connection.WriteAsync(
+            "POST /v1/requests HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{"u8.ToArray()
+        );
         Assert.StartsWith("HTTP/1.1 503 ", await ReadHeadAsync(connection), StringComparison.Ordinal);
     }
 
@@ -126,7 +149,8 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
 
         // Its place is free as soon as the relay has seen that it is gone.
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (await AskAsync(relay) == "") await Task.Delay(20, limit.Token);
+        while (await AskAsync(relay) == "")
+            await Task.Delay(20, limit.Token);
     }
 
     [Theory]
@@ -148,7 +172,9 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
     [Fact]
     public async Task Headers_that_trickle_are_cut_off()
     {
-        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options => options.Limits.HeadersTimeout = TimeSpan.FromMilliseconds(400));
+        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options =>
+            options.Limits.HeadersTimeout = TimeSpan.FromMilliseconds(400)
+        );
         await using var connection = await OpenAsync(relay);
         await connection.WriteAsync("GET /v1/grid HTTP/1.1\r\nHost: local"u8.ToArray());
         Assert.StartsWith("HTTP/1.1 408 ", await ReadHeadAsync(connection), StringComparison.Ordinal);
@@ -177,7 +203,9 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
 #pragma warning disable CA5359 // the server's certificate is not what this is about
         var tls = new SslStream(socket.GetStream(), leaveInnerStreamOpen: false, (_, _, _, _) => true);
 #pragma warning restore CA5359
-        await tls.AuthenticateAsClientAsync(new SslClientAuthenticationOptions { TargetHost = "localhost", ClientCertificateContext = identity.Context });
+        await tls.AuthenticateAsClientAsync(
+            new SslClientAuthenticationOptions { TargetHost = "localhost", ClientCertificateContext = identity.Context }
+        );
         return tls;
     }
 
@@ -185,7 +213,10 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
     {
         try
         {
-            await connection.WriteAsync(Encoding.ASCII.GetBytes($"GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n"), TestContext.Current.CancellationToken);
+            await connection.WriteAsync(
+                Encoding.ASCII.GetBytes($"GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n"),
+                TestContext.Current.CancellationToken
+            );
             return await ReadHeadAsync(connection);
         }
         catch (IOException)

@@ -9,16 +9,23 @@ namespace VaultGrid.Relay.Tests;
 /// <summary>The JSON of every message: frozen, strict where it comes in, patient with newer grids where it comes back.</summary>
 public sealed class MessageTests
 {
-    private static readonly JsonSerializerOptions Readable = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions Readable = new()
+    {
+        WriteIndented = true,
+        NewLine = "\n",
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     [Fact]
     public async Task Every_message_is_written_as_it_always_was()
     {
         var now = new JsonObject();
-        foreach (var type in Messages()) now[Name(type)] = JsonNode.Parse(JsonSerializer.Serialize(Fill(type), VaultGridJson.Requests.GetTypeInfo(type)!));
+        foreach (var type in Messages())
+            now[Name(type)] = JsonNode.Parse(JsonSerializer.Serialize(Fill(type), VaultGridJson.Requests.GetTypeInfo(type)!));
 
         var text = now.ToJsonString(Readable);
-        if (Environment.GetEnvironmentVariable("VAULTGRID_FREEZE") is { Length: > 0 } folder) await File.WriteAllTextAsync(Path.Combine(folder, "messages-v1.json"), text + "\n");
+        if (Environment.GetEnvironmentVariable("VAULTGRID_FREEZE") is { Length: > 0 } folder)
+            await File.WriteAllTextAsync(Path.Combine(folder, "messages-v1.json"), text + "\n");
         Assert.Equal((await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Json", "messages-v1.json"))).TrimEnd(), text);
     }
 
@@ -44,14 +51,18 @@ public sealed class MessageTests
             {
                 var without = bare.DeepClone().AsObject();
                 without.Remove(member);
-                Assert.Throws<JsonException>(() => JsonSerializer.Deserialize(without.ToJsonString(), VaultGridJson.Answers.GetTypeInfo(type)!));
+                Assert.Throws<JsonException>(() =>
+                    JsonSerializer.Deserialize(without.ToJsonString(), VaultGridJson.Answers.GetTypeInfo(type)!)
+                );
             }
         });
     }
 
-    private static IEnumerable<Type> Messages() => typeof(VaultGridJson).GetCustomAttributesData()
-        .Where(attribute => attribute.AttributeType == typeof(System.Text.Json.Serialization.JsonSerializableAttribute))
-        .Select(attribute => (Type)attribute.ConstructorArguments[0].Value!);
+    private static IEnumerable<Type> Messages() =>
+        typeof(VaultGridJson)
+            .GetCustomAttributesData()
+            .Where(attribute => attribute.AttributeType == typeof(System.Text.Json.Serialization.JsonSerializableAttribute))
+            .Select(attribute => (Type)attribute.ConstructorArguments[0].Value!);
 
     private static string Name(Type type) => type.IsGenericType ? $"Page of {type.GetGenericArguments()[0].Name}" : type.Name;
 

@@ -13,21 +13,37 @@ public sealed class OpenApiTests(RelayFixture fixture) : IClassFixture<RelayFixt
     public async Task It_lists_every_route_and_no_other()
     {
         using var document = JsonDocument.Parse(await ReadAsync());
-        var described = document.RootElement.GetProperty("paths").EnumerateObject()
+        var described = document
+            .RootElement.GetProperty("paths")
+            .EnumerateObject()
             .SelectMany(path => path.Value.EnumerateObject().Select(operation => $"{operation.Name.ToUpperInvariant()} {path.Name}"));
-        var served = fixture.Relay.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
+        var served = fixture
+            .Relay.Services.GetRequiredService<EndpointDataSource>()
+            .Endpoints.OfType<RouteEndpoint>()
             .Where(endpoint => endpoint.RoutePattern.RawText!.StartsWith("/v1", StringComparison.Ordinal))
-            .SelectMany(endpoint => endpoint.Metadata.GetMetadata<HttpMethodMetadata>()!.HttpMethods.Select(method => $"{method} {endpoint.RoutePattern.RawText}"));
+            .SelectMany(endpoint =>
+                endpoint
+                    .Metadata.GetMetadata<HttpMethodMetadata>()!
+                    .HttpMethods.Select(method => $"{method} {endpoint.RoutePattern.RawText}")
+            );
         Assert.Equal(served.Order(), described.Order());
-        Assert.Equal(typeof(IVaultGrid).GetMethods().Count(method => !method.IsSpecialName) + typeof(ITrustGrid).GetMethods().Length + typeof(IWallet).GetMethods().Length + typeof(ISharedKeyGrid).GetMethods().Length + typeof(IClusterDoors).GetMethods().Length + 1, // holders and holders-now
-             described.Count());
+        Assert.Equal(
+            typeof(IVaultGrid).GetMethods().Count(method => !method.IsSpecialName)
+                + typeof(ITrustGrid).GetMethods().Length
+                + typeof(IWallet).GetMethods().Length
+                + typeof(ISharedKeyGrid).GetMethods().Length
+                + typeof(IClusterDoors).GetMethods().Length
+                + 1, // holders and holders-now
+            described.Count()
+        );
     }
 
     [Fact]
     public async Task It_is_the_frozen_one()
     {
         var now = await ReadAsync();
-        if (Environment.GetEnvironmentVariable("VAULTGRID_FREEZE") is { Length: > 0 } folder) await File.WriteAllTextAsync(Path.Combine(folder, "openapi-v1.json"), now + "\n");
+        if (Environment.GetEnvironmentVariable("VAULTGRID_FREEZE") is { Length: > 0 } folder)
+            await File.WriteAllTextAsync(Path.Combine(folder, "openapi-v1.json"), now + "\n");
         Assert.Equal((await File.ReadAllTextAsync(Frozen)).TrimEnd(), now);
     }
 

@@ -50,7 +50,9 @@ public sealed class OverdueTests : IDisposable
         _authorities.Time.Shift = Overdue;
         _authorities.RefreshLists();
         var client = site.Outer.Connect(_authorities.Client("operator"));
-        var published = await site.WhileServingAsync(() => client.PublishAuthoritiesAsync(new AuthorityFile(_authorities.BundlePem), default));
+        var published = await site.WhileServingAsync(() =>
+            client.PublishAuthoritiesAsync(new AuthorityFile(_authorities.BundlePem), default)
+        );
         Assert.Null(published.Refusal);
         Assert.Null((await site.WhileServingAsync(() => client.GetGridAsync(default))).Refusal);
     }
@@ -61,9 +63,15 @@ public sealed class OverdueTests : IDisposable
         await using var relay = await TestRelay.StartAsync(_authorities);
         var thief = _authorities.Client("thief");
         _authorities.Revoke(thief);
-        relay.Services.GetRequiredService<KnownAuthorities>().Take(AuthorityBundle.ParsePem(_authorities.BundlePem).Value, _authorities.Time.GetUtcNow()).Value.ToString();
+        relay
+            .Services.GetRequiredService<KnownAuthorities>()
+            .Take(AuthorityBundle.ParsePem(_authorities.BundlePem).Value, _authorities.Time.GetUtcNow())
+            .Value.ToString();
         _authorities.Time.Shift = Overdue;
-        Assert.Equal(RefusalCode.CallerUnauthenticated, await relay.Connect(thief).PublishAuthoritiesAsync(new AuthorityFile(_authorities.BundlePem), default).Code());
+        Assert.Equal(
+            RefusalCode.CallerUnauthenticated,
+            await relay.Connect(thief).PublishAuthoritiesAsync(new AuthorityFile(_authorities.BundlePem), default).Code()
+        );
     }
 
     [Fact]
@@ -73,20 +81,23 @@ public sealed class OverdueTests : IDisposable
         await using var relay = await TestRelay.StartAsync(_authorities, options => options.HealthPort = 0);
         using var probe = new HttpClient { BaseAddress = relay.HealthAddress };
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (!(await probe.GetStringAsync(new Uri("/health/live", UriKind.Relative), limit.Token)).Contains("live", StringComparison.Ordinal)) await Task.Delay(20, limit.Token);
+        while (
+            !(await probe.GetStringAsync(new Uri("/health/live", UriKind.Relative), limit.Token)).Contains("live", StringComparison.Ordinal)
+        )
+            await Task.Delay(20, limit.Token);
         string reason;
         do
         {
             using var unready = await probe.GetAsync(new Uri("/health/ready", UriKind.Relative), limit.Token);
             Assert.Equal(HttpStatusCode.ServiceUnavailable, unready.StatusCode);
             reason = await unready.Content.ReadAsStringAsync(limit.Token);
-        }
-        while (!reason.Contains("revocations.overdue", StringComparison.Ordinal));
+        } while (!reason.Contains("revocations.overdue", StringComparison.Ordinal));
 
         // It doesn't wait for its next refresh, a minute away.
         _authorities.RefreshLists();
         relay.Grid.Authorities = _authorities.BundlePem;
-        while ((await probe.GetAsync(new Uri("/health/ready", UriKind.Relative), limit.Token)).StatusCode != HttpStatusCode.OK) await Task.Delay(20, limit.Token);
+        while ((await probe.GetAsync(new Uri("/health/ready", UriKind.Relative), limit.Token)).StatusCode != HttpStatusCode.OK)
+            await Task.Delay(20, limit.Token);
     }
 
     public void Dispose() => _authorities.Dispose();

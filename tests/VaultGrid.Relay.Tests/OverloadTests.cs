@@ -20,10 +20,12 @@ public sealed class OverloadTests(RelayFixture fixture) : IClassFixture<RelayFix
         {
             for (var call = 0; call < 4 * inStep; call++)
             {
-                if (backlog.Enter("greedy") is { } place) queue.Enqueue((place, step));
+                if (backlog.Enter("greedy") is { } place)
+                    queue.Enqueue((place, step));
             }
 
-            for (var call = 0; call <= inStep / 10; call++) queue.Enqueue((Assert.IsAssignableFrom<IDisposable>(backlog.Enter("modest")), step));
+            for (var call = 0; call <= inStep / 10; call++)
+                queue.Enqueue((Assert.IsAssignableFrom<IDisposable>(backlog.Enter("modest")), step));
             _time.Advance(TimeSpan.FromSeconds(1) / StepsInSecond);
             for (var call = 0; call < inStep && queue.TryDequeue(out var served); call++, done++)
             {
@@ -36,7 +38,8 @@ public sealed class OverloadTests(RelayFixture fixture) : IClassFixture<RelayFix
         Assert.InRange(longest, 1, StepsInSecond);
 
         // Afterwards a burst passes again.
-        foreach (var (place, _) in queue) place.Dispose();
+        foreach (var (place, _) in queue)
+            place.Dispose();
         _time.Advance(TimeSpan.FromSeconds(1));
         Assert.All(Enumerable.Range(0, 1000), _ => Assert.NotNull(backlog.Enter("greedy")));
     }
@@ -50,7 +53,8 @@ public sealed class OverloadTests(RelayFixture fixture) : IClassFixture<RelayFix
             var place = backlog.Enter("desk");
             Assert.NotNull(place);
             _time.Advance(TimeSpan.FromMilliseconds(10));
-            if (call % 10 != 0) place.Dispose();
+            if (call % 10 != 0)
+                place.Dispose();
         }
     }
 
@@ -61,9 +65,11 @@ public sealed class OverloadTests(RelayFixture fixture) : IClassFixture<RelayFix
         var (backlog, queue) = (new Backlog(new RelayLimits(), _time), new Queue<IDisposable>());
         for (var call = 1; call <= 40 * InSecond; call++)
         {
-            if (backlog.Enter($"caller {call % 800}") is { } place) queue.Enqueue(place);
+            if (backlog.Enter($"caller {call % 800}") is { } place)
+                queue.Enqueue(place);
             _time.Advance(TimeSpan.FromSeconds(1) / InSecond / 4);
-            if (call % 4 == 0) queue.Dequeue().Dispose();
+            if (call % 4 == 0)
+                queue.Dequeue().Dispose();
             Assert.InRange(queue.Count, 1, InSecond);
         }
     }
@@ -71,12 +77,16 @@ public sealed class OverloadTests(RelayFixture fixture) : IClassFixture<RelayFix
     [Fact]
     public async Task Work_that_is_too_much_is_told_when_to_come_back_while_readings_and_others_pass()
     {
-        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options => (options.Limits.BacklogRequests, options.Limits.Backlog) = (2, TimeSpan.FromSeconds(0.01)));
-        TaskCompletionSource arrived = new(), release = new();
+        await using var relay = await TestRelay.StartAsync(fixture.Authorities, options =>
+            (options.Limits.BacklogRequests, options.Limits.Backlog) = (2, TimeSpan.FromSeconds(0.01))
+        );
+        TaskCompletionSource arrived = new(),
+            release = new();
         var isHeld = true;
         relay.Grid.Before = async (call, _) =>
         {
-            if (!isHeld || call.Caller.Identity.Name != "greedy") return null;
+            if (!isHeld || call.Caller.Identity.Name != "greedy")
+                return null;
             arrived.SetResult();
             await release.Task;
             return null;
@@ -88,8 +98,7 @@ public sealed class OverloadTests(RelayFixture fixture) : IClassFixture<RelayFix
             arrived = new(TaskCreationOptions.RunContinuationsAsynchronously);
             await Task.Delay(10);
             calls.Add(greedy.PostAsync("/v1/clusters/1/sync", null));
-        }
-        while (await Task.WhenAny(arrived.Task, calls[^1]) == arrived.Task);
+        } while (await Task.WhenAny(arrived.Task, calls[^1]) == arrived.Task);
 
         isHeld = false;
         var refused = await calls[^1];
@@ -118,10 +127,11 @@ public sealed class OverloadTests(RelayFixture fixture) : IClassFixture<RelayFix
         _ = Task.WhenAll(AskAsync(), AskAsync());
         Assert.Equal(103, sent.Count);
 
-        Task<Attempt<int>> AskAsync() => restraint.WithinAsync(() =>
-        {
-            sent.Add(new());
-            return sent[^1].Task;
-        });
+        Task<Attempt<int>> AskAsync() =>
+            restraint.WithinAsync(() =>
+            {
+                sent.Add(new());
+                return sent[^1].Task;
+            });
     }
 }

@@ -14,10 +14,15 @@ public sealed class ParcelTests : IDisposable
     public void Frozen_parcels_that_zlib_packed_are_read_the_second_by_the_first()
     {
         var assembler = new ChunkAssembler();
-        assembler.Take("VGC2:PYY4UABCYULJ2FWRVSGOJ3NT7M:1/1:4PBL2LIL:AAAAAAAAAAAEKAAAABAGG4DG2BTGAYDAARRNXMGE2KOBF55CZQKP2MSD7XSIZRF4XTKBZXO42TROFRHUKSQDZA4QIECSGE7DNIDEMBJGY3PQYXBANXESBIQYAA", out _);
+        assembler.Take(
+            "VGC2:PYY4UABCYULJ2FWRVSGOJ3NT7M:1/1:4PBL2LIL:AAAAAAAAAAAEKAAAABAGG4DG2BTGAYDAARRNXMGE2KOBF55CZQKP2MSD7XSIZRF4XTKBZXO42TROFRHUKSQDZA4QIECSGE7DNIDEMBJGY3PQYXBANXESBIQYAA",
+            out _
+        );
         assembler.Take("VGC2:3TNIJX5PZJPRMMBFY7KOCABBTI:1/1:HCEZZAZ2:AAAAACDILWAJ3PJQ7QTAAAAAIUAAAAAFMOQIMIIA", out _);
         Assert.Equal(RefusalCode.StateStale, Parcel.Unpack(Side("in"), assembler.Parcels[1]).Refusal?.Code);
-        Assert.All(assembler.Parcels, parcel => Assert.Equal(@"0x01ab \u002Bw==\n"u8, Assert.Single(Parcel.Unpack(Side("in"), parcel).Value).Content.Span));
+        Assert.All(assembler.Parcels, parcel =>
+            Assert.Equal(@"0x01ab \u002Bw==\n"u8, Assert.Single(Parcel.Unpack(Side("in"), parcel).Value).Content.Span)
+        );
     }
 
     [Fact]
@@ -26,15 +31,27 @@ public sealed class ParcelTests : IDisposable
         var (ours, theirs) = (RandomNumberGenerator.GetBytes(2000), RandomNumberGenerator.GetBytes(2000));
         Assert.InRange(Carry("out", "lost", Hex.Encode(ours)), 2000, 2200);
         Assert.InRange(Carry("out", "in", Hex.Encode(ours)), 2000, 2200);
-        Assert.InRange(Carry("in", "out", System.Text.Json.JsonSerializer.Serialize(PemEncoding.WriteString("X", ours)) + Hex.Encode(theirs)), 2000, 2250);
+        Assert.InRange(
+            Carry("in", "out", System.Text.Json.JsonSerializer.Serialize(PemEncoding.WriteString("X", ours)) + Hex.Encode(theirs)),
+            2000,
+            2250
+        );
         Assert.InRange(Carry("out", "in", Hex.Encode([.. theirs, .. ours])), 0, 200);
         Assert.InRange(Carry("out", "new", Hex.Encode(ours), standsAlone: true), 2000, 2200);
     }
 
-    [Theory, InlineData("0x", 'a', 33), InlineData("0x", 'A', 64), InlineData(@"-----\n", 'A', 68), InlineData(@"-----\n", '\\', 70), InlineData("0x", '3', 200_000)]
+    [
+        Theory,
+        InlineData("0x", 'a', 33),
+        InlineData("0x", 'A', 64),
+        InlineData(@"-----\n", 'A', 68),
+        InlineData(@"-----\n", '\\', 70),
+        InlineData("0x", '3', 200_000)
+    ]
     public void What_only_looks_spelt_out_stays_as_it_is(string start, char letter, int count)
     {
-        foreach (var (from, to) in new[] { ("out", "in"), ("in", "out"), ("out", "in") }) Carry(from, to, start + new string(letter, count));
+        foreach (var (from, to) in new[] { ("out", "in"), ("in", "out"), ("out", "in") })
+            Carry(from, to, start + new string(letter, count));
     }
 
     [Fact]
@@ -42,10 +59,19 @@ public sealed class ParcelTests : IDisposable
     {
         var zeros = PresetDeflate.Compress([], new byte[Parcel.Limit + 2]);
         foreach (var claimed in (uint[])[2, Parcel.Limit + 2, uint.MaxValue])
-            Assert.Contains("unpacks to more", Parcel.Unpack(Side("in"), new WireWriter().Bytes([]).U32(claimed).Bytes(zeros).Written).Refusal?.Detail, StringComparison.Ordinal);
+            Assert.Contains(
+                "unpacks to more",
+                Parcel.Unpack(Side("in"), new WireWriter().Bytes([]).U32(claimed).Bytes(zeros).Written).Refusal?.Detail,
+                StringComparison.Ordinal
+            );
         Assert.Null(Spelling.Unfold([1, 3, 0, 0, 0], limit: 5));
         Assert.Null(Spelling.Unfold([0, 0xFF, 0xFF, 0xFF, 0xFF, 0x07], limit: 5));
-        Assert.Equal(RefusalCode.InputTooLarge, Parcel.Pack(Side("out"), [new ChannelMessage(new byte[ChannelAnswer.BodyLimit], default, default)], standsAlone: true).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.InputTooLarge,
+            Parcel
+                .Pack(Side("out"), [new ChannelMessage(new byte[ChannelAnswer.BodyLimit], default, default)], standsAlone: true)
+                .Refusal?.Code
+        );
     }
 
     [Fact]

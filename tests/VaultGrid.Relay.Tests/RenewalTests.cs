@@ -19,15 +19,22 @@ public sealed class RenewalTests : IDisposable
         var (first, second) = (_authorities.Relay("relay"), _authorities.Relay("relay"));
         var options = OwnFiles(first);
         await using var relay = await TestRelay.StartAsync(_authorities, each =>
-            (each.CertificateFile, each.KeyFile, each.AuthorityRefresh) = (options.CertificateFile, options.KeyFile, TimeSpan.FromMilliseconds(100)));
+            (each.CertificateFile, each.KeyFile, each.AuthorityRefresh) = (
+                options.CertificateFile,
+                options.KeyFile,
+                TimeSpan.FromMilliseconds(100)
+            )
+        );
         Assert.Equal(first.Certificate.Der.ToArray(), await PresentedAsync(relay));
 
         // The certificate first, its key some refreshes later: as slowly as files may be written.
         File.Copy(second.ChainFile, options.CertificateFile, overwrite: true);
-        for (var i = 0; i < 3; i++) Assert.Equal(first.Certificate.Der.ToArray(), await PresentedAsync(relay));
+        for (var i = 0; i < 3; i++)
+            Assert.Equal(first.Certificate.Der.ToArray(), await PresentedAsync(relay));
         File.Copy(second.KeyFile, options.KeyFile, overwrite: true);
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (!(await PresentedAsync(relay)).AsSpan().SequenceEqual(second.Certificate.Der.Span)) await Task.Delay(20, limit.Token);
+        while (!(await PresentedAsync(relay)).AsSpan().SequenceEqual(second.Certificate.Der.Span))
+            await Task.Delay(20, limit.Token);
         Assert.Null(await relay.Connect(_authorities.Client("backend")).GetGridAsync(default).Code());
     }
 
@@ -48,7 +55,11 @@ public sealed class RenewalTests : IDisposable
             (File.ReadAllText(next.ChainFile), File.ReadAllText(options.KeyFile), "certificate.key"),
             (File.ReadAllText(next.ChainFile)[..200], File.ReadAllText(next.KeyFile), "input.malformed"),
             (File.ReadAllText(next.ChainFile), "", "input.unsupported"),
-            (File.ReadAllText(next.ChainFile) + "\n" + PemEncoding.WriteString("CERTIFICATE", [0x30, 0]), File.ReadAllText(next.KeyFile), "input.malformed"),
+            (
+                File.ReadAllText(next.ChainFile) + "\n" + PemEncoding.WriteString("CERTIFICATE", [0x30, 0]),
+                File.ReadAllText(next.KeyFile),
+                "input.malformed"
+            ),
             (File.ReadAllText(other.ChainFile), File.ReadAllText(other.KeyFile), "state.conflict"),
         ];
         foreach (var (certificate, key, why) in wrong)
@@ -77,7 +88,20 @@ public sealed class RenewalTests : IDisposable
         var issued = _authorities.Relay("relay");
         var options = OwnFiles(issued);
         options.KeyFile = options.CertificateFile;
-        using (var shell = System.Diagnostics.Process.Start("sh", ["-c", $"({convert}) > \"$0\" 2> /dev/null", options.KeyFile, issued.ChainFile, issued.KeyFile, $"pass:{TestAuthorities.Passphrase}"])) shell.WaitForExit();
+        using (
+            var shell = System.Diagnostics.Process.Start(
+                "sh",
+                [
+                    "-c",
+                    $"({convert}) > \"$0\" 2> /dev/null",
+                    options.KeyFile,
+                    issued.ChainFile,
+                    issued.KeyFile,
+                    $"pass:{TestAuthorities.Passphrase}",
+                ]
+            )
+        )
+            shell.WaitForExit();
 
         using var tls = RelayTls.Load(options, _authorities.Time);
         var log = new Notes();
@@ -93,19 +117,30 @@ public sealed class RenewalTests : IDisposable
     {
         await using var relay = await TestRelay.StartAsync(_authorities);
         using var identity = _authorities.Client("backend").Open();
-        using var client = VaultGridClient.Create(new VaultGridClientOptions { Address = relay.Address, Retries = 0 }, identity, _authorities.Known(), TimeProvider.System).Value;
+        using var client = VaultGridClient
+            .Create(
+                new VaultGridClientOptions { Address = relay.Address, Retries = 0 },
+                identity,
+                _authorities.Known(),
+                TimeProvider.System
+            )
+            .Value;
         Assert.Null(await client.GetGridAsync(default).Code());
 
         _authorities.Time.Shift = TimeSpan.FromDays(366);
         _authorities.RefreshLists();
-        relay.Services.GetRequiredService<KnownAuthorities>().Take(AuthorityBundle.ParsePem(_authorities.BundlePem).Value, _authorities.Time.GetUtcNow()).Value.ToString();
+        relay
+            .Services.GetRequiredService<KnownAuthorities>()
+            .Take(AuthorityBundle.ParsePem(_authorities.BundlePem).Value, _authorities.Time.GetUtcNow())
+            .Value.ToString();
         var refusal = (await client.GetGridAsync(default)).Refusal;
         Assert.Contains("certificate.expired", refusal?.Detail, StringComparison.Ordinal);
 
         // The connection that it has still speaks of the old one, so it must not last.
         Assert.Null(identity.Renew(_authorities.Client("backend").Open()));
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (await client.GetGridAsync(limit.Token).Code() is not null) await Task.Delay(20, limit.Token);
+        while (await client.GetGridAsync(limit.Token).Code() is not null)
+            await Task.Delay(20, limit.Token);
     }
 
     public void Dispose() => _authorities.Dispose();
@@ -117,7 +152,11 @@ public sealed class RenewalTests : IDisposable
         File.Copy(issued.KeyFile, key, overwrite: true);
         return new RelayOptions
         {
-            CertificateFile = certificate, KeyFile = key, PassphraseFile = _authorities.PassphraseFile, RootFile = _authorities.RootFile, AuthoritiesFile = _authorities.AuthoritiesFile,
+            CertificateFile = certificate,
+            KeyFile = key,
+            PassphraseFile = _authorities.PassphraseFile,
+            RootFile = _authorities.RootFile,
+            AuthoritiesFile = _authorities.AuthoritiesFile,
         };
     }
 
@@ -127,8 +166,13 @@ public sealed class RenewalTests : IDisposable
         using var socket = new TcpClient();
         await socket.ConnectAsync("localhost", relay.Address.Port, Token);
         X509Certificate? presented = null;
-        await using var tls = new SslStream(socket.GetStream(), leaveInnerStreamOpen: false, (_, certificate, _, _) => (presented = certificate) is not null);
-        await tls.AuthenticateAsClientAsync(new SslClientAuthenticationOptions { TargetHost = "localhost", ClientCertificateContext = identity.Context }, Token);
+        await using var tls = new SslStream(socket.GetStream(), leaveInnerStreamOpen: false, (_, certificate, _, _) =>
+            (presented = certificate) is not null
+        );
+        await tls.AuthenticateAsClientAsync(
+            new SslClientAuthenticationOptions { TargetHost = "localhost", ClientCertificateContext = identity.Context },
+            Token
+        );
         return presented!.GetRawCertData();
     }
 
@@ -141,7 +185,12 @@ public sealed class RenewalTests : IDisposable
 
         public bool IsEnabled(LogLevel logLevel) => true;
 
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-            Lines.Add(formatter(state, exception));
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter
+        ) => Lines.Add(formatter(state, exception));
     }
 }

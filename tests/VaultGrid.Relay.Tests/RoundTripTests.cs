@@ -26,44 +26,72 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
         [nameof(IVaultGrid.GetWrapKeyAsync)] = async grid => (await grid.GetWrapKeyAsync(Node, Key, default).Value(), [Node, Key]),
         [nameof(IVaultGrid.PublishAuthoritiesAsync)] = async grid =>
             (await grid.PublishAuthoritiesAsync(Filled.Of<AuthorityFile>(), default).Value(), [Filled.Of<AuthorityFile>()]),
-        [nameof(IVaultGrid.SubmitAsync)] = async grid => (await grid.SubmitAsync(Filled.Of<RequestSubmission>(), default).Value(), [Filled.Of<RequestSubmission>()]),
-        [nameof(IVaultGrid.ApproveAsync)] = async grid => (await grid.ApproveAsync(Request, Approvals[0], default).Value(), [Request, Approvals[0]]),
+        [nameof(IVaultGrid.SubmitAsync)] = async grid =>
+            (await grid.SubmitAsync(Filled.Of<RequestSubmission>(), default).Value(), [Filled.Of<RequestSubmission>()]),
+        [nameof(IVaultGrid.ApproveAsync)] = async grid =>
+            (await grid.ApproveAsync(Request, Approvals[0], default).Value(), [Request, Approvals[0]]),
         [nameof(IVaultGrid.ExecuteAsync)] = async grid => (await grid.ExecuteAsync(Request, default).Value(), [Request]),
         [nameof(IVaultGrid.ExecuteApprovedAsync)] = async grid =>
-            (await grid.ExecuteApprovedAsync(Filled.Of<RequestSubmission>(), Approvals, default).Value(), [Filled.Of<RequestSubmission>(), Approvals]),
+            (
+                await grid.ExecuteApprovedAsync(Filled.Of<RequestSubmission>(), Approvals, default).Value(),
+                [Filled.Of<RequestSubmission>(), Approvals]
+            ),
         [nameof(IVaultGrid.GetRequestAsync)] = async grid => (await grid.GetRequestAsync(Request, default).Value(), [Request]),
         [nameof(IVaultGrid.ListRequestsAsync)] = async grid => (await grid.ListRequestsAsync(Query, default).Value(), [Query]),
         [nameof(IVaultGrid.ListKeysAsync)] = async grid => (await grid.ListKeysAsync(Cluster, Page, default).Value(), [Cluster, Page]),
         [nameof(IVaultGrid.GetKeyAsync)] = async grid => (await grid.GetKeyAsync(Cluster, Key, default).Value(), [Cluster, Key]),
-        [nameof(IVaultGrid.GetAccountAsync)] = async grid => (await grid.GetAccountAsync(Cluster, Key, Account, default).Value(), [Cluster, Key, Account]),
+        [nameof(IVaultGrid.GetAccountAsync)] = async grid =>
+            (await grid.GetAccountAsync(Cluster, Key, Account, default).Value(), [Cluster, Key, Account]),
         [nameof(IVaultGrid.SynchroniseAsync)] = async grid => (await grid.SynchroniseAsync(Cluster, default).Value(), [Cluster]),
-        [nameof(IVaultGrid.GetSessionAsync)] = async grid => (await grid.GetSessionAsync(Hash256.Sha256("a session"u8), default).Value(), [Hash256.Sha256("a session"u8)]),
+        [nameof(IVaultGrid.GetSessionAsync)] = async grid =>
+            (await grid.GetSessionAsync(Hash256.Sha256("a session"u8), default).Value(), [Hash256.Sha256("a session"u8)]),
         [nameof(IVaultGrid.RegisterDeviceAsync)] = async grid =>
             (await grid.RegisterDeviceAsync(Filled.Of<DeviceRegistration>(), default).Value(), [Filled.Of<DeviceRegistration>()]),
         [nameof(IVaultGrid.AssignClusterAsync)] = async grid =>
-            (await grid.AssignClusterAsync(Cluster, new ClusterAssignment("acme", 7), default).Value(), [Cluster, new ClusterAssignment("acme", 7)]),
+            (
+                await grid.AssignClusterAsync(Cluster, new ClusterAssignment("acme", 7), default).Value(),
+                [Cluster, new ClusterAssignment("acme", 7)]
+            ),
         [nameof(IVaultGrid.StartKeyAuditAsync)] = async grid =>
             (await grid.StartKeyAuditAsync(Cluster, new KeyAuditOrder(true), default).Value(), [Cluster, new KeyAuditOrder(true)]),
         [nameof(IVaultGrid.GetKeyAuditAsync)] = async grid => (await grid.GetKeyAuditAsync(Cluster, default).Value(), [Cluster]),
-        [nameof(IVaultGrid.AuditSignAsync)] = async grid => (await grid.AuditSignAsync(Cluster, Key, 2, Message, default).Value(), [Cluster, Key, 2u, Message]),
-        [nameof(IVaultGrid.BackupKeyAsync)] = async grid => (await grid.BackupKeyAsync(Cluster, Key, Filled.Of<ApprovedSubmission>(), default).Value(), [Cluster, Key, Filled.Of<ApprovedSubmission>()]),
+        [nameof(IVaultGrid.AuditSignAsync)] = async grid =>
+            (await grid.AuditSignAsync(Cluster, Key, 2, Message, default).Value(), [Cluster, Key, 2u, Message]),
+        [nameof(IVaultGrid.BackupKeyAsync)] = async grid =>
+            (
+                await grid.BackupKeyAsync(Cluster, Key, Filled.Of<ApprovedSubmission>(), default).Value(),
+                [Cluster, Key, Filled.Of<ApprovedSubmission>()]
+            ),
         [nameof(IVaultGrid.GetAuditLogAsync)] = async grid => (await grid.GetAuditLogAsync(Cluster, default).Value(), [Cluster]),
         [nameof(IVaultGrid.ListAuditAsync)] = async grid => (await grid.ListAuditAsync(Cluster, Page, default).Value(), [Cluster, Page]),
-        [nameof(IVaultGrid.ProveAuditAsync)] = async grid => (await grid.ProveAuditAsync(Cluster, Proof, default).Value(), [Cluster, Proof]),
+        [nameof(IVaultGrid.ProveAuditAsync)] = async grid =>
+            (await grid.ProveAuditAsync(Cluster, Proof, default).Value(), [Cluster, Proof]),
         [nameof(IVaultGrid.GetAuditHeadAsync)] = async grid => (await grid.GetAuditHeadAsync(Node, Nonce, default).Value(), [Node, Nonce]),
         [nameof(IVaultGrid.AttestNodeAsync)] = async grid => (await grid.AttestNodeAsync(Node, Nonce, default).Value(), [Node, Nonce]),
     };
 
-    private static RequestQuery Query => new()
-    {
-        After = "mark & more=1", Limit = 17, Cluster = Cluster, State = "done", Caller = "vaultgrid://client/backend", Customer = "acme",
-    };
+    private static RequestQuery Query =>
+        new()
+        {
+            After = "mark & more=1",
+            Limit = 17,
+            Cluster = Cluster,
+            State = "done",
+            Caller = "vaultgrid://client/backend",
+            Customer = "acme",
+        };
 
     private static PageQuery Page => new() { After = "a/b?c", Limit = 500 };
 
     private static DerivationPath Account => DerivationPath.Parse("m/44'/60'/0'/0/0").Value;
 
-    private static AuditProofQuery Proof => new() { Position = 17, First = 3, Size = long.MaxValue };
+    private static AuditProofQuery Proof =>
+        new()
+        {
+            Position = 17,
+            First = 3,
+            Size = long.MaxValue,
+        };
 
     private static ReadOnlyMemory<byte> Nonce => new byte[AuditHead.ShortestNonce];
 
@@ -72,8 +100,16 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
     public static TheoryData<string> Methods => [.. Calls.Keys];
 
     [Fact]
-    public void Every_method_is_here() => Assert.Equal(
-        typeof(IVaultGrid).GetMethods().Where(method => !method.IsSpecialName).Select(method => method.Name).Except([nameof(IVaultGrid.GetAuthoritiesAsync)]).Order(), Calls.Keys.Order());
+    public void Every_method_is_here() =>
+        Assert.Equal(
+            typeof(IVaultGrid)
+                .GetMethods()
+                .Where(method => !method.IsSpecialName)
+                .Select(method => method.Name)
+                .Except([nameof(IVaultGrid.GetAuthoritiesAsync)])
+                .Order(),
+            Calls.Keys.Order()
+        );
 
     [Theory, MemberData(nameof(Methods))]
     public async Task A_call_and_its_answer_arrive_whole(string method)
@@ -128,7 +164,8 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
             fixture.Relay.Grid.Calls,
             call => Same.Assert(new object?[] { new RequestSubmission(Message) }, call.Arguments),
             call => Same.Assert(new object?[] { Cluster, Key, null, ReadOnlyMemory<byte>.Empty }, call.Arguments),
-            call => Same.Assert(new object?[] { new RequestQuery() }, call.Arguments));
+            call => Same.Assert(new object?[] { new RequestQuery() }, call.Arguments)
+        );
     }
 
     public static TheoryData<RefusalCode> Codes => [.. Enum.GetValues<RefusalCode>()];

@@ -26,7 +26,10 @@ public sealed class ServerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
             var issued = fixture.Authorities.Relay("elsewhere", "relay.example");
             (options.CertificateFile, options.KeyFile) = (issued.ChainFile, issued.KeyFile);
         });
-        Assert.Equal(RefusalCode.CertificateUntrusted, await elsewhere.Connect(fixture.Authorities.Client("a")).GetGridAsync(default).Code());
+        Assert.Equal(
+            RefusalCode.CertificateUntrusted,
+            await elsewhere.Connect(fixture.Authorities.Client("a")).GetGridAsync(default).Code()
+        );
     }
 
     [Fact]
@@ -34,7 +37,9 @@ public sealed class ServerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
     {
         using var authorities = new TestAuthorities();
         var issued = authorities.Relay("lost");
-        await using var relay = await TestRelay.StartAsync(authorities, options => (options.CertificateFile, options.KeyFile) = (issued.ChainFile, issued.KeyFile));
+        await using var relay = await TestRelay.StartAsync(authorities, options =>
+            (options.CertificateFile, options.KeyFile) = (issued.ChainFile, issued.KeyFile)
+        );
         authorities.Revoke(issued);
         Assert.Equal(RefusalCode.CertificateRevoked, await relay.Connect(authorities.Client("a")).GetGridAsync(default).Code());
     }
@@ -43,7 +48,10 @@ public sealed class ServerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
     public async Task An_expired_server_is_not_believed()
     {
         var later = new ShiftedTime { Shift = TimeSpan.FromDays(400) };
-        Assert.Equal(RefusalCode.CertificateExpired, await Relay.Connect(fixture.Authorities.Client("a"), time: later).GetGridAsync(default).Code());
+        Assert.Equal(
+            RefusalCode.CertificateExpired,
+            await Relay.Connect(fixture.Authorities.Client("a"), time: later).GetGridAsync(default).Code()
+        );
     }
 
     [Fact]
@@ -51,8 +59,9 @@ public sealed class ServerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
     {
         using var authorities = new TestAuthorities();
         var client = authorities.Client("posing");
-        var failure = await Assert.ThrowsAsync<RelayStartException>(() => TestRelay.StartAsync(
-            authorities, options => (options.CertificateFile, options.KeyFile) = (client.ChainFile, client.KeyFile)));
+        var failure = await Assert.ThrowsAsync<RelayStartException>(() =>
+            TestRelay.StartAsync(authorities, options => (options.CertificateFile, options.KeyFile) = (client.ChainFile, client.KeyFile))
+        );
         Assert.Contains("certificate.role", failure.Message, StringComparison.Ordinal);
     }
 
@@ -70,8 +79,12 @@ public sealed class ServerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
     {
         await using var relay = await TestRelay.StartAsync(fixture.Authorities);
         var asked = 0;
-        relay.Grid.Before = (call, _) => Task.FromResult(
-            call.Caller.Identity.Role == CertificateRole.Client && Interlocked.Increment(ref asked) < 2 ? new Refusal(RefusalCode.EnclaveBusy, "busy") : null);
+        relay.Grid.Before = (call, _) =>
+            Task.FromResult(
+                call.Caller.Identity.Role == CertificateRole.Client && Interlocked.Increment(ref asked) < 2
+                    ? new Refusal(RefusalCode.EnclaveBusy, "busy")
+                    : null
+            );
         Assert.Null(await relay.Connect(fixture.Authorities.Client("a"), retries: 2).GetGridAsync(default).Code());
         Assert.Equal(2, asked);
     }
@@ -92,7 +105,10 @@ public sealed class ServerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
     {
         await using var relay = await TestRelay.StartAsync(fixture.Authorities);
         relay.Grid.Before = (_, _) => Task.FromResult<Refusal?>(new Refusal(RefusalCode.ApprovalQuorum, "one short"));
-        Assert.Equal(RefusalCode.ApprovalQuorum, await relay.Connect(fixture.Authorities.Client("a"), retries: 3).GetGridAsync(default).Code());
+        Assert.Equal(
+            RefusalCode.ApprovalQuorum,
+            await relay.Connect(fixture.Authorities.Client("a"), retries: 3).GetGridAsync(default).Code()
+        );
         Assert.Single(relay.Grid.Calls);
     }
 
@@ -104,13 +120,16 @@ public sealed class ServerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
         var noticed = new TaskCompletionSource();
         relay.Grid.Before = async (call, cancel) =>
         {
-            if (call.Caller.Identity.Role == CertificateRole.Relay) return null;
+            if (call.Caller.Identity.Role == CertificateRole.Relay)
+                return null;
             await using var registration = cancel.Register(noticed.SetResult);
             await gaveUp.CancelAsync();
             await noticed.Task;
             return null;
         };
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => relay.Connect(fixture.Authorities.Client("a")).GetGridAsync(gaveUp.Token));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            relay.Connect(fixture.Authorities.Client("a")).GetGridAsync(gaveUp.Token)
+        );
         await noticed.Task.WaitAsync(TestContext.Current.CancellationToken);
     }
 
@@ -121,15 +140,24 @@ public sealed class ServerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
         var chain = File.ReadAllText(issued.ChainFile);
         using var key = System.Security.Cryptography.ECDsa.Create(System.Security.Cryptography.ECCurve.NamedCurves.nistP256);
 
-        Assert.Equal(RefusalCode.CertificateKey, TlsIdentity.FromPem(chain, key.ExportPkcs8PrivateKeyPem(), "of the tests"u8).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.CertificateKey,
+            TlsIdentity.FromPem(chain, key.ExportPkcs8PrivateKeyPem(), "of the tests"u8).Refusal?.Code
+        );
         Assert.Equal(RefusalCode.InputMalformed, TlsIdentity.FromPem(chain, File.ReadAllText(issued.KeyFile), "wrong"u8).Refusal?.Code);
         var other = File.ReadAllText(fixture.Authorities.Client("other").KeyFile);
         Assert.Equal(RefusalCode.CertificateKey, TlsIdentity.FromPem(chain, other, "of the tests"u8).Refusal?.Code);
     }
 
-    public static TheoryData<string> Addresses => ["http://localhost:1", "https://localhost/path", "https://user@localhost", "https://localhost/?q=1"];
+    public static TheoryData<string> Addresses =>
+        ["http://localhost:1", "https://localhost/path", "https://user@localhost", "https://localhost/?q=1"];
 
     [Theory, MemberData(nameof(Addresses))]
     public void An_address_is_https_and_a_host(string address) =>
-        Assert.Equal(RefusalCode.InputMalformed, new VaultGridClientOptions { Address = new Uri(address) }.Check()?.Code);
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            new VaultGridClientOptions { Address = new Uri(address) }
+                .Check()
+                ?.Code
+        );
 }

@@ -13,8 +13,19 @@ public sealed class ToolTests(RelayFixture fixture) : IClassFixture<RelayFixture
     {
         var issued = fixture.Authorities.Client("curl");
         var (code, output) = await RunAsync(
-            "curl", "-sS", "--tlsv1.3", "--cacert", fixture.Authorities.RootFile, "--cert", issued.ChainFile, "--key", issued.KeyFile,
-            "--pass", TestAuthorities.Passphrase, $"https://localhost:{Port}/v1/grid");
+            "curl",
+            "-sS",
+            "--tlsv1.3",
+            "--cacert",
+            fixture.Authorities.RootFile,
+            "--cert",
+            issued.ChainFile,
+            "--key",
+            issued.KeyFile,
+            "--pass",
+            TestAuthorities.Passphrase,
+            $"https://localhost:{Port}/v1/grid"
+        );
         Assert.Equal(0, code);
         Assert.Contains("\"engine\":", output, StringComparison.Ordinal);
     }
@@ -32,8 +43,23 @@ public sealed class ToolTests(RelayFixture fixture) : IClassFixture<RelayFixture
     {
         var issued = fixture.Authorities.Client("openssl");
         var (code, output) = await RunAsync(
-            "openssl", "s_client", "-connect", $"localhost:{Port}", "-CAfile", fixture.Authorities.RootFile, "-verify_return_error", "-verify_hostname", "localhost",
-            "-cert", issued.ChainFile, "-key", issued.KeyFile, "-pass", "pass:" + TestAuthorities.Passphrase, "-brief");
+            "openssl",
+            "s_client",
+            "-connect",
+            $"localhost:{Port}",
+            "-CAfile",
+            fixture.Authorities.RootFile,
+            "-verify_return_error",
+            "-verify_hostname",
+            "localhost",
+            "-cert",
+            issued.ChainFile,
+            "-key",
+            issued.KeyFile,
+            "-pass",
+            "pass:" + TestAuthorities.Passphrase,
+            "-brief"
+        );
         Assert.Equal(0, code);
         Assert.Contains("TLSv1.3", output, StringComparison.Ordinal);
         Assert.Contains("Verification: OK", output, StringComparison.Ordinal);
@@ -41,7 +67,12 @@ public sealed class ToolTests(RelayFixture fixture) : IClassFixture<RelayFixture
 
     private static async Task<(int Code, string Output)> RunAsync(string tool, params string[] arguments)
     {
-        var start = new ProcessStartInfo(tool, arguments) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo(tool, arguments)
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         using var process = Process.Start(start)!;
         process.StandardInput.Close();
         var (output, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());

@@ -2,7 +2,9 @@ using VaultGrid.Relay.Tests.Grid;
 
 namespace VaultGrid.Relay.Tests;
 
-/// <summary>Every method of the Trusts' interface through the SDK, TLS, the relay and back, with every member of every message set.</summary>
+/// <summary>
+/// Every method of the Trusts' interface through the SDK, TLS, the relay and back, with every member of every message set.
+/// </summary>
 public sealed class TrustRoundTripTests(RelayFixture fixture) : IClassFixture<RelayFixture>
 {
     private static readonly Hash256 Trust = Hash256.Sha256([1]);
@@ -14,43 +16,76 @@ public sealed class TrustRoundTripTests(RelayFixture fixture) : IClassFixture<Re
 
     internal static readonly Dictionary<string, Call> Calls = new(StringComparer.Ordinal)
     {
-        [nameof(ITrustGrid.FileTrustAsync)] = async grid => (await grid.FileTrustAsync(Filled.Of<TrustSubmission>(), default).Value(), [Filled.Of<TrustSubmission>()]),
+        [nameof(ITrustGrid.FileTrustAsync)] = async grid =>
+            (await grid.FileTrustAsync(Filled.Of<TrustSubmission>(), default).Value(), [Filled.Of<TrustSubmission>()]),
         [nameof(ITrustGrid.GetTrustAsync)] = async grid => (await grid.GetTrustAsync(Trust, default).Value(), [Trust]),
         [nameof(ITrustGrid.ListTrustsAsync)] = async grid => (await grid.ListTrustsAsync(Trusts, default).Value(), [Trusts]),
-        [nameof(ITrustGrid.SignTrustAsync)] = async grid => (await grid.SignTrustAsync(Trust, Filled.Of<TrustSignature>(), default).Value(), [Trust, Filled.Of<TrustSignature>()]),
-        [nameof(ITrustGrid.ApproveTrustAsync)] = async grid => (await grid.ApproveTrustAsync(Trust, Filled.Of<TrustApproval>(), default).Value(), [Trust, Filled.Of<TrustApproval>()]),
-        [nameof(ITrustGrid.SealTrustAsync)] = async grid => (await grid.SealTrustAsync(Trust, new TrustSealing(Node), default).Value(), [Trust, new TrustSealing(Node)]),
-        [nameof(ITrustGrid.VerifyTrustAsync)] = async grid => (await grid.VerifyTrustAsync(Filled.Of<DocumentSubmission>(), default).Value(), [Filled.Of<DocumentSubmission>()]),
+        [nameof(ITrustGrid.SignTrustAsync)] = async grid =>
+            (await grid.SignTrustAsync(Trust, Filled.Of<TrustSignature>(), default).Value(), [Trust, Filled.Of<TrustSignature>()]),
+        [nameof(ITrustGrid.ApproveTrustAsync)] = async grid =>
+            (await grid.ApproveTrustAsync(Trust, Filled.Of<TrustApproval>(), default).Value(), [Trust, Filled.Of<TrustApproval>()]),
+        [nameof(ITrustGrid.SealTrustAsync)] = async grid =>
+            (await grid.SealTrustAsync(Trust, new TrustSealing(Node), default).Value(), [Trust, new TrustSealing(Node)]),
+        [nameof(ITrustGrid.VerifyTrustAsync)] = async grid =>
+            (await grid.VerifyTrustAsync(Filled.Of<DocumentSubmission>(), default).Value(), [Filled.Of<DocumentSubmission>()]),
         [nameof(ITrustGrid.GetChainAsync)] = async grid => (await grid.GetChainAsync(Chain, default).Value(), [Chain]),
         [nameof(ITrustGrid.StartRewrapAsync)] = async grid => (await grid.StartRewrapAsync(Chain, default).Value(), [Chain]),
         [nameof(ITrustGrid.GetRewrapAsync)] = async grid => (await grid.GetRewrapAsync(Chain, default).Value(), [Chain]),
-        [nameof(ITrustGrid.NewHsmKeyAsync)] = async grid => (await grid.NewHsmKeyAsync(Chain, Filled.Of<HsmKeyRequest>(), default).Value(), [Chain, Filled.Of<HsmKeyRequest>()]),
+        [nameof(ITrustGrid.NewHsmKeyAsync)] = async grid =>
+            (await grid.NewHsmKeyAsync(Chain, Filled.Of<HsmKeyRequest>(), default).Value(), [Chain, Filled.Of<HsmKeyRequest>()]),
         [nameof(ITrustGrid.ListHsmKeysAsync)] = async grid => (await grid.ListHsmKeysAsync(Hsms, default).Value(), [Hsms]),
         [nameof(ITrustGrid.RetireHsmAsync)] = async grid => (await grid.RetireHsmAsync(Chain, Node, default).Value(), [Chain, Node]),
         [nameof(ITrustGrid.ListOperatorsAsync)] = async grid => (await grid.ListOperatorsAsync(Page, default).Value(), [Page]),
         [nameof(ITrustGrid.RegisterOperatorAsync)] = async grid =>
             (await grid.RegisterOperatorAsync(Filled.Of<OperatorRegistration>(), default).Value(), [Filled.Of<OperatorRegistration>()]),
-        [nameof(ITrustGrid.StoreDomainAsync)] = async grid => (await grid.StoreDomainAsync(Filled.Of<DocumentSubmission>(), default).Value(), [Filled.Of<DocumentSubmission>()]),
+        [nameof(ITrustGrid.StoreDomainAsync)] = async grid =>
+            (await grid.StoreDomainAsync(Filled.Of<DocumentSubmission>(), default).Value(), [Filled.Of<DocumentSubmission>()]),
         [nameof(ITrustGrid.GetDomainAsync)] = async grid => (await grid.GetDomainAsync(Domain, default).Value(), [Domain]),
         [nameof(ITrustGrid.ListDomainsAsync)] = async grid => (await grid.ListDomainsAsync(Domains, default).Value(), [Domains]),
         [nameof(ITrustGrid.GetSessionKeyAsync)] = async grid => (await grid.GetSessionKeyAsync(Node, default).Value(), [Node]),
-        [nameof(ITrustGrid.RetireDomainAsync)] = async grid => (await grid.RetireDomainAsync(Domain, Filled.Of<DomainCall>(), default).Value(), [Domain, Filled.Of<DomainCall>()]),
-        [nameof(ITrustGrid.CallDomainAsync)] = async grid => (await grid.CallDomainAsync(Domain, Filled.Of<DomainCall>(), default).Value(), [Domain, Filled.Of<DomainCall>()]),
-        [nameof(ITrustGrid.VerifyDomainAsync)] = async grid => (await grid.VerifyDomainAsync(Filled.Of<DocumentSubmission>(), default).Value(), [Filled.Of<DocumentSubmission>()]),
+        [nameof(ITrustGrid.RetireDomainAsync)] = async grid =>
+            (await grid.RetireDomainAsync(Domain, Filled.Of<DomainCall>(), default).Value(), [Domain, Filled.Of<DomainCall>()]),
+        [nameof(ITrustGrid.CallDomainAsync)] = async grid =>
+            (await grid.CallDomainAsync(Domain, Filled.Of<DomainCall>(), default).Value(), [Domain, Filled.Of<DomainCall>()]),
+        [nameof(ITrustGrid.VerifyDomainAsync)] = async grid =>
+            (await grid.VerifyDomainAsync(Filled.Of<DocumentSubmission>(), default).Value(), [Filled.Of<DocumentSubmission>()]),
     };
 
     private static PageQuery Page => new() { After = "vaultgrid://operator/3 0x11", Limit = 500 };
 
-    private static TrustQuery Trusts => new() { After = "17", Limit = 9, Chain = Chain, State = "unsigned", Operator = "vaultgrid://operator/3" };
+    private static TrustQuery Trusts =>
+        new()
+        {
+            After = "17",
+            Limit = 9,
+            Chain = Chain,
+            State = "unsigned",
+            Operator = "vaultgrid://operator/3",
+        };
 
-    private static HsmKeyQuery Hsms => new() { After = "1/2.x", Limit = 9, Chain = Chain };
+    private static HsmKeyQuery Hsms =>
+        new()
+        {
+            After = "1/2.x",
+            Limit = 9,
+            Chain = Chain,
+        };
 
-    private static DomainQuery Domains => new() { After = "1.2", Limit = 9, Chain = Chain, Owner = "vaultgrid://operator/3", Below = 7 };
+    private static DomainQuery Domains =>
+        new()
+        {
+            After = "1.2",
+            Limit = 9,
+            Chain = Chain,
+            Owner = "vaultgrid://operator/3",
+            Below = 7,
+        };
 
     public static TheoryData<string> Methods => [.. Calls.Keys];
 
     [Fact]
-    public void Every_method_is_here() => Assert.Equal(typeof(ITrustGrid).GetMethods().Select(method => method.Name).Order(), Calls.Keys.Order());
+    public void Every_method_is_here() =>
+        Assert.Equal(typeof(ITrustGrid).GetMethods().Select(method => method.Name).Order(), Calls.Keys.Order());
 
     [Theory, MemberData(nameof(Methods))]
     public async Task A_call_and_its_answer_arrive_whole(string method)
@@ -95,7 +130,8 @@ public sealed class TrustRoundTripTests(RelayFixture fixture) : IClassFixture<Re
             fixture.Relay.Grid.Calls,
             call => Same.Assert(new object?[] { Trust, new TrustSealing() }, call.Arguments),
             call => Same.Assert(new object?[] { new TrustQuery() }, call.Arguments),
-            call => Same.Assert(new object?[] { new DomainQuery() }, call.Arguments));
+            call => Same.Assert(new object?[] { new DomainQuery() }, call.Arguments)
+        );
     }
 
     [Theory]

@@ -31,8 +31,10 @@ public sealed class WalletRoundTripTests(RelayFixture fixture) : IClassFixture<R
             Assert.Equal(RefusalCode.InputMalformed, (await wallet.GetPaymentAsync("treasury", name, default)).Refusal?.Code);
     }
 
-    private static object? Argument(ParameterInfo parameter) => parameter.ParameterType == typeof(string) ? $"the-{parameter.Name}-1"
-        : parameter.ParameterType == typeof(PageQuery) ? new PageQuery { After = "mark & more=1", Limit = 17 } : FilledOf(parameter.ParameterType);
+    private static object? Argument(ParameterInfo parameter) =>
+        parameter.ParameterType == typeof(string) ? $"the-{parameter.Name}-1"
+        : parameter.ParameterType == typeof(PageQuery) ? new PageQuery { After = "mark & more=1", Limit = 17 }
+        : FilledOf(parameter.ParameterType);
 
     private static object? FilledOf(Type type) => typeof(Filled).GetMethod(nameof(Filled.Of))!.MakeGenericMethod(type).Invoke(null, []);
 }

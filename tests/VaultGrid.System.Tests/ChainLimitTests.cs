@@ -6,7 +6,10 @@ using VaultGrid.Testing;
 
 namespace VaultGrid.System.Tests;
 
-/// <summary>Warnings that the chain will refuse a transaction, at a node that has the chain's limits: it takes the last one without a warning and refuses the first one with it.</summary>
+/// <summary>
+/// Warnings that the chain will refuse a transaction, at a node that has the chain's limits: it takes the last one without a warning and
+/// refuses the first one with it.
+/// </summary>
 public sealed class ChainLimitTests
 {
     private const string Refuses = "the gas limit is below ";
@@ -48,22 +51,49 @@ public sealed class ChainLimitTests
 
     private void Add(string what, EthereumTransaction transaction, bool isAccepted)
     {
-        Assert.Equal(!isAccepted, TransactionWarnings.Of(transaction).Any(text => text.Contains("refuse the transaction", StringComparison.Ordinal)));
+        Assert.Equal(
+            !isAccepted,
+            TransactionWarnings.Of(transaction).Any(text => text.Contains("refuse the transaction", StringComparison.Ordinal))
+        );
         using var key = Key();
-        _cases.Add(new { what, raw = Hex.Encode(transaction.EncodeSigned(key.SignDeterministic(transaction.SigningHash.ToArray()))), accepted = isAccepted });
+        _cases.Add(
+            new
+            {
+                what,
+                raw = Hex.Encode(transaction.EncodeSigned(key.SignDeterministic(transaction.SigningHash.ToArray()))),
+                accepted = isAccepted,
+            }
+        );
     }
 
     private PrivateKey Key() => PrivateKey.Take([.. new byte[31], ++_keys]).Value;
 
-    private static Eip1559Transaction Payment(ulong gas, byte[] data, IReadOnlyList<AccessListEntry>? accesses = null) => new()
-    {
-        ChainId = 1, Nonce = 0, GasLimit = gas, To = Somebody, Value = 1, Data = data, AccessList = accesses ?? [], MaxFeePerGas = 10_000_000_000, MaxPriorityFeePerGas = 1,
-    };
+    private static Eip1559Transaction Payment(ulong gas, byte[] data, IReadOnlyList<AccessListEntry>? accesses = null) =>
+        new()
+        {
+            ChainId = 1,
+            Nonce = 0,
+            GasLimit = gas,
+            To = Somebody,
+            Value = 1,
+            Data = data,
+            AccessList = accesses ?? [],
+            MaxFeePerGas = 10_000_000_000,
+            MaxPriorityFeePerGas = 1,
+        };
 
-    private static Eip1559Transaction Creation(ulong gas, int length) => new()
-    {
-        ChainId = 1, Nonce = 0, GasLimit = gas, To = null, Value = 0, Data = new byte[length], MaxFeePerGas = 10_000_000_000, MaxPriorityFeePerGas = 1,
-    };
+    private static Eip1559Transaction Creation(ulong gas, int length) =>
+        new()
+        {
+            ChainId = 1,
+            Nonce = 0,
+            GasLimit = gas,
+            To = null,
+            Value = 0,
+            Data = new byte[length],
+            MaxFeePerGas = 10_000_000_000,
+            MaxPriorityFeePerGas = 1,
+        };
 
     private Eip7702Transaction Delegation(ulong gas)
     {
@@ -71,7 +101,13 @@ public sealed class ChainLimitTests
         var unsigned = new Eip7702Authorization(1, Somebody, 0, key.SignDeterministic(new byte[32]));
         return new Eip7702Transaction
         {
-            ChainId = 1, Nonce = 0, GasLimit = gas, To = Somebody, Value = 1, MaxFeePerGas = 10_000_000_000, MaxPriorityFeePerGas = 1,
+            ChainId = 1,
+            Nonce = 0,
+            GasLimit = gas,
+            To = Somebody,
+            Value = 1,
+            MaxFeePerGas = 10_000_000_000,
+            MaxPriorityFeePerGas = 1,
             Authorizations = [unsigned with { Signature = key.SignDeterministic(unsigned.SigningHash.ToArray()) }],
         };
     }

@@ -11,7 +11,9 @@ public sealed class DemoReportTests(DemoRun demo)
         Assert.Equal("orleans", demo.Root.GetProperty("engine").GetString());
         Assert.Equal(5, demo.Root.GetProperty("clusters").GetArrayLength());
         Assert.Equal(11, demo.Root.GetProperty("nodes").GetArrayLength());
-        Assert.All(demo.Root.GetProperty("certificates").EnumerateArray(), pem => Assert.StartsWith("-----BEGIN CERTIFICATE-----", pem.GetString(), StringComparison.Ordinal));
+        Assert.All(demo.Root.GetProperty("certificates").EnumerateArray(), pem =>
+            Assert.StartsWith("-----BEGIN CERTIFICATE-----", pem.GetString(), StringComparison.Ordinal)
+        );
     }
 
     [Theory]
@@ -41,8 +43,13 @@ public sealed class DemoReportTests(DemoRun demo)
     [Fact]
     public void Clusters_signed_together_and_others_when_one_was_dead()
     {
-        var together = demo.Root.GetProperty("signatures").EnumerateArray().Where(entry => entry.GetProperty("kind").GetString() == "threshold-ecdsa")
-            .Select(entry => string.Join(' ', entry.GetProperty("participants").EnumerateArray().Select(node => node.GetString()!.Split('/')[0])));
+        var together = demo
+            .Root.GetProperty("signatures")
+            .EnumerateArray()
+            .Where(entry => entry.GetProperty("kind").GetString() == "threshold-ecdsa")
+            .Select(entry =>
+                string.Join(' ', entry.GetProperty("participants").EnumerateArray().Select(node => node.GetString()!.Split('/')[0]))
+            );
         Assert.Equal(["1 3", "2 3", "1 2 3", "1 3 4"], together);
     }
 
@@ -54,8 +61,8 @@ public sealed class DemoReportTests(DemoRun demo)
     [InlineData("dpk.replayed")]
     [InlineData("dpk.replaced")]
     [InlineData("chain.proof")]
-    public void It_shows_what_was_refused(string code) => Assert.Contains(
-        demo.Root.GetProperty("refusals").EnumerateArray(), refusal => refusal.GetProperty("code").GetString() == code);
+    public void It_shows_what_was_refused(string code) =>
+        Assert.Contains(demo.Root.GetProperty("refusals").EnumerateArray(), refusal => refusal.GetProperty("code").GetString() == code);
 
     [Fact]
     public void Nothing_that_it_says_looks_like_a_secret()

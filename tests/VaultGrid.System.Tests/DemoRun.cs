@@ -22,7 +22,15 @@ public sealed class DemoRun : IAsyncLifetime
     {
         Result = await Command.RunAsync(
             "env",
-            ["VAULTGRID_BIN=", Repository.PathOf("bin", "vaultgrid-demo"), "--transaction", Repository.PathOf("samples", "ethereum-transfer.json"), "--out", Report]);
+            [
+                "VAULTGRID_BIN=",
+                Repository.PathOf("bin", "vaultgrid-demo"),
+                "--transaction",
+                Repository.PathOf("samples", "ethereum-transfer.json"),
+                "--out",
+                Report,
+            ]
+        );
         Assert.True(Result.ExitCode == 0, $"the demo ended with {Result.ExitCode}:\n{Result.Output}\n{Result.Error}");
         Root = JsonDocument.Parse(await File.ReadAllBytesAsync(Report)).RootElement;
     }

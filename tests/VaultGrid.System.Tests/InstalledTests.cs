@@ -3,7 +3,9 @@ using VaultGrid.Testing;
 
 namespace VaultGrid.System.Tests;
 
-/// <summary>VaultGrid as people install it, in folders outside any checkout: programs from a clone, a tool and the SDK from a feed that is a folder.</summary>
+/// <summary>
+/// VaultGrid as people install it, in folders outside any checkout: programs from a clone, a tool and the SDK from a feed that is a folder.
+/// </summary>
 public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<InstalledTests.Clone>, IDisposable
 {
     // A grid that stays up, and the commands that it prints for newcomers; nobody is there to say yes.
@@ -43,8 +45,14 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
     {
         var prefix = Path.Combine(_folder, "prefix");
         await clone.MakeAsync("install", $"PREFIX={prefix}");
-        Assert.All(["share/man/man1/vaultgrid-ca.1", "share/bash-completion/completions/vaultgrid", "lib/vaultgrid/vaultgrid-silo"], file => Assert.True(File.Exists(Path.Combine(prefix, file)), file));
-        Assert.Contains("--sealing-key-file FILE", await RunAsync(prefix, "groff -man -Tutf8 -P-cbou prefix/share/man/man8/vaultgrid-enclave.8"), StringComparison.Ordinal);
+        Assert.All(["share/man/man1/vaultgrid-ca.1", "share/bash-completion/completions/vaultgrid", "lib/vaultgrid/vaultgrid-silo"], file =>
+            Assert.True(File.Exists(Path.Combine(prefix, file)), file)
+        );
+        Assert.Contains(
+            "--sealing-key-file FILE",
+            await RunAsync(prefix, "groff -man -Tutf8 -P-cbou prefix/share/man/man8/vaultgrid-enclave.8"),
+            StringComparison.Ordinal
+        );
         Assert.Contains("0x02f8", await RunAsync(Path.Combine(prefix, "bin"), FirstSignature), StringComparison.Ordinal);
     }
 
@@ -53,7 +61,11 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
     {
         await clone.MakeAsync("packages");
         var tools = Path.Combine(_folder, "tools");
-        var installed = await Command.RunAsync("dotnet", ["tool", "install", "vaultgrid", "--tool-path", tools, "--source", clone.Feed], _folder);
+        var installed = await Command.RunAsync(
+            "dotnet",
+            ["tool", "install", "vaultgrid", "--tool-path", tools, "--source", clone.Feed],
+            _folder
+        );
         Assert.True(installed.ExitCode == 0, installed.Output + installed.Error);
         Assert.NotEmpty(Directory.GetFiles(tools, "vaultgrid-ca.1", SearchOption.AllDirectories));
         await using (var silo = await ZipFile.OpenReadAsync(Directory.GetFiles(clone.Feed, "vaultgrid-silo.*.nupkg").Single()))
@@ -62,7 +74,10 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
         // The program that the SDK's page shows.
         var page = await File.ReadAllTextAsync(Repository.PathOf("src", "sdk", "VaultGrid.Client", "README.md"));
         var start = page.IndexOf("```csharp\n", StringComparison.Ordinal) + "```csharp\n".Length;
-        await File.WriteAllTextAsync(Path.Combine(_folder, "Program.cs"), page[start..page.IndexOf("\n```", start, StringComparison.Ordinal)]);
+        await File.WriteAllTextAsync(
+            Path.Combine(_folder, "Program.cs"),
+            page[start..page.IndexOf("\n```", start, StringComparison.Ordinal)]
+        );
 
         var said = await RunAsync(tools, FirstSignature + OwnProgram);
         Assert.StartsWith("0x02f8", said.TrimEnd().Split('\n')[^1], StringComparison.Ordinal);
@@ -71,10 +86,15 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
     private async Task<string> RunAsync(string programs, string script)
     {
         // Packages of the same version that were made before must not be taken for these.
-        var known = Environment.GetEnvironmentVariable("NUGET_PACKAGES") ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
+        var known = Environment.GetEnvironmentVariable("NUGET_PACKAGES")
+            ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
         string[] settings =
         [
-            $"PATH={programs}:{Environment.GetEnvironmentVariable("PATH")}", $"FEED={clone.Feed}", $"NUGET_PACKAGES={_folder}/packages", $"NUGET_FALLBACK_PACKAGES={known}", "VAULTGRID_BIN=",
+            $"PATH={programs}:{Environment.GetEnvironmentVariable("PATH")}",
+            $"FEED={clone.Feed}",
+            $"NUGET_PACKAGES={_folder}/packages",
+            $"NUGET_FALLBACK_PACKAGES={known}",
+            "VAULTGRID_BIN=",
         ];
         var result = await Command.RunAsync("env", [.. settings, "timeout", "180", "bash", "-c", script], _folder);
         Assert.True(result.ExitCode == 0, $"exit {result.ExitCode}\n{result.Output}\n{result.Error}");
@@ -98,10 +118,15 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
         {
             var cloned = await Command.RunAsync("git", ["clone", "--quiet", "--depth", "1", $"file://{Repository.Root}", _folder]);
             Assert.True(cloned.ExitCode == 0, cloned.Error);
-            if (Soak.IsOn) return;
+            if (Soak.IsOn)
+                return;
 
             // Outside a soak it takes what the compiler made of the same sources for these tests, and does everything else itself.
-            var copied = await Command.RunAsync("bash", ["-c", "cp --parents .build/obj/*/release/{*.dll,*.pdb,*.xml,refint/*} \"$0\"", _folder], Repository.Root);
+            var copied = await Command.RunAsync(
+                "bash",
+                ["-c", "cp --parents .build/obj/*/release/{*.dll,*.pdb,*.xml,refint/*} \"$0\"", _folder],
+                Repository.Root
+            );
             Assert.True(copied.ExitCode == 0, copied.Error);
         }
 

@@ -23,7 +23,9 @@ public sealed class OpenSslTests(DemoRun demo) : IDisposable
         {
             var leaf = await WriteAsync("leaf.pem", certificate);
             var result = await Command.RunAsync(
-                "openssl", ["verify", "-x509_strict", "-CAfile", root, "-untrusted", others, "-CRLfile", lists, "-crl_check_all", leaf]);
+                "openssl",
+                ["verify", "-x509_strict", "-CAfile", root, "-untrusted", others, "-CRLfile", lists, "-crl_check_all", leaf]
+            );
             Assert.True(result.ExitCode == 0, result.Output + result.Error);
         }
     }
@@ -32,7 +34,12 @@ public sealed class OpenSslTests(DemoRun demo) : IDisposable
     public async Task Every_Ed25519_signature_of_a_shared_key_verifies_and_over_another_message_not()
     {
         var count = 0;
-        foreach (var entry in demo.Root.GetProperty("signatures").EnumerateArray().Where(entry => entry.GetProperty("kind").GetString() == "ed25519"))
+        foreach (
+            var entry in demo
+                .Root.GetProperty("signatures")
+                .EnumerateArray()
+                .Where(entry => entry.GetProperty("kind").GetString() == "ed25519")
+        )
         {
             var (message, other) = (BytesOf(entry, "message"), BytesOf(entry, "message"));
             other[0] ^= 1;
@@ -44,7 +51,8 @@ public sealed class OpenSslTests(DemoRun demo) : IDisposable
         Assert.True(count > 0, "the demo signs with a shared Ed25519 key");
     }
 
-    private static byte[] BytesOf(JsonElement entry, string member) => Convert.FromHexString(entry.GetProperty(member).GetString()!.AsSpan(2));
+    private static byte[] BytesOf(JsonElement entry, string member) =>
+        Convert.FromHexString(entry.GetProperty(member).GetString()!.AsSpan(2));
 
     // SubjectPublicKeyInfo of an Ed25519 key (RFC 8410): a fixed head and the 32 bytes.
     private static async Task<int> VerifyEd25519Async(byte[] publicKey, byte[] message, byte[] signature)
@@ -52,11 +60,20 @@ public sealed class OpenSslTests(DemoRun demo) : IDisposable
         var folder = Directory.CreateTempSubdirectory("vg-ed25519-");
         try
         {
-            var (key, data, bare) = (Path.Combine(folder.FullName, "key.der"), Path.Combine(folder.FullName, "message"), Path.Combine(folder.FullName, "signature"));
+            var (key, data, bare) = (
+                Path.Combine(folder.FullName, "key.der"),
+                Path.Combine(folder.FullName, "message"),
+                Path.Combine(folder.FullName, "signature")
+            );
             await File.WriteAllBytesAsync(key, [0x30, 0x2a, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x03, 0x21, 0x00, .. publicKey]);
             await File.WriteAllBytesAsync(data, message);
             await File.WriteAllBytesAsync(bare, signature);
-            return (await Command.RunAsync("openssl", ["pkeyutl", "-verify", "-pubin", "-keyform", "DER", "-inkey", key, "-rawin", "-in", data, "-sigfile", bare])).ExitCode;
+            return (
+                await Command.RunAsync(
+                    "openssl",
+                    ["pkeyutl", "-verify", "-pubin", "-keyform", "DER", "-inkey", key, "-rawin", "-in", data, "-sigfile", bare]
+                )
+            ).ExitCode;
         }
         finally
         {
@@ -70,7 +87,8 @@ public sealed class OpenSslTests(DemoRun demo) : IDisposable
         var count = 0;
         foreach (var signature in demo.Root.GetProperty("signatures").EnumerateArray())
         {
-            if (!signature.TryGetProperty("approvals", out var approvals)) continue;
+            if (!signature.TryGetProperty("approvals", out var approvals))
+                continue;
             var request = Convert.FromHexString(signature.GetProperty("request").GetString()!.AsSpan(2));
             foreach (var approval in approvals.EnumerateArray())
             {

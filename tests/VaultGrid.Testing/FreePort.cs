@@ -16,8 +16,12 @@ public static class FreePort
     private static int _last = RandomNumberGenerator.GetInt32(Count);
 
     /// <summary>A port that nobody has just now, and that no other test process is given while this one runs.</summary>
-    public static int Take() => Enumerable.Range(0, Count).Select(_ => First + (Interlocked.Increment(ref _last) % Count))
-        .Except(IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Select(listener => listener.Port)).First(Claim);
+    public static int Take() =>
+        Enumerable
+            .Range(0, Count)
+            .Select(_ => First + (Interlocked.Increment(ref _last) % Count))
+            .Except(IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Select(listener => listener.Port))
+            .First(Claim);
 
     // A test may listen only a minute later, or stop and start again. An abstract socket is a lock that ends with its process.
     private static bool Claim(int port)

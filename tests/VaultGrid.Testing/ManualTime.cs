@@ -3,8 +3,8 @@ namespace VaultGrid.Testing;
 /// <summary>A clock that moves only when it is told to. Timers that become due run in the call that moved it.</summary>
 public sealed class ManualTime(DateTimeOffset start) : TimeProvider
 {
-    // Timers ring late, as the system's do. Task.Delay cuts what it is given to whole milliseconds: whoever then looks at the clock, and waits for the rest, would not wait at
-    // all, and look again and again at a clock that stands still.
+    // Timers ring late, as the system's do. Task.Delay cuts what it is given to whole milliseconds: whoever then looks at the clock, and
+    // waits for the rest, would not wait at all, and look again and again at a clock that stands still.
     private static readonly TimeSpan Lateness = TimeSpan.FromMilliseconds(1);
 
     private readonly Lock _gate = new();
@@ -12,9 +12,7 @@ public sealed class ManualTime(DateTimeOffset start) : TimeProvider
     private DateTimeOffset _now = start;
 
     public ManualTime()
-        : this(new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero))
-    {
-    }
+        : this(new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero)) { }
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 

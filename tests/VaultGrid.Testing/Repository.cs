@@ -13,7 +13,8 @@ public static class Repository
     {
         for (var at = new DirectoryInfo(start); at is not null; at = at.Parent)
         {
-            if (File.Exists(Path.Combine(at.FullName, "VaultGrid.sln"))) return at.FullName;
+            if (File.Exists(Path.Combine(at.FullName, "VaultGrid.sln")))
+                return at.FullName;
         }
 
         throw new DirectoryNotFoundException($"No folder above {start} holds VaultGrid.sln.");

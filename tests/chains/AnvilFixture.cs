@@ -16,7 +16,8 @@ public sealed class AnvilFixture : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        if (_chain is not null) await _chain.DisposeAsync();
+        if (_chain is not null)
+            await _chain.DisposeAsync();
         Directory.Delete(Folder, recursive: true);
     }
 }

@@ -7,7 +7,9 @@ using Microsoft.AspNetCore.Http;
 
 namespace VaultGrid.Testing;
 
-/// <summary>Stands before a real node on the loopback, and lies or fails as it is told. Several of them make several nodes of one.</summary>
+/// <summary>
+/// Stands before a real node on the loopback, and lies or fails as it is told. Several of them make several nodes of one.
+/// </summary>
 public sealed class NodeProxy : IAsyncDisposable
 {
     /// <summary>In the place of a method's name: all that have no rule of their own.</summary>
@@ -45,17 +47,18 @@ public sealed class NodeProxy : IAsyncDisposable
     public void On(string method, Func<ProxiedCall, Task> rule) => _rules[method] = rule;
 
     /// <summary>Answers with what <paramref name="change"/> makes of the node's result.</summary>
-    public void Lie(string method, Func<JsonNode?, JsonNode?> change) => On(method, async call => await call.AnswerAsync(change((await call.AskNodeAsync())["result"]?.DeepClone())));
+    public void Lie(string method, Func<JsonNode?, JsonNode?> change) =>
+        On(method, async call => await call.AnswerAsync(change((await call.AskNodeAsync())["result"]?.DeepClone())));
 
     /// <summary>Answers with an error, without asking the node.</summary>
     public void Fail(string method, int code, string message) => On(method, call => call.FailAsync(code, message));
 
     /// <summary>The node gets the call, and the caller no answer.</summary>
     public void LoseAnswers(string method) => On(method, async call =>
-    {
-        await call.AskNodeAsync();
-        call.Http.Abort();
-    });
+        {
+            await call.AskNodeAsync();
+            call.Http.Abort();
+        });
 
     /// <summary>Makes it honest again.</summary>
     public void Reset()
@@ -76,9 +79,12 @@ public sealed class NodeProxy : IAsyncDisposable
         var request = (await JsonNode.ParseAsync(http.Request.Body))!;
         var (method, call) = ((string)request["method"]!, new ProxiedCall(http, request, _node));
         _counts.AddOrUpdate(method, 1, (_, count) => count + 1);
-        if (IsDown) http.Abort();
-        else if (_rules.TryGetValue(method, out var rule) || _rules.TryGetValue(Any, out rule)) await rule(call);
-        else await call.PassAsync();
+        if (IsDown)
+            http.Abort();
+        else if (_rules.TryGetValue(method, out var rule) || _rules.TryGetValue(Any, out rule))
+            await rule(call);
+        else
+            await call.PassAsync();
     }
 }
 
@@ -92,8 +98,12 @@ public sealed class ProxiedCall(HttpContext http, JsonNode request, HttpClient n
 
     public async Task<JsonNode> AskNodeAsync()
     {
-        using var message = new HttpRequestMessage(HttpMethod.Post, $".{http.Request.Path}") { Content = new StringContent(request.ToJsonString(), null, "application/json") };
-        if (http.Request.Headers.Authorization is [{ } login]) message.Headers.Add("Authorization", login);
+        using var message = new HttpRequestMessage(HttpMethod.Post, $".{http.Request.Path}")
+        {
+            Content = new StringContent(request.ToJsonString(), null, "application/json"),
+        };
+        if (http.Request.Headers.Authorization is [{ } login])
+            message.Headers.Add("Authorization", login);
         using var answer = await node.SendAsync(message);
         return JsonNode.Parse(await answer.Content.ReadAsStringAsync())!;
     }
@@ -102,8 +112,24 @@ public sealed class ProxiedCall(HttpContext http, JsonNode request, HttpClient n
 
     public Task AnswerAsync(JsonNode? result) => WriteAsync("result", result);
 
-    public Task FailAsync(int code, string message, JsonNode? data = null) => WriteAsync("error", new JsonObject { ["code"] = code, ["message"] = message, ["data"] = data });
+    public Task FailAsync(int code, string message, JsonNode? data = null) =>
+        WriteAsync(
+            "error",
+            new JsonObject
+            {
+                ["code"] = code,
+                ["message"] = message,
+                ["data"] = data,
+            }
+        );
 
     private Task WriteAsync(string member, JsonNode? value) =>
-        http.Response.WriteAsync(new JsonObject { ["jsonrpc"] = "2.0", ["id"] = request["id"]?.DeepClone(), [member] = value }.ToJsonString());
+        http.Response.WriteAsync(
+            new JsonObject
+            {
+                ["jsonrpc"] = "2.0",
+                ["id"] = request["id"]?.DeepClone(),
+                [member] = value,
+            }.ToJsonString()
+        );
 }

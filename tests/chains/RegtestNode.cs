@@ -8,7 +8,8 @@ using System.Text.Json.Nodes;
 namespace VaultGrid.Testing;
 
 /// <summary>
-/// A node with a chain of its own, on this machine's loopback alone: Debian's litecoind, a fork of Bitcoin Core. Its addresses have other prefixes, so tests give it scripts and descriptors.
+/// A node with a chain of its own, on this machine's loopback alone: Debian's litecoind, a fork of Bitcoin Core. Its addresses have other
+/// prefixes, so tests give it scripts and descriptors.
 /// </summary>
 public sealed class RegtestNode : IAsyncLifetime
 {
@@ -31,12 +32,21 @@ public sealed class RegtestNode : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        if (!(Environment.GetEnvironmentVariable("PATH") ?? "").Split(':').Any(path => File.Exists(Path.Combine(path, Program)))) return;
+        if (!(Environment.GetEnvironmentVariable("PATH") ?? "").Split(':').Any(path => File.Exists(Path.Combine(path, Program))))
+            return;
         string[] arguments =
         [
-            "-regtest", $"-datadir={_folder}", "-listen=0", "-connect=0", "-dnsseed=0", "-rpcbind=127.0.0.1", "-rpcallowip=127.0.0.1", $"-rpcport={_port}",
-            "-fallbackfee=0.0001", "-printtoconsole=0", "-mempoolreplacement=1",
-
+            "-regtest",
+            $"-datadir={_folder}",
+            "-listen=0",
+            "-connect=0",
+            "-dnsseed=0",
+            "-rpcbind=127.0.0.1",
+            "-rpcallowip=127.0.0.1",
+            $"-rpcport={_port}",
+            "-fallbackfee=0.0001",
+            "-printtoconsole=0",
+            "-mempoolreplacement=1",
             // What Litecoin has beyond Bitcoin would begin at block 432.
             "-vbparams=mweb:9999999999:9999999999",
             .. Options,
@@ -46,9 +56,14 @@ public sealed class RegtestNode : IAsyncLifetime
         {
             // The node writes the cookie before it answers, and says so while it starts.
             await Task.Delay(100);
-            if (!File.Exists(CookieFile)) continue;
-            _http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Basic", Convert.ToBase64String(Encoding.ASCII.GetBytes(await File.ReadAllTextAsync(CookieFile))));
-            if ((await AskAsync("", "getblockcount")).Error is null) return;
+            if (!File.Exists(CookieFile))
+                continue;
+            _http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
+                "Basic",
+                Convert.ToBase64String(Encoding.ASCII.GetBytes(await File.ReadAllTextAsync(CookieFile)))
+            );
+            if ((await AskAsync("", "getblockcount")).Error is null)
+                return;
         }
 
         throw new InvalidOperationException($"{Program} doesn't answer");
@@ -97,7 +112,9 @@ public sealed class RegtestNode : IAsyncLifetime
             var body = new JsonObject { ["method"] = method, ["params"] = new JsonArray(parameters) };
             using var answer = await _http.PostAsJsonAsync($"{Url}{(wallet.Length > 0 ? $"wallet/{wallet}" : "")}", body);
             var json = await answer.Content.ReadFromJsonAsync<JsonElement>();
-            return json.GetProperty("error") is { ValueKind: not JsonValueKind.Null } error ? (default, error.ToString()) : (json.GetProperty("result"), null);
+            return json.GetProperty("error") is { ValueKind: not JsonValueKind.Null } error
+                ? (default, error.ToString())
+                : (json.GetProperty("result"), null);
         }
         catch (Exception failure) when (failure is HttpRequestException or JsonException)
         {

@@ -13,11 +13,13 @@ internal sealed class NoteRefusalsAttribute : BeforeAfterTestAttribute
 
     public override void Before(MethodInfo methodUnderTest, IXunitTest test)
     {
-        if (Log is not null) Refusals.TakeReached();
+        if (Log is not null)
+            Refusals.TakeReached();
     }
 
     public override void After(MethodInfo methodUnderTest, IXunitTest test)
     {
-        if (Log is not null && Refusals.TakeReached() is { Count: > 0 } reached) File.AppendAllText(Log, $"{methodUnderTest.DeclaringType!.FullName}.{methodUnderTest.Name}\t{string.Join(' ', reached)}\n");
+        if (Log is not null && Refusals.TakeReached() is { Count: > 0 } reached)
+            File.AppendAllText(Log, $"{methodUnderTest.DeclaringType!.FullName}.{methodUnderTest.Name}\t{string.Join(' ', reached)}\n");
     }
 }

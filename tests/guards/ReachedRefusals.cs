@@ -3,7 +3,8 @@
 namespace VaultGrid.Testing.Guards;
 
 /// <summary>
-/// Once all tests have run: every refusal of the watched assembly was reached by one of them, in this process, or stands in <c>unreached.txt</c> with the reason why none can.
+/// Once all tests have run: every refusal of the watched assembly was reached by one of them, in this process, or stands in
+/// <c>unreached.txt</c> with the reason why none can.
 /// Whether a test also fails without the check says <c>make mutate</c>.
 /// </summary>
 public sealed partial class ReachedRefusals : IDisposable
@@ -13,17 +14,32 @@ public sealed partial class ReachedRefusals : IDisposable
     public ReachedRefusals() => Refusals.Watch();
 
     // Whoever runs some tests is told nothing of the others.
-    private static bool IsWhole => Environment.GetEnvironmentVariable("VAULTGRID_GUARDS_LOG") is null
-        && !Environment.GetCommandLineArgs().Any(argument => Array.Exists(Filters, filter => argument.TrimStart('-').StartsWith(filter[1..], StringComparison.OrdinalIgnoreCase)));
+    private static bool IsWhole =>
+        Environment.GetEnvironmentVariable("VAULTGRID_GUARDS_LOG") is null
+        && !Environment
+            .GetCommandLineArgs()
+            .Any(argument =>
+                Array.Exists(Filters, filter => argument.TrimStart('-').StartsWith(filter[1..], StringComparison.OrdinalIgnoreCase))
+            );
 
     public void Dispose()
     {
-        if (!IsWhole) return;
+        if (!IsWhole)
+            return;
         var folders = new List<string>();
         LeaveOut(folders);
         var sites = Refusals.All().Select(site => site with { IsReached = site.IsReached || folders.Contains(site.File.Split('/')[0]) });
-        string[] faults = [.. ExcusedRefusals.Faults(sites, File.ReadAllLines(Repository.PathOf("tests", typeof(Refusals).Assembly.GetName().Name!, "unreached.txt")))];
-        if (faults.Length > 0) throw new InvalidOperationException($"{string.Join('\n', faults)}\nEach refusal has a test that fails without its check, or a reason in unreached.txt.");
+        string[] faults =
+        [
+            .. ExcusedRefusals.Faults(
+                sites,
+                File.ReadAllLines(Repository.PathOf("tests", typeof(Refusals).Assembly.GetName().Name!, "unreached.txt"))
+            ),
+        ];
+        if (faults.Length > 0)
+            throw new InvalidOperationException(
+                $"{string.Join('\n', faults)}\nEach refusal has a test that fails without its check, or a reason in unreached.txt."
+            );
     }
 
     /// <summary>Adds the folders whose refusals no test in this process has to reach.</summary>

@@ -11,16 +11,23 @@ internal static class Refusals
 
     /// <summary>From now on they are noted.</summary>
     public static void Watch() =>
-        Assembly.Load(Path.GetFileNameWithoutExtension(List)).GetType("VaultGrid.Watched.Guards", throwOnError: true)!.GetField("Told")!.SetValue(null, (Action<int>)Note);
+        Assembly
+            .Load(Path.GetFileNameWithoutExtension(List))
+            .GetType("VaultGrid.Watched.Guards", throwOnError: true)!
+            .GetField("Told")!
+            .SetValue(null, (Action<int>)Note);
 
     /// <summary>All of them.</summary>
-    public static IEnumerable<(string File, string Line, string Source, bool IsReached)> All() => Sites.Select((site, number) => (site[1], site[2], site[3], Reached[number]));
+    public static IEnumerable<(string File, string Line, string Source, bool IsReached)> All() =>
+        Sites.Select((site, number) => (site[1], site[2], site[3], Reached[number]));
 
     /// <summary>What was reached since the last time.</summary>
-    public static IReadOnlyList<int> TakeReached() => [.. Enumerable.Range(0, Reached.Length).Where(site => Interlocked.Exchange(ref Reached[site], false))];
+    public static IReadOnlyList<int> TakeReached() =>
+        [.. Enumerable.Range(0, Reached.Length).Where(site => Interlocked.Exchange(ref Reached[site], false))];
 
     private static void Note(int site)
     {
-        if (!Reached[site] && TestContext.Current.Test?.Traits.ContainsKey(ByChanceAttribute.Trait) != true) Reached[site] = true;
+        if (!Reached[site] && TestContext.Current.Test?.Traits.ContainsKey(ByChanceAttribute.Trait) != true)
+            Reached[site] = true;
     }
 }

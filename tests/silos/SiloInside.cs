@@ -4,16 +4,24 @@ using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.LocalGrid;
 
-/// <summary>The real silo and its relay in this process. A process of its own spends three seconds on loading and compiling, ten times what most tests ask of it.</summary>
+/// <summary>
+/// The real silo and its relay in this process. A process of its own spends three seconds on loading and compiling, ten times what most
+/// tests ask of it.
+/// </summary>
 internal sealed class SiloInside : ISiloInside
 {
     private WebApplication? _silo;
 
     public bool IsRunning => _silo is not null;
 
-    public IGrainFactory Grains => (_silo ?? throw new InvalidOperationException("The silo does not run.")).Services.GetRequiredService<IGrainFactory>();
+    public IGrainFactory Grains =>
+        (_silo ?? throw new InvalidOperationException("The silo does not run.")).Services.GetRequiredService<IGrainFactory>();
 
-    public async Task StartAsync(string configuration, IEnumerable<KeyValuePair<string, string>> settings, CancellationToken cancellationToken)
+    public async Task StartAsync(
+        string configuration,
+        IEnumerable<KeyValuePair<string, string>> settings,
+        CancellationToken cancellationToken
+    )
     {
         await DisposeAsync();
         var all = settings.ToDictionary(setting => setting.Key, string? (setting) => setting.Value);
@@ -25,7 +33,8 @@ internal sealed class SiloInside : ISiloInside
 
     public async ValueTask DisposeAsync()
     {
-        if (Interlocked.Exchange(ref _silo, null) is not { } silo) return;
+        if (Interlocked.Exchange(ref _silo, null) is not { } silo)
+            return;
         await silo.StopAsync();
         await silo.DisposeAsync();
     }

@@ -17,12 +17,18 @@ internal static class BlsRows
 
         report.Add(OnePairing, "ms", Milliseconds(effort, () => _ = Pairing.Compute(p, q)));
         report.Add("BLS12-381 signature", "ms", Milliseconds(effort, () => key.Sign(message)), OnePairing);
-        report.Add("BLS12-381 verification", "ms", Milliseconds(effort, () => Require(key.PublicKey.Verify(message, signature))), OnePairing);
+        report.Add(
+            "BLS12-381 verification",
+            "ms",
+            Milliseconds(effort, () => Require(key.PublicKey.Verify(message, signature))),
+            OnePairing
+        );
     }
 
     private static void Require(bool valid)
     {
-        if (!valid) throw new BenchmarkException("a BLS signature was not valid");
+        if (!valid)
+            throw new BenchmarkException("a BLS signature was not valid");
     }
 
     private static Sample Milliseconds(Effort effort, Action operation) => Rate.OfOneCore(effort, operation).Inverse(1000);

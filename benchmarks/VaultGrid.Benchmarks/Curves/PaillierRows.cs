@@ -2,7 +2,9 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Benchmarks;
 
-/// <summary>Paillier with a 3072-bit modulus against the constant-time exponentiations that GMP needs for it; milliseconds on one core.</summary>
+/// <summary>
+/// Paillier with a 3072-bit modulus against the constant-time exponentiations that GMP needs for it; milliseconds on one core.
+/// </summary>
 internal static class PaillierRows
 {
     private const int Bits = 3072;
@@ -11,7 +13,12 @@ internal static class PaillierRows
     public static void Measure(Report report, Effort effort)
     {
         report.Add(Half, "ms", Of(effort, LibGmp.Exponentiation(Bits, Bits / 2)));
-        report.Add("raw GMP exponentiation, 6144-bit modulus, 3072-bit exponent", "ms", Of(effort, LibGmp.Exponentiation(2 * Bits, Bits)), Half);
+        report.Add(
+            "raw GMP exponentiation, 6144-bit modulus, 3072-bit exponent",
+            "ms",
+            Of(effort, LibGmp.Exponentiation(2 * Bits, Bits)),
+            Half
+        );
 
         using var random = RandomNumberGenerator.Create();
         using var key = PaillierPrivateKey.Generate(random);

@@ -22,15 +22,22 @@ internal sealed record DomainCaller(DomainId Id, RoleCertificate Certificate, Si
     {
         var nonce = RandomNumberGenerator.GetBytes(CallBody.NonceLength);
         using var fileKey = SecretBytes.Random(FileKeyWrap.KeyLength);
-        var box = SealedBox.Seal(offer.Key, CallSecrets.InCall("domain-encrypt", new CallTarget.OfDomain(Id), Certificate.Key, nonce), [], fileKey);
+        var box = SealedBox.Seal(
+            offer.Key,
+            CallSecrets.InCall("domain-encrypt", new CallTarget.OfDomain(Id), Certificate.Key, nonce),
+            [],
+            fileKey
+        );
         return Use(new DomainParameters.Encrypt(keys.Hash, streamPart, offer.Name, box), nonce);
     }
 
     /// <summary>A call that has a file key opened.</summary>
-    public UseDomainCall Decrypt(DomainKeys keys, FileHeader header) => Use(new DomainParameters.DecryptFile(keys.Hash, header.Bytes), null);
+    public UseDomainCall Decrypt(DomainKeys keys, FileHeader header) =>
+        Use(new DomainParameters.DecryptFile(keys.Hash, header.Bytes), null);
 
     /// <summary>A call that has a digest signed.</summary>
-    public UseDomainCall Sign(DomainKeys keys) => Use(new DomainParameters.Sign(keys.Hash, 0, RandomNumberGenerator.GetBytes(Hash256.Length)), null);
+    public UseDomainCall Sign(DomainKeys keys) =>
+        Use(new DomainParameters.Sign(keys.Hash, 0, RandomNumberGenerator.GetBytes(Hash256.Length)), null);
 
     private UseDomainCall Use(DomainParameters asked, byte[]? nonce)
     {
@@ -43,9 +50,13 @@ internal sealed record DomainCaller(DomainId Id, RoleCertificate Certificate, Si
         var parameters = asked.ToBytes();
         var body = new CallBody
         {
-            Action = asked.Action, Target = new CallTarget.OfDomain(Id), Cluster = new ClusterId(1), Parameters = CallBody.HashOf(parameters),
+            Action = asked.Action,
+            Target = new CallTarget.OfDomain(Id),
+            Cluster = new ClusterId(1),
+            Parameters = CallBody.HashOf(parameters),
             Expires = DateTimeOffset.FromUnixTimeSeconds(TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()) + CallBody.LongestLife,
-            Nonce = nonce ?? RandomNumberGenerator.GetBytes(CallBody.NonceLength), AnswerKey = AnswerKey.PublicKey.Bytes.ToArray(),
+            Nonce = nonce ?? RandomNumberGenerator.GetBytes(CallBody.NonceLength),
+            AnswerKey = AnswerKey.PublicKey.Bytes.ToArray(),
         }.ToBytes();
         return (new SignedCall(body, Certificate.Der, Key.SignStatement(CallBody.Statement(body))), parameters);
     }

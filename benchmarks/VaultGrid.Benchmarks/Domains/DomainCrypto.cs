@@ -14,7 +14,8 @@ internal static class DomainCrypto
             verify();
             agree();
             agree();
-            for (var i = 0; i < 4; i++) open();
+            for (var i = 0; i < 4; i++)
+                open();
         };
     }
 
@@ -27,7 +28,8 @@ internal static class DomainCrypto
             verify();
             agree();
             seal();
-            for (var i = 0; i < 4; i++) open();
+            for (var i = 0; i < 4; i++)
+                open();
         };
     }
 
@@ -54,7 +56,8 @@ internal static class DomainCrypto
         var signature = key.SignHash(digest);
         return () =>
         {
-            if (!key.VerifyHash(digest, signature)) throw new BenchmarkException("P-256 verification failed");
+            if (!key.VerifyHash(digest, signature))
+                throw new BenchmarkException("P-256 verification failed");
         };
     }
 
@@ -77,7 +80,12 @@ internal static class DomainCrypto
 
     private static Action Opening()
     {
-        var (secret, salt, nonce, plaintext) = (RandomNumberGenerator.GetBytes(32), RandomNumberGenerator.GetBytes(32), new byte[12], new byte[32]);
+        var (secret, salt, nonce, plaintext) = (
+            RandomNumberGenerator.GetBytes(32),
+            RandomNumberGenerator.GetBytes(32),
+            new byte[12],
+            new byte[32]
+        );
         var (ciphertext, tag, derived) = (new byte[32], new byte[16], new byte[32]);
         return () =>
         {

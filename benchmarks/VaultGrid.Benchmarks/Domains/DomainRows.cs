@@ -4,7 +4,10 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Benchmarks;
 
-/// <summary>Domains at one enclave's door: uses beside bare cryptography, and what they cost by number of Domains and size of Trust; rotation over three HSMs.</summary>
+/// <summary>
+/// Domains at one enclave's door: uses beside bare cryptography, and what they cost by number of Domains and size of Trust; rotation over
+/// three HSMs.
+/// </summary>
 internal static class DomainRows
 {
     private const int Callers64 = 64;
@@ -21,7 +24,15 @@ internal static class DomainRows
         foreach (var count in new[] { 1_000, 10_000 })
         {
             var many = await MakeAsync(site, three, MasterKeyKind.Aes256, effort.Count(count), cancellationToken);
-            await DecryptAsync(report, $"Domain decryption in one enclave, {count:N0} Domains", Small, effort, site, many, cancellationToken);
+            await DecryptAsync(
+                report,
+                $"Domain decryption in one enclave, {count:N0} Domains",
+                Small,
+                effort,
+                site,
+                many,
+                cancellationToken
+            );
         }
 
         const string Few = "Domain decryption in one enclave, Trust of 3 HSMs";
@@ -29,26 +40,75 @@ internal static class DomainRows
         {
             var trust = await site.BeginAsync(hsms, cancellationToken);
             var domains = await MakeAsync(site, trust, MasterKeyKind.Aes256, 10, cancellationToken);
-            await DecryptAsync(report, $"Domain decryption in one enclave, Trust of {hsms} HSMs", hsms == 3 ? null : Few, effort, site, domains, cancellationToken);
+            await DecryptAsync(
+                report,
+                $"Domain decryption in one enclave, Trust of {hsms} HSMs",
+                hsms == 3 ? null : Few,
+                effort,
+                site,
+                domains,
+                cancellationToken
+            );
         }
 
         await RewrapAsync(report, effort, site, cancellationToken);
     }
 
-    private static async Task UsesAsync(Report report, Effort effort, DomainSite site, Trust trust, Made[] domains, CancellationToken cancellationToken)
+    private static async Task UsesAsync(
+        Report report,
+        Effort effort,
+        DomainSite site,
+        Trust trust,
+        Made[] domains,
+        CancellationToken cancellationToken
+    )
     {
         var pairs = await MakeAsync(site, trust, MasterKeyKind.EcdsaP256, 10, cancellationToken);
         var offer = await site.SessionKeyAsync(trust, cancellationToken);
         var part = FileHeader.NewStreamPart();
-        await UseAsync(report, "encryption", effort, site, DomainCrypto.Encrypting, at => domains[at % domains.Length].Ask(made => made.Encrypt(part, offer)), cancellationToken);
-        await UseAsync(report, "decryption", effort, site, DomainCrypto.Decrypting, at => domains[at % domains.Length].Ask(made => made.Decrypt()), cancellationToken);
-        await UseAsync(report, "signature (ecdsa-p256)", effort, site, DomainCrypto.Signing, at => pairs[at % pairs.Length].Ask(made => made.Sign()), cancellationToken);
+        await UseAsync(
+            report,
+            "encryption",
+            effort,
+            site,
+            DomainCrypto.Encrypting,
+            at => domains[at % domains.Length].Ask(made => made.Encrypt(part, offer)),
+            cancellationToken
+        );
+        await UseAsync(
+            report,
+            "decryption",
+            effort,
+            site,
+            DomainCrypto.Decrypting,
+            at => domains[at % domains.Length].Ask(made => made.Decrypt()),
+            cancellationToken
+        );
+        await UseAsync(
+            report,
+            "signature (ecdsa-p256)",
+            effort,
+            site,
+            DomainCrypto.Signing,
+            at => pairs[at % pairs.Length].Ask(made => made.Sign()),
+            cancellationToken
+        );
     }
 
     private static async Task UseAsync(
-        Report report, string name, Effort effort, DomainSite site, Func<Action> bare, Func<int, Asked> call, CancellationToken cancellationToken)
+        Report report,
+        string name,
+        Effort effort,
+        DomainSite site,
+        Func<Action> bare,
+        Func<int, Asked> call,
+        CancellationToken cancellationToken
+    )
     {
-        List<double> bounds = [], rates = [], bareTime = [], enclaveTime = [];
+        List<double> bounds = [],
+            rates = [],
+            bareTime = [],
+            enclaveTime = [];
         var operations = new[] { bare(), bare() };
         for (var round = 0; round <= effort.Rounds; round++)
         {
@@ -58,7 +118,8 @@ internal static class DomainRows
             var used = Rate.ProcessorTime() - before;
             var (count, enclave) = (effort.Count(4000), site.EnclaveTime());
             var rate = await RateAsync(site, count, call, cancellationToken);
-            if (round == 0) continue;
+            if (round == 0)
+                continue;
             bounds.Add(bound);
             rates.Add(rate);
             bareTime.Add(used.TotalMicroseconds / done);
@@ -72,13 +133,27 @@ internal static class DomainRows
         report.Add($"Domain {name} in one enclave: processor time", "us", Sample.Of(enclaveTime), $"{peer}: processor time");
     }
 
-    private static async Task DecryptAsync(Report report, string name, string? peer, Effort effort, DomainSite site, Made[] domains, CancellationToken cancellationToken)
+    private static async Task DecryptAsync(
+        Report report,
+        string name,
+        string? peer,
+        Effort effort,
+        DomainSite site,
+        Made[] domains,
+        CancellationToken cancellationToken
+    )
     {
         var rates = new List<double>();
         for (var round = 0; round <= effort.Rounds; round++)
         {
-            var rate = await RateAsync(site, effort.Count(4000), _ => domains[RandomNumberGenerator.GetInt32(domains.Length)].Ask(made => made.Decrypt()), cancellationToken);
-            if (round > 0) rates.Add(rate);
+            var rate = await RateAsync(
+                site,
+                effort.Count(4000),
+                _ => domains[RandomNumberGenerator.GetInt32(domains.Length)].Ask(made => made.Decrypt()),
+                cancellationToken
+            );
+            if (round > 0)
+                rates.Add(rate);
         }
 
         report.Add(name, "1/s", Sample.Of(rates), peer);
@@ -90,14 +165,16 @@ internal static class DomainRows
         var calls = new Asked[count];
         Parallel.For(0, count, at => calls[at] = call(at));
         return (await Callers.RunAsync(Callers64, count, async at =>
-        {
-            var (asked, made) = calls[at];
-            var outcome = await site.Enclaves[0].AskAsync(asked, cancellationToken);
+            {
+                var (asked, made) = calls[at];
+                var outcome = await site.Enclaves[0].AskAsync(asked, cancellationToken);
 
-            // As a grid does: an enclave that has seen too many others since gets the document again.
-            if (outcome.Refusal is { Code: RefusalCode.DomainUnknown }) outcome = await site.Enclaves[0].AskAsync(asked with { Domain = made.Document() }, cancellationToken);
-            if (!outcome.Is(out _, out var refusal)) throw new BenchmarkException($"a Domain was not used: {refusal}");
-        })).PerSecond;
+                // As a grid does: an enclave that has seen too many others since gets the document again.
+                if (outcome.Refusal is { Code: RefusalCode.DomainUnknown })
+                    outcome = await site.Enclaves[0].AskAsync(asked with { Domain = made.Document() }, cancellationToken);
+                if (!outcome.Is(out _, out var refusal))
+                    throw new BenchmarkException($"a Domain was not used: {refusal}");
+            })).PerSecond;
     }
 
     private static async Task RewrapAsync(Report report, Effort effort, DomainSite site, CancellationToken cancellationToken)
@@ -114,8 +191,14 @@ internal static class DomainRows
             await Callers.RunAsync(site.Enclaves.Count * 2, batches.Length, async at =>
             {
                 var call = new RewrapDomainsCall(trust.Body.Id, trust.Hash, batches[at]);
-                if (!(await site.Enclaves[at % site.Enclaves.Count].AskAsync(call, cancellationToken)).Is(out var done, out var refusal)) throw new BenchmarkException($"Domains were not re-wrapped: {refusal}");
-                batches[at] = [.. done.Select(one => one is RewrappedDomain.Next next ? next.Keys : throw new BenchmarkException("a Domain was not re-wrapped"))];
+                if (!(await site.Enclaves[at % site.Enclaves.Count].AskAsync(call, cancellationToken)).Is(out var done, out var refusal))
+                    throw new BenchmarkException($"Domains were not re-wrapped: {refusal}");
+                batches[at] =
+                [
+                    .. done.Select(one =>
+                        one is RewrappedDomain.Next next ? next.Keys : throw new BenchmarkException("a Domain was not re-wrapped")
+                    ),
+                ];
             });
             seconds.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
         }
@@ -123,7 +206,13 @@ internal static class DomainRows
         report.Add($"rotation of {count:N0} Domains over 3 HSMs, enclaves alone", "ms", Sample.Of(seconds));
     }
 
-    private static async Task<Made[]> MakeAsync(DomainSite site, Trust trust, MasterKeyKind kind, int count, CancellationToken cancellationToken)
+    private static async Task<Made[]> MakeAsync(
+        DomainSite site,
+        Trust trust,
+        MasterKeyKind kind,
+        int count,
+        CancellationToken cancellationToken
+    )
     {
         Progress.Say($"making {count:N0} Domains");
         var clients = site.Clients(count);
@@ -133,13 +222,15 @@ internal static class DomainRows
         await Callers.RunAsync(Callers64, count, async at =>
         {
             var enclave = site.Enclaves[0];
-            if (!(await enclave.AskAsync(clients[at].Create(kind, trust), cancellationToken)).Is(out var bytes, out var refusal)) throw new BenchmarkException($"a Domain was not made: {refusal}");
+            if (!(await enclave.AskAsync(clients[at].Create(kind, trust), cancellationToken)).Is(out var bytes, out var refusal))
+                throw new BenchmarkException($"a Domain was not made: {refusal}");
             var keys = SealedKeys.Parse(bytes.Span, site.Certificates).Value;
             made[at] = new Made(clients[at], keys, trust, null);
 
             // The first use brings the document along, as a grid does.
             var first = kind == MasterKeyKind.Aes256 ? clients[at].Encrypt(keys.Keys, part, offer) : clients[at].Sign(keys.Keys);
-            if (!(await enclave.AskAsync(first with { Domain = made[at].Document() }, cancellationToken)).Is(out var answer, out refusal)) throw new BenchmarkException($"a Domain was not used: {refusal}");
+            if (!(await enclave.AskAsync(first with { Domain = made[at].Document() }, cancellationToken)).Is(out var answer, out refusal))
+                throw new BenchmarkException($"a Domain was not used: {refusal}");
             if (kind == MasterKeyKind.Aes256)
                 made[at] = made[at] with { Header = FileHeader.Create(part, keys.Keys.Id.Value, answer.Master, answer.Result.Span).Value };
         });

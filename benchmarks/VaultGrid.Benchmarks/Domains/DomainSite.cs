@@ -7,7 +7,10 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Benchmarks;
 
-/// <summary>One cluster of three nodes, each an enclave process, with operators and clients; Trusts of any size, whose other HSMs have certificates and keys and no machine.</summary>
+/// <summary>
+/// One cluster of three nodes, each an enclave process, with operators and clients; Trusts of any size, whose other HSMs have certificates
+/// and keys and no machine.
+/// </summary>
 internal sealed class DomainSite : IAsyncDisposable
 {
     private const int Quorum = 3;
@@ -42,8 +45,15 @@ internal sealed class DomainSite : IAsyncDisposable
 
     public CertificateCache Certificates { get; } = new();
 
-    public static async Task<DomainSite> BringUpAsync(CancellationToken cancellationToken) => new(
-        await LocalVaultGrid.BringUpAsync(new LocalGridOptions { StepTimeout = TimeSpan.FromMinutes(2) }, null, TimeProvider.System, cancellationToken));
+    public static async Task<DomainSite> BringUpAsync(CancellationToken cancellationToken) =>
+        new(
+            await LocalVaultGrid.BringUpAsync(
+                new LocalGridOptions { StepTimeout = TimeSpan.FromMinutes(2) },
+                null,
+                TimeProvider.System,
+                cancellationToken
+            )
+        );
 
     /// <summary>A new chain's first Trust, over the three nodes and so many HSMs that only have certificates; known to the three.</summary>
     public async Task<Trust> BeginAsync(int hsms, CancellationToken cancellationToken)
@@ -92,12 +102,15 @@ internal sealed class DomainSite : IAsyncDisposable
     public async Task<SessionKeyOffer> SessionKeyAsync(Trust trust, CancellationToken cancellationToken)
     {
         var said = (await Enclaves[0].AskAsync(new SessionKeyCall(), cancellationToken)).Value;
-        return SessionKeyOffer.Check(said.Statement.Span, said.Certificate.Span, said.Signature.Span, trust.Body, TimeProvider.System.GetUtcNow()).Value;
+        return SessionKeyOffer
+            .Check(said.Statement.Span, said.Certificate.Span, said.Signature.Span, trust.Body, TimeProvider.System.GetUtcNow())
+            .Value;
     }
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var enclave in Enclaves) await enclave.DisposeAsync();
+        foreach (var enclave in Enclaves)
+            await enclave.DisposeAsync();
         await _silo.DisposeAsync();
         await _grid.DisposeAsync();
     }
@@ -106,7 +119,8 @@ internal sealed class DomainSite : IAsyncDisposable
     {
         var signed = Signed(before, id, hsms);
         var document = (await Enclaves[0].AskAsync(new SealTrustCall(signed.ToBytes(), [], []), cancellationToken)).Value;
-        foreach (var enclave in Enclaves) _ = (await enclave.AskAsync(new LearnTrustsCall([document]), cancellationToken)).Value;
+        foreach (var enclave in Enclaves)
+            _ = (await enclave.AskAsync(new LearnTrustsCall([document]), cancellationToken)).Value;
         return Trust.Parse(document.Span, Certificates).Value;
     }
 
@@ -114,15 +128,22 @@ internal sealed class DomainSite : IAsyncDisposable
     {
         var body = TrustBody.Create(before?.Body, id, hsms, _operators.Select(one => one.Certificate), Quorum).Value;
         var statement = OperatorSignature.Statement(body.Hash);
-        return _operators.Take(Quorum).Aggregate(
-            Trust.Of(body), (trust, one) => trust.With(new OperatorSignature(one.Certificate, one.Key.SignStatement(statement))).Value);
+        return _operators
+            .Take(Quorum)
+            .Aggregate(Trust.Of(body), (trust, one) =>
+                trust.With(new OperatorSignature(one.Certificate, one.Key.SignStatement(statement))).Value
+            );
     }
 
     private async Task<List<TrustHsm>> EntriesAsync(TrustId id, int nodes, CancellationToken cancellationToken)
     {
         var entries = new List<TrustHsm>();
         foreach (var enclave in Enclaves.Take(nodes))
-            entries.Add(TrustHsm.Parse((await enclave.AskAsync(new ChainKeyCall(id, WrapKeyKind.P256), cancellationToken)).Value.Span, Certificates).Value);
+            entries.Add(
+                TrustHsm
+                    .Parse((await enclave.AskAsync(new ChainKeyCall(id, WrapKeyKind.P256), cancellationToken)).Value.Span, Certificates)
+                    .Value
+            );
         return entries;
     }
 
@@ -136,7 +157,11 @@ internal sealed class DomainSite : IAsyncDisposable
             var statement = DeviceRequest.Statement(node, key.Public, pins);
             var issued = _grid.Ceremony.Certify(DeviceRequest.Assemble(statement, key.Public, key.SignStatement(statement)), node).Value;
             using var wrapKey = WrapKey.Generate(WrapKeyKind.P256);
-            var entry = new TrustHsm(issued.Certificate, wrapKey.Public, key.SignStatement(TrustHsm.Statement(id, key.Public, wrapKey.Public)));
+            var entry = new TrustHsm(
+                issued.Certificate,
+                wrapKey.Public,
+                key.SignStatement(TrustHsm.Statement(id, key.Public, wrapKey.Public))
+            );
             _absent.Add(entry);
             yield return entry;
         }

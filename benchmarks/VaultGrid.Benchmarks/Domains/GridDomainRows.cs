@@ -29,18 +29,31 @@ internal static class GridDomainRows
     }
 
     private static async Task DecryptAsync(
-        Report report, Effort effort, DomainSite site, Trust trust, List<DomainCaller> clients, DomainKeys[] keys, CancellationToken cancellationToken)
+        Report report,
+        Effort effort,
+        DomainSite site,
+        Trust trust,
+        List<DomainCaller> clients,
+        DomainKeys[] keys,
+        CancellationToken cancellationToken
+    )
     {
         var offer = await site.SessionKeyAsync(trust, cancellationToken);
         var part = FileHeader.NewStreamPart();
         var headers = new FileHeader[Math.Min(keys.Length, 1000)];
         await Callers.RunAsync(Callers64, headers.Length, async at =>
         {
-            var answer = await AskAsync(site, clients[at].Id, Of(clients[at].Encrypt(keys[at], part, offer), new NodeId(new ClusterId(1), 1)), cancellationToken);
+            var answer = await AskAsync(
+                site,
+                clients[at].Id,
+                Of(clients[at].Encrypt(keys[at], part, offer), new NodeId(new ClusterId(1), 1)),
+                cancellationToken
+            );
             headers[at] = FileHeader.Create(part, clients[at].Id.Value, answer.Master, answer.Result!.Value.Span).Value;
         });
 
-        List<double> bounds = [], rates = [];
+        List<double> bounds = [],
+            rates = [];
         var operations = new[] { DomainCrypto.Decrypting(), DomainCrypto.Decrypting() };
         for (var round = 0; round <= effort.Rounds; round++)
         {
@@ -51,8 +64,11 @@ internal static class GridDomainRows
                 var place = at % headers.Length;
                 calls[at] = (clients[place].Id, Of(clients[place].Decrypt(keys[place], headers[place])));
             });
-            var rate = (await Callers.RunAsync(Callers64, calls.Length, at => AskAsync(site, calls[at].Id, calls[at].Call, cancellationToken))).PerSecond;
-            if (round == 0) continue;
+            var rate = (
+                await Callers.RunAsync(Callers64, calls.Length, at => AskAsync(site, calls[at].Id, calls[at].Call, cancellationToken))
+            ).PerSecond;
+            if (round == 0)
+                continue;
             bounds.Add(bound);
             rates.Add(rate);
         }
@@ -62,14 +78,24 @@ internal static class GridDomainRows
         report.Add("Domain decryption in the grid, 64 callers", "1/s", Sample.Of(rates), Peer);
     }
 
-    private static async Task RotateAsync(Report report, Effort effort, DomainSite site, Trust trust, int count, CancellationToken cancellationToken)
+    private static async Task RotateAsync(
+        Report report,
+        Effort effort,
+        DomainSite site,
+        Trust trust,
+        int count,
+        CancellationToken cancellationToken
+    )
     {
         var took = new List<double>();
         for (var round = 0; round < Math.Min(3, effort.Rounds); round++)
         {
             var started = Stopwatch.GetTimestamp();
             trust = await site.FileAsync(trust, 3, cancellationToken);
-            while ((await site.Grains.GetRewrapAsync(trust.Body.Id, cancellationToken)).Value is not { State: "done" } rewrap || rewrap.Trust != trust.Hash)
+            while (
+                (await site.Grains.GetRewrapAsync(trust.Body.Id, cancellationToken)).Value is not { State: "done" } rewrap
+                || rewrap.Trust != trust.Hash
+            )
                 await Task.Delay(TimeSpan.FromMilliseconds(20), cancellationToken);
             took.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
         }
@@ -78,9 +104,12 @@ internal static class GridDomainRows
     }
 
     private static async Task<DomainAnswer> AskAsync(DomainSite site, DomainId id, DomainCall call, CancellationToken cancellationToken) =>
-        (await site.Grains.CallDomainAsync(id, call, cancellationToken)).Is(out var answer, out var refusal) ? answer : throw new BenchmarkException($"a Domain was not used: {refusal}");
+        (await site.Grains.CallDomainAsync(id, call, cancellationToken)).Is(out var answer, out var refusal)
+            ? answer
+            : throw new BenchmarkException($"a Domain was not used: {refusal}");
 
-    private static DomainCall Of(UseDomainCall call, NodeId? node = null) => new(call.Call.Body, call.Call.Certificate, call.Call.Signature, call.Parameters, node);
+    private static DomainCall Of(UseDomainCall call, NodeId? node = null) =>
+        new(call.Call.Body, call.Call.Certificate, call.Call.Signature, call.Parameters, node);
 
     private static DomainCall Of(CreateDomainCall call) => new(call.Call.Body, call.Call.Certificate, call.Call.Signature, call.Parameters);
 }

@@ -8,7 +8,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace VaultGrid.Benchmarks;
 
-/// <summary>Asks anvil each question once and repeats its answer. anvil stores no trie and builds all of it for every proof, which would hide what a lookup costs the device.</summary>
+/// <summary>
+/// Asks anvil each question once and repeats its answer. anvil stores no trie and builds all of it for every proof, which would hide what a
+/// lookup costs the device.
+/// </summary>
 internal sealed class RecordedNode(WebApplication server, LocalChain chain) : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<string, Task<(string Result, TimeSpan Took)>> _answers = new();

@@ -26,8 +26,11 @@ internal static class EngineRows
                 var rates = new List<double>();
                 for (var round = 0; round <= effort.Rounds; round++)
                 {
-                    var run = await Callers.RunAsync(callers, many, at => grains.GetGrain<INothingGrain>(at % callers).DoNothingAsync(cancellationToken));
-                    if (round > 0) rates.Add(run.PerSecond);
+                    var run = await Callers.RunAsync(callers, many, at =>
+                        grains.GetGrain<INothingGrain>(at % callers).DoNothingAsync(cancellationToken)
+                    );
+                    if (round > 0)
+                        rates.Add(run.PerSecond);
                 }
 
                 report.Add($"grain call that does nothing, {callers} caller{(callers == 1 ? "" : "s")}", "1/s", Sample.Of(rates));

@@ -16,10 +16,16 @@ internal static class FileRows
             var megabytes = effort.Scale < 1 ? 128 : 1024;
             var files = new Files(directory.FullName, megabytes);
             await files.MakeAsync(cancellationToken);
-            List<double> raw = [], cat = [], bound = [], encryption = [], decryption = [];
+            List<double> raw = [],
+                cat = [],
+                bound = [],
+                encryption = [],
+                decryption = [];
             (List<double> Rates, Func<Task> Work)[] writers =
             [
-                (cat, files.CatAsync), (encryption, () => files.EncryptAsync(files.Out, cancellationToken)), (decryption, () => files.DecryptAsync(cancellationToken)),
+                (cat, files.CatAsync),
+                (encryption, () => files.EncryptAsync(files.Out, cancellationToken)),
+                (decryption, () => files.DecryptAsync(cancellationToken)),
             ];
             await files.EncryptAsync(files.Sealed, cancellationToken);
             for (var round = -writers.Length; round < effort.Rounds; round++)
@@ -31,10 +37,12 @@ internal static class FileRows
                 {
                     var (rates, work) = writers[(round + turn + writers.Length) % writers.Length];
                     var rate = await files.RateAsync(work);
-                    if (round >= 0) rates.Add(rate);
+                    if (round >= 0)
+                        rates.Add(rate);
                 }
 
-                if (round < 0) continue;
+                if (round < 0)
+                    continue;
                 raw.Add(cipher);
                 bound.Add(Math.Min(cipher, cat[^1]));
             }
@@ -55,7 +63,12 @@ internal static class FileRows
     private static void Raw(long bytes)
     {
         using var cipher = new AesGcm(RandomNumberGenerator.GetBytes(32), 16);
-        var (plaintext, ciphertext, tag, nonce) = (new byte[1 << FileHeader.DefaultChunkBits], new byte[1 << FileHeader.DefaultChunkBits], new byte[16], new byte[12]);
+        var (plaintext, ciphertext, tag, nonce) = (
+            new byte[1 << FileHeader.DefaultChunkBits],
+            new byte[1 << FileHeader.DefaultChunkBits],
+            new byte[16],
+            new byte[12]
+        );
         for (long done = 0; done < bytes; done += plaintext.Length)
         {
             BitConverter.TryWriteBytes(nonce, done);
@@ -92,24 +105,37 @@ internal static class FileRows
 
         public string Sealed { get; } = Path.Combine(directory, "sealed");
 
-        // Each begins without its output file and with nothing left to write back, or the kernel would bill one for what the one before it wrote.
+        // Each begins without its output file and with nothing left to write back, or the kernel would bill one for what the one before it
+        // wrote.
         public async Task<double> RateAsync(Func<Task> work)
         {
             File.Delete(Out);
-            using (var sync = Process.Start("sync")) await sync.WaitForExitAsync();
+            using (var sync = Process.Start("sync"))
+                await sync.WaitForExitAsync();
             FreeMemory();
             var started = Stopwatch.GetTimestamp();
             await work();
             return megabytes / Stopwatch.GetElapsedTime(started).TotalSeconds;
         }
 
-        // Hosts take unused memory back from virtual machines, and page cache in such memory fills at a tenth of the speed (0.4 GB/s against 4): a matter of chance,
-        // were it not for a file that is written and deleted just before.
+        // Hosts take unused memory back from virtual machines, and page cache in such memory fills at a tenth of the speed (0.4 GB/s
+        // against 4): a matter of chance, were it not for a file that is written and deleted just before.
         private void FreeMemory()
         {
             var (path, block) = (Path.Combine(directory, "scratch"), new byte[1 << 20]);
-            using (var scratch = new FileStream(path, new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, BufferSize = 0 }))
-                for (var i = 0; i < 2 * megabytes; i++) scratch.Write(block);
+            using (
+                var scratch = new FileStream(
+                    path,
+                    new FileStreamOptions
+                    {
+                        Mode = FileMode.CreateNew,
+                        Access = FileAccess.Write,
+                        BufferSize = 0,
+                    }
+                )
+            )
+                for (var i = 0; i < 2 * megabytes; i++)
+                    scratch.Write(block);
             File.Delete(path);
         }
 
@@ -117,7 +143,8 @@ internal static class FileRows
         {
             using var cat = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", "cat \"$0\" > \"$1\"", _plain, Out]))!;
             await cat.WaitForExitAsync();
-            if (cat.ExitCode != 0) throw new BenchmarkException("cat failed");
+            if (cat.ExitCode != 0)
+                throw new BenchmarkException("cat failed");
         }
 
         public async Task EncryptAsync(string to, CancellationToken cancellationToken)
@@ -129,7 +156,8 @@ internal static class FileRows
             await using var input = Open(_plain, FileMode.Open, FileAccess.Read);
             await using var output = Open(to, FileMode.CreateNew, FileAccess.Write);
             await FileEncryption.EncryptAsync(fileKey, header, input, output, cancellationToken: cancellationToken);
-            if (to == Sealed) fileKey.CopyTo(_key);
+            if (to == Sealed)
+                fileKey.CopyTo(_key);
         }
 
         public async Task DecryptAsync(CancellationToken cancellationToken)
@@ -138,12 +166,25 @@ internal static class FileRows
             await using var input = Open(Sealed, FileMode.Open, FileAccess.Read);
             await using var output = Open(Out, FileMode.CreateNew, FileAccess.Write);
             var header = (await FileHeader.ReadAsync(input, cancellationToken)).Value;
-            if ((await FileEncryption.DecryptAsync(fileKey, header, input, output, cancellationToken: cancellationToken)).Refusal is { } refusal)
+            if (
+                (await FileEncryption.DecryptAsync(fileKey, header, input, output, cancellationToken: cancellationToken)).Refusal is
+                { } refusal
+            )
                 throw new BenchmarkException($"the file was not decrypted: {refusal}");
         }
 
         // As the command line opens them.
-        private static FileStream Open(string path, FileMode mode, FileAccess access) => new(
-            path, new FileStreamOptions { Mode = mode, Access = access, Share = FileShare.None, BufferSize = 0, Options = FileOptions.Asynchronous | FileOptions.SequentialScan });
+        private static FileStream Open(string path, FileMode mode, FileAccess access) =>
+            new(
+                path,
+                new FileStreamOptions
+                {
+                    Mode = mode,
+                    Access = access,
+                    Share = FileShare.None,
+                    BufferSize = 0,
+                    Options = FileOptions.Asynchronous | FileOptions.SequentialScan,
+                }
+            );
     }
 }

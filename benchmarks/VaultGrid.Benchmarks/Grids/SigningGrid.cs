@@ -5,8 +5,8 @@ using VaultGrid.Enclave.Contracts;
 namespace VaultGrid.Benchmarks;
 
 /// <summary>
-/// One cluster of three nodes, each an enclave process, a key on all of them under a policy of 2 of 3 administrators. The silo is a process of
-/// its own at first, with the relay; <see cref="MoveSiloInsideAsync"/> starts it anew in this process, on the same state.
+/// One cluster of three nodes, each an enclave process, a key on all of them under a policy of 2 of 3 administrators. The silo is a process
+/// of its own at first, with the relay; <see cref="MoveSiloInsideAsync"/> starts it anew in this process, on the same state.
 /// </summary>
 internal sealed class SigningGrid : IAsyncDisposable
 {
@@ -18,7 +18,8 @@ internal sealed class SigningGrid : IAsyncDisposable
     private readonly LocalVaultGrid _grid;
     private readonly SiloInside _silo = new();
 
-    private SigningGrid(LocalVaultGrid grid, KeyStatus key) => (_grid, Key, Factory) = (grid, key, new ApprovedRequests(grid.Ceremony, key));
+    private SigningGrid(LocalVaultGrid grid, KeyStatus key) =>
+        (_grid, Key, Factory) = (grid, key, new ApprovedRequests(grid.Ceremony, key));
 
     public KeyStatus Key { get; }
 
@@ -36,7 +37,12 @@ internal sealed class SigningGrid : IAsyncDisposable
 
     public static async Task<SigningGrid> BringUpAsync(CancellationToken cancellationToken, LocalGridOptions? options = null)
     {
-        var asked = (options ?? new LocalGridOptions()) with { StepTimeout = TimeSpan.FromMinutes(2), OneCallerForMany = true, Settings = Quiet };
+        var asked = (options ?? new LocalGridOptions()) with
+        {
+            StepTimeout = TimeSpan.FromMinutes(2),
+            OneCallerForMany = true,
+            Settings = Quiet,
+        };
         var grid = await LocalVaultGrid.BringUpAsync(asked, null, TimeProvider.System, cancellationToken);
         try
         {
@@ -44,7 +50,10 @@ internal sealed class SigningGrid : IAsyncDisposable
                 KeyId.Parse("bench"),
                 2,
                 [SigningAlgorithm.EcdsaSecp256k1],
-                ApprovedRequests.Patterns.Select(text => PathPattern.TryParse(text, out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")));
+                ApprovedRequests.Patterns.Select(text =>
+                    PathPattern.TryParse(text, out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")
+                )
+            );
             return new SigningGrid(grid, await grid.CreateKeyAsync(grid.Clusters.Single(), policy, cancellationToken));
         }
         catch
@@ -68,7 +77,8 @@ internal sealed class SigningGrid : IAsyncDisposable
     {
         var times = Parts().ToDictionary(part => part.Name, part => Usage.Time(part.Processes));
         times[_silo.IsRunning ? "silo and caller" : "caller"] = Rate.ProcessorTime();
-        if (_grid.Database is { } database) times["PostgreSQL"] = Usage.TimeWithChildren(database.Id);
+        if (_grid.Database is { } database)
+            times["PostgreSQL"] = Usage.TimeWithChildren(database.Id);
         return times;
     }
 
@@ -76,12 +86,14 @@ internal sealed class SigningGrid : IAsyncDisposable
     public IEnumerable<(string Part, long Bytes)> Memory() => Parts().Select(part => (part.Name, part.Processes.Sum(Usage.Memory)));
 
     /// <summary>Waits until the grid has done what it does behind its callers, such as compiling.</summary>
-    public Task SettleAsync(CancellationToken cancellationToken) => Usage.SettleAsync(() => ProcessorTimes().Values.Aggregate((sum, part) => sum + part), cancellationToken);
+    public Task SettleAsync(CancellationToken cancellationToken) =>
+        Usage.SettleAsync(() => ProcessorTimes().Values.Aggregate((sum, part) => sum + part), cancellationToken);
 
     public async Task MoveSiloInsideAsync(CancellationToken cancellationToken)
     {
         await _grid.Silo.DisposeAsync();
-        if (_grid.Relay != _grid.Silo) await _grid.Relay.DisposeAsync();
+        if (_grid.Relay != _grid.Silo)
+            await _grid.Relay.DisposeAsync();
         await _silo.StartAsync(_grid.SiloFile, Quiet, cancellationToken);
         Grains = GrainVaultGrid.For(_silo.Grains, Caller);
     }
@@ -95,8 +107,10 @@ internal sealed class SigningGrid : IAsyncDisposable
     private IEnumerable<(string Name, IEnumerable<int> Processes)> Parts()
     {
         yield return ("enclaves", _grid.Nodes.Select(node => node.Process.Id));
-        if (_silo.IsRunning) yield break;
+        if (_silo.IsRunning)
+            yield break;
         yield return (_grid.Silos.Count == 1 ? "silo" : "silos", _grid.Silos.Select(silo => silo.Id));
-        if (_grid.Relay != _grid.Silo) yield return ("relay", [_grid.Relay.Id]);
+        if (_grid.Relay != _grid.Silo)
+            yield return ("relay", [_grid.Relay.Id]);
     }
 }

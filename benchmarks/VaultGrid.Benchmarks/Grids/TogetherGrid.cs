@@ -5,8 +5,8 @@ using VaultGrid.Grains;
 namespace VaultGrid.Benchmarks;
 
 /// <summary>
-/// Five clusters of one node, each an enclave process, with a key that two of three sign with and one of three of five. The silo runs in this process;
-/// it can be started anew with as many prepared sessions for a key as wanted.
+/// Five clusters of one node, each an enclave process, with a key that two of three sign with and one of three of five. The silo runs in
+/// this process; it can be started anew with as many prepared sessions for a key as wanted.
 /// </summary>
 internal sealed class TogetherGrid : IAsyncDisposable
 {
@@ -15,7 +15,8 @@ internal sealed class TogetherGrid : IAsyncDisposable
     private readonly LocalVaultGrid _grid;
     private readonly SiloInside _silo = new();
 
-    private TogetherGrid(LocalVaultGrid grid, KeyStatus twoOfThree, KeyStatus threeOfFive) => (_grid, TwoOfThree, ThreeOfFive) = (grid, twoOfThree, threeOfFive);
+    private TogetherGrid(LocalVaultGrid grid, KeyStatus twoOfThree, KeyStatus threeOfFive) =>
+        (_grid, TwoOfThree, ThreeOfFive) = (grid, twoOfThree, threeOfFive);
 
     public KeyStatus TwoOfThree { get; }
 
@@ -31,7 +32,12 @@ internal sealed class TogetherGrid : IAsyncDisposable
 
     public static async Task<TogetherGrid> BringUpAsync(CancellationToken cancellationToken)
     {
-        var options = new LocalGridOptions { Clusters = 5, Nodes = 1, StepTimeout = TimeSpan.FromMinutes(2) };
+        var options = new LocalGridOptions
+        {
+            Clusters = 5,
+            Nodes = 1,
+            StepTimeout = TimeSpan.FromMinutes(2),
+        };
         var grid = await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, cancellationToken);
         try
         {
@@ -50,7 +56,11 @@ internal sealed class TogetherGrid : IAsyncDisposable
     /// <summary>Starts the silo (again), which keeps so many sessions of a key prepared.</summary>
     public async Task StartSiloAsync(int presign, CancellationToken cancellationToken)
     {
-        await _silo.StartAsync(_grid.SiloFile, [new("VaultGrid:Grains:Sessions:Presign", presign.ToString(CultureInfo.InvariantCulture))], cancellationToken);
+        await _silo.StartAsync(
+            _grid.SiloFile,
+            [new("VaultGrid:Grains:Sessions:Presign", presign.ToString(CultureInfo.InvariantCulture))],
+            cancellationToken
+        );
         Grains = GrainVaultGrid.For(_silo.Grains, Caller);
     }
 
@@ -58,7 +68,8 @@ internal sealed class TogetherGrid : IAsyncDisposable
     public async Task FillAsync(KeyStatus key, int count, CancellationToken cancellationToken)
     {
         var pool = _silo.Grains.GetGrain<IPresignPoolGrain>(key.Key.ToString());
-        while ((await pool.GetDepthAsync(cancellationToken)).Ready < count) await Task.Delay(TimeSpan.FromMilliseconds(20), cancellationToken);
+        while ((await pool.GetDepthAsync(cancellationToken)).Ready < count)
+            await Task.Delay(TimeSpan.FromMilliseconds(20), cancellationToken);
     }
 
     public async ValueTask DisposeAsync()
@@ -67,9 +78,11 @@ internal sealed class TogetherGrid : IAsyncDisposable
         await _grid.DisposeAsync();
     }
 
-    private static KeyPolicy Policy(LocalVaultGrid grid, string name) => grid.Ceremony.Policy(
-        KeyId.Parse(name),
-        2,
-        [SigningAlgorithm.EcdsaSecp256k1],
-        [PathPattern.TryParse("m/44/60/*/0/*", out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")]);
+    private static KeyPolicy Policy(LocalVaultGrid grid, string name) =>
+        grid.Ceremony.Policy(
+            KeyId.Parse(name),
+            2,
+            [SigningAlgorithm.EcdsaSecp256k1],
+            [PathPattern.TryParse("m/44/60/*/0/*", out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")]
+        );
 }

@@ -24,7 +24,8 @@ internal static class Callers
         {
             for (var at = Interlocked.Increment(ref next); at < calls; at = Interlocked.Increment(ref next))
             {
-                if (pause is not null) await pause();
+                if (pause is not null)
+                    await pause();
                 var begun = Stopwatch.GetTimestamp();
                 await call(at);
                 milliseconds[at] = Stopwatch.GetElapsedTime(begun).TotalMilliseconds;

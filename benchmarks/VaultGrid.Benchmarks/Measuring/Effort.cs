@@ -4,7 +4,9 @@ namespace VaultGrid.Benchmarks;
 /// <param name="Rounds">How often each row is measured; the median is told.</param>
 /// <param name="Round">How long a round of a tight loop takes.</param>
 /// <param name="Scale">What the counts of requests are multiplied with.</param>
-/// <param name="Generations">How many keys of a scheme are generated, over several grids; 0 for the usual number on the grid that there is.</param>
+/// <param name="Generations">
+/// How many keys of a scheme are generated, over several grids; 0 for the usual number on the grid that there is.
+/// </param>
 internal sealed record Effort(int Rounds, TimeSpan Round, double Scale, int Generations = 0)
 {
     private const int ManyGenerations = 1000;

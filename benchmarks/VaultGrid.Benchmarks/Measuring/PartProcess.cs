@@ -4,8 +4,8 @@ using System.Text.Json;
 namespace VaultGrid.Benchmarks;
 
 /// <summary>
-/// A part of the groups, measured by a process of its own: what one part leaves behind in a runtime (its heap, threads, code compiled for other callers) is no part of the
-/// next one's figures, and each row is the same in a run of its group alone.
+/// A part of the groups, measured by a process of its own: what one part leaves behind in a runtime (its heap, threads, code compiled for
+/// other callers) is no part of the next one's figures, and each row is the same in a run of its group alone.
 /// </summary>
 internal static class PartProcess
 {
@@ -15,13 +15,19 @@ internal static class PartProcess
     /// <param name="options">How long is measured, as the command line says it.</param>
     /// <param name="cancellationToken">Ends the process.</param>
     /// <exception cref="BenchmarkException">It could not be measured; the process has said why.</exception>
-    public static async Task MeasureAsync(Report report, IReadOnlyCollection<string> groups, IEnumerable<string> options, CancellationToken cancellationToken)
+    public static async Task MeasureAsync(
+        Report report,
+        IReadOnlyCollection<string> groups,
+        IEnumerable<string> options,
+        CancellationToken cancellationToken
+    )
     {
         var rows = Path.GetTempFileName();
         try
         {
             var start = new ProcessStartInfo(Environment.ProcessPath!, [.. Program(), "--only", .. groups, "--rows", rows, .. options]);
-            using var process = Process.Start(start) ?? throw new BenchmarkException($"no process for {string.Join(", ", groups)} could be started");
+            using var process = Process.Start(start)
+                ?? throw new BenchmarkException($"no process for {string.Join(", ", groups)} could be started");
             try
             {
                 await process.WaitForExitAsync(cancellationToken);
@@ -32,8 +38,10 @@ internal static class PartProcess
                 throw;
             }
 
-            if (process.ExitCode != 0) throw new BenchmarkException($"{string.Join(", ", groups)}: not measured");
-            foreach (var row in JsonSerializer.Deserialize<List<Row>>(await File.ReadAllBytesAsync(rows, cancellationToken))!) report.Add(row);
+            if (process.ExitCode != 0)
+                throw new BenchmarkException($"{string.Join(", ", groups)}: not measured");
+            foreach (var row in JsonSerializer.Deserialize<List<Row>>(await File.ReadAllBytesAsync(rows, cancellationToken))!)
+                report.Add(row);
         }
         finally
         {
@@ -42,7 +50,8 @@ internal static class PartProcess
     }
 
     /// <summary>Leaves the rows of a part for the process that asked for it.</summary>
-    public static void Leave(Report report, FileInfo rows) => File.WriteAllBytes(rows.FullName, JsonSerializer.SerializeToUtf8Bytes(report.Rows));
+    public static void Leave(Report report, FileInfo rows) =>
+        File.WriteAllBytes(rows.FullName, JsonSerializer.SerializeToUtf8Bytes(report.Rows));
 
     // Started as an assembly of `dotnet`, or as a program of its own.
     private static IEnumerable<string> Program() =>

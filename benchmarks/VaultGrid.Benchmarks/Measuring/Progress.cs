@@ -7,5 +7,5 @@ internal static class Progress
 {
     private static readonly long Started = Stopwatch.GetTimestamp();
 
-    public static void Say(string what) => Console.Error.WriteLine($"{Stopwatch.GetElapsedTime(Started).TotalSeconds,6:0.0} s  {what}");
+    public static void Say(string what) => Console.Error.WriteLine($"{Stopwatch.GetElapsedTime(Started).TotalSeconds, 6:0.0} s  {what}");
 }

@@ -5,7 +5,8 @@ namespace VaultGrid.Benchmarks;
 /// <summary>Tight loops on threads of their own.</summary>
 internal static class Rate
 {
-    // The runtime compiles what is called often anew, once nothing new has come for 100 ms: until then it is several times slower. What consists of many such things takes longer.
+    // The runtime compiles what is called often anew, once nothing new has come for 100 ms: until then it is several times slower. What
+    // consists of many such things takes longer.
     private static readonly TimeSpan WarmUp = TimeSpan.FromMilliseconds(600);
     private const int WarmUps = 8;
     private const double Faster = 1.05;
@@ -28,7 +29,8 @@ internal static class Rate
     public static Sample OfOneCore(Effort effort, Action operation)
     {
         var rate = Compute(operation, WarmUp);
-        for (var (again, before) = (1, 0.0); again < WarmUps && rate > before * Faster; again++) (before, rate) = (rate, Compute(operation, WarmUp));
+        for (var (again, before) = (1, 0.0); again < WarmUps && rate > before * Faster; again++)
+            (before, rate) = (rate, Compute(operation, WarmUp));
         return Sample.Of(Enumerable.Range(0, effort.Rounds).Select(_ => Compute(operation, effort.Round)).ToArray());
     }
 
@@ -45,13 +47,20 @@ internal static class Rate
         using var start = new Barrier(operations.Count);
         var rates = new double[operations.Count];
         var counts = new long[operations.Count];
-        var threads = operations.Select((operation, place) => new Thread(() =>
-        {
-            start.SignalAndWait();
-            (rates[place], counts[place]) = Loop(operation, duration);
-        })).ToList();
-        foreach (var thread in threads) thread.Start();
-        foreach (var thread in threads) thread.Join();
+        var threads = operations
+            .Select(
+                (operation, place) =>
+                    new Thread(() =>
+                    {
+                        start.SignalAndWait();
+                        (rates[place], counts[place]) = Loop(operation, duration);
+                    })
+            )
+            .ToList();
+        foreach (var thread in threads)
+            thread.Start();
+        foreach (var thread in threads)
+            thread.Join();
         done = counts.Sum();
         return rates.Sum();
     }
@@ -63,8 +72,7 @@ internal static class Rate
         {
             operation();
             done++;
-        }
-        while (Stopwatch.GetElapsedTime(started) < duration);
+        } while (Stopwatch.GetElapsedTime(started) < duration);
         return done / (ThreadClock.Now() - used).TotalSeconds;
     }
 
@@ -76,7 +84,8 @@ internal static class Rate
             operation();
             done++;
             var elapsed = Stopwatch.GetElapsedTime(started);
-            if (elapsed >= duration) return (done / elapsed.TotalSeconds, done);
+            if (elapsed >= duration)
+                return (done / elapsed.TotalSeconds, done);
         }
     }
 }

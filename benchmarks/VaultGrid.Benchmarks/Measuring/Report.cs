@@ -12,11 +12,20 @@ internal sealed class Report
     // The rows that decide, as latest.md begins with them.
     private static readonly string[] First =
     [
-        "approved B signature, 64 callers", "approved B signature on PostgreSQL, 64 callers", "approved B signature on PostgreSQL over REST, 64 callers",
-        "approved B signature on PostgreSQL over REST, three silos, 64 callers", "SoftHSM2 secp256k1 signature over PKCS#11, 2 callers",
-        "OpenBao transit P-256 signature over HTTP, 64 callers", "Vault transit P-256 signature over HTTP, 64 callers",
-        "approved B signature, idle caller, p50", "approved B signature on PostgreSQL over REST, idle caller, p50", "signatures at four times the limit",
-        "threshold ecdsa 2-of-3, prepared, idle caller, p50", "sign Schnorr (4,1)", "DKG Schnorr (4,1)", "rotation of 10,000 Domains over 3 HSMs, in the grid",
+        "approved B signature, 64 callers",
+        "approved B signature on PostgreSQL, 64 callers",
+        "approved B signature on PostgreSQL over REST, 64 callers",
+        "approved B signature on PostgreSQL over REST, three silos, 64 callers",
+        "SoftHSM2 secp256k1 signature over PKCS#11, 2 callers",
+        "OpenBao transit P-256 signature over HTTP, 64 callers",
+        "Vault transit P-256 signature over HTTP, 64 callers",
+        "approved B signature, idle caller, p50",
+        "approved B signature on PostgreSQL over REST, idle caller, p50",
+        "signatures at four times the limit",
+        "threshold ecdsa 2-of-3, prepared, idle caller, p50",
+        "sign Schnorr (4,1)",
+        "DKG Schnorr (4,1)",
+        "rotation of 10,000 Domains over 3 HSMs, in the grid",
     ];
 
     private readonly List<Row> _rows = [];
@@ -47,18 +56,32 @@ internal sealed class Report
         Console.WriteLine(Path.Combine(directory.FullName, "latest.md"));
     }
 
-    private static string Number(double value) => Math.Abs(value) switch
-    {
-        >= 1000 => value.ToString("N0", CultureInfo.InvariantCulture),
-        >= 10 => value.ToString("0.0", CultureInfo.InvariantCulture),
-        _ => value.ToString("0.000", CultureInfo.InvariantCulture),
-    };
+    private static string Number(double value) =>
+        Math.Abs(value) switch
+        {
+            >= 1000 => value.ToString("N0", CultureInfo.InvariantCulture),
+            >= 10 => value.ToString("0.0", CultureInfo.InvariantCulture),
+            _ => value.ToString("0.000", CultureInfo.InvariantCulture),
+        };
 
-    private string Json() => JsonSerializer.Serialize(
-        _rows.Select(row => new { name = row.Name, unit = row.Unit, value = Rounded(row.Value), peer = row.Peer, peerValue = Rounded(row.PeerValue), ratio = Rounded(row.Ratio) }),
-        Indented) + "\n";
+    private string Json() =>
+        JsonSerializer.Serialize(
+            _rows.Select(row => new
+            {
+                name = row.Name,
+                unit = row.Unit,
+                value = Rounded(row.Value),
+                peer = row.Peer,
+                peerValue = Rounded(row.PeerValue),
+                ratio = Rounded(row.Ratio),
+            }),
+            Indented
+        ) + "\n";
 
-    private static double? Rounded(double? value) => value is { } number && double.IsFinite(number) ? double.Parse(number.ToString("G5", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture) : null;
+    private static double? Rounded(double? value) =>
+        value is { } number && double.IsFinite(number)
+            ? double.Parse(number.ToString("G5", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture)
+            : null;
 
     private string Markdown(Effort effort)
     {
@@ -73,7 +96,10 @@ internal sealed class Report
 
     private static void Table(StringBuilder text, string title, IEnumerable<Row> rows)
     {
-        text.Append(CultureInfo.InvariantCulture, $"\n## {title}\n\n| row | value | spread | peer | peer's value | ratio |\n|---|--:|--:|---|--:|--:|\n");
+        text.Append(
+            CultureInfo.InvariantCulture,
+            $"\n## {title}\n\n| row | value | spread | peer | peer's value | ratio |\n|---|--:|--:|---|--:|--:|\n"
+        );
         foreach (var row in rows)
         {
             text.Append(CultureInfo.InvariantCulture, $"| {row.Name} | {Number(row.Value)} {row.Unit} | {row.Spread:P0} | {row.Peer} | ");

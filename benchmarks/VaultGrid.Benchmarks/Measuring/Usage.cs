@@ -18,7 +18,14 @@ internal static class Usage
 
     /// <summary>The same of a server with its children, those that have ended too.</summary>
     public static TimeSpan TimeWithChildren(int process) =>
-        Time(Directory.EnumerateDirectories("/proc").Select(Stat).Where(stat => stat is [_, var parent, ..] && parent == $"{process}").Append(Stat($"/proc/{process}")), 4);
+        Time(
+            Directory
+                .EnumerateDirectories("/proc")
+                .Select(Stat)
+                .Where(stat => stat is [_, var parent, ..] && parent == $"{process}")
+                .Append(Stat($"/proc/{process}")),
+            4
+        );
 
     /// <summary>Waits until a processor time all but stands still, ten seconds at most.</summary>
     public static async Task SettleAsync(Func<TimeSpan> used, CancellationToken cancellationToken)
@@ -28,13 +35,16 @@ internal static class Usage
         {
             var before = used();
             await Task.Delay(step, cancellationToken);
-            if (used() - before < step / 5) return;
+            if (used() - before < step / 5)
+                return;
         }
     }
 
     // proc_pid_stat(5): utime, stime, cutime and cstime are the 14th field and on, in hundredths of a second.
     private static TimeSpan Time(IEnumerable<string[]> stats, int fields) =>
-        TimeSpan.FromMilliseconds(10 * stats.SelectMany(stat => stat.Skip(11).Take(fields)).Sum(ticks => long.Parse(ticks, CultureInfo.InvariantCulture)));
+        TimeSpan.FromMilliseconds(
+            10 * stats.SelectMany(stat => stat.Skip(11).Take(fields)).Sum(ticks => long.Parse(ticks, CultureInfo.InvariantCulture))
+        );
 
     // From the third field on; none of what is no process, or has just ended.
     private static string[] Stat(string directory)

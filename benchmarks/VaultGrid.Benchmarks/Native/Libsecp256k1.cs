@@ -27,7 +27,8 @@ internal static class Libsecp256k1
         return () =>
         {
             digest[0]++;
-            if (Sign(context, signature, digest, key, 0, 0) != 1) throw new BenchmarkException("libsecp256k1 did not sign");
+            if (Sign(context, signature, digest, key, 0, 0) != 1)
+                throw new BenchmarkException("libsecp256k1 did not sign");
             digest[1] ^= signature[0];
         };
     }

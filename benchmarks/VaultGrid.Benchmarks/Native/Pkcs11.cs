@@ -8,16 +8,26 @@ internal static class Pkcs11
     private const string Library = "libsofthsm2.so";
 
     // Debian keeps it out of the usual directories.
-    private static readonly string[] Places = ["/usr/lib/softhsm/libsofthsm2.so", "/usr/lib/x86_64-linux-gnu/softhsm/libsofthsm2.so", "/usr/local/lib/softhsm/libsofthsm2.so"];
+    private static readonly string[] Places =
+    [
+        "/usr/lib/softhsm/libsofthsm2.so",
+        "/usr/lib/x86_64-linux-gnu/softhsm/libsofthsm2.so",
+        "/usr/local/lib/softhsm/libsofthsm2.so",
+    ];
 
-    static Pkcs11() => NativeLibrary.SetDllImportResolver(
-        typeof(Pkcs11).Assembly,
-        (name, _, _) => name == Library && Places.FirstOrDefault(File.Exists) is { } place ? NativeLibrary.Load(place) : 0);
+    static Pkcs11() =>
+        NativeLibrary.SetDllImportResolver(typeof(Pkcs11).Assembly, (name, _, _) =>
+            name == Library && Places.FirstOrDefault(File.Exists) is { } place ? NativeLibrary.Load(place) : 0
+        );
 
     // int setenv(const char *name, const char *value, int overwrite); .NET's own setting is not seen by native code.
     [DllImport("libc", EntryPoint = "setenv", CharSet = CharSet.Ansi, BestFitMapping = false, ThrowOnUnmappableChar = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    public static extern int SetVariable([MarshalAs(UnmanagedType.LPUTF8Str)] string name, [MarshalAs(UnmanagedType.LPUTF8Str)] string value, int overwrite);
+    public static extern int SetVariable(
+        [MarshalAs(UnmanagedType.LPUTF8Str)] string name,
+        [MarshalAs(UnmanagedType.LPUTF8Str)] string value,
+        int overwrite
+    );
 
     [DllImport(Library, EntryPoint = "C_Initialize")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
@@ -54,7 +64,15 @@ internal static class Pkcs11
     [DllImport(Library, EntryPoint = "C_GenerateKeyPair")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static extern nuint GenerateKeyPair(
-        nuint session, ref Mechanism mechanism, Field[] publicFields, nuint publicCount, Field[] privateFields, nuint privateCount, out nuint publicKey, out nuint privateKey);
+        nuint session,
+        ref Mechanism mechanism,
+        Field[] publicFields,
+        nuint publicCount,
+        Field[] privateFields,
+        nuint privateCount,
+        out nuint publicKey,
+        out nuint privateKey
+    );
 
     [DllImport(Library, EntryPoint = "C_GenerateKey")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
@@ -87,7 +105,8 @@ internal static class Pkcs11
     /// <summary>Ends the measurement on anything but CKR_OK.</summary>
     public static void Require(nuint result, string call)
     {
-        if (result != 0) throw new BenchmarkException($"SoftHSM2 answered 0x{result:x} to {call}");
+        if (result != 0)
+            throw new BenchmarkException($"SoftHSM2 answered 0x{result:x} to {call}");
     }
 
     // CK_ATTRIBUTE

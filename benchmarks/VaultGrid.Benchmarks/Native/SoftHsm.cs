@@ -3,7 +3,10 @@ using System.Text;
 
 namespace VaultGrid.Benchmarks;
 
-/// <summary>SoftHSM2 with a token of its own in a directory: keys on secp256k1 and of AES-256. Operations are made in a session each, one for every thread.</summary>
+/// <summary>
+/// SoftHSM2 with a token of its own in a directory: keys on secp256k1 and of AES-256. Operations are made in a session each, one for every
+/// thread.
+/// </summary>
 internal sealed class SoftHsm : IDisposable
 {
     private const string Pin = "123456";
@@ -36,7 +39,10 @@ internal sealed class SoftHsm : IDisposable
         // CK_C_INITIALIZE_ARGS: no functions of ours, CKF_OS_LOCKING_OK.
         Pkcs11.Require(Pkcs11.Initialize([0, 0, 0, 0, 2, 0]), nameof(Pkcs11.Initialize));
         var pin = Encoding.ASCII.GetBytes(Pin);
-        Pkcs11.Require(Pkcs11.InitToken(FirstSlot(), pin, (nuint)pin.Length, Encoding.ASCII.GetBytes("bench".PadRight(32))), nameof(Pkcs11.InitToken));
+        Pkcs11.Require(
+            Pkcs11.InitToken(FirstSlot(), pin, (nuint)pin.Length, Encoding.ASCII.GetBytes("bench".PadRight(32))),
+            nameof(Pkcs11.InitToken)
+        );
 
         // Initialising a token gives it another slot.
         var token = new SoftHsm(FirstSlot());
@@ -66,7 +72,19 @@ internal sealed class SoftHsm : IDisposable
     public (Action Encrypt, Action Decrypt) Encrypting()
     {
         var (session, mechanism) = (NewSession(), new Pkcs11.Mechanism { Kind = GenerateAes });
-        Pkcs11.Field[] fields = [Yes(0x1), Yes(0x103), Yes(0x104), Yes(0x105), new() { Type = 0x161, Value = _keyLength.Address, Length = 8 }];
+        Pkcs11.Field[] fields =
+        [
+            Yes(0x1),
+            Yes(0x103),
+            Yes(0x104),
+            Yes(0x105),
+            new()
+            {
+                Type = 0x161,
+                Value = _keyLength.Address,
+                Length = 8,
+            },
+        ];
         Pkcs11.Require(Pkcs11.GenerateKey(session, ref mechanism, fields, (nuint)fields.Length, out var key), nameof(Pkcs11.GenerateKey));
         var gcm = Gcm();
         var (plaintext, ciphertext, opened) = (new byte[32], new byte[32 + TagLength], new byte[32 + TagLength]);
@@ -90,7 +108,8 @@ internal sealed class SoftHsm : IDisposable
     public void Dispose()
     {
         _ = Pkcs11.EndLibrary(0);
-        foreach (var pinned in _pinned.Append(_curve).Append(_yes).Append(_keyLength)) pinned.Dispose();
+        foreach (var pinned in _pinned.Append(_curve).Append(_yes).Append(_keyLength))
+            pinned.Dispose();
     }
 
     private static Action Signing(nuint session, nuint key)
@@ -122,24 +141,60 @@ internal sealed class SoftHsm : IDisposable
     private nuint GenerateKeyPair(nuint session)
     {
         // CKA_EC_PARAMS, CKA_VERIFY; CKA_TOKEN, CKA_SENSITIVE, CKA_SIGN.
-        Pkcs11.Field[] publicFields = [new() { Type = 0x180, Value = _curve.Address, Length = 7 }, Yes(0x10A)];
+        Pkcs11.Field[] publicFields =
+        [
+            new()
+            {
+                Type = 0x180,
+                Value = _curve.Address,
+                Length = 7,
+            },
+            Yes(0x10A),
+        ];
         Pkcs11.Field[] privateFields = [Yes(0x1), Yes(0x103), Yes(0x108)];
         var mechanism = new Pkcs11.Mechanism { Kind = GenerateEc };
         Pkcs11.Require(
-            Pkcs11.GenerateKeyPair(session, ref mechanism, publicFields, (nuint)publicFields.Length, privateFields, (nuint)privateFields.Length, out _, out var key),
-            nameof(Pkcs11.GenerateKeyPair));
+            Pkcs11.GenerateKeyPair(
+                session,
+                ref mechanism,
+                publicFields,
+                (nuint)publicFields.Length,
+                privateFields,
+                (nuint)privateFields.Length,
+                out _,
+                out var key
+            ),
+            nameof(Pkcs11.GenerateKeyPair)
+        );
         return key;
     }
 
-    private Pkcs11.Field Yes(nuint type) => new() { Type = type, Value = _yes.Address, Length = 1 };
+    private Pkcs11.Field Yes(nuint type) =>
+        new()
+        {
+            Type = type,
+            Value = _yes.Address,
+            Length = 1,
+        };
 
     private Pkcs11.Mechanism Gcm()
     {
         var nonce = new Pinned(new byte[NonceLength]);
-        var parameters = new Pkcs11.GcmParameters { Nonce = nonce.Address, NonceLength = NonceLength, NonceBits = NonceLength * 8, TagBits = TagLength * 8 };
+        var parameters = new Pkcs11.GcmParameters
+        {
+            Nonce = nonce.Address,
+            NonceLength = NonceLength,
+            NonceBits = NonceLength * 8,
+            TagBits = TagLength * 8,
+        };
         var bytes = new Pinned(MemoryMarshal.AsBytes(new ReadOnlySpan<Pkcs11.GcmParameters>(ref parameters)).ToArray());
         _pinned.AddRange([nonce, bytes]);
-        return new Pkcs11.Mechanism { Kind = AesGcm, Parameter = bytes.Address, Length = (nuint)Marshal.SizeOf<Pkcs11.GcmParameters>() };
+        return new Pkcs11.Mechanism
+        {
+            Kind = AesGcm,
+            Parameter = bytes.Address,
+            Length = (nuint)Marshal.SizeOf<Pkcs11.GcmParameters>(),
+        };
     }
 
     private sealed class Pinned(byte[] bytes) : IDisposable

@@ -20,7 +20,8 @@ internal static class ThreadClock
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int Read(int clock, out Time time);
 
-    public static TimeSpan Now() => Read(ThreadTime, out var time) == 0
-        ? new TimeSpan((time.Seconds * TimeSpan.TicksPerSecond) + (time.Nanoseconds / TimeSpan.NanosecondsPerTick))
-        : throw new BenchmarkException("the processor time of a thread can't be read");
+    public static TimeSpan Now() =>
+        Read(ThreadTime, out var time) == 0
+            ? new TimeSpan((time.Seconds * TimeSpan.TicksPerSecond) + (time.Nanoseconds / TimeSpan.NanosecondsPerTick))
+            : throw new BenchmarkException("the processor time of a thread can't be read");
 }

@@ -36,7 +36,8 @@ internal static class RawRows
         var signature = key.SignHash(digest);
         return () =>
         {
-            if (!key.VerifyHash(digest, signature)) throw new BenchmarkException("P-256 verification failed");
+            if (!key.VerifyHash(digest, signature))
+                throw new BenchmarkException("P-256 verification failed");
         };
     }
 }

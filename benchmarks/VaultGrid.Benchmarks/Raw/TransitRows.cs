@@ -6,7 +6,10 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Benchmarks;
 
-/// <summary>The transit engine of OpenBao or Vault, as fast as it gets: in memory, without TLS, approvals or an audit device. It has no secp256k1, so P-256.</summary>
+/// <summary>
+/// The transit engine of OpenBao or Vault, as fast as it gets: in memory, without TLS, approvals or an audit device. It has no secp256k1,
+/// so P-256.
+/// </summary>
 internal static class TransitRows
 {
     public static async Task MeasureAsync(Report report, Effort effort, CancellationToken cancellationToken)
@@ -20,19 +23,41 @@ internal static class TransitRows
 
         Progress.Say($"{name}'s transit engine");
         var (address, token) = (FreeAddress(), RandomNumberGenerator.GetHexString(32));
-        using var server = Process.Start(new ProcessStartInfo(
-            program, ["server", "-dev", "-dev-no-store-token", "-log-level=error", $"-dev-listen-address={address}", $"-dev-root-token-id={token}"]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        using var server = Process.Start(
+            new ProcessStartInfo(
+                program,
+                [
+                    "server",
+                    "-dev",
+                    "-dev-no-store-token",
+                    "-log-level=error",
+                    $"-dev-listen-address={address}",
+                    $"-dev-root-token-id={token}",
+                ]
+            )
+            {
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
+        )!;
         try
         {
             server.BeginErrorReadLine();
-            while (!(await server.StandardOutput.ReadLineAsync(cancellationToken) ?? throw new BenchmarkException($"{program} did not start")).StartsWith("Root Token", StringComparison.Ordinal))
-            {
-            }
+            while (
+                !(
+                    await server.StandardOutput.ReadLineAsync(cancellationToken) ?? throw new BenchmarkException($"{program} did not start")
+                ).StartsWith("Root Token", StringComparison.Ordinal)
+            ) { }
 
-            using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new Uri($"http://{address}/v1/"), DefaultRequestHeaders = { { "X-Vault-Token", token } } };
+            using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false })
+            {
+                BaseAddress = new Uri($"http://{address}/v1/"),
+                DefaultRequestHeaders = { { "X-Vault-Token", token } },
+            };
             await PostAsync(http, "sys/mounts/transit", new { type = "transit" }, cancellationToken);
             await PostAsync(http, "transit/keys/bench", new { type = "ecdsa-p256" }, cancellationToken);
-            List<double> idle = [], rates = [];
+            List<double> idle = [],
+                rates = [];
             for (var round = 0; round <= effort.Rounds; round++)
             {
                 rates.Add((await Callers.RunAsync(Signer.Many, effort.Count(5000), SignAsync)).PerSecond);
@@ -42,7 +67,13 @@ internal static class TransitRows
             report.Add($"{name} transit P-256 signature over HTTP, {Signer.Many} callers", "1/s", Sample.Of(rates.Skip(1)));
             report.Add($"{name} transit P-256 signature over HTTP, idle caller, p50", "ms", Sample.Of(idle.Skip(1)));
 
-            Task SignAsync(int _) => PostAsync(http, "transit/sign/bench", new { input = RandomNumberGenerator.GetBytes(32), prehashed = true }, cancellationToken);
+            Task SignAsync(int _) =>
+                PostAsync(
+                    http,
+                    "transit/sign/bench",
+                    new { input = RandomNumberGenerator.GetBytes(32), prehashed = true },
+                    cancellationToken
+                );
         }
         finally
         {
@@ -50,7 +81,12 @@ internal static class TransitRows
         }
     }
 
-    private static string? Find(string program) => Environment.GetEnvironmentVariable("PATH")?.Split(Path.PathSeparator).Select(directory => Path.Combine(directory, program)).FirstOrDefault(File.Exists);
+    private static string? Find(string program) =>
+        Environment
+            .GetEnvironmentVariable("PATH")
+            ?.Split(Path.PathSeparator)
+            .Select(directory => Path.Combine(directory, program))
+            .FirstOrDefault(File.Exists);
 
     private static EndPoint FreeAddress()
     {
@@ -62,6 +98,7 @@ internal static class TransitRows
     private static async Task PostAsync<T>(HttpClient http, string route, T body, CancellationToken cancellationToken)
     {
         using var answer = await http.PostAsJsonAsync(route, body, cancellationToken);
-        if (!answer.IsSuccessStatusCode) throw new BenchmarkException($"{route} answered {(int)answer.StatusCode}");
+        if (!answer.IsSuccessStatusCode)
+            throw new BenchmarkException($"{route} answered {(int)answer.StatusCode}");
     }
 }

@@ -7,12 +7,15 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Benchmarks;
 
-/// <summary>Users' keys on an isolated node: whole cycles of real processes, the way through a platform alone, and Lamport signatures.</summary>
+/// <summary>
+/// Users' keys on an isolated node: whole cycles of real processes, the way through a platform alone, and Lamport signatures.
+/// </summary>
 [SupportedOSPlatform("linux")]
 internal static class RemoteRows
 {
     private const int UnderWay = 800;
-    private const string Hashing = "SHA-256 of 40 bytes, 768 times", Call = "call to a platform over TCP, p50";
+    private const string Hashing = "SHA-256 of 40 bytes, 768 times",
+        Call = "call to a platform over TCP, p50";
 
     private static readonly DerivationPath Account = DerivationPath.Parse("m/44'/60'/0'/0/0").Value;
 
@@ -29,7 +32,12 @@ internal static class RemoteRows
         var (signer, digest, block) = (LamportSigner.Create(seed), Hash256.Sha256([]), new byte[40]);
         var signature = signer.Sign(seed, digest);
         report.Add(Hashing, "ms", Rate.OfOneCore(effort, () => SHA256.HashData(block, block)).Inverse(768 * 1000));
-        report.Add("Lamport verification, three trees", "ms", Rate.OfOneCore(effort, () => Require(signer.PublicKey.Verifies(0, digest, signature))).Inverse(1000), Hashing);
+        report.Add(
+            "Lamport verification, three trees",
+            "ms",
+            Rate.OfOneCore(effort, () => Require(signer.PublicKey.Verifies(0, digest, signature))).Inverse(1000),
+            Hashing
+        );
         report.Add("Lamport signature, three trees", "ms", Rate.OfOneCore(effort, () => signer.Sign(seed, digest)).Inverse(1000), Hashing);
     }
 
@@ -50,14 +58,26 @@ internal static class RemoteRows
         var (calls, requests) = (new List<double>(), new List<double>());
         for (var round = 0; round < effort.Rounds + 4; round++)
         {
-            var batch = NonceBatch.Sign(party, lamport, seed, id, DateTimeOffset.UnixEpoch.AddYears(200), [.. Enumerable.Repeat(key, NonceBatch.Limit).SelectMany(bytes => bytes)]);
+            var batch = NonceBatch.Sign(
+                party,
+                lamport,
+                seed,
+                id,
+                DateTimeOffset.UnixEpoch.AddYears(200),
+                [.. Enumerable.Repeat(key, NonceBatch.Limit).SelectMany(bytes => bytes)]
+            );
             await outer.AskAsync(new PlatformCall.Deliver(new Delivery(id, [], Batch: batch), ""), cancellationToken);
             calls.Add(await MedianAsync(() => device.AskAsync(new PlatformCall.ListNodes(), cancellationToken)));
             requests.Add(await MedianAsync(RequestAsync));
         }
 
         report.Add(Call, "ms", Sample.Of(calls.TakeLast(effort.Rounds)));
-        report.Add("tunnel request through a platform, without the node's cycle, p50", "ms", Sample.Of(requests.TakeLast(effort.Rounds)), Call);
+        report.Add(
+            "tunnel request through a platform, without the node's cycle, p50",
+            "ms",
+            Sample.Of(requests.TakeLast(effort.Rounds)),
+            Call
+        );
 
         async Task RequestAsync()
         {
@@ -92,7 +112,10 @@ internal static class RemoteRows
         var node = site.AddNode("alps", lamportHeight: LamportPublicKey.UsualHeight);
         site.AddPlatform("north", settings => settings with { RequestsAtOnce = UnderWay, RequestsPerDay = long.MaxValue });
         var device = await site.AddDeviceAsync("desk", "customer");
-        using var switching = Process.Start("dotnet", [typeof(Node.IsolatedNode).Assembly.Location, "switch", "--dir", node.Directory, "--every", "2"]);
+        using var switching = Process.Start(
+            "dotnet",
+            [typeof(Node.IsolatedNode).Assembly.Location, "switch", "--dir", node.Directory, "--every", "2"]
+        );
         try
         {
             Require((await RemoteSite.ChangeAsync(device, new UserCommand.CreateKey("payouts"), node.Card)).Refusal);
@@ -102,7 +125,8 @@ internal static class RemoteRows
                 var started = Stopwatch.GetTimestamp();
                 var callers = new ParallelOptions { MaxDegreeOfParallelism = UnderWay, CancellationToken = cancellationToken };
                 await Parallel.ForAsync(round * count, (round + 1) * count, callers, async (number, _) =>
-                    Require((await RemoteSite.SignAsync(device, "payouts", Payment(number), node.Card)).Refusal));
+                    Require((await RemoteSite.SignAsync(device, "payouts", Payment(number), node.Card)).Refusal)
+                );
                 rates.Add(count / Stopwatch.GetElapsedTime(started).TotalMinutes);
             }
 
@@ -115,19 +139,29 @@ internal static class RemoteRows
         }
     }
 
-    private static Signable Payment(int number) => Signable.Of(
-        TransactionJson.Parse(System.Text.Encoding.UTF8.GetBytes($$"""
-            {"chainId":"1","nonce":"{{number}}","to":"0x70997970C51812dc3A010C7d01b50e0d17dc79C8","value":"100000000000000000","maxFeePerGas":"30000000000","maxPriorityFeePerGas":"1500000000","gas":"21000"}
-            """)).Value.Transaction,
-        Account);
+    private static Signable Payment(int number) =>
+        Signable.Of(
+            TransactionJson
+                .Parse(
+                    System.Text.Encoding.UTF8.GetBytes(
+                        $$"""
+                        {"chainId":"1","nonce":"{{number}}","to":"0x70997970C51812dc3A010C7d01b50e0d17dc79C8","value":"100000000000000000","maxFeePerGas":"30000000000","maxPriorityFeePerGas":"1500000000","gas":"21000"}
+                        """
+                    )
+                )
+                .Value.Transaction,
+            Account
+        );
 
     private static void Require(Refusal? refusal)
     {
-        if (refusal is not null) throw new BenchmarkException($"a remote request was refused: {refusal}");
+        if (refusal is not null)
+            throw new BenchmarkException($"a remote request was refused: {refusal}");
     }
 
     private static void Require(bool holds)
     {
-        if (!holds) throw new BenchmarkException("a Lamport signature does not verify");
+        if (!holds)
+            throw new BenchmarkException("a Lamport signature does not verify");
     }
 }

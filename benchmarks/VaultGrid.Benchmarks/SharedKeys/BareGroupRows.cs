@@ -5,8 +5,8 @@ using VaultGrid.Crypto.Groups;
 namespace VaultGrid.Benchmarks;
 
 /// <summary>
-/// The limit that shared keys are held against: nothing but the group operations of one use, of all who take part and of whoever aggregates and verifies, on one core. No
-/// processes, no messages, no signatures on messages, no approvals.
+/// The limit that shared keys are held against: nothing but the group operations of one use, of all who take part and of whoever aggregates
+/// and verifies, on one core. No processes, no messages, no signatures on messages, no approvals.
 /// </summary>
 internal sealed class BareGroupRows(HolderSet holders)
 {
@@ -18,7 +18,8 @@ internal sealed class BareGroupRows(HolderSet holders)
 
     public string Dise => $"DiSE, bare group operations, {_n.Signers} holders";
 
-    public string Generation(KeyKind kind) => $"DKG {(kind == KeyKind.Bls ? "BLS" : "Schnorr")}, bare group operations, ({_n.Parties},{_n.Degree})";
+    public string Generation(KeyKind kind) =>
+        $"DKG {(kind == KeyKind.Bls ? "BLS" : "Schnorr")}, bare group operations, ({_n.Parties},{_n.Degree})";
 
     public void Measure(Report report, Effort effort)
     {
@@ -33,7 +34,8 @@ internal sealed class BareGroupRows(HolderSet holders)
     // Everybody computes R from all commitments; the aggregator too, and checks each share (two products) and the signature (two).
     private static int SchnorrOpen(int signers) => (signers * signers) + signers + (2 * signers) + 2;
 
-    // Each dealer: f + 1 coefficients and a proof of one. Each receiver, of each other dealer: the elements read, a proof of two products, the share in the exponent; then its own new share.
+    // Each dealer: f + 1 coefficients and a proof of one. Each receiver, of each other dealer: the elements read, a proof of two products,
+    // the share in the exponent; then its own new share.
     private Action Generation(PrimeGroup group)
     {
         var (dealt, others) = (_n.Parties * (_n.Degree + 2), _n.Parties * (_n.Parties - 1));
@@ -44,7 +46,8 @@ internal sealed class BareGroupRows(HolderSet holders)
             multiply();
             for (var i = 0; i < others * (_n.Degree + 2); i++)
             {
-                if (group.Decode(encoded).Refusal is not null) throw new BenchmarkException("an element was not read");
+                if (group.Decode(encoded).Refusal is not null)
+                    throw new BenchmarkException("an element was not read");
             }
         };
     }
@@ -61,7 +64,8 @@ internal sealed class BareGroupRows(HolderSet holders)
                 _ = nonce.TimesGenerator();
             }
 
-            for (var i = 0; i < open; i++) _ = point.MultiplyVarTime(scalar);
+            for (var i = 0; i < open; i++)
+                _ = point.MultiplyVarTime(scalar);
         };
     }
 
@@ -73,8 +77,10 @@ internal sealed class BareGroupRows(HolderSet holders)
         return () =>
         {
             // Each signer signs; the aggregator checks all parts and the sum with one verification's worth of pairings.
-            for (var i = 0; i < signers; i++) _ = key.Sign(message);
-            if (!key.PublicKey.Verify(message, signature)) throw new BenchmarkException("a BLS signature was not valid");
+            for (var i = 0; i < signers; i++)
+                _ = key.Sign(message);
+            if (!key.PublicKey.Verify(message, signature))
+                throw new BenchmarkException("a BLS signature was not valid");
         };
     }
 

@@ -28,7 +28,8 @@ internal sealed class SharedKeyGrid : IAsyncDisposable
     {
         var options = new LocalGridOptions { Nodes = nodes, StepTimeout = TimeSpan.FromMinutes(2) };
         var grid = new SharedKeyGrid(await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, cancellationToken));
-        if (prepare is not null) await prepare(grid);
+        if (prepare is not null)
+            await prepare(grid);
         await grid._grid.Silo.DisposeAsync();
         return grid;
     }
@@ -38,34 +39,52 @@ internal sealed class SharedKeyGrid : IAsyncDisposable
     /// <param name="cancellationToken">Gives up.</param>
     public async Task StartSiloAsync(int pool, CancellationToken cancellationToken)
     {
-        await _silo.StartAsync(_grid.SiloFile, [new("VaultGrid:Grains:SharedKeys:Pool", pool.ToString(CultureInfo.InvariantCulture))], cancellationToken);
+        await _silo.StartAsync(
+            _grid.SiloFile,
+            [new("VaultGrid:Grains:SharedKeys:Pool", pool.ToString(CultureInfo.InvariantCulture))],
+            cancellationToken
+        );
         Door = GrainVaultGrid.For(_silo.Grains, "vaultgrid://client/local");
     }
 
     /// <summary>What measures its keys, through the silo that runs now.</summary>
     public SharedKeyFigures Figures(HolderSet holders) =>
-        new(Keys, Caller, holders) { Settle = cancellationToken => Usage.SettleAsync(() => Rate.ProcessorTime() + EnclaveTime(), cancellationToken) };
+        new(Keys, Caller, holders)
+        {
+            Settle = cancellationToken => Usage.SettleAsync(() => Rate.ProcessorTime() + EnclaveTime(), cancellationToken),
+        };
 
     /// <summary>Has a request approved; answers what executes it at the grains.</summary>
     public Func<Task> Approve(RequestDocument request, byte[] document, CancellationToken cancellationToken)
     {
-        var approvals = _grid.Requests.Approve(request, 2).Select(approval => new RequestApproval(approval.Certificate, approval.Signature)).ToList();
+        var approvals = _grid
+            .Requests.Approve(request, 2)
+            .Select(approval => new RequestApproval(approval.Certificate, approval.Signature))
+            .ToList();
         return async () =>
         {
             var outcome = await Door.ExecuteApprovedAsync(new RequestSubmission(request.Utf8, document), approvals, cancellationToken);
-            if (!outcome.Is(out var status, out var refusal) || status.State != "done") throw new BenchmarkException($"a key was not generated: {refusal?.ToString() ?? outcome.Value.State}");
+            if (!outcome.Is(out var status, out var refusal) || status.State != "done")
+                throw new BenchmarkException($"a key was not generated: {refusal?.ToString() ?? outcome.Value.State}");
         };
     }
 
     /// <summary>Processor time that the enclave processes have used.</summary>
     public TimeSpan EnclaveTime() => Usage.Time(_grid.Nodes.Select(node => node.Process.Id));
 
-    /// <summary>A key of one cluster that every node has whole, and approved requests to sign with it: the same service without sharing.</summary>
+    /// <summary>
+    /// A key of one cluster that every node has whole, and approved requests to sign with it: the same service without sharing.
+    /// </summary>
     public async Task<ApprovedRequests> WholeKeyAsync(CancellationToken cancellationToken)
     {
         var policy = _grid.Ceremony.Policy(
-            KeyId.Parse("whole"), 2, [SigningAlgorithm.EcdsaSecp256k1],
-            ApprovedRequests.Patterns.Select(text => PathPattern.TryParse(text, out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")));
+            KeyId.Parse("whole"),
+            2,
+            [SigningAlgorithm.EcdsaSecp256k1],
+            ApprovedRequests.Patterns.Select(text =>
+                PathPattern.TryParse(text, out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")
+            )
+        );
         return new ApprovedRequests(_grid.Ceremony, await _grid.CreateKeyAsync(_grid.Clusters.Single(), policy, cancellationToken));
     }
 

@@ -3,10 +3,16 @@ using VaultGrid.Client.Secrets;
 namespace VaultGrid.Benchmarks;
 
 /// <summary>
-/// Keys that nodes generate together: one caller, mean and standard deviation, the whole way through separate enclave processes; then many callers. Beside them the same
-/// service with a key that each node has whole, and a software HSM.
+/// Keys that nodes generate together: one caller, mean and standard deviation, the whole way through separate enclave processes; then many
+/// callers. Beside them the same service with a key that each node has whole, and a software HSM.
 /// </summary>
-internal sealed class SharedKeyRows(Report report, Effort effort, SharedKeyGrid grid, HolderSet holders, CancellationToken cancellationToken)
+internal sealed class SharedKeyRows(
+    Report report,
+    Effort effort,
+    SharedKeyGrid grid,
+    HolderSet holders,
+    CancellationToken cancellationToken
+)
 {
     private const string Whole = "signature of a B key, which every node has whole, 1 caller";
     private const int KeysOnOneGrid = 250;
@@ -23,7 +29,11 @@ internal sealed class SharedKeyRows(Report report, Effort effort, SharedKeyGrid 
     {
         Progress.Say($"bringing up {nodes} nodes for keys ({nodes},{faulty})");
         ApprovedRequests? whole = null;
-        await using var grid = await SharedKeyGrid.BringUpAsync(nodes, async made => whole = await made.WholeKeyAsync(cancellationToken), cancellationToken);
+        await using var grid = await SharedKeyGrid.BringUpAsync(
+            nodes,
+            async made => whole = await made.WholeKeyAsync(cancellationToken),
+            cancellationToken
+        );
         await grid.StartSiloAsync(pool: 0, cancellationToken);
         var rows = new SharedKeyRows(report, effort, grid, grid.Keys.Holders(nodes, faulty), cancellationToken);
         rows.Bare.Measure(report, effort.Shorter);
@@ -31,15 +41,20 @@ internal sealed class SharedKeyRows(Report report, Effort effort, SharedKeyGrid 
         await rows.UseAsync(keys);
 
         // After signatures: enclaves have compiled by then what both need.
-        if (effort.Generations == 0) await rows.GenerateAsync();
-        if (faulty == 1) await rows.WholeKeyAsync(whole!);
+        if (effort.Generations == 0)
+            await rows.GenerateAsync();
+        if (faulty == 1)
+            await rows.WholeKeyAsync(whole!);
         await rows.ManyAsync(keys);
         await rows.PooledAsync(keys.Schnorr);
-        if (faulty == 1) SharedKeySoftHsmRows.Measure(report, effort.Shorter);
+        if (faulty == 1)
+            SharedKeySoftHsmRows.Measure(report, effort.Shorter);
         rows.Compare();
     }
 
-    /// <summary>Generations alone, as many as <c>--full</c> asks for: a few hundred on each grid, since an enclave holds about a thousand keys.</summary>
+    /// <summary>
+    /// Generations alone, as many as <c>--full</c> asks for: a few hundred on each grid, since an enclave holds about a thousand keys.
+    /// </summary>
     public static async Task GenerateOnlyAsync(Report report, Effort effort, int nodes, int faulty, CancellationToken cancellationToken)
     {
         foreach (var kind in (KeyKind[])[KeyKind.FrostSecp256k1, KeyKind.Bls])
@@ -47,7 +62,9 @@ internal sealed class SharedKeyRows(Report report, Effort effort, SharedKeyGrid 
             List<double> times = [];
             while (times.Count < effort.Generations)
             {
-                Progress.Say($"bringing up {nodes} nodes for keys ({nodes},{faulty}) of kind {kind.Name()}, from {times.Count} of {effort.Generations}");
+                Progress.Say(
+                    $"bringing up {nodes} nodes for keys ({nodes},{faulty}) of kind {kind.Name()}, from {times.Count} of {effort.Generations}"
+                );
                 await using var grid = await SharedKeyGrid.BringUpAsync(nodes, null, cancellationToken);
                 await grid.StartSiloAsync(pool: 0, cancellationToken);
                 var rows = new SharedKeyRows(report, effort, grid, grid.Keys.Holders(nodes, faulty), cancellationToken);
@@ -76,11 +93,24 @@ internal sealed class SharedKeyRows(Report report, Effort effort, SharedKeyGrid 
         await _figures.SignatureAsync(keys.Schnorr, effort.Count(3000), pooled: false, cancellationToken);
         await _figures.SignatureAsync(keys.Bls, effort.Count(100), null, cancellationToken);
         await _figures.EncryptionAsync(keys.Symmetric, effort.Count(300), cancellationToken);
-        await AddAsync($"sign Schnorr {At}", () => _figures.SignatureAsync(keys.Schnorr, effort.Count(1000), pooled: false, cancellationToken), Bare.Schnorr);
+        await AddAsync(
+            $"sign Schnorr {At}",
+            () => _figures.SignatureAsync(keys.Schnorr, effort.Count(1000), pooled: false, cancellationToken),
+            Bare.Schnorr
+        );
         await AddAsync($"sign BLS {At}", () => _figures.SignatureAsync(keys.Bls, effort.Count(1000), null, cancellationToken), Bare.Bls);
-        await AddAsync($"encrypt DiSE {At}", () => _figures.EncryptionAsync(keys.Symmetric, effort.Count(1000), cancellationToken), Bare.Dise);
-        await AddAsync($"decrypt DiSE {At}", () => _figures.DecryptionAsync(keys.Symmetric, effort.Count(1000), cancellationToken), Bare.Dise);
-        if (holders.Faulty != 1) return;
+        await AddAsync(
+            $"encrypt DiSE {At}",
+            () => _figures.EncryptionAsync(keys.Symmetric, effort.Count(1000), cancellationToken),
+            Bare.Dise
+        );
+        await AddAsync(
+            $"decrypt DiSE {At}",
+            () => _figures.DecryptionAsync(keys.Symmetric, effort.Count(1000), cancellationToken),
+            Bare.Dise
+        );
+        if (holders.Faulty != 1)
+            return;
         Add("validate Schnorr", await _figures.ValidationAsync(keys.Schnorr, effort.Count(1000), cancellationToken), null);
         Add("validate BLS", await _figures.ValidationAsync(keys.Bls, effort.Count(1000), cancellationToken), null);
     }
@@ -89,9 +119,14 @@ internal sealed class SharedKeyRows(Report report, Effort effort, SharedKeyGrid 
     {
         await grid.StartSiloAsync(pool: 64, cancellationToken);
         var figures = grid.Figures(holders);
-        // The silo has just been started, and of an operation of a millisecond it shows for thousands how much of the code is compiled for good.
+        // The silo has just been started, and of an operation of a millisecond it shows for thousands how much of the code is compiled for
+        // good.
         await figures.SignatureAsync(key, effort.Count(3000), pooled: true, cancellationToken);
-        await AddAsync($"sign Schnorr pooled {At}", () => figures.SignatureAsync(key, effort.Count(1000), pooled: true, cancellationToken), Bare.Schnorr);
+        await AddAsync(
+            $"sign Schnorr pooled {At}",
+            () => figures.SignatureAsync(key, effort.Count(1000), pooled: true, cancellationToken),
+            Bare.Schnorr
+        );
     }
 
     private async Task WholeKeyAsync(ApprovedRequests whole)
@@ -122,7 +157,8 @@ internal sealed class SharedKeyRows(Report report, Effort effort, SharedKeyGrid 
             for (var round = 0; round <= Math.Min(3, effort.Rounds); round++)
             {
                 var run = await Callers.RunAsync(callers, round == 0 ? Math.Max(callers, calls / 4) : calls, _ => call());
-                if (round > 0) rates.Add(run.PerSecond);
+                if (round > 0)
+                    rates.Add(run.PerSecond);
             }
 
             report.Add($"{name}, {callers} callers", "1/s", Sample.Of(rates));
@@ -140,16 +176,23 @@ internal sealed class SharedKeyRows(Report report, Effort effort, SharedKeyGrid 
     {
         (string Name, string Peer)[] pairs =
         [
-            ($"DKG Schnorr {At}", SharedKeySoftHsmRows.Generation), ($"sign Schnorr {At}", SharedKeySoftHsmRows.Signature), ($"sign Schnorr pooled {At}", SharedKeySoftHsmRows.Signature),
-            ($"encrypt DiSE {At}", SharedKeySoftHsmRows.Encryption), ($"decrypt DiSE {At}", SharedKeySoftHsmRows.Decryption), ($"sign Schnorr {At}", Whole), ($"sign Schnorr pooled {At}", Whole),
+            ($"DKG Schnorr {At}", SharedKeySoftHsmRows.Generation),
+            ($"sign Schnorr {At}", SharedKeySoftHsmRows.Signature),
+            ($"sign Schnorr pooled {At}", SharedKeySoftHsmRows.Signature),
+            ($"encrypt DiSE {At}", SharedKeySoftHsmRows.Encryption),
+            ($"decrypt DiSE {At}", SharedKeySoftHsmRows.Decryption),
+            ($"sign Schnorr {At}", Whole),
+            ($"sign Schnorr pooled {At}", Whole),
         ];
         foreach (var (name, peer) in pairs)
         {
-            if (report.Value(name) is { } value) report.Add($"{name}, against {(peer == Whole ? "a B key" : "SoftHSM2")}", "ms", new Sample(value, 0), peer);
+            if (report.Value(name) is { } value)
+                report.Add($"{name}, against {(peer == Whole ? "a B key" : "SoftHSM2")}", "ms", new Sample(value, 0), peer);
         }
     }
 
-    private async Task<Keys> KeysAsync() => new(await NewKeyAsync(KeyKind.FrostSecp256k1), await NewKeyAsync(KeyKind.Bls), await NewKeyAsync(KeyKind.Dise));
+    private async Task<Keys> KeysAsync() =>
+        new(await NewKeyAsync(KeyKind.FrostSecp256k1), await NewKeyAsync(KeyKind.Bls), await NewKeyAsync(KeyKind.Dise));
 
     private async Task<VerifiedKey> NewKeyAsync(KeyKind kind)
     {
@@ -170,12 +213,14 @@ internal sealed class SharedKeyRows(Report report, Effort effort, SharedKeyGrid 
         report.Add($"{name}: processor time in enclaves", "ms", new Sample(theirsUsed.TotalMilliseconds / figure.Made, 0));
     }
 
-    private void Add(string name, Figure figure, string? peer) => report.Add(name, "ms", new Sample(figure.Mean, figure.Mean > 0 ? figure.Deviation / figure.Mean : 0), peer);
+    private void Add(string name, Figure figure, string? peer) =>
+        report.Add(name, "ms", new Sample(figure.Mean, figure.Mean > 0 ? figure.Deviation / figure.Mean : 0), peer);
 
     private static void Require<T>(Outcome<T> outcome)
         where T : notnull
     {
-        if (!outcome.Is(out _, out var refusal)) throw new BenchmarkException($"a call was refused: {refusal}");
+        if (!outcome.Is(out _, out var refusal))
+            throw new BenchmarkException($"a call was refused: {refusal}");
     }
 
     private sealed record Keys(VerifiedKey Schnorr, VerifiedKey Bls, VerifiedKey Symmetric);

@@ -4,8 +4,9 @@ using VaultGrid.Enclave.Contracts;
 namespace VaultGrid.Benchmarks;
 
 /// <summary>
-/// What a signature costs by how long the enclave's audit log is: the first rows when the grid is new, the others when everything else was measured, and the log is as
-/// long as they say. The processor time of the enclave says most: it hardly depends on what else the machine does.
+/// What a signature costs by how long the enclave's audit log is: the first rows when the grid is new, the others when everything else was
+/// measured, and the log is as long as they say. The processor time of the enclave says most: it hardly depends on what else the machine
+/// does.
 /// </summary>
 internal sealed class AuditLogRows(SigningGrid grid)
 {
@@ -24,7 +25,8 @@ internal sealed class AuditLogRows(SigningGrid grid)
     }
 
     /// <summary>The rows of a long one.</summary>
-    public Task EndAsync(Report report, Effort effort, CancellationToken cancellationToken) => MeasureAsync(report, effort, effort.Count(Long), _short, cancellationToken);
+    public Task EndAsync(Report report, Effort effort, CancellationToken cancellationToken) =>
+        MeasureAsync(report, effort, effort.Count(Long), _short, cancellationToken);
 
     private static string Name(int entries) => $"approved signature in one enclave, audit log of {entries:N0} entries";
 
@@ -37,13 +39,15 @@ internal sealed class AuditLogRows(SigningGrid grid)
         await using var enclave = grid.Enclave();
         Progress.Say($"an audit log of {entries:N0} entries");
         await FillAsync(enclave, entries, cancellationToken);
-        List<double> rates = [], used = [];
+        List<double> rates = [],
+            used = [];
         for (var round = 0; round <= effort.Rounds; round++)
         {
             var requests = grid.Factory.Make(effort.Count(Signatures), Path);
             var before = grid.EnclaveTime();
             var rate = await OneEnclave.SignAsync(requests, enclave, cancellationToken);
-            if (round == 0) continue;
+            if (round == 0)
+                continue;
             rates.Add(rate);
             used.Add((grid.EnclaveTime() - before).TotalMicroseconds / requests.Length);
         }
@@ -61,7 +65,8 @@ internal sealed class AuditLogRows(SigningGrid grid)
     private static async Task<long> LengthAsync(EnclaveConnection enclave, CancellationToken cancellationToken)
     {
         var outcome = await enclave.AskAsync(new AuditHeadCall(RandomNumberGenerator.GetBytes(AuditHead.ShortestNonce)), cancellationToken);
-        if (!outcome.Is(out var head, out var refusal)) throw new BenchmarkException($"an enclave did not say how long its log is: {refusal}");
+        if (!outcome.Is(out var head, out var refusal))
+            throw new BenchmarkException($"an enclave did not say how long its log is: {refusal}");
         return (long)AuditHead.Parse(head.Statement.Span).Value.Number;
     }
 }

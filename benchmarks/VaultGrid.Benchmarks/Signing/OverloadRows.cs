@@ -3,7 +3,10 @@ using System.Diagnostics;
 
 namespace VaultGrid.Benchmarks;
 
-/// <summary>A program that asks for four times as many signatures as the grid makes, on time whatever it is answered, and another that asks how the grid is.</summary>
+/// <summary>
+/// A program that asks for four times as many signatures as the grid makes, on time whatever it is answered, and another that asks how the
+/// grid is.
+/// </summary>
 internal static class OverloadRows
 {
     private const string Limit = "signatures at the limit";
@@ -17,7 +20,8 @@ internal static class OverloadRows
         var limit = (await signer.LoadAsync(Signer.Many)).Rate;
         report.Add(Limit, "1/s", limit);
 
-        using VaultGridClient flooding = grid.NewClient(), watching = grid.NewClient();
+        using VaultGridClient flooding = grid.NewClient(),
+            watching = grid.NewClient();
         var (duration, floods) = (effort.Round * 12, new List<(CallersRun Signed, double[] Asked)>());
         for (var round = 0; round <= effort.Shorter.Rounds; round++)
         {
@@ -26,26 +30,44 @@ internal static class OverloadRows
             var watched = WatchAsync(watching, duration, cancellationToken);
             var flood = (await FloodAsync(flooding, requests, Times * limit.Median, duration, cancellationToken), await watched);
             await grid.SettleAsync(cancellationToken);
-            if (round > 0) floods.Add(flood);
+            if (round > 0)
+                floods.Add(flood);
         }
 
         report.Add(Flooded, "1/s", Sample.Of(floods.Select(flood => flood.Signed.PerSecond)), Limit);
         report.Add($"{Flooded}, p99", "ms", Sample.Of(floods.Select(flood => Sample.Percentile(flood.Signed.Milliseconds, 0.99))));
-        report.Add("status call at four times the limit, p99", "ms", Sample.Of(floods.Select(flood => Sample.Percentile(flood.Asked, 0.99))));
+        report.Add(
+            "status call at four times the limit, p99",
+            "ms",
+            Sample.Of(floods.Select(flood => Sample.Percentile(flood.Asked, 0.99)))
+        );
         report.Add("signatures after the overload", "1/s", (await signer.LoadAsync(Signer.Many)).Rate, Limit);
     }
 
     // What was turned away is as fresh as before, and is offered again in its turn.
-    private static async Task<CallersRun> FloodAsync(VaultGridClient door, ApprovedRequest[] requests, double rate, TimeSpan duration, CancellationToken cancellationToken)
+    private static async Task<CallersRun> FloodAsync(
+        VaultGridClient door,
+        ApprovedRequest[] requests,
+        double rate,
+        TimeSpan duration,
+        CancellationToken cancellationToken
+    )
     {
-        var (fresh, signed) = (new ConcurrentQueue<ApprovedRequest>(requests), new ConcurrentQueue<(ApprovedRequest Request, SignatureStatus Signature, double Took)>());
+        var (fresh, signed) = (
+            new ConcurrentQueue<ApprovedRequest>(requests),
+            new ConcurrentQueue<(ApprovedRequest Request, SignatureStatus Signature, double Took)>()
+        );
         var clock = Stopwatch.StartNew();
         await OnTimeAsync(rate, duration, async due =>
         {
-            if (!fresh.TryDequeue(out var request)) throw new BenchmarkException("the grid took twice as much as its limit");
-            if ((await request.AskAsync(door, cancellationToken)).Is(out var status, out var refusal)) signed.Enqueue((request, status.Signature!, (clock.Elapsed - due).TotalMilliseconds));
-            else if (refusal.Code.IsRetriable()) fresh.Enqueue(request);
-            else throw new BenchmarkException($"a request was not carried out: {refusal}");
+            if (!fresh.TryDequeue(out var request))
+                throw new BenchmarkException("the grid took twice as much as its limit");
+            if ((await request.AskAsync(door, cancellationToken)).Is(out var status, out var refusal))
+                signed.Enqueue((request, status.Signature!, (clock.Elapsed - due).TotalMilliseconds));
+            else if (refusal.Code.IsRetriable())
+                fresh.Enqueue(request);
+            else
+                throw new BenchmarkException($"a request was not carried out: {refusal}");
         });
         var perSecond = signed.Count / clock.Elapsed.TotalSeconds;
         Parallel.ForEach(signed, made => made.Request.Verify(made.Signature));
@@ -57,7 +79,8 @@ internal static class OverloadRows
         var (clock, took) = (Stopwatch.StartNew(), new ConcurrentQueue<double>());
         await OnTimeAsync(50, duration, async due =>
         {
-            if ((await door.GetGridAsync(cancellationToken)).Refusal is { } refusal) throw new BenchmarkException($"a status call was refused: {refusal}");
+            if ((await door.GetGridAsync(cancellationToken)).Refusal is { } refusal)
+                throw new BenchmarkException($"a status call was refused: {refusal}");
             took.Enqueue((clock.Elapsed - due).TotalMilliseconds);
         });
         return [.. took];
@@ -68,7 +91,8 @@ internal static class OverloadRows
         var (clock, calls) = (Stopwatch.StartNew(), new List<Task>());
         for (var due = TimeSpan.Zero; due < duration; due = TimeSpan.FromSeconds(calls.Count / rate))
         {
-            while (due - clock.Elapsed is { Ticks: > 0 } early) await Task.Delay(early + TimeSpan.FromMilliseconds(1));
+            while (due - clock.Elapsed is { Ticks: > 0 } early)
+                await Task.Delay(early + TimeSpan.FromMilliseconds(1));
             calls.Add(call(due));
         }
 

@@ -8,7 +8,15 @@ internal static class PostgresRows
     public static Task<SigningGrid> BringUpAsync(int silos, CancellationToken cancellationToken)
     {
         Progress.Say($"PostgreSQL: bringing up one cluster of three nodes on {silos} silo{(silos == 1 ? "" : "s")}");
-        return SigningGrid.BringUpAsync(cancellationToken, new LocalGridOptions { Silos = silos, Postgres = true, SafeDatabase = true });
+        return SigningGrid.BringUpAsync(
+            cancellationToken,
+            new LocalGridOptions
+            {
+                Silos = silos,
+                Postgres = true,
+                SafeDatabase = true,
+            }
+        );
     }
 
     public static async Task MeasureAsync(Report report, Effort effort, CancellationToken cancellationToken)

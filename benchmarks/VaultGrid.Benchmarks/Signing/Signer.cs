@@ -11,7 +11,9 @@ internal sealed class Signer(Effort effort, SigningGrid grid, IVaultGrid door, C
     /// <summary>So many fresh requests, each of another account.</summary>
     public ApprovedRequest[] Make(int count) => grid.Factory.Make(count, at => $"m/44'/60'/0'/0/{at}");
 
-    /// <summary>A runtime compiles what is hot twice more, each time on one thread that has its turn when nothing new has come for a while.</summary>
+    /// <summary>
+    /// A runtime compiles what is hot twice more, each time on one thread that has its turn when nothing new has come for a while.
+    /// </summary>
     public async Task WarmUpAsync()
     {
         for (var round = 0; round <= effort.Rounds; round++)
@@ -26,7 +28,8 @@ internal sealed class Signer(Effort effort, SigningGrid grid, IVaultGrid door, C
     public async Task<Sample> IdleAsync()
     {
         var medians = new List<double>();
-        for (var round = 0; round < effort.Rounds; round++) medians.Add(Sample.Percentile((await RunAsync(1, effort.Count(300))).Calls.Milliseconds, 0.5));
+        for (var round = 0; round < effort.Rounds; round++)
+            medians.Add(Sample.Percentile((await RunAsync(1, effort.Count(300))).Calls.Milliseconds, 0.5));
         return Sample.Of(medians);
     }
 
@@ -34,11 +37,14 @@ internal sealed class Signer(Effort effort, SigningGrid grid, IVaultGrid door, C
     public async Task<(Sample Rate, Sample Late)> LoadAsync(int callers, int count = InRound)
     {
         var rounds = new List<Round>();
-        while (rounds.Count < effort.Rounds) rounds.Add(await RunAsync(callers, effort.Count(count)));
+        while (rounds.Count < effort.Rounds)
+            rounds.Add(await RunAsync(callers, effort.Count(count)));
         return Figures(rounds);
     }
 
-    /// <summary>The rows of many callers, against the cryptography alone. That is taken beside each round, so that both see the same machine.</summary>
+    /// <summary>
+    /// The rows of many callers, against the cryptography alone. That is taken beside each round, so that both see the same machine.
+    /// </summary>
     public async Task BesideBoundAsync(Report report, string name)
     {
         var (rounds, bounds, bound) = (new List<Round>(), new List<double>(), new[] { RawRows.Approved(), RawRows.Approved() });
@@ -52,23 +58,31 @@ internal sealed class Signer(Effort effort, SigningGrid grid, IVaultGrid door, C
         report.Add(row, "1/s", rate, RawRows.Bound, Sample.Of(bounds));
         report.Add($"{row}, p99", "ms", late);
         report.Add($"{row}: processor time", "us", Sample.Of(rounds.Select(round => round.Used.Values.Sum())));
-        foreach (var part in rounds[0].Used.Keys) report.Add($"{row}: processor time in {part}", "us", Sample.Of(rounds.Select(round => round.Used[part])));
+        foreach (var part in rounds[0].Used.Keys)
+            report.Add($"{row}: processor time in {part}", "us", Sample.Of(rounds.Select(round => round.Used[part])));
     }
 
-    /// <summary>One round. Requests are made before it and signatures verified after it: a figure for wrong ones would be worth nothing.</summary>
+    /// <summary>
+    /// One round. Requests are made before it and signatures verified after it: a figure for wrong ones would be worth nothing.
+    /// </summary>
     public async Task<Round> RunAsync(int callers, int count)
     {
         var (requests, signatures) = (Make(count), new SignatureStatus[count]);
         GC.Collect();
         var before = grid.ProcessorTimes();
-        var run = await Callers.RunAsync(callers, count, async at => signatures[at] = await requests[at].SignAsync(door, cancellationToken));
+        var run = await Callers.RunAsync(callers, count, async at =>
+            signatures[at] = await requests[at].SignAsync(door, cancellationToken)
+        );
         var used = grid.ProcessorTimes().ToDictionary(part => part.Key, part => (part.Value - before[part.Key]).TotalMicroseconds / count);
         Parallel.For(0, count, at => requests[at].Verify(signatures[at]));
         return new Round(run, used);
     }
 
     private static (Sample Rate, Sample Late) Figures(List<Round> rounds) =>
-        (Sample.Of(rounds.Select(round => round.Calls.PerSecond)), Sample.Of(rounds.Select(round => Sample.Percentile(round.Calls.Milliseconds, 0.99))));
+        (
+            Sample.Of(rounds.Select(round => round.Calls.PerSecond)),
+            Sample.Of(rounds.Select(round => Sample.Percentile(round.Calls.Milliseconds, 0.99)))
+        );
 
     /// <param name="Calls">What the callers saw.</param>
     /// <param name="Used">Microseconds of processors for one signature, by part of the grid.</param>

@@ -43,9 +43,11 @@ internal static class SigningRows
             {
                 var run = await Callers.RunAsync(callers, effort.Count(20_000), async _ =>
                 {
-                    if (!(await enclave.AskAsync(new PingCall(), cancellationToken)).Is(out var _, out var refusal)) throw new BenchmarkException($"no answer to a ping: {refusal}");
+                    if (!(await enclave.AskAsync(new PingCall(), cancellationToken)).Is(out var _, out var refusal))
+                        throw new BenchmarkException($"no answer to a ping: {refusal}");
                 });
-                if (round > 0) rates.Add(run.PerSecond);
+                if (round > 0)
+                    rates.Add(run.PerSecond);
             }
 
             report.Add($"enclave round trip that does nothing, {callers} caller{(callers == 1 ? "" : "s")}", "1/s", Sample.Of(rates));

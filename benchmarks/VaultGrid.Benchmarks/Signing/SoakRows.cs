@@ -2,7 +2,10 @@ using Npgsql;
 
 namespace VaultGrid.Benchmarks;
 
-/// <summary>Whether what grows costs anything: a grid on PostgreSQL with a history of ten requests, and after a tenth, half and all of a soak over REST.</summary>
+/// <summary>
+/// Whether what grows costs anything: a grid on PostgreSQL with a history of ten requests, and after a tenth, half and all of a soak over
+/// REST.
+/// </summary>
 internal static class SoakRows
 {
     /// <summary>How many, where nobody says.</summary>
@@ -17,21 +20,26 @@ internal static class SoakRows
         Progress.Say($"a soak of {requests:N0} requests over REST");
         var signer = new Signer(effort, grid, grid.Rest, cancellationToken);
         await using (var database = NpgsqlDataSource.Create(grid.Database))
-        await using (var empty = database.CreateCommand("TRUNCATE request_history")) await empty.ExecuteNonQueryAsync(cancellationToken);
+        await using (var empty = database.CreateCommand("TRUNCATE request_history"))
+            await empty.ExecuteNonQueryAsync(cancellationToken);
 
         var (done, tenth) = (0, requests / 10);
         foreach (var end in new[] { Few, tenth, requests / 2, requests }.Distinct())
         {
-            for (; done < end; done += Math.Min(end - done, AtOnce)) await signer.RunAsync(Signer.Many, Math.Min(end - done, AtOnce));
+            for (; done < end; done += Math.Min(end - done, AtOnce))
+                await signer.RunAsync(Signer.Many, Math.Min(end - done, AtOnce));
             await grid.SettleAsync(cancellationToken);
             Add("soak, idle caller, p50,", "ms", await signer.IdleAsync(), Few);
             Add($"soak, {Signer.Many} callers,", "1/s", (await signer.LoadAsync(Signer.Many)).Rate, Few);
 
             // A heap grows to its working size first.
-            if (end < tenth) continue;
-            foreach (var (part, bytes) in grid.Memory()) Add($"memory of {part}", "MiB", new Sample(bytes / MiB, 0), tenth);
+            if (end < tenth)
+                continue;
+            foreach (var (part, bytes) in grid.Memory())
+                Add($"memory of {part}", "MiB", new Sample(bytes / MiB, 0), tenth);
 
-            void Add(string name, string unit, Sample sample, int first) => report.Add(After(name, end), unit, sample, end == first ? null : After(name, first));
+            void Add(string name, string unit, Sample sample, int first) =>
+                report.Add(After(name, end), unit, sample, end == first ? null : After(name, first));
         }
     }
 

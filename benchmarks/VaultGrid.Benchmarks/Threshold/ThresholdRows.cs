@@ -12,8 +12,8 @@ internal static class ThresholdRows
     // An idle grid is one that had time to draw its noise: enclaves begin to when nothing has come for 10 ms, and two take them 12 ms.
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(60);
 
-    // A runtime compiles hot methods anew beside what runs, once nothing new has come for 100 ms: on two cores it takes one of them from a session meanwhile. So the warm-up
-    // goes on until that is done.
+    // A runtime compiles hot methods anew beside what runs, once nothing new has come for 100 ms: on two cores it takes one of them from a
+    // session meanwhile. So the warm-up goes on until that is done.
     private const int WarmUps = 6;
 
     private static readonly (int Callers, int Requests)[] Loads = [(64, 500), (8, 300), (1, 100)];
@@ -38,7 +38,8 @@ internal static class ThresholdRows
             report.Add($"threshold ecdsa {name}, unprepared, idle caller, p50, against libsecp256k1", "ms", idle, Plain);
         }
 
-        foreach (var (name, threshold, key) in keys) await LoadAsync(report, effort, grid, (name, threshold, key), cancellationToken);
+        foreach (var (name, threshold, key) in keys)
+            await LoadAsync(report, effort, grid, (name, threshold, key), cancellationToken);
 
         await grid.StartSiloAsync(Prepared, cancellationToken);
         foreach (var (name, _, key) in keys)
@@ -53,47 +54,67 @@ internal static class ThresholdRows
 
     private static string Waited(string name) => $"raw GMP exponentiations that an idle {name} signature waits for";
 
-    private static string Alone(string name) => string.Create(CultureInfo.InvariantCulture, $"what the exponentiations alone allow on both cores, {name}");
+    private static string Alone(string name) =>
+        string.Create(CultureInfo.InvariantCulture, $"what the exponentiations alone allow on both cores, {name}");
 
     private static async Task WarmUpAsync(TogetherGrid grid, KeyStatus key, int prepared, CancellationToken cancellationToken)
     {
         // A pool begins to fill once its key has been used.
-        if (prepared > 0) await SignAsync(grid, key, 1, 1, cancellationToken);
+        if (prepared > 0)
+            await SignAsync(grid, key, 1, 1, cancellationToken);
         for (var round = 0; round < WarmUps; round++)
         {
-            if (prepared > 0) await grid.FillAsync(key, prepared, cancellationToken);
+            if (prepared > 0)
+                await grid.FillAsync(key, prepared, cancellationToken);
             await SignAsync(grid, key, prepared > 0 ? 1 : 8, WarmedUp, cancellationToken);
             await Usage.SettleAsync(() => Rate.ProcessorTime() + grid.EnclaveTime(), cancellationToken);
         }
     }
 
     private static async Task<Sample> IdleAsync(
-        Effort effort, TogetherGrid grid, KeyStatus key, int count, int prepared, CancellationToken cancellationToken)
+        Effort effort,
+        TogetherGrid grid,
+        KeyStatus key,
+        int count,
+        int prepared,
+        CancellationToken cancellationToken
+    )
     {
         var medians = new List<double>();
         for (var round = 0; round <= effort.Rounds; round++)
         {
-            if (prepared > 0) await grid.FillAsync(key, count, cancellationToken);
+            if (prepared > 0)
+                await grid.FillAsync(key, count, cancellationToken);
             var run = await SignAsync(grid, key, 1, count, cancellationToken, Between);
-            if (round > 0) medians.Add(Sample.Percentile(run.Milliseconds, 0.5));
+            if (round > 0)
+                medians.Add(Sample.Percentile(run.Milliseconds, 0.5));
         }
 
         return Sample.Of(medians);
     }
 
     private static async Task LoadAsync(
-        Report report, Effort effort, TogetherGrid grid, (string Name, int Threshold, KeyStatus Key) what, CancellationToken cancellationToken)
+        Report report,
+        Effort effort,
+        TogetherGrid grid,
+        (string Name, int Threshold, KeyStatus Key) what,
+        CancellationToken cancellationToken
+    )
     {
         var (name, threshold, key) = what;
         var bound = new[] { ThresholdWork.Of(threshold), ThresholdWork.Of(threshold) };
         foreach (var (callers, requests) in Loads)
         {
-            List<double> bounds = [], rates = [], inside = [], all = [];
+            List<double> bounds = [],
+                rates = [],
+                inside = [],
+                all = [];
             var count = effort.Count(requests);
             for (var round = 0; round < effort.Rounds; round++)
             {
                 // The bound is taken beside each round, so that both see the same machine.
-                if (callers == 64) bounds.Add(Rate.Round(bound, effort.Round, out _));
+                if (callers == 64)
+                    bounds.Add(Rate.Round(bound, effort.Round, out _));
                 var (own, theirs) = (Rate.ProcessorTime(), grid.EnclaveTime());
                 rates.Add((await SignAsync(grid, key, callers, count, cancellationToken)).PerSecond);
                 var (ownUsed, theirsUsed) = (Rate.ProcessorTime() - own, grid.EnclaveTime() - theirs);
@@ -101,10 +122,15 @@ internal static class ThresholdRows
                 all.Add((ownUsed + theirsUsed).TotalMilliseconds / count);
             }
 
-            var row = string.Create(CultureInfo.InvariantCulture, $"threshold ecdsa throughput {name}, {callers} caller{(callers == 1 ? "" : "s")}");
-            if (callers == 64) report.Add(Alone(name), "1/s", Sample.Of(bounds));
+            var row = string.Create(
+                CultureInfo.InvariantCulture,
+                $"threshold ecdsa throughput {name}, {callers} caller{(callers == 1 ? "" : "s")}"
+            );
+            if (callers == 64)
+                report.Add(Alone(name), "1/s", Sample.Of(bounds));
             report.Add(row, "1/s", Sample.Of(rates), Alone(name));
-            if (callers != 64) continue;
+            if (callers != 64)
+                continue;
             report.Add($"{row}: processor time", "ms", Sample.Of(all), $"{Alone(name)}: processor time");
             report.Add($"{row}: processor time in silo and caller", "ms", Sample.Of(inside));
         }
@@ -112,13 +138,22 @@ internal static class ThresholdRows
 
     // What was signed is verified outside the timed part.
     private static async Task<CallersRun> SignAsync(
-        TogetherGrid grid, KeyStatus key, int callers, int count, CancellationToken cancellationToken, TimeSpan between = default)
+        TogetherGrid grid,
+        KeyStatus key,
+        int callers,
+        int count,
+        CancellationToken cancellationToken,
+        TimeSpan between = default
+    )
     {
         var requests = grid.RequestsFor(key).Make(count, at => $"m/44/60/0/0/{at}");
         var signatures = new SignatureStatus[count];
         var run = await Callers.RunAsync(
-            callers, count, async at => signatures[at] = await requests[at].SignAsync(grid.Grains, cancellationToken),
-            () => between == default ? Task.CompletedTask : Task.Delay(between, cancellationToken));
+            callers,
+            count,
+            async at => signatures[at] = await requests[at].SignAsync(grid.Grains, cancellationToken),
+            () => between == default ? Task.CompletedTask : Task.Delay(between, cancellationToken)
+        );
         Parallel.For(0, count, at => requests[at].Verify(signatures[at]));
         return run;
     }

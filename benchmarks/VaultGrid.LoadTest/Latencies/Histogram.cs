@@ -3,8 +3,8 @@ using System.Numerics;
 namespace VaultGrid.LoadTest;
 
 /// <summary>
-/// Counts of latencies in microseconds, log-linear: every power of two is cut into <see cref="Cuts"/> equal buckets, so that a percentile is
-/// off by at most 1/32 whatever its size, in memory that does not grow. Safe from any thread.
+/// Counts of latencies in microseconds, log-linear: every power of two is cut into <see cref="Cuts"/> equal buckets, so that a percentile
+/// is off by at most 1/32 whatever its size, in memory that does not grow. Safe from any thread.
 /// </summary>
 internal sealed class Histogram
 {
@@ -28,10 +28,11 @@ internal sealed class Histogram
         var microseconds = Math.Clamp((long)latency.TotalMicroseconds, 0, uint.MaxValue);
         Interlocked.Increment(ref _counts[BucketOf(microseconds)]);
         Interlocked.Increment(ref _count);
-        for (var seen = Interlocked.Read(ref _longest); microseconds > seen;)
+        for (var seen = Interlocked.Read(ref _longest); microseconds > seen; )
         {
             var was = Interlocked.CompareExchange(ref _longest, microseconds, seen);
-            if (was == seen) break;
+            if (was == seen)
+                break;
             seen = was;
         }
     }
@@ -45,7 +46,8 @@ internal sealed class Histogram
         for (var bucket = 0; bucket < _counts.Length; bucket++)
         {
             sum += Interlocked.Read(ref _counts[bucket]);
-            if (sum >= wanted) return TimeSpan.FromMicroseconds(Math.Min(HighestOf(bucket), Interlocked.Read(ref _longest)));
+            if (sum >= wanted)
+                return TimeSpan.FromMicroseconds(Math.Min(HighestOf(bucket), Interlocked.Read(ref _longest)));
         }
 
         return TimeSpan.Zero;
@@ -54,14 +56,16 @@ internal sealed class Histogram
     // Below 32 a bucket is a microsecond wide; from there on each power of two has 32 buckets.
     private static int BucketOf(long microseconds)
     {
-        if (microseconds < Cuts) return (int)microseconds;
+        if (microseconds < Cuts)
+            return (int)microseconds;
         var power = BitOperations.Log2((ulong)microseconds) - CutBits;
         return (Cuts * power) + (int)(microseconds >> power);
     }
 
     private static long HighestOf(int bucket)
     {
-        if (bucket < Cuts) return bucket;
+        if (bucket < Cuts)
+            return bucket;
         var power = (bucket / Cuts) - 1;
         return ((bucket - (Cuts * power) + 1L) << power) - 1;
     }

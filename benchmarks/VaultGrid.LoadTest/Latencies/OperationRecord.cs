@@ -17,7 +17,9 @@ internal sealed class OperationRecord(Operation operation)
 
     public void Add(RefusalCode? refusal, TimeSpan latency)
     {
-        if (refusal is { } code) Refused.AddOrUpdate(code.Name(), 1, (_, count) => count + 1);
-        else Latencies.Add(latency);
+        if (refusal is { } code)
+            Refused.AddOrUpdate(code.Name(), 1, (_, count) => count + 1);
+        else
+            Latencies.Add(latency);
     }
 }

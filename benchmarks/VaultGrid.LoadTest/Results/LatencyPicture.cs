@@ -4,7 +4,9 @@ using System.Text;
 
 namespace VaultGrid.LoadTest;
 
-/// <summary>Latency over time as SVG: p50, p99 and the longest call of each second on a logarithmic scale, and how many calls there were.</summary>
+/// <summary>
+/// Latency over time as SVG: p50, p99 and the longest call of each second on a logarithmic scale, and how many calls there were.
+/// </summary>
 internal static class LatencyPicture
 {
     private const int Width = 960;
@@ -27,8 +29,7 @@ internal static class LatencyPicture
         var highest = Math.Max(1, seconds.Select(second => second.Longest.TotalMilliseconds).DefaultIfEmpty().Max());
         var (low, high) = (-1.0, Math.Ceiling(Math.Log10(highest)));
         double X(double second) => Left + (second / Math.Max(1, seconds.Count) * (Width - Left - Right));
-        double Y(double milliseconds) =>
-            Top + ((high - Math.Log10(Math.Max(milliseconds, 0.1))) / (high - low) * (Height - Top - Bottom));
+        double Y(double milliseconds) => Top + ((high - Math.Log10(Math.Max(milliseconds, 0.1))) / (high - low) * (Height - Top - Bottom));
 
         var svg = new StringBuilder();
         void Add(FormattableString text) => svg.AppendLine(text.ToString(CultureInfo.InvariantCulture));
@@ -45,8 +46,12 @@ internal static class LatencyPicture
         for (var line = 0; line < Lines.Length; line++)
         {
             var (name, colour, of) = Lines[line];
-            var points = seconds.Select((second, number) => (Second: second, Number: number)).Where(point => point.Second.Count > 0)
-                .Select(point => string.Create(CultureInfo.InvariantCulture, $"{X(point.Number + 0.5):0.0},{Y(of(point.Second).TotalMilliseconds):0.0}"));
+            var points = seconds
+                .Select((second, number) => (Second: second, Number: number))
+                .Where(point => point.Second.Count > 0)
+                .Select(point =>
+                    string.Create(CultureInfo.InvariantCulture, $"{X(point.Number + 0.5):0.0},{Y(of(point.Second).TotalMilliseconds):0.0}")
+                );
             Add($"<polyline fill=\"none\" stroke=\"{colour}\" stroke-width=\"1.5\" points=\"{string.Join(' ', points)}\"/>");
             Add($"<text x=\"{Width - Right - 220 + (line * 75)}\" y=\"38\" fill=\"{colour}\">{name}</text>");
         }
@@ -56,12 +61,15 @@ internal static class LatencyPicture
         for (var second = 0; second < seconds.Count; second++)
         {
             var bar = (double)seconds[second].Count / most * BarHeight;
-            Add($"<rect x=\"{X(second):0.0}\" y=\"{ground - bar:0.0}\" width=\"{Math.Max(0.5, X(1) - X(0) - 0.5):0.0}\" height=\"{bar:0.0}\" fill=\"#9ecae1\"/>");
+            Add(
+                $"<rect x=\"{X(second):0.0}\" y=\"{ground - bar:0.0}\" width=\"{Math.Max(0.5, X(1) - X(0) - 0.5):0.0}\" height=\"{bar:0.0}\" fill=\"#9ecae1\"/>"
+            );
         }
 
         Add($"<text x=\"{Left - 6}\" y=\"{ground - BarHeight + 10}\" text-anchor=\"end\">{most}/s</text>");
         var step = Math.Max(1, seconds.Count / 10);
-        for (var second = 0; second <= seconds.Count; second += step) Add($"<text x=\"{X(second):0.0}\" y=\"{ground + 18}\" text-anchor=\"middle\">{second} s</text>");
+        for (var second = 0; second <= seconds.Count; second += step)
+            Add($"<text x=\"{X(second):0.0}\" y=\"{ground + 18}\" text-anchor=\"middle\">{second} s</text>");
         svg.AppendLine("</svg>");
         return svg.ToString();
     }

@@ -7,5 +7,6 @@ namespace VaultGrid.LoadTest;
 /// <param name="Mix">Which calls.</param>
 internal sealed record LoadPlan(int Callers, double? Rate, TimeSpan Duration, OperationMix Mix)
 {
-    public override string ToString() => Rate is { } rate ? $"open loop, {rate:0.##} calls/s, {Mix}" : $"closed loop, {Callers} callers, {Mix}";
+    public override string ToString() =>
+        Rate is { } rate ? $"open loop, {rate:0.##} calls/s, {Mix}" : $"closed loop, {Callers} callers, {Mix}";
 }

@@ -11,8 +11,10 @@ internal sealed class LoadRun(LoadTarget target, LoadPlan plan)
     // An open loop against a grid that stands still would pile up calls without end.
     private const int MostUnderWay = 4096;
 
-    private readonly Channel<(RequestSubmission Submission, IReadOnlyList<RequestApproval> Approvals)> _requests =
-        Channel.CreateBounded<(RequestSubmission, IReadOnlyList<RequestApproval>)>(Prepared);
+    private readonly Channel<(RequestSubmission Submission, IReadOnlyList<RequestApproval> Approvals)> _requests = Channel.CreateBounded<(
+        RequestSubmission,
+        IReadOnlyList<RequestApproval>
+    )>(Prepared);
 
     private readonly OperationRecord[] _operations = [.. Enum.GetValues<Operation>().Select(operation => new OperationRecord(operation))];
     private readonly Histogram[] _seconds = [.. Enumerable.Range(0, (int)plan.Duration.TotalSeconds + 1).Select(_ => new Histogram())];
@@ -23,7 +25,8 @@ internal sealed class LoadRun(LoadTarget target, LoadPlan plan)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var preparing = Task.Run(() => PrepareAsync(ending.Token), CancellationToken.None);
-        if (plan.Mix.Sign > 0) await _requests.Reader.WaitToReadAsync(cancellationToken);
+        if (plan.Mix.Sign > 0)
+            await _requests.Reader.WaitToReadAsync(cancellationToken);
 
         Console.Error.WriteLine($"{plan}, {plan.Duration.TotalSeconds:0} s");
         var before = target.SiloMemory;
@@ -38,12 +41,21 @@ internal sealed class LoadRun(LoadTarget target, LoadPlan plan)
         return new LoadResult(elapsed, _operations, _seconds[..used], before is { } was ? (was, target.SiloMemory!.Value) : null);
     }
 
-    private Task ClosedAsync(CancellationToken stop) => Task.WhenAll(Enumerable.Range(0, plan.Callers).Select(_ => Task.Run(
-        async () =>
-        {
-            while (!stop.IsCancellationRequested) await CallAsync(Interlocked.Increment(ref _next), null, stop);
-        },
-        CancellationToken.None)));
+    private Task ClosedAsync(CancellationToken stop) =>
+        Task.WhenAll(
+            Enumerable
+                .Range(0, plan.Callers)
+                .Select(_ =>
+                    Task.Run(
+                        async () =>
+                        {
+                            while (!stop.IsCancellationRequested)
+                                await CallAsync(Interlocked.Increment(ref _next), null, stop);
+                        },
+                        CancellationToken.None
+                    )
+                )
+        );
 
     private async Task OpenAsync(double rate, CancellationToken stop)
     {
@@ -52,13 +64,16 @@ internal sealed class LoadRun(LoadTarget target, LoadPlan plan)
         {
             var due = _started + (long)(call / rate * Stopwatch.Frequency);
             var wait = TimeSpan.FromSeconds((due - Stopwatch.GetTimestamp()) / (double)Stopwatch.Frequency);
-            if (wait > TimeSpan.FromMilliseconds(1)) await Task.Delay(wait, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (stop.IsCancellationRequested) break;
+            if (wait > TimeSpan.FromMilliseconds(1))
+                await Task.Delay(wait, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (stop.IsCancellationRequested)
+                break;
             await underWay.WaitAsync(CancellationToken.None);
             _ = LaterAsync(call, due);
         }
 
-        for (var left = 0; left < MostUnderWay; left++) await underWay.WaitAsync(CancellationToken.None);
+        for (var left = 0; left < MostUnderWay; left++)
+            await underWay.WaitAsync(CancellationToken.None);
 
         async Task LaterAsync(long call, long due)
         {
@@ -94,22 +109,27 @@ internal sealed class LoadRun(LoadTarget target, LoadPlan plan)
         var begun = due ?? Stopwatch.GetTimestamp();
         var refusal = operation switch
         {
-            Operation.Sign => (await target.Grid.ExecuteApprovedAsync(ready!.Value.Submission, ready.Value.Approvals, CancellationToken.None)).Refusal,
+            Operation.Sign => (
+                await target.Grid.ExecuteApprovedAsync(ready!.Value.Submission, ready.Value.Approvals, CancellationToken.None)
+            ).Refusal,
             Operation.Audit => (await target.AuditAsync(CancellationToken.None)).Refusal,
             Operation.Status => (await target.Grid.GetGridAsync(CancellationToken.None)).Refusal,
             _ => throw new InvalidOperationException("An unlisted operation."),
         };
         var latency = Stopwatch.GetElapsedTime(begun);
         _operations[(int)operation].Add(refusal?.Code, latency);
-        if (refusal is null) _seconds[Math.Min(_seconds.Length - 1, (int)Stopwatch.GetElapsedTime(_started).TotalSeconds)].Add(latency);
+        if (refusal is null)
+            _seconds[Math.Min(_seconds.Length - 1, (int)Stopwatch.GetElapsedTime(_started).TotalSeconds)].Add(latency);
     }
 
     private async Task PrepareAsync(CancellationToken stop)
     {
-        if (plan.Mix.Sign == 0) return;
+        if (plan.Mix.Sign == 0)
+            return;
         try
         {
-            while (true) await _requests.Writer.WriteAsync(target.NewRequest(), stop);
+            while (true)
+                await _requests.Writer.WriteAsync(target.NewRequest(), stop);
         }
         catch (OperationCanceledException)
         {
@@ -134,7 +154,8 @@ internal sealed class LoadRun(LoadTarget target, LoadPlan plan)
             var last = _seconds[second];
             var refused = _operations.Sum(operation => operation.Refused.Values.Sum());
             Console.Error.WriteLine(
-                $"{second + 1,5} s  {last.Count,6}/s  p50 {last.Percentile(0.5).TotalMilliseconds,7:0.00} ms  p99 {last.Percentile(0.99).TotalMilliseconds,7:0.00} ms  refused {refused}");
+                $"{second + 1, 5} s  {last.Count, 6}/s  p50 {last.Percentile(0.5).TotalMilliseconds, 7:0.00} ms  p99 {last.Percentile(0.99).TotalMilliseconds, 7:0.00} ms  refused {refused}"
+            );
         }
     }
 }

@@ -25,23 +25,35 @@ internal sealed record OperationMix(int Sign, int Audit, int Status)
         var shares = new Dictionary<Operation, int>();
         foreach (var part in text.Split(','))
         {
-            if (part.Split('=') is not [var name, var share]
-                || !Enum.TryParse<Operation>(name, ignoreCase: true, out var operation) || !Enum.IsDefined(operation)
-                || !int.TryParse(share, NumberStyles.None, CultureInfo.InvariantCulture, out var number) || number > 1000
-                || !shares.TryAdd(operation, number))
+            if (
+                part.Split('=') is not [var name, var share]
+                || !Enum.TryParse<Operation>(name, ignoreCase: true, out var operation)
+                || !Enum.IsDefined(operation)
+                || !int.TryParse(share, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                || number > 1000
+                || !shares.TryAdd(operation, number)
+            )
                 throw new UsageException($"'{text}' is no mix: expected shares such as sign=90,audit=1,status=9");
         }
 
-        var mix = new OperationMix(shares.GetValueOrDefault(Operation.Sign), shares.GetValueOrDefault(Operation.Audit), shares.GetValueOrDefault(Operation.Status));
+        var mix = new OperationMix(
+            shares.GetValueOrDefault(Operation.Sign),
+            shares.GetValueOrDefault(Operation.Audit),
+            shares.GetValueOrDefault(Operation.Status)
+        );
         return mix.Sum > 0 ? mix : throw new UsageException("a mix has at least one share above 0");
     }
 
-    /// <summary>The kind of the call with a number: shares are spread evenly, so that every stretch of calls has about the same mix.</summary>
+    /// <summary>
+    /// The kind of the call with a number: shares are spread evenly, so that every stretch of calls has about the same mix.
+    /// </summary>
     public Operation At(long call)
     {
         // Steps of the golden ratio visit [0, sum) evenly.
         var place = call * 0.618033988749895 % 1 * Sum;
-        return place < Sign ? Operation.Sign : place < Sign + Audit ? Operation.Audit : Operation.Status;
+        return place < Sign ? Operation.Sign
+            : place < Sign + Audit ? Operation.Audit
+            : Operation.Status;
     }
 
     private int Sum => Sign + Audit + Status;

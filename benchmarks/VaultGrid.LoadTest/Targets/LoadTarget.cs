@@ -24,19 +24,24 @@ internal abstract class LoadTarget : IAsyncDisposable
     /// <summary>Makes a fresh request with fresh approvals.</summary>
     public (RequestSubmission Submission, IReadOnlyList<RequestApproval> Approvals) NewRequest()
     {
-        var document = RequestDocument.Of(new SignRequest
-        {
-            Id = LocalRequests.NewId(),
-            Cluster = Key.Cluster,
-            Policy = Key.Policy,
-            Revocations = Revocations,
-            Expires = DateTimeOffset.FromUnixTimeSeconds(TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()) + Life,
-            Purpose = "load test",
-            Key = Key.Key,
-            Path = DerivationPath.Parse($"m/44'/60'/0'/0/{Interlocked.Increment(ref _account) % 1_000_000}").Value,
-            Subject = new SigningSubject.Digest(Hash256.Sha256(RandomNumberGenerator.GetBytes(32))),
-        });
-        return (new RequestSubmission(document.Utf8, null), [.. Approve(document).Select(approval => new RequestApproval(approval.Certificate, approval.Signature))]);
+        var document = RequestDocument.Of(
+            new SignRequest
+            {
+                Id = LocalRequests.NewId(),
+                Cluster = Key.Cluster,
+                Policy = Key.Policy,
+                Revocations = Revocations,
+                Expires = DateTimeOffset.FromUnixTimeSeconds(TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()) + Life,
+                Purpose = "load test",
+                Key = Key.Key,
+                Path = DerivationPath.Parse($"m/44'/60'/0'/0/{Interlocked.Increment(ref _account) % 1_000_000}").Value,
+                Subject = new SigningSubject.Digest(Hash256.Sha256(RandomNumberGenerator.GetBytes(32))),
+            }
+        );
+        return (
+            new RequestSubmission(document.Utf8, null),
+            [.. Approve(document).Select(approval => new RequestApproval(approval.Certificate, approval.Signature))]
+        );
     }
 
     /// <summary>Asks for an audit signature over eight random bytes.</summary>
@@ -48,5 +53,6 @@ internal abstract class LoadTarget : IAsyncDisposable
     protected abstract IEnumerable<Approval> Approve(RequestDocument request);
 
     protected static ulong ListNumber(TrustedAuthorities trusted) =>
-        trusted.ListNumber(CertificateRole.AdminCa, null, TimeProvider.System.GetUtcNow()) ?? throw new LoadException("the CA bundle has no revocation list of the Admin CA");
+        trusted.ListNumber(CertificateRole.AdminCa, null, TimeProvider.System.GetUtcNow())
+        ?? throw new LoadException("the CA bundle has no revocation list of the Admin CA");
 }

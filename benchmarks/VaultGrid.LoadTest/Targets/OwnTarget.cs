@@ -2,7 +2,10 @@ using System.Diagnostics;
 
 namespace VaultGrid.LoadTest;
 
-/// <summary>A grid that is started for the test: one cluster of three nodes, 2 of 3 administrators, everything in processes of its own. Its one client plays many.</summary>
+/// <summary>
+/// A grid that is started for the test: one cluster of three nodes, 2 of 3 administrators, everything in processes of its own. Its one
+/// client plays many.
+/// </summary>
 internal sealed class OwnTarget : LoadTarget
 {
     private const int Quorum = 2;
@@ -32,7 +35,13 @@ internal sealed class OwnTarget : LoadTarget
     public static async Task<OwnTarget> StartAsync(int silos, CancellationToken cancellationToken)
     {
         Environment.SetEnvironmentVariable("Logging__LogLevel__Default", "Warning");
-        var options = new LocalGridOptions { Silos = silos, OneCallerForMany = true, StepTimeout = TimeSpan.FromMinutes(2), Progress = new Lines() };
+        var options = new LocalGridOptions
+        {
+            Silos = silos,
+            OneCallerForMany = true,
+            StepTimeout = TimeSpan.FromMinutes(2),
+            Progress = new Lines(),
+        };
         var target = new OwnTarget(await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("load"), TimeProvider.System, cancellationToken));
         target.Key = (await target.Grid.GetKeyAsync(new ClusterId(1), KeyId.Parse("load"), cancellationToken)).Value;
         return target;

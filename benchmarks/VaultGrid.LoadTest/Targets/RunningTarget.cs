@@ -8,7 +8,13 @@ namespace VaultGrid.LoadTest;
 
 /// <summary>The files by which a running grid is reached.</summary>
 internal sealed record TargetFiles(
-    string ClientCertificate, string ClientKey, string Passphrase, string Root, string Authorities, IReadOnlyList<(string Certificate, string Key)> Admins);
+    string ClientCertificate,
+    string ClientKey,
+    string Passphrase,
+    string Root,
+    string Authorities,
+    IReadOnlyList<(string Certificate, string Key)> Admins
+);
 
 /// <summary>A grid that runs already on this machine, over REST.</summary>
 internal sealed class RunningTarget : LoadTarget
@@ -17,7 +23,12 @@ internal sealed class RunningTarget : LoadTarget
     private readonly TlsIdentity _identity;
     private readonly IReadOnlyList<(RoleCertificate Certificate, SigningKey Key)> _admins;
 
-    private RunningTarget(VaultGridClient client, TlsIdentity identity, ulong revocations, IReadOnlyList<(RoleCertificate Certificate, SigningKey Key)> admins)
+    private RunningTarget(
+        VaultGridClient client,
+        TlsIdentity identity,
+        ulong revocations,
+        IReadOnlyList<(RoleCertificate Certificate, SigningKey Key)> admins
+    )
     {
         (_client, _identity, _admins) = (client, identity, admins);
         Revocations = revocations;
@@ -31,12 +42,21 @@ internal sealed class RunningTarget : LoadTarget
     public static RunningTarget Open(Uri address, TargetFiles files, ClusterId cluster, KeyId key)
     {
         using var passphrase = SecretBytes.Take(Encoding.UTF8.GetBytes(File.ReadAllText(files.Passphrase).TrimEnd('\n')));
-        var known = Done(KnownAuthorities.Open(File.ReadAllText(files.Root), File.ReadAllText(files.Authorities), TimeProvider.System.GetUtcNow()), files.Authorities);
+        var known = Done(
+            KnownAuthorities.Open(File.ReadAllText(files.Root), File.ReadAllText(files.Authorities), TimeProvider.System.GetUtcNow()),
+            files.Authorities
+        );
         var identity = Identity(files, passphrase);
-        var client = Done(VaultGridClient.Create(new VaultGridClientOptions { Address = address, Retries = 0 }, identity, known, TimeProvider.System), "the client");
+        var client = Done(
+            VaultGridClient.Create(new VaultGridClientOptions { Address = address, Retries = 0 }, identity, known, TimeProvider.System),
+            "the client"
+        );
         var admins = files.Admins.Select(admin => Admin(admin.Certificate, admin.Key, passphrase)).ToList();
         var target = new RunningTarget(client, identity, ListNumber(known.Current), admins);
-        target.Key = Done(client.GetKeyAsync(cluster, key, CancellationToken.None).GetAwaiter().GetResult(), $"key '{key}' of cluster {cluster}");
+        target.Key = Done(
+            client.GetKeyAsync(cluster, key, CancellationToken.None).GetAwaiter().GetResult(),
+            $"key '{key}' of cluster {cluster}"
+        );
         return target;
     }
 
@@ -44,7 +64,8 @@ internal sealed class RunningTarget : LoadTarget
     {
         _client.Dispose();
         _identity.Dispose();
-        foreach (var admin in _admins) admin.Key.Dispose();
+        foreach (var admin in _admins)
+            admin.Key.Dispose();
         return ValueTask.CompletedTask;
     }
 
@@ -57,7 +78,10 @@ internal sealed class RunningTarget : LoadTarget
         try
         {
             passphrase.CopyTo(utf8);
-            return Done(TlsIdentity.FromPem(File.ReadAllText(files.ClientCertificate), File.ReadAllText(files.ClientKey), utf8), files.ClientCertificate);
+            return Done(
+                TlsIdentity.FromPem(File.ReadAllText(files.ClientCertificate), File.ReadAllText(files.ClientKey), utf8),
+                files.ClientCertificate
+            );
         }
         finally
         {

@@ -34,8 +34,18 @@ internal sealed class DeviceAct(Stage stage, LocalChain chain, LocalRegistry reg
         using var names = new LocalNameServer();
         var owner = await registry.CreateOwnerAsync(stage.Grid, KeyId.Parse("dpk"), Cancellation);
         await registry.DeployAsync(owner.Address, Cancellation);
-        await registry.ManageAsync(owner, registry.NewMachine() with { Fee = EtherAmount.WeiPerEther / 100, Control = new() { Resolver = names.Endpoint } }, Cancellation);
-        Narrator.Done($"the registry is at {registry.Network.Contract}; a key of the vault owns it, and its rules let the key manager list new devices");
+        await registry.ManageAsync(
+            owner,
+            registry.NewMachine() with
+            {
+                Fee = EtherAmount.WeiPerEther / 100,
+                Control = new() { Resolver = names.Endpoint },
+            },
+            Cancellation
+        );
+        Narrator.Done(
+            $"the registry is at {registry.Network.Contract}; a key of the vault owns it, and its rules let the key manager list new devices"
+        );
 
         var (controller, pump) = (registry.Install(), registry.Install(Pump));
         var token = await registry.TokenAsync(controller, null, Cancellation);
@@ -83,17 +93,28 @@ internal sealed class DeviceAct(Stage stage, LocalChain chain, LocalRegistry reg
     {
         using var forger = new LocalAccount(SecretBytes.Random(32));
         var (stranger, impostor) = (registry.Install(), registry.Install(spent.Id));
-        var forged = (await (spent with { Id = stranger.Id, Wallet = stranger.Wallet }).SignAsync(registry.Network, forger, Cancellation)).Value;
+        var forged = (
+            await (spent with { Id = stranger.Id, Wallet = stranger.Wallet }).SignAsync(registry.Network, forger, Cancellation)
+        ).Value;
         stage.Refused("a forged registration", await stranger.Entry.RegisterAsync(forged, null, Cancellation), RefusalCode.DpkForged);
         stage.Refused("a replayed token", await impostor.Entry.RegisterAsync(spent, null, Cancellation), RefusalCode.DpkReplayed);
-        stage.Refused("a replaced key under the controller's name", await impostor.AgreeAsync(Pump, pump, Cancellation), RefusalCode.DpkReplaced);
+        stage.Refused(
+            "a replaced key under the controller's name",
+            await impostor.AgreeAsync(Pump, pump, Cancellation),
+            RefusalCode.DpkReplaced
+        );
     }
 
     // The node is made to serve another key for the pump than its newest header commits to.
     private async Task LieAsync(DeviceModule reader)
     {
         var slot = StorageSlot.Plus(StorageSlot.OfMapping(StorageSlot.At(4), Pump.Hash), 1);
-        _ = await chain.CallAsync("anvil_setStorageAt", registry.Network.Contract.ToString(), slot.ToString(), Hash256.Sha256("another key"u8).ToString());
+        _ = await chain.CallAsync(
+            "anvil_setStorageAt",
+            registry.Network.Contract.ToString(),
+            slot.ToString(),
+            Hash256.Sha256("another key"u8).ToString()
+        );
         stage.Refused("a lying chain provider", await reader.Registry.RefreshAsync(Pump, Cancellation), RefusalCode.ChainProof);
     }
 }

@@ -14,11 +14,17 @@ internal static class FailureAct
         await grid.Node(victim).Process.KillAsync();
         narrator.Say($"killed the enclave of node {victim}, which signed last");
         var after = await stage.SignAsync(1, Stage.Treasury, "ethereum", subject, "after the failure");
-        if (after.Node == victim) throw new DemonstrationFailedException($"node {victim} was killed and signed");
+        if (after.Node == victim)
+            throw new DemonstrationFailedException($"node {victim} was killed and signed");
         narrator.Done($"the next request was signed by node {after.Node}: the dead node was passed over, without an error");
 
         var maker = after.Node;
-        var policy = grid.Ceremony.Policy(Payroll, Stage.Quorum, [SigningAlgorithm.EthereumTransaction], [GridAct.Pattern("m/44'/60'/*'/0/*")]);
+        var policy = grid.Ceremony.Policy(
+            Payroll,
+            Stage.Quorum,
+            [SigningAlgorithm.EthereumTransaction],
+            [GridAct.Pattern("m/44'/60'/*'/0/*")]
+        );
         await stage.Requests.DoAsync(stage.Requests.NewKey(maker, policy), policy.ToUtf8(), Stage.Quorum, stage.Cancellation);
         narrator.Done($"meanwhile node {maker} made the key 'payroll', of which node {victim} knows nothing");
 
@@ -27,7 +33,9 @@ internal static class FailureAct
         await grid.SynchroniseAsync(victim.Cluster, stage.Cancellation);
         var status = Stage.Must(await grid.Client.GetNodeAsync(victim, stage.Cancellation), $"node {victim}");
         if (status.Phase != "member" || status.Keys.All(key => key.KeyId != Payroll))
-            throw new DemonstrationFailedException($"node {victim} is {status.Phase} and holds {string.Join(", ", status.Keys.Select(key => key.KeyId))}");
+            throw new DemonstrationFailedException(
+                $"node {victim} is {status.Phase} and holds {string.Join(", ", status.Keys.Select(key => key.KeyId))}"
+            );
         _ = await SigningAct.AuditAsync(stage, victim.Cluster.Number, victim.Index);
         narrator.Done($"node {victim} is a member again, holds 'treasury' and got 'payroll' from another node's enclave");
     }

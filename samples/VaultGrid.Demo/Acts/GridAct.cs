@@ -27,11 +27,17 @@ internal static class GridAct
         }
     }
 
-    public static PathPattern Pattern(string text) => PathPattern.TryParse(text, out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.");
+    public static PathPattern Pattern(string text) =>
+        PathPattern.TryParse(text, out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.");
 
     private static KeyPolicy TreasuryPolicy(LocalVaultGrid grid) =>
         grid.Ceremony.Policy(Stage.Treasury, Stage.Quorum, [SigningAlgorithm.EthereumTransaction], [Pattern("m/44'/60'/*'/0/*")]);
 
     private static KeyPolicy NotaryPolicy(LocalVaultGrid grid) =>
-        grid.Ceremony.Policy(Stage.Notary, Stage.Quorum, [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.EcdsaSecp256k1], [Pattern("m/44'/60'/*'/0/*")]);
+        grid.Ceremony.Policy(
+            Stage.Notary,
+            Stage.Quorum,
+            [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.EcdsaSecp256k1],
+            [Pattern("m/44'/60'/*'/0/*")]
+        );
 }

@@ -7,7 +7,14 @@ namespace VaultGrid.Demo;
 internal static class PaymentAct
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
-    private static readonly PaymentOrder Invoice = new() { Id = "invoice-17", To = "0x52908400098527886E0F7030069857D2E4169EE7", Amount = "1500", Asset = "USDC", Purpose = "invoice 17" };
+    private static readonly PaymentOrder Invoice = new()
+    {
+        Id = "invoice-17",
+        To = "0x52908400098527886E0F7030069857D2E4169EE7",
+        Amount = "1500",
+        Asset = "USDC",
+        Purpose = "invoice 17",
+    };
 
     public static async Task PlayAsync(Stage stage)
     {
@@ -25,19 +32,33 @@ internal static class PaymentAct
         payment = await UntilAsync(stage, payment, PaymentStates.Sent);
         narrator.Done($"with the second approval it is signed and sent: {payment.Hash}");
 
-        payment = await UntilAsync(stage, Stage.Must(await wallet.SpeedUpAsync(account.Name, payment.Id, new() { Replaces = payment.Hash }, stage.Cancellation), "speeding up"), PaymentStates.Sent);
+        payment = await UntilAsync(
+            stage,
+            Stage.Must(
+                await wallet.SpeedUpAsync(account.Name, payment.Id, new() { Replaces = payment.Hash }, stage.Cancellation),
+                "speeding up"
+            ),
+            PaymentStates.Sent
+        );
         narrator.Done($"no block comes, so it is sped up within the approved ceiling: {payment.Hash}");
-        if (Stage.Must(await wallet.SendAsync(account.Name, Invoice, stage.Cancellation), "the same order").Hash != payment.Hash) throw new DemonstrationFailedException("the invoice was paid twice");
+        if (Stage.Must(await wallet.SendAsync(account.Name, Invoice, stage.Cancellation), "the same order").Hash != payment.Hash)
+            throw new DemonstrationFailedException("the invoice was paid twice");
         narrator.Done("the same order again, as after a time-out, is the same payment");
 
         await chain.MineAsync(3, stage.Cancellation);
         payment = await UntilAsync(stage, payment, PaymentStates.Final);
         var receipt = Stage.Must(await chain.Client.StatusAsync(Hash256.Parse(payment.Hash!), stage.Cancellation), "the receipt").Receipt;
         var transfer = receipt?.Logs.Select(Erc20.TransferOf).SingleOrDefault();
-        if (receipt?.BlockHash.ToString() != payment.Block!.Hash || transfer is not { } moved || (moved.To.ToString(), EtherAmount.Scale(moved.Amount, 6)) != (Invoice.To, Invoice.Amount))
+        if (
+            receipt?.BlockHash.ToString() != payment.Block!.Hash
+            || transfer is not { } moved
+            || (moved.To.ToString(), EtherAmount.Scale(moved.Amount, 6)) != (Invoice.To, Invoice.Amount)
+        )
             throw new DemonstrationFailedException("the node's receipt doesn't show the payment");
         stage.Record.Pay(payment);
-        narrator.Done($"final in block {payment.Block.Number}, for a fee of {payment.Fee} {payment.Coin}; the node's own receipt shows the transfer");
+        narrator.Done(
+            $"final in block {payment.Block.Number}, for a fee of {payment.Fee} {payment.Coin}; the node's own receipt shows the transfer"
+        );
     }
 
     private static async Task<PaymentStatus> UntilAsync(Stage stage, PaymentStatus payment, string state)
@@ -45,6 +66,8 @@ internal static class PaymentAct
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(stage.Cancellation);
         patience.CancelAfter(Patience);
         payment = Stage.Must(await stage.Grid.Client.Wallet.WaitAsync(payment, state, null, patience.Token), "the payment");
-        return payment.State == state ? payment : throw new DemonstrationFailedException($"the payment is {payment.State}, not {state}: {payment.Detail}");
+        return payment.State == state
+            ? payment
+            : throw new DemonstrationFailedException($"the payment is {payment.State}, not {state}: {payment.Detail}");
     }
 }

@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace VaultGrid.Demo;
 
-/// <summary>Keys that no cluster holds: dealt, used by two of three and by three of five clusters, and still used when a cluster is dead.</summary>
+/// <summary>
+/// Keys that no cluster holds: dealt, used by two of three and by three of five clusters, and still used when a cluster is dead.
+/// </summary>
 internal static class ThresholdAct
 {
     private static readonly KeyId TwoOfThree = KeyId.Parse("vault-2-of-3");
@@ -39,15 +41,26 @@ internal static class ThresholdAct
         narrator.Done("clusters 1, 3 and 4 signed while cluster 2 was dead");
         await ReviveAsync(stage, 2);
         var tries = Stage.Must(await grid.Client.GetSessionAsync(three.Session!.Value, stage.Cancellation), "the session's journal").Tries;
-        narrator.Say($"its journal: {string.Join("; ", tries.Select(one => $"{string.Join(", ", one.Participants)} {(one.Mishaps.Count == 0 ? "signed" : one.Mishaps[0].Code)}"))}");
+        narrator.Say(
+            $"its journal: {string.Join("; ", tries.Select(one => $"{string.Join(", ", one.Participants)} {(one.Mishaps.Count == 0 ? "signed" : one.Mishaps[0].Code)}"))}"
+        );
     }
 
     private static async Task<KeyStatus> DealAsync(Stage stage, KeyId name, int threshold, int clusters)
     {
-        var policy = stage.Grid.Ceremony.Policy(name, Stage.Quorum, [SigningAlgorithm.EthereumTransaction], [GridAct.Pattern("m/44/60/*/0/*")]);
+        var policy = stage.Grid.Ceremony.Policy(
+            name,
+            Stage.Quorum,
+            [SigningAlgorithm.EthereumTransaction],
+            [GridAct.Pattern("m/44/60/*/0/*")]
+        );
         var key = await stage.Grid.DealKeyAsync(policy, threshold, [.. stage.Grid.Clusters.Take(clusters)], stage.Cancellation);
-        stage.Narrator.Done(string.Create(
-            CultureInfo.InvariantCulture, $"'{name}': {threshold} of {clusters} clusters sign; every node of them checked its shares against the manifest that two administrators approved"));
+        stage.Narrator.Done(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"'{name}': {threshold} of {clusters} clusters sign; every node of them checked its shares against the manifest that two administrators approved"
+            )
+        );
         return key;
     }
 
@@ -56,24 +69,33 @@ internal static class ThresholdAct
         var request = stage.Requests.Sign(key, Account, subject, purpose);
         var approvals = stage.Requests.Approve(request, Stage.Quorum);
         var status = Stage.Must(await stage.Requests.ExecuteAsync(request, null, approvals, stage.Cancellation), purpose);
-        var signature = status.Signature ?? throw new DemonstrationFailedException($"{purpose}: {status.Refusal?.Code ?? status.State} instead of a signature");
+        var signature = status.Signature
+            ?? throw new DemonstrationFailedException($"{purpose}: {status.Refusal?.Code ?? status.State} instead of a signature");
         Signatures.Verify(signature, request);
 
         // Whoever asks any of its clusters is shown the same root.
-        var root = Stage.Must(await stage.Grid.Client.GetAccountAsync(signature.Node.Cluster, key.KeyId, DerivationPath.Master, stage.Cancellation), "the key's xpub");
+        var root = Stage.Must(
+            await stage.Grid.Client.GetAccountAsync(signature.Node.Cluster, key.KeyId, DerivationPath.Master, stage.Cancellation),
+            "the key's xpub"
+        );
         stage.Record.Sign(signature, "threshold-ecdsa", root, request, approvals);
         return signature;
     }
 
     private static async Task KillAsync(Stage stage, uint cluster)
     {
-        foreach (var node in stage.Grid.Nodes.Where(node => node.Id.Cluster.Number == cluster)) await node.Process.KillAsync();
+        foreach (var node in stage.Grid.Nodes.Where(node => node.Id.Cluster.Number == cluster))
+            await node.Process.KillAsync();
         stage.Narrator.Say($"killed every node of cluster {cluster}");
     }
 
     private static async Task ReviveAsync(Stage stage, uint cluster)
     {
-        await Task.WhenAll(stage.Grid.Nodes.Where(node => node.Id.Cluster.Number == cluster).Select(node => stage.Grid.RestartAsync(node.Id, stage.Cancellation)));
+        await Task.WhenAll(
+            stage
+                .Grid.Nodes.Where(node => node.Id.Cluster.Number == cluster)
+                .Select(node => stage.Grid.RestartAsync(node.Id, stage.Cancellation))
+        );
         await stage.Grid.SynchroniseAsync(Stage.Cluster(cluster), stage.Cancellation);
     }
 

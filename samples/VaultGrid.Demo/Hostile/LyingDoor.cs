@@ -6,13 +6,19 @@ using VaultGrid.Enclave.Contracts.Framing;
 namespace VaultGrid.Demo;
 
 /// <summary>
-/// Somebody hostile between the silo and one enclave: what the enclave says in sessions, ceremonies and evaluations is changed on its way, everything else passes. No enclave was
-/// changed for it, and none could tell it from an enclave that lies.
+/// Somebody hostile between the silo and one enclave: what the enclave says in sessions, ceremonies and evaluations is changed on its way,
+/// everything else passes. No enclave was changed for it, and none could tell it from an enclave that lies.
 /// </summary>
 internal sealed class LyingDoor : IAsyncDisposable
 {
     private static readonly HashSet<EnclaveCallKind> Sessions =
-        [EnclaveCallKind.OpenSession, EnclaveCallKind.StepSession, EnclaveCallKind.Evaluate, EnclaveCallKind.OpenCeremony, EnclaveCallKind.StepCeremony];
+    [
+        EnclaveCallKind.OpenSession,
+        EnclaveCallKind.StepSession,
+        EnclaveCallKind.Evaluate,
+        EnclaveCallKind.OpenCeremony,
+        EnclaveCallKind.StepCeremony,
+    ];
 
     private readonly CancellationTokenSource _stop = new();
     private readonly Socket _listener = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
@@ -50,7 +56,8 @@ internal sealed class LyingDoor : IAsyncDisposable
     {
         try
         {
-            while (true) _ = CarryAsync(await _listener.AcceptAsync(_stop.Token));
+            while (true)
+                _ = CarryAsync(await _listener.AcceptAsync(_stop.Token));
         }
         catch (Exception ended) when (ended is OperationCanceledException or SocketException or ObjectDisposedException)
         {
@@ -69,7 +76,8 @@ internal sealed class LyingDoor : IAsyncDisposable
                 var kinds = new ConcurrentDictionary<ulong, EnclaveCallKind>();
                 await Task.WhenAny(
                     PumpAsync(silo, enclave, (header, _) => kinds[header.Correlation] = (EnclaveCallKind)header.Kind),
-                    PumpAsync(enclave, silo, (header, body) => Change(header, kinds, body)));
+                    PumpAsync(enclave, silo, (header, body) => Change(header, kinds, body))
+                );
             }
             catch (Exception ended) when (ended is SocketException or IOException or OperationCanceledException)
             {
@@ -81,7 +89,14 @@ internal sealed class LyingDoor : IAsyncDisposable
     // The middle of an answer with content is the message, its signature or a seal.
     private void Change(FrameHeader header, ConcurrentDictionary<ulong, EnclaveCallKind> kinds, byte[] body)
     {
-        if (!kinds.TryRemove(header.Correlation, out var kind) || !_lies || !_changed.Contains(kind) || (AnswerKind)header.Kind is not (AnswerKind.Answer or AnswerKind.TracedAnswer) || body.Length < 100) return;
+        if (
+            !kinds.TryRemove(header.Correlation, out var kind)
+            || !_lies
+            || !_changed.Contains(kind)
+            || (AnswerKind)header.Kind is not (AnswerKind.Answer or AnswerKind.TracedAnswer)
+            || body.Length < 100
+        )
+            return;
         body[body.Length / 2] ^= 0x40;
     }
 

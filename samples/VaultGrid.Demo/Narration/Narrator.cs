@@ -14,7 +14,9 @@ internal sealed class Narrator(TextWriter output, bool terminal) : IProgress<str
     public void Act(string title)
     {
         output.WriteLine();
-        output.WriteLine(Styled("1", $"{++_acts}. {title}") + Styled("2", $"   ({Elapsed.TotalSeconds.ToString("0.0", CultureInfo.InvariantCulture)} s)"));
+        output.WriteLine(
+            Styled("1", $"{++_acts}. {title}") + Styled("2", $"   ({Elapsed.TotalSeconds.ToString("0.0", CultureInfo.InvariantCulture)} s)")
+        );
     }
 
     public void Say(string what) => output.WriteLine($"   {what}");

@@ -1,14 +1,21 @@
+using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Security.Cryptography;
 using VaultGrid.Client.Secrets;
 
 namespace VaultGrid.Demo;
 
-/// <summary>What the demonstration leaves: <c>artifacts/demo.json</c>, with everything needed to verify its signatures elsewhere (docs/development.md).</summary>
+/// <summary>
+/// What the demonstration leaves: <c>artifacts/demo.json</c>, with everything needed to verify its signatures elsewhere
+/// (docs/development.md).
+/// </summary>
 internal sealed class DemoRecord
 {
-    private static readonly JsonSerializerOptions Format = new() { WriteIndented = true, Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions Format = new()
+    {
+        WriteIndented = true,
+        Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     private readonly JsonArray _signatures = [];
     private readonly JsonArray _payments = [];
@@ -22,7 +29,13 @@ internal sealed class DemoRecord
 
     public int Refusals => _refusals.Count;
 
-    public void Sign(SignatureStatus signature, string kind, AccountStatus account, RequestDocument? request, IReadOnlyList<Approval> approvals)
+    public void Sign(
+        SignatureStatus signature,
+        string kind,
+        AccountStatus account,
+        RequestDocument? request,
+        IReadOnlyList<Approval> approvals
+    )
     {
         var entry = new JsonObject
         {
@@ -41,10 +54,12 @@ internal sealed class DemoRecord
         if (request is not null)
         {
             entry["request"] = Hex.Encode(request.Utf8.Span);
-            entry["approvals"] = new JsonArray([.. approvals.Select(approval => (JsonNode)new JsonObject
-            {
-                ["certificate"] = Pem(approval.Certificate), ["signature"] = Hex.Encode(approval.Signature.Span),
-            })]);
+            entry["approvals"] = new JsonArray([
+                .. approvals.Select(approval =>
+                    (JsonNode)
+                        new JsonObject { ["certificate"] = Pem(approval.Certificate), ["signature"] = Hex.Encode(approval.Signature.Span) }
+                ),
+            ]);
         }
 
         entry["digest"] = signature.Digest.ToString();
@@ -53,11 +68,13 @@ internal sealed class DemoRecord
         entry["v"] = signature.V;
         entry["publicKey"] = Hex.Encode(signature.PublicKey.Span);
         entry["address"] = signature.Address;
-        if (signature.RawTransaction is { IsEmpty: false } raw) entry["rawTransaction"] = Hex.Encode(raw.Span);
+        if (signature.RawTransaction is { IsEmpty: false } raw)
+            entry["rawTransaction"] = Hex.Encode(raw.Span);
         _signatures.Add((JsonNode)entry);
     }
 
-    public void Pay(PaymentStatus payment) => _payments.Add(JsonSerializer.SerializeToNode(payment, Client.Json.VaultGridJson.Answers.PaymentStatus));
+    public void Pay(PaymentStatus payment) =>
+        _payments.Add(JsonSerializer.SerializeToNode(payment, Client.Json.VaultGridJson.Answers.PaymentStatus));
 
     public void Keep(Trust trust) => _trusts.Add((JsonNode)Document("trust", trust.ToBytes()));
 
@@ -66,7 +83,8 @@ internal sealed class DemoRecord
     public void Keep(Retirement retirement) => _retirements.Add((JsonNode)Document("retirement", retirement.ToBytes()));
 
     /// <summary>A signature of a key that nodes generated together.</summary>
-    public void Sign(MessageSignatureStatus signature, VerifiedKey key, byte[] message) => _signatures.Add((JsonNode)Entry(signature, key, message));
+    public void Sign(MessageSignatureStatus signature, VerifiedKey key, byte[] message) =>
+        _signatures.Add((JsonNode)Entry(signature, key, message));
 
     /// <summary>The same, spending a Taproot output.</summary>
     public void Spend(MessageSignatureStatus signature, VerifiedKey key, byte[] message, TaprootSpend spend)
@@ -79,32 +97,49 @@ internal sealed class DemoRecord
         _signatures.Add((JsonNode)entry);
     }
 
-    private static JsonObject Entry(MessageSignatureStatus signature, VerifiedKey key, byte[] message) => new()
-    {
-        ["kind"] = key.Birth.Kind.Name(),
-        ["message"] = Hex.Encode(message),
-        ["publicKey"] = Hex.Encode(signature.PublicKey.Span),
-        ["signature"] = Hex.Encode(signature.Signature.Span),
-        ["path"] = signature.KeyPath,
-        ["version"] = signature.Version,
-        ["signers"] = new JsonArray([.. signature.Signers.Select(node => (JsonNode)node.ToString())]),
-        ["blamed"] = new JsonArray([.. signature.Blamed.Select(blame => (JsonNode)blame.Node.ToString())]),
-    };
+    private static JsonObject Entry(MessageSignatureStatus signature, VerifiedKey key, byte[] message) =>
+        new()
+        {
+            ["kind"] = key.Birth.Kind.Name(),
+            ["message"] = Hex.Encode(message),
+            ["publicKey"] = Hex.Encode(signature.PublicKey.Span),
+            ["signature"] = Hex.Encode(signature.Signature.Span),
+            ["path"] = signature.KeyPath,
+            ["version"] = signature.Version,
+            ["signers"] = new JsonArray([.. signature.Signers.Select(node => (JsonNode)node.ToString())]),
+            ["blamed"] = new JsonArray([.. signature.Blamed.Select(blame => (JsonNode)blame.Node.ToString())]),
+        };
 
     /// <summary>A message that was encrypted under such a key, and decrypted again.</summary>
-    public void Encrypt(VerifiedKey key, byte[] message, byte[] ciphertext) => _signatures.Add((JsonNode)new JsonObject
-    {
-        ["kind"] = key.Birth.Kind.Name(), ["message"] = Hex.Encode(message), ["publicKey"] = Hex.Encode(key.PublicKey.Span), ["ciphertext"] = Hex.Encode(ciphertext),
-    });
+    public void Encrypt(VerifiedKey key, byte[] message, byte[] ciphertext) =>
+        _signatures.Add(
+            (JsonNode)
+                new JsonObject
+                {
+                    ["kind"] = key.Birth.Kind.Name(),
+                    ["message"] = Hex.Encode(message),
+                    ["publicKey"] = Hex.Encode(key.PublicKey.Span),
+                    ["ciphertext"] = Hex.Encode(ciphertext),
+                }
+        );
 
     public void Refuse(string what, Refusal refusal) =>
-        _refusals.Add((JsonNode)new JsonObject { ["what"] = what, ["code"] = refusal.Code.Name(), ["detail"] = refusal.Detail });
+        _refusals.Add(
+            (JsonNode)
+                new JsonObject
+                {
+                    ["what"] = what,
+                    ["code"] = refusal.Code.Name(),
+                    ["detail"] = refusal.Detail,
+                }
+        );
 
     public async Task WriteAsync(FileInfo file, LocalVaultGrid grid, CancellationToken cancellationToken)
     {
         var status = (await grid.Client.GetGridAsync(cancellationToken)).Value;
         var clusters = new List<ClusterStatus>();
-        foreach (var cluster in grid.Clusters) clusters.Add((await grid.Client.GetClusterAsync(cluster, cancellationToken)).Value);
+        foreach (var cluster in grid.Clusters)
+            clusters.Add((await grid.Client.GetClusterAsync(cluster, cancellationToken)).Value);
 
         var document = new JsonObject
         {
@@ -113,7 +148,12 @@ internal sealed class DemoRecord
             ["clusters"] = new JsonArray([.. clusters.Select(Cluster)]),
             ["nodes"] = new JsonArray([.. clusters.SelectMany(cluster => cluster.Nodes).Select(Node)]),
             ["certificates"] = Certificates(grid, clusters),
-            ["lists"] = new JsonArray([.. grid.Ceremony.Trusted().ToBundle().Lists.Select(list => (JsonNode)(PemEncoding.WriteString("X509 CRL", list.Span) + "\n"))]),
+            ["lists"] = new JsonArray([
+                .. grid
+                    .Ceremony.Trusted()
+                    .ToBundle()
+                    .Lists.Select(list => (JsonNode)(PemEncoding.WriteString("X509 CRL", list.Span) + "\n")),
+            ]),
             ["adminsPolicy"] = Hex.Encode(grid.Ceremony.AdminsPolicy.ToUtf8()),
             ["signatures"] = _signatures,
             ["payments"] = _payments,
@@ -126,24 +166,35 @@ internal sealed class DemoRecord
         await File.WriteAllTextAsync(file.FullName, document.ToJsonString(Format) + "\n", cancellationToken);
     }
 
-    private static JsonNode Cluster(ClusterStatus cluster) => new JsonObject
-    {
-        ["cluster"] = cluster.Cluster.ToString(), ["membership"] = cluster.Membership?.ToString(), ["nodes"] = cluster.Nodes.Count, ["keys"] = cluster.Keys,
-    };
+    private static JsonNode Cluster(ClusterStatus cluster) =>
+        new JsonObject
+        {
+            ["cluster"] = cluster.Cluster.ToString(),
+            ["membership"] = cluster.Membership?.ToString(),
+            ["nodes"] = cluster.Nodes.Count,
+            ["keys"] = cluster.Keys,
+        };
 
-    private static JsonNode Node(NodeStatus node) => new JsonObject
-    {
-        ["node"] = node.Node.ToString(), ["phase"] = node.Phase, ["adapter"] = node.Adapter, ["deviceKey"] = node.DeviceKey?.ToString(), ["keys"] = node.Keys.Count,
-    };
+    private static JsonNode Node(NodeStatus node) =>
+        new JsonObject
+        {
+            ["node"] = node.Node.ToString(),
+            ["phase"] = node.Phase,
+            ["adapter"] = node.Adapter,
+            ["deviceKey"] = node.DeviceKey?.ToString(),
+            ["keys"] = node.Keys.Count,
+        };
 
     // CAs from the root down, then administrators, then devices: each after its issuer.
     private static JsonArray Certificates(LocalVaultGrid grid, IEnumerable<ClusterStatus> clusters) =>
-    [
-        .. grid.Ceremony.Trusted().Authorities.Select(authority => authority.Der)
-            .Concat(grid.Ceremony.Admins.Select(admin => admin.Certificate.Der))
-            .Concat(clusters.SelectMany(cluster => cluster.Nodes).Select(node => node.Certificate).OfType<ReadOnlyMemory<byte>>())
-            .Select(der => (JsonNode)Pem(der)),
-    ];
+        [
+            .. grid
+                .Ceremony.Trusted()
+                .Authorities.Select(authority => authority.Der)
+                .Concat(grid.Ceremony.Admins.Select(admin => admin.Certificate.Der))
+                .Concat(clusters.SelectMany(cluster => cluster.Nodes).Select(node => node.Certificate).OfType<ReadOnlyMemory<byte>>())
+                .Select(der => (JsonNode)Pem(der)),
+        ];
 
     private static JsonNode Document(string kind, byte[] document) => JsonNode.Parse(DocumentFile.Write(kind, document))!;
 

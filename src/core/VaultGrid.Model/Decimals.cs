@@ -8,10 +8,12 @@ internal static class Decimals
     public static bool TryParse([NotNullWhen(true)] string? text, out ulong value)
     {
         value = 0;
-        if (string.IsNullOrEmpty(text) || text.Length > 19 || (text[0] == '0' && text.Length > 1)) return false;
+        if (string.IsNullOrEmpty(text) || text.Length > 19 || (text[0] == '0' && text.Length > 1))
+            return false;
         foreach (var c in text)
         {
-            if (!char.IsAsciiDigit(c)) return false;
+            if (!char.IsAsciiDigit(c))
+                return false;
             value = (value * 10) + (ulong)(c - '0');
         }
 

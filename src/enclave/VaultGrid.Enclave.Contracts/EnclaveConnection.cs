@@ -32,12 +32,14 @@ public sealed class EnclaveConnection : IEnclavePort, IAsyncDisposable
     /// <summary>Makes a client with default options.</summary>
     /// <param name="socketPath">The enclave's Unix socket.</param>
     public EnclaveConnection(string socketPath)
-        : this(new EnclaveConnectionOptions { SocketPath = socketPath })
-    {
-    }
+        : this(new EnclaveConnectionOptions { SocketPath = socketPath }) { }
 
     /// <inheritdoc/>
-    public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(EnclaveCallKind kind, ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
+    public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(
+        EnclaveCallKind kind,
+        ReadOnlyMemory<byte> body,
+        CancellationToken cancellationToken
+    )
     {
         if (body.Length > EnclaveLimits.Frame - Framing.FrameHeader.Size)
             return new Refusal(RefusalCode.InputTooLarge, $"a call has at most {EnclaveLimits.Frame} bytes, not {body.Length}");
@@ -49,7 +51,9 @@ public sealed class EnclaveConnection : IEnclavePort, IAsyncDisposable
                 return new Refusal(RefusalCode.EnclaveBusy, $"{_options.CallsInFlight} calls to the enclave are in flight; try again");
 
             var link = _link is { IsAlive: true } alive ? alive : await ConnectAsync(cancellationToken).ConfigureAwait(false);
-            return link is null ? Detached(_options.SocketPath) : await link.CallAsync(kind, body, inFlight > Crowd, cancellationToken).ConfigureAwait(false);
+            return link is null
+                ? Detached(_options.SocketPath)
+                : await link.CallAsync(kind, body, inFlight > Crowd, cancellationToken).ConfigureAwait(false);
         }
         finally
         {
@@ -74,8 +78,10 @@ public sealed class EnclaveConnection : IEnclavePort, IAsyncDisposable
         await _connecting.WaitAsync(cancellationToken).ConfigureAwait(false);
         try
         {
-            if (_disposed) return null;
-            if (_link is { IsAlive: true } made) return made;
+            if (_disposed)
+                return null;
+            if (_link is { IsAlive: true } made)
+                return made;
 
             _link?.Close();
             _link = null;
@@ -97,7 +103,10 @@ public sealed class EnclaveConnection : IEnclavePort, IAsyncDisposable
             await socket.ConnectAsync(new UnixDomainSocketEndPoint(_options.SocketPath), patience.Token).ConfigureAwait(false);
             return new EnclaveLink(socket, _options);
         }
-        catch (Exception failed) when (failed is SocketException or ArgumentException || (failed is OperationCanceledException && !cancellationToken.IsCancellationRequested))
+        catch (Exception failed)
+            when (failed is SocketException or ArgumentException
+                || (failed is OperationCanceledException && !cancellationToken.IsCancellationRequested)
+            )
         {
             socket.Dispose();
             return null;

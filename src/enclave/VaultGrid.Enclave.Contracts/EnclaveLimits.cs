@@ -27,7 +27,9 @@ public static class EnclaveLimits
     /// <summary>The most keys that one enclave holds.</summary>
     public const int Keys = 1024;
 
-    /// <summary>The most keys that it remembers: those that it holds, and those whose share it destroyed, since their names stay taken.</summary>
+    /// <summary>
+    /// The most keys that it remembers: those that it holds, and those whose share it destroyed, since their names stay taken.
+    /// </summary>
     public const int Names = 4 * Keys;
 
     /// <summary>The most chains of Trusts that an enclave has wrap keys for.</summary>

@@ -20,29 +20,48 @@ internal sealed class EnclaveLink
     {
         (_socket, _options) = (socket, options);
         _calls = new FrameSender(socket, backlog: 64 * 1024 * 1024, options.Patience);
-        _ = _calls.Failed.ContinueWith(_ => Close(), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+        _ = _calls.Failed.ContinueWith(
+            _ => Close(),
+            CancellationToken.None,
+            TaskContinuationOptions.ExecuteSynchronously,
+            TaskScheduler.Default
+        );
         _ = ReceiveAsync();
     }
 
     public bool IsAlive => !_ended;
 
     /// <summary>Carries a call; where somebody records traces, with the trace's id, unless this enclave's version knows none.</summary>
-    public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(EnclaveCallKind kind, ReadOnlyMemory<byte> body, bool crowded, CancellationToken cancellationToken)
+    public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(
+        EnclaveCallKind kind,
+        ReadOnlyMemory<byte> body,
+        bool crowded,
+        CancellationToken cancellationToken
+    )
     {
         using var trace = EnclaveTrace.Start(kind);
-        if (trace is null) return await SendAsync((byte)kind, body, null, crowded, cancellationToken).ConfigureAwait(false);
+        if (trace is null)
+            return await SendAsync((byte)kind, body, null, crowded, cancellationToken).ConfigureAwait(false);
         if (_knowsNoTraces || body.Length > EnclaveLimits.Frame - FrameHeader.Size - TracedFrame.CallHead)
             return trace.Ended(await SendAsync((byte)kind, body, null, crowded, cancellationToken).ConfigureAwait(false));
 
-        var outcome = await SendAsync(TracedFrame.Kind, TracedFrame.Call(trace.Id, kind, body.Span), trace, crowded, cancellationToken).ConfigureAwait(false);
-        if (outcome.Refusal?.Code != RefusalCode.InputUnsupported || trace.WasHandled) return trace.Ended(outcome);
+        var outcome = await SendAsync(TracedFrame.Kind, TracedFrame.Call(trace.Id, kind, body.Span), trace, crowded, cancellationToken)
+            .ConfigureAwait(false);
+        if (outcome.Refusal?.Code != RefusalCode.InputUnsupported || trace.WasHandled)
+            return trace.Ended(outcome);
 
         // Refused unseen, so nothing was done: the call goes again as it always went.
         _knowsNoTraces = true;
         return trace.Ended(await SendAsync((byte)kind, body, null, crowded, cancellationToken).ConfigureAwait(false));
     }
 
-    private async Task<Outcome<ReadOnlyMemory<byte>>> SendAsync(byte kind, ReadOnlyMemory<byte> body, EnclaveTrace? trace, bool crowded, CancellationToken cancellationToken)
+    private async Task<Outcome<ReadOnlyMemory<byte>>> SendAsync(
+        byte kind,
+        ReadOnlyMemory<byte> body,
+        EnclaveTrace? trace,
+        bool crowded,
+        CancellationToken cancellationToken
+    )
     {
         var correlation = Interlocked.Increment(ref _last);
         var answer = new Waiting(trace);
@@ -55,7 +74,8 @@ internal sealed class EnclaveLink
             return EnclaveConnection.Detached(_options.SocketPath);
         }
 
-        if (!cancellationToken.CanBeCanceled) return await answer.Task.ConfigureAwait(false);
+        if (!cancellationToken.CanBeCanceled)
+            return await answer.Task.ConfigureAwait(false);
         using (cancellationToken.UnsafeRegister(_ => GiveUp(correlation, cancellationToken), null))
             return await answer.Task.ConfigureAwait(false);
     }
@@ -66,13 +86,15 @@ internal sealed class EnclaveLink
         _socket.Dispose();
         foreach (var (correlation, _) in _waiting)
         {
-            if (_waiting.TryRemove(correlation, out var answer)) answer.TrySetResult(EnclaveConnection.Detached(_options.SocketPath));
+            if (_waiting.TryRemove(correlation, out var answer))
+                answer.TrySetResult(EnclaveConnection.Detached(_options.SocketPath));
         }
     }
 
     private void GiveUp(ulong correlation, CancellationToken cancellationToken)
     {
-        if (_waiting.TryRemove(correlation, out var answer)) answer.TrySetCanceled(cancellationToken);
+        if (_waiting.TryRemove(correlation, out var answer))
+            answer.TrySetCanceled(cancellationToken);
     }
 
     private async Task ReceiveAsync()
@@ -94,23 +116,28 @@ internal sealed class EnclaveLink
     private void Take(FrameHeader header, in ReadOnlySequence<byte> body)
     {
         // No such call: it was given up, or the enclave speaks of the connection as a whole, which it then closes.
-        if (!_waiting.TryRemove(header.Correlation, out var answer)) return;
-        answer.TrySetResult(header.Kind switch
-        {
-            (byte)AnswerKind.Answer => (ReadOnlyMemory<byte>)body.ToArray(),
-            (byte)AnswerKind.Refusal => RefusalCodec.Read(body.ToArray()),
-            (byte)AnswerKind.TracedAnswer when answer.Handled(body.ToArray()) is { } traced => traced,
-            (byte)AnswerKind.TracedRefusal when answer.Handled(body.ToArray()) is { } traced => RefusalCodec.Read(traced.Span),
-            _ => new Refusal(RefusalCode.EnclaveFault, $"the enclave answered with a frame of the unknown kind {header.Kind}"),
-        });
+        if (!_waiting.TryRemove(header.Correlation, out var answer))
+            return;
+        answer.TrySetResult(
+            header.Kind switch
+            {
+                (byte)AnswerKind.Answer => (ReadOnlyMemory<byte>)body.ToArray(),
+                (byte)AnswerKind.Refusal => RefusalCodec.Read(body.ToArray()),
+                (byte)AnswerKind.TracedAnswer when answer.Handled(body.ToArray()) is { } traced => traced,
+                (byte)AnswerKind.TracedRefusal when answer.Handled(body.ToArray()) is { } traced => RefusalCodec.Read(traced.Span),
+                _ => new Refusal(RefusalCode.EnclaveFault, $"the enclave answered with a frame of the unknown kind {header.Kind}"),
+            }
+        );
     }
 
-    private sealed class Waiting(EnclaveTrace? trace) : TaskCompletionSource<Outcome<ReadOnlyMemory<byte>>>(TaskCreationOptions.RunContinuationsAsynchronously)
+    private sealed class Waiting(EnclaveTrace? trace)
+        : TaskCompletionSource<Outcome<ReadOnlyMemory<byte>>>(TaskCreationOptions.RunContinuationsAsynchronously)
     {
         /// <summary>The body behind an answer's times; null where nobody asked for them or they aren't there.</summary>
         public ReadOnlyMemory<byte>? Handled(ReadOnlyMemory<byte> body)
         {
-            if (trace is null || !TracedFrame.TryReadTimes(body.Span, out var waited, out var handled)) return null;
+            if (trace is null || !TracedFrame.TryReadTimes(body.Span, out var waited, out var handled))
+                return null;
             trace.Handled(waited, handled);
             return body[TracedFrame.AnswerHead..];
         }

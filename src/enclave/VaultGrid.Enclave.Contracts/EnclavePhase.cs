@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>Where an enclave is in its life. The enclave's own table says which calls each phase answers and which moves are legal.</summary>
+/// <summary>
+/// Where an enclave is in its life. The enclave's own table says which calls each phase answers and which moves are legal.
+/// </summary>
 public enum EnclavePhase : byte
 {
     /// <summary>Fresh: it has no identity and no pins.</summary>
@@ -15,7 +17,10 @@ public enum EnclavePhase : byte
     /// <summary>It makes, copies and uses keys.</summary>
     Member = 4,
 
-    /// <summary>It waits for other members to say that they know no newer store of it; or found its store rolled back, and waits for an approved <c>restore-node</c>.</summary>
+    /// <summary>
+    /// It waits for other members to say that they know no newer store of it; or found its store rolled back, and waits for an approved
+    /// <c>restore-node</c>.
+    /// </summary>
     Held = 5,
 
     /// <summary>Its keys are destroyed. No way back.</summary>

@@ -4,8 +4,8 @@ using VaultGrid.Enclave.Contracts.Framing;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// One call to an enclave in a trace: a span for the way over the socket, and inside it the enclave's own, which this side records from the times
-/// that the enclave reports, since an enclave exports nothing. Names and codes only, never a body.
+/// One call to an enclave in a trace: a span for the way over the socket, and inside it the enclave's own, which this side records from the
+/// times that the enclave reports, since an enclave exports nothing. Names and codes only, never a body.
 /// </summary>
 internal sealed class EnclaveTrace : IDisposable
 {
@@ -32,9 +32,11 @@ internal sealed class EnclaveTrace : IDisposable
     /// <summary>Begins a span; null where nobody records it, which costs nothing.</summary>
     public static EnclaveTrace? Start(EnclaveCallKind kind)
     {
-        if (!Source.HasListeners()) return null;
+        if (!Source.HasListeners())
+            return null;
         var call = Source.StartActivity($"enclave {kind}", ActivityKind.Client);
-        if (call is { IsAllDataRequested: true }) return new EnclaveTrace(call, kind);
+        if (call is { IsAllDataRequested: true })
+            return new EnclaveTrace(call, kind);
         call?.Dispose();
         return null;
     }
@@ -54,7 +56,8 @@ internal sealed class EnclaveTrace : IDisposable
     /// <summary>Notes how it ended.</summary>
     public Outcome<ReadOnlyMemory<byte>> Ended(Outcome<ReadOnlyMemory<byte>> outcome)
     {
-        if (outcome.Refusal is { } refusal) _call.SetTag("vaultgrid.refusal", refusal.Code.Name());
+        if (outcome.Refusal is { } refusal)
+            _call.SetTag("vaultgrid.refusal", refusal.Code.Name());
         return outcome;
     }
 

@@ -21,7 +21,10 @@ public static class EnclavePortExtensions
 
     /// <summary>Asks the enclave and reads its answer.</summary>
     public static async Task<Outcome<TAnswer>> AskAsync<TAnswer>(
-        this IEnclavePort port, EnclaveCall<TAnswer> call, CancellationToken cancellationToken)
+        this IEnclavePort port,
+        EnclaveCall<TAnswer> call,
+        CancellationToken cancellationToken
+    )
         where TAnswer : notnull
     {
         ArgumentNullException.ThrowIfNull(port);
@@ -37,6 +40,8 @@ public static class EnclavePortExtensions
     {
         var reader = new WireReader(body.Span);
         var answer = call.ReadAnswer(ref reader);
-        return reader.AtEnd || reader.End($"the enclave's answer to {call.Kind}", out var refusal, RefusalCode.EnclaveFault) ? answer : refusal;
+        return reader.AtEnd || reader.End($"the enclave's answer to {call.Kind}", out var refusal, RefusalCode.EnclaveFault)
+            ? answer
+            : refusal;
     }
 }

@@ -4,16 +4,18 @@ using VaultGrid.Protocols.Sessions;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The enclave without its socket: admits calls by phase, has the module answer that a call belongs to, and lets no answer go before what it rests on is on disk. Safe for use from any
-/// thread; what changes state is serialised by the vault.
+/// The enclave without its socket: admits calls by phase, has the module answer that a call belongs to, and lets no answer go before what
+/// it rests on is on disk. Safe for use from any thread; what changes state is serialised by the vault.
 /// </summary>
 internal sealed class EnclaveCore : IDisposable
 {
     private static readonly TimeSpan SweepEvery = TimeSpan.FromSeconds(30);
 
     /// <summary>The program's version.</summary>
-    internal static readonly string Software =
-        typeof(EnclaveCore).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "unknown";
+    internal static readonly string Software = typeof(EnclaveCore)
+        .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()
+        ?.InformationalVersion
+        ?? "unknown";
 
     private readonly SealedVault _vault;
     private readonly IVaultAdapter _adapter;
@@ -43,10 +45,20 @@ internal sealed class EnclaveCore : IDisposable
         });
         _modules =
         [
-            new ProvisioningModule(services, () => sessions.Live, deletion), new ActionModule(services, keys, trusts, sessions, ceremonies, shares, deletion), keys, new DuplicationModule(services),
-            trusts, new DomainModule(services, trusts), sessions, ceremonies, shares, new WitnessModule(services), new AuditModule(services),
+            new ProvisioningModule(services, () => sessions.Live, deletion),
+            new ActionModule(services, keys, trusts, sessions, ceremonies, shares, deletion),
+            keys,
+            new DuplicationModule(services),
+            trusts,
+            new DomainModule(services, trusts),
+            sessions,
+            ceremonies,
+            shares,
+            new WitnessModule(services),
+            new AuditModule(services),
         ];
-        foreach (var module in _modules) module.Register(_calls);
+        foreach (var module in _modules)
+            module.Register(_calls);
         (_ceremonies, _filling) = (ceremonies.Table, sessions.Filling);
         _sweeping = time.CreateTimer(_ => Sweep(), null, SweepEvery, SweepEvery);
         vault.Trail.Wait(vault.Trail.Write(new AuditNote(AuditActions.Start) { Subject = Software }));
@@ -55,7 +67,9 @@ internal sealed class EnclaveCore : IDisposable
     /// <summary>True once the store could not be written.</summary>
     public bool IsBroken => _vault.IsBroken;
 
-    /// <summary>Answers one call, once what it wrote into the audit log is on disk; a fault of the enclave itself is a refusal too, without details.</summary>
+    /// <summary>
+    /// Answers one call, once what it wrote into the audit log is on disk; a fault of the enclave itself is a refusal too, without details.
+    /// </summary>
     public Outcome<ReadOnlyMemory<byte>> Handle(EnclaveCallKind kind, ReadOnlySpan<byte> body)
     {
         var context = new CallContext(kind, _vault);
@@ -72,20 +86,32 @@ internal sealed class EnclaveCore : IDisposable
     /// <summary>A call has come and will be handled in its turn: the audit log waits a moment for what it will write.</summary>
     public AuditTrail.ExpectedEntry Expect(EnclaveCallKind kind) => kind == EnclaveCallKind.Perform ? _vault.Trail.Expect() : default;
 
-    /// <summary>The same without holding up the caller's thread: the answer is handed over once the audit log is on disk, perhaps by the thread that brought it there.</summary>
+    /// <summary>
+    /// The same without holding up the caller's thread: the answer is handed over once the audit log is on disk, perhaps by the thread that
+    /// brought it there.
+    /// </summary>
     /// <param name="kind">Which call.</param>
     /// <param name="body">Its body.</param>
     /// <param name="take">Takes the answer.</param>
     /// <param name="expected">What <see cref="Expect"/> said of it.</param>
-    /// <param name="isReader">True on a thread that has other calls to read: what is left to do once the answer has gone is done by others.</param>
+    /// <param name="isReader">
+    /// True on a thread that has other calls to read: what is left to do once the answer has gone is done by others.
+    /// </param>
     public void Handle(
-        EnclaveCallKind kind, ReadOnlySpan<byte> body, Action<Outcome<ReadOnlyMemory<byte>>> take, AuditTrail.ExpectedEntry expected = default, bool isReader = false)
+        EnclaveCallKind kind,
+        ReadOnlySpan<byte> body,
+        Action<Outcome<ReadOnlyMemory<byte>>> take,
+        AuditTrail.ExpectedEntry expected = default,
+        bool isReader = false
+    )
     {
         var context = new CallContext(kind, _vault);
         var answer = Decide(kind, body, context);
         expected.Dispose();
-        if (context.Entries.Awaited == 0) take(answer);
-        else _vault.Trail.WhenKept(context.Entries.Awaited, kept => take(kept ? answer : Broken()));
+        if (context.Entries.Awaited == 0)
+            take(answer);
+        else
+            _vault.Trail.WhenKept(context.Entries.Awaited, kept => take(kept ? answer : Broken()));
         _vault.Trail.Announce(context.Entries.Urgency, mayBring: !isReader);
         context.Finish(elsewhere: isReader);
     }
@@ -98,13 +124,15 @@ internal sealed class EnclaveCore : IDisposable
     {
         _filling.Dispose();
         _sweeping.Dispose();
-        foreach (var module in _modules) module.Dispose();
+        foreach (var module in _modules)
+            module.Dispose();
         _vault.Stop();
         _vault.Dispose();
         _adapter.Dispose();
     }
 
-    private static Refusal Broken() => new(RefusalCode.EnclaveFault, "store or audit log could not be written; the enclave answers nothing until it is started again");
+    private static Refusal Broken() =>
+        new(RefusalCode.EnclaveFault, "store or audit log could not be written; the enclave answers nothing until it is started again");
 
     private Outcome<ReadOnlyMemory<byte>> Decide(EnclaveCallKind kind, ReadOnlySpan<byte> body, CallContext context)
     {
@@ -112,7 +140,8 @@ internal sealed class EnclaveCore : IDisposable
         try
         {
             var answer = Answer(kind, body, context);
-            if (context.LeftWaiting is not { } waiting) return answer;
+            if (context.LeftWaiting is not { } waiting)
+                return answer;
             waiting.Call = (WitnessNeed.CallHash(kind, body), answer.Is(out var bytes, out _) ? bytes : default);
             return new Refusal(RefusalCode.WitnessPending, "the step is stored and takes effect once other members have recorded it");
         }
@@ -126,8 +155,10 @@ internal sealed class EnclaveCore : IDisposable
     {
         try
         {
-            if (_calls.Find(kind) is not { } handler) return new Refusal(RefusalCode.InputUnsupported, $"this enclave does not know call {(byte)kind}");
-            if (!PhaseTable.Answers(_vault.State.Phase, kind)) return PhaseTable.Refused(_vault.State.Phase, $"{kind} calls");
+            if (_calls.Find(kind) is not { } handler)
+                return new Refusal(RefusalCode.InputUnsupported, $"this enclave does not know call {(byte)kind}");
+            if (!PhaseTable.Answers(_vault.State.Phase, kind))
+                return PhaseTable.Refused(_vault.State.Phase, $"{kind} calls");
 
             _ceremonies.Recall();
             var answer = handler(body, context);
@@ -145,7 +176,8 @@ internal sealed class EnclaveCore : IDisposable
     {
         try
         {
-            foreach (var module in _modules) module.Sweep();
+            foreach (var module in _modules)
+                module.Sweep();
             _vault.KeepMark();
         }
         catch (Exception fault) when (fault is not OutOfMemoryException)

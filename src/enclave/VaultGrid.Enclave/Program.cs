@@ -35,7 +35,8 @@ if (!Hardening.WithoutDiagnostics(options).Then(_ => Hardening.Apply()).Then(_ =
 
 try
 {
-    if (args[0] == "check-sandbox") return SandboxCheck.Run(options, Console.Out) ? ExitCodes.Done : ExitCodes.Refused;
+    if (args[0] == "check-sandbox")
+        return SandboxCheck.Run(options, Console.Out) ? ExitCodes.Done : ExitCodes.Refused;
     return await EnclaveHost.RunAsync(options);
 }
 catch (Exception fault) when (fault is not OutOfMemoryException)

@@ -10,24 +10,34 @@ public sealed class IsolatedNode(string directory)
     /// <param name="options">Adapter, guard and randomness, as <c>vaultgrid-node init</c> takes them.</param>
     /// <param name="isMetered">Whether platforms are told how many keys and signatures each answer holds.</param>
     /// <param name="lamportHeight">The node signs 8 to this power batches of nonces in its life.</param>
-    public Outcome<NodeCard> Create(string name, IReadOnlyList<string> options, bool isMetered = false, int lamportHeight = LamportPublicKey.UsualHeight)
+    public Outcome<NodeCard> Create(
+        string name,
+        IReadOnlyList<string> options,
+        bool isMetered = false,
+        int lamportHeight = LamportPublicKey.UsualHeight
+    )
     {
         var files = Settings.Directory;
-        if (File.Exists(files.Card) || File.Exists(Path.Combine(files.Inner, "store.sealed"))) return new Refusal(RefusalCode.StateConflict, $"{files.Root} holds a node already");
-        if (!Wired.CheckName(name).Then(_ => InnerOptions.Parse(files, options)).Is(out var parsed, out var refusal)) return refusal;
+        if (File.Exists(files.Card) || File.Exists(Path.Combine(files.Inner, "store.sealed")))
+            return new Refusal(RefusalCode.StateConflict, $"{files.Root} holds a node already");
+        if (!Wired.CheckName(name).Then(_ => InnerOptions.Parse(files, options)).Is(out var parsed, out var refusal))
+            return refusal;
         OwnFiles.Write(files.InnerOptions, string.Join('\n', options));
-        if (parsed.Enclave.VersionGuard is { } guard) OwnFiles.CreateDirectory(Path.GetDirectoryName(guard)!);
+        if (parsed.Enclave.VersionGuard is { } guard)
+            OwnFiles.CreateDirectory(Path.GetDirectoryName(guard)!);
         if (parsed.Enclave.SealingKeyFile == files.SealingKey)
         {
             using var key = SecretBytes.Random(Aes256Gcm.KeyLength);
             OwnFiles.Write(files.SealingKey, key.Span);
         }
 
-        if (!NodeVault.Create(Settings, isMetered, lamportHeight).Is(out var created, out refusal)) return refusal;
+        if (!NodeVault.Create(Settings, isMetered, lamportHeight).Is(out var created, out refusal))
+            return refusal;
         using var vault = created;
         using var outer = IdentityFile.Create(files.Outer, null);
         OwnFiles.Write(files.Mailbox, new byte[2 * Mailbox.SlotSize]);
-        foreach (var lamp in Enum.GetValues<Lamp>()) OwnFiles.Write(Path.Combine(files.Shared, Lines.NameOf(lamp)), "0\n");
+        foreach (var lamp in Enum.GetValues<Lamp>())
+            OwnFiles.Write(Path.Combine(files.Shared, Lines.NameOf(lamp)), "0\n");
 
         files.Interlock.TryMove(Side.None);
         var card = new NodeCard(name, vault.Identity.Public, vault.State.Lamport.PublicKey, outer.Public, isMetered);
@@ -40,10 +50,14 @@ public sealed class IsolatedNode(string directory)
     /// <summary>Lets the outer part fetch work from a platform.</summary>
     public Outcome<PlatformCard> Add(PlatformCard platform) => Settings.Directory.Platforms.Add(platform);
 
-    /// <summary>Runs cycles in this process until cancelled. The parts take turns, and nothing else separates them: not for real keys.</summary>
-    public Task<Outcome<Done>> EmulateAsync(TimeSpan every, CancellationToken cancellationToken) => Task.Factory.StartNew(
-        () => new Switch(Settings.Directory.Interlock, new EmulatedDriver(Settings with { Every = every })).Run(cancellationToken),
-        CancellationToken.None,
-        TaskCreationOptions.LongRunning,
-        TaskScheduler.Default);
+    /// <summary>
+    /// Runs cycles in this process until cancelled. The parts take turns, and nothing else separates them: not for real keys.
+    /// </summary>
+    public Task<Outcome<Done>> EmulateAsync(TimeSpan every, CancellationToken cancellationToken) =>
+        Task.Factory.StartNew(
+            () => new Switch(Settings.Directory.Interlock, new EmulatedDriver(Settings with { Every = every })).Run(cancellationToken),
+            CancellationToken.None,
+            TaskCreationOptions.LongRunning,
+            TaskScheduler.Default
+        );
 }

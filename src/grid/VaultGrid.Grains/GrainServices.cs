@@ -6,8 +6,8 @@ using VaultGrid.Grains.Bridges;
 using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Grains.Sessions;
-using VaultGrid.Grains.Trusts;
 using VaultGrid.Grains.SharedKeys;
+using VaultGrid.Grains.Trusts;
 
 namespace VaultGrid.Grains;
 
@@ -17,7 +17,10 @@ public static class GrainServices
     /// <summary>Grain classes that run only where the enclave with their key is attached.</summary>
     public static IReadOnlyList<Type> AttachedGrains { get; } = [typeof(EnclaveGrain)];
 
-    /// <summary>Registers it. The host adds <see cref="IEnclaveAttachments"/>, <see cref="IRequestHistory"/>, <see cref="ITrustCatalogue"/> and options.</summary>
+    /// <summary>
+    /// Registers it. The host adds <see cref="IEnclaveAttachments"/>, <see cref="IRequestHistory"/>, <see cref="ITrustCatalogue"/> and
+    /// options.
+    /// </summary>
     public static IServiceCollection AddVaultGridGrains(this IServiceCollection services)
     {
         services.AddMetrics();

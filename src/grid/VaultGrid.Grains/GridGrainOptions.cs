@@ -37,7 +37,8 @@ public sealed class GridGrainOptions
     public TimeSpan AuditEvery { get; set; } = TimeSpan.FromDays(1);
 
     /// <summary>
-    /// A transaction of many inputs takes a signature for each. Where several clusters or nodes make them together, one call does so for this long; the next goes on where it ended.
+    /// A transaction of many inputs takes a signature for each. Where several clusters or nodes make them together, one call does so for
+    /// this long; the next goes on where it ended.
     /// </summary>
     /// <value>15 seconds</value>
     [Range(typeof(TimeSpan), "00:00:00.001", "00:00:25")]

@@ -15,7 +15,8 @@ public sealed class PlatformHome : IDisposable
         _database = new Database(Path.Combine(directory, "accounts.db"));
         (Ledger, Users) = (new Ledger(_database, settings, Time), new UserRegister(_database, identity, Time));
         Nodes = new CardFolder<NodeCard>(Path.Combine(directory, "nodes"), NodeLimit);
-        if (!File.Exists(CardIn(directory)) || File.ReadAllText(CardIn(directory)) != Card.ToText()) OwnFiles.Write(CardIn(directory), Card.ToText());
+        if (!File.Exists(CardIn(directory)) || File.ReadAllText(CardIn(directory)) != Card.ToText())
+            OwnFiles.Write(CardIn(directory), Card.ToText());
     }
 
     public PlatformSettings Settings { get; }
@@ -30,26 +31,44 @@ public sealed class PlatformHome : IDisposable
 
     internal TimeProvider Time { get; }
 
-    public static Outcome<PlatformHome> Create(string directory, PlatformSettings settings, PublicIdentity identity, TimeProvider? time = null)
+    public static Outcome<PlatformHome> Create(
+        string directory,
+        PlatformSettings settings,
+        PublicIdentity identity,
+        TimeProvider? time = null
+    )
     {
-        if (Obstacle(directory, settings) is { } refusal) return refusal;
+        if (Obstacle(directory, settings) is { } refusal)
+            return refusal;
         OwnFiles.Write(SettingsIn(directory), settings.ToJson());
         return new PlatformHome(directory, settings, identity, time);
     }
 
-    public static Outcome<PlatformHome> Open(string directory, TimeProvider? time = null) => File.Exists(CardIn(directory))
-        ? PlatformSettings.Load(SettingsIn(directory))
-            .Then(settings => OwnFiles.ReadCard<PlatformCard>(CardIn(directory)).Then<PlatformHome>(card => new PlatformHome(directory, settings, card.Identity, time)))
-        : new Refusal(RefusalCode.InputMalformed, $"there is no platform in {directory}: make one with 'vaultgrid-relay platform init'");
+    public static Outcome<PlatformHome> Open(string directory, TimeProvider? time = null) =>
+        File.Exists(CardIn(directory))
+            ? PlatformSettings
+                .Load(SettingsIn(directory))
+                .Then(settings =>
+                    OwnFiles
+                        .ReadCard<PlatformCard>(CardIn(directory))
+                        .Then<PlatformHome>(card => new PlatformHome(directory, settings, card.Identity, time))
+                )
+            : new Refusal(
+                RefusalCode.InputMalformed,
+                $"there is no platform in {directory}: make one with 'vaultgrid-relay platform init'"
+            );
 
     /// <summary>Signs an invitation for one device of a user, who is made where there is none.</summary>
-    public Outcome<Invitation> Invite(SecretIdentity identity, string user, TimeSpan life) => Wired.CheckName(user).Then<Invitation>(_ =>
-    {
-        Users.Add(user);
-        var expires = DateTimeOffset.FromUnixTimeSeconds((Time.GetUtcNow() + life).ToUnixTimeSeconds());
-        var invitation = new Invitation(Card, user, expires, new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length)), []);
-        return invitation with { Signature = identity.Sign(invitation.Statement) };
-    });
+    public Outcome<Invitation> Invite(SecretIdentity identity, string user, TimeSpan life) =>
+        Wired
+            .CheckName(user)
+            .Then<Invitation>(_ =>
+            {
+                Users.Add(user);
+                var expires = DateTimeOffset.FromUnixTimeSeconds((Time.GetUtcNow() + life).ToUnixTimeSeconds());
+                var invitation = new Invitation(Card, user, expires, new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length)), []);
+                return invitation with { Signature = identity.Sign(invitation.Statement) };
+            });
 
     public void Dispose() => _database.Dispose();
 

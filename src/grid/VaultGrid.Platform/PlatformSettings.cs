@@ -49,7 +49,8 @@ public sealed record PlatformSettings
     internal static Outcome<PlatformSettings> Load(string path)
     {
         using var file = File.OpenRead(path);
-        if (!SettingsText.Load(file, path).Is(out var utf8, out var refusal)) return refusal;
+        if (!SettingsText.Load(file, path).Is(out var utf8, out var refusal))
+            return refusal;
         try
         {
             return (JsonSerializer.Deserialize<PlatformSettings>(SavedText.Read(utf8), Json) ?? throw new JsonException()).Checked();
@@ -68,12 +69,18 @@ public sealed record PlatformSettings
 
     internal Outcome<PlatformSettings> Checked()
     {
-        var fault = Wired.CheckName(Name).Refusal?.Detail ?? PlatformCard.CheckAddress(Address).Refusal?.Detail
-            ?? (!IPEndPoint.TryParse(Listen, out _) ? "Listen is an IP address with a port, such as 0.0.0.0:7450"
-            : Currency.Length is < 3 or > 8 || !Currency.All(char.IsAsciiLetterUpper) ? "Currency has 3 to 8 capital letters"
-            : !Prices.All.All(price => price is >= 0 and <= MostMoney) ? $"a price is between 0 and {MostMoney}"
-            : RequestsPerDay < 0 || RequestsAtOnce < 1 || Connections < 1 ? "RequestsPerDay is at least 0, RequestsAtOnce and Connections at least 1"
-            : Chains.Select(chain => (chain.Value ?? new()).Fault() is { } wrong ? $"Chains:{chain.Key}: {wrong.Detail}" : null).FirstOrDefault(wrong => wrong is not null));
+        var fault = Wired.CheckName(Name).Refusal?.Detail
+            ?? PlatformCard.CheckAddress(Address).Refusal?.Detail
+            ?? (
+                !IPEndPoint.TryParse(Listen, out _) ? "Listen is an IP address with a port, such as 0.0.0.0:7450"
+                : Currency.Length is < 3 or > 8 || !Currency.All(char.IsAsciiLetterUpper) ? "Currency has 3 to 8 capital letters"
+                : !Prices.All.All(price => price is >= 0 and <= MostMoney) ? $"a price is between 0 and {MostMoney}"
+                : RequestsPerDay < 0 || RequestsAtOnce < 1 || Connections < 1
+                    ? "RequestsPerDay is at least 0, RequestsAtOnce and Connections at least 1"
+                : Chains
+                    .Select(chain => (chain.Value ?? new()).Fault() is { } wrong ? $"Chains:{chain.Key}: {wrong.Detail}" : null)
+                    .FirstOrDefault(wrong => wrong is not null)
+            );
         return fault is null ? this : new Refusal(RefusalCode.InputMalformed, fault);
     }
 }

@@ -9,6 +9,7 @@ internal static class CollectorAddress
     public static void Apply(this OtlpOptions collector, OtlpExporterOptions exporter, string path)
     {
         exporter.Protocol = collector.Protocol == "grpc" ? OtlpExportProtocol.Grpc : OtlpExportProtocol.HttpProtobuf;
-        exporter.Endpoint = collector.Protocol == "grpc" ? collector.Endpoint! : new Uri(new Uri(collector.Endpoint!.ToString().TrimEnd('/') + "/"), path);
+        exporter.Endpoint =
+            collector.Protocol == "grpc" ? collector.Endpoint! : new Uri(new Uri(collector.Endpoint!.ToString().TrimEnd('/') + "/"), path);
     }
 }

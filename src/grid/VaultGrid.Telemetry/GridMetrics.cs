@@ -11,7 +11,8 @@ internal static class GridMetrics
 
     public static void AddGridMetrics(this MeterProviderBuilder metrics, TelemetryOptions options)
     {
-        metrics.AddMeter("VaultGrid.*", "Microsoft.Orleans")
+        metrics
+            .AddMeter("VaultGrid.*", "Microsoft.Orleans")
             .AddAspNetCoreInstrumentation()
             .AddHttpClientInstrumentation()
             .AddRuntimeInstrumentation()
@@ -19,22 +20,27 @@ internal static class GridMetrics
             .AddView(View);
         if (options.Otlp is { } collector)
         {
-            metrics.AddOtlpExporter((exporter, reader) =>
-            {
-                collector.Apply(exporter, "v1/metrics");
-                reader.PeriodicExportingMetricReaderOptions.ExportIntervalMilliseconds = (int)collector.MetricsEvery.TotalMilliseconds;
-            });
+            metrics.AddOtlpExporter(
+                (exporter, reader) =>
+                {
+                    collector.Apply(exporter, "v1/metrics");
+                    reader.PeriodicExportingMetricReaderOptions.ExportIntervalMilliseconds = (int)collector.MetricsEvery.TotalMilliseconds;
+                }
+            );
         }
 
         // No labels but the instruments' own: a series that somebody has recorded goes on.
-        if (options.Prometheus is not null) metrics.AddPrometheusExporter(exporter => exporter.ScopeInfoEnabled = false);
+        if (options.Prometheus is not null)
+            metrics.AddPrometheusExporter(exporter => exporter.ScopeInfoEnabled = false);
     }
 
     private static MetricStreamConfiguration? View(Instrument instrument)
     {
-        // Npgsql names a pool by its connection string, which may hold a password. A process has one pool: only a connection's state tells something.
+        // Npgsql names a pool by its connection string, which may hold a password. A process has one pool: only a connection's state tells
+        // something.
         string[]? labels = instrument.Meter.Name == "Npgsql" ? ["db.client.connection.state"] : null;
-        if (instrument is Histogram<double> { Unit: "s" }) return new ExplicitBucketHistogramConfiguration { Boundaries = Seconds, TagKeys = labels };
+        if (instrument is Histogram<double> { Unit: "s" })
+            return new ExplicitBucketHistogramConfiguration { Boundaries = Seconds, TagKeys = labels };
         return labels is null ? null : new MetricStreamConfiguration { TagKeys = labels };
     }
 }

@@ -7,10 +7,12 @@ internal static class GridTraces
 {
     public static void AddGridTraces(this TracerProviderBuilder traces, OtlpOptions collector, double ratio)
     {
-        // What a caller says of sampling is a wish: it is drawn again from the trace's id, which gives the same answer at every relay and silo.
+        // What a caller says of sampling is a wish: it is drawn again from the trace's id, which gives the same answer at every relay and
+        // silo.
         var drawn = new TraceIdRatioBasedSampler(ratio);
         // Of databases there are metrics only: Npgsql's spans hold the text of every error.
-        traces.SetSampler(new ParentBasedSampler(drawn, remoteParentSampled: drawn, remoteParentNotSampled: drawn))
+        traces
+            .SetSampler(new ParentBasedSampler(drawn, remoteParentSampled: drawn, remoteParentNotSampled: drawn))
             .AddSource("VaultGrid.*")
             .AddAspNetCoreInstrumentation(web => web.Filter = http => !MetricsListener.Took(http))
             .AddHttpClientInstrumentation()

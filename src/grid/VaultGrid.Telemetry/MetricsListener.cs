@@ -14,11 +14,13 @@ internal sealed class MetricsListener
         kestrel.Listen(prometheus.Listen == "*" ? IPAddress.IPv6Any : IPAddress.Parse(prometheus.Listen), prometheus.Port, listen =>
         {
             listen.Protocols = HttpProtocols.Http1;
-            listen.Use(next => connection =>
-            {
-                connection.Features.Set(Mark);
-                return next(connection);
-            });
+            listen.Use(next =>
+                connection =>
+                {
+                    connection.Features.Set(Mark);
+                    return next(connection);
+                }
+            );
         });
     }
 

@@ -6,7 +6,9 @@ namespace VaultGrid.Telemetry;
 /// <summary>Puts telemetry into a silo or a relay, where it is configured.</summary>
 public static class TelemetryHosting
 {
-    /// <summary>Adds what the section <see cref="TelemetryOptions.Section"/> asks for. Call it before anything that listens or traces.</summary>
+    /// <summary>
+    /// Adds what the section <see cref="TelemetryOptions.Section"/> asks for. Call it before anything that listens or traces.
+    /// </summary>
     /// <param name="builder">The application.</param>
     /// <param name="service">What the process is: <c>vaultgrid-silo</c> or <c>vaultgrid-relay</c>.</param>
     /// <param name="instance">Which one of its kind.</param>
@@ -15,9 +17,11 @@ public static class TelemetryHosting
     public static bool AddVaultGridTelemetry(this WebApplicationBuilder builder, string service, string instance)
     {
         ArgumentNullException.ThrowIfNull(builder);
-        if (Read(builder.Configuration) is not { } options) return false;
+        if (Read(builder.Configuration) is not { } options)
+            return false;
 
-        var telemetry = builder.Services.AddOpenTelemetry()
+        var telemetry = builder
+            .Services.AddOpenTelemetry()
             .ConfigureResource(resource => resource.AddService(service, serviceNamespace: "vaultgrid", serviceInstanceId: instance))
             .WithMetrics(metrics => metrics.AddGridMetrics(options));
         if (options.Prometheus is { } prometheus)
@@ -26,7 +30,8 @@ public static class TelemetryHosting
             builder.Services.Configure<KestrelServerOptions>(kestrel => MetricsListener.Listen(kestrel, prometheus));
         }
 
-        if (options is not { Otlp: { } collector, TraceRatio: > 0 and var ratio }) return false;
+        if (options is not { Otlp: { } collector, TraceRatio: > 0 and var ratio })
+            return false;
         telemetry.WithTracing(traces => traces.AddGridTraces(collector, ratio));
         return true;
     }
@@ -35,14 +40,16 @@ public static class TelemetryHosting
     public static WebApplication UseVaultGridTelemetry(this WebApplication app)
     {
         ArgumentNullException.ThrowIfNull(app);
-        if (app.Services.GetService<PrometheusOptions>() is not null) app.MapWhen(MetricsListener.Took, MetricsListener.Answer);
+        if (app.Services.GetService<PrometheusOptions>() is not null)
+            app.MapWhen(MetricsListener.Took, MetricsListener.Answer);
         return app;
     }
 
     private static TelemetryOptions? Read(ConfigurationManager configuration)
     {
         var section = configuration.GetSection(TelemetryOptions.Section);
-        if (!section.Exists()) return null;
+        if (!section.Exists())
+            return null;
         try
         {
             var options = section.Get<TelemetryOptions>(binder => binder.ErrorOnUnknownConfiguration = true) ?? new TelemetryOptions();

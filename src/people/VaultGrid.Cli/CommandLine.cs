@@ -39,42 +39,76 @@ internal static class CommandLine
 
         // No response files: an argument that starts with @ means itself.
         var parsed = Root().Parse(arguments, new ParserConfiguration { ResponseFileTokenReplacer = null });
-        if (parsed.Action is ParseErrorAction || (parsed.Action is null && parsed.Errors.Count > 0)) return Misused(parsed, arguments);
+        if (parsed.Action is ParseErrorAction || (parsed.Action is null && parsed.Errors.Count > 0))
+            return Misused(parsed, arguments);
 
-        var configuration = new InvocationConfiguration { EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = TimeSpan.FromSeconds(15) };
+        var configuration = new InvocationConfiguration
+        {
+            EnableDefaultExceptionHandler = false,
+            ProcessTerminationTimeout = TimeSpan.FromSeconds(15),
+        };
         return await parsed.InvokeAsync(configuration);
     }
 
     public static RootCommand Root()
     {
         var root = new RootCommand("VaultGrid: a virtual distributed HSM for custody");
-        foreach (var option in CommonOptions.All) root.Options.Add(option);
-        foreach (var option in root.Options.OfType<HelpOption>()) option.Action = new HelpWithExamples((HelpAction)option.Action!);
-        foreach (var command in Groups()) root.Subcommands.Add(command);
+        foreach (var option in CommonOptions.All)
+            root.Options.Add(option);
+        foreach (var option in root.Options.OfType<HelpOption>())
+            option.Action = new HelpWithExamples((HelpAction)option.Action!);
+        foreach (var command in Groups())
+            root.Subcommands.Add(command);
         root.Subcommands.Add(new CompletionCommand());
         root.Subcommands.Add(new ManCommand());
         return root;
     }
 
     private static IEnumerable<Command> Groups() =>
-    [
-        CaCommands.Group(), NodeCommands.Group(), ClusterCommands.Group(), KeyCommands.Group(), PolicyCommands.Group(), RequestCommands.Group(),
-        RightsCommands.Group(), WalletCommands.Group(), ThresholdCommands.Group(), AuditCommands.Group(),
-        new ApproveCommand(), new SignCommand(), VerifyCommands.Group(), TrustCommands.Group(), OperatorCommands.Group(), DomainCommands.Group(),
-        new EncryptCommand(), new DecryptCommand(), HsmCommands.Group(), UserDevices.DeviceCommands.Group(), DpkCommands.Group(), RelayCommands.Group(), GridCommands.Group(),
-    ];
+        [
+            CaCommands.Group(),
+            NodeCommands.Group(),
+            ClusterCommands.Group(),
+            KeyCommands.Group(),
+            PolicyCommands.Group(),
+            RequestCommands.Group(),
+            RightsCommands.Group(),
+            WalletCommands.Group(),
+            ThresholdCommands.Group(),
+            AuditCommands.Group(),
+            new ApproveCommand(),
+            new SignCommand(),
+            VerifyCommands.Group(),
+            TrustCommands.Group(),
+            OperatorCommands.Group(),
+            DomainCommands.Group(),
+            new EncryptCommand(),
+            new DecryptCommand(),
+            HsmCommands.Group(),
+            UserDevices.DeviceCommands.Group(),
+            DpkCommands.Group(),
+            RelayCommands.Group(),
+            GridCommands.Group(),
+        ];
 
     private static int Misused(ParseResult parsed, string[] arguments)
     {
-        var screen =
-            new Screen(Console.Out, Console.Error, parsed.Tokens.Any(token => token.Value == CommonOptions.Json.Name), terminal: false)
+        var screen = new Screen(
+            Console.Out,
+            Console.Error,
+            parsed.Tokens.Any(token => token.Value == CommonOptions.Json.Name),
+            terminal: false
+        )
         {
             Secrets = new GivenSecrets(arguments),
         };
 
         // A word that nobody knows is why something else is missing.
-        var what = parsed.Errors.Select(error => error.Message).OrderByDescending(message => parsed.UnmatchedTokens.Any(word => message.Contains($"'{word}'", StringComparison.Ordinal)))
-            .FirstOrDefault() ?? "the command line can't be read";
+        var what = parsed
+            .Errors.Select(error => error.Message)
+            .OrderByDescending(message => parsed.UnmatchedTokens.Any(word => message.Contains($"'{word}'", StringComparison.Ordinal)))
+            .FirstOrDefault()
+            ?? "the command line can't be read";
         var command = string.Join(' ', Path(parsed.CommandResult));
         screen.Error(CommandEndedException.Usage(ParserWords.Plain(what), $"see '{command} --help'"));
         return (int)ExitCode.Usage;

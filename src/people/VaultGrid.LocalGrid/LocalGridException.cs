@@ -5,13 +5,9 @@ public sealed class LocalGridException : Exception
 {
     /// <summary>Says what failed.</summary>
     public LocalGridException(string message)
-        : base(message)
-    {
-    }
+        : base(message) { }
 
     /// <summary>Says what failed, and why.</summary>
     public LocalGridException(string message, Exception inner)
-        : base(message, inner)
-    {
-    }
+        : base(message, inner) { }
 }

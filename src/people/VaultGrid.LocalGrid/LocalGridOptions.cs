@@ -5,7 +5,9 @@ namespace VaultGrid.LocalGrid;
 /// <summary>What a grid on this machine looks like.</summary>
 public sealed record LocalGridOptions
 {
-    /// <summary>Where CAs, key files, stores and logs go, and stay once the grid is made: one that was left there goes on (<see cref="LeftGrid"/>).</summary>
+    /// <summary>
+    /// Where CAs, key files, stores and logs go, and stay once the grid is made: one that was left there goes on (<see cref="LeftGrid"/>).
+    /// </summary>
     /// <value>A new directory under the system's temporary one, deleted when the grid is disposed of.</value>
     public string? Directory { get; init; }
 
@@ -21,11 +23,16 @@ public sealed record LocalGridOptions
     /// <value>0.</value>
     public int SmallClusters { get; init; }
 
-    /// <summary>How many silos there are; the enclaves are attached to them in turn, node by node. More than one share a PostgreSQL.</summary>
+    /// <summary>
+    /// How many silos there are; the enclaves are attached to them in turn, node by node. More than one share a PostgreSQL.
+    /// </summary>
     /// <value>1.</value>
     public int Silos { get; init; } = 1;
 
-    /// <summary>The connection string of an empty PostgreSQL database for the grid's state; null for one of the grid's own, or SQLite files where there is one silo.</summary>
+    /// <summary>
+    /// The connection string of an empty PostgreSQL database for the grid's state; null for one of the grid's own, or SQLite files where
+    /// there is one silo.
+    /// </summary>
     /// <value>None.</value>
     public string? Database { get; init; }
 
@@ -53,7 +60,9 @@ public sealed record LocalGridOptions
     /// <value>None.</value>
     public int? MetricsPort { get; init; }
 
-    /// <summary>The port on localhost at which a browser without a certificate reaches the web console; 0 has one chosen, null opens none.</summary>
+    /// <summary>
+    /// The port on localhost at which a browser without a certificate reaches the web console; 0 has one chosen, null opens none.
+    /// </summary>
     public int? ConsolePort { get; init; }
 
     /// <summary>A collector of traces and metrics (OTLP over HTTP), to which every call is traced; null for none.</summary>
@@ -81,7 +90,8 @@ public sealed record LocalGridOptions
     public TimeSpan StepTimeout { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <summary>
-    /// The socket at which the silo looks for a node's enclave, from the node and the enclave's own socket: for tests and demonstrations that put somebody hostile between the two.
+    /// The socket at which the silo looks for a node's enclave, from the node and the enclave's own socket: for tests and demonstrations
+    /// that put somebody hostile between the two.
     /// </summary>
     /// <value>Null: the enclave's own.</value>
     public Func<NodeId, string, string>? Between { get; init; }

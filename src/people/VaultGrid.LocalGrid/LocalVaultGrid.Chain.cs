@@ -15,14 +15,31 @@ public sealed partial class LocalVaultGrid
     /// <summary>The grid's own chain, once it is started; null without <see cref="LocalGridOptions.Chain"/>.</summary>
     public LocalChain? Chain { get; private set; }
 
-    /// <summary>Opens an account under a key's name on that chain. One that has never paid and has no coins gets 100 ETH and a million USDC.</summary>
+    /// <summary>
+    /// Opens an account under a key's name on that chain. One that has never paid and has no coins gets 100 ETH and a million USDC.
+    /// </summary>
     public async Task<WalletAccountStatus> OpenFundedAccountAsync(ClusterId cluster, KeyId key, CancellationToken cancellationToken)
     {
         var chain = Chain ?? throw new InvalidOperationException("The grid has no chain of its own.");
-        var opening = new AccountOpening { Name = key.ToString(), Chain = ChainName, Cluster = cluster, KeyId = key };
-        var account = Steps.Done(await Client.Wallet.OpenAccountAsync(opening, cancellationToken).ConfigureAwait(false), $"the account '{key}'");
+        var opening = new AccountOpening
+        {
+            Name = key.ToString(),
+            Chain = ChainName,
+            Cluster = cluster,
+            KeyId = key,
+        };
+        var account = Steps.Done(
+            await Client.Wallet.OpenAccountAsync(opening, cancellationToken).ConfigureAwait(false),
+            $"the account '{key}'"
+        );
         var address = EthereumAddress.Parse(account.Address).Value;
-        if (account.Payments > 0 || !Steps.Done(await chain.Client.BalanceAsync(address, cancellationToken: cancellationToken).ConfigureAwait(false), "its balance").IsZero) return account;
+        if (
+            account.Payments > 0
+            || !Steps
+                .Done(await chain.Client.BalanceAsync(address, cancellationToken: cancellationToken).ConfigureAwait(false), "its balance")
+                .IsZero
+        )
+            return account;
         await chain.FundAsync(address, chain.Settings().Assets()[0].ParseAmount("100").Value, cancellationToken).ConfigureAwait(false);
         await chain.MintAsync(PlayMoney, address, PlayMoney.ParseAmount("1000000").Value, cancellationToken).ConfigureAwait(false);
         return account;
@@ -32,12 +49,23 @@ public sealed partial class LocalVaultGrid
     {
         Say("starting a local chain");
         Chain = await LocalChain.StartAsync(Path.Combine(Directory, LeftGrid.ChainPart), options, cancellationToken).ConfigureAwait(false);
-        if (Steps.Done(await Chain.Client.CodeAsync(PlayMoney.Contract!.Value, cancellationToken: cancellationToken).ConfigureAwait(false), "the chain's token").Length == 0)
+        if (
+            Steps
+                .Done(
+                    await Chain.Client.CodeAsync(PlayMoney.Contract!.Value, cancellationToken: cancellationToken).ConfigureAwait(false),
+                    "the chain's token"
+                )
+                .Length == 0
+        )
             await Chain.DeployTokenAsync(PlayMoney.Symbol, PlayMoney.Decimals, cancellationToken).ConfigureAwait(false);
 
         var settings = Chain.Settings();
         settings.PollInterval = TimeSpan.FromMilliseconds(250);
-        settings.Tokens[PlayMoney.Symbol] = new TokenSettings { Address = PlayMoney.Contract.Value.ToString(), Decimals = PlayMoney.Decimals };
+        settings.Tokens[PlayMoney.Symbol] = new TokenSettings
+        {
+            Address = PlayMoney.Contract.Value.ToString(),
+            Decimals = PlayMoney.Decimals,
+        };
         SetForSilos(ChainConfiguration.Of(ChainName, settings));
     }
 }

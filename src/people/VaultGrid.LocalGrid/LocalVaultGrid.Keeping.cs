@@ -7,7 +7,9 @@ public sealed partial class LocalVaultGrid
     private static readonly TimeSpan Again = TimeSpan.FromSeconds(10);
 
     /// <summary>Starts every process again that dies, and renews revocation lists in time, until it is told to stop.</summary>
-    /// <exception cref="LocalGridException">A process dies at once whenever it is started; the message says which, and how its log ends.</exception>
+    /// <exception cref="LocalGridException">
+    /// A process dies at once whenever it is started; the message says which, and how its log ends.
+    /// </exception>
     /// <exception cref="OperationCanceledException">It was told to stop.</exception>
     public async Task KeepUpAsync(CancellationToken cancellationToken)
     {
@@ -22,7 +24,9 @@ public sealed partial class LocalVaultGrid
     /// <summary>The keys of the first cluster, the oldest first.</summary>
     public async Task<IReadOnlyList<KeyId>> KeysAsync(CancellationToken cancellationToken)
     {
-        var page = await Client.ListKeysAsync(Clusters.First(), new PageQuery { Limit = PageQuery.LimitMax }, cancellationToken).ConfigureAwait(false);
+        var page = await Client
+            .ListKeysAsync(Clusters.First(), new PageQuery { Limit = PageQuery.LimitMax }, cancellationToken)
+            .ConfigureAwait(false);
         return [.. Steps.Done(page, "listing the keys").Items.OrderBy(key => key.Created).Select(key => key.KeyId)];
     }
 
@@ -30,31 +34,42 @@ public sealed partial class LocalVaultGrid
     {
         await CertifyAsync(cancellationToken).ConfigureAwait(false);
         await FormClustersAsync(cancellationToken).ConfigureAwait(false);
-        if (key is { } name) await CreateKeysAsync(name, cancellationToken).ConfigureAwait(false);
-        if (_options.Directory is not null) _directory.Keep();
+        if (key is { } name)
+            await CreateKeysAsync(name, cancellationToken).ConfigureAwait(false);
+        if (_options.Directory is not null)
+            _directory.Keep();
     }
 
     private async Task GoOnAsync(KeyId? key, CancellationToken cancellationToken)
     {
         await RenewListsAsync(cancellationToken).ConfigureAwait(false);
-        if (key is not { } name) return;
+        if (key is not { } name)
+            return;
         var keys = await KeysAsync(cancellationToken).ConfigureAwait(false);
-        if (!keys.Contains(name)) throw new LocalGridException($"the grid in {Directory} has the keys {string.Join(", ", keys)}, but not '{name}': leave --key out, or name another directory");
+        if (!keys.Contains(name))
+            throw new LocalGridException(
+                $"the grid in {Directory} has the keys {string.Join(", ", keys)}, but not '{name}': leave --key out, or name another directory"
+            );
     }
 
     private IEnumerable<Keeper> Keepers()
     {
-        foreach (var node in Nodes) yield return Keep(node.Processes, cancel => RestartAsync(node.Id, cancel));
-        foreach (var silo in Silos) yield return Keep([silo], cancel => StartSiloAsync(silo, cancel));
-        if (!IsOneProcess) yield return Keep([Relay], StartSiloAsync);
-        if (_ownDatabase is { } database) yield return Keep([database.Server], cancel => database.StartAsync(_options.StepTimeout, cancel));
+        foreach (var node in Nodes)
+            yield return Keep(node.Processes, cancel => RestartAsync(node.Id, cancel));
+        foreach (var silo in Silos)
+            yield return Keep([silo], cancel => StartSiloAsync(silo, cancel));
+        if (!IsOneProcess)
+            yield return Keep([Relay], StartSiloAsync);
+        if (_ownDatabase is { } database)
+            yield return Keep([database.Server], cancel => database.StartAsync(_options.StepTimeout, cancel));
     }
 
-    private Keeper Keep(IReadOnlyList<LocalProcess> processes, Func<CancellationToken, Task> startAgain) => new(processes, startAgain, Say, _time);
+    private Keeper Keep(IReadOnlyList<LocalProcess> processes, Func<CancellationToken, Task> startAgain) =>
+        new(processes, startAgain, Say, _time);
 
     private async Task KeepListsAsync(CancellationToken cancellationToken)
     {
-        for (var pause = ListsAreLookedAt; ;)
+        for (var pause = ListsAreLookedAt; ; )
         {
             await Task.Delay(pause, _time, cancellationToken).ConfigureAwait(false);
             try
@@ -76,6 +91,7 @@ public sealed partial class LocalVaultGrid
     {
         Ceremony.RenewLists();
         var told = await Client.PublishAuthoritiesAsync(Ceremony.Bundle(), cancellationToken).ConfigureAwait(false);
-        if (told.Refusal is not { Code: RefusalCode.RevocationsStale }) _ = Steps.Done(told, "publishing the revocation lists");
+        if (told.Refusal is not { Code: RefusalCode.RevocationsStale })
+            _ = Steps.Done(told, "publishing the revocation lists");
     }
 }

@@ -2,7 +2,8 @@ using System.Globalization;
 
 namespace VaultGrid.LocalGrid;
 
-/// <content>One silo with its relay and SQLite files in one process; or silos that find each other in a PostgreSQL, and a relay that finds them there.</content>
+/// <content>One silo with its relay and SQLite files in one process; or silos that find each other in a PostgreSQL, and a relay that finds
+/// them there.</content>
 public sealed partial class LocalVaultGrid
 {
     private readonly Dictionary<LocalProcess, int> _healthPorts = [];
@@ -10,15 +11,22 @@ public sealed partial class LocalVaultGrid
 
     private bool IsOneProcess => _options is { Silos: 1, Database: null, Postgres: false };
 
-    private string Connection => _options.Database ?? (_ownDatabase ??= new LocalPostgres(Path.Combine(Directory, "database.log"), _options.SafeDatabase)).Connection;
+    private string Connection =>
+        _options.Database
+        ?? (_ownDatabase ??= new LocalPostgres(Path.Combine(Directory, "database.log"), _options.SafeDatabase)).Connection;
 
     private (List<LocalProcess> Silos, LocalProcess Relay) MakeProcesses(int port)
     {
         if (!IsOneProcess)
         {
             return (
-                [.. Enumerable.Range(0, _options.Silos).Select(number => MakeSilo(number, Nodes.Where((_, place) => place % _options.Silos == number)))],
-                MakeProcess("relay", LocalProgram.Relay, SiloConfiguration.Relay(Ceremony, Connection, port, _options)));
+                [
+                    .. Enumerable
+                        .Range(0, _options.Silos)
+                        .Select(number => MakeSilo(number, Nodes.Where((_, place) => place % _options.Silos == number))),
+                ],
+                MakeProcess("relay", LocalProgram.Relay, SiloConfiguration.Relay(Ceremony, Connection, port, _options))
+            );
         }
 
         var state = Path.Combine(Directory, "silo", "state");
@@ -41,18 +49,24 @@ public sealed partial class LocalVaultGrid
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         patience.CancelAfter(_options.StepTimeout);
-        var settings = _environment.ToDictionary(variable => variable.Key.Replace("__", ":", StringComparison.Ordinal), variable => variable.Value);
+        var settings = _environment.ToDictionary(
+            variable => variable.Key.Replace("__", ":", StringComparison.Ordinal),
+            variable => variable.Value
+        );
         await inside.StartAsync(SiloFile, settings, patience.Token).ConfigureAwait(false);
-        while (!await AnswersAsync(patience.Token).ConfigureAwait(false)) await Task.Delay(LocalProcess.AskEvery, patience.Token).ConfigureAwait(false);
+        while (!await AnswersAsync(patience.Token).ConfigureAwait(false))
+            await Task.Delay(LocalProcess.AskEvery, patience.Token).ConfigureAwait(false);
     }
 
     private async Task<bool> IsReadyAsync(LocalProcess silo, CancellationToken cancellationToken)
     {
-        if (!_healthPorts.TryGetValue(silo, out var port)) return await AnswersAsync(cancellationToken).ConfigureAwait(false);
+        if (!_healthPorts.TryGetValue(silo, out var port))
+            return await AnswersAsync(cancellationToken).ConfigureAwait(false);
         using var http = new HttpClient();
         try
         {
-            using var answer = await http.GetAsync(new Uri($"http://127.0.0.1:{port}/health/ready"), cancellationToken).ConfigureAwait(false);
+            using var answer = await http.GetAsync(new Uri($"http://127.0.0.1:{port}/health/ready"), cancellationToken)
+                .ConfigureAwait(false);
             return answer.IsSuccessStatusCode;
         }
         catch (HttpRequestException)

@@ -10,10 +10,15 @@ public sealed partial class LocalVaultGrid
     /// <summary>Starts every process and waits until the relay answers.</summary>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        if (_options.Chain is { } chain) await StartChainAsync(chain, cancellationToken).ConfigureAwait(false);
+        if (_options.Chain is { } chain)
+            await StartChainAsync(chain, cancellationToken).ConfigureAwait(false);
         Say($"starting {Nodes.Count} enclave processes, the silo and its relay");
         OpenClient();
-        await Task.WhenAll([StartSiloAsync(cancellationToken), .. Nodes.Select(node => node.StartAsync(_options.StepTimeout, cancellationToken))]).ConfigureAwait(false);
+        await Task.WhenAll([
+                StartSiloAsync(cancellationToken),
+                .. Nodes.Select(node => node.StartAsync(_options.StepTimeout, cancellationToken)),
+            ])
+            .ConfigureAwait(false);
     }
 
     /// <summary>Provisions every node and installs its certificate, from the node's own request.</summary>
@@ -26,67 +31,106 @@ public sealed partial class LocalVaultGrid
     /// <summary>Provisions one node and installs its certificate.</summary>
     public async Task CertifyAsync(NodeId node, CancellationToken cancellationToken)
     {
-        var provisioning = new NodeProvisioning("p256", Ceremony.Root.Der, [Ceremony.AdminsPolicy.ToUtf8()], _options.Adapter.ToString().ToLowerInvariant());
-        var request = Steps.Done(await Client.ProvisionNodeAsync(node, provisioning, cancellationToken).ConfigureAwait(false), $"provisioning node {node}");
+        var provisioning = new NodeProvisioning(
+            "p256",
+            Ceremony.Root.Der,
+            [Ceremony.AdminsPolicy.ToUtf8()],
+            _options.Adapter.ToString().ToLowerInvariant()
+        );
+        var request = Steps.Done(
+            await Client.ProvisionNodeAsync(node, provisioning, cancellationToken).ConfigureAwait(false),
+            $"provisioning node {node}"
+        );
         var issued = Steps.Done(Ceremony.Certify(request.Request.Span, node), $"the certificate of node {node}");
         var certification = new NodeCertification(issued.Certificate.Der, Ceremony.Bundle());
-        _ = Steps.Done(await Client.CertifyNodeAsync(node, certification, cancellationToken).ConfigureAwait(false), $"certifying node {node}");
+        _ = Steps.Done(
+            await Client.CertifyNodeAsync(node, certification, cancellationToken).ConfigureAwait(false),
+            $"certifying node {node}"
+        );
     }
 
     /// <summary>Gives each cluster its first membership record, approved by the administrators' quorum.</summary>
     public async Task FormClustersAsync(CancellationToken cancellationToken)
     {
         Say("forming the clusters");
-        await Task.WhenAll(Clusters.Select(async cluster =>
-        {
-            var (request, document) = Requests.FirstMembers(cluster, NodesOf(cluster));
-            await Requests.DoAsync(request, document, _options.Quorum, cancellationToken).ConfigureAwait(false);
-            await SynchroniseAsync(cluster, cancellationToken).ConfigureAwait(false);
-        })).ConfigureAwait(false);
+        await Task.WhenAll(
+                Clusters.Select(async cluster =>
+                {
+                    var (request, document) = Requests.FirstMembers(cluster, NodesOf(cluster));
+                    await Requests.DoAsync(request, document, _options.Quorum, cancellationToken).ConfigureAwait(false);
+                    await SynchroniseAsync(cluster, cancellationToken).ConfigureAwait(false);
+                })
+            )
+            .ConfigureAwait(false);
     }
 
     /// <summary>Has one node of each cluster make a key, and duplicates it to every other.</summary>
     public async Task CreateKeysAsync(KeyId key, CancellationToken cancellationToken)
     {
         Say($"making the key '{key}' in each cluster and duplicating it to every node");
-        await Task.WhenAll(Clusters.Select(cluster => CreateKeyAsync(cluster, DefaultPolicy(key), cancellationToken))).ConfigureAwait(false);
+        await Task.WhenAll(Clusters.Select(cluster => CreateKeyAsync(cluster, DefaultPolicy(key), cancellationToken)))
+            .ConfigureAwait(false);
     }
 
     /// <summary>Has node 1 of a cluster make a key under a policy, and duplicates it to every other node.</summary>
     public async Task<KeyStatus> CreateKeyAsync(ClusterId cluster, KeyPolicy policy, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(policy);
-        _ = await Requests.DoAsync(Requests.NewKey(new NodeId(cluster, 1), policy), policy.ToUtf8(), _options.Quorum, cancellationToken).ConfigureAwait(false);
+        _ = await Requests
+            .DoAsync(Requests.NewKey(new NodeId(cluster, 1), policy), policy.ToUtf8(), _options.Quorum, cancellationToken)
+            .ConfigureAwait(false);
         await SynchroniseAsync(cluster, cancellationToken).ConfigureAwait(false);
-        var key = Steps.Done(await Client.GetKeyAsync(cluster, policy.KeyId, cancellationToken).ConfigureAwait(false), $"key '{policy.KeyId}' of cluster {cluster}");
+        var key = Steps.Done(
+            await Client.GetKeyAsync(cluster, policy.KeyId, cancellationToken).ConfigureAwait(false),
+            $"key '{policy.KeyId}' of cluster {cluster}"
+        );
         return key.Holders.Count == NodesOf(cluster)
             ? key
-            : throw new LocalGridException($"key '{policy.KeyId}' of cluster {cluster} is held by {key.Holders.Count} of {NodesOf(cluster)} nodes after synchronisation");
+            : throw new LocalGridException(
+                $"key '{policy.KeyId}' of cluster {cluster} is held by {key.Holders.Count} of {NodesOf(cluster)} nodes after synchronisation"
+            );
     }
 
-    /// <summary>The administrators' quorum; all that a cluster's key can sign, at Ethereum's accounts and those of Bitcoin wallets.</summary>
-    public KeyPolicy DefaultPolicy(KeyId key) => Ceremony.Policy(
-        key,
-        _options.Quorum,
-        [
-            SigningAlgorithm.EthereumTransaction, SigningAlgorithm.EthereumTypedData, SigningAlgorithm.EthereumMessage, SigningAlgorithm.BitcoinTransaction,
-            SigningAlgorithm.BitcoinMessage, SigningAlgorithm.BitcoinMessageLegacy, SigningAlgorithm.EcdsaSecp256k1, SigningAlgorithm.Taproot,
-        ],
-        ((string[])["m/44'/60'/*'/0/*", "m/44'/0'/*'/*/*", "m/49'/0'/*'/*/*", "m/84'/0'/*'/*/*", "m/86'/0'/*'/*/*"])
-            .Select(text => PathPattern.TryParse(text, out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")));
+    /// <summary>
+    /// The administrators' quorum; all that a cluster's key can sign, at Ethereum's accounts and those of Bitcoin wallets.
+    /// </summary>
+    public KeyPolicy DefaultPolicy(KeyId key) =>
+        Ceremony.Policy(
+            key,
+            _options.Quorum,
+            [
+                SigningAlgorithm.EthereumTransaction,
+                SigningAlgorithm.EthereumTypedData,
+                SigningAlgorithm.EthereumMessage,
+                SigningAlgorithm.BitcoinTransaction,
+                SigningAlgorithm.BitcoinMessage,
+                SigningAlgorithm.BitcoinMessageLegacy,
+                SigningAlgorithm.EcdsaSecp256k1,
+                SigningAlgorithm.Taproot,
+            ],
+            ((string[])["m/44'/60'/*'/0/*", "m/44'/0'/*'/*/*", "m/49'/0'/*'/*/*", "m/84'/0'/*'/*/*", "m/86'/0'/*'/*/*"]).Select(text =>
+                PathPattern.TryParse(text, out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")
+            )
+        );
 
     /// <summary>Brings a cluster's nodes to the same records and keys; a node that can't be is a failure.</summary>
     public async Task<SyncReport> SynchroniseAsync(ClusterId cluster, CancellationToken cancellationToken)
     {
-        var report = Steps.Done(await Client.SynchroniseAsync(cluster, cancellationToken).ConfigureAwait(false), $"synchronising cluster {cluster}");
+        var report = Steps.Done(
+            await Client.SynchroniseAsync(cluster, cancellationToken).ConfigureAwait(false),
+            $"synchronising cluster {cluster}"
+        );
         var behind = report.Nodes.FirstOrDefault(node => node.Refusal is not null);
         return behind is null
             ? report
-            : throw new LocalGridException($"node {behind.Node} could not be synchronised: {behind.Refusal!.Code}: {behind.Refusal.Detail}");
+            : throw new LocalGridException(
+                $"node {behind.Node} could not be synchronised: {behind.Refusal!.Code}: {behind.Refusal.Detail}"
+            );
     }
 
     /// <summary>Starts a killed node's enclave again and waits for its socket.</summary>
-    public Task RestartAsync(NodeId node, CancellationToken cancellationToken) => Node(node).StartAsync(_options.StepTimeout, cancellationToken);
+    public Task RestartAsync(NodeId node, CancellationToken cancellationToken) =>
+        Node(node).StartAsync(_options.StepTimeout, cancellationToken);
 
     /// <summary>Starts every silo that does not run (again) and waits until the relay answers and knows every node's place.</summary>
     public async Task StartSiloAsync(CancellationToken cancellationToken)
@@ -97,7 +141,8 @@ public sealed partial class LocalVaultGrid
             return;
         }
 
-        if (_ownDatabase is { } database) await database.StartAsync(_options.StepTimeout, cancellationToken).ConfigureAwait(false);
+        if (_ownDatabase is { } database)
+            await database.StartAsync(_options.StepTimeout, cancellationToken).ConfigureAwait(false);
         await Task.WhenAll(Silos.Select(silo => silo.StartAsync())).ConfigureAwait(false);
         await Relay.StartAsync().ConfigureAwait(false);
         await Relay.WaitAsync(AnswersAsync, _options.StepTimeout, cancellationToken).ConfigureAwait(false);
@@ -111,11 +156,16 @@ public sealed partial class LocalVaultGrid
         await silo.WaitAsync(cancel => IsReadyAsync(silo, cancel), _options.StepTimeout, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>Starts one more silo, without enclaves: they stay where their sockets are, and every other grain may come to live there.</summary>
+    /// <summary>
+    /// Starts one more silo, without enclaves: they stay where their sockets are, and every other grain may come to live there.
+    /// </summary>
     /// <exception cref="LocalGridException">The grid's state is in files of its one silo.</exception>
     public async Task<LocalProcess> AddSiloAsync(CancellationToken cancellationToken)
     {
-        if (IsOneProcess) throw new LocalGridException("one more silo needs a PostgreSQL that all share: start the grid with several, or name a database");
+        if (IsOneProcess)
+            throw new LocalGridException(
+                "one more silo needs a PostgreSQL that all share: start the grid with several, or name a database"
+            );
         var silo = MakeSilo(Silos.Count, []);
         _silos.Add(silo);
         await StartSiloAsync(silo, cancellationToken).ConfigureAwait(false);
@@ -133,15 +183,29 @@ public sealed partial class LocalVaultGrid
     }
 
     /// <summary>A further client of the relay under the same certificate, for instance one that makes no second attempts.</summary>
-    public VaultGridClient NewClient(int retries) => VaultGridClient.Create(
-        new VaultGridClientOptions { Address = Address, Retries = retries }, _identity!, new KnownAuthorities(Ceremony.Trusted()), _time).Value;
+    public VaultGridClient NewClient(int retries) =>
+        VaultGridClient
+            .Create(
+                new VaultGridClientOptions { Address = Address, Retries = retries },
+                _identity!,
+                new KnownAuthorities(Ceremony.Trusted()),
+                _time
+            )
+            .Value;
 
     /// <summary>The use of shared keys through some door, under the local client's certificate.</summary>
     public SharedKeyCaller NewCaller(ISharedKeyGrid door) => new(door, Identity, new KnownAuthorities(Ceremony.Trusted()), _time);
 
     /// <summary>The relay under another certificate, such as <see cref="LocalCeremony.Client"/> makes.</summary>
-    public VaultGridClient Connect(TlsIdentity identity, int retries) => VaultGridClient.Create(
-        new VaultGridClientOptions { Address = Address, Retries = retries }, identity, new KnownAuthorities(Ceremony.Trusted()), _time).Value;
+    public VaultGridClient Connect(TlsIdentity identity, int retries) =>
+        VaultGridClient
+            .Create(
+                new VaultGridClientOptions { Address = Address, Retries = retries },
+                identity,
+                new KnownAuthorities(Ceremony.Trusted()),
+                _time
+            )
+            .Value;
 
     /// <summary>The use of Domains under a client's certificate.</summary>
     public DomainClient Domains(VaultGridClient client, TlsIdentity identity)
@@ -153,10 +217,12 @@ public sealed partial class LocalVaultGrid
     private async Task<bool> AnswersAsync(CancellationToken cancellationToken)
     {
         // A relay on its own would wait for its silo for ever.
-        if (_options.Inside is null && Silos.FirstOrDefault(silo => !silo.IsRunning) is { } ended) throw ended.Failed("ended");
+        if (_options.Inside is null && Silos.FirstOrDefault(silo => !silo.IsRunning) is { } ended)
+            throw ended.Failed("ended");
         return (await Client.GetGridAsync(cancellationToken).ConfigureAwait(false)).Is(out var grid, out var refusal)
-            ? grid.Clusters.Sum(cluster => cluster.Nodes) >= Nodes.Count
-            : refusal.Code.IsRetriable() ? false : throw Relay.Failed($"refuses its own client: {refusal}");
+                ? grid.Clusters.Sum(cluster => cluster.Nodes) >= Nodes.Count
+            : refusal.Code.IsRetriable() ? false
+            : throw Relay.Failed($"refuses its own client: {refusal}");
     }
 
     private int NodesOf(ClusterId cluster) => Nodes.Count(node => node.Id.Cluster == cluster);

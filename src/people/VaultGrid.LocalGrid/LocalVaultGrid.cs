@@ -3,8 +3,9 @@ using VaultGrid.Ceremony.Files;
 namespace VaultGrid.LocalGrid;
 
 /// <summary>
-/// A whole grid on this machine: every node an enclave process, a silo with the relay in it (or several silos and a relay beside them), its CAs and administrators. What it does goes through the relay with mutual TLS, as a user's calls do. For development, demonstrations, tests and
-/// load: everything that separates the parts in production (machines, people, passphrases) is in one place here.
+/// A whole grid on this machine: every node an enclave process, a silo with the relay in it (or several silos and a relay beside them), its
+/// CAs and administrators. What it does goes through the relay with mutual TLS, as a user's calls do. For development, demonstrations,
+/// tests and load: everything that separates the parts in production (machines, people, passphrases) is in one place here.
 /// </summary>
 public sealed partial class LocalVaultGrid : IAsyncDisposable
 {
@@ -22,20 +23,34 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
     {
         (_options, _time, _directory) = (options, time, directory);
         SetForSilos(options.Settings);
-        if (directory.Left is { } left) Contradiction.Check(options, left);
+        if (directory.Left is { } left)
+            Contradiction.Check(options, left);
         var port = ChoosePort();
-        if (options.ConsolePort is { } asked) _options = options with { ConsolePort = ConsoleAccess.ChoosePort(asked, IsLeft ? LeftGrid.ConsolePortIn(Directory) : null, port) };
+        if (options.ConsolePort is { } asked)
+            _options = options with
+            {
+                ConsolePort = ConsoleAccess.ChoosePort(asked, IsLeft ? LeftGrid.ConsolePortIn(Directory) : null, port),
+            };
         var ceremony = Path.Combine(Directory, "ceremony");
         Ceremony = IsLeft ? LocalCeremony.Reopen(ceremony, time) : LocalCeremony.Hold(ceremony, options, time);
         Nodes =
         [
             .. from cluster in Enumerable.Range(1, options.Clusters + options.SmallClusters)
-               from node in Enumerable.Range(1, cluster <= options.Clusters ? options.Nodes : 1)
-               let id = new NodeId(new ClusterId((uint)cluster), (uint)node)
-               select new LocalNode(id, Path.Combine(Directory, $"node-{cluster}-{node}"), Path.Combine(directory.Sockets, $"{cluster}-{node}.sock"), options.Adapter) { Between = options.Between },
+            from node in Enumerable.Range(1, cluster <= options.Clusters ? options.Nodes : 1)
+            let id = new NodeId(new ClusterId((uint)cluster), (uint)node)
+            select new LocalNode(
+                id,
+                Path.Combine(Directory, $"node-{cluster}-{node}"),
+                Path.Combine(directory.Sockets, $"{cluster}-{node}.sock"),
+                options.Adapter
+            )
+            {
+                Between = options.Between,
+            },
         ];
         Address = new Uri($"https://127.0.0.1:{port}");
-        if (_options.ConsolePort is { } console) ConsoleAddress = ConsoleAccess.Open(Ceremony, console);
+        if (_options.ConsolePort is { } console)
+            ConsoleAddress = ConsoleAccess.Open(Ceremony, console);
         (_silos, Relay) = MakeProcesses(port);
     }
 
@@ -91,12 +106,15 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
     public LocalTrusts Trusts => new(Client.Trusts);
 
     /// <summary>Holds the CA ceremony, or opens the one of the grid that was left in the directory; starts nothing.</summary>
-    /// <exception cref="LocalGridException">The options can't be met: too many silos, a port that is taken, a directory that holds something else.</exception>
+    /// <exception cref="LocalGridException">
+    /// The options can't be met: too many silos, a port that is taken, a directory that holds something else.
+    /// </exception>
     public static LocalVaultGrid Prepare(LocalGridOptions options, TimeProvider time)
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(time);
-        if (options.Silos is < 1 or > MostSilos) throw new LocalGridException($"a grid on this machine has 1 to {MostSilos} silos, not {options.Silos}");
+        if (options.Silos is < 1 or > MostSilos)
+            throw new LocalGridException($"a grid on this machine has 1 to {MostSilos} silos, not {options.Silos}");
         var directory = GridDirectory.Take(options.Directory);
         try
         {
@@ -110,21 +128,29 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
     }
 
     /// <summary>
-    /// The whole way: processes, certificates, members, and in each cluster the key <paramref name="key"/> on every node. A grid that was left in the directory has all that, and is only started.
+    /// The whole way: processes, certificates, members, and in each cluster the key <paramref name="key"/> on every node. A grid that was
+    /// left in the directory has all that, and is only started.
     /// </summary>
     /// <param name="options">What the grid looks like.</param>
     /// <param name="key">The name of each cluster's key; null for none, or for whatever a grid that goes on has.</param>
     /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <exception cref="LocalGridException">A part failed; everything was stopped again, and what was made is gone.</exception>
-    public static async Task<LocalVaultGrid> BringUpAsync(LocalGridOptions options, KeyId? key, TimeProvider time, CancellationToken cancellationToken)
+    public static async Task<LocalVaultGrid> BringUpAsync(
+        LocalGridOptions options,
+        KeyId? key,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         var grid = Prepare(options, time);
         try
         {
             await grid.StartAsync(cancellationToken).ConfigureAwait(false);
-            if (grid.IsLeft) await grid.GoOnAsync(key, cancellationToken).ConfigureAwait(false);
-            else await grid.MakeAsync(key, cancellationToken).ConfigureAwait(false);
+            if (grid.IsLeft)
+                await grid.GoOnAsync(key, cancellationToken).ConfigureAwait(false);
+            else
+                await grid.MakeAsync(key, cancellationToken).ConfigureAwait(false);
             return grid;
         }
         catch
@@ -142,11 +168,14 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
     {
         _client?.Dispose();
         _identity?.Dispose();
-        if (_options.Inside is { } inside) await inside.DisposeAsync().ConfigureAwait(false);
+        if (_options.Inside is { } inside)
+            await inside.DisposeAsync().ConfigureAwait(false);
         await Relay.DisposeAsync().ConfigureAwait(false);
         await Task.WhenAll(_silos.Select(silo => silo.DisposeAsync().AsTask())).ConfigureAwait(false);
-        if (Chain is { } chain) await chain.DisposeAsync().ConfigureAwait(false);
-        if (_ownDatabase is { } database) await database.DisposeAsync().ConfigureAwait(false);
+        if (Chain is { } chain)
+            await chain.DisposeAsync().ConfigureAwait(false);
+        if (_ownDatabase is { } database)
+            await database.DisposeAsync().ConfigureAwait(false);
         await Task.WhenAll(Nodes.Select(node => node.StopAsync().AsTask())).ConfigureAwait(false);
         Ceremony.Dispose();
         _directory.Dispose();
@@ -154,7 +183,8 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
 
     private int ChoosePort()
     {
-        if (_options.MetricsPort is { } metrics) FreePort.Demand(metrics, "metrics");
+        if (_options.MetricsPort is { } metrics)
+            FreePort.Demand(metrics, "metrics");
         if (_options.Port != 0)
         {
             FreePort.Demand(_options.Port, "the relay");
@@ -162,8 +192,10 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
         }
 
         // Whoever has the grid's address finds it again, where that can be.
-        if (!IsLeft || LeftGrid.PortIn(Directory) is not { } before) return FreePort.Take();
-        if (FreePort.IsFree(before)) return before;
+        if (!IsLeft || LeftGrid.PortIn(Directory) is not { } before)
+            return FreePort.Take();
+        if (FreePort.IsFree(before))
+            return before;
         var port = FreePort.Take();
         Say($"port {before}, where the relay was, is taken by another program: it is at {port} now");
         return port;
@@ -175,12 +207,19 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
         AtomicFile.CreateDirectory(directory);
         var file = Path.Combine(directory, $"{name}.json");
         AtomicFile.Write(file, configuration);
-        return new LocalProcess(name, LocalProgram.Find(program), ["run", "--config", file], Path.Combine(directory, $"{name}.log"), _environment);
+        return new LocalProcess(
+            name,
+            LocalProgram.Find(program),
+            ["run", "--config", file],
+            Path.Combine(directory, $"{name}.log"),
+            _environment
+        );
     }
 
     // Counts from a process's next start. What is set first stays.
     private void SetForSilos(IEnumerable<KeyValuePair<string, string>> settings)
     {
-        foreach (var (key, value) in settings) _environment.TryAdd(key.Replace(":", "__", StringComparison.Ordinal), value);
+        foreach (var (key, value) in settings)
+            _environment.TryAdd(key.Replace(":", "__", StringComparison.Ordinal), value);
     }
 }

@@ -6,7 +6,9 @@ public sealed record DeviceOptions
     /// <summary>The name of the platform to try first; by default the first by name. Afterwards it is the one that answered last.</summary>
     public string? Platform { get; init; }
 
-    /// <summary>After this long without a word a platform counts as down: 10 seconds. One that waits for a node says so every second.</summary>
+    /// <summary>
+    /// After this long without a word a platform counts as down: 10 seconds. One that waits for a node says so every second.
+    /// </summary>
     public TimeSpan Silence { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>How long each platform has to bring a node's answer: one minute. Give at least two of the node's cycles.</summary>

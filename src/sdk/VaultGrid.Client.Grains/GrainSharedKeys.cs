@@ -8,9 +8,13 @@ internal sealed class GrainSharedKeys(IGrainFactory grains) : ISharedKeyGrid
     public async Task<Outcome<Page<SharedKeyStatus>>> ListAsync(SharedKeyQuery query, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(query);
-        if (query.Limit is < 1 or > PageQuery.LimitMax) return new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {PageQuery.LimitMax} items, not {query.Limit}");
-        if (query.After is { } after && !Hash256.TryParse(after, out _)) return new Refusal(RefusalCode.PageInvalid, "the page's mark is none that a listing of shared keys gave");
-        return await GrainDoor.AskAsync(() => Door.ListAsync(query.After, query.Name, query.Limit, cancellationToken), SharedKeyMapping.Page).ConfigureAwait(false);
+        if (query.Limit is < 1 or > PageQuery.LimitMax)
+            return new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {PageQuery.LimitMax} items, not {query.Limit}");
+        if (query.After is { } after && !Hash256.TryParse(after, out _))
+            return new Refusal(RefusalCode.PageInvalid, "the page's mark is none that a listing of shared keys gave");
+        return await GrainDoor
+            .AskAsync(() => Door.ListAsync(query.After, query.Name, query.Limit, cancellationToken), SharedKeyMapping.Page)
+            .ConfigureAwait(false);
     }
 
     public Task<Outcome<SharedKeyStatus>> GetAsync(Hash256 key, CancellationToken cancellationToken) =>
@@ -23,7 +27,10 @@ internal sealed class GrainSharedKeys(IGrainFactory grains) : ISharedKeyGrid
     {
         ArgumentNullException.ThrowIfNull(call);
         var document = new CallDocument(new SignedCall(call.Body, call.Certificate, call.Signature), call.Parameters);
-        return GrainDoor.AskAsync(() => Door.SignAsync(key, new SignMessage(document.ToBytes(), []), cancellationToken), SharedKeyMapping.Signature);
+        return GrainDoor.AskAsync(
+            () => Door.SignAsync(key, new SignMessage(document.ToBytes(), []), cancellationToken),
+            SharedKeyMapping.Signature
+        );
     }
 
     public Task<Outcome<KeyEvaluations>> EvaluateAsync(Hash256 key, KeyCall call, CancellationToken cancellationToken)
@@ -36,7 +43,10 @@ internal sealed class GrainSharedKeys(IGrainFactory grains) : ISharedKeyGrid
     public Task<Outcome<KeyBackup>> BackupAsync(Hash256 key, BackupOrder order, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(order);
-        return GrainDoor.AskAsync(() => Door.BackupAsync(key, new BackupSharedKey([.. order.Administrators]), cancellationToken), SharedKeyMapping.Backup);
+        return GrainDoor.AskAsync(
+            () => Door.BackupAsync(key, new BackupSharedKey([.. order.Administrators]), cancellationToken),
+            SharedKeyMapping.Backup
+        );
     }
 
     public Task<Outcome<CeremonyStatus>> RefreshAsync(Hash256 key, CancellationToken cancellationToken) =>

@@ -3,13 +3,17 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Client.Grains;
 
 /// <summary>A vault grid over its grains: inside a silo, or through a client of the grain engine. It speaks for one caller.</summary>
-/// <remarks>Whoever holds this is inside: it authenticates nobody and asks for no rights. Callers from outside come through a <see cref="RightsGate"/>.</remarks>
+/// <remarks>
+/// Whoever holds this is inside: it authenticates nobody and asks for no rights. Callers from outside come through a
+/// <see cref="RightsGate"/>.
+/// </remarks>
 public sealed class GrainVaultGrid : IVaultGrid
 {
     private readonly IGrainFactory _grains;
     private readonly string _caller;
 
-    private GrainVaultGrid(IGrainFactory grains, string caller) => (_grains, _caller, SharedKeys) = (grains, caller, new GrainSharedKeys(grains));
+    private GrainVaultGrid(IGrainFactory grains, string caller) =>
+        (_grains, _caller, SharedKeys) = (grains, caller, new GrainSharedKeys(grains));
 
     /// <inheritdoc/>
     public ISharedKeyGrid SharedKeys { get; }
@@ -48,19 +52,33 @@ public sealed class GrainVaultGrid : IVaultGrid
         GrainDoor.AskAsync(() => Cluster(node.Cluster).GetNodeAsync(node, cancellationToken), NodeMapping.Status);
 
     /// <inheritdoc/>
-    public Task<Outcome<CertificateRequest>> ProvisionNodeAsync(NodeId node, NodeProvisioning provisioning, CancellationToken cancellationToken)
+    public Task<Outcome<CertificateRequest>> ProvisionNodeAsync(
+        NodeId node,
+        NodeProvisioning provisioning,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(provisioning);
-        return GrainDoor.AskAsync(() => Cluster(node.Cluster).ProvisionAsync(node, NodeMapping.Command(provisioning), cancellationToken), NodeMapping.Request);
+        return GrainDoor.AskAsync(
+            () => Cluster(node.Cluster).ProvisionAsync(node, NodeMapping.Command(provisioning), cancellationToken),
+            NodeMapping.Request
+        );
     }
 
     /// <inheritdoc/>
-    public async Task<Outcome<NodeStatus>> CertifyNodeAsync(NodeId node, NodeCertification certification, CancellationToken cancellationToken)
+    public async Task<Outcome<NodeStatus>> CertifyNodeAsync(
+        NodeId node,
+        NodeCertification certification,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(certification);
-        if (!AuthorityBundle.ParsePem(certification.Authorities.Pem).Is(out var bundle, out var refusal)) return refusal;
+        if (!AuthorityBundle.ParsePem(certification.Authorities.Pem).Is(out var bundle, out var refusal))
+            return refusal;
         var command = new CertifyNode(certification.Certificate, bundle.ToBytes());
-        return await GrainDoor.AskAsync(() => Cluster(node.Cluster).CertifyAsync(node, command, cancellationToken), NodeMapping.Status).ConfigureAwait(false);
+        return await GrainDoor
+            .AskAsync(() => Cluster(node.Cluster).CertifyAsync(node, command, cancellationToken), NodeMapping.Status)
+            .ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -75,23 +93,30 @@ public sealed class GrainVaultGrid : IVaultGrid
     public async Task<Outcome<AuthoritiesPublished>> PublishAuthoritiesAsync(AuthorityFile bundle, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(bundle);
-        if (!AuthorityBundle.ParsePem(bundle.Pem).Is(out var parsed, out var refusal)) return refusal;
+        if (!AuthorityBundle.ParsePem(bundle.Pem).Is(out var parsed, out var refusal))
+            return refusal;
         var message = new AuthoritiesBundle(parsed.ToBytes());
-        return await GrainDoor.AskAsync(() => Grid.PublishAuthoritiesAsync(message, cancellationToken), AuthorityMapping.Published).ConfigureAwait(false);
+        return await GrainDoor
+            .AskAsync(() => Grid.PublishAuthoritiesAsync(message, cancellationToken), AuthorityMapping.Published)
+            .ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
-    public Task<Outcome<RequestStatus>> SubmitAsync(RequestSubmission submission, CancellationToken cancellationToken) => WithRequestAsync(
-        submission,
-        (request, command) => request.Clusters is null
-            ? Cluster(request.Cluster).SubmitAsync(request.Id, command, cancellationToken)
-            : Grid.SubmitAsync(request.Id, command, cancellationToken));
+    public Task<Outcome<RequestStatus>> SubmitAsync(RequestSubmission submission, CancellationToken cancellationToken) =>
+        WithRequestAsync(submission, (request, command) =>
+            request.Clusters is null
+                ? Cluster(request.Cluster).SubmitAsync(request.Id, command, cancellationToken)
+                : Grid.SubmitAsync(request.Id, command, cancellationToken)
+        );
 
     /// <inheritdoc/>
     public Task<Outcome<RequestStatus>> ApproveAsync(RequestId request, RequestApproval approval, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(approval);
-        return GrainDoor.AskAsync(() => Grid.ApproveAsync(request, RequestMapping.Approval(approval), cancellationToken), RequestMapping.Status);
+        return GrainDoor.AskAsync(
+            () => Grid.ApproveAsync(request, RequestMapping.Approval(approval), cancellationToken),
+            RequestMapping.Status
+        );
     }
 
     /// <inheritdoc/>
@@ -100,7 +125,10 @@ public sealed class GrainVaultGrid : IVaultGrid
 
     /// <inheritdoc/>
     public Task<Outcome<RequestStatus>> ExecuteApprovedAsync(
-        RequestSubmission submission, IReadOnlyList<RequestApproval> approvals, CancellationToken cancellationToken)
+        RequestSubmission submission,
+        IReadOnlyList<RequestApproval> approvals,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(approvals);
         return WithRequestAsync(submission, (request, command) =>
@@ -117,21 +145,32 @@ public sealed class GrainVaultGrid : IVaultGrid
         GrainDoor.AskAsync(() => Grid.GetRequestAsync(request, cancellationToken), RequestMapping.Status);
 
     /// <inheritdoc/>
-    public Task<Outcome<Page<RequestStatus>>> ListRequestsAsync(RequestQuery query, CancellationToken cancellationToken) => ListRequestsAsync(query, [], cancellationToken);
+    public Task<Outcome<Page<RequestStatus>>> ListRequestsAsync(RequestQuery query, CancellationToken cancellationToken) =>
+        ListRequestsAsync(query, [], cancellationToken);
 
-    internal async Task<Outcome<Page<RequestStatus>>> ListRequestsAsync(RequestQuery query, ImmutableArray<ClusterId> among, CancellationToken cancellationToken)
+    internal async Task<Outcome<Page<RequestStatus>>> ListRequestsAsync(
+        RequestQuery query,
+        ImmutableArray<ClusterId> among,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(query);
-        if (!RequestMapping.Query(query).Is(out var message, out var refusal)) return refusal;
-        return await GrainDoor.AskAsync(() => Grid.ListRequestsAsync(message with { Among = among }, cancellationToken), RequestMapping.Page).ConfigureAwait(false);
+        if (!RequestMapping.Query(query).Is(out var message, out var refusal))
+            return refusal;
+        return await GrainDoor
+            .AskAsync(() => Grid.ListRequestsAsync(message with { Among = among }, cancellationToken), RequestMapping.Page)
+            .ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
     public async Task<Outcome<Page<KeyStatus>>> ListKeysAsync(ClusterId cluster, PageQuery page, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(page);
-        if (!KeyMapping.Check(page).Is(out _, out var refusal)) return refusal;
-        return await GrainDoor.AskAsync(() => Cluster(cluster).ListKeysAsync(page.After, page.Limit, cancellationToken), KeyMapping.Page).ConfigureAwait(false);
+        if (!KeyMapping.Check(page).Is(out _, out var refusal))
+            return refusal;
+        return await GrainDoor
+            .AskAsync(() => Cluster(cluster).ListKeysAsync(page.After, page.Limit, cancellationToken), KeyMapping.Page)
+            .ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -139,10 +178,18 @@ public sealed class GrainVaultGrid : IVaultGrid
         GrainDoor.AskAsync(() => Cluster(cluster).GetKeyAsync(key, cancellationToken), KeyMapping.Status);
 
     /// <inheritdoc/>
-    public Task<Outcome<AccountStatus>> GetAccountAsync(ClusterId cluster, KeyId key, DerivationPath path, CancellationToken cancellationToken)
+    public Task<Outcome<AccountStatus>> GetAccountAsync(
+        ClusterId cluster,
+        KeyId key,
+        DerivationPath path,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(path);
-        return GrainDoor.AskAsync(() => Cluster(cluster).GetAccountAsync(key, path.ToString(), cancellationToken), account => KeyMapping.Account(key, account));
+        return GrainDoor.AskAsync(
+            () => Cluster(cluster).GetAccountAsync(key, path.ToString(), cancellationToken),
+            account => KeyMapping.Account(key, account)
+        );
     }
 
     /// <inheritdoc/>
@@ -154,18 +201,27 @@ public sealed class GrainVaultGrid : IVaultGrid
         GrainDoor.AskAsync(() => Grid.GetSessionAsync(session, cancellationToken), SessionMapping.Status);
 
     /// <inheritdoc/>
-    public Task<Outcome<ClusterAssignment>> AssignClusterAsync(ClusterId cluster, ClusterAssignment assignment, CancellationToken cancellationToken)
+    public Task<Outcome<ClusterAssignment>> AssignClusterAsync(
+        ClusterId cluster,
+        ClusterAssignment assignment,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(assignment);
         return GrainDoor.AskAsync(
-            () => Cluster(cluster).AssignAsync(new AssignedCluster(cluster, assignment.Customer, assignment.MaxKeys), cancellationToken), GridMapping.Assignment);
+            () => Cluster(cluster).AssignAsync(new AssignedCluster(cluster, assignment.Customer, assignment.MaxKeys), cancellationToken),
+            GridMapping.Assignment
+        );
     }
 
     /// <inheritdoc/>
     public Task<Outcome<KeyAuditStatus>> StartKeyAuditAsync(ClusterId cluster, KeyAuditOrder order, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(order);
-        return GrainDoor.AskAsync(() => Cluster(cluster).StartKeyAuditAsync(new StartKeyAudit(_caller, order.Everything), cancellationToken), KeyAuditMapping.Status);
+        return GrainDoor.AskAsync(
+            () => Cluster(cluster).StartKeyAuditAsync(new StartKeyAudit(_caller, order.Everything), cancellationToken),
+            KeyAuditMapping.Status
+        );
     }
 
     /// <inheritdoc/>
@@ -174,14 +230,32 @@ public sealed class GrainVaultGrid : IVaultGrid
 
     /// <inheritdoc/>
     public Task<Outcome<SignatureStatus>> AuditSignAsync(
-        ClusterId cluster, KeyId key, uint? node, ReadOnlyMemory<byte> message, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Cluster(cluster).AuditSignAsync(key, new AuditSign(node, message), cancellationToken), KeyMapping.Signature);
+        ClusterId cluster,
+        KeyId key,
+        uint? node,
+        ReadOnlyMemory<byte> message,
+        CancellationToken cancellationToken
+    ) =>
+        GrainDoor.AskAsync(
+            () => Cluster(cluster).AuditSignAsync(key, new AuditSign(node, message), cancellationToken),
+            KeyMapping.Signature
+        );
 
     /// <inheritdoc/>
-    public Task<Outcome<DeviceStatement>> BackupKeyAsync(ClusterId cluster, KeyId key, ApprovedSubmission backup, CancellationToken cancellationToken)
+    public Task<Outcome<DeviceStatement>> BackupKeyAsync(
+        ClusterId cluster,
+        KeyId key,
+        ApprovedSubmission backup,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(backup);
-        var command = new PerformApproved(backup.Request, [.. backup.Approvals.Select(RequestMapping.Approval)], backup.Document ?? default, null);
+        var command = new PerformApproved(
+            backup.Request,
+            [.. backup.Approvals.Select(RequestMapping.Approval)],
+            backup.Document ?? default,
+            null
+        );
         return GrainDoor.AskAsync(() => Cluster(cluster).BackupKeyAsync(key, command, cancellationToken), NodeMapping.Statement);
     }
 
@@ -190,11 +264,18 @@ public sealed class GrainVaultGrid : IVaultGrid
         GrainDoor.AskAsync(() => Cluster(cluster).GetAuditLogAsync(cancellationToken), report => AuditMapping.Log(cluster, report));
 
     /// <inheritdoc/>
-    public async Task<Outcome<Page<AuditEntryStatus>>> ListAuditAsync(ClusterId cluster, PageQuery page, CancellationToken cancellationToken)
+    public async Task<Outcome<Page<AuditEntryStatus>>> ListAuditAsync(
+        ClusterId cluster,
+        PageQuery page,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(page);
-        if (!AuditMapping.Start(page).Is(out var from, out var refusal)) return refusal;
-        return await GrainDoor.AskAsync(() => Cluster(cluster).ListAuditAsync(from, page.Limit, cancellationToken), AuditMapping.Page).ConfigureAwait(false);
+        if (!AuditMapping.Start(page).Is(out var from, out var refusal))
+            return refusal;
+        return await GrainDoor
+            .AskAsync(() => Cluster(cluster).ListAuditAsync(from, page.Limit, cancellationToken), AuditMapping.Page)
+            .ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -206,19 +287,28 @@ public sealed class GrainVaultGrid : IVaultGrid
 
     /// <inheritdoc/>
     public Task<Outcome<DeviceStatement>> GetAuditHeadAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Cluster(node.Cluster).GetAuditHeadAsync(node, new VerifierNonce(nonce), cancellationToken), NodeMapping.Statement);
+        GrainDoor.AskAsync(
+            () => Cluster(node.Cluster).GetAuditHeadAsync(node, new VerifierNonce(nonce), cancellationToken),
+            NodeMapping.Statement
+        );
 
     /// <inheritdoc/>
     public Task<Outcome<DeviceStatement>> AttestNodeAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Cluster(node.Cluster).AttestAsync(node, new VerifierNonce(nonce), cancellationToken), NodeMapping.Statement);
+        GrainDoor.AskAsync(
+            () => Cluster(node.Cluster).AttestAsync(node, new VerifierNonce(nonce), cancellationToken),
+            NodeMapping.Statement
+        );
 
     private IClusterBridgeGrain Cluster(ClusterId cluster) => _grains.GetGrain<IClusterBridgeGrain>(cluster.ToString());
 
     private async Task<Outcome<RequestStatus>> WithRequestAsync(
-        RequestSubmission submission, Func<Request, SubmitRequest, Task<Answer<RequestReport>>> call)
+        RequestSubmission submission,
+        Func<Request, SubmitRequest, Task<Answer<RequestReport>>> call
+    )
     {
         ArgumentNullException.ThrowIfNull(submission);
-        if (!RecentRequests.Read(submission.Request.Span).Is(out var document, out var refusal)) return refusal;
+        if (!RecentRequests.Read(submission.Request.Span).Is(out var document, out var refusal))
+            return refusal;
         var command = new SubmitRequest(submission.Request, submission.Document ?? default, _caller);
         return await GrainDoor.AskAsync(() => call(document.Request, command), RequestMapping.Status).ConfigureAwait(false);
     }

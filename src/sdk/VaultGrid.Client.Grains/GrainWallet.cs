@@ -18,10 +18,16 @@ internal sealed class GrainWallet(IGrainFactory grains, string caller) : IWallet
         GrainDoor.AskAsync(() => Door.GetAccountAsync(account, cancellationToken), WalletMapping.Account);
 
     public Task<Outcome<Page<AssetBalance>>> GetBalancesAsync(string account, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Door.GetBalancesAsync(account, cancellationToken), listed => WalletMapping.Page(listed, WalletMapping.Balance));
+        GrainDoor.AskAsync(
+            () => Door.GetBalancesAsync(account, cancellationToken),
+            listed => WalletMapping.Page(listed, WalletMapping.Balance)
+        );
 
     public Task<Outcome<Page<BookEntry>>> GetAddressBookAsync(string account, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Door.GetAddressBookAsync(account, cancellationToken), listed => WalletMapping.Page(listed, WalletMapping.Entry));
+        GrainDoor.AskAsync(
+            () => Door.GetAddressBookAsync(account, cancellationToken),
+            listed => WalletMapping.Page(listed, WalletMapping.Entry)
+        );
 
     public Task<Outcome<PaymentStatus>> PreviewAsync(string account, PaymentOrder order, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Door.PreviewAsync(account, WalletMapping.Command(order, caller), cancellationToken), WalletMapping.Status);
@@ -38,20 +44,49 @@ internal sealed class GrainWallet(IGrainFactory grains, string caller) : IWallet
     public Task<Outcome<Page<PaymentStatus>>> ListPaymentsAsync(string account, PageQuery page, CancellationToken cancellationToken) =>
         PageAsync(page, () => Door.ListPaymentsAsync(account, page.After, page.Limit, cancellationToken), WalletMapping.Status);
 
-    public Task<Outcome<PaymentStatus>> SubmitSignedAsync(string account, string payment, SignedPayment signature, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Door.SubmitAsync(account, new SubmitSignature(payment, signature.Transaction), cancellationToken), WalletMapping.Status);
+    public Task<Outcome<PaymentStatus>> SubmitSignedAsync(
+        string account,
+        string payment,
+        SignedPayment signature,
+        CancellationToken cancellationToken
+    ) =>
+        GrainDoor.AskAsync(
+            () => Door.SubmitAsync(account, new SubmitSignature(payment, signature.Transaction), cancellationToken),
+            WalletMapping.Status
+        );
 
-    public Task<Outcome<PaymentStatus>> SpeedUpAsync(string account, string payment, ReplacementOrder order, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Door.ReplaceAsync(account, WalletMapping.Command(payment, cancels: false, order, caller), cancellationToken), WalletMapping.Status);
+    public Task<Outcome<PaymentStatus>> SpeedUpAsync(
+        string account,
+        string payment,
+        ReplacementOrder order,
+        CancellationToken cancellationToken
+    ) =>
+        GrainDoor.AskAsync(
+            () => Door.ReplaceAsync(account, WalletMapping.Command(payment, cancels: false, order, caller), cancellationToken),
+            WalletMapping.Status
+        );
 
-    public Task<Outcome<PaymentStatus>> CancelAsync(string account, string payment, ReplacementOrder order, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Door.ReplaceAsync(account, WalletMapping.Command(payment, cancels: true, order, caller), cancellationToken), WalletMapping.Status);
+    public Task<Outcome<PaymentStatus>> CancelAsync(
+        string account,
+        string payment,
+        ReplacementOrder order,
+        CancellationToken cancellationToken
+    ) =>
+        GrainDoor.AskAsync(
+            () => Door.ReplaceAsync(account, WalletMapping.Command(payment, cancels: true, order, caller), cancellationToken),
+            WalletMapping.Status
+        );
 
     public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Door.RepairAsync(account, cancellationToken), WalletMapping.Account);
 
-    private static async Task<Outcome<Page<T>>> PageAsync<TReport, T>(PageQuery page, Func<Task<Answer<WalletPage<TReport>>>> list, Func<TReport, Outcome<T>> map)
-        where T : notnull => page.Limit is < 1 or > PageQuery.LimitMax
-        ? new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {PageQuery.LimitMax} items, not {page.Limit}")
-        : await GrainDoor.AskAsync(list, listed => WalletMapping.Page(listed, map)).ConfigureAwait(false);
+    private static async Task<Outcome<Page<T>>> PageAsync<TReport, T>(
+        PageQuery page,
+        Func<Task<Answer<WalletPage<TReport>>>> list,
+        Func<TReport, Outcome<T>> map
+    )
+        where T : notnull =>
+        page.Limit is < 1 or > PageQuery.LimitMax
+            ? new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {PageQuery.LimitMax} items, not {page.Limit}")
+            : await GrainDoor.AskAsync(list, listed => WalletMapping.Page(listed, map)).ConfigureAwait(false);
 }

@@ -1,8 +1,9 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// What the coordinator of another grid asks of a cluster: who holds a key, calls of sessions to their enclaves, approved actions. Reached as
-/// <see cref="IVaultGrid.Doors"/>; relays alone may use it, for themselves. What goes through is public or sealed, and enclaves check all of it.
+/// What the coordinator of another grid asks of a cluster: who holds a key, calls of sessions to their enclaves, approved actions. Reached
+/// as <see cref="IVaultGrid.Doors"/>; relays alone may use it, for themselves. What goes through is public or sealed, and enclaves check
+/// all of it.
 /// </summary>
 public interface IClusterDoors
 {
@@ -41,7 +42,12 @@ public sealed record SessionCallAnswer(ReadOnlyMemory<byte> Body);
 /// <param name="Approvals">The approvals.</param>
 /// <param name="Document">The document for this cluster's enclaves.</param>
 /// <param name="First">The node that must be asked first.</param>
-public sealed record PartOrder(ReadOnlyMemory<byte> Request, IReadOnlyList<RequestApproval> Approvals, ReadOnlyMemory<byte>? Document = null, NodeId? First = null);
+public sealed record PartOrder(
+    ReadOnlyMemory<byte> Request,
+    IReadOnlyList<RequestApproval> Approvals,
+    ReadOnlyMemory<byte>? Document = null,
+    NodeId? First = null
+);
 
 /// <summary>What came of it.</summary>
 /// <param name="Node">The node that carried it out.</param>

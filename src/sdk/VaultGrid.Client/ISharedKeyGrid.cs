@@ -1,12 +1,14 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Keys that nodes generated together, of which no node has more than a share (docs/hsm.md). Reached as <see cref="IVaultGrid.SharedKeys"/>, through the same doors.
+/// Keys that nodes generated together, of which no node has more than a share (docs/hsm.md). Reached as
+/// <see cref="IVaultGrid.SharedKeys"/>, through the same doors.
 /// Creation, refresh ahead of time, resharing, deletion and restoring are requests, filed and approved as all others are.
 /// </summary>
 /// <remarks>
-/// Whoever answers is believed nothing: holders check calls and approvals themselves, versions carry a quorum of D keys' signatures, signatures verify under the public
-/// key, and evaluations are sealed to the caller and carry proofs. VaultGrid.Client.Secrets checks all of it.
+/// Whoever answers is believed nothing: holders check calls and approvals themselves, versions carry a quorum of D keys' signatures,
+/// signatures verify under the public key, and evaluations are sealed to the caller and carry proofs. VaultGrid.Client.Secrets checks all
+/// of it.
 /// </remarks>
 public interface ISharedKeyGrid
 {
@@ -19,7 +21,9 @@ public interface ISharedKeyGrid
     /// <summary>What proves a key and its version in force to whoever believes no silo.</summary>
     Task<Outcome<SharedKeyEvidence>> GetEvidenceAsync(Hash256 key, CancellationToken cancellationToken);
 
-    /// <summary>Has a message signed by the caller's own signed call, where the key's policy permits it. It may be repeated until it expires.</summary>
+    /// <summary>
+    /// Has a message signed by the caller's own signed call, where the key's policy permits it. It may be repeated until it expires.
+    /// </summary>
     Task<Outcome<MessageSignatureStatus>> SignAsync(Hash256 key, KeyCall call, CancellationToken cancellationToken);
 
     /// <summary>Collects partial evaluations of a DiSE key, sealed to the call's answer key. A holder answers a call once.</summary>

@@ -1,16 +1,18 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// The key management side of a grid: chains of Trusts, operators, HSMs' public keys, Domains and their use. Reached as <see cref="IVaultGrid.Trusts"/>,
-/// through the same doors.
+/// The key management side of a grid: chains of Trusts, operators, HSMs' public keys, Domains and their use. Reached as
+/// <see cref="IVaultGrid.Trusts"/>, through the same doors.
 /// </summary>
 /// <remarks>
-/// Documents are public, and nobody is believed for handing one out: enclaves verify every signature themselves, and so can whoever reads them. Secrets
-/// travel sealed to the enclave or to the caller's one-time key, never in a form that relays or silos can read.
+/// Documents are public, and nobody is believed for handing one out: enclaves verify every signature themselves, and so can whoever reads
+/// them. Secrets travel sealed to the enclave or to the caller's one-time key, never in a form that relays or silos can read.
 /// </remarks>
 public interface ITrustGrid
 {
-    /// <summary>Files an unsigned Trust, with the signatures that it has by now. Filing it again adds the signatures that are new.</summary>
+    /// <summary>
+    /// Files an unsigned Trust, with the signatures that it has by now. Filing it again adds the signatures that are new.
+    /// </summary>
     Task<Outcome<TrustStatus>> FileTrustAsync(TrustSubmission submission, CancellationToken cancellationToken);
 
     /// <summary>One Trust with its document, its operators' signatures, and where it stands.</summary>
@@ -25,7 +27,9 @@ public interface ITrustGrid
     /// <summary>Adds the administrators' approved request to a Bootstrap Trust or its successor.</summary>
     Task<Outcome<TrustStatus>> ApproveTrustAsync(Hash256 trust, TrustApproval approval, CancellationToken cancellationToken);
 
-    /// <summary>Has an HSM seal an unsigned Trust: it checks all signatures itself. One Trust follows another; repeating it answers the same.</summary>
+    /// <summary>
+    /// Has an HSM seal an unsigned Trust: it checks all signatures itself. One Trust follows another; repeating it answers the same.
+    /// </summary>
     Task<Outcome<TrustStatus>> SealTrustAsync(Hash256 trust, TrustSealing sealing, CancellationToken cancellationToken);
 
     /// <summary>Verifies a Trust's signatures, with the chain that the grid knows before it.</summary>
@@ -40,10 +44,15 @@ public interface ITrustGrid
     /// <summary>HSMs' public keys by page, in order of node; of one chain or of all.</summary>
     Task<Outcome<Page<HsmKeyStatus>>> ListHsmKeysAsync(HsmKeyQuery query, CancellationToken cancellationToken);
 
-    /// <summary>Has an HSM wipe its wrap key for a chain whose newest Trust doesn't name it any more; answers its signed statement.</summary>
+    /// <summary>
+    /// Has an HSM wipe its wrap key for a chain whose newest Trust doesn't name it any more; answers its signed statement.
+    /// </summary>
     Task<Outcome<HsmRetirement>> RetireHsmAsync(TrustId chain, NodeId node, CancellationToken cancellationToken);
 
-    /// <summary>Has all Domains of a chain re-wrapped for its newest Trust, in the background. Starts by itself when a Trust is sealed; repeating it goes on at once where it waits.</summary>
+    /// <summary>
+    /// Has all Domains of a chain re-wrapped for its newest Trust, in the background. Starts by itself when a Trust is sealed; repeating it
+    /// goes on at once where it waits.
+    /// </summary>
     Task<Outcome<RewrapStatus>> StartRewrapAsync(TrustId chain, CancellationToken cancellationToken);
 
     /// <summary>How far the Domains of a chain are on their way under its newest Trust.</summary>
@@ -67,7 +76,10 @@ public interface ITrustGrid
     /// <summary>A node's session key, signed by its D key: secrets in calls are sealed to it.</summary>
     Task<Outcome<SessionKeyStatus>> GetSessionKeyAsync(NodeId node, CancellationToken cancellationToken);
 
-    /// <summary>Has the grid serve a Domain no more. Documents that others hold go on opening: that ends with the master keys' data, or with the HSMs.</summary>
+    /// <summary>
+    /// Has the grid serve a Domain no more. Documents that others hold go on opening: that ends with the master keys' data, or with the
+    /// HSMs.
+    /// </summary>
     Task<Outcome<DomainStatus>> RetireDomainAsync(DomainId domain, DomainCall call, CancellationToken cancellationToken);
 
     /// <summary>Carries a caller's signed call to an HSM that may answer it; new revisions are stored before they are answered.</summary>

@@ -29,7 +29,9 @@ public interface IVaultGrid
     /// <summary>Installs or renews a node's device certificate.</summary>
     Task<Outcome<NodeStatus>> CertifyNodeAsync(NodeId node, NodeCertification certification, CancellationToken cancellationToken);
 
-    /// <summary>The wrap key of a node for a key that will be dealt under this name: made at the first call, the same until the import.</summary>
+    /// <summary>
+    /// The wrap key of a node for a key that will be dealt under this name: made at the first call, the same until the import.
+    /// </summary>
     Task<Outcome<DeviceStatement>> GetWrapKeyAsync(NodeId node, KeyId key, CancellationToken cancellationToken);
 
     /// <summary>The CA certificates and revocation lists that the grid hands out.</summary>
@@ -49,7 +51,10 @@ public interface IVaultGrid
 
     /// <summary>Files, approves and executes in one call: the fast way for a request whose approvals are at hand.</summary>
     Task<Outcome<RequestStatus>> ExecuteApprovedAsync(
-        RequestSubmission submission, IReadOnlyList<RequestApproval> approvals, CancellationToken cancellationToken);
+        RequestSubmission submission,
+        IReadOnlyList<RequestApproval> approvals,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>One request.</summary>
     Task<Outcome<RequestStatus>> GetRequestAsync(RequestId request, CancellationToken cancellationToken);
@@ -83,8 +88,14 @@ public interface IVaultGrid
     /// <summary>The journal of a signing session of several clusters.</summary>
     Task<Outcome<SessionStatus>> GetSessionAsync(Hash256 session, CancellationToken cancellationToken);
 
-    /// <summary>Assigns a cluster to a customer, with a limit of keys; or takes it back. Only in a grid that is open: elsewhere its rights say it.</summary>
-    Task<Outcome<ClusterAssignment>> AssignClusterAsync(ClusterId cluster, ClusterAssignment assignment, CancellationToken cancellationToken);
+    /// <summary>
+    /// Assigns a cluster to a customer, with a limit of keys; or takes it back. Only in a grid that is open: elsewhere its rights say it.
+    /// </summary>
+    Task<Outcome<ClusterAssignment>> AssignClusterAsync(
+        ClusterId cluster,
+        ClusterAssignment assignment,
+        CancellationToken cancellationToken
+    );
 
     /// <inheritdoc cref="IDeviceRegistrar.RegisterDeviceAsync"/>
     Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(DeviceRegistration registration, CancellationToken cancellationToken) =>
@@ -97,25 +108,42 @@ public interface IVaultGrid
     Task<Outcome<KeyAuditStatus>> GetKeyAuditAsync(ClusterId cluster, CancellationToken cancellationToken);
 
     /// <summary>Asks one node (or any) for an audit signature over at most 8 bytes.</summary>
-    Task<Outcome<SignatureStatus>> AuditSignAsync(ClusterId cluster, KeyId key, uint? node, ReadOnlyMemory<byte> message, CancellationToken cancellationToken);
+    Task<Outcome<SignatureStatus>> AuditSignAsync(
+        ClusterId cluster,
+        KeyId key,
+        uint? node,
+        ReadOnlyMemory<byte> message,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>Has a node that holds a key of its cluster, or a dealt one, back it up for a quorum of the key's administrators.</summary>
     /// <param name="cluster">The cluster.</param>
     /// <param name="key">The key.</param>
-    /// <param name="backup">A <c>backup-key</c> request with its approvals; the document is the list of the administrators' certificates.</param>
+    /// <param name="backup">
+    /// A <c>backup-key</c> request with its approvals; the document is the list of the administrators' certificates.
+    /// </param>
     /// <param name="cancellationToken">Ends the wait.</param>
-    Task<Outcome<DeviceStatement>> BackupKeyAsync(ClusterId cluster, KeyId key, ApprovedSubmission backup, CancellationToken cancellationToken);
+    Task<Outcome<DeviceStatement>> BackupKeyAsync(
+        ClusterId cluster,
+        KeyId key,
+        ApprovedSubmission backup,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>A cluster's merged audit log, after what its enclaves have written since was taken in.</summary>
     Task<Outcome<AuditLogStatus>> GetAuditLogAsync(ClusterId cluster, CancellationToken cancellationToken);
 
-    /// <summary>Entries of a cluster's merged audit log by page, the oldest first; a mark is the position of the page's first entry.</summary>
+    /// <summary>
+    /// Entries of a cluster's merged audit log by page, the oldest first; a mark is the position of the page's first entry.
+    /// </summary>
     Task<Outcome<Page<AuditEntryStatus>>> ListAuditAsync(ClusterId cluster, PageQuery page, CancellationToken cancellationToken);
 
     /// <summary>A proof that an entry is in a cluster's merged log, or that a smaller log is its beginning.</summary>
     Task<Outcome<AuditProof>> ProveAuditAsync(ClusterId cluster, AuditProofQuery query, CancellationToken cancellationToken);
 
-    /// <summary>The end of a node's own audit log, signed by its enclave with a nonce of 16 to 64 bytes: an <see cref="AuditHead"/>.</summary>
+    /// <summary>
+    /// The end of a node's own audit log, signed by its enclave with a nonce of 16 to 64 bytes: an <see cref="AuditHead"/>.
+    /// </summary>
     Task<Outcome<DeviceStatement>> GetAuditHeadAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken);
 
     /// <summary>What a node's enclave is, signed by it with a nonce of 16 to 64 bytes: an <see cref="Attestation"/>.</summary>

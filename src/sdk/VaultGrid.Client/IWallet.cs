@@ -1,9 +1,12 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Accounts on EVM chains and Bitcoin (docs/wallet.md). The wallet builds a payment, keeps it, files its request, and goes on by itself once that is approved: it has it signed, sends it and follows it until it is final.
+/// Accounts on EVM chains and Bitcoin (docs/wallet.md). The wallet builds a payment, keeps it, files its request, and goes on by itself
+/// once that is approved: it has it signed, sends it and follows it until it is final.
 /// </summary>
-/// <remarks>Every call may be repeated. After a time-out, repeat the order under the same <see cref="PaymentOrder.Id"/>: it is never paid twice.</remarks>
+/// <remarks>
+/// Every call may be repeated. After a time-out, repeat the order under the same <see cref="PaymentOrder.Id"/>: it is never paid twice.
+/// </remarks>
 public interface IWallet
 {
     /// <summary>The chains that the grid has nodes of.</summary>
@@ -21,13 +24,18 @@ public interface IWallet
     /// <summary>What an account holds now, the chain's coin first.</summary>
     Task<Outcome<Page<AssetBalance>>> GetBalancesAsync(string account, CancellationToken cancellationToken);
 
-    /// <summary>Whom an account pays: the addresses of its chain in the list <c>book</c> of its key's policy, which administrators approved.</summary>
+    /// <summary>
+    /// Whom an account pays: the addresses of its chain in the list <c>book</c> of its key's policy, which administrators approved.
+    /// </summary>
     Task<Outcome<Page<BookEntry>>> GetAddressBookAsync(string account, CancellationToken cancellationToken);
 
     /// <summary>Builds and explains a payment, and keeps nothing.</summary>
     Task<Outcome<PaymentStatus>> PreviewAsync(string account, PaymentOrder order, CancellationToken cancellationToken);
 
-    /// <summary>Orders a payment; it is stored when this answers. The same order again answers where it stands, another one under its id is <c>wallet.conflict</c>.</summary>
+    /// <summary>
+    /// Orders a payment; it is stored when this answers. The same order again answers where it stands, another one under its id is
+    /// <c>wallet.conflict</c>.
+    /// </summary>
     Task<Outcome<PaymentStatus>> SendAsync(string account, PaymentOrder order, CancellationToken cancellationToken);
 
     /// <summary>One payment.</summary>
@@ -39,13 +47,24 @@ public interface IWallet
     /// <summary>An account's payments by page, newest first.</summary>
     Task<Outcome<Page<PaymentStatus>>> ListPaymentsAsync(string account, PageQuery page, CancellationToken cancellationToken);
 
-    /// <summary>Brings the signed form of <see cref="PaymentStatus.Unsigned"/>. Anything but that transaction, signed by the account, is <c>wallet.signature</c>.</summary>
-    Task<Outcome<PaymentStatus>> SubmitSignedAsync(string account, string payment, SignedPayment signature, CancellationToken cancellationToken);
+    /// <summary>
+    /// Brings the signed form of <see cref="PaymentStatus.Unsigned"/>. Anything but that transaction, signed by the account, is
+    /// <c>wallet.signature</c>.
+    /// </summary>
+    Task<Outcome<PaymentStatus>> SubmitSignedAsync(
+        string account,
+        string payment,
+        SignedPayment signature,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>Replaces a payment that is in no block yet by the same with a higher fee.</summary>
     Task<Outcome<PaymentStatus>> SpeedUpAsync(string account, string payment, ReplacementOrder order, CancellationToken cancellationToken);
 
-    /// <summary>Drops a payment that nobody has signed. One that is signed is replaced by a transaction that pays nobody, and the chain decides which of the two happens.</summary>
+    /// <summary>
+    /// Drops a payment that nobody has signed. One that is signed is replaced by a transaction that pays nobody, and the chain decides
+    /// which of the two happens.
+    /// </summary>
     Task<Outcome<PaymentStatus>> CancelAsync(string account, string payment, ReplacementOrder order, CancellationToken cancellationToken);
 
     /// <summary>
@@ -54,5 +73,6 @@ public interface IWallet
     /// </summary>
     Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
         Task.FromResult<Outcome<WalletAccountStatus>>(
-            new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet repairs no accounts"));
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet repairs no accounts")
+        );
 }

@@ -10,18 +10,20 @@ namespace VaultGrid.Ceremony.Tests.Approvals;
 
 public class ApproverTests
 {
-    private static readonly RequestDocument Request = RequestDocument.Of(new SignRequest
-    {
-        Id = RequestId.Parse("0f8fad5b-d9cb-469f-a165-70867728950e"),
-        Cluster = new ClusterId(1),
-        Policy = Hash256.Sha256("policy"u8),
-        Revocations = 1,
-        Expires = TestGrid.Start.AddDays(1),
-        Purpose = "a test",
-        Key = Hash256.Sha256("key"u8),
-        Path = DerivationPath.Parse("m/44'/60'/0'/0/0").Value,
-        Subject = new SigningSubject.Digest(Hash256.Sha256("digest"u8)),
-    });
+    private static readonly RequestDocument Request = RequestDocument.Of(
+        new SignRequest
+        {
+            Id = RequestId.Parse("0f8fad5b-d9cb-469f-a165-70867728950e"),
+            Cluster = new ClusterId(1),
+            Policy = Hash256.Sha256("policy"u8),
+            Revocations = 1,
+            Expires = TestGrid.Start.AddDays(1),
+            Purpose = "a test",
+            Key = Hash256.Sha256("key"u8),
+            Path = DerivationPath.Parse("m/44'/60'/0'/0/0").Value,
+            Subject = new SigningSubject.Digest(Hash256.Sha256("digest"u8)),
+        }
+    );
 
     [Theory]
     [InlineData(SigningKeyKind.P256)]
@@ -40,12 +42,32 @@ public class ApproverTests
         grid.Files.Write("admin.pem", grid.Grid.FullChainPem(certificate));
         File.WriteAllText(grid.Files["public.pem"], OpenSsl.Succeeds("x509", "-in", grid.Files["admin.pem"], "-noout", "-pubkey"));
         string[] pss = kind == SigningKeyKind.Rsa3072 ? ["-sigopt", "rsa_padding_mode:pss", "-sigopt", "rsa_pss_saltlen:32"] : [];
-        OpenSsl.Succeeds(["dgst", "-sha256", .. pss, "-verify", grid.Files["public.pem"], "-signature", grid.Files["signature"], grid.Files["statement"]]);
+        OpenSsl.Succeeds([
+            "dgst",
+            "-sha256",
+            .. pss,
+            "-verify",
+            grid.Files["public.pem"],
+            "-signature",
+            grid.Files["signature"],
+            grid.Files["statement"],
+        ]);
 
         using var passphrase = TestGrid.Secret("admin");
         SigningKeyFile.Write(grid.Files["admin.key"], key, passphrase, KeyProtection.UnsafeFast);
         grid.Files.Write("pass", "admin");
-        OpenSsl.Succeeds(["dgst", "-sha256", .. pss, "-sign", grid.Files["admin.key"], "-passin", $"file:{grid.Files["pass"]}", "-out", grid.Files["theirs"], grid.Files["statement"]]);
+        OpenSsl.Succeeds([
+            "dgst",
+            "-sha256",
+            .. pss,
+            "-sign",
+            grid.Files["admin.key"],
+            "-passin",
+            $"file:{grid.Files["pass"]}",
+            "-out",
+            grid.Files["theirs"],
+            grid.Files["statement"],
+        ]);
         Assert.True(certificate.Key.VerifiesStatement(ApprovalStatement.For(Request.Hash), File.ReadAllBytes(grid.Files["theirs"])));
     }
 
@@ -60,8 +82,21 @@ public class ApproverTests
         File.WriteAllBytes(files["statement"], ApprovalStatement.For(Request.Hash));
         foreach (var (salt, good) in new[] { ("32", true), ("20", false), ("0", false), ("max", false) })
         {
-            OpenSsl.Succeeds("dgst", "-sha256", "-sigopt", "rsa_padding_mode:pss", "-sigopt", $"rsa_pss_saltlen:{salt}", "-sign", files["admin.key"],
-                "-passin", $"file:{files["pass"]}", "-out", files["signature"], files["statement"]);
+            OpenSsl.Succeeds(
+                "dgst",
+                "-sha256",
+                "-sigopt",
+                "rsa_padding_mode:pss",
+                "-sigopt",
+                $"rsa_pss_saltlen:{salt}",
+                "-sign",
+                files["admin.key"],
+                "-passin",
+                $"file:{files["pass"]}",
+                "-out",
+                files["signature"],
+                files["statement"]
+            );
             Assert.Equal(good, key.Public.VerifiesStatement(ApprovalStatement.For(Request.Hash), File.ReadAllBytes(files["signature"])));
         }
     }

@@ -39,7 +39,10 @@ public class AuthorityStorageTests
         using var grid = new TestGrid();
         using var wrong = TestGrid.Secret("wrong horse");
         var before = Snapshot(grid);
-        Assert.Equal(RefusalCode.StoreSealed, grid.Grid.RefreshList(CertificateIdentity.Authority(CertificateRole.Root), wrong).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.StoreSealed,
+            grid.Grid.RefreshList(CertificateIdentity.Authority(CertificateRole.Root), wrong).Refusal?.Code
+        );
         Assert.Equal(RefusalCode.StoreSealed, grid.Grid.AddCluster(new ClusterId(7), wrong).Refusal?.Code);
         Assert.Equal(before, Snapshot(grid));
     }
@@ -153,21 +156,30 @@ public class AuthorityStorageTests
         using var grid = new TestGrid();
         var admin = grid.Issue(CertificateIdentity.Admin(1)).Certificate;
         grid.Grid.Revoke(admin, RevocationReason.KeyCompromise, grid.Passphrase).Value.ToString();
-        var expected = string.Join('\n',
+        var expected = string.Join(
+            '\n',
             "vaultgrid-ledger 1",
             "listed 1 2026-03-01T12:00:00Z",
             $"issued {admin.Serial} 2027-03-01T12:00:00Z {admin.Key.Fingerprint} vaultgrid://admin/1",
             $"revoked {admin.Serial} 2026-03-01T12:00:00Z 1",
             "listed 2 2026-03-01T12:00:00Z",
-            "");
+            ""
+        );
         Assert.Equal(expected, File.ReadAllText(Path.Combine(grid.Files["authorities"], "admin-ca", "ledger")));
     }
 
-    private static string Snapshot(TestGrid grid) => string.Join('\n', Directory
-        .EnumerateFiles(grid.Files["authorities"], "*", SearchOption.AllDirectories).Where(path => Path.GetFileName(path) != "lock").Order()
-        .Select(path => path + File.ReadAllText(path)));
+    private static string Snapshot(TestGrid grid) =>
+        string.Join(
+            '\n',
+            Directory
+                .EnumerateFiles(grid.Files["authorities"], "*", SearchOption.AllDirectories)
+                .Where(path => Path.GetFileName(path) != "lock")
+                .Order()
+                .Select(path => path + File.ReadAllText(path))
+        );
 
-    private static RevocationList Refreshed(TestGrid grid) => grid.Grid.RefreshList(CertificateIdentity.Authority(CertificateRole.RelayCa), grid.Passphrase).Value;
+    private static RevocationList Refreshed(TestGrid grid) =>
+        grid.Grid.RefreshList(CertificateIdentity.Authority(CertificateRole.RelayCa), grid.Passphrase).Value;
 
     // As if the Relay CA had revoked all these, one after the other.
     private static void Revoked(TestGrid grid, int from, int to, DateTimeOffset since)

@@ -17,8 +17,17 @@ public class GridAuthoritiesTests
         using var grid = new TestGrid();
         var trusted = grid.Grid.Trusted().Value;
         Assert.Equal(
-            ["vaultgrid://ca/root", "vaultgrid://ca/admin", "vaultgrid://ca/operator", "vaultgrid://ca/relay", "vaultgrid://ca/device", "vaultgrid://ca/cluster/1", "vaultgrid://ca/cluster/2"],
-            trusted.Authorities.Select(authority => authority.Identity.Uri));
+            [
+                "vaultgrid://ca/root",
+                "vaultgrid://ca/admin",
+                "vaultgrid://ca/operator",
+                "vaultgrid://ca/relay",
+                "vaultgrid://ca/device",
+                "vaultgrid://ca/cluster/1",
+                "vaultgrid://ca/cluster/2",
+            ],
+            trusted.Authorities.Select(authority => authority.Identity.Uri)
+        );
         foreach (var authority in trusted.Authorities)
         {
             var list = trusted.ListOf(authority)!;
@@ -52,9 +61,18 @@ public class GridAuthoritiesTests
         foreach (var entry in root.EnumerateFileSystemInfos("*", SearchOption.AllDirectories).Append(root))
         {
             var expected = entry is DirectoryInfo ? "700" : "600";
-            Assert.Equal((entry.FullName, expected), (entry.FullName, Convert.ToString((int)(OperatingSystem.IsWindows() ? 0 : entry.UnixFileMode), 8)));
-            if (entry.Name == "key.pem") Assert.StartsWith("-----BEGIN ENCRYPTED PRIVATE KEY-----", File.ReadAllText(entry.FullName), StringComparison.Ordinal);
-            else if (entry is FileInfo) Assert.DoesNotContain("PRIVATE", File.ReadAllText(entry.FullName == Path.Combine(root.FullName, "lock") ? "/dev/null" : entry.FullName), StringComparison.Ordinal);
+            Assert.Equal(
+                (entry.FullName, expected),
+                (entry.FullName, Convert.ToString((int)(OperatingSystem.IsWindows() ? 0 : entry.UnixFileMode), 8))
+            );
+            if (entry.Name == "key.pem")
+                Assert.StartsWith("-----BEGIN ENCRYPTED PRIVATE KEY-----", File.ReadAllText(entry.FullName), StringComparison.Ordinal);
+            else if (entry is FileInfo)
+                Assert.DoesNotContain(
+                    "PRIVATE",
+                    File.ReadAllText(entry.FullName == Path.Combine(root.FullName, "lock") ? "/dev/null" : entry.FullName),
+                    StringComparison.Ordinal
+                );
         }
     }
 
@@ -68,7 +86,10 @@ public class GridAuthoritiesTests
 
         Assert.Equal((2ul, TestGrid.Start.AddDays(1)), (list.Number, list.Revoked[device.Serial]));
         var trusted = grid.Grid.Trusted().Value;
-        Assert.Equal(RefusalCode.CertificateRevoked, ChainVerifier.Verify(device, CertificateRole.Device, trusted, grid.Time.Now).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.CertificateRevoked,
+            ChainVerifier.Verify(device, CertificateRole.Device, trusted, grid.Time.Now).Refusal?.Code
+        );
         Assert.Null(ChainVerifier.VerifyAsOf(device, CertificateRole.Device, trusted, TestGrid.Start).Refusal);
 
         grid.Time.Now = TestGrid.Start.AddDays(2);
@@ -95,10 +116,15 @@ public class GridAuthoritiesTests
         using var key = SigningKey.Generate(SigningKeyKind.P256);
         var domain = new DomainId(new Guid("00010203-0405-0607-0809-0a0b0c0d0e0f"));
         var claims = ClientClaims.Of([new(domain, DomainOperations.Encrypt)]).Value;
-        var client = grid.Grid.Issue(CertificateIdentity.Client("app").Value, key.Public, ServerNames.None, grid.Passphrase, claims).Value.Certificate;
+        var client = grid
+            .Grid.Issue(CertificateIdentity.Client("app").Value, key.Public, ServerNames.None, grid.Passphrase, claims)
+            .Value.Certificate;
         Assert.True(client.Claims.Permit(domain, DomainOperations.Encrypt));
         Assert.False(client.Claims.Permit(domain, DomainOperations.Decrypt));
-        Assert.Equal(RefusalCode.CertificateRole, grid.Grid.Issue(CertificateIdentity.Operator(4), key.Public, ServerNames.None, grid.Passphrase, claims).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.CertificateRole,
+            grid.Grid.Issue(CertificateIdentity.Operator(4), key.Public, ServerNames.None, grid.Passphrase, claims).Refusal?.Code
+        );
     }
 
     [Fact]
@@ -106,9 +132,18 @@ public class GridAuthoritiesTests
     {
         using var grid = new TestGrid();
         var serial = CertificateSerial.Parse("4711").Value;
-        Assert.Equal(RefusalCode.ResourceUnknown, grid.Grid.Revoke(ClusterOne, serial, RevocationReason.Unspecified, grid.Passphrase).Refusal?.Code);
-        Assert.Equal(RefusalCode.ResourceUnknown, grid.Grid.Revoke(CertificateIdentity.Admin(9), RevocationReason.Unspecified, grid.Passphrase).Refusal?.Code);
-        Assert.Equal(RefusalCode.CertificateRole, grid.Grid.Revoke(grid.Grid.Root, RevocationReason.Unspecified, grid.Passphrase).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.ResourceUnknown,
+            grid.Grid.Revoke(ClusterOne, serial, RevocationReason.Unspecified, grid.Passphrase).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.ResourceUnknown,
+            grid.Grid.Revoke(CertificateIdentity.Admin(9), RevocationReason.Unspecified, grid.Passphrase).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.CertificateRole,
+            grid.Grid.Revoke(grid.Grid.Root, RevocationReason.Unspecified, grid.Passphrase).Refusal?.Code
+        );
         Assert.Equal(1ul, grid.Grid.Trusted().Value.ListNumber(CertificateRole.ClusterCa, new ClusterId(1), TestGrid.Start));
     }
 
@@ -153,9 +188,18 @@ public class GridAuthoritiesTests
         var request = TestGrid.Request(Node, key);
         var before = grid.Grid.Issued.Count;
 
-        Assert.Equal(RefusalCode.NodeForeign, grid.Grid.CertifyDevice(request, NodeId.Parse("1/3"), TestGrid.Pins, grid.Passphrase).Refusal?.Code);
-        Assert.Equal(RefusalCode.NodeForeign, grid.Grid.CertifyDevice(request, NodeId.Parse("2/2"), TestGrid.Pins, grid.Passphrase).Refusal?.Code);
-        Assert.Equal(RefusalCode.StateConflict, grid.Grid.CertifyDevice(request, Node, SHA256.HashData("weaker"u8), grid.Passphrase).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.NodeForeign,
+            grid.Grid.CertifyDevice(request, NodeId.Parse("1/3"), TestGrid.Pins, grid.Passphrase).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.NodeForeign,
+            grid.Grid.CertifyDevice(request, NodeId.Parse("2/2"), TestGrid.Pins, grid.Passphrase).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.StateConflict,
+            grid.Grid.CertifyDevice(request, Node, SHA256.HashData("weaker"u8), grid.Passphrase).Refusal?.Code
+        );
         Assert.Equal(RefusalCode.StateConflict, grid.Grid.CertifyDevice(request, Node, [], grid.Passphrase).Refusal?.Code);
         Assert.Equal(before, grid.Grid.Issued.Count);
 
@@ -183,7 +227,9 @@ public class GridAuthoritiesTests
         using var key = SigningKey.Generate(SigningKeyKind.P256);
         grid.Issue(CertificateIdentity.Admin(1), key);
         grid.Issue(CertificateIdentity.Admin(1), key);
-        foreach (var other in new[] { CertificateIdentity.Admin(2), CertificateIdentity.Operator(1), CertificateIdentity.Client("x").Value })
+        foreach (
+            var other in new[] { CertificateIdentity.Admin(2), CertificateIdentity.Operator(1), CertificateIdentity.Client("x").Value }
+        )
             Assert.Equal(RefusalCode.CertificateKey, grid.Grid.Issue(other, key.Public, ServerNames.None, grid.Passphrase).Refusal?.Code);
     }
 
@@ -192,9 +238,20 @@ public class GridAuthoritiesTests
     {
         using var grid = new TestGrid();
         using var key = SigningKey.Generate(SigningKeyKind.P256);
-        foreach (var identity in new[] { CertificateIdentity.Device(Node), ClusterOne, CertificateIdentity.Authority(CertificateRole.Root) })
-            Assert.Equal(RefusalCode.CertificateRole, grid.Grid.Issue(identity, key.Public, ServerNames.None, grid.Passphrase).Refusal?.Code);
-        Assert.Equal(RefusalCode.CertificateRole, grid.Grid.Issue(CertificateIdentity.Relay("r").Value, key.Public, ServerNames.None, grid.Passphrase).Refusal?.Code);
-        Assert.Equal(RefusalCode.CertificateRole, grid.Grid.Issue(CertificateIdentity.Admin(1), key.Public, new(["a.example"], []), grid.Passphrase).Refusal?.Code);
+        foreach (
+            var identity in new[] { CertificateIdentity.Device(Node), ClusterOne, CertificateIdentity.Authority(CertificateRole.Root) }
+        )
+            Assert.Equal(
+                RefusalCode.CertificateRole,
+                grid.Grid.Issue(identity, key.Public, ServerNames.None, grid.Passphrase).Refusal?.Code
+            );
+        Assert.Equal(
+            RefusalCode.CertificateRole,
+            grid.Grid.Issue(CertificateIdentity.Relay("r").Value, key.Public, ServerNames.None, grid.Passphrase).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.CertificateRole,
+            grid.Grid.Issue(CertificateIdentity.Admin(1), key.Public, new(["a.example"], []), grid.Passphrase).Refusal?.Code
+        );
     }
 }

@@ -14,7 +14,8 @@ public class OpenSslTests
     public void Openssl_verifies_every_chain_with_revocation_lists(SigningKeyKind kind)
     {
         using var grid = new TestGrid(kind);
-        foreach (var issued in grid.IssueOneOfEach()) OpenSsl.Succeeds(Verify(grid, issued));
+        foreach (var issued in grid.IssueOneOfEach())
+            OpenSsl.Succeeds(Verify(grid, issued));
     }
 
     [Fact]
@@ -27,8 +28,10 @@ public class OpenSslTests
             {
                 var cluster = role.IsOfCluster() ? issued.Certificate.Cluster ?? new ClusterId(1) : (ClusterId?)null;
                 var arguments = Verify(grid, issued, "-policy_check", "-explicit_policy", "-policy", RoleProfile.PolicyOid(role, cluster));
-                if (role == issued.Certificate.Role) OpenSsl.Succeeds(arguments);
-                else OpenSsl.Fails(arguments);
+                if (role == issued.Certificate.Role)
+                    OpenSsl.Succeeds(arguments);
+                else
+                    OpenSsl.Fails(arguments);
             }
         }
     }
@@ -53,10 +56,12 @@ public class OpenSslTests
         Assert.Contains(device.Serial, grid.Grid.Revoke(device, RevocationReason.Unspecified, grid.Passphrase).Value.Revoked.Keys);
         Assert.DoesNotContain("Reason", List(), StringComparison.Ordinal);
 
-        grid.Grid.Revoke(grid.CertifyDevice(NodeId.Parse("1/2")).Certificate, RevocationReason.Superseded, grid.Passphrase).Value.ToString();
+        grid.Grid.Revoke(grid.CertifyDevice(NodeId.Parse("1/2")).Certificate, RevocationReason.Superseded, grid.Passphrase)
+            .Value.ToString();
         Assert.Contains("Superseded", List(), StringComparison.Ordinal);
 
-        string List() => OpenSsl.Succeeds("crl", "-in", Path.Combine(grid.Files["authorities"], "cluster-1", "list.pem"), "-noout", "-text");
+        string List() =>
+            OpenSsl.Succeeds("crl", "-in", Path.Combine(grid.Files["authorities"], "cluster-1", "list.pem"), "-noout", "-text");
     }
 
     [Fact]
@@ -65,7 +70,15 @@ public class OpenSslTests
         using var grid = new TestGrid();
         var admin = grid.Issue(CertificateIdentity.Admin(1));
         var behind = TestGrid.Start.AddMinutes(-5).ToUnixTimeSeconds().ToString(System.Globalization.CultureInfo.InvariantCulture);
-        OpenSsl.Succeeds("verify", "-attime", behind, "-crl_check_all", "-CAfile", grid.Files.Write("all.pem", grid.Grid.Bundle().ToPem()), grid.Files.Write("admin.pem", admin.FullChainPem));
+        OpenSsl.Succeeds(
+            "verify",
+            "-attime",
+            behind,
+            "-crl_check_all",
+            "-CAfile",
+            grid.Files.Write("all.pem", grid.Grid.Bundle().ToPem()),
+            grid.Files.Write("admin.pem", admin.FullChainPem)
+        );
 
         var early = ChainVerifier.Verify(admin.Certificate, CertificateRole.Admin, grid.Grid.Trusted().Value, TestGrid.Start.AddHours(-1));
         Assert.Contains("isn't valid yet: it counts from 2026-03-01 11:50:00Z", early.Refusal?.Detail, StringComparison.Ordinal);
@@ -112,11 +125,34 @@ public class OpenSslTests
         files.Write("pass-out", "pass phrase é");
         OpenSsl.Succeeds("pkey", "-in", files["ours.pem"], "-passin", $"file:{files["pass"]}", "-noout", "-check");
 
-        OpenSsl.Succeeds("pkcs8", "-topk8", "-in", files["ours.pem"], "-passin", $"file:{files["pass"]}", "-passout", $"file:{files["pass-out"]}", "-v2", "aes-256-cbc", "-out", files["theirs.pem"]);
+        OpenSsl.Succeeds(
+            "pkcs8",
+            "-topk8",
+            "-in",
+            files["ours.pem"],
+            "-passin",
+            $"file:{files["pass"]}",
+            "-passout",
+            $"file:{files["pass-out"]}",
+            "-v2",
+            "aes-256-cbc",
+            "-out",
+            files["theirs.pem"]
+        );
         using var theirs = SigningKeyFile.Read(files["theirs.pem"], passphrase).Value;
         Assert.Equal(key.Public, theirs.Public);
 
-        OpenSsl.Succeeds("pkcs8", "-topk8", "-nocrypt", "-in", files["ours.pem"], "-passin", $"file:{files["pass"]}", "-out", files["plain.pem"]);
+        OpenSsl.Succeeds(
+            "pkcs8",
+            "-topk8",
+            "-nocrypt",
+            "-in",
+            files["ours.pem"],
+            "-passin",
+            $"file:{files["pass"]}",
+            "-out",
+            files["plain.pem"]
+        );
         using var plain = SigningKeyFile.Read(files["plain.pem"], null).Value;
         Assert.Equal(key.Public, plain.Public);
     }
@@ -127,6 +163,21 @@ public class OpenSslTests
         var chain = grid.Files.Write("chain.pem", issued.FullChainPem);
         var bundle = grid.Files.Write("authorities.pem", grid.Grid.Bundle().ToPem());
         var now = grid.Time.Now.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
-        return ["verify", "-x509_strict", "-attime", now, "-crl_check_all", "-CRLfile", bundle, "-CAfile", root, "-untrusted", chain, .. more, chain];
+        return
+        [
+            "verify",
+            "-x509_strict",
+            "-attime",
+            now,
+            "-crl_check_all",
+            "-CRLfile",
+            bundle,
+            "-CAfile",
+            root,
+            "-untrusted",
+            chain,
+            .. more,
+            chain,
+        ];
     }
 }

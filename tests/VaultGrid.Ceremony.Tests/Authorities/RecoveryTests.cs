@@ -19,7 +19,8 @@ public sealed class RecoveryTests : IDisposable
         foreach (var folder in Directory.GetDirectories(from, "*", SearchOption.AllDirectories))
         {
             Directory.CreateDirectory(Copied(folder));
-            foreach (var file in Directory.GetFiles(folder)) File.Copy(file, Copied(file));
+            foreach (var file in Directory.GetFiles(folder))
+                File.Copy(file, Copied(file));
         }
 
         _backup = GridAuthorities.Open(to, _live.Options, _live.Time).Value;
@@ -39,7 +40,10 @@ public sealed class RecoveryTests : IDisposable
         var list = _live.Grid.Revoke(renewed, RevocationReason.KeyCompromise, _live.Passphrase).Value;
         CatchUp();
 
-        Assert.Equal([true, true, false], new[] { _admin, renewed, otherKey }.Select(certificate => list.Revoked.ContainsKey(certificate.Serial)));
+        Assert.Equal(
+            [true, true, false],
+            new[] { _admin, renewed, otherKey }.Select(certificate => list.Revoked.ContainsKey(certificate.Serial))
+        );
         Assert.Equal(RefusalCode.CertificateRevoked, _backup.Renew(_admin, _live.Passphrase).Refusal?.Code);
     }
 

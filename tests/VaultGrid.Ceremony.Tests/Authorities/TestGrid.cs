@@ -40,7 +40,8 @@ internal sealed class TestGrid : IDisposable
     {
         Grid.Dispose();
         var reopened = GridAuthorities.Open(Files["authorities"], Options, Time);
-        if (reopened.Is(out var grid, out _)) Grid = grid;
+        if (reopened.Is(out var grid, out _))
+            Grid = grid;
         return reopened;
     }
 
@@ -64,14 +65,14 @@ internal sealed class TestGrid : IDisposable
     }
 
     public IReadOnlyList<IssuedCertificate> IssueOneOfEach() =>
-    [
-        Issue(CertificateIdentity.Admin(1)),
-        Issue(CertificateIdentity.Operator(1)),
-        Issue(CertificateIdentity.Relay("relay-1").Value),
-        Issue(CertificateIdentity.Client("backend").Value),
-        CertifyDevice(NodeId.Parse("1/1")),
-        CertifyDevice(NodeId.Parse("2/1"), Rsa),
-    ];
+        [
+            Issue(CertificateIdentity.Admin(1)),
+            Issue(CertificateIdentity.Operator(1)),
+            Issue(CertificateIdentity.Relay("relay-1").Value),
+            Issue(CertificateIdentity.Client("backend").Value),
+            CertifyDevice(NodeId.Parse("1/1")),
+            CertifyDevice(NodeId.Parse("2/1"), Rsa),
+        ];
 
     public void Dispose()
     {

@@ -8,25 +8,43 @@ namespace VaultGrid.Ceremony.Tests.Keys;
 /// <summary>Keys and certificates as OpenSSL writes them in all its ways.</summary>
 public sealed class CredentialFileTests : IDisposable
 {
-    private const string Ec = "openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out key; ", Rsa = "openssl genrsa -out key 1024; ";
+    private const string Ec = "openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out key; ",
+        Rsa = "openssl genrsa -out key 1024; ";
     private const string Certified = "openssl req -x509 -key key -subj /CN=x -out cert; ";
-    private const string Pkcs8 = "openssl pkcs8 -topk8 -in key ", Pkcs12 = Certified + "openssl pkcs12 -export -in cert -inkey key ";
+    private const string Pkcs8 = "openssl pkcs8 -topk8 -in key ",
+        Pkcs12 = Certified + "openssl pkcs12 -export -in cert -inkey key ";
 
     private readonly string _folder = Directory.CreateTempSubdirectory("vg-").FullName;
 
     public static TheoryData<string> Encryptions =>
-    [
-        Ec + Pkcs8, Ec + Pkcs8 + "-outform der", Ec + Pkcs8 + "-v2 aes-128-cbc -v2prf hmacWithSHA1", Ec + Pkcs8 + "-scrypt", Rsa + Pkcs8 + "-v2 des3", Ec + Pkcs8 + "-v1 PBE-SHA1-3DES",
-        Ec + Pkcs8 + "-v2 camellia-256-cbc", Ec + Pkcs8 + "-v2 aria-128-cbc", Ec + "openssl ec -in key -aes256", Rsa + "openssl rsa -in key -traditional -des3",
-        Ec + Pkcs12, Rsa + Pkcs12, Ec + Pkcs12 + "-legacy",
-    ];
+        [
+            Ec + Pkcs8,
+            Ec + Pkcs8 + "-outform der",
+            Ec + Pkcs8 + "-v2 aes-128-cbc -v2prf hmacWithSHA1",
+            Ec + Pkcs8 + "-scrypt",
+            Rsa + Pkcs8 + "-v2 des3",
+            Ec + Pkcs8 + "-v1 PBE-SHA1-3DES",
+            Ec + Pkcs8 + "-v2 camellia-256-cbc",
+            Ec + Pkcs8 + "-v2 aria-128-cbc",
+            Ec + "openssl ec -in key -aes256",
+            Rsa + "openssl rsa -in key -traditional -des3",
+            Ec + Pkcs12,
+            Rsa + Pkcs12,
+            Ec + Pkcs12 + "-legacy",
+        ];
 
     public static TheoryData<string> InTheClear =>
-    [
-        Ec + "cat key", "openssl ecparam -name prime256v1 -genkey | tee key", Rsa + "openssl rsa -in key -traditional", Rsa + "openssl rsa -in key -traditional -outform der",
-        Ec + "openssl ec -in key -outform der", Ec + Pkcs8 + "-nocrypt -outform der", Ec + Pkcs12 + "-passout pass:",
-        Ec + Certified + @"echo '0 is how this note begins' | cat - cert key | sed 's/^/  /; s/$/\r/' | iconv -t UTF-16", Ec + "echo '0 s:CN=x' | cat - key",
-    ];
+        [
+            Ec + "cat key",
+            "openssl ecparam -name prime256v1 -genkey | tee key",
+            Rsa + "openssl rsa -in key -traditional",
+            Rsa + "openssl rsa -in key -traditional -outform der",
+            Ec + "openssl ec -in key -outform der",
+            Ec + Pkcs8 + "-nocrypt -outform der",
+            Ec + Pkcs12 + "-passout pass:",
+            Ec + Certified + @"echo '0 is how this note begins' | cat - cert key | sed 's/^/  /; s/$/\r/' | iconv -t UTF-16",
+            Ec + "echo '0 s:CN=x' | cat - key",
+        ];
 
     [Theory, MemberData(nameof(Encryptions))]
     public void Every_encryption_opens_with_its_passphrase_and_no_other(string command)
@@ -61,8 +79,10 @@ public sealed class CredentialFileTests : IDisposable
     public void Blowfish_opens_where_the_process_has_loaded_old_ciphers_and_elsewhere_the_way_out_is_told()
     {
         using var file = Made(Ec + Pkcs8 + "-v2 bf-cbc -provider legacy -provider default -passout pass:x");
-        if (Open(file, "x"u8).Is(out var key, out var refusal)) key.Dispose();
-        else Assert.Contains("openssl pkcs8 -topk8", refusal.Detail, StringComparison.Ordinal);
+        if (Open(file, "x"u8).Is(out var key, out var refusal))
+            key.Dispose();
+        else
+            Assert.Contains("openssl pkcs8 -topk8", refusal.Detail, StringComparison.Ordinal);
     }
 
     [Theory, InlineData("-passout pass:\uFEFFold"), InlineData("-v1 PBE-MD5-DES -provider legacy -provider default -passout pass:old")]
@@ -77,7 +97,15 @@ public sealed class CredentialFileTests : IDisposable
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         byte[] passphrase = [(byte)'g', 0, 0xFC, (byte)'n'];
-        using var file = CredentialFile.Of(key.ExportEncryptedPkcs8PrivateKey(passphrase, new PbeParameters(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, 1)), "file").Value;
+        using var file = CredentialFile
+            .Of(
+                key.ExportEncryptedPkcs8PrivateKey(
+                    passphrase,
+                    new PbeParameters(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, 1)
+                ),
+                "file"
+            )
+            .Value;
         Open(file, passphrase).Value.Dispose();
         Assert.Equal(RefusalCode.StoreSealed, Open(file, [(byte)'g', 0, 0xFD, (byte)'n']).Refusal?.Code);
     }
@@ -85,12 +113,20 @@ public sealed class CredentialFileTests : IDisposable
     [Fact]
     public void Binary_values_are_told_apart_by_their_content()
     {
-        using var file = Made(Ec + Certified + "openssl x509 -in cert -outform der; openssl req -new -key key -subj /CN=x -outform der; openssl pkey -in key -pubout -outform der");
+        using var file = Made(
+            Ec
+                + Certified
+                + "openssl x509 -in cert -outform der; openssl req -new -key key -subj /CN=x -outform der; openssl pkey -in key -pubout -outform der"
+        );
         Assert.Equal([CredentialKind.Certificate, CredentialKind.CertificateRequest, CredentialKind.PublicKey], file.Kinds);
     }
 
     [Theory]
-    [InlineData(Ec + "openssl ec -in key -outform der"), InlineData(Ec + "openssl ec -in key -aes128 -passout pass:x"), InlineData(Ec + Pkcs8 + "-iter 1 -outform der -passout pass:x")]
+    [
+        InlineData(Ec + "openssl ec -in key -outform der"),
+        InlineData(Ec + "openssl ec -in key -aes128 -passout pass:x"),
+        InlineData(Ec + Pkcs8 + "-iter 1 -outform der -passout pass:x")
+    ]
     [InlineData(Ec + Pkcs12 + "-iter 1 -passout pass:x")]
     public void Damage_anywhere_is_no_exception(string command)
     {
@@ -100,7 +136,8 @@ public sealed class CredentialFileTests : IDisposable
             foreach (var damaged in (byte[][])[whole[..at], [.. whole[..at], (byte)(whole[at] ^ 0x21), .. whole[(at + 1)..]]])
             {
                 using var file = CredentialFile.Of(damaged, "file").Is(out var read, out _) ? read : null;
-                if (file is not null && Open(file, "x"u8).Is(out var key, out _)) key.Dispose();
+                if (file is not null && Open(file, "x"u8).Is(out var key, out _))
+                    key.Dispose();
             }
         }
     }
@@ -109,7 +146,17 @@ public sealed class CredentialFileTests : IDisposable
     public void Text_is_the_same_however_it_was_saved()
     {
         const string Text = "{ \"a\": \"é\" }\r\n";
-        foreach (var encoding in (Encoding[])[new UTF8Encoding(true), new UTF8Encoding(false), new UnicodeEncoding(false, true), new UnicodeEncoding(false, false), new UnicodeEncoding(true, true), new UnicodeEncoding(true, false)])
+        foreach (
+            var encoding in (Encoding[])
+                [
+                    new UTF8Encoding(true),
+                    new UTF8Encoding(false),
+                    new UnicodeEncoding(false, true),
+                    new UnicodeEncoding(false, false),
+                    new UnicodeEncoding(true, true),
+                    new UnicodeEncoding(true, false),
+                ]
+        )
         {
             byte[] file = [.. encoding.GetPreamble(), .. encoding.GetBytes(Text)];
             Assert.Equal(Text, SavedText.Read(file));
@@ -138,7 +185,9 @@ public sealed class CredentialFileTests : IDisposable
 
     private byte[] Run(string command)
     {
-        using var process = Process.Start(new ProcessStartInfo("bash", ["-ec", $"({command}) > made"]) { RedirectStandardError = true, WorkingDirectory = _folder })!;
+        using var process = Process.Start(
+            new ProcessStartInfo("bash", ["-ec", $"({command}) > made"]) { RedirectStandardError = true, WorkingDirectory = _folder }
+        )!;
         var said = process.StandardError.ReadToEnd();
         process.WaitForExit();
         Assert.True(process.ExitCode == 0, said);

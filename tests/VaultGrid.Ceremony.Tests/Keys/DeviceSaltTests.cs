@@ -5,7 +5,9 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Ceremony.Tests.Keys;
 
-/// <summary>RSA-PSS signatures of devices, whose hardware chooses the salt: OpenSSL signs with each length, and reads the request for a certificate.</summary>
+/// <summary>
+/// RSA-PSS signatures of devices, whose hardware chooses the salt: OpenSSL signs with each length, and reads the request for a certificate.
+/// </summary>
 public sealed class DeviceSaltTests
 {
     private static readonly SigningKey Key = TestGrid.Rsa;
@@ -50,8 +52,21 @@ public sealed class DeviceSaltTests
     private static byte[] Sign(TemporaryDirectory files, byte[] statement, string salt)
     {
         File.WriteAllBytes(files["statement"], statement);
-        OpenSsl.Succeeds("dgst", "-sha256", "-sigopt", "rsa_padding_mode:pss", "-sigopt", $"rsa_pss_saltlen:{salt}", "-sign", files["device.key"],
-            "-passin", $"file:{files["pass"]}", "-out", files["signature"], files["statement"]);
+        OpenSsl.Succeeds(
+            "dgst",
+            "-sha256",
+            "-sigopt",
+            "rsa_padding_mode:pss",
+            "-sigopt",
+            $"rsa_pss_saltlen:{salt}",
+            "-sign",
+            files["device.key"],
+            "-passin",
+            $"file:{files["pass"]}",
+            "-out",
+            files["signature"],
+            files["statement"]
+        );
         return File.ReadAllBytes(files["signature"]);
     }
 }

@@ -20,12 +20,21 @@ public class SigningKeyFileTests
         Assert.Equal(RefusalCode.StoreSealed, SigningKeyFile.Read(path, null).Refusal?.Code);
         Assert.Equal(RefusalCode.ResourceUnknown, SigningKeyFile.Read(files["none"], passphrase).Refusal?.Code);
         Assert.Equal(RefusalCode.InputMalformed, SigningKeyFile.Read(files.Write("text", "no key"), passphrase).Refusal?.Code);
-        Assert.Equal(RefusalCode.InputTooLarge, SigningKeyFile.Read(files.Write("large", new string('x', 100_000)), passphrase).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.InputTooLarge,
+            SigningKeyFile.Read(files.Write("large", new string('x', 100_000)), passphrase).Refusal?.Code
+        );
 
         using var p384 = ECDsa.Create(ECCurve.NamedCurves.nistP384);
-        Assert.Equal(RefusalCode.CertificateWeak, SigningKeyFile.Read(files.Write("p384", p384.ExportPkcs8PrivateKeyPem()), null).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.CertificateWeak,
+            SigningKeyFile.Read(files.Write("p384", p384.ExportPkcs8PrivateKeyPem()), null).Refusal?.Code
+        );
         using var rsa = RSA.Create(2048);
-        Assert.Equal(RefusalCode.CertificateWeak, SigningKeyFile.Read(files.Write("rsa", rsa.ExportPkcs8PrivateKeyPem()), null).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.CertificateWeak,
+            SigningKeyFile.Read(files.Write("rsa", rsa.ExportPkcs8PrivateKeyPem()), null).Refusal?.Code
+        );
     }
 
     [Fact]

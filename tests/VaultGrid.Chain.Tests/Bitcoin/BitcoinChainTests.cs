@@ -14,7 +14,12 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
     public void Dispose() => _client.Dispose();
 
     [Theory]
-    [InlineData(BitcoinAccountType.P2pkh), InlineData(BitcoinAccountType.P2shP2wpkh), InlineData(BitcoinAccountType.P2wpkh), InlineData(BitcoinAccountType.P2tr)]
+    [
+        InlineData(BitcoinAccountType.P2pkh),
+        InlineData(BitcoinAccountType.P2shP2wpkh),
+        InlineData(BitcoinAccountType.P2wpkh),
+        InlineData(BitcoinAccountType.P2tr)
+    ]
     public async Task An_account_pays_at_the_rate_asked_for_and_gets_its_change(BitcoinAccountType type)
     {
         using var wallet = new TestWallet(1, type, coin: 1);
@@ -37,7 +42,10 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
         Assert.Equal(await _client.HeightAsync().Value() - 5, status.BlockNumber);
         await SendAsync(signed, SendVerdict.Spent);
         Assert.Equal([new Coin(new(signed.Id, 0), 300_000 - prepared.Fee, 1, 0, 6)], await _client.UnspentAsync(wallet.Account).Value());
-        Assert.Equal([wallet.Account.Path.Child(1).Child(1)], PsbtReading.Of((await PaymentAsync(wallet, 50_000)).Psbt, wallet.Account).Value.Returns.ToArray());
+        Assert.Equal(
+            [wallet.Account.Path.Child(1).Child(1)],
+            PsbtReading.Of((await PaymentAsync(wallet, 50_000)).Psbt, wallet.Account).Value.Returns.ToArray()
+        );
     }
 
     [Fact]
@@ -46,7 +54,8 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
         using var shared = new SharedWallet(2, 3, coin: 1);
         await faucet.FundAsync(LockingScript.P2wsh(shared.Wallet.ScriptAt(0, 1).Value.Span), 900_000);
         var (psbt, fee) = await _client.PrepareAsync(shared.Account(shared.Signers[0]), [new(Stranger, 400_000)], Rate).Value();
-        foreach (var signer in shared.Signers.Skip(1)) psbt = psbt.WithSignatures(PsbtReading.Of(psbt, shared.Account(signer)).Value.Parts.Select(signer.Sign)).Value;
+        foreach (var signer in shared.Signers.Skip(1))
+            psbt = psbt.WithSignatures(PsbtReading.Of(psbt, shared.Account(signer)).Value.Parts.Select(signer.Sign)).Value;
         var signed = psbt.ToTransaction().Value;
         Assert.InRange(fee, Rate.For(signed.VirtualSize), Rate.For(signed.VirtualSize + 2));
         await SendAsync(signed);
@@ -104,16 +113,26 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
         var beside = await _client.PrepareAsync(wallet.Account, [new(Stranger, 100_000)], Rate, Inputs(small).ToHashSet()).Value();
         Assert.Equal(900_000UL, Assert.Single(beside.Psbt.Inputs).Spent.Value.Output.Amount);
 
-        var (barely, changeless) = (await PaymentAsync(wallet, 900_000 - small.Fee - 294), await PaymentAsync(wallet, 900_000 - small.Fee - 293));
+        var (barely, changeless) = (
+            await PaymentAsync(wallet, 900_000 - small.Fee - 294),
+            await PaymentAsync(wallet, 900_000 - small.Fee - 293)
+        );
         Assert.Equal((2, 1), (barely.Psbt.Outputs.Length, changeless.Psbt.Outputs.Length));
         Assert.Equal(small.Fee + 294, FeeBump.SpeedUp(wallet.Account, barely.Psbt, Rate).Value.Fee);
         Assert.Equal(RefusalCode.ChainFunds, FeeBump.SpeedUp(wallet.Account, changeless.Psbt, Rate).Refusal?.Code);
 
         await _client.PrepareAsync(wallet.Account, [new(Stranger, 329)], Rate).Refused(RefusalCode.InputMalformed, "dust");
-        await _client.PrepareAsync(wallet.Account, [new(Stranger, ulong.MaxValue), new(Stranger, 1000)], Rate).Refused(RefusalCode.InputMalformed);
-        await _client.PrepareAsync(wallet.Account, [new(Stranger, 1_220_000)], Rate).Refused(RefusalCode.ChainFunds, "can spend 0.0122 BTC");
+        await _client
+            .PrepareAsync(wallet.Account, [new(Stranger, ulong.MaxValue), new(Stranger, 1000)], Rate)
+            .Refused(RefusalCode.InputMalformed);
+        await _client
+            .PrepareAsync(wallet.Account, [new(Stranger, 1_220_000)], Rate)
+            .Refused(RefusalCode.ChainFunds, "can spend 0.0122 BTC");
         await _client.PrepareSweepAsync(wallet.Account, Stranger, FeeRate.PerVByte(501)).Refused(RefusalCode.ChainFee);
-        await SendAsync(Sign(wallet, await _client.PrepareSweepAsync(wallet.Account, Stranger, new FeeRate(1)).Value()), SendVerdict.Underpriced);
+        await SendAsync(
+            Sign(wallet, await _client.PrepareSweepAsync(wallet.Account, Stranger, new FeeRate(1)).Value()),
+            SendVerdict.Underpriced
+        );
 
         // At this rate the smallest coin costs more than it brings.
         await SendAsync(Sign(wallet, await _client.PrepareSweepAsync(wallet.Account, Stranger, FeeRate.PerVByte(400)).Value()));
@@ -125,7 +144,9 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
     {
         using var wallet = await FundedAsync(5, 600_000);
         var (coins, rate) = (await _client.UnspentAsync(wallet.Account).Value(), await _client.FeeRateAsync().Value());
-        await using NodeProxy liar = await NodeProxy.StartAsync(faucet.Node.Url), second = await NodeProxy.StartAsync(faucet.Node.Url), third = await NodeProxy.StartAsync(faucet.Node.Url);
+        await using NodeProxy liar = await NodeProxy.StartAsync(faucet.Node.Url),
+            second = await NodeProxy.StartAsync(faucet.Node.Url),
+            third = await NodeProxy.StartAsync(faucet.Node.Url);
         liar.Lie("estimatesmartfee", _ => new JsonObject { ["feerate"] = 0.5m });
         liar.Lie("listunspent", unspent =>
         {
@@ -134,7 +155,8 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
             return unspent;
         });
 
-        using BitcoinChain alone = new(faucet.Settings(liar)), three = new(faucet.Settings(liar, second, third));
+        using BitcoinChain alone = new(faucet.Settings(liar)),
+            three = new(faucet.Settings(liar, second, third));
         await alone.PrepareAsync(wallet.Account, [new(Stranger, 100_000)], Rate).Refused(RefusalCode.ChainProof);
         await alone.FeeRateAsync().Refused(RefusalCode.ChainFee, "50000 sat/vB");
         Assert.Equal(coins, await three.UnspentAsync(wallet.Account).Value());
@@ -157,7 +179,11 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
         await using var node = await NodeProxy.StartAsync(faucet.Node.Url);
         using var client = new BitcoinChain(faucet.Settings(node));
         await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => client.UnspentAsync(wallet.Account).Value()));
-        await faucet.Node.CallAsync("", "unloadwallet", (await faucet.Node.CallAsync("", "listwallets")).EnumerateArray().Last().GetString());
+        await faucet.Node.CallAsync(
+            "",
+            "unloadwallet",
+            (await faucet.Node.CallAsync("", "listwallets")).EnumerateArray().Last().GetString()
+        );
 
         node.Lie("getwalletinfo", _ => JsonNode.Parse("""{ "scanning": { "duration": 60, "progress": 0.25 } }"""));
         await client.UnspentAsync(wallet.Account).Refused(RefusalCode.ChainUnavailable, "25 % done");
@@ -179,11 +205,13 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
         node.On("listdescriptors", call => call.AnswerAsync(new JsonObject { ["descriptors"] = imported.DeepClone() }));
         node.On("importdescriptors", call =>
         {
-            foreach (var import in call.Parameters[0]!.AsArray()) imported.Add(import!.DeepClone());
+            foreach (var import in call.Parameters[0]!.AsArray())
+                imported.Add(import!.DeepClone());
             call.Parameters.Root["method"] = "importmulti";
             return call.PassAsync();
         });
-        using BitcoinChain client = new(faucet.Settings(node)), later = new(faucet.Settings(node));
+        using BitcoinChain client = new(faucet.Settings(node)),
+            later = new(faucet.Settings(node));
         Assert.Equal(3U, Assert.Single(await client.UnspentAsync(wallet.Account).Value()).Index);
         var imports = node.CountOf("importdescriptors");
         Assert.Single(await later.UnspentAsync(wallet.Account).Value());
@@ -196,7 +224,8 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
         faucet.Node.Need();
         var (main, anonymous) = (faucet.Settings(), faucet.Settings());
         (main.Network, anonymous.Nodes[0].CredentialsFile) = (BitcoinNetwork.Mainnet, null);
-        using BitcoinChain onMain = new(main), withoutLogin = new(anonymous);
+        using BitcoinChain onMain = new(main),
+            withoutLogin = new(anonymous);
         using var ofMain = new TestWallet(8);
         await onMain.HeightAsync().Refused(RefusalCode.ChainMismatch, "it is on regtest");
         await withoutLogin.HeightAsync().Refused(RefusalCode.ChainUnavailable, "credentials");
@@ -212,9 +241,11 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
         return wallet;
     }
 
-    private Task<PreparedPsbt> PaymentAsync(TestWallet wallet, ulong satoshi) => _client.PrepareAsync(wallet.Account, [new(Stranger, satoshi)], Rate).Value();
+    private Task<PreparedPsbt> PaymentAsync(TestWallet wallet, ulong satoshi) =>
+        _client.PrepareAsync(wallet.Account, [new(Stranger, satoshi)], Rate).Value();
 
-    private async Task<TransactionStage> StageAsync(TestWallet wallet, BitcoinTransaction signed) => (await _client.StatusAsync(wallet.Account, signed.Id).Value()).Stage;
+    private async Task<TransactionStage> StageAsync(TestWallet wallet, BitcoinTransaction signed) =>
+        (await _client.StatusAsync(wallet.Account, signed.Id).Value()).Stage;
 
     private async Task SendAsync(BitcoinTransaction signed, SendVerdict expected = SendVerdict.Accepted)
     {

@@ -22,11 +22,22 @@ public sealed class BitcoinFaucet : IAsyncLifetime
     public ValueTask InitializeAsync() => Node.InitializeAsync();
 
     /// <summary>Settings for the node itself, or for proxies before it.</summary>
-    public ChainSettings Settings(params NodeProxy[] proxies) => new()
-    {
-        Network = BitcoinNetwork.Regtest, Addresses = 4, Retries = 0, Timeout = TimeSpan.FromSeconds(90), PollInterval = TimeSpan.FromMilliseconds(25),
-        Nodes = [.. proxies.Select(proxy => proxy.Url).DefaultIfEmpty(Node.Url).Select(url => new NodeSettings { Url = url, CredentialsFile = Node.CookieFile })],
-    };
+    public ChainSettings Settings(params NodeProxy[] proxies) =>
+        new()
+        {
+            Network = BitcoinNetwork.Regtest,
+            Addresses = 4,
+            Retries = 0,
+            Timeout = TimeSpan.FromSeconds(90),
+            PollInterval = TimeSpan.FromMilliseconds(25),
+            Nodes =
+            [
+                .. proxies
+                    .Select(proxy => proxy.Url)
+                    .DefaultIfEmpty(Node.Url)
+                    .Select(url => new NodeSettings { Url = url, CredentialsFile = Node.CookieFile }),
+            ],
+        };
 
     public Task MineAsync(int blocks = 1) => Node.MineAsync(blocks, Stranger.Bytes);
 
@@ -78,5 +89,8 @@ public sealed class BitcoinFaucet : IAsyncLifetime
 
     /// <summary>Signs what the enclave's decoder finds to sign.</summary>
     internal static BitcoinTransaction Sign(TestWallet wallet, PreparedPsbt prepared) =>
-        prepared.Psbt.WithSignatures(PsbtReading.Of(prepared.Psbt, wallet.Account).Value.Parts.Select(wallet.Sign)).Value.ToTransaction().Value;
+        prepared
+            .Psbt.WithSignatures(PsbtReading.Of(prepared.Psbt, wallet.Account).Value.Parts.Select(wallet.Sign))
+            .Value.ToTransaction()
+            .Value;
 }

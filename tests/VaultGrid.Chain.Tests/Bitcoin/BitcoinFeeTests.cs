@@ -35,7 +35,10 @@ public sealed class BitcoinFeeTests(BitcoinFeeTests.CheapNode node) : IClassFixt
         }
 
         Assert.Contains(
-            "leave room to cancel", FeeBump.SpeedUp(wallet.Account, last.Psbt, fees, Ceiling).Refusal?.Detail, StringComparison.Ordinal);
+            "leave room to cancel",
+            FeeBump.SpeedUp(wallet.Account, last.Psbt, fees, Ceiling).Refusal?.Detail,
+            StringComparison.Ordinal
+        );
         await SendAsync(wallet, FeeBump.Cancel(wallet.Account, last.Psbt, fees, Ceiling).Value);
     }
 
@@ -77,7 +80,8 @@ public sealed class BitcoinFeeTests(BitcoinFeeTests.CheapNode node) : IClassFixt
     [Fact]
     public async Task A_replacement_pays_for_the_transaction_that_spends_its_output()
     {
-        using TestWallet wallet = await FundedAsync(4, 600_000), payee = new(5, coin: 1);
+        using TestWallet wallet = await FundedAsync(4, 600_000),
+            payee = new(5, coin: 1);
         var first = await _client.PrepareAsync(wallet.Account, [new(payee.Script(0, 0), 100_000)], FeeRate.PerVByte(1)).Value();
         var parent = await SendAsync(wallet, first);
         var child = new PsbtCreator();
@@ -100,7 +104,8 @@ public sealed class BitcoinFeeTests(BitcoinFeeTests.CheapNode node) : IClassFixt
         await client.QuoteAsync().Refused(RefusalCode.ChainFee, "MaxFeeRate");
         Assert.Equal(FeeRate.PerVByte(500), (await client.QuoteReplacementAsync(default).Value()).Rate);
 
-        foreach (var method in new[] { "estimatesmartfee", "getmempoolinfo", "getnetworkinfo", "getmempoolentry" }) proxy.Forbid(method);
+        foreach (var method in new[] { "estimatesmartfee", "getmempoolinfo", "getnetworkinfo", "getmempoolentry" })
+            proxy.Forbid(method);
         var usual = FeeRate.PerVByte(1);
         Assert.Equal(new FeeQuote(usual, usual, usual), await client.QuoteReplacementAsync(default).Value());
     }
@@ -117,7 +122,11 @@ public sealed class BitcoinFeeTests(BitcoinFeeTests.CheapNode node) : IClassFixt
 
         var creator = new PsbtCreator();
         creator.Spend(
-            BitcoinTransaction.Parse(Convert.FromHexString(funding.GetString()!)).Value, coin.Index, OriginOf(wallet, 0, 0), 0xFFFF_FFF0);
+            BitcoinTransaction.Parse(Convert.FromHexString(funding.GetString()!)).Value,
+            coin.Index,
+            OriginOf(wallet, 0, 0),
+            0xFFFF_FFF0
+        );
         creator.Pay(new(499_000, wallet.Script(1, 2).Bytes), OriginOf(wallet, 1, 2));
         creator.Pay(new(100_000, Stranger.Bytes));
         var first = new PreparedPsbt(creator.Create(lockTime: 7).Value, 1000);
@@ -162,10 +171,8 @@ public sealed class BitcoinFeeTests(BitcoinFeeTests.CheapNode node) : IClassFixt
     public sealed class CheapNode : IAsyncLifetime
     {
         // The last option is Bitcoin's dust limit; Litecoin's is ten times as high.
-        public BitcoinFaucet Faucet { get; } = new()
-        {
-            Node = new() { Options = ["-minrelaytxfee=0.000001", "-incrementalrelayfee=0.00003", "-dustrelayfee=0.00003"] },
-        };
+        public BitcoinFaucet Faucet { get; } =
+            new() { Node = new() { Options = ["-minrelaytxfee=0.000001", "-incrementalrelayfee=0.00003", "-dustrelayfee=0.00003"] } };
 
         public ValueTask InitializeAsync() => Faucet.InitializeAsync();
 

@@ -69,10 +69,13 @@ public sealed class CoinSizeTests(BitcoinFaucet faucet) : IClassFixture<BitcoinF
 
         foreach (var psbt in new[] { named.Psbt, FeeBump.SpeedUp(account, anonymous.Psbt, Rate).Value.Psbt })
         {
-            var origins = psbt.Inputs[0].Keys.Concat(psbt.Outputs.SelectMany(output => output.Keys))
+            var origins = psbt.Inputs[0]
+                .Keys.Concat(psbt.Outputs.SelectMany(output => output.Keys))
                 .Select(key => (key.Fingerprint, key.Path));
             Assert.Equal(
-                [(wallet.Fingerprint, account.Path.Child(0).Child(1)), (wallet.Fingerprint, account.Path.Child(1).Child(0))], origins);
+                [(wallet.Fingerprint, account.Path.Child(0).Child(1)), (wallet.Fingerprint, account.Path.Child(1).Child(0))],
+                origins
+            );
         }
     }
 
@@ -86,7 +89,8 @@ public sealed class CoinSizeTests(BitcoinFaucet faucet) : IClassFixture<BitcoinF
     {
         var wallet = new TestWallet(seed, coin: 1);
         await faucet.MineTransactionsAsync(
-            coins.Select(coin => new[] { new(coin.Amount, wallet.Script(0, 0).Bytes), Padding(coin.Padding) }));
+            coins.Select(coin => new[] { new(coin.Amount, wallet.Script(0, 0).Bytes), Padding(coin.Padding) })
+        );
         return wallet;
     }
 }

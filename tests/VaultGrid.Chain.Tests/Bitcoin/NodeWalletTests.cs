@@ -49,7 +49,8 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
             await call.AskNodeAsync();
             call.Http.Abort();
         });
-        using BitcoinChain first = new(faucet.Settings(node)), next = new(faucet.Settings());
+        using BitcoinChain first = new(faucet.Settings(node)),
+            next = new(faucet.Settings());
         await first.UnspentAsync(wallet.Account).Refused(RefusalCode.ChainUnavailable);
         Assert.Single(await next.UnspentAsync(wallet.Account).Value());
     }
@@ -86,7 +87,13 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
         const string Name = "vaultgrid-7cb43de59e176604af5ecc8634167aac";
         await faucet.Node.CallAsync("", "createwallet", Name, true, true);
         var script = Convert.ToHexString(wallet.Script(0, 0).Bytes.Span);
-        var import = new JsonObject { ["scriptPubKey"] = script, ["timestamp"] = 0, ["watchonly"] = true, ["label"] = "vaultgrid" };
+        var import = new JsonObject
+        {
+            ["scriptPubKey"] = script,
+            ["timestamp"] = 0,
+            ["watchonly"] = true,
+            ["label"] = "vaultgrid",
+        };
         await faucet.Node.CallAsync(Name, "importmulti", new JsonArray(import));
 
         await using var node = await NodeProxy.StartAsync(faucet.Node.Url);
@@ -127,7 +134,14 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
         var syncing = new NodeSettings { Url = behind.Url, CredentialsFile = behind.CookieFile };
         (settings.Nodes, settings.Quorum) = ([syncing, .. settings.Nodes], 1);
         using var both = new BitcoinChain(settings);
-        using var alone = new BitcoinChain(new ChainSettings { Network = settings.Network, Nodes = [syncing], Timeout = settings.Timeout });
+        using var alone = new BitcoinChain(
+            new ChainSettings
+            {
+                Network = settings.Network,
+                Nodes = [syncing],
+                Timeout = settings.Timeout,
+            }
+        );
         Assert.Single(await both.UnspentAsync(wallet.Account).Value());
         await alone.UnspentAsync(wallet.Account).Refused(RefusalCode.ChainUnavailable, "at block 0 of 5");
     }

@@ -36,7 +36,8 @@ public sealed class PrunedNodeTests(PrunedNodeTests.History history) : IClassFix
         foreach (var client in new[] { history.Client, history.Client, restarted })
             await client.UnspentAsync(wallet.Account).Refused(RefusalCode.ChainRefused, "lacks the blocks with 0.006 BTC");
 
-        var named = (await restarted.UnspentAsync(wallet.Account)).Refusal!.Detail.Split(' ')
+        var named = (await restarted.UnspentAsync(wallet.Account))
+            .Refusal!.Detail.Split(' ')
             .Single(word => word.StartsWith("vaultgrid-", StringComparison.Ordinal));
         await history.Faucet.Node.CallAsync(named, "importprunedfunds", history.OldCoin.Transaction, history.OldCoin.Proof);
         Assert.Single(await restarted.UnspentAsync(wallet.Account).Value());
@@ -44,10 +45,15 @@ public sealed class PrunedNodeTests(PrunedNodeTests.History history) : IClassFix
 
     public sealed class History : IAsyncLifetime
     {
-        public const byte Watched = 1, Unloaded = 2, Old = 3, New = 4;
+        public const byte Watched = 1,
+            Unloaded = 2,
+            Old = 3,
+            New = 4;
 
         // Nodes delete whole files of 128 MiB, only on a chain of 1,000 blocks, and none of the last 288 blocks.
-        private const int FullBlocks = 136, FullBlock = 990_000, LaterBlocks = 700;
+        private const int FullBlocks = 136,
+            FullBlock = 990_000,
+            LaterBlocks = 700;
 
         public History() => Client = new BitcoinChain(Faucet.Settings());
 
@@ -60,8 +66,11 @@ public sealed class PrunedNodeTests(PrunedNodeTests.History history) : IClassFix
         public async ValueTask InitializeAsync()
         {
             await Faucet.InitializeAsync();
-            if (!Faucet.Node.IsInstalled) return;
-            using TestWallet watched = Wallet(Watched), unloaded = Wallet(Unloaded), old = Wallet(Old);
+            if (!Faucet.Node.IsInstalled)
+                return;
+            using TestWallet watched = Wallet(Watched),
+                unloaded = Wallet(Unloaded),
+                old = Wallet(Old);
             await Faucet.FundAsync(watched.Script(0, 0), 600_000);
             await Faucet.FundAsync(old.Script(0, 0), 600_000);
             var block = await CallAsync("getblock", (await CallAsync("getbestblockhash")).GetString(), 2);

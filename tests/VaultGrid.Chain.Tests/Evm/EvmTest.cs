@@ -5,7 +5,9 @@ using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Chain.Tests;
 
-/// <summary>Gives each test an account with one ether, a payee without any, and as many nodes before its class's chain as it asks for.</summary>
+/// <summary>
+/// Gives each test an account with one ether, a payee without any, and as many nodes before its class's chain as it asks for.
+/// </summary>
 public abstract class EvmTest(AnvilFixture anvil) : IClassFixture<AnvilFixture>, IAsyncLifetime
 {
     protected const ulong Ether = EtherAmount.WeiPerEther;
@@ -38,19 +40,22 @@ public abstract class EvmTest(AnvilFixture anvil) : IClassFixture<AnvilFixture>,
     {
         _key.Dispose();
         _clients.ForEach(client => client.Dispose());
-        foreach (var node in Nodes) await node.DisposeAsync();
+        foreach (var node in Nodes)
+            await node.DisposeAsync();
         GC.SuppressFinalize(this);
     }
 
-    protected static Func<JsonNode?, JsonNode?> With(string member, JsonNode? value) => json =>
-    {
-        json![member] = value?.DeepClone();
-        return json;
-    };
+    protected static Func<JsonNode?, JsonNode?> With(string member, JsonNode? value) =>
+        json =>
+        {
+            json![member] = value?.DeepClone();
+            return json;
+        };
 
     protected async Task<EvmChain> ThroughAsync(int nodes, Action<ChainSettings>? change = null, TimeProvider? time = null)
     {
-        while (Nodes.Count < nodes) Nodes.Add(await NodeProxy.StartAsync(Local.Url));
+        while (Nodes.Count < nodes)
+            Nodes.Add(await NodeProxy.StartAsync(Local.Url));
         var settings = Local.Settings();
         (settings.Nodes, settings.Retries) = ([.. Nodes.Take(nodes).Select(node => new NodeSettings { Url = node.Url })], 0);
         change?.Invoke(settings);
@@ -58,7 +63,8 @@ public abstract class EvmTest(AnvilFixture anvil) : IClassFixture<AnvilFixture>,
         return _clients[^1];
     }
 
-    protected SignedEthereumTransaction Sign(EthereumTransaction transaction) => EthereumTransaction.DecodeSigned(transaction.EncodeSigned(_key.Sign(transaction.SigningHash.ToArray()))).Value;
+    protected SignedEthereumTransaction Sign(EthereumTransaction transaction) =>
+        EthereumTransaction.DecodeSigned(transaction.EncodeSigned(_key.Sign(transaction.SigningHash.ToArray()))).Value;
 
     protected async Task<SignedEthereumTransaction> PaymentAsync(ulong wei = 1000, ulong nonce = 0) =>
         Sign((await Client.PrepareAsync(EvmCall.Transfer(Payer, Payee, Eth, wei), nonce).Value()).Transaction);

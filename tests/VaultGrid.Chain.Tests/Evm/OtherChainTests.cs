@@ -5,7 +5,8 @@ namespace VaultGrid.Chain.Tests;
 
 public sealed class OtherChainTests(AnvilFixture anvil) : EvmTest(anvil)
 {
-    private const string Block = "eth_getBlockByNumber", Proof = "eth_getProof";
+    private const string Block = "eth_getBlockByNumber",
+        Proof = "eth_getProof";
     private const ulong FalseNonce = 9;
 
     [Fact]

@@ -4,7 +4,8 @@ namespace VaultGrid.Chain.Tests;
 
 public sealed class ReplacementFeeTests(AnvilFixture anvil) : EvmTest(anvil)
 {
-    private const ulong Gwei = 1_000_000_000, Plain = 21_000;
+    private const ulong Gwei = 1_000_000_000,
+        Plain = 21_000;
 
     [Fact]
     public async Task A_speed_up_under_the_base_fee_is_refused_with_a_ceiling_that_suffices()
@@ -25,7 +26,8 @@ public sealed class ReplacementFeeTests(AnvilFixture anvil) : EvmTest(anvil)
         EthereumTransaction last = Offering(price);
         Nodes[0].Lie("eth_feeHistory", With("baseFeePerGas", new JsonArray("0x1")));
         var raises = 0;
-        for (; (await client.SpeedUpAsync(last, ceiling)).Is(out var next, out _); raises++) last = next;
+        for (; (await client.SpeedUpAsync(last, ceiling)).Is(out var next, out _); raises++)
+            last = next;
 
         var cancellation = await client.CancelAsync(Payer, last, ceiling).Value();
         Assert.NotEqual(0, raises);
@@ -42,8 +44,15 @@ public sealed class ReplacementFeeTests(AnvilFixture anvil) : EvmTest(anvil)
         await client.CancelAsync(Payer, cancellation).Refused(RefusalCode.ChainFee, "MaxFeeRate");
     }
 
-    private Eip1559Transaction Offering(ulong price) => new()
-    {
-        ChainId = Local.ChainId, Nonce = 0, To = Payee, Value = 1, GasLimit = Plain, MaxFeePerGas = price, MaxPriorityFeePerGas = 0,
-    };
+    private Eip1559Transaction Offering(ulong price) =>
+        new()
+        {
+            ChainId = Local.ChainId,
+            Nonce = 0,
+            To = Payee,
+            Value = 1,
+            GasLimit = Plain,
+            MaxFeePerGas = price,
+            MaxPriorityFeePerGas = 0,
+        };
 }

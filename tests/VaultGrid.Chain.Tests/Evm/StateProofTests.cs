@@ -39,17 +39,21 @@ public sealed class StateProofTests(AnvilFixture anvil) : EvmTest(anvil)
     {
         var (token, alone, both) = ((await TokenAsync(0x77)).Contract!.Value, await ThroughAsync(1), await ThroughAsync(2));
         var beforeMinting = BlockTag.At(await Client.HeightAsync().Value() - 1);
-        Nodes[0].On("eth_getProof", async call =>
-        {
-            if (forged == "past") call.Parameters[2] = beforeMinting.ToString();
-            var answer = (await call.AskNodeAsync())["result"]!.DeepClone();
-            var slot = answer["storageProof"]![0]!;
-            var path = (forged == "account" ? answer["accountProof"] : slot["proof"])!.AsArray();
-            slot["value"] = forged is "value" or "leaf" ? "0x78" : "0x0";
-            if (forged == "leaf") path[^1] = $"{path[^1]!.ToString()[..^2]}78";
-            if (forged is "absence" or "account") path.RemoveAt(path.Count - 1);
-            await call.AnswerAsync(answer);
-        });
+        Nodes[0]
+            .On("eth_getProof", async call =>
+            {
+                if (forged == "past")
+                    call.Parameters[2] = beforeMinting.ToString();
+                var answer = (await call.AskNodeAsync())["result"]!.DeepClone();
+                var slot = answer["storageProof"]![0]!;
+                var path = (forged == "account" ? answer["accountProof"] : slot["proof"])!.AsArray();
+                slot["value"] = forged is "value" or "leaf" ? "0x78" : "0x0";
+                if (forged == "leaf")
+                    path[^1] = $"{path[^1]!.ToString()[..^2]}78";
+                if (forged is "absence" or "account")
+                    path.RemoveAt(path.Count - 1);
+                await call.AnswerAsync(answer);
+            });
 
         await alone.ProveAsync(token, [PayersTokens]).Refused(RefusalCode.ChainProof, "node 1");
         Assert.Equal(Abi.Word(0x77UL), (await both.ProveAsync(token, [PayersTokens]).Value()).Values[0]);

@@ -14,7 +14,9 @@ public sealed class TransactionTests(AnvilFixture anvil) : EvmTest(anvil)
         Assert.Equal(SendVerdict.Accepted, (await Client.SendAsync(payment)).Verdict);
         Assert.Equal(SendVerdict.AlreadyKnown, (await Client.SendAsync(payment)).Verdict);
         Assert.Equal((0UL, 1UL), (await Client.NonceAsync(Payer).Value(), await Client.NonceAsync(Payer, BlockTag.Pending).Value()));
-        await Client.WaitAsync(payment.Hash, TransactionStage.Included, TimeSpan.Zero).Refused(RefusalCode.ChainUnavailable, "still pending");
+        await Client
+            .WaitAsync(payment.Hash, TransactionStage.Included, TimeSpan.Zero)
+            .Refused(RefusalCode.ChainUnavailable, "still pending");
 
         await Local.MineAsync(2);
         Assert.Equal(TransactionStage.Included, await StageAsync(payment));
@@ -63,7 +65,9 @@ public sealed class TransactionTests(AnvilFixture anvil) : EvmTest(anvil)
         await Client.SendAsync(first);
         var next = Sign(await (cancels ? Client.CancelAsync(Payer, first.Transaction) : Client.SpeedUpAsync(first.Transaction)).Value());
         var (before, after) = (GasFees.Of(first.Transaction), GasFees.Of(next.Transaction));
-        Assert.True(after.MaxFee.Times(new(10)) > before.MaxFee.Times(new(11)) && after.Tip!.Value.Times(new(10)) > before.Tip!.Value.Times(new(11)));
+        Assert.True(
+            after.MaxFee.Times(new(10)) > before.MaxFee.Times(new(11)) && after.Tip!.Value.Times(new(10)) > before.Tip!.Value.Times(new(11))
+        );
         Assert.Equal(!cancels, next.Transaction.IsSameButForFee(first.Transaction));
 
         Assert.Equal(SendVerdict.Accepted, (await Client.SendAsync(next)).Verdict);
@@ -76,7 +80,9 @@ public sealed class TransactionTests(AnvilFixture anvil) : EvmTest(anvil)
     [Fact]
     public async Task What_the_account_cannot_pay_is_refused_before_it_is_signed()
     {
-        await Client.PrepareAsync(EvmCall.Transfer(Payer, Payee, Eth, 2 * Ether), 0).Refused(RefusalCode.ChainFunds, "has 1 ETH and needs 2 ETH");
+        await Client
+            .PrepareAsync(EvmCall.Transfer(Payer, Payee, Eth, 2 * Ether), 0)
+            .Refused(RefusalCode.ChainFunds, "has 1 ETH and needs 2 ETH");
         await Client.PrepareAsync(EvmCall.Transfer(Payer, Payee, Eth, Ether), 0).Refused(RefusalCode.ChainFunds, "with the fee");
         var payment = await PaymentAsync();
         await Local.FundAsync(Payer, 5);
@@ -88,7 +94,8 @@ public sealed class TransactionTests(AnvilFixture anvil) : EvmTest(anvil)
     public async Task A_sweep_on_a_rollup_leaves_room_for_the_data_fee()
     {
         // Code that returns 1,000,000 to any call.
-        const string Oracle = "0x420000000000000000000000000000000000000F", Code = "0x620f42405f5260205ff3";
+        const string Oracle = "0x420000000000000000000000000000000000000F",
+            Code = "0x620f42405f5260205ff3";
         await Local.CallAsync("anvil_setCode", Oracle, Code);
         var client = await ThroughAsync(1);
         var sweep = await client.PrepareSweepAsync(Payer, Payee, Eth, 7).Value();
@@ -119,7 +126,9 @@ public sealed class TransactionTests(AnvilFixture anvil) : EvmTest(anvil)
     public async Task A_local_chain_finalises_by_itself_and_goes_on_after_a_restart()
     {
         var (folder, payment) = (Path.Combine(Folder, "kept"), await PaymentAsync());
-        await using (var first = await LocalChain.StartAsync(folder, new() { KeepsState = true, BlockTime = TimeSpan.FromMilliseconds(100) }))
+        await using (
+            var first = await LocalChain.StartAsync(folder, new() { KeepsState = true, BlockTime = TimeSpan.FromMilliseconds(100) })
+        )
         {
             await first.FundAsync(Payer, Ether);
             await first.Client.SendAsync(payment);
@@ -132,5 +141,6 @@ public sealed class TransactionTests(AnvilFixture anvil) : EvmTest(anvil)
         Assert.Equal(1000UL, await second.Client.BalanceAsync(Payee, at: BlockTag.Finalized).Value());
     }
 
-    private async Task<TransactionStage> StageAsync(SignedEthereumTransaction signed) => (await Client.StatusAsync(signed.Hash).Value()).Stage;
+    private async Task<TransactionStage> StageAsync(SignedEthereumTransaction signed) =>
+        (await Client.StatusAsync(signed.Hash).Value()).Stage;
 }

@@ -7,20 +7,21 @@ public sealed class GatewayTests(AnvilFixture anvil) : EvmTest(anvil)
 {
     private static readonly string[] OptionalMethods = ["eth_syncing", "eth_getProof", "eth_feeHistory", "eth_maxPriorityFeePerGas"];
 
-    public static TheoryData<int, string> Prohibitions => new()
-    {
-        { 403, """{"error":{"code":-32601,"message":"rpc method is not whitelisted"}}""" },
-        { 403, """{"error":{"code":-32002,"message":"rejected by the project's settings"}}""" },
-        { 403, "<html>Forbidden</html>" },
-        { 405, "" },
-        { 404, "no such route" },
-        { 501, "" },
-        { 401, """{"error":"this method is not allowed for your key"}""" },
-        { 400, """{"error":{"code":-32600,"message":"Unsupported method"}}""" },
-        { 200, """{"error":{"code":-32601,"message":"the method does not exist/is not available"}}""" },
-        { 200, """{"error":{"code":-32604,"message":"Method not enabled"}}""" },
-        { 200, """{"error":{"message":"METHOD_DISABLED"}}""" },
-    };
+    public static TheoryData<int, string> Prohibitions =>
+        new()
+        {
+            { 403, """{"error":{"code":-32601,"message":"rpc method is not whitelisted"}}""" },
+            { 403, """{"error":{"code":-32002,"message":"rejected by the project's settings"}}""" },
+            { 403, "<html>Forbidden</html>" },
+            { 405, "" },
+            { 404, "no such route" },
+            { 501, "" },
+            { 401, """{"error":"this method is not allowed for your key"}""" },
+            { 400, """{"error":{"code":-32600,"message":"Unsupported method"}}""" },
+            { 200, """{"error":{"code":-32601,"message":"the method does not exist/is not available"}}""" },
+            { 200, """{"error":{"code":-32604,"message":"Method not enabled"}}""" },
+            { 200, """{"error":{"message":"METHOD_DISABLED"}}""" },
+        };
 
     [Theory, MemberData(nameof(Prohibitions))]
     public async Task A_forbidden_method_is_named_and_the_node_stays_in_use(int status, string body)
@@ -42,7 +43,8 @@ public sealed class GatewayTests(AnvilFixture anvil) : EvmTest(anvil)
     public async Task A_payment_needs_none_of_the_optional_methods(int status, string body)
     {
         var client = await ThroughAsync(1);
-        foreach (var method in OptionalMethods) Nodes[0].On(method, call => AnswerAsync(call, status, body));
+        foreach (var method in OptionalMethods)
+            Nodes[0].On(method, call => AnswerAsync(call, status, body));
 
         var prepared = await client.PrepareAsync(EvmCall.Transfer(Payer, Payee, Eth, 5), 0).Value();
         Assert.IsType<Eip1559Transaction>(prepared.Transaction);

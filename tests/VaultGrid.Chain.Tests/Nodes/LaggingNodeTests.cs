@@ -4,7 +4,9 @@ namespace VaultGrid.Chain.Tests;
 
 public sealed class LaggingNodeTests(AnvilFixture anvil) : EvmTest(anvil)
 {
-    private const string Syncing = "eth_syncing", Height = "eth_blockNumber", Balance = "eth_getBalance";
+    private const string Syncing = "eth_syncing",
+        Height = "eth_blockNumber",
+        Balance = "eth_getBalance";
 
     private static readonly TimeSpan Round = TimeSpan.FromSeconds(2);
 
@@ -57,13 +59,14 @@ public sealed class LaggingNodeTests(AnvilFixture anvil) : EvmTest(anvil)
     public async Task A_node_that_restarts_empty_during_a_call_is_not_believed(string method, int retries)
     {
         var client = await ThroughAsync(1, settings => settings.Retries = retries);
-        Nodes[0].On(method, call =>
-        {
-            Nodes[0].Lie(Syncing, _ => true);
-            Nodes[0].Lie(Balance, _ => "0x0");
-            call.Http.Abort();
-            return Task.CompletedTask;
-        });
+        Nodes[0]
+            .On(method, call =>
+            {
+                Nodes[0].Lie(Syncing, _ => true);
+                Nodes[0].Lie(Balance, _ => "0x0");
+                call.Http.Abort();
+                return Task.CompletedTask;
+            });
 
         await client.BalanceAsync(Payer).Refused(RefusalCode.ChainUnavailable, "it is syncing");
     }
@@ -77,11 +80,13 @@ public sealed class LaggingNodeTests(AnvilFixture anvil) : EvmTest(anvil)
         await Local.MineAsync(blocks - 1);
 
         // The nodes that are ahead answer only when those behind have, or have been left out.
-        foreach (var node in Nodes.Skip(quorum)) node.On(Balance, async call =>
-        {
-            for (var turn = 0; turn < 20; turn++) await call.AskNodeAsync();
-            await call.PassAsync();
-        });
+        foreach (var node in Nodes.Skip(quorum))
+            node.On(Balance, async call =>
+            {
+                for (var turn = 0; turn < 20; turn++)
+                    await call.AskNodeAsync();
+                await call.PassAsync();
+            });
         Assert.Equal(1000UL, await client.BalanceAsync(Payee).Value());
     }
 
@@ -176,15 +181,17 @@ public sealed class LaggingNodeTests(AnvilFixture anvil) : EvmTest(anvil)
         Assert.Equal(1, Nodes[0].CountOf(Syncing));
     }
 
-    private Task<EvmChain> ClientAsync(int nodes, int quorum) => ThroughAsync(
-        nodes,
-        settings =>
-        {
-            settings.Quorum = quorum;
-            settings.PollInterval = Round;
-            settings.Timeout = TimeSpan.FromHours(1);
-        },
-        _time);
+    private Task<EvmChain> ClientAsync(int nodes, int quorum) =>
+        ThroughAsync(
+            nodes,
+            settings =>
+            {
+                settings.Quorum = quorum;
+                settings.PollInterval = Round;
+                settings.Timeout = TimeSpan.FromHours(1);
+            },
+            _time
+        );
 
     // These nodes stay at today's block, and don't say so.
     private async Task StallAsync(IEnumerable<NodeProxy> nodes)

@@ -9,7 +9,8 @@ public sealed class QuorumTests(AnvilFixture anvil) : EvmTest(anvil)
     {
         await MinedAsync(await PaymentAsync());
         var client = await ThroughAsync(3);
-        foreach (var method in new[] { "eth_getTransactionCount", "eth_getBalance", "eth_estimateGas", "eth_gasPrice" }) Nodes[0].On(method, call => call.AnswerAsync(lie));
+        foreach (var method in new[] { "eth_getTransactionCount", "eth_getBalance", "eth_estimateGas", "eth_gasPrice" })
+            Nodes[0].On(method, call => call.AnswerAsync(lie));
         Nodes[0].Lie("eth_feeHistory", With("baseFeePerGas", new JsonArray(lie)));
 
         var nonce = await client.NonceAsync(Payer, BlockTag.Pending).Value();
@@ -52,13 +53,17 @@ public sealed class QuorumTests(AnvilFixture anvil) : EvmTest(anvil)
     [Fact]
     public async Task Nodes_that_are_a_little_apart_agree_on_the_block_that_both_have()
     {
-        var (client, behind) = (await ThroughAsync(2, settings => settings.MaxLag = 2), BlockTag.At(await Client.HeightAsync().Value()).ToString());
+        var (client, behind) = (
+            await ThroughAsync(2, settings => settings.MaxLag = 2),
+            BlockTag.At(await Client.HeightAsync().Value()).ToString()
+        );
         Nodes[0].Lie("eth_blockNumber", _ => behind);
-        Nodes[0].On("eth_getBalance", call =>
-        {
-            call.Parameters[1] = behind;
-            return call.PassAsync();
-        });
+        Nodes[0]
+            .On("eth_getBalance", call =>
+            {
+                call.Parameters[1] = behind;
+                return call.PassAsync();
+            });
 
         await MinedAsync(await PaymentAsync());
         Assert.Equal(Ether, await client.BalanceAsync(Payer).Value());
@@ -99,7 +104,12 @@ public sealed class QuorumTests(AnvilFixture anvil) : EvmTest(anvil)
 
         // Waiting outlasts an outage.
         Nodes.ForEach(node => node.Reset());
-        Nodes[0].On("eth_getTransactionReceipt", call => Nodes[0].CountOf("eth_getTransactionReceipt") < 3 ? call.FailAsync(-32000, "transaction indexing is in progress") : call.PassAsync());
+        Nodes[0]
+            .On("eth_getTransactionReceipt", call =>
+                Nodes[0].CountOf("eth_getTransactionReceipt") < 3
+                    ? call.FailAsync(-32000, "transaction indexing is in progress")
+                    : call.PassAsync()
+            );
         await client.WaitAsync(payment.Hash, TransactionStage.Included, Patience).Value();
         Assert.NotEqual(SendVerdict.Accepted, (await client.SendAsync(payment)).Verdict);
         await Local.MineAsync();

@@ -17,7 +17,9 @@ public sealed class ChainSettingsTests
         Assert.Equal(new Asset("BTC", 8), chains["bitcoin"].AssetOf(null).Value);
         Assert.Equal(RefusalCode.ChainUnknown, chains["bitcoin"].AssetOf("USDC").Refusal?.Code);
 
-        var settings = new[] { typeof(ChainSettings), typeof(NodeSettings), typeof(TokenSettings) }.SelectMany(type => type.GetProperties()).Where(property => property.CanWrite);
+        var settings = new[] { typeof(ChainSettings), typeof(NodeSettings), typeof(TokenSettings) }
+            .SelectMany(type => type.GetProperties())
+            .Where(property => property.CanWrite);
         Assert.All(settings, setting => Assert.Contains($"`{setting.Name}`", Manual, StringComparison.Ordinal));
     }
 
@@ -33,16 +35,38 @@ public sealed class ChainSettingsTests
     {
         var section = Example().GetSection("ethereum");
         section[key] = value;
-        Assert.Contains(words, Assert.Throws<ArgumentException>(() => new EvmChain(section.Get<ChainSettings>()!)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            words,
+            Assert.Throws<ArgumentException>(() => new EvmChain(section.Get<ChainSettings>()!)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
-    [InlineData("1.5", "1500000"), InlineData(" 007 ", "7000000"), InlineData(".000001", "1"), InlineData("2.50000000", "2500000"), InlineData("0", "0")]
-    [InlineData("0.0000001", null), InlineData("1,500", null), InlineData("-1", null), InlineData("1e3", null), InlineData("", null), InlineData(".", null), InlineData("1.2.3", null), InlineData("١", null)]
+    [
+        InlineData("1.5", "1500000"),
+        InlineData(" 007 ", "7000000"),
+        InlineData(".000001", "1"),
+        InlineData("2.50000000", "2500000"),
+        InlineData("0", "0")
+    ]
+    [
+        InlineData("0.0000001", null),
+        InlineData("1,500", null),
+        InlineData("-1", null),
+        InlineData("1e3", null),
+        InlineData("", null),
+        InlineData(".", null),
+        InlineData("1.2.3", null),
+        InlineData("١", null)
+    ]
     [InlineData("115792089237316195423570985008687907853269984665640564039457584007913129.639936", null)]
     public void An_amount_is_read_exactly_or_not_at_all(string text, string? units) =>
         Assert.Equal(units, new Asset("USDC", 6).ParseAmount(text).Is(out var amount, out _) ? amount.ToString() : null);
 
-    private static IConfigurationSection Example() => new ConfigurationBuilder()
-        .AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes(Regex.Match(Manual, "```json\n([^`]+)").Groups[1].Value))).Build().GetSection("VaultGrid:Chains");
+    private static IConfigurationSection Example() =>
+        new ConfigurationBuilder()
+            .AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes(Regex.Match(Manual, "```json\n([^`]+)").Groups[1].Value)))
+            .Build()
+            .GetSection("VaultGrid:Chains");
 }

@@ -5,7 +5,10 @@ using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Cli.Tests.Commands;
 
-/// <summary>Signatures across an air gap: an external relay's messages leave as pictures or lines, are read by an ordinary reader, carried out by the internal relay, and come back.</summary>
+/// <summary>
+/// Signatures across an air gap: an external relay's messages leave as pictures or lines, are read by an ordinary reader, carried out by
+/// the internal relay, and come back.
+/// </summary>
 public sealed class AirGapTests(LiveGrid live) : IDisposable
 {
     private const string Payment = """
@@ -19,7 +22,8 @@ public sealed class AirGapTests(LiveGrid live) : IDisposable
     [Fact]
     public async Task A_signature_takes_at_most_ten_pictures_there_and_back_and_the_next_one_fewer()
     {
-        if (!File.Exists("/usr/bin/zbarimg")) Assert.Skip("zbarimg (zbar-tools) is not installed");
+        if (!File.Exists("/usr/bin/zbarimg"))
+            Assert.Skip("zbarimg (zbar-tools) is not installed");
         await StartRelayAsync();
 
         // The first walk also brings the relay all CAs and their lists.
@@ -29,7 +33,11 @@ public sealed class AirGapTests(LiveGrid live) : IDisposable
         TestContext.Current.TestOutputHelper!.WriteLine($"pictures: {first}, then {next}; lines: {unpacked}");
         Assert.InRange(first, 2, 10);
         Assert.InRange(next, 2, 4);
-        Assert.Contains("vaultgrid://client/local via vaultgrid://relay/hand", await RunAsync("vaultgrid request list --cluster 1 --json"), StringComparison.Ordinal);
+        Assert.Contains(
+            "vaultgrid://client/local via vaultgrid://relay/hand",
+            await RunAsync("vaultgrid request list --cluster 1 --json"),
+            StringComparison.Ordinal
+        );
     }
 
     public void Dispose()
@@ -42,7 +50,8 @@ public sealed class AirGapTests(LiveGrid live) : IDisposable
 
     private async Task StartRelayAsync()
     {
-        await RunAsync($$"""
+        await RunAsync(
+            $$"""
             cp -r "$C/ca" ca
             for name in outer hand; do vaultgrid ca issue ca relay $name --out $name.pem --dns localhost --key-out $name.key --key-passphrase-file "$C/passphrase" --unsafe-fast-passphrase; done
             echo '{{Payment}}' > payment.json
@@ -50,35 +59,56 @@ public sealed class AirGapTests(LiveGrid live) : IDisposable
             { "VaultGrid": { "Relay": { "Listen": "127.0.0.1", "Port": {{_port}}, "CertificateFile": "outer.pem", "KeyFile": "outer.key", "PassphraseFile": "$C/passphrase",
               "RootFile": "{{live.Grid.Ceremony.RootFile}}", "AuthoritiesFile": "$VAULTGRID_AUTHORITIES", "Channel": { "Directory": "outside", "Peer": "vaultgrid://relay/hand", "Patience": "00:00:00" } } } }
             END
-            """);
-        _relay = Process.Start(new ProcessStartInfo(LocalProgram.Find(LocalProgram.Relay), ["run", "--config", "relay.json"]) { WorkingDirectory = _directory, RedirectStandardError = true })!;
-        for (var said = ""; !said.Contains("listening on", StringComparison.Ordinal);)
-            said += await _relay.StandardError.ReadLineAsync(TestContext.Current.CancellationToken) ?? throw new InvalidOperationException($"The relay has ended: {said}");
+            """
+        );
+        _relay = Process.Start(
+            new ProcessStartInfo(LocalProgram.Find(LocalProgram.Relay), ["run", "--config", "relay.json"])
+            {
+                WorkingDirectory = _directory,
+                RedirectStandardError = true,
+            }
+        )!;
+        for (var said = ""; !said.Contains("listening on", StringComparison.Ordinal); )
+            said += await _relay.StandardError.ReadLineAsync(TestContext.Current.CancellationToken)
+                ?? throw new InvalidOperationException($"The relay has ended: {said}");
     }
 
     private async Task<int> SignAsync(string export, string read)
     {
         var sign = $"vaultgrid sign pay.json --approval pay.1 --approval pay.2 --grid https://localhost:{_port} --json";
-        Assert.Contains("channel.waiting", await RunAsync($"""
-            rm -f pay.*
-            vaultgrid request new sign-ethereum --cluster 1 --key treasury --path m/44h/60h/0h/0/0 --transaction payment.json --purpose 'over the gap' --out pay.json
-            for i in 1 2; do vaultgrid approve pay.json --admin-cert "$C/admin-$i.pem" --admin-key "$C/admin-$i.key" --admin-passphrase-file "$C/passphrase" --out pay.$i --yes; done
-            ! {sign}
-            """), StringComparison.Ordinal);
+        Assert.Contains(
+            "channel.waiting",
+            await RunAsync(
+                $"""
+                rm -f pay.*
+                vaultgrid request new sign-ethereum --cluster 1 --key treasury --path m/44h/60h/0h/0/0 --transaction payment.json --purpose 'over the gap' --out pay.json
+                for i in 1 2; do vaultgrid approve pay.json --admin-cert "$C/admin-$i.pem" --admin-key "$C/admin-$i.key" --admin-passphrase-file "$C/passphrase" --out pay.$i --yes; done
+                ! {sign}
+                """
+            ),
+            StringComparison.Ordinal
+        );
 
         var there = await CarryAsync($"outside {export}", read, "inside");
-        await RunAsync("vaultgrid relay serve inside --memory answered --peer vaultgrid://relay/outer --client-cert hand.pem --client-key hand.key --once");
+        await RunAsync(
+            "vaultgrid relay serve inside --memory answered --peer vaultgrid://relay/outer --client-cert hand.pem --client-key hand.key --once"
+        );
         var back = await CarryAsync($"inside --answers {export}", read, "outside");
         Assert.Contains("rawTransaction", await RunAsync(sign), StringComparison.Ordinal);
 
         // Pictures bring no answer of an earlier walk again.
-        if (!export.StartsWith("--out", StringComparison.Ordinal)) Assert.Equal(there.Messages, back.Messages);
+        if (!export.StartsWith("--out", StringComparison.Ordinal))
+            Assert.Equal(there.Messages, back.Messages);
         return there.Parts + back.Parts;
     }
 
     private async Task<(int Messages, int Parts)> CarryAsync(string export, string read, string to)
     {
-        using var told = JsonDocument.Parse(await RunAsync($"rm -rf carried*; vaultgrid relay export {export} --json && {read} > read.txt && vaultgrid relay import {to} read.txt >&2"));
+        using var told = JsonDocument.Parse(
+            await RunAsync(
+                $"rm -rf carried*; vaultgrid relay export {export} --json && {read} > read.txt && vaultgrid relay import {to} read.txt >&2"
+            )
+        );
         return (told.RootElement.GetProperty("messages").GetArrayLength(), told.RootElement.GetProperty("parts").GetInt32());
     }
 

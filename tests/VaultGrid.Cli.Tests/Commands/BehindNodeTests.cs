@@ -24,7 +24,10 @@ public sealed class BehindNodeTests
             return run;
         }
 
-        await RunAsync(0, "vaultgrid key policy payouts --cluster 1 --quorum 1 --admin \"$C/admin-1.pem\" --purpose fewer --out change.json");
+        await RunAsync(
+            0,
+            "vaultgrid key policy payouts --cluster 1 --quorum 1 --admin \"$C/admin-1.pem\" --purpose fewer --out change.json"
+        );
         foreach (var n in (int[])[1, 2])
         {
             var admin = $"--admin-cert \"$C/admin-{n}.pem\" --admin-key \"$C/admin-{n}.key\" --admin-passphrase-file \"$C/passphrase\"";

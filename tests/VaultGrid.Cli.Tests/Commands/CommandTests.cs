@@ -44,8 +44,15 @@ public sealed class CommandTests
 
             // Quotes are the shell's, but for those of hardened steps.
             var typed = Regex.Replace(example["vaultgrid ".Length..].Replace('\'', '"'), "(?<=[0-9])\"(?=[\"/])", "'");
-            var errors = CommandLine.Root().Parse(typed.Replace("0x4f1c…", $"0x{new string('4', 64)}", StringComparison.Ordinal)
-                .Replace("3f0c…", "3f0c1b2a-9a67-4c58-8e7f-1d2c3b4a5968", StringComparison.Ordinal).Replace("7d9b1c4e-…", "7d9b1c4e-9a67-4c58-8e7f-1d2c3b4a5968", StringComparison.Ordinal)).Errors;
+            var errors = CommandLine
+                .Root()
+                .Parse(
+                    typed
+                        .Replace("0x4f1c…", $"0x{new string('4', 64)}", StringComparison.Ordinal)
+                        .Replace("3f0c…", "3f0c1b2a-9a67-4c58-8e7f-1d2c3b4a5968", StringComparison.Ordinal)
+                        .Replace("7d9b1c4e-…", "7d9b1c4e-9a67-4c58-8e7f-1d2c3b4a5968", StringComparison.Ordinal)
+                )
+                .Errors;
             Assert.True(errors.Count == 0, $"{example}: {(errors.Count == 0 ? "" : errors[0].Message)}");
         }
     }
@@ -85,7 +92,6 @@ public sealed class CommandTests
         Assert.Contains(word, run.Error.Split('\n')[0], StringComparison.Ordinal);
     }
 
-    private static IEnumerable<(string Path, LeafCommand Leaf)> Leaves(Command command, string path) => command is LeafCommand leaf
-        ? [(path, leaf)]
-        : command.Subcommands.SelectMany(sub => Leaves(sub, $"{path} {sub.Name}"));
+    private static IEnumerable<(string Path, LeafCommand Leaf)> Leaves(Command command, string path) =>
+        command is LeafCommand leaf ? [(path, leaf)] : command.Subcommands.SelectMany(sub => Leaves(sub, $"{path} {sub.Name}"));
 }

@@ -16,7 +16,8 @@ public sealed class DeviceButtonTests
         }
 
         var pressed = DeviceButton.IsPressedAsync(line, TimeSpan.FromMinutes(1), default);
-        for (var held = 50; await Task.WhenAny(pressed, Task.Delay(held)) != pressed; held *= 2) line.Set(!line.IsHigh);
+        for (var held = 50; await Task.WhenAny(pressed, Task.Delay(held)) != pressed; held *= 2)
+            line.Set(!line.IsHigh);
 
         Assert.True(await pressed);
         File.Delete(line.Path);

@@ -29,16 +29,24 @@ public sealed class DividedGridTests
         // Every round of a session.
         var key = (await near.Client.GetKeyAsync(new ClusterId(1), KeyId.Parse("divided"), Cancellation)).Value;
         var digest = Hash256.Sha256("over the gap"u8);
-        var request = near.Requests.Sign(key, DerivationPath.Parse("m/44/60/0/0/0").Value, new SigningSubject.Digest(digest), "over the gap");
+        var request = near.Requests.Sign(
+            key,
+            DerivationPath.Parse("m/44/60/0/0/0").Value,
+            new SigningSubject.Digest(digest),
+            "over the gap"
+        );
         var signed = (await near.Requests.DoAsync(request, null, 2, Cancellation)).Signature!;
         Assert.Equal("1/1 2/1", string.Join(' ', signed.Participants!));
-        Assert.True(PublicKey.Parse(signed.PublicKey.Span).Value.Verify(digest.AsSpan(), EcdsaSignature.FromDer(signed.Signature.Span).Value));
+        Assert.True(
+            PublicKey.Parse(signed.PublicKey.Span).Value.Verify(digest.AsSpan(), EcdsaSignature.FromDer(signed.Signature.Span).Value)
+        );
         Assert.True(grid.Carried >= afterDeal + 6, "a session's rounds were not carried");
 
         // The audit's sessions cover the shares of every cluster.
         _ = (await near.Client.StartKeyAuditAsync(new ClusterId(1), new KeyAuditOrder(true), Cancellation)).Value;
         KeyAuditStatus audit;
-        while ((audit = (await near.Client.GetKeyAuditAsync(new ClusterId(1), Cancellation)).Value).Finished is null) await Task.Delay(50, Cancellation);
+        while ((audit = (await near.Client.GetKeyAuditAsync(new ClusterId(1), Cancellation)).Value).Finished is null)
+            await Task.Delay(50, Cancellation);
         var audited = Assert.Single(audit.Keys);
         Assert.True(audited.Failures.Count == 0, string.Join("; ", audited.Failures.Select(failure => failure.Refusal.Detail)));
         Assert.Empty(audited.Broken);
@@ -57,24 +65,38 @@ public sealed class DividedGridTests
         var client = channel.OnBehalfOf(CertificateIdentity.Client("local").Value);
         Assert.Equal(RefusalCode.ChannelWaiting, (await approved.ExecuteAsync(client)).Refusal?.Code);
 
-        await grid.RunAsync("vaultgrid relay export by-hand-outside --out there.txt && sort -r there.txt | vaultgrid relay import by-hand-inside -");
-        await grid.RunAsync($"vaultgrid relay serve by-hand-inside --memory by-hand-answered --peer vaultgrid://relay/outer --grid {grid.Far} --client-cert hand.pem --client-key hand.key --once");
-        await grid.RunAsync("vaultgrid relay export by-hand-inside --answers --out back.txt && sort -r back.txt | vaultgrid relay import by-hand-outside -");
+        await grid.RunAsync(
+            "vaultgrid relay export by-hand-outside --out there.txt && sort -r there.txt | vaultgrid relay import by-hand-inside -"
+        );
+        await grid.RunAsync(
+            $"vaultgrid relay serve by-hand-inside --memory by-hand-answered --peer vaultgrid://relay/outer --grid {grid.Far} --client-cert hand.pem --client-key hand.key --once"
+        );
+        await grid.RunAsync(
+            "vaultgrid relay export by-hand-inside --answers --out back.txt && sort -r back.txt | vaultgrid relay import by-hand-outside -"
+        );
         Assert.Equal("done", (await approved.ExecuteAsync(client)).Value.State);
 
         var farKeys = await grid.RunAsync($"vaultgrid key list --cluster 2 --grid {grid.Far}");
         Assert.Contains("carried", farKeys, StringComparison.Ordinal);
     }
 
-    private static KeyPolicy SharedPolicy(LocalVaultGrid grid) => grid.Ceremony.Policy(
-        KeyId.Parse("divided"), 2, [SigningAlgorithm.EcdsaSecp256k1],
-        [PathPattern.TryParse("m/44/60/*/0/*", out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")]);
+    private static KeyPolicy SharedPolicy(LocalVaultGrid grid) =>
+        grid.Ceremony.Policy(
+            KeyId.Parse("divided"),
+            2,
+            [SigningAlgorithm.EcdsaSecp256k1],
+            [PathPattern.TryParse("m/44/60/*/0/*", out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")]
+        );
 
     // Approvals are made once: ECDSA signatures of the same request differ, and another call would be another message.
     private sealed class ApprovedCall(LocalVaultGrid grid, RequestDocument request, byte[] document)
     {
-        private readonly List<RequestApproval> _approvals = [.. grid.Requests.Approve(request, 2).Select(approval => new RequestApproval(approval.Certificate, approval.Signature))];
+        private readonly List<RequestApproval> _approvals =
+        [
+            .. grid.Requests.Approve(request, 2).Select(approval => new RequestApproval(approval.Certificate, approval.Signature)),
+        ];
 
-        public Task<Outcome<RequestStatus>> ExecuteAsync(IVaultGrid through) => through.ExecuteApprovedAsync(new RequestSubmission(request.Utf8, document), _approvals, Cancellation);
+        public Task<Outcome<RequestStatus>> ExecuteAsync(IVaultGrid through) =>
+            through.ExecuteApprovedAsync(new RequestSubmission(request.Utf8, document), _approvals, Cancellation);
     }
 }

@@ -56,17 +56,55 @@ public sealed class GridDirectoryTests : IDisposable
     {
         // As an older version leaves it: without a mark of anything.
         var copy = Path.Combine(_directory, "copy");
-        await using (LocalVaultGrid.Prepare(new LocalGridOptions { Directory = Grid, Clusters = 2, Nodes = 2, SmallClusters = 1 }, TimeProvider.System))
+        await using (
+            LocalVaultGrid.Prepare(
+                new LocalGridOptions
+                {
+                    Directory = Grid,
+                    Clusters = 2,
+                    Nodes = 2,
+                    SmallClusters = 1,
+                },
+                TimeProvider.System
+            )
+        )
         {
             Copy(Grid, copy);
             File.Delete(Path.Combine(copy, "unfinished"));
             File.Delete(Path.Combine(copy, "grid.lock"));
         }
 
-        Assert.Equal(new LocalGridOptions { Directory = copy, Clusters = 2, Nodes = 2, SmallClusters = 1 }, LeftGrid.Find(copy));
+        Assert.Equal(
+            new LocalGridOptions
+            {
+                Directory = copy,
+                Clusters = 2,
+                Nodes = 2,
+                SmallClusters = 1,
+            },
+            LeftGrid.Find(copy)
+        );
         var before = Directory.EnumerateFileSystemEntries(copy, "*", SearchOption.AllDirectories).Order().ToList();
-        Assert.Contains("--clusters 2, not with --clusters 3", Refused(new LocalGridOptions { Directory = copy, Clusters = 3, Nodes = 2, SmallClusters = 1 }), StringComparison.Ordinal);
-        Assert.Equal(before, Directory.EnumerateFileSystemEntries(copy, "*", SearchOption.AllDirectories).Where(path => Path.GetFileName(path) != "grid.lock").Order());
+        Assert.Contains(
+            "--clusters 2, not with --clusters 3",
+            Refused(
+                new LocalGridOptions
+                {
+                    Directory = copy,
+                    Clusters = 3,
+                    Nodes = 2,
+                    SmallClusters = 1,
+                }
+            ),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            before,
+            Directory
+                .EnumerateFileSystemEntries(copy, "*", SearchOption.AllDirectories)
+                .Where(path => Path.GetFileName(path) != "grid.lock")
+                .Order()
+        );
     }
 
     [Fact]
@@ -80,16 +118,29 @@ public sealed class GridDirectoryTests : IDisposable
         File.WriteAllText(Path.Combine(grid.Ceremony.Directory, "admin-2.approval"), "{}");
         Assert.Equal(["first-2.json", "admin-1-2.approval", "admin-2-2.approval"], Written());
 
-        List<string> Written() => [.. FirstSignature.Commands(grid.Ceremony, KeyId.Parse("treasury")).Where(line => line.Contains("--out ", StringComparison.Ordinal)).Select(line => line.Split("--out ")[1])];
+        List<string> Written() =>
+            [
+                .. FirstSignature
+                    .Commands(grid.Ceremony, KeyId.Parse("treasury"))
+                    .Where(line => line.Contains("--out ", StringComparison.Ordinal))
+                    .Select(line => line.Split("--out ")[1]),
+            ];
     }
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
-    private static string Refused(LocalGridOptions options) => Assert.Throws<LocalGridException>(() => LocalVaultGrid.Prepare(options, TimeProvider.System)).Message;
+    private static string Refused(LocalGridOptions options) =>
+        Assert.Throws<LocalGridException>(() => LocalVaultGrid.Prepare(options, TimeProvider.System)).Message;
 
     private static void Copy(string from, string to)
     {
-        foreach (var directory in Directory.EnumerateDirectories(from, "*", SearchOption.AllDirectories).Prepend(from)) Directory.CreateDirectory(directory.Replace(from, to, StringComparison.Ordinal));
-        foreach (var file in Directory.EnumerateFiles(from, "*", SearchOption.AllDirectories).Where(file => Path.GetFileName(file) != "grid.lock")) File.Copy(file, file.Replace(from, to, StringComparison.Ordinal));
+        foreach (var directory in Directory.EnumerateDirectories(from, "*", SearchOption.AllDirectories).Prepend(from))
+            Directory.CreateDirectory(directory.Replace(from, to, StringComparison.Ordinal));
+        foreach (
+            var file in Directory
+                .EnumerateFiles(from, "*", SearchOption.AllDirectories)
+                .Where(file => Path.GetFileName(file) != "grid.lock")
+        )
+            File.Copy(file, file.Replace(from, to, StringComparison.Ordinal));
     }
 }

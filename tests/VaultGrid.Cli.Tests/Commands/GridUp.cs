@@ -24,11 +24,19 @@ internal sealed class GridUp : IAsyncDisposable
     /// <summary>The enclave of a node, by its place.</summary>
     public Process Enclave(int place) => Process.GetProcessById(Document.GetProperty("nodes")[place].GetProperty("process").GetInt32());
 
-    public IReadOnlyDictionary<string, string> Environment => Document.GetProperty("environment").EnumerateObject().ToDictionary(setting => setting.Name, setting => setting.Value.GetString()!);
+    public IReadOnlyDictionary<string, string> Environment =>
+        Document.GetProperty("environment").EnumerateObject().ToDictionary(setting => setting.Name, setting => setting.Value.GetString()!);
 
     public static async Task<GridUp> StartAsync(string directory, params string[] arguments)
     {
-        var start = new ProcessStartInfo(LocalProgram.Find(LocalProgram.Cli), ["grid", "up", "--directory", directory, "--json", .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo(
+            LocalProgram.Find(LocalProgram.Cli),
+            ["grid", "up", "--directory", directory, "--json", .. arguments]
+        )
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         var process = Process.Start(start)!;
         using var patience = new CancellationTokenSource(Patience);
         var text = new StringBuilder();
@@ -37,7 +45,8 @@ internal sealed class GridUp : IAsyncDisposable
         while (await process.StandardOutput.ReadLineAsync(patience.Token) is { } line)
         {
             text.AppendLine(line);
-            if (line == "}") return new GridUp(process) { Document = JsonDocument.Parse(text.ToString()).RootElement };
+            if (line == "}")
+                return new GridUp(process) { Document = JsonDocument.Parse(text.ToString()).RootElement };
         }
 
         throw new InvalidOperationException($"The grid did not come up: {await process.StandardError.ReadToEndAsync(patience.Token)}");
@@ -47,13 +56,17 @@ internal sealed class GridUp : IAsyncDisposable
     public async Task HearAsync(string words)
     {
         while (!Said.Contains(words, StringComparison.Ordinal))
-            _said.AppendLine(await _process.StandardError.ReadLineAsync(_patience.Token) ?? throw new InvalidOperationException($"It never said '{words}' but:\n{Said}"));
+            _said.AppendLine(
+                await _process.StandardError.ReadLineAsync(_patience.Token)
+                    ?? throw new InvalidOperationException($"It never said '{words}' but:\n{Said}")
+            );
     }
 
     /// <summary>Sends it a signal, waits for its end and gives its exit code.</summary>
     public async Task<int> EndAsync(string signal)
     {
-        using (var kill = Process.Start("kill", [$"-{signal}", $"{_process.Id}"])) await kill.WaitForExitAsync(_patience.Token);
+        using (var kill = Process.Start("kill", [$"-{signal}", $"{_process.Id}"]))
+            await kill.WaitForExitAsync(_patience.Token);
         _said.Append(await _process.StandardError.ReadToEndAsync(_patience.Token));
         await _process.WaitForExitAsync(_patience.Token);
         return _process.ExitCode;
@@ -61,7 +74,8 @@ internal sealed class GridUp : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (!_process.HasExited) await EndAsync("KILL");
+        if (!_process.HasExited)
+            await EndAsync("KILL");
         _process.Dispose();
         _patience.Dispose();
     }

@@ -13,7 +13,9 @@ public sealed class GridUpTests : IDisposable
     [Fact]
     public async Task A_grid_whose_starter_is_killed_leaves_no_process_and_goes_on_when_it_is_started_again()
     {
-        string address, accounts, chain;
+        string address,
+            accounts,
+            chain;
         await using (var first = await GridUp.StartAsync(Grid, "--nodes", "1", "--port", "0", "--bootstrap-trust"))
         {
             using var enclave = first.Enclave(0);
@@ -32,14 +34,18 @@ public sealed class GridUpTests : IDisposable
         Assert.Equal(accounts, (await CommandRun.OfAsync(_directory, Accounts, second.Environment)).Output);
 
         var third = await CommandRun.OfAsync(_directory, $"vaultgrid grid up --directory {Grid}");
-        Assert.Equal((1, true), (third.ExitCode, third.Error.Contains($"another process keeps a grid up in {Grid}", StringComparison.Ordinal)));
+        Assert.Equal(
+            (1, true),
+            (third.ExitCode, third.Error.Contains($"another process keeps a grid up in {Grid}", StringComparison.Ordinal))
+        );
     }
 
     [Fact]
     public async Task A_grid_starts_again_what_dies_and_stops_everything_when_it_is_told_to()
     {
         await using var grid = await GridUp.StartAsync(Grid, "--nodes", "1", "--port", "0");
-        using (var enclave = grid.Enclave(0)) enclave.Kill();
+        using (var enclave = grid.Enclave(0))
+            enclave.Kill();
         await grid.HearAsync("enclave 1/1 was ended by signal 9: it is started again in 0.5 s");
         await grid.HearAsync("enclave 1/1 is up again");
         Assert.Equal(0, (await CommandRun.OfAsync(_directory, "vaultgrid key accounts treasury --cluster 1", grid.Environment)).ExitCode);

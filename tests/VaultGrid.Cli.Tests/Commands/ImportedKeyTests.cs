@@ -16,9 +16,13 @@ public sealed class ImportedKeyTests : IDisposable
     public async Task A_key_to_import_is_read_as_every_other(string convert)
     {
         var run = await CommandRun.OfProgramAsync(
-            _directory, $"openssl ecparam -name secp256k1 -genkey -out key && {convert} > made && openssl ec -in key -pubout -conv_form compressed -outform der | tail -c 33 | base64");
+            _directory,
+            $"openssl ecparam -name secp256k1 -genkey -out key && {convert} > made && openssl ec -in key -pubout -conv_form compressed -outform der | tail -c 33 | base64"
+        );
         using var passphrase = SecretBytes.Take([(byte)'x']);
-        using var key = ExistingKey.Take(await File.ReadAllBytesAsync(Path.Combine(_directory, "made"), TestContext.Current.CancellationToken), passphrase).Value;
+        using var key = ExistingKey
+            .Take(await File.ReadAllBytesAsync(Path.Combine(_directory, "made"), TestContext.Current.CancellationToken), passphrase)
+            .Value;
         Assert.Equal(PublicKey.Parse(Convert.FromBase64String(run.Output)).Value, key.PublicKey);
     }
 

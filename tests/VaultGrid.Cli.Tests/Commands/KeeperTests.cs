@@ -9,7 +9,8 @@ public sealed class KeeperTests
     public void Pauses_grow_start_anew_after_a_steady_while_and_end()
     {
         var pauses = new RestartPauses();
-        double?[] First(int count, double lived) => [.. Enumerable.Range(0, count).Select(_ => pauses.After(TimeSpan.FromSeconds(lived))?.TotalSeconds)];
+        double?[] First(int count, double lived) =>
+            [.. Enumerable.Range(0, count).Select(_ => pauses.After(TimeSpan.FromSeconds(lived))?.TotalSeconds)];
 
         Assert.Equal([0.5, 1, 2, 4], First(4, lived: 1));
         Assert.Equal([0.5], First(1, lived: 60));
@@ -28,7 +29,8 @@ public sealed class KeeperTests
         while (!kept.IsCompleted)
         {
             // Time passes in the pauses alone.
-            if (time.TimersSet > 0) time.Advance(TimeSpan.FromSeconds(1));
+            if (time.TimersSet > 0)
+                time.Advance(TimeSpan.FromSeconds(1));
             await Task.Delay(1);
         }
 

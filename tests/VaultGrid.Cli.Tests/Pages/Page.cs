@@ -10,7 +10,11 @@ internal sealed partial record Page(string Name, string Text)
 
     public static IReadOnlyList<Page> All { get; } =
     [
-        .. Directory.GetFiles(Repository.PathOf("docs"), "*.md").Order().Prepend(Repository.PathOf("README.md")).Select(path => new Page(Path.GetFileName(path), File.ReadAllText(path))),
+        .. Directory
+            .GetFiles(Repository.PathOf("docs"), "*.md")
+            .Order()
+            .Prepend(Repository.PathOf("README.md"))
+            .Select(path => new Page(Path.GetFileName(path), File.ReadAllText(path))),
     ];
 
     /// <summary>The text outside of code blocks.</summary>
@@ -19,12 +23,14 @@ internal sealed partial record Page(string Name, string Text)
     public static Page Named(string name) => All.Single(page => page.Name == name);
 
     /// <summary>The words of the comment <c>name: …</c>; null where the page has none.</summary>
-    public string[]? Needs(string name) => Regex.Match(Text, $"^<!-- {name}(?::(.*))? -->$", RegexOptions.Multiline) is { Success: true } comment
-        ? comment.Groups[1].Value.Split(' ', StringSplitOptions.RemoveEmptyEntries)
-        : null;
+    public string[]? Needs(string name) =>
+        Regex.Match(Text, $"^<!-- {name}(?::(.*))? -->$", RegexOptions.Multiline) is { Success: true } comment
+            ? comment.Groups[1].Value.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            : null;
 
     /// <summary>This page, then those that continue it.</summary>
-    public IEnumerable<Page> WithSequels() => All.Where(page => page.Needs("continues")?[0] == Name).SelectMany(page => page.WithSequels()).Prepend(this);
+    public IEnumerable<Page> WithSequels() =>
+        All.Where(page => page.Needs("continues")?[0] == Name).SelectMany(page => page.WithSequels()).Prepend(this);
 
     /// <exception cref="FormatException">A block is marked in a way that would keep it from being checked.</exception>
     public List<Block> Blocks()
@@ -32,13 +38,19 @@ internal sealed partial record Page(string Name, string Text)
         var blocks = new List<Block>();
         foreach (var block in Fenced().Matches(Text).Select(Read))
         {
-            if (block.Language is "bash" or "shell" or "console") throw new FormatException($"{block.Place}: commands stand in 'sh' blocks");
-            if (block.Words.Keys.Except(KnownWords).FirstOrDefault() is { } unknown) throw new FormatException($"{block.Place}: '{unknown}' means nothing after a fence");
-            if (block.Words.GetValueOrDefault("skip") is "") throw new FormatException($"{block.Place}: say why the block is skipped");
+            if (block.Language is "bash" or "shell" or "console")
+                throw new FormatException($"{block.Place}: commands stand in 'sh' blocks");
+            if (block.Words.Keys.Except(KnownWords).FirstOrDefault() is { } unknown)
+                throw new FormatException($"{block.Place}: '{unknown}' means nothing after a fence");
+            if (block.Words.GetValueOrDefault("skip") is "")
+                throw new FormatException($"{block.Place}: say why the block is skipped");
 
-            if (!block.Has("output")) blocks.Add(block);
-            else if (blocks is [.., { Runs: true, Output: "" } command]) blocks[^1] = command with { Output = block.Text };
-            else throw new FormatException($"{block.Place}: output follows a block that runs");
+            if (!block.Has("output"))
+                blocks.Add(block);
+            else if (blocks is [.., { Runs: true, Output: "" } command])
+                blocks[^1] = command with { Output = block.Text };
+            else
+                throw new FormatException($"{block.Place}: output follows a block that runs");
         }
 
         return blocks.Find(block => block.Runs && block.Has("background") && block.Output is "") is { } unseen
@@ -46,13 +58,18 @@ internal sealed partial record Page(string Name, string Text)
             : blocks;
     }
 
-    private Block Read(Match block) => new(
-        $"{Name}:{Text.AsSpan(0, block.Index).Count('\n') + 1}",
-        block.Groups["language"].Success ? block.Groups["language"].Value : "sh",
-        Word().Matches(block.Groups["words"].Value).ToDictionary(word => word.Groups["name"].Value, word => word.Groups["value"].Value),
-        Regex.Replace(block.Groups["text"].Value, $"^{block.Groups["indent"].Value}", "", RegexOptions.Multiline));
+    private Block Read(Match block) =>
+        new(
+            $"{Name}:{Text.AsSpan(0, block.Index).Count('\n') + 1}",
+            block.Groups["language"].Success ? block.Groups["language"].Value : "sh",
+            Word().Matches(block.Groups["words"].Value).ToDictionary(word => word.Groups["name"].Value, word => word.Groups["value"].Value),
+            Regex.Replace(block.Groups["text"].Value, $"^{block.Groups["indent"].Value}", "", RegexOptions.Multiline)
+        );
 
-    [GeneratedRegex(@"^(?<indent> *)```(?<language>\w*)(?<words>[^\n]*)\n(?<text>.*?)^\k<indent>```$|^<!-- run\s(?<text>.*?)-->$", RegexOptions.Multiline | RegexOptions.Singleline)]
+    [GeneratedRegex(
+        @"^(?<indent> *)```(?<language>\w*)(?<words>[^\n]*)\n(?<text>.*?)^\k<indent>```$|^<!-- run\s(?<text>.*?)-->$",
+        RegexOptions.Multiline | RegexOptions.Singleline
+    )]
     private static partial Regex Fenced();
 
     [GeneratedRegex("""(?<name>\w+)(?:="(?<value>[^"]*)"|=(?<value>\S+))?""")]

@@ -32,8 +32,19 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
     {
         var settings = needs.Select(need => need.Split('=', 2)).ToDictionary(need => need[0], need => need[1]);
         int Take(string name) => settings.Remove(name, out var count) ? int.Parse(count, CultureInfo.InvariantCulture) : 1;
-        var options = new LocalGridOptions { Inside = new SiloInside(), Clusters = Take("clusters"), Nodes = Take("nodes"), Settings = settings };
-        var grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, TestContext.Current.CancellationToken);
+        var options = new LocalGridOptions
+        {
+            Inside = new SiloInside(),
+            Clusters = Take("clusters"),
+            Nodes = Take("nodes"),
+            Settings = settings,
+        };
+        var grid = await LocalVaultGrid.BringUpAsync(
+            options,
+            KeyId.Parse("treasury"),
+            TimeProvider.System,
+            TestContext.Current.CancellationToken
+        );
         File.Copy(Repository.PathOf("samples", "ethereum-transfer.json"), Path.Combine(grid.Ceremony.Directory, "transfer.json"));
         return grid;
     }
@@ -49,22 +60,28 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
 
     private static async Task<string?> FaultOfAsync(Block block, Shell shell)
     {
-        if (block.Words.TryGetValue("file", out var file)) return await shell.WriteAsync(file, block.Text) ? null : "can't be written";
+        if (block.Words.TryGetValue("file", out var file))
+            return await shell.WriteAsync(file, block.Text) ? null : "can't be written";
 
         var started = Stopwatch.StartNew();
         string? Differs() => ShownOutput.Missing(block.Output, shell.Printed) is { } line ? $"doesn't print '{line}'" : null;
         if (block.Has("background"))
         {
             _ = await shell.StartAsync(block.Text);
-            while (Differs() is not null && started.Elapsed < Patience && await shell.IsRunningAsync()) await Task.Delay(Pause);
+            while (Differs() is not null && started.Elapsed < Patience && await shell.IsRunningAsync())
+                await Task.Delay(Pause);
             return Differs();
         }
 
         while (true)
         {
             var succeeded = block.Has("fails") || block.Has("retry") ? await shell.TryAsync(block.Text) : await shell.RunAsync(block.Text);
-            var fault = succeeded != block.Has("fails") ? Differs() : succeeded ? "doesn't fail" : "fails";
-            if (fault is null || !block.Has("retry") || started.Elapsed > Patience) return fault;
+            var fault =
+                succeeded != block.Has("fails") ? Differs()
+                : succeeded ? "doesn't fail"
+                : "fails";
+            if (fault is null || !block.Has("retry") || started.Elapsed > Patience)
+                return fault;
             await Task.Delay(Pause);
         }
     }
@@ -73,10 +90,12 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
     {
         var pages = WithFreePorts();
         var blocks = pages.SelectMany(page => page.Blocks()).Where(block => block.Runs || block.Has("file")).ToList();
-        if (blocks.Count == 0) return null;
+        if (blocks.Count == 0)
+            return null;
 
         await using var grid = pages[0].Needs("grid") is { } needs ? await BringUpAsync(needs) : null;
-        if (grid is not null) blocks.InsertRange(0, Page.Named("development.md").Blocks().Where(block => block.Has("prelude")));
+        if (grid is not null)
+            blocks.InsertRange(0, Page.Named("development.md").Blocks().Where(block => block.Has("prelude")));
 
         var clock = first.Needs("clock") is null ? null : await MovedClockAsync(folder.FullName);
         var warm = clock is null ? WarmProgram.Rent() : WarmProgram.Start(clock);
@@ -84,15 +103,21 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
         var isReusable = false;
         try
         {
-            await using var shell = new Shell(folder.FullName, grid?.Ceremony.Directory ?? folder.CreateSubdirectory("home").FullName, environment);
+            await using var shell = new Shell(
+                folder.FullName,
+                grid?.Ceremony.Directory ?? folder.CreateSubdirectory("home").FullName,
+                environment
+            );
             var fault = await FollowAsync(blocks, shell);
             isReusable = fault is null && clock is null;
             return fault;
         }
         finally
         {
-            if (isReusable) warm.Return();
-            else warm.Dispose();
+            if (isReusable)
+                warm.Return();
+            else
+                warm.Dispose();
         }
     }
 
@@ -110,7 +135,8 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
                 fault = "doesn't end";
             }
 
-            if (fault is not null) return $"{block.Place} {fault}\n{block.Text}--- printed:\n{shell.Printed}";
+            if (fault is not null)
+                return $"{block.Place} {fault}\n{block.Text}--- printed:\n{shell.Printed}";
             transcript?.Invoke($"--- {block.Place}\n{shell.Printed}");
         }
 
@@ -119,8 +145,21 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
 
     private List<Page> WithFreePorts()
     {
-        var ports = first.WithSequels().SelectMany(page => page.Needs("ports") ?? []).Distinct()
+        var ports = first
+            .WithSequels()
+            .SelectMany(page => page.Needs("ports") ?? [])
+            .Distinct()
             .ToDictionary(port => port, _ => Testing.FreePort.Take().ToString(CultureInfo.InvariantCulture));
-        return [.. first.WithSequels().Select(page => page with { Text = Regex.Replace(page.Text, @"\b\d{4,5}\b", number => ports.GetValueOrDefault(number.Value, number.Value)) })];
+        return
+        [
+            .. first
+                .WithSequels()
+                .Select(page =>
+                    page with
+                    {
+                        Text = Regex.Replace(page.Text, @"\b\d{4,5}\b", number => ports.GetValueOrDefault(number.Value, number.Value)),
+                    }
+                ),
+        ];
     }
 }

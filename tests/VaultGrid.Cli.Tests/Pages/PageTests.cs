@@ -1,25 +1,32 @@
 namespace VaultGrid.Cli.Tests.Pages;
 
-/// <summary>The manual's commands work as they are written, and print what it shows. <c>VAULTGRID_PAGE=rights,audit</c> runs some pages, with a transcript.</summary>
+/// <summary>
+/// The manual's commands work as they are written, and print what it shows. <c>VAULTGRID_PAGE=rights,audit</c> runs some pages, with a
+/// transcript.
+/// </summary>
 public sealed class PageTests(ITestOutputHelper output)
 {
     private static readonly string[]? Chosen = Environment.GetEnvironmentVariable("VAULTGRID_PAGE")?.Split(',');
 
     public static TheoryData<string> Pages =>
-    [
-        .. from page in Page.All
-           where page.Needs("continues") is null
-           where Chosen is null || page.WithSequels().Any(each => Chosen.Contains(Path.GetFileNameWithoutExtension(each.Name)))
-           select page.Name,
-    ];
+        [
+            .. from page in Page.All
+            where page.Needs("continues") is null
+            where Chosen is null || page.WithSequels().Any(each => Chosen.Contains(Path.GetFileNameWithoutExtension(each.Name)))
+            select page.Name,
+        ];
 
     [Fact]
     public void No_page_is_left_out_by_continuing_one_that_does_not_run() =>
-        Assert.Empty(Page.All.Except(Page.All.Where(page => page.Needs("continues") is null).SelectMany(page => page.WithSequels())).Select(page => page.Name));
+        Assert.Empty(
+            Page.All.Except(Page.All.Where(page => page.Needs("continues") is null).SelectMany(page => page.WithSequels()))
+                .Select(page => page.Name)
+        );
 
     [Theory, MemberData(nameof(Pages))]
     public async Task Page_works_as_written(string name)
     {
-        if (await new PageRun(Page.Named(name), Chosen is null ? null : output.WriteLine).FirstFaultAsync() is { } fault) Assert.Fail(fault);
+        if (await new PageRun(Page.Named(name), Chosen is null ? null : output.WriteLine).FirstFaultAsync() is { } fault)
+            Assert.Fail(fault);
     }
 }

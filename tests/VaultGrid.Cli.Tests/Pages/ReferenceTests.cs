@@ -16,19 +16,32 @@ public sealed class ReferenceTests
 
     [Fact]
     public void Every_refusal_code_has_a_meaning_and_a_way_out() =>
-        Assert.Equal("", string.Join(' ', Enum.GetValues<RefusalCode>().Where(code => Reference.MeaningOf(code) is null || Hints.For(code.Name()) is null)));
+        Assert.Equal(
+            "",
+            string.Join(
+                ' ',
+                Enum.GetValues<RefusalCode>().Where(code => Reference.MeaningOf(code) is null || Hints.For(code.Name()) is null)
+            )
+        );
 
     [Fact]
     public void Hints_name_commands_and_options_that_exist() =>
-        Assert.All(Enum.GetValues<RefusalCode>().SelectMany(code => Regex.Matches(Hints.For(code.Name()) ?? "", "'vaultgrid ([^']+)'")), quoted =>
-        {
-            var words = quoted.Groups[1].Value.Split(' ');
-            var root = CommandLine.Root();
-            var parsed = root.Parse(words);
-            var command = parsed.CommandResult.Command;
-            Assert.True(command is LeafCommand || parsed.UnmatchedTokens.Count == 0, quoted.Value);
-            Assert.Empty(words.Where(word => word.StartsWith("--", StringComparison.Ordinal)).Except(command.Options.Concat(root.Options).Select(option => option.Name)));
-        });
+        Assert.All(
+            Enum.GetValues<RefusalCode>().SelectMany(code => Regex.Matches(Hints.For(code.Name()) ?? "", "'vaultgrid ([^']+)'")),
+            quoted =>
+            {
+                var words = quoted.Groups[1].Value.Split(' ');
+                var root = CommandLine.Root();
+                var parsed = root.Parse(words);
+                var command = parsed.CommandResult.Command;
+                Assert.True(command is LeafCommand || parsed.UnmatchedTokens.Count == 0, quoted.Value);
+                Assert.Empty(
+                    words
+                        .Where(word => word.StartsWith("--", StringComparison.Ordinal))
+                        .Except(command.Options.Concat(root.Options).Select(option => option.Name))
+                );
+            }
+        );
 
     [Theory]
     [InlineData(LocalProgram.Enclave, "--help")]
@@ -54,7 +67,8 @@ public sealed class ReferenceTests
     private static void AssertIsCurrent(string page, string text)
     {
         var path = Repository.PathOf("docs", page);
-        if (Environment.GetEnvironmentVariable("VAULTGRID_RECORD") == "docs") File.WriteAllText(path, text);
+        if (Environment.GetEnvironmentVariable("VAULTGRID_RECORD") == "docs")
+            File.WriteAllText(path, text);
         Assert.True(File.ReadAllText(path) == text, $"docs/{page} is behind the code: run 'make docs'");
     }
 }

@@ -18,7 +18,12 @@ internal sealed class Shell : IAsyncDisposable
     /// <param name="directory">Where the reader starts.</param>
     public Shell(string folder, string directory, IReadOnlyDictionary<string, string> environment)
     {
-        var start = new ProcessStartInfo("setsid", ["bash", Source("shell.sh")]) { WorkingDirectory = directory, RedirectStandardInput = true, RedirectStandardOutput = true };
+        var start = new ProcessStartInfo("setsid", ["bash", Source("shell.sh")])
+        {
+            WorkingDirectory = directory,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        };
         CommandRun.ForgetSettings(start);
         var programs = Directory.CreateDirectory(Path.Combine(folder, "bin")).FullName;
         foreach (var program in (string[])[LocalProgram.Cli, LocalProgram.Enclave, LocalProgram.Silo, LocalProgram.Relay])
@@ -27,7 +32,8 @@ internal sealed class Shell : IAsyncDisposable
         start.Environment["REPOSITORY"] = Repository.Root;
         start.Environment["TMPDIR"] = folder;
         start.Environment["VAULTGRID_CONTEXT"] = Path.Combine(folder, "context.json");
-        foreach (var (name, value) in environment) start.Environment[name] = value;
+        foreach (var (name, value) in environment)
+            start.Environment[name] = value;
         (_folder, _bash) = (folder, Process.Start(start)!);
     }
 

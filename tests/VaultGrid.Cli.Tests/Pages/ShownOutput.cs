@@ -14,12 +14,17 @@ internal static class ShownOutput
         {
             var pattern = new Regex($"^{string.Join(".*", line.Split('…').Select(Regex.Escape))}$");
             next = lines.FindIndex(next, pattern.IsMatch) + 1;
-            if (next == 0) return line;
+            if (next == 0)
+                return line;
         }
 
         return null;
     }
 
     private static List<string> Lines(string text) =>
-        [.. text.Split('\n').Select(line => string.Join(' ', line.Split([' ', '\t', '\r'], StringSplitOptions.RemoveEmptyEntries))).Where(line => line.Length > 0)];
+        [
+            .. text.Split('\n')
+                .Select(line => string.Join(' ', line.Split([' ', '\t', '\r'], StringSplitOptions.RemoveEmptyEntries)))
+                .Where(line => line.Length > 0),
+        ];
 }

@@ -18,11 +18,13 @@ internal sealed class Script
         for (var i = 0; i < lines.Length; i++)
         {
             var line = lines[i];
-            if (line.Length == 0 || line[0] == '#') continue;
+            if (line.Length == 0 || line[0] == '#')
+                continue;
             if (line.StartsWith("<< ", StringComparison.Ordinal))
             {
                 var end = Array.IndexOf(lines, "<<", i + 1);
-                if (end < 0) throw new FormatException($"{path}:{i + 1}: the file never ends");
+                if (end < 0)
+                    throw new FormatException($"{path}:{i + 1}: the file never ends");
                 steps.Add(new ScriptStep.Place(line[3..], string.Join('\n', lines[(i + 1)..end]) + "\n"));
                 i = end;
             }

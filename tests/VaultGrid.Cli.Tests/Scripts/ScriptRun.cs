@@ -12,8 +12,10 @@ internal static class ScriptRun
         {
             foreach (var step in Script.Read(path).Steps)
             {
-                if (step is ScriptStep.Place file) await File.WriteAllTextAsync(Path.Combine(directory, file.Name), file.Text);
-                else if (step is ScriptStep.Command command) await CheckAsync(path, directory, command, environment);
+                if (step is ScriptStep.Place file)
+                    await File.WriteAllTextAsync(Path.Combine(directory, file.Name), file.Text);
+                else if (step is ScriptStep.Command command)
+                    await CheckAsync(path, directory, command, environment);
             }
         }
         finally
@@ -22,21 +24,38 @@ internal static class ScriptRun
         }
     }
 
-    private static async Task CheckAsync(string path, string directory, ScriptStep.Command command, IReadOnlyDictionary<string, string>? environment)
+    private static async Task CheckAsync(
+        string path,
+        string directory,
+        ScriptStep.Command command,
+        IReadOnlyDictionary<string, string>? environment
+    )
     {
         var run = await CommandRun.OfAsync(directory, command.Shell, environment);
-        var faults = Always(command, run).Concat(command.Expectations.Select(expectation => expectation.Fault(run))).OfType<string>().ToList();
+        var faults = Always(command, run)
+            .Concat(command.Expectations.Select(expectation => expectation.Fault(run)))
+            .OfType<string>()
+            .ToList();
         Assert.True(
             faults.Count == 0,
-            $"{Path.GetFileName(path)}:{command.Line}: {string.Join("; ", faults)}\n$ {command.Shell}\nstdout:\n{run.Output}\nstderr:\n{run.Error}");
+            $"{Path.GetFileName(path)}:{command.Line}: {string.Join("; ", faults)}\n$ {command.Shell}\nstdout:\n{run.Output}\nstderr:\n{run.Error}"
+        );
     }
 
     private static IEnumerable<string?> Always(ScriptStep.Command command, CommandRun run)
     {
-        if (!command.Expectations.Any(expectation => expectation is Expectation.Exit)) yield return new Expectation.Exit(0).Fault(run);
-        if (run.Error.Contains("   at ", StringComparison.Ordinal)) yield return "stderr holds a stack trace";
-        if (Directory.GetFiles(run.Directory, "*.partial").Length > 0) yield return "a partial file was left";
-        if (command.Shell.StartsWith("vaultgrid ", StringComparison.Ordinal) && command.Shell.Contains("--json", StringComparison.Ordinal) && !command.Shell.Contains('>') && !IsJson(run.Output))
+        if (!command.Expectations.Any(expectation => expectation is Expectation.Exit))
+            yield return new Expectation.Exit(0).Fault(run);
+        if (run.Error.Contains("   at ", StringComparison.Ordinal))
+            yield return "stderr holds a stack trace";
+        if (Directory.GetFiles(run.Directory, "*.partial").Length > 0)
+            yield return "a partial file was left";
+        if (
+            command.Shell.StartsWith("vaultgrid ", StringComparison.Ordinal)
+            && command.Shell.Contains("--json", StringComparison.Ordinal)
+            && !command.Shell.Contains('>')
+            && !IsJson(run.Output)
+        )
             yield return "stdout is not one JSON document";
     }
 

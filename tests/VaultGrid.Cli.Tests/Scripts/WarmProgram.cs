@@ -4,8 +4,9 @@ using System.Diagnostics;
 namespace VaultGrid.Cli.Tests.Scripts;
 
 /// <summary>
-/// The program in a process that stays and does one command after another, so that a script's commands don't each wait for a runtime to start. In a shell it is a function
-/// in the program's place; a command that reads or writes standard streams as files (<c>-</c>) still gets a process of its own, as does one that another program starts.
+/// The program in a process that stays and does one command after another, so that a script's commands don't each wait for a runtime to
+/// start. In a shell it is a function in the program's place; a command that reads or writes standard streams as files (<c>-</c>) still
+/// gets a process of its own, as does one that another program starts.
 /// </summary>
 internal sealed class WarmProgram : IDisposable
 {
@@ -16,20 +17,21 @@ internal sealed class WarmProgram : IDisposable
     private WarmProgram(string pipes, Process process) => (Pipes, _process) = (pipes, process);
 
     /// <summary>What a shell has to be told; it expects <see cref="Pipes"/> in the variable <c>WARM</c>.</summary>
-    public static string Function { get; } = """
-        vaultgrid() {
-          local word code
-          for word; do [ "$word" != - ] || { command vaultgrid "$@"; return; }; done
-          printf '%s\0' "$PWD" "VAULTGRID_CONTEXT${VAULTGRID_CONTEXT+=$VAULTGRID_CONTEXT}" "VAULTGRID_GRID${VAULTGRID_GRID+=$VAULTGRID_GRID}" \
-            "VAULTGRID_AUTHORITIES${VAULTGRID_AUTHORITIES+=$VAULTGRID_AUTHORITIES}" "VAULTGRID_CLIENT_CERT${VAULTGRID_CLIENT_CERT+=$VAULTGRID_CLIENT_CERT}" \
-            "VAULTGRID_CLIENT_KEY${VAULTGRID_CLIENT_KEY+=$VAULTGRID_CLIENT_KEY}" "VAULTGRID_PASSPHRASE_FILE${VAULTGRID_PASSPHRASE_FILE+=$VAULTGRID_PASSPHRASE_FILE}" '' "$@" > "$WARM/order"
-          read -r code < "$WARM/exit"
-          [ ! -s "$WARM/out" ] || cat "$WARM/out"
-          [ ! -s "$WARM/err" ] || cat "$WARM/err" >&2
-          return "$code"
-        }
+    public static string Function { get; } =
+        """
+            vaultgrid() {
+              local word code
+              for word; do [ "$word" != - ] || { command vaultgrid "$@"; return; }; done
+              printf '%s\0' "$PWD" "VAULTGRID_CONTEXT${VAULTGRID_CONTEXT+=$VAULTGRID_CONTEXT}" "VAULTGRID_GRID${VAULTGRID_GRID+=$VAULTGRID_GRID}" \
+                "VAULTGRID_AUTHORITIES${VAULTGRID_AUTHORITIES+=$VAULTGRID_AUTHORITIES}" "VAULTGRID_CLIENT_CERT${VAULTGRID_CLIENT_CERT+=$VAULTGRID_CLIENT_CERT}" \
+                "VAULTGRID_CLIENT_KEY${VAULTGRID_CLIENT_KEY+=$VAULTGRID_CLIENT_KEY}" "VAULTGRID_PASSPHRASE_FILE${VAULTGRID_PASSPHRASE_FILE+=$VAULTGRID_PASSPHRASE_FILE}" '' "$@" > "$WARM/order"
+              read -r code < "$WARM/exit"
+              [ ! -s "$WARM/out" ] || cat "$WARM/out"
+              [ ! -s "$WARM/err" ] || cat "$WARM/err" >&2
+              return "$code"
+            }
 
-        """;
+            """;
 
     /// <summary>The directory with its pipes.</summary>
     public string Pipes { get; }
@@ -51,10 +53,15 @@ internal sealed class WarmProgram : IDisposable
     public static WarmProgram Start(Dictionary<string, string> environment)
     {
         var pipes = Directory.CreateTempSubdirectory("vg-warm-").FullName;
-        using (var making = Process.Start("mkfifo", [Path.Combine(pipes, "order"), Path.Combine(pipes, "exit")])) making.WaitForExit();
-        var start = new ProcessStartInfo("/bin/sh", ["-c", "exec \"$2\" \"$1\" >/dev/null 2>\"$1/log\"", "sh", pipes, PathOf()]) { RedirectStandardInput = true };
+        using (var making = Process.Start("mkfifo", [Path.Combine(pipes, "order"), Path.Combine(pipes, "exit")]))
+            making.WaitForExit();
+        var start = new ProcessStartInfo("/bin/sh", ["-c", "exec \"$2\" \"$1\" >/dev/null 2>\"$1/log\"", "sh", pipes, PathOf()])
+        {
+            RedirectStandardInput = true,
+        };
         CommandRun.ForgetSettings(start);
-        foreach (var (name, value) in environment) start.Environment[name] = value;
+        foreach (var (name, value) in environment)
+            start.Environment[name] = value;
         return new WarmProgram(pipes, Process.Start(start)!);
     }
 

@@ -12,7 +12,8 @@ using Script = NBitcoin.Script;
 namespace VaultGrid.Cli.Tests.Subjects;
 
 /// <summary>
-/// No address is shown that its key can't spend from: coins are mined to each address that any command prints of a key, another library's wallet makes the PSBT, the grid signs it, and a node takes it.
+/// No address is shown that its key can't spend from: coins are mined to each address that any command prints of a key, another library's
+/// wallet makes the PSBT, the grid signs it, and a node takes it.
 /// </summary>
 public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) : IClassFixture<RegtestNode>
 {
@@ -24,7 +25,9 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
     public async Task A_clusters_own_key_spends_from_every_address_that_is_shown()
     {
         using var desk = new Desk(live.Grid);
-        _ = await desk.DoAsync($"key create spender --cluster 1 {Desk.Admins} --algorithm bitcoin-transaction {Allowed("44'/1'/*'", "49'/1'/*'", "84'/1'/*'", "86'/1'/*'")}");
+        _ = await desk.DoAsync(
+            $"key create spender --cluster 1 {Desk.Admins} --algorithm bitcoin-transaction {Allowed("44'/1'/*'", "49'/1'/*'", "84'/1'/*'", "86'/1'/*'")}"
+        );
         await SpendsAsync(desk, "spender", "p2pkh", "p2sh-p2wpkh", "p2wpkh", "p2tr");
     }
 
@@ -40,8 +43,11 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
     public async Task A_key_that_nodes_generated_together_spends_from_every_address_that_is_shown()
     {
         using var desk = new Desk(live.Grid);
-        _ = await desk.DoAsync($"hsm keygen shared-spender --scheme taproot --holders 1/1,1/2,2/1,2/2 --faulty 1 {Desk.Admins} --algorithm bitcoin-transaction {Allowed("86/1/*")}");
-        foreach (var place in (string[])["0/0", "0/1", "1/0"]) _ = await desk.RunAsync($"vaultgrid hsm getpk shared-spender --path m/86/1/0/{place} --tweak key");
+        _ = await desk.DoAsync(
+            $"hsm keygen shared-spender --scheme taproot --holders 1/1,1/2,2/1,2/2 --faulty 1 {Desk.Admins} --algorithm bitcoin-transaction {Allowed("86/1/*")}"
+        );
+        foreach (var place in (string[])["0/0", "0/1", "1/0"])
+            _ = await desk.RunAsync($"vaultgrid hsm getpk shared-spender --path m/86/1/0/{place} --tweak key");
         await SpendsAsync(desk, "shared-spender", "p2tr");
     }
 
@@ -52,17 +58,25 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
         using var desk = new Desk(live.Grid);
         var shown = new Dictionary<Script, string>();
         foreach (var account in (await desk.AskAsync("key accounts treasury --cluster 1")).GetProperty("accounts").EnumerateArray())
-            foreach (var script in ScriptsIn($"{account.GetProperty("address")} {account.GetProperty("bitcoinSegwit")} {account.GetProperty("bitcoinTaproot")}")) shown[script] = account.GetProperty("path").GetString()!;
+        foreach (
+            var script in ScriptsIn(
+                $"{account.GetProperty("address")} {account.GetProperty("bitcoinSegwit")} {account.GetProperty("bitcoinTaproot")}"
+            )
+        )
+            shown[script] = account.GetProperty("path").GetString()!;
         Assert.Equal(12, shown.Count);
 
         var spend = Network.RegTest.CreateTransaction();
         var coins = new List<Transaction>();
-        foreach (var script in shown.Keys) coins.Add(Transaction.Parse((await MineAsync(script))[0].GetProperty("hex").GetString()!, Network.RegTest));
+        foreach (var script in shown.Keys)
+            coins.Add(Transaction.Parse((await MineAsync(script))[0].GetProperty("hex").GetString()!, Network.RegTest));
         _ = await node.MineAsync(Maturity, Somebody.ToBytes());
-        foreach (var coin in coins) spend.Inputs.Add(new OutPoint(coin, 0));
+        foreach (var coin in coins)
+            spend.Inputs.Add(new OutPoint(coin, 0));
         spend.Outputs.Add(Money.Satoshis(coins.Sum(coin => coin.Outputs[0].Value.Satoshi) - 100_000), Somebody);
         var psbt = PSBT.FromTransaction(spend, Network.RegTest).AddTransactions([.. coins]);
-        foreach (var (input, (script, path)) in psbt.Inputs.Zip(shown)) await SignRawAsync(desk, psbt, input, script, path);
+        foreach (var (input, (script, path)) in psbt.Inputs.Zip(shown))
+            await SignRawAsync(desk, psbt, input, script, path);
         psbt.Finalize();
         _ = await node.CallAsync("", "sendrawtransaction", psbt.ExtractTransaction().ToHex());
     }
@@ -73,9 +87,15 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
     public async Task A_transaction_may_have_as_many_inputs_as_nodes_take(string path, string type, int inputs)
     {
         using var desk = new Desk(live.Grid);
-        var account = (await desk.AskAsync("key accounts treasury --cluster 1 --wallets")).GetProperty("bitcoinAccounts").EnumerateArray().First(account => account.GetProperty("type").GetString() == type);
+        var account = (await desk.AskAsync("key accounts treasury --cluster 1 --wallets"))
+            .GetProperty("bitcoinAccounts")
+            .EnumerateArray()
+            .First(account => account.GetProperty("type").GetString() == type);
         var wallet = new WatchingWallet(account.GetProperty("receivingDescriptor").GetString()!);
-        var coins = Enumerable.Range(0, inputs).Select(index => (Branch: 0u, Index: (uint)index, Paid: Pays(wallet.ScriptAt(0, (uint)index)))).ToList();
+        var coins = Enumerable
+            .Range(0, inputs)
+            .Select(index => (Branch: 0u, Index: (uint)index, Paid: Pays(wallet.ScriptAt(0, (uint)index))))
+            .ToList();
         var psbt = desk.Place("gather.psbt", wallet.Spend(coins, Somebody).ToBytes());
         var signed = await desk.DoAsync($"request new sign-psbt --cluster 1 --key treasury --path \"{path}\" --psbt {psbt}", "sign");
         var whole = Transaction.Parse(signed.GetProperty("transaction").GetString()!, Network.RegTest);
@@ -89,17 +109,29 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
         using var desk = new Desk(live.Grid);
         var rules = desk.Place("rules.txt", "token bitcoin:mainnet/coin BTC 8\n\npermit transfer total 100 BTC in 1d\n"u8.ToArray());
         _ = await desk.DealAsync("ruled-spender", $"--algorithm bitcoin-transaction {Allowed("84/0/*")}");
-        _ = await desk.DoAsync($"key policy ruled-spender --cluster 1 {Desk.Admins} --algorithm bitcoin-transaction {Allowed("84/0/*")} --rules {rules}");
+        _ = await desk.DoAsync(
+            $"key policy ruled-spender --cluster 1 {Desk.Admins} --algorithm bitcoin-transaction {Allowed("84/0/*")} --rules {rules}"
+        );
         var account = (await desk.AskAsync("key accounts ruled-spender --cluster 1 --wallets")).GetProperty("bitcoinAccounts")[0];
         var wallet = new WatchingWallet(account.GetProperty("receivingDescriptor").GetString()!);
 
         // Half of it is paid, the rest returns: 10 of 20 BTC, then 150 of 300.
         foreach (var (value, isAllowed) in new[] { (1, true), (15, false) })
         {
-            var coins = Enumerable.Range(0, 20).Select(index => (Branch: 0u, Index: (uint)index, Paid: Pays(wallet.ScriptAt(0, (uint)index), value))).ToList();
-            var order = $"request new sign-psbt --cluster 1 --key ruled-spender --path m/84/0/0 --psbt {desk.Place($"{value}.psbt", wallet.Spend(coins, Somebody).ToBytes())}";
-            if (isAllowed) Assert.True((await desk.DoAsync(order, "sign")).TryGetProperty("transaction", out _));
-            else Assert.Contains("policy.rules", (await Assert.ThrowsAnyAsync<Exception>(() => desk.DoAsync(order, "sign"))).Message, StringComparison.Ordinal);
+            var coins = Enumerable
+                .Range(0, 20)
+                .Select(index => (Branch: 0u, Index: (uint)index, Paid: Pays(wallet.ScriptAt(0, (uint)index), value)))
+                .ToList();
+            var order =
+                $"request new sign-psbt --cluster 1 --key ruled-spender --path m/84/0/0 --psbt {desk.Place($"{value}.psbt", wallet.Spend(coins, Somebody).ToBytes())}";
+            if (isAllowed)
+                Assert.True((await desk.DoAsync(order, "sign")).TryGetProperty("transaction", out _));
+            else
+                Assert.Contains(
+                    "policy.rules",
+                    (await Assert.ThrowsAnyAsync<Exception>(() => desk.DoAsync(order, "sign"))).Message,
+                    StringComparison.Ordinal
+                );
         }
     }
 
@@ -107,13 +139,21 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
     public async Task Approvers_see_the_fee_and_where_the_rest_returns()
     {
         using var desk = new Desk(live.Grid);
-        var account = (await desk.AskAsync("key accounts treasury --cluster 1 --wallets")).GetProperty("bitcoinAccounts").EnumerateArray().First(account => account.GetProperty("type").GetString() == "p2wpkh");
+        var account = (await desk.AskAsync("key accounts treasury --cluster 1 --wallets"))
+            .GetProperty("bitcoinAccounts")
+            .EnumerateArray()
+            .First(account => account.GetProperty("type").GetString() == "p2wpkh");
         var wallet = new WatchingWallet(account.GetProperty("receivingDescriptor").GetString()!);
         var psbt = wallet.Spend([(0, 0, Pays(wallet.ScriptAt(0, 0)))], Somebody);
-        _ = await desk.RunAsync($"vaultgrid request new sign-psbt --cluster 1 --key treasury --path \"m/84'/0'/0'\" --psbt {desk.Place("payout.psbt", psbt.ToBytes())} --purpose test --out payout.json");
+        _ = await desk.RunAsync(
+            $"vaultgrid request new sign-psbt --cluster 1 --key treasury --path \"m/84'/0'/0'\" --psbt {desk.Place("payout.psbt", psbt.ToBytes())} --purpose test --out payout.json"
+        );
 
         var fee = psbt.GetFee();
-        Assert.Equal(fee.Satoshi.ToString(CultureInfo.InvariantCulture), (await desk.AskAsync("request show payout.json")).GetProperty("fee").GetString());
+        Assert.Equal(
+            fee.Satoshi.ToString(CultureInfo.InvariantCulture),
+            (await desk.AskAsync("request show payout.json")).GetProperty("fee").GetString()
+        );
         var shown = await desk.RunAsync("vaultgrid request show payout.json");
         Assert.Matches($"(?m)^fee: +{fee.ToUnit(MoneyUnit.BTC).ToString("0.########", CultureInfo.InvariantCulture)} BTC$", shown);
         Assert.Matches("(?m)^the rest returns to: +m/84'/0'/0'/1/[0-9]+$", shown);
@@ -123,7 +163,9 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
         foreach (var (place, text) in new[] { $"{hex}\r\n", $"\uFEFF{base64}\r\n", $"{{ \"psbt\": \"{base64}\", \"fee\": 0.1 }}" }.Index())
         {
             _ = desk.Place($"{place}.txt", Encoding.UTF8.GetBytes(text));
-            _ = await desk.RunAsync($"vaultgrid request new sign-psbt --cluster 1 --key treasury --path \"m/84'/0'/0'\" --psbt {place}.txt --purpose test --out same-{place}.json && cmp payout.document.psbt same-{place}.document.psbt");
+            _ = await desk.RunAsync(
+                $"vaultgrid request new sign-psbt --cluster 1 --key treasury --path \"m/84'/0'/0'\" --psbt {place}.txt --purpose test --out same-{place}.json && cmp payout.document.psbt same-{place}.document.psbt"
+            );
         }
     }
 
@@ -131,16 +173,25 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
     public async Task What_others_have_to_sign_too_is_handed_on_as_a_psbt()
     {
         using var desk = new Desk(live.Grid);
-        var account = (await desk.AskAsync("key accounts treasury --cluster 1 --wallets")).GetProperty("bitcoinAccounts").EnumerateArray().First(account => account.GetProperty("type").GetString() == "p2wpkh");
+        var account = (await desk.AskAsync("key accounts treasury --cluster 1 --wallets"))
+            .GetProperty("bitcoinAccounts")
+            .EnumerateArray()
+            .First(account => account.GetProperty("type").GetString() == "p2wpkh");
         var wallet = new WatchingWallet(account.GetProperty("receivingDescriptor").GetString()!);
         var theirs = new Key();
         Transaction[] paid = [Pays(wallet.ScriptAt(0, 0)), Pays(theirs.PubKey.GetScriptPubKey(ScriptPubKeyType.Segwit))];
         var psbt = wallet.Spend([(0, 0, paid[0])], Somebody, paid[1]);
 
-        var signed = await desk.DoAsync($"request new sign-psbt --cluster 1 --key treasury --path \"m/84'/0'/0'\" --psbt {desk.Place("joint.psbt", psbt.ToBytes())}", "sign --out joint-signed.psbt");
+        var signed = await desk.DoAsync(
+            $"request new sign-psbt --cluster 1 --key treasury --path \"m/84'/0'/0'\" --psbt {desk.Place("joint.psbt", psbt.ToBytes())}",
+            "sign --out joint-signed.psbt"
+        );
         Assert.False(signed.TryGetProperty("transaction", out _));
         Assert.False((await desk.AskRestAsync()).GetProperty("signedBitcoin").TryGetProperty("transaction", out _));
-        var whole = PSBT.Parse(signed.GetProperty("psbt").GetString()!, Network.RegTest).SignWithKeys(theirs).Finalize().ExtractTransaction();
+        var whole = PSBT.Parse(signed.GetProperty("psbt").GetString()!, Network.RegTest)
+            .SignWithKeys(theirs)
+            .Finalize()
+            .ExtractTransaction();
         Assert.All(paid.Zip(whole.Inputs.AsIndexedInputs()), pair => Assert.True(pair.Second.VerifyScript(pair.First.Outputs[0])));
     }
 
@@ -157,26 +208,43 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
         var isTaproot = script.IsScriptType(ScriptType.Taproot);
         var account = await desk.AskAsync($"key xpub treasury --cluster 1 --path \"{path}\"");
         var key = new PubKey(account.GetProperty("publicKey").GetString()![2..]);
-        if (isTaproot) input.TaprootInternalKey = key.TaprootInternalKey;
-        if (script.IsScriptType(ScriptType.P2SH)) input.RedeemScript = key.WitHash.ScriptPubKey;
-        var hash = isTaproot ? input.GetSignatureHash(TaprootSigHash.Default, psbt.PrecomputeTransactionData()) : input.GetSignatureHash(SigHash.All, null);
+        if (isTaproot)
+            input.TaprootInternalKey = key.TaprootInternalKey;
+        if (script.IsScriptType(ScriptType.P2SH))
+            input.RedeemScript = key.WitHash.ScriptPubKey;
+        var hash = isTaproot
+            ? input.GetSignatureHash(TaprootSigHash.Default, psbt.PrecomputeTransactionData())
+            : input.GetSignatureHash(SigHash.All, null);
         var signed = await desk.DoAsync(
-            $"request new {(isTaproot ? "sign-taproot --tweak key" : "sign-digest")} --cluster 1 --key treasury --path \"{path}\" --digest 0x{Convert.ToHexStringLower(hash.ToBytes())}", "sign");
+            $"request new {(isTaproot ? "sign-taproot --tweak key" : "sign-digest")} --cluster 1 --key treasury --path \"{path}\" --digest 0x{Convert.ToHexStringLower(hash.ToBytes())}",
+            "sign"
+        );
         var signature = Convert.FromHexString(signed.GetProperty("signature").GetString()![2..]);
-        if (isTaproot) input.TaprootKeySignature = new TaprootSignature(new SchnorrSignature(signature), TaprootSigHash.Default);
-        else input.PartialSigs.Add(key, new TransactionSignature(ECDSASignature.FromDER(signature), SigHash.All));
+        if (isTaproot)
+            input.TaprootKeySignature = new TaprootSignature(new SchnorrSignature(signature), TaprootSigHash.Default);
+        else
+            input.PartialSigs.Add(key, new TransactionSignature(ECDSASignature.FromDER(signature), SigHash.All));
     }
 
-    private static string Allowed(params IEnumerable<string> accounts) => string.Join(' ', accounts.Select(account => $"--allow-path \"m/{account}/*/*\""));
+    private static string Allowed(params IEnumerable<string> accounts) =>
+        string.Join(' ', accounts.Select(account => $"--allow-path \"m/{account}/*/*\""));
 
     private async Task SpendsAsync(Desk desk, string key, params string[] types)
     {
         node.Need();
-        var accounts = (await desk.AskAsync($"key accounts {key} --cluster 1 --network regtest --count 2 --wallets")).GetProperty("bitcoinAccounts").EnumerateArray().ToList();
+        var accounts = (await desk.AskAsync($"key accounts {key} --cluster 1 --network regtest --count 2 --wallets"))
+            .GetProperty("bitcoinAccounts")
+            .EnumerateArray()
+            .ToList();
         Assert.Equal(types.Order(), accounts.Select(account => account.GetProperty("type").GetString()!).Order());
-        _ = await desk.RunAsync($"vaultgrid key accounts {key} --cluster 1 --network testnet --count 2; vaultgrid key accounts {key} --cluster 1 || true");
+        _ = await desk.RunAsync(
+            $"vaultgrid key accounts {key} --cluster 1 --network testnet --count 2; vaultgrid key accounts {key} --cluster 1 || true"
+        );
         foreach (var path in accounts.Select(account => account.GetProperty("path").GetString()))
-            foreach (var place in (string[])["", "/0/0", "/0/1", "/1/0"]) _ = await desk.RunAsync($"vaultgrid key xpub {key} --cluster 1 --path \"{path}{place}\"; vaultgrid key xpub {key} --cluster 1 --path \"{path}{place}\" --json");
+        foreach (var place in (string[])["", "/0/0", "/0/1", "/1/0"])
+            _ = await desk.RunAsync(
+                $"vaultgrid key xpub {key} --cluster 1 --path \"{path}{place}\"; vaultgrid key xpub {key} --cluster 1 --path \"{path}{place}\" --json"
+            );
 
         // What a command shows is one of these, or the test has nothing to say of it.
         (uint Branch, uint Index)[] places = [(0, 0), (0, 1), (1, 0)];
@@ -188,11 +256,15 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
         Assert.DoesNotContain(desk.Said, said => EthereumAddress().IsMatch(said));
 
         var coins = new Dictionary<Script, Transaction>();
-        foreach (var script in spent) coins[script] = Transaction.Parse((await MineAsync(script))[0].GetProperty("hex").GetString()!, Network.RegTest);
+        foreach (var script in spent)
+            coins[script] = Transaction.Parse((await MineAsync(script))[0].GetProperty("hex").GetString()!, Network.RegTest);
         _ = await node.MineAsync(Maturity, Somebody.ToBytes());
         foreach (var (account, wallet) in accounts.Zip(wallets))
         {
-            var psbt = wallet.Spend([.. places.Select(place => (place.Branch, place.Index, coins[wallet.ScriptAt(place.Branch, place.Index)]))], Somebody);
+            var psbt = wallet.Spend(
+                [.. places.Select(place => (place.Branch, place.Index, coins[wallet.ScriptAt(place.Branch, place.Index)]))],
+                Somebody
+            );
             await SpendAsync(desk, key, account, psbt);
         }
     }
@@ -201,15 +273,31 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
     {
         var type = account.GetProperty("type").GetString();
         var file = desk.Place($"{type}.psbt", psbt.ToBytes());
-        var signed = await desk.DoAsync($"request new sign-psbt --cluster 1 --key {key} --path \"{account.GetProperty("path").GetString()}\" --psbt {file}", $"sign --out {type}-signed.psbt");
+        var signed = await desk.DoAsync(
+            $"request new sign-psbt --cluster 1 --key {key} --path \"{account.GetProperty("path").GetString()}\" --psbt {file}",
+            $"sign --out {type}-signed.psbt"
+        );
         var id = (await node.CallAsync("", "sendrawtransaction", signed.GetProperty("transaction").GetString())).GetString();
         Assert.Equal(signed.GetProperty("transactionId").GetString(), id);
         Assert.Contains((await MineAsync(Somebody)).Skip(1), transaction => transaction.GetProperty("txid").GetString() == id);
 
         // REST has it too, and so has who reads it with the SDK.
         var answer = await desk.AskRestAsync();
-        var (rest, typed) = (answer.GetProperty("signedBitcoin"), (await live.Grid.Client.GetRequestAsync(RequestId.Parse(answer.GetProperty("requestId").GetString()!), TestContext.Current.CancellationToken)).Value.SignedBitcoin!);
-        Assert.Equal((id, $"0x{signed.GetProperty("transaction").GetString()}"), (rest.GetProperty("transactionId").GetString(), rest.GetProperty("transaction").GetString()));
+        var (rest, typed) = (
+            answer.GetProperty("signedBitcoin"),
+            (
+                await live.Grid.Client.GetRequestAsync(
+                    RequestId.Parse(answer.GetProperty("requestId").GetString()!),
+                    TestContext.Current.CancellationToken
+                )
+            )
+                .Value
+                .SignedBitcoin!
+        );
+        Assert.Equal(
+            (id, $"0x{signed.GetProperty("transaction").GetString()}"),
+            (rest.GetProperty("transactionId").GetString(), rest.GetProperty("transaction").GetString())
+        );
         Assert.Equal((id, signed.GetProperty("psbt").GetString()), (typed.TransactionId, typed.Psbt));
 
         // The same as anybody else makes of the signed PSBT.

@@ -28,7 +28,8 @@ internal sealed class Desk(LocalVaultGrid grid) : IDisposable
     }
 
     /// <summary>The document that a command answers.</summary>
-    public async Task<JsonElement> AskAsync(string command) => JsonDocument.Parse(await RunAsync($"vaultgrid {command} --json")).RootElement;
+    public async Task<JsonElement> AskAsync(string command) =>
+        JsonDocument.Parse(await RunAsync($"vaultgrid {command} --json")).RootElement;
 
     /// <summary>Places a file, and gives its name.</summary>
     public string Place(string name, byte[] content)
@@ -45,7 +46,8 @@ internal sealed class Desk(LocalVaultGrid grid) : IDisposable
         var name = string.Create(CultureInfo.InvariantCulture, $"request-{++_requests}");
         _ = await RunAsync($"vaultgrid {order} --purpose test --out {name}.json");
         _ = await RunAsync(
-            $"for i in 1 2; do vaultgrid approve {name}.json --admin-cert \"$C/admin-$i.pem\" --admin-key \"$C/admin-$i.key\" --admin-passphrase-file \"$C/passphrase\" --out {name}-$i.approval --yes || exit 1; done");
+            $"for i in 1 2; do vaultgrid approve {name}.json --admin-cert \"$C/admin-$i.pem\" --admin-key \"$C/admin-$i.key\" --admin-passphrase-file \"$C/passphrase\" --out {name}-$i.approval --yes || exit 1; done"
+        );
         return await AskAsync($"{carry} {name}.json --approval {name}-1.approval --approval {name}-2.approval");
     }
 
@@ -56,16 +58,22 @@ internal sealed class Desk(LocalVaultGrid grid) : IDisposable
     {
         _ = await RunAsync($"for i in 1 2; do vaultgrid threshold wrap-key $i/1 --key {key} --out wrap-$i.json || exit 1; done");
         return await DoAsync(
-            $"threshold deal {key} --clusters 1,2 --threshold 2 --wrap-key wrap-1.json --wrap-key wrap-2.json {Admins} --admins \"$C/admins.json\" --authorities \"$C/authorities.pem\" {policy}");
+            $"threshold deal {key} --clusters 1,2 --threshold 2 --wrap-key wrap-1.json --wrap-key wrap-2.json {Admins} --admins \"$C/admins.json\" --authorities \"$C/authorities.pem\" {policy}"
+        );
     }
 
     /// <summary>The request that was carried out last, as the REST interface tells of it.</summary>
     public async Task<JsonElement> AskRestAsync()
     {
         var id = await RunAsync($"sed 's/.*\"requestId\":\"\\([^\"]*\\)\".*/\\1/' request-{_requests}.json");
-        return JsonDocument.Parse(await RunAsync(
-            "curl -sS --fail --cacert \"$VAULTGRID_AUTHORITIES\" --cert \"$VAULTGRID_CLIENT_CERT\" --key \"$VAULTGRID_CLIENT_KEY\" --pass \"$(cat \"$VAULTGRID_PASSPHRASE_FILE\")\" "
-            + $"\"$VAULTGRID_GRID/v1/requests/{id.Trim()}\"")).RootElement;
+        return JsonDocument
+            .Parse(
+                await RunAsync(
+                    "curl -sS --fail --cacert \"$VAULTGRID_AUTHORITIES\" --cert \"$VAULTGRID_CLIENT_CERT\" --key \"$VAULTGRID_CLIENT_KEY\" --pass \"$(cat \"$VAULTGRID_PASSPHRASE_FILE\")\" "
+                        + $"\"$VAULTGRID_GRID/v1/requests/{id.Trim()}\""
+                )
+            )
+            .RootElement;
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);

@@ -6,10 +6,14 @@ using VaultGrid.Testing;
 
 namespace VaultGrid.Cli.Tests.Subjects;
 
-/// <summary>Ethereum transactions of every type and contract creations, signed over a grid; an EVM node mines them from the address that the grid's commands show.</summary>
+/// <summary>
+/// Ethereum transactions of every type and contract creations, signed over a grid; an EVM node mines them from the address that the grid's
+/// commands show.
+/// </summary>
 public sealed class EthereumSpendTests(LiveGrid live)
 {
-    private const ulong Chain = 31337, Gwei = 1_000_000_000;
+    private const ulong Chain = 31337,
+        Gwei = 1_000_000_000;
 
     private static readonly EthereumAddress Somebody = EthereumAddress.Parse("0x70997970C51812dc3A010C7d01b50e0d17dc79C8").Value;
 
@@ -33,18 +37,42 @@ public sealed class EthereumSpendTests(LiveGrid live)
 
     private static async Task MinesAsync(Desk desk, string key, string path)
     {
-        var shown = (await desk.AskAsync($"key accounts {key} --cluster 1 --count 6")).GetProperty("accounts").EnumerateArray().First(account => account.GetProperty("path").GetString() == path);
+        var shown = (await desk.AskAsync($"key accounts {key} --cluster 1 --count 6"))
+            .GetProperty("accounts")
+            .EnumerateArray()
+            .First(account => account.GetProperty("path").GetString() == path);
         var (signed, nonce) = (new List<object>(), 0UL);
         foreach (var (what, type, transaction) in Transactions())
         {
             var file = desk.Place($"transaction-{nonce}.json", TransactionJson.Write(transaction(nonce)));
-            var answer = await desk.DoAsync($"request new sign-ethereum --cluster 1 --key {key} --path \"{path}\" --transaction {file}", "sign");
-            signed.Add(new { what, raw = answer.GetProperty("rawTransaction").GetString(), type, code = "0x00" });
+            var answer = await desk.DoAsync(
+                $"request new sign-ethereum --cluster 1 --key {key} --path \"{path}\" --transaction {file}",
+                "sign"
+            );
+            signed.Add(
+                new
+                {
+                    what,
+                    raw = answer.GetProperty("rawTransaction").GetString(),
+                    type,
+                    code = "0x00",
+                }
+            );
             nonce++;
         }
 
         var cases = Path.GetTempFileName();
-        await File.WriteAllBytesAsync(cases, JsonSerializer.SerializeToUtf8Bytes(new { chainId = Chain, address = shown.GetProperty("address").GetString(), transactions = signed }));
+        await File.WriteAllBytesAsync(
+            cases,
+            JsonSerializer.SerializeToUtf8Bytes(
+                new
+                {
+                    chainId = Chain,
+                    address = shown.GetProperty("address").GetString(),
+                    transactions = signed,
+                }
+            )
+        );
         var mined = await NodeScripts.RunAsync("send.mjs", cases);
         File.Delete(cases);
         Assert.True(mined.ExitCode == 0, $"{mined.Output}{mined.Error}");
@@ -53,29 +81,82 @@ public sealed class EthereumSpendTests(LiveGrid live)
     private static IEnumerable<(string What, int Type, Func<ulong, EthereumTransaction> Make)> Transactions()
     {
         AccessListEntry[] accesses = [new(Somebody, [default, Hash256.Sha256("a slot"u8)])];
-        yield return ("a payment of the first form", 0, nonce => new Eip155Transaction { ChainId = Chain, Nonce = nonce, GasPrice = 10 * Gwei, GasLimit = 21_000, To = Somebody, Value = Gwei, Data = default });
-        yield return ("an access list", 1, nonce => new Eip2930Transaction { ChainId = Chain, Nonce = nonce, GasPrice = 10 * Gwei, GasLimit = 40_000, To = Somebody, Value = 7, Data = default, AccessList = accesses });
+        yield return ("a payment of the first form", 0, nonce => new Eip155Transaction
+        {
+            ChainId = Chain,
+            Nonce = nonce,
+            GasPrice = 10 * Gwei,
+            GasLimit = 21_000,
+            To = Somebody,
+            Value = Gwei,
+            Data = default,
+        });
+        yield return ("an access list", 1, nonce => new Eip2930Transaction
+        {
+            ChainId = Chain,
+            Nonce = nonce,
+            GasPrice = 10 * Gwei,
+            GasLimit = 40_000,
+            To = Somebody,
+            Value = 7,
+            Data = default,
+            AccessList = accesses,
+        });
         yield return ("a payment", 2, nonce => Payment(nonce, 21_000, Somebody, []));
         yield return ("a call", 2, nonce => Payment(nonce, 60_000, Somebody, [1, 2, 3, 0]));
-        yield return ("a creation of the first form", 0, nonce => new Eip155Transaction { ChainId = Chain, Nonce = nonce, GasPrice = 10 * Gwei, GasLimit = 100_000, To = null, Value = 0, Data = Creation });
+        yield return ("a creation of the first form", 0, nonce => new Eip155Transaction
+        {
+            ChainId = Chain,
+            Nonce = nonce,
+            GasPrice = 10 * Gwei,
+            GasLimit = 100_000,
+            To = null,
+            Value = 0,
+            Data = Creation,
+        });
         yield return ("a creation", 2, nonce => Payment(nonce, 100_000, null, Creation));
 
         // Longer than a request has room for: it travels beside it.
-        yield return ("the longest creation", 2, nonce => Payment(nonce, 4_000_000, null, [.. Creation, .. new byte[49_152 - Creation.Length]]));
+        yield return ("the longest creation", 2, nonce =>
+            Payment(nonce, 4_000_000, null, [.. Creation, .. new byte[49_152 - Creation.Length]])
+        );
         yield return ("blobs", 3, nonce => new Eip4844Transaction
         {
-            ChainId = Chain, Nonce = nonce, GasLimit = 21_000, To = Somebody, Value = 1, MaxFeePerGas = 10 * Gwei, MaxPriorityFeePerGas = 1, MaxFeePerBlobGas = 10 * Gwei, BlobVersionedHashes = [EmptyBlob()],
+            ChainId = Chain,
+            Nonce = nonce,
+            GasLimit = 21_000,
+            To = Somebody,
+            Value = 1,
+            MaxFeePerGas = 10 * Gwei,
+            MaxPriorityFeePerGas = 1,
+            MaxFeePerBlobGas = 10 * Gwei,
+            BlobVersionedHashes = [EmptyBlob()],
         });
         yield return ("a delegation", 4, nonce => new Eip7702Transaction
         {
-            ChainId = Chain, Nonce = nonce, GasLimit = 100_000, To = Somebody, Value = 1, MaxFeePerGas = 10 * Gwei, MaxPriorityFeePerGas = 1, Authorizations = [Delegation()],
+            ChainId = Chain,
+            Nonce = nonce,
+            GasLimit = 100_000,
+            To = Somebody,
+            Value = 1,
+            MaxFeePerGas = 10 * Gwei,
+            MaxPriorityFeePerGas = 1,
+            Authorizations = [Delegation()],
         });
     }
 
-    private static Eip1559Transaction Payment(ulong nonce, ulong gas, EthereumAddress? to, byte[] data) => new()
-    {
-        ChainId = Chain, Nonce = nonce, GasLimit = gas, To = to, Value = to is null ? 0 : Gwei, Data = data, MaxFeePerGas = 10 * Gwei, MaxPriorityFeePerGas = 1,
-    };
+    private static Eip1559Transaction Payment(ulong nonce, ulong gas, EthereumAddress? to, byte[] data) =>
+        new()
+        {
+            ChainId = Chain,
+            Nonce = nonce,
+            GasLimit = gas,
+            To = to,
+            Value = to is null ? 0 : Gwei,
+            Data = data,
+            MaxFeePerGas = 10 * Gwei,
+            MaxPriorityFeePerGas = 1,
+        };
 
     // What names a blob of zeros: its commitment is the point at infinity (EIP-4844).
     private static Hash256 EmptyBlob() => new([1, .. Hash256.Sha256([0xC0, .. new byte[47]]).AsSpan()[1..]]);

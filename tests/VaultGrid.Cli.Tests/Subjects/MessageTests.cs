@@ -6,7 +6,10 @@ using VaultGrid.Testing;
 
 namespace VaultGrid.Cli.Tests.Subjects;
 
-/// <summary>Typed data, personal messages and messages of Bitcoin addresses, signed over a grid by each kind of key that can, and verified by libraries that share no code with it.</summary>
+/// <summary>
+/// Typed data, personal messages and messages of Bitcoin addresses, signed over a grid by each kind of key that can, and verified by
+/// libraries that share no code with it.
+/// </summary>
 public sealed class MessageTests(LiveGrid live)
 {
     private const string Text = "Diese Adresse gehört uns ₿ — this address is ours";
@@ -14,18 +17,18 @@ public sealed class MessageTests(LiveGrid live)
     private static readonly string[] Samples =
     [
         """
-        {"types":{"EIP712Domain":[{"name":"name","type":"string"},{"name":"version","type":"string"},{"name":"chainId","type":"uint256"},{"name":"verifyingContract","type":"address"}],
-        "Person":[{"name":"name","type":"string"},{"name":"wallets","type":"address[]"}],"Mail":[{"name":"from","type":"Person"},{"name":"to","type":"Person[]"},{"name":"contents","type":"string"},{"name":"key","type":"bytes32"}]},
-        "primaryType":"Mail","domain":{"name":"Ether Mail","version":"1","chainId":1,"verifyingContract":"0xCcCCccccCCCCcCCCCCCcCcCccCcCCCcCcccccccC"},
-        "message":{"from":{"name":"Cow","wallets":["0xCD2a3d9F938E13CD947Ec05AbC7FE734Df8DD826"]},"to":[{"name":"Bob","wallets":["0xbBbBBBBbbBBBbbbBbbBbbbbBBbBbbbbBbBbbBBbB","0xB0BdaBea57B0BDABeA57b0bdABEA57b0BDabEa57"]},{"name":"₿","wallets":[]}],
-        "contents":"Hello, Bob!","key":"0x0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f20"}}
-        """,
+            {"types":{"EIP712Domain":[{"name":"name","type":"string"},{"name":"version","type":"string"},{"name":"chainId","type":"uint256"},{"name":"verifyingContract","type":"address"}],
+            "Person":[{"name":"name","type":"string"},{"name":"wallets","type":"address[]"}],"Mail":[{"name":"from","type":"Person"},{"name":"to","type":"Person[]"},{"name":"contents","type":"string"},{"name":"key","type":"bytes32"}]},
+            "primaryType":"Mail","domain":{"name":"Ether Mail","version":"1","chainId":1,"verifyingContract":"0xCcCCccccCCCCcCCCCCCcCcCccCcCCCcCcccccccC"},
+            "message":{"from":{"name":"Cow","wallets":["0xCD2a3d9F938E13CD947Ec05AbC7FE734Df8DD826"]},"to":[{"name":"Bob","wallets":["0xbBbBBBBbbBBBbbbBbbBbbbbBBbBbbbbBbBbbBBbB","0xB0BdaBea57B0BDABeA57b0bdABEA57b0BDabEa57"]},{"name":"₿","wallets":[]}],
+            "contents":"Hello, Bob!","key":"0x0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f20"}}
+            """,
         """
-        {"types":{"EIP712Domain":[{"name":"name","type":"string"},{"name":"chainId","type":"uint256"},{"name":"verifyingContract","type":"address"}],
-        "Permit":[{"name":"owner","type":"address"},{"name":"spender","type":"address"},{"name":"value","type":"uint256"},{"name":"nonce","type":"uint256"},{"name":"deadline","type":"uint256"}]},
-        "primaryType":"Permit","domain":{"name":"USD Coin","chainId":1,"verifyingContract":"0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48"},
-        "message":{"owner":"0x70997970C51812dc3A010C7d01b50e0d17dc79C8","spender":"0x3C44CdDdB6a900fa2b585dd299e03d12FA4293BC","value":"1000000","nonce":"0","deadline":"1800000000"}}
-        """,
+            {"types":{"EIP712Domain":[{"name":"name","type":"string"},{"name":"chainId","type":"uint256"},{"name":"verifyingContract","type":"address"}],
+            "Permit":[{"name":"owner","type":"address"},{"name":"spender","type":"address"},{"name":"value","type":"uint256"},{"name":"nonce","type":"uint256"},{"name":"deadline","type":"uint256"}]},
+            "primaryType":"Permit","domain":{"name":"USD Coin","chainId":1,"verifyingContract":"0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48"},
+            "message":{"owner":"0x70997970C51812dc3A010C7d01b50e0d17dc79C8","spender":"0x3C44CdDdB6a900fa2b585dd299e03d12FA4293BC","value":"1000000","nonce":"0","deadline":"1800000000"}}
+            """,
     ];
 
     [Fact]
@@ -33,10 +36,16 @@ public sealed class MessageTests(LiveGrid live)
     {
         using var desk = new Desk(live.Grid);
         await SignsForEthereumAsync(desk, "treasury", "m/44'/60'/0'/0/4");
-        foreach (var (path, type) in new[]
-        {
-            ("m/44'/0'/0'/0/3", ScriptPubKeyType.Legacy), ("m/49'/0'/0'/0/3", ScriptPubKeyType.SegwitP2SH), ("m/84'/0'/0'/0/3", ScriptPubKeyType.Segwit), ("m/86'/0'/0'/0/3", ScriptPubKeyType.TaprootBIP86),
-        }) await SignsForBitcoinAsync(desk, "treasury", path, type);
+        foreach (
+            var (path, type) in new[]
+            {
+                ("m/44'/0'/0'/0/3", ScriptPubKeyType.Legacy),
+                ("m/49'/0'/0'/0/3", ScriptPubKeyType.SegwitP2SH),
+                ("m/84'/0'/0'/0/3", ScriptPubKeyType.Segwit),
+                ("m/86'/0'/0'/0/3", ScriptPubKeyType.TaprootBIP86),
+            }
+        )
+            await SignsForBitcoinAsync(desk, "treasury", path, type);
     }
 
     [Fact]
@@ -44,8 +53,10 @@ public sealed class MessageTests(LiveGrid live)
     {
         using var desk = new Desk(live.Grid);
         _ = await desk.DealAsync(
-            "joint-writer", "--algorithm ethereum-transaction --algorithm ethereum-typed-data --algorithm ethereum-message --algorithm bitcoin-message --algorithm bitcoin-message-bip137"
-            + " --allow-path m/44/60/0/0/* --allow-path m/44/0/0/0/* --allow-path m/49/0/0/0/* --allow-path m/84/0/0/0/*");
+            "joint-writer",
+            "--algorithm ethereum-transaction --algorithm ethereum-typed-data --algorithm ethereum-message --algorithm bitcoin-message --algorithm bitcoin-message-bip137"
+                + " --allow-path m/44/60/0/0/* --allow-path m/44/0/0/0/* --allow-path m/49/0/0/0/* --allow-path m/84/0/0/0/*"
+        );
         await SignsForEthereumAsync(desk, "joint-writer", "m/44/60/0/0/4");
         await SignsForBitcoinAsync(desk, "joint-writer", "m/44/0/0/0/3", ScriptPubKeyType.Legacy);
         await SignsForBitcoinAsync(desk, "joint-writer", "m/49/0/0/0/3", ScriptPubKeyType.SegwitP2SH);
@@ -56,7 +67,9 @@ public sealed class MessageTests(LiveGrid live)
     public async Task A_key_that_nodes_generated_together_signs_messages_of_its_taproot_addresses()
     {
         using var desk = new Desk(live.Grid);
-        _ = await desk.DoAsync($"hsm keygen shared-writer --scheme taproot --holders 1/1,1/2,2/1,2/2 --faulty 1 {Desk.Admins} --algorithm bitcoin-message --allow-path m/86/0/0/0/*");
+        _ = await desk.DoAsync(
+            $"hsm keygen shared-writer --scheme taproot --holders 1/1,1/2,2/1,2/2 --faulty 1 {Desk.Admins} --algorithm bitcoin-message --allow-path m/86/0/0/0/*"
+        );
         await SignsForBitcoinAsync(desk, "shared-writer", "m/86/0/0/0/3", ScriptPubKeyType.TaprootBIP86);
     }
 
@@ -67,13 +80,36 @@ public sealed class MessageTests(LiveGrid live)
         async Task SignAsync(string what, string order, string member, JsonNode value)
         {
             var signed = await desk.DoAsync($"request new {order} --cluster 1 --key {key} --path \"{path}\"", "sign");
-            cases.Add(new JsonObject { ["what"] = what, ["address"] = address, ["signature"] = signed.GetProperty("ethereumSignature").GetString(), [member] = value });
+            cases.Add(
+                new JsonObject
+                {
+                    ["what"] = what,
+                    ["address"] = address,
+                    ["signature"] = signed.GetProperty("ethereumSignature").GetString(),
+                    [member] = value,
+                }
+            );
         }
 
         for (var i = 0; i < Samples.Length; i++)
-            await SignAsync($"typed data {i}", $"sign-typed-data --data {desk.Place($"data-{i}.json", Encoding.UTF8.GetBytes(Samples[i]))}", "typedData", JsonNode.Parse(Samples[i])!);
-        await SignAsync("a text", $"sign-personal --message '{Text}'", "text", $"0x{Convert.ToHexStringLower(Encoding.UTF8.GetBytes(Text))}");
-        await SignAsync("a file", $"sign-personal --in {desk.Place("text", "two\nlines\n"u8.ToArray())}", "text", $"0x{Convert.ToHexStringLower("two\nlines\n"u8)}");
+            await SignAsync(
+                $"typed data {i}",
+                $"sign-typed-data --data {desk.Place($"data-{i}.json", Encoding.UTF8.GetBytes(Samples[i]))}",
+                "typedData",
+                JsonNode.Parse(Samples[i])!
+            );
+        await SignAsync(
+            "a text",
+            $"sign-personal --message '{Text}'",
+            "text",
+            $"0x{Convert.ToHexStringLower(Encoding.UTF8.GetBytes(Text))}"
+        );
+        await SignAsync(
+            "a file",
+            $"sign-personal --in {desk.Place("text", "two\nlines\n"u8.ToArray())}",
+            "text",
+            $"0x{Convert.ToHexStringLower("two\nlines\n"u8)}"
+        );
 
         var file = Path.GetTempFileName();
         await File.WriteAllTextAsync(file, cases.ToJsonString());
@@ -84,8 +120,13 @@ public sealed class MessageTests(LiveGrid live)
 
     private static async Task SignsForBitcoinAsync(Desk desk, string key, string path, ScriptPubKeyType type)
     {
-        var owner = new PubKey((await desk.AskAsync($"key xpub {key} --cluster 1 --path \"{path}\"")).GetProperty("publicKey").GetString()![2..]);
-        var signed = await desk.DoAsync($"request new sign-bitcoin-message --cluster 1 --key {key} --path \"{path}\" --message '{Text}'", "sign");
+        var owner = new PubKey(
+            (await desk.AskAsync($"key xpub {key} --cluster 1 --path \"{path}\"")).GetProperty("publicKey").GetString()![2..]
+        );
+        var signed = await desk.DoAsync(
+            $"request new sign-bitcoin-message --cluster 1 --key {key} --path \"{path}\" --message '{Text}'",
+            "sign"
+        );
         var signature = signed.GetProperty("signature").GetString()!;
         if (type is ScriptPubKeyType.Segwit or ScriptPubKeyType.TaprootBIP86)
         {

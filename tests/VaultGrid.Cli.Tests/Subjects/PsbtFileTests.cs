@@ -8,8 +8,13 @@ public sealed class PsbtFileTests
 {
     // One input, and one output to a script of one byte.
     private const string Transaction =
-        "0200000001" + "fbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbff" + "0000000000fdffffff"
-        + "01" + "e803000000000000" + "0151" + "00000000";
+        "0200000001"
+        + "fbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbfffbff"
+        + "0000000000fdffffff"
+        + "01"
+        + "e803000000000000"
+        + "0151"
+        + "00000000";
 
     private const string InHex = "70736274ff" + "01003d" + Transaction + "00" + "00" + "00";
 
@@ -17,32 +22,33 @@ public sealed class PsbtFileTests
     private static readonly string InBase64 = Convert.ToBase64String(Psbt);
 
     public static TheoryData<string> Forms =>
-    [
-        InBase64,
-        $"\"{InBase64}\"\n",
-        $"\uFEFF\u00A0'{InBase64}'\u200B",
-        Convert.ToBase64String(Psbt, Base64FormattingOptions.InsertLineBreaks),
-        System.Buffers.Text.Base64Url.EncodeToString(Psbt),
-        $"0x{InHex.ToUpperInvariant()}",
-        string.Join("\r\n", InHex.Chunk(60).Select(line => new string(line))),
-        $$"""{"psbt":"{{InBase64}}","fee":0.0001,"changepos":-1}""",
-        $$"""{"result":{"psbt":"{{InBase64.Replace("/", "\\/", StringComparison.Ordinal)}}"},"error":null,"id":1}""",
-        $$"""{"result":"{{InBase64}}","error":null,"id":1}""",
-        $$"""[{"funded_psbt":"{{InHex}}"}]""",
-    ];
+        [
+            InBase64,
+            $"\"{InBase64}\"\n",
+            $"\uFEFF\u00A0'{InBase64}'\u200B",
+            Convert.ToBase64String(Psbt, Base64FormattingOptions.InsertLineBreaks),
+            System.Buffers.Text.Base64Url.EncodeToString(Psbt),
+            $"0x{InHex.ToUpperInvariant()}",
+            string.Join("\r\n", InHex.Chunk(60).Select(line => new string(line))),
+            $$"""{"psbt":"{{InBase64}}","fee":0.0001,"changepos":-1}""",
+            $$"""{"result":{"psbt":"{{InBase64.Replace("/", "\\/", StringComparison.Ordinal)}}"},"error":null,"id":1}""",
+            $$"""{"result":"{{InBase64}}","error":null,"id":1}""",
+            $$"""[{"funded_psbt":"{{InHex}}"}]""",
+        ];
 
-    public static TheoryData<string, string> Others => new()
-    {
-        { "", "it is empty" },
-        { Transaction, "it is a raw transaction" },
-        { InHex[..^1], "its hex is cut off" },
-        { InBase64[..40] + "…", "its Base64 is cut off" },
-        { "ur:crypto-psbt/1-3/lpad", "QR code" },
-        { """{"result":null,"error":{"code":-4,"message":"Insufficient funds"},"id":1}""", "a node's answer with an error" },
-        { """{"hex":"0200","complete":true}""", "holds none" },
-        { $"[\"{InBase64}\",\"{InBase64[..20]}\"]", "holds several" },
-        { $"{{\"psbt\":\"{InBase64}\"", "ends too early" },
-    };
+    public static TheoryData<string, string> Others =>
+        new()
+        {
+            { "", "it is empty" },
+            { Transaction, "it is a raw transaction" },
+            { InHex[..^1], "its hex is cut off" },
+            { InBase64[..40] + "…", "its Base64 is cut off" },
+            { "ur:crypto-psbt/1-3/lpad", "QR code" },
+            { """{"result":null,"error":{"code":-4,"message":"Insufficient funds"},"id":1}""", "a node's answer with an error" },
+            { """{"hex":"0200","complete":true}""", "holds none" },
+            { $"[\"{InBase64}\",\"{InBase64[..20]}\"]", "holds several" },
+            { $"{{\"psbt\":\"{InBase64}\"", "ends too early" },
+        };
 
     [Theory, MemberData(nameof(Forms))]
     public void Psbt_is_recognised_and_read_in_every_form_and_encoding(string text)

@@ -21,9 +21,11 @@ public sealed class PsbtPromiseTests(LiveGrid live)
     {
         using var desk = new Desk(live.Grid);
         var wallet = await CreateAsync(desk, "unproven");
-        Task<string> SignAsync(string name, PSBT psbt) => desk.RunAsync(
-            $"vaultgrid {Order("unproven", desk.Place($"{name}.psbt", psbt.ToBytes()))} --purpose test --out {name}.json 2>&1"
-            + $" && vaultgrid sign {name}.json --own-call --json 2>&1 || true");
+        Task<string> SignAsync(string name, PSBT psbt) =>
+            desk.RunAsync(
+                $"vaultgrid {Order("unproven", desk.Place($"{name}.psbt", psbt.ToBytes()))} --purpose test --out {name}.json 2>&1"
+                    + $" && vaultgrid sign {name}.json --own-call --json 2>&1 || true"
+            );
 
         Assert.Contains("\"transactionId\"", await SignAsync("honest", Payment(wallet)), StringComparison.Ordinal);
 
@@ -39,9 +41,11 @@ public sealed class PsbtPromiseTests(LiveGrid live)
         _ = await desk.DoAsync($"{Order("bumped", desk.Place("approved.psbt", Payment(wallet).ToBytes()))} --fee-ceiling 0.001", "sign");
         Assert.Matches("(?m)^valid only: +after block 950000$", await desk.RunAsync("vaultgrid request show request-2.json"));
 
-        Task<string> ReplaceAsync(PSBT psbt) => desk.RunAsync(
-            "vaultgrid sign request-2.json --approval request-2-1.approval --approval request-2-2.approval"
-            + $" --replace {desk.Place("next.psbt", psbt.ToBytes())} --json 2>&1 || true");
+        Task<string> ReplaceAsync(PSBT psbt) =>
+            desk.RunAsync(
+                "vaultgrid sign request-2.json --approval request-2-1.approval --approval request-2-2.approval"
+                    + $" --replace {desk.Place("next.psbt", psbt.ToBytes())} --json 2>&1 || true"
+            );
 
         var bump = Payment(wallet, spend => spend.Outputs[1].Value -= Money.Satoshis(1000));
         Assert.Contains("\"transactionId\"", await ReplaceAsync(bump), StringComparison.Ordinal);
@@ -53,7 +57,8 @@ public sealed class PsbtPromiseTests(LiveGrid live)
             ("outputs differ", Payment(wallet, spend => spend.Outputs[1].ScriptPubKey = wallet.ScriptAt(0, 4711), (0, 4711))),
             ("nothing proves what input 1", Disguised(Payment(wallet, spend => spend.Outputs.RemoveAt(1)))),
         ];
-        foreach (var (refusal, psbt) in others) Assert.Contains(refusal, await ReplaceAsync(psbt), StringComparison.Ordinal);
+        foreach (var (refusal, psbt) in others)
+            Assert.Contains(refusal, await ReplaceAsync(psbt), StringComparison.Ordinal);
     }
 
     private static string Order(string key, string file) =>
@@ -64,7 +69,8 @@ public sealed class PsbtPromiseTests(LiveGrid live)
         var rules = desk.Place("rules.txt", System.Text.Encoding.UTF8.GetBytes(Rules));
         _ = await desk.DoAsync(
             $"key create {key} --cluster 1 {Desk.Admins} --algorithm bitcoin-transaction --allow-path \"{Account}/*/*\""
-            + $" --rules {rules} --permit \"$VAULTGRID_CLIENT_CERT\"");
+                + $" --rules {rules} --permit \"$VAULTGRID_CLIENT_CERT\""
+        );
         var accounts = (await desk.AskAsync($"key accounts {key} --cluster 1 --wallets")).GetProperty("bitcoinAccounts");
         return new WatchingWallet(accounts[0].GetProperty("receivingDescriptor").GetString()!);
     }
@@ -75,7 +81,8 @@ public sealed class PsbtPromiseTests(LiveGrid live)
         Transaction[] coins = [Funding(wallet.ScriptAt(0, 0)), Funding(wallet.ScriptAt(0, 1))];
         var spend = Network.RegTest.CreateTransaction();
         spend.LockTime = 950_000;
-        foreach (var coin in coins) spend.Inputs.Add(new OutPoint(coin, 0), sequence: Sequence.OptInRBF);
+        foreach (var coin in coins)
+            spend.Inputs.Add(new OutPoint(coin, 0), sequence: Sequence.OptInRBF);
         spend.Outputs.Add(Money.Coins(0.9999m), Payee);
         spend.Outputs.Add(Money.Coins(1), wallet.ScriptAt(1, 0));
         edit?.Invoke(spend);
@@ -88,7 +95,8 @@ public sealed class PsbtPromiseTests(LiveGrid live)
         }
 
         var (branch, index) = rest ?? (1, 0);
-        if (psbt.Outputs.Count > 1) wallet.AddOrigin(psbt.Outputs[1], branch, index);
+        if (psbt.Outputs.Count > 1)
+            wallet.AddOrigin(psbt.Outputs[1], branch, index);
         return psbt;
     }
 

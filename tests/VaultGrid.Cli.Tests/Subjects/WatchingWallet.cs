@@ -3,7 +3,10 @@ using NBitcoin;
 
 namespace VaultGrid.Cli.Tests.Subjects;
 
-/// <summary>A wallet of another library (NBitcoin). It knows an account by the descriptor that a command printed, and makes PSBTs that spend from it.</summary>
+/// <summary>
+/// A wallet of another library (NBitcoin). It knows an account by the descriptor that a command printed, and makes PSBTs that spend from
+/// it.
+/// </summary>
 internal sealed partial class WatchingWallet
 {
     private const long Fee = 20_000;
@@ -33,7 +36,9 @@ internal sealed partial class WatchingWallet
     /// <summary>The script of an address: branch 0 receives, branch 1 takes change.</summary>
     public Script ScriptAt(uint branch, uint index) => KeyAt(branch, index).GetScriptPubKey(_type);
 
-    /// <summary>A PSBT that spends outputs of earlier transactions, pays half of it to somebody and returns the rest, but for a fee.</summary>
+    /// <summary>
+    /// A PSBT that spends outputs of earlier transactions, pays half of it to somebody and returns the rest, but for a fee.
+    /// </summary>
     /// <param name="coins">The places of the addresses, and the transactions that pay to them.</param>
     /// <param name="payee">Who is paid.</param>
     /// <param name="others">A transaction whose first output somebody else spends in it too.</param>
@@ -41,9 +46,15 @@ internal sealed partial class WatchingWallet
     {
         var spend = Network.RegTest.CreateTransaction();
         spend.Version = 2;
-        var outputs = coins.Select(coin => coin.Paid.Outputs.AsIndexedOutputs().First(output => output.TxOut.ScriptPubKey == ScriptAt(coin.Branch, coin.Index))).ToList();
-        foreach (var output in outputs) spend.Inputs.Add(new OutPoint(coins[outputs.IndexOf(output)].Paid, output.N));
-        if (others is not null) spend.Inputs.Add(new OutPoint(others, 0));
+        var outputs = coins
+            .Select(coin =>
+                coin.Paid.Outputs.AsIndexedOutputs().First(output => output.TxOut.ScriptPubKey == ScriptAt(coin.Branch, coin.Index))
+            )
+            .ToList();
+        foreach (var output in outputs)
+            spend.Inputs.Add(new OutPoint(coins[outputs.IndexOf(output)].Paid, output.N));
+        if (others is not null)
+            spend.Inputs.Add(new OutPoint(others, 0));
         var total = outputs.Sum(output => output.TxOut.Value.Satoshi) + (others?.Outputs[0].Value.Satoshi ?? 0);
         spend.Outputs.Add(Money.Satoshis(total / 2), payee);
         spend.Outputs.Add(Money.Satoshis(total - (total / 2) - Fee), ScriptAt(1, 7));
@@ -53,12 +64,15 @@ internal sealed partial class WatchingWallet
         {
             var input = psbt.Inputs[i];
             input.NonWitnessUtxo = coins[i].Paid;
-            if (_type != ScriptPubKeyType.Legacy) input.WitnessUtxo = outputs[i].TxOut;
-            if (_type == ScriptPubKeyType.SegwitP2SH) input.RedeemScript = KeyAt(coins[i].Branch, coins[i].Index).WitHash.ScriptPubKey;
+            if (_type != ScriptPubKeyType.Legacy)
+                input.WitnessUtxo = outputs[i].TxOut;
+            if (_type == ScriptPubKeyType.SegwitP2SH)
+                input.RedeemScript = KeyAt(coins[i].Branch, coins[i].Index).WitHash.ScriptPubKey;
             AddOrigin(input, coins[i].Branch, coins[i].Index);
         }
 
-        if (others is not null) (psbt.Inputs[coins.Count].NonWitnessUtxo, psbt.Inputs[coins.Count].WitnessUtxo) = (others, others.Outputs[0]);
+        if (others is not null)
+            (psbt.Inputs[coins.Count].NonWitnessUtxo, psbt.Inputs[coins.Count].WitnessUtxo) = (others, others.Outputs[0]);
         AddOrigin(psbt.Outputs[1], 1, 7);
         return psbt;
     }

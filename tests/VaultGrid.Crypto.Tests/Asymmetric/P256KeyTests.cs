@@ -38,7 +38,10 @@ public sealed class P256KeyTests
         Assert.Equal(one.Span, exported.Span);
 
         // SEC 2, 2.4.2: the generator.
-        Assert.Equal("0x046b17d1f2e12c4247f8bce6e563a440f277037d812deb33a0f4a13945d898c2964fe342e2fe1a7f9b8ee7eb4a7c0f9e162bce33576b315ececbb6406837bf51f5", key.PublicKey.ToString());
+        Assert.Equal(
+            "0x046b17d1f2e12c4247f8bce6e563a440f277037d812deb33a0f4a13945d898c2964fe342e2fe1a7f9b8ee7eb4a7c0f9e162bce33576b315ececbb6406837bf51f5",
+            key.PublicKey.ToString()
+        );
     }
 
     [Theory]
@@ -98,13 +101,20 @@ public sealed class P256KeyTests
         // The edges of the range, then any numbers: the platform computes with the same ones, and checks them in its own way.
         var lessOne = Convert.FromHexString(Order);
         lessOne[^1]--;
-        byte[][] edges = [[.. new byte[31], 1], [.. new byte[31], 2], lessOne];
+        byte[][] edges =
+        [
+            [.. new byte[31], 1],
+            [.. new byte[31], 2],
+            lessOne,
+        ];
         foreach (var number in edges.Concat(Enumerable.Range(0, 50).Select(_ => (byte[]?)null)))
         {
             using var scalar = number is null ? null : SecretBytes.Take((byte[])number.Clone());
             using var key = scalar is null ? P256AgreementKey.Generate() : P256AgreementKey.Import(scalar).Value;
             using var exported = key.Export();
-            using var platform = ECDiffieHellman.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = exported.Span.ToArray() });
+            using var platform = ECDiffieHellman.Create(
+                new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = exported.Span.ToArray() }
+            );
             using var peer = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
             var theirs = P256PublicKey.ParseSubjectPublicKeyInfo(peer.ExportSubjectPublicKeyInfo()).Value;
             using var agreed = key.Agree(theirs);

@@ -26,7 +26,10 @@ public sealed class RsaOaepTests
     {
         using var small = RSA.Create(2048);
         using var pkcs8 = SecretBytes.Take(small.ExportPkcs8PrivateKey());
-        Assert.Equal(RefusalCode.InputUnsupported, RsaOaepPublicKey.ParseSubjectPublicKeyInfo(small.ExportSubjectPublicKeyInfo()).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.InputUnsupported,
+            RsaOaepPublicKey.ParseSubjectPublicKeyInfo(small.ExportSubjectPublicKeyInfo()).Refusal?.Code
+        );
         Assert.Equal(RefusalCode.InputUnsupported, RsaOaepPrivateKey.Import(pkcs8).Refusal?.Code);
         Assert.Throws<ArgumentOutOfRangeException>(() => RsaOaepPrivateKey.Generate(2048));
     }

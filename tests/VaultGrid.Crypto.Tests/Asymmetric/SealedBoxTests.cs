@@ -39,7 +39,8 @@ public sealed class SealedBoxTests : IDisposable
         var boxes = new List<byte[]>();
         for (var round = 0; round < 3; round++)
         {
-            using (var box = stock.Prepare("transcript"u8)) boxes.Add(box.Seal("header"u8, "plaintext"u8));
+            using (var box = stock.Prepare("transcript"u8))
+                boxes.Add(box.Seal("header"u8, "plaintext"u8));
             while (stock.FillOne()) { }
             Assert.Equal(2, stock.Count);
         }

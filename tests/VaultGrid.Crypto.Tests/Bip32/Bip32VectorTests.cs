@@ -60,7 +60,8 @@ public sealed class Bip32VectorTests
         {
             using var ancestor = master.Derive(path.Steps[..depth]).Value;
             Assert.Equal(expected, ancestor.ToPublic().Derive(path.Steps[depth..]).Value);
-            if (depth > 0 && DerivationPath.IsHardened(path.Steps[depth - 1])) return;
+            if (depth > 0 && DerivationPath.IsHardened(path.Steps[depth - 1]))
+                return;
         }
     }
 

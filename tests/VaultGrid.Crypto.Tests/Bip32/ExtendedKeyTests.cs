@@ -5,7 +5,8 @@ namespace VaultGrid.Crypto.Tests;
 public sealed class ExtendedKeyTests
 {
     // Of BIP-32, test vector 1.
-    private const string Xpub = "xpub661MyMwAqRbcFtXgS5sYJABqqG9YLmC4Q1Rdap9gSE8NqtwybGhePY2gZ29ESFjqJoCu1Rupje8YtGqsefD265TMg7usUDFdp6W1EGMcet8";
+    private const string Xpub =
+        "xpub661MyMwAqRbcFtXgS5sYJABqqG9YLmC4Q1Rdap9gSE8NqtwybGhePY2gZ29ESFjqJoCu1Rupje8YtGqsefD265TMg7usUDFdp6W1EGMcet8";
 
     [Theory]
     [InlineData(15), InlineData(65), InlineData(0)]

@@ -46,10 +46,15 @@ public sealed class GeneratedDerivationTests
     [Fact]
     public void The_first_address_of_bip_86_comes_out()
     {
-        using var mnemonic = Mnemonic.ParseVarTime("abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon about"u8).Value;
+        using var mnemonic = Mnemonic
+            .ParseVarTime("abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon about"u8)
+            .Value;
         using var seed = mnemonic.ToSeed([]).Value;
         using var master = ExtendedPrivateKey.FromSeed(seed).Value;
         using var key = master.Derive(DerivationPath.Parse("m/86'/0'/0'/0/0").Value).Value;
-        Assert.Equal("bc1p5cyxnuxmeuwuvkwfem96lqzszd02n6xdcjrs20cac6yqjjwudpxqkedrcr", SegwitAddress.P2tr(key.PublicKey, BitcoinNetwork.Mainnet).ToString());
+        Assert.Equal(
+            "bc1p5cyxnuxmeuwuvkwfem96lqzszd02n6xdcjrs20cac6yqjjwudpxqkedrcr",
+            SegwitAddress.P2tr(key.PublicKey, BitcoinNetwork.Mainnet).ToString()
+        );
     }
 }

@@ -14,7 +14,12 @@ public sealed class MnemonicTests
         var ran = 0;
         foreach (var vector in file.RootElement.GetProperty("english").EnumerateArray())
         {
-            var (entropy, sentence, seed, xprv) = (vector[0].GetString()!, vector[1].GetString()!, vector[2].GetString()!, vector[3].GetString()!);
+            var (entropy, sentence, seed, xprv) = (
+                vector[0].GetString()!,
+                vector[1].GetString()!,
+                vector[2].GetString()!,
+                vector[3].GetString()!
+            );
             using var secret = SecretBytes.Take(Convert.FromHexString(entropy));
             using var mnemonic = Mnemonic.FromEntropy(secret).Value;
             using var parsed = Mnemonic.ParseVarTime(Encoding.ASCII.GetBytes(sentence)).Value;
@@ -40,11 +45,11 @@ public sealed class MnemonicTests
         using var file = PublicVectors.Json("bip39/vectors.json");
         var ran = 0;
         foreach (var language in file.RootElement.EnumerateObject().Where(l => l.Name != "english"))
-            foreach (var vector in language.Value.EnumerateArray())
-            {
-                Assert.Equal(RefusalCode.InputMalformed, Mnemonic.ParseVarTime(Encoding.UTF8.GetBytes(vector[1].GetString()!)).Refusal?.Code);
-                ran++;
-            }
+        foreach (var vector in language.Value.EnumerateArray())
+        {
+            Assert.Equal(RefusalCode.InputMalformed, Mnemonic.ParseVarTime(Encoding.UTF8.GetBytes(vector[1].GetString()!)).Refusal?.Code);
+            ran++;
+        }
         Assert.True(ran > 200, $"{ran} ran");
     }
 

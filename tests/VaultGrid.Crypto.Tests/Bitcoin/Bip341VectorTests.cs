@@ -15,11 +15,16 @@ public sealed class Bip341VectorTests
         Assert.Equal(7, cases.Length);
         foreach (var vector in cases)
         {
-            var (given, between, expected) = (vector.GetProperty("given"), vector.GetProperty("intermediary"), vector.GetProperty("expected"));
+            var (given, between, expected) = (
+                vector.GetProperty("given"),
+                vector.GetProperty("intermediary"),
+                vector.GetProperty("expected")
+            );
             var internalKey = XOnlyPublicKey.Parse(Bytes(given, "internalPubkey")).Value;
             var leaves = new List<Leaf>();
             Hash256? root = given.IsNull("scriptTree") ? null : Root(given.GetProperty("scriptTree"), leaves);
-            if (root is { } merkleRoot) Assert.Equal(Bytes(between, "merkleRoot"), merkleRoot.ToArray());
+            if (root is { } merkleRoot)
+                Assert.Equal(Bytes(between, "merkleRoot"), merkleRoot.ToArray());
 
             var output = root is { } tree ? TaprootOutput.Of(internalKey, tree) : TaprootOutput.Of(internalKey);
             Assert.Equal(Bytes(between, "tweak"), output.Tweak.ToArray());
@@ -28,9 +33,13 @@ public sealed class Bip341VectorTests
             var address = SegwitAddress.P2tr(output, BitcoinNetwork.Mainnet);
             Assert.Equal(Bytes(expected, "scriptPubKey"), address.ScriptPubKey);
             Assert.Equal(expected.Text("bip350Address"), address.ToString());
-            if (root is null) continue;
+            if (root is null)
+                continue;
 
-            Assert.Equal(between.GetProperty("leafHashes").EnumerateArray().Select(hash => "0x" + hash.GetString()), leaves.Select(leaf => leaf.Hash.ToString()));
+            Assert.Equal(
+                between.GetProperty("leafHashes").EnumerateArray().Select(hash => "0x" + hash.GetString()),
+                leaves.Select(leaf => leaf.Hash.ToString())
+            );
             var blocks = expected.GetProperty("scriptPathControlBlocks").EnumerateArray().Select(block => "0x" + block.GetString());
             Assert.Equal(blocks, leaves.Select(leaf => leaf.ControlBlock(output, internalKey)));
         }
@@ -45,8 +54,13 @@ public sealed class Bip341VectorTests
         Assert.Equal(7, inputs.Length);
         var transaction = BitcoinTransaction.From(Bytes(spending.GetProperty("given"), "rawUnsignedTx")).Value;
         var hashes = new SignatureHashes(transaction);
-        var spent = new SignatureHashes.SpentOutputs(
-            [.. spending.GetProperty("given").GetProperty("utxosSpent").EnumerateArray().Select(utxo => new TransactionOutput(utxo.GetProperty("amountSats").GetUInt64(), Bytes(utxo, "scriptPubKey")))]);
+        var spent = new SignatureHashes.SpentOutputs([
+            .. spending
+                .GetProperty("given")
+                .GetProperty("utxosSpent")
+                .EnumerateArray()
+                .Select(utxo => new TransactionOutput(utxo.GetProperty("amountSats").GetUInt64(), Bytes(utxo, "scriptPubKey"))),
+        ]);
         foreach (var input in inputs)
         {
             var (given, between) = (input.GetProperty("given"), input.GetProperty("intermediary"));
@@ -54,7 +68,9 @@ public sealed class Bip341VectorTests
             var internalKey = key.PublicKey.ToXOnly();
             Assert.Equal(Bytes(between, "internalPubkey"), internalKey.Bytes);
 
-            var tweak = given.IsNull("merkleRoot") ? TapHash.Tweak(internalKey) : TapHash.Tweak(internalKey, new Hash256(Bytes(given, "merkleRoot")));
+            var tweak = given.IsNull("merkleRoot")
+                ? TapHash.Tweak(internalKey)
+                : TapHash.Tweak(internalKey, new Hash256(Bytes(given, "merkleRoot")));
             Assert.Equal(Bytes(between, "tweak"), tweak.ToArray());
 
             var type = (SignatureHashType)given.GetProperty("hashType").GetByte();
@@ -89,7 +105,7 @@ public sealed class Bip341VectorTests
 
     private sealed record Leaf(byte Version, Hash256 Hash, List<Hash256> Path)
     {
-        public string ControlBlock(TaprootOutput output, XOnlyPublicKey internalKey) => Hex.Encode(
-            [(byte)(Version | (output.HasOddY ? 1 : 0)), .. internalKey.Bytes, .. Path.SelectMany(hash => hash.ToArray())]);
+        public string ControlBlock(TaprootOutput output, XOnlyPublicKey internalKey) =>
+            Hex.Encode([(byte)(Version | (output.HasOddY ? 1 : 0)), .. internalKey.Bytes, .. Path.SelectMany(hash => hash.ToArray())]);
     }
 }

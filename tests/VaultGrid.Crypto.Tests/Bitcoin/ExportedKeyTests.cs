@@ -95,7 +95,10 @@ public sealed class ExportedKeyTests
     [InlineData(Coldcard, "m/49'/0'/5'", "several accounts (m/44'/0'/5', m/84'/0'/5', m/86'/0'/5')")]
     public void A_mismatch_is_refused_with_its_cause(string text, string? path, string cause) =>
         Assert.Contains(
-            cause, ExportedKey.From(Filled(text), path is null ? null : PathOf(path)).Refusal?.Detail, StringComparison.Ordinal);
+            cause,
+            ExportedKey.From(Filled(text), path is null ? null : PathOf(path)).Refusal?.Detail,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void A_fingerprint_that_is_not_the_master_keys_is_refused()
@@ -120,8 +123,12 @@ public sealed class ExportedKeyTests
     }
 
     [Fact]
-    public void A_seed_phrase_is_refused_as_one() => Assert.Contains(
-        "seed phrase", ExportedKey.From(string.Join(' ', Enumerable.Repeat("zoo", 12))).Refusal?.Detail, StringComparison.Ordinal);
+    public void A_seed_phrase_is_refused_as_one() =>
+        Assert.Contains(
+            "seed phrase",
+            ExportedKey.From(string.Join(' ', Enumerable.Repeat("zoo", 12))).Refusal?.Detail,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void No_cut_or_changed_export_throws_or_gives_another_key()
@@ -130,9 +137,13 @@ public sealed class ExportedKeyTests
         var descriptor = Filled("wpkh([FP/84h/0h/5h]xpub84/<0;1>/*)");
         foreach (var text in new[] { descriptor, $$"""{"descriptor":{{JsonSerializer.Serialize(descriptor)}}}""" })
         {
-            var changes = Enumerable.Range(0, text.Length).SelectMany(at => "[]()/#\"\\{\ud800"
-                .Select(character => text.Remove(at, 1).Insert(at, character.ToString()))
-                .Concat([text[..at], text[at..]]));
+            var changes = Enumerable
+                .Range(0, text.Length)
+                .SelectMany(at =>
+                    "[]()/#\"\\{\ud800"
+                        .Select(character => text.Remove(at, 1).Insert(at, character.ToString()))
+                        .Concat([text[..at], text[at..]])
+                );
             Assert.All(changes, changed => Assert.True(!ExportedKey.From(changed).Is(out var read, out _) || read.Key.Equals(key)));
         }
     }
@@ -148,9 +159,10 @@ public sealed class ExportedKeyTests
     }
 
     private static string Filled(string text) => System.Text.RegularExpressions.Regex.Replace(text, @"FP|([a-z]pub)(M|\d\d)", match =>
-    {
-        if (match.Value == "FP") return $"{Master:X8}";
-        var key = KeyAt(match.Groups[2].Value == "M" ? "m" : $"m/{match.Groups[2].Value}'/0'/5'");
-        return key.ToString(Enum.Parse<ExtendedKeyPrefix>(match.Groups[1].Value, ignoreCase: true));
-    });
+        {
+            if (match.Value == "FP")
+                return $"{Master:X8}";
+            var key = KeyAt(match.Groups[2].Value == "M" ? "m" : $"m/{match.Groups[2].Value}'/0'/5'");
+            return key.ToString(Enum.Parse<ExtendedKeyPrefix>(match.Groups[1].Value, ignoreCase: true));
+        });
 }

@@ -4,7 +4,9 @@ using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests;
 
-/// <summary>The vectors of BIP-174 and BIP-371: what parses, what must not be signed, and what signers, combiners and finalisers make.</summary>
+/// <summary>
+/// The vectors of BIP-174 and BIP-371: what parses, what must not be signed, and what signers, combiners and finalisers make.
+/// </summary>
 public sealed class PsbtVectorTests : IDisposable
 {
     private readonly JsonDocument _vectors = PublicVectors.Json("psbt/bip174.json");
@@ -12,10 +14,20 @@ public sealed class PsbtVectorTests : IDisposable
     [Fact]
     public void Good_ones_are_read_and_written_as_they_were()
     {
-        var good = Cases("valid").Select(vector => vector.Text("psbt"))
-            .Concat(Cases("updater").Concat(Cases("signer")).Concat(Cases("combiner")).Concat(Cases("finalizer")).Concat(Cases("creator")).Select(vector => vector.Text("result"))).ToList();
+        var good = Cases("valid")
+            .Select(vector => vector.Text("psbt"))
+            .Concat(
+                Cases("updater")
+                    .Concat(Cases("signer"))
+                    .Concat(Cases("combiner"))
+                    .Concat(Cases("finalizer"))
+                    .Concat(Cases("creator"))
+                    .Select(vector => vector.Text("result"))
+            )
+            .ToList();
         Assert.True(good.Count > 20);
-        foreach (var text in good) Assert.Equal(text, Read(text).ToString());
+        foreach (var text in good)
+            Assert.Equal(text, Read(text).ToString());
     }
 
     [Fact]
@@ -24,7 +36,10 @@ public sealed class PsbtVectorTests : IDisposable
         var refused = Cases("invalid");
         Assert.Equal(18, refused.Count);
         foreach (var vector in refused)
-            Assert.True(Psbt.Open(System.Text.Encoding.ASCII.GetBytes(vector.Text("psbt"))).Refusal is not null, vector.Text("description"));
+            Assert.True(
+                Psbt.Open(System.Text.Encoding.ASCII.GetBytes(vector.Text("psbt"))).Refusal is not null,
+                vector.Text("description")
+            );
     }
 
     [Fact]
@@ -47,15 +62,21 @@ public sealed class PsbtVectorTests : IDisposable
         foreach (var vector in Cases("signer").Take(3))
         {
             var psbt = Read(vector.Text("psbt"));
-            var signatures = vector.GetProperty("keys").EnumerateArray().Select(entry => Sign(psbt, entry.GetProperty("inputToSign").GetInt32(), Key(entry.Text("WIF")))).ToList();
+            var signatures = vector
+                .GetProperty("keys")
+                .EnumerateArray()
+                .Select(entry => Sign(psbt, entry.GetProperty("inputToSign").GetInt32(), Key(entry.Text("WIF"))))
+                .ToList();
             signatures.Reverse();
             var signed = psbt.WithSignatures(signatures).Value;
             var expected = Read(vector.Text("result"));
             for (var i = 0; i < psbt.Inputs.Length; i++)
             {
                 // BIP-340 signatures differ by their randomness: there it must be valid, not the same.
-                if (psbt.Inputs[i].Spent.Value.Inner.Kind != LockingScriptKind.P2tr) Assert.Equal(Written(expected.Inputs[i].Map), Written(signed.Inputs[i].Map));
-                else Assert.Equal(Written(expected.Finalized().Inputs[i].Map).Length, Written(signed.Finalized().Inputs[i].Map).Length);
+                if (psbt.Inputs[i].Spent.Value.Inner.Kind != LockingScriptKind.P2tr)
+                    Assert.Equal(Written(expected.Inputs[i].Map), Written(signed.Inputs[i].Map));
+                else
+                    Assert.Equal(Written(expected.Finalized().Inputs[i].Map).Length, Written(signed.Finalized().Inputs[i].Map).Length);
             }
         }
     }
@@ -80,8 +101,10 @@ public sealed class PsbtVectorTests : IDisposable
             var finished = Read(vector.Text("psbt")).Finalized();
 
             // One vector's taproot signature is of another key than the output's: that input stays as it is.
-            if (cases.IndexOf(vector) == 1) Assert.Equal([true, false, true], finished.Inputs.Select(input => input.IsFinal));
-            else Assert.Equal(vector.Text("result"), finished.ToString());
+            if (cases.IndexOf(vector) == 1)
+                Assert.Equal([true, false, true], finished.Inputs.Select(input => input.IsFinal));
+            else
+                Assert.Equal(vector.Text("result"), finished.ToString());
         }
     }
 
@@ -101,9 +124,15 @@ public sealed class PsbtVectorTests : IDisposable
         using (key)
         {
             if (psbt.Inputs[input].Spent.Value.Inner.Kind != LockingScriptKind.P2tr)
-                return new KeySignature(key.PublicKey.Compressed.ToArray(), key.SignDeterministic(psbt.SignatureHash(input, SignatureHashType.All).Value.AsSpan()).Compact.ToArray());
+                return new KeySignature(
+                    key.PublicKey.Compressed.ToArray(),
+                    key.SignDeterministic(psbt.SignatureHash(input, SignatureHashType.All).Value.AsSpan()).Compact.ToArray()
+                );
             using var pair = SchnorrKeyPair.Of(key); // the vector's key is that of the output
-            return new KeySignature(pair.PublicKey.Bytes.ToArray(), pair.Sign(psbt.SignatureHash(input, SignatureHashType.Default).Value.AsSpan()));
+            return new KeySignature(
+                pair.PublicKey.Bytes.ToArray(),
+                pair.Sign(psbt.SignatureHash(input, SignatureHashType.Default).Value.AsSpan())
+            );
         }
     }
 

@@ -6,13 +6,28 @@ public sealed class SegwitAddressTests
 {
     [Theory]
     [InlineData("BC1QW508D6QEJXTDG4Y5R3ZARVARY0C5XW7KV8F3T4", "0x0014751e76e8199196d454941c45d1b3a323f1433bd6")]
-    [InlineData("tb1qrp33g0q5c5txsp9arysrx4k6zdkfs4nce4xj0gdcccefvpysxf3q0sl5k7", "0x00201863143c14c5166804bd19203356da136c985678cd4d27a1b8c6329604903262")]
-    [InlineData("bc1pw508d6qejxtdg4y5r3zarvary0c5xw7kw508d6qejxtdg4y5r3zarvary0c5xw7kt5nd6y", "0x5128751e76e8199196d454941c45d1b3a323f1433bd6751e76e8199196d454941c45d1b3a323f1433bd6")]
+    [InlineData(
+        "tb1qrp33g0q5c5txsp9arysrx4k6zdkfs4nce4xj0gdcccefvpysxf3q0sl5k7",
+        "0x00201863143c14c5166804bd19203356da136c985678cd4d27a1b8c6329604903262"
+    )]
+    [InlineData(
+        "bc1pw508d6qejxtdg4y5r3zarvary0c5xw7kw508d6qejxtdg4y5r3zarvary0c5xw7kt5nd6y",
+        "0x5128751e76e8199196d454941c45d1b3a323f1433bd6751e76e8199196d454941c45d1b3a323f1433bd6"
+    )]
     [InlineData("BC1SW50QGDZ25J", "0x6002751e")]
     [InlineData("bc1zw508d6qejxtdg4y5r3zarvaryvaxxpcs", "0x5210751e76e8199196d454941c45d1b3a323")]
-    [InlineData("tb1qqqqqp399et2xygdj5xreqhjjvcmzhxw4aywxecjdzew6hylgvsesrxh6hy", "0x0020000000c4a5cad46221b2a187905e5266362b99d5e91c6ce24d165dab93e86433")]
-    [InlineData("tb1pqqqqp399et2xygdj5xreqhjjvcmzhxw4aywxecjdzew6hylgvsesf3hn0c", "0x5120000000c4a5cad46221b2a187905e5266362b99d5e91c6ce24d165dab93e86433")]
-    [InlineData("bc1p0xlxvlhemja6c4dqv22uapctqupfhlxm9h8z3k2e72q4k9hcz7vqzk5jj0", "0x512079be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798")]
+    [InlineData(
+        "tb1qqqqqp399et2xygdj5xreqhjjvcmzhxw4aywxecjdzew6hylgvsesrxh6hy",
+        "0x0020000000c4a5cad46221b2a187905e5266362b99d5e91c6ce24d165dab93e86433"
+    )]
+    [InlineData(
+        "tb1pqqqqp399et2xygdj5xreqhjjvcmzhxw4aywxecjdzew6hylgvsesf3hn0c",
+        "0x5120000000c4a5cad46221b2a187905e5266362b99d5e91c6ce24d165dab93e86433"
+    )]
+    [InlineData(
+        "bc1p0xlxvlhemja6c4dqv22uapctqupfhlxm9h8z3k2e72q4k9hcz7vqzk5jj0",
+        "0x512079be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798"
+    )]
     public void Addresses_of_bip_350_give_their_scripts(string text, string script)
     {
         var address = SegwitAddress.Parse(text).Value;
@@ -49,7 +64,12 @@ public sealed class SegwitAddressTests
     {
         foreach (var vector in GeneratedVectors.Read("segwit"))
         {
-            var network = vector.Text("hrp") switch { "bc" => BitcoinNetwork.Mainnet, "tb" => BitcoinNetwork.Testnet, _ => BitcoinNetwork.Regtest };
+            var network = vector.Text("hrp") switch
+            {
+                "bc" => BitcoinNetwork.Mainnet,
+                "tb" => BitcoinNetwork.Testnet,
+                _ => BitcoinNetwork.Regtest,
+            };
             var version = vector.GetProperty("version").GetByte();
             var created = SegwitAddress.Create(network, version, vector.Bytes("program")).Value;
             Assert.Equal(vector.Text("address"), created.ToString());

@@ -39,7 +39,9 @@ public sealed class BaseFieldTests
     public void Four_products_side_by_side_are_those_of_whole_numbers_also_of_unreduced_factors()
     {
         BigInteger[] edges = [0, 1, Numbers.P - 1, (BigInteger.One << 380) - 1, (Numbers.P + 1) / 2];
-        var pairs = edges.SelectMany(_ => edges, (a, b) => (a, b)).Concat(Enumerable.Range(0, 4000).Select(_ => (a: _random.Next(Numbers.P), b: _random.Next(Numbers.P))));
+        var pairs = edges
+            .SelectMany(_ => edges, (a, b) => (a, b))
+            .Concat(Enumerable.Range(0, 4000).Select(_ => (a: _random.Next(Numbers.P), b: _random.Next(Numbers.P))));
         foreach (var (a, b) in pairs)
         {
             var (x, y) = (a.ToFp(), b.ToFp());
@@ -58,11 +60,13 @@ public sealed class BaseFieldTests
         for (var i = 0; i < 200; i++)
         {
             var a = _random.Next(Numbers.P);
-            if (a.IsZero) continue;
+            if (a.IsZero)
+                continue;
             Agree(BigInteger.ModPow(a, Numbers.P - 2, Numbers.P), Fp.Invert(a.ToFp()), a, a);
             var isSquare = BigInteger.ModPow(a, (Numbers.P - 1) / 2, Numbers.P).IsOne;
             Assert.True(Fp.TryRoot(a.ToFp(), out var root) == isSquare, $"{_random}: {a}");
-            if (isSquare) Agree(a, Fp.Square(root), a, a);
+            if (isSquare)
+                Agree(a, Fp.Square(root), a, a);
         }
     }
 
@@ -91,7 +95,16 @@ public sealed class BaseFieldTests
     public void Signs_split_the_field_in_half()
     {
         var half = (Numbers.P - 1) / 2;
-        foreach (var (number, greater) in new[] { (BigInteger.Zero, false), (BigInteger.One, false), (half, false), (half + 1, true), (Numbers.P - 1, true) })
+        foreach (
+            var (number, greater) in new[]
+            {
+                (BigInteger.Zero, false),
+                (BigInteger.One, false),
+                (half, false),
+                (half + 1, true),
+                (Numbers.P - 1, true),
+            }
+        )
         {
             Assert.Equal(greater ? ulong.MaxValue : 0, number.ToFp().IsGreaterMask);
             Assert.Equal(number.IsEven ? 0 : ulong.MaxValue, number.ToFp().SignMask);

@@ -55,11 +55,15 @@ public sealed class BlsAggregateTests
     public void A_batch_verifies_if_and_only_if_each_signature_does()
     {
         using var keys = new Keys(_random, 6);
-        var signed = keys.All.Select((k, i) =>
-        {
-            var message = new BlsMessagePoint(_random.Next(i));
-            return (k.PublicKey, message, k.SignHashed(message));
-        }).ToArray();
+        var signed = keys
+            .All.Select(
+                (k, i) =>
+                {
+                    var message = new BlsMessagePoint(_random.Next(i));
+                    return (k.PublicKey, message, k.SignHashed(message));
+                }
+            )
+            .ToArray();
         var randomness = _random.Next(16 * signed.Length);
         Assert.True(BlsAggregate.VerifyBatch(signed, randomness));
 
@@ -84,13 +88,14 @@ public sealed class BlsAggregateTests
     private sealed class Keys(SeededBytes random, int count) : IDisposable
     {
         public BlsSecretKey[] All { get; } =
-            [.. Enumerable.Range(0, count).Select(_ => BlsSecretKey.Take(Numbers.Write(random.Next(Numbers.R - 1) + 1, 32)).Value)];
+        [.. Enumerable.Range(0, count).Select(_ => BlsSecretKey.Take(Numbers.Write(random.Next(Numbers.R - 1) + 1, 32)).Value)];
 
         public BlsPublicKey[] Public => [.. All.Select(k => k.PublicKey)];
 
         public void Dispose()
         {
-            foreach (var key in All) key.Dispose();
+            foreach (var key in All)
+                key.Dispose();
         }
     }
 }

@@ -31,9 +31,17 @@ public sealed class BlsPrimeGroupTests
 
         // The same point by another name: products of it take no table.
         var point = group.Generator + group.Identity;
-        List<PublicScalar> numbers = [.. Enumerable.Range(1, 40).Select(small => group.Scalar((ulong)small)), -group.One, -group.Scalar(7), group.Scalar(ulong.MaxValue)];
-        for (var power = group.Scalar(16); numbers.Count < 120; power *= group.Scalar(16)) numbers.Add(power);
-        for (var i = 0; i < 40; i++) numbers.Add(group.Reduce(System.Security.Cryptography.RandomNumberGenerator.GetBytes(64)));
+        List<PublicScalar> numbers =
+        [
+            .. Enumerable.Range(1, 40).Select(small => group.Scalar((ulong)small)),
+            -group.One,
+            -group.Scalar(7),
+            group.Scalar(ulong.MaxValue),
+        ];
+        for (var power = group.Scalar(16); numbers.Count < 120; power *= group.Scalar(16))
+            numbers.Add(power);
+        for (var i = 0; i < 40; i++)
+            numbers.Add(group.Reduce(System.Security.Cryptography.RandomNumberGenerator.GetBytes(64)));
         foreach (var number in numbers)
         {
             using var secret = group.DecodeSecret(SecretBytes.Take(number.Bytes.ToArray())).Value;

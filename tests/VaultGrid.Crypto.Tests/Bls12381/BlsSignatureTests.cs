@@ -27,13 +27,13 @@ public sealed class BlsSignatureTests
     }
 
     [Fact]
-    public void Signatures_are_accepted_and_refused_as_published() =>
-        WycheproofFile.RunAll("bls_sig_g2_basic_verify_test.json", vector =>
+    public void Signatures_are_accepted_and_refused_as_published() => WycheproofFile.RunAll("bls_sig_g2_basic_verify_test.json", vector =>
         {
             var key = vector.Group.GetProperty("publicKey").GetProperty("pk").GetString()!;
             var tag = Encoding.ASCII.GetBytes(vector.Group.GetProperty("ciphersuite").GetString()!);
-            var accepted = BlsPublicKey.Parse(Convert.FromHexString(key)).Is(out var publicKey, out _)
-                & BlsSignature.Parse(vector.Bytes("sig")).Is(out var signature, out _)
+            var accepted =
+                BlsPublicKey.Parse(Convert.FromHexString(key)).Is(out var publicKey, out _)
+                    & BlsSignature.Parse(vector.Bytes("sig")).Is(out var signature, out _)
                 && publicKey!.Verify(vector.Bytes("msg"), tag, signature!);
             return accepted == vector.IsValid ? null : $"accepted = {accepted}";
         });
@@ -53,8 +53,11 @@ public sealed class BlsSignatureTests
     [Fact]
     public void The_master_key_of_EIP_2333_is_generated()
     {
-        using var seed = SecretBytes.Take(Convert.FromHexString(
-            "c55257c360c07c72029aebc1b53c05ed0362ada38ead3e3e9efa3708e53495531f09a6987599d18264c1e1c92f2cf141630c7a3c4ab7c81b2f001698e7463b04"));
+        using var seed = SecretBytes.Take(
+            Convert.FromHexString(
+                "c55257c360c07c72029aebc1b53c05ed0362ada38ead3e3e9efa3708e53495531f09a6987599d18264c1e1c92f2cf141630c7a3c4ab7c81b2f001698e7463b04"
+            )
+        );
         using var key = BlsSecretKey.Generate(seed);
         Assert.Equal("6083874454709270928345386274498605044986640685124978867557563392430687146096", Numbers.Read(Reveal(key)).ToString());
     }
@@ -103,7 +106,12 @@ public sealed class BlsSignatureTests
         var begun = new BlsVerification(key.PublicKey, message);
         BlsSignature[] bad =
         [
-            other.Sign(message), key.Sign([.. message, 0]), key.ProvePossession(), new(signature.Point.Negate()), new(signature.Point.Add(G2Point.Generator)), new(G2Point.Identity),
+            other.Sign(message),
+            key.Sign([.. message, 0]),
+            key.ProvePossession(),
+            new(signature.Point.Negate()),
+            new(signature.Point.Add(G2Point.Generator)),
+            new(G2Point.Identity),
         ];
         Assert.True(begun.Accepts(signature));
         Assert.All(bad, one => Assert.False(begun.Accepts(one)));
@@ -145,7 +153,8 @@ public sealed class BlsSignatureTests
         while (true)
         {
             var number = _random.Next(Numbers.R - 1) + 1;
-            if (_given.Add(number)) return BlsSecretKey.Take(Numbers.Write(number, 32)).Value;
+            if (_given.Add(number))
+                return BlsSecretKey.Take(Numbers.Write(number, 32)).Value;
         }
     }
 

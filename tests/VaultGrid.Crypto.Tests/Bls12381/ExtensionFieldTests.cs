@@ -38,7 +38,8 @@ public sealed class ExtensionFieldTests
             };
             var isSquare = a.IsZeroMask != 0 || BigInteger.ModPow(a.Norm().ToNumber(), (Numbers.P - 1) / 2, Numbers.P).IsOne;
             Assert.True(Fp2.TryRoot(a, out var root) == isSquare, $"{_random}");
-            if (!isSquare) continue;
+            if (!isSquare)
+                continue;
             squares++;
             Assert.True(Fp2.Square(root).Equals(a), $"{_random}");
         }
@@ -52,12 +53,14 @@ public sealed class ExtensionFieldTests
         for (var i = 0; i < 300; i++)
         {
             var (n, d) = (_random.NextFp2(), _random.NextFp2());
-            if (d.IsZeroMask != 0) continue;
+            if (d.IsZeroMask != 0)
+                continue;
             var isSquare = G2Suite.SqrtRatio(n, d, out var root);
             Assert.True((Fp2.Square(root) * d).Equals(isSquare != 0 ? n : n * G2Suite.Z), $"{_random}");
 
             var (u, v) = (n.C0, d.C0);
-            if (v.IsZeroMask != 0) continue;
+            if (v.IsZeroMask != 0)
+                continue;
             var isSquareInFp = G1Suite.SqrtRatio(u, v, out var rootInFp);
             Assert.True((Fp.Square(rootInFp) * v).Equals(isSquareInFp != 0 ? u : u * G1Suite.Z), $"{_random}");
         }
@@ -71,7 +74,10 @@ public sealed class ExtensionFieldTests
             var (a, b, c) = (_random.NextFp12(), _random.NextFp12(), _random.NextFp12());
             Assert.True((a * b).Equals(b * a), $"{_random}");
             Assert.True((a * b * c).Equals(a * (b * c)), $"{_random}");
-            Assert.True((a * new Fp12(b.C0 + c.C0, b.C1 + c.C1)).Equals(new Fp12((a * b).C0 + (a * c).C0, (a * b).C1 + (a * c).C1)), $"{_random}");
+            Assert.True(
+                (a * new Fp12(b.C0 + c.C0, b.C1 + c.C1)).Equals(new Fp12((a * b).C0 + (a * c).C0, (a * b).C1 + (a * c).C1)),
+                $"{_random}"
+            );
             Assert.True(Fp12.Square(a).Equals(a * a), $"{_random}");
             Assert.True((a * Fp12.Invert(a)).Equals(Fp12.One), $"{_random}");
             Assert.True((a.C0 * Fp6.Invert(a.C0)).Equals(Fp6.One), $"{_random}");
@@ -108,7 +114,8 @@ public sealed class ExtensionFieldTests
         var a = _random.NextFp12();
         Assert.True(a.Frobenius().Equals(Power(a, Numbers.P)), $"{_random}");
         var sixth = a;
-        for (var i = 0; i < 6; i++) sixth = sixth.Frobenius();
+        for (var i = 0; i < 6; i++)
+            sixth = sixth.Frobenius();
         Assert.True(sixth.Equals(a.Conjugate()), $"{_random}");
     }
 
@@ -129,7 +136,8 @@ public sealed class ExtensionFieldTests
         for (var bit = (int)exponent.GetBitLength() - 1; bit >= 0; bit--)
         {
             result = Fp12.Square(result);
-            if (!(exponent >> bit).IsEven) result *= a;
+            if (!(exponent >> bit).IsEven)
+                result *= a;
         }
 
         return result;

@@ -9,7 +9,8 @@ public sealed class GroupLawTests
     // Cofactors: (x - 1)^2/3 on the curve, and the twist's (draft-irtf-cfrg-pairing-friendly-curves).
     private static readonly BigInteger H1 = Numbers.Parse("396c8c005555e1568c00aaab0000aaab");
     private static readonly BigInteger H2 = Numbers.Parse(
-        "5d543a95414e7f1091d50792876a202cd91de4547085abaa68a205b2e5a7ddfa628f1cb4d9e82ef21537e293a6691ae1616ec6e786f0c70cf1c38e31c7238e5");
+        "5d543a95414e7f1091d50792876a202cd91de4547085abaa68a205b2e5a7ddfa628f1cb4d9e82ef21537e293a6691ae1616ec6e786f0c70cf1c38e31c7238e5"
+    );
 
     private readonly SeededBytes _random = new();
 
@@ -104,12 +105,15 @@ public sealed class GroupLawTests
     {
         // The curve has all points of that order where the square of the order divides: strip every factor but leave one at the end.
         var rest = curveOrder;
-        while ((rest % order).IsZero) rest /= order;
+        while ((rest % order).IsZero)
+            rest /= order;
         while (true)
         {
             var point = rest.Times(next());
-            if (point.IsInfinity) continue;
-            while (!((BigInteger)order).Times(point).IsInfinity) point = ((BigInteger)order).Times(point);
+            if (point.IsInfinity)
+                continue;
+            while (!((BigInteger)order).Times(point).IsInfinity)
+                point = ((BigInteger)order).Times(point);
             return point;
         }
     }

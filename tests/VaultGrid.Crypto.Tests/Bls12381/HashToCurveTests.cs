@@ -11,37 +11,37 @@ public sealed class HashToCurveTests
 {
     [Fact]
     public void Points_of_G1_are_those_of_RFC_9380() => Check("BLS12381G1_XMD_SHA-256_SSWU_RO_", (message, tag, u, vector) =>
-    {
-        Assert.Equal(Coordinates(vector.GetProperty("P")), G1Point.Hash(message, tag).ToUncompressed());
-        for (var i = 0; i < 2; i++)
         {
-            var q = G1Suite.MapToCurve(Fp.From(u[i]));
-            Assert.Equal(Coordinates(vector.GetProperty($"Q{i}")), PointEncoding<Fp, G1Curve>.Write(q));
-        }
-    });
+            Assert.Equal(Coordinates(vector.GetProperty("P")), G1Point.Hash(message, tag).ToUncompressed());
+            for (var i = 0; i < 2; i++)
+            {
+                var q = G1Suite.MapToCurve(Fp.From(u[i]));
+                Assert.Equal(Coordinates(vector.GetProperty($"Q{i}")), PointEncoding<Fp, G1Curve>.Write(q));
+            }
+        });
 
     [Fact]
     public void Points_of_G2_are_those_of_RFC_9380() => Check("BLS12381G2_XMD_SHA-256_SSWU_RO_", (message, tag, u, vector) =>
-    {
-        Assert.Equal(Coordinates(vector.GetProperty("P")), G2Point.Hash(message, tag).ToUncompressed());
-        for (var i = 0; i < 2; i++)
         {
-            var parts = u[i].Split(",0x");
-            var q = G2Suite.MapToCurve(Fp2.From(parts[0], parts[1]));
-            Assert.Equal(Coordinates(vector.GetProperty($"Q{i}")), PointEncoding<Fp2, G2Curve>.Write(q));
-        }
-    });
+            Assert.Equal(Coordinates(vector.GetProperty("P")), G2Point.Hash(message, tag).ToUncompressed());
+            for (var i = 0; i < 2; i++)
+            {
+                var parts = u[i].Split(",0x");
+                var q = G2Suite.MapToCurve(Fp2.From(parts[0], parts[1]));
+                Assert.Equal(Coordinates(vector.GetProperty($"Q{i}")), PointEncoding<Fp2, G2Curve>.Write(q));
+            }
+        });
 
     [Fact]
     public void Points_of_secp256k1_are_those_of_RFC_9380() => Check("secp256k1_XMD_SHA-256_SSWU_RO_", (message, tag, u, vector) =>
-    {
-        Assert.Equal(Coordinates(vector.GetProperty("P")), Secp256k1Suite.Hash(message, tag).ToUncompressed()[1..]);
-        for (var i = 0; i < 2; i++)
         {
-            var q = Secp256k1Suite.MapToCurve(Fields.Residue<Secp256k1Modulus>.From(u[i]));
-            Assert.Equal(Coordinates(vector.GetProperty($"Q{i}")), q.ToUncompressed()[1..]);
-        }
-    });
+            Assert.Equal(Coordinates(vector.GetProperty("P")), Secp256k1Suite.Hash(message, tag).ToUncompressed()[1..]);
+            for (var i = 0; i < 2; i++)
+            {
+                var q = Secp256k1Suite.MapToCurve(Fields.Residue<Secp256k1Modulus>.From(u[i]));
+                Assert.Equal(Coordinates(vector.GetProperty($"Q{i}")), q.ToUncompressed()[1..]);
+            }
+        });
 
     [Fact]
     public void Hashes_are_those_of_another_library()
@@ -57,11 +57,11 @@ public sealed class HashToCurveTests
 
     [Fact]
     public void Hashes_to_G2_are_those_of_Wycheproof() => WycheproofFile.RunAll("bls_hash_to_g2_test.json", vector =>
-    {
-        var tag = Encoding.ASCII.GetBytes(vector.Group.GetProperty("dst").GetString()!);
-        var hashed = G2Point.Hash(vector.Bytes("msg"), tag);
-        return hashed.Compressed.SequenceEqual(vector.Bytes("expected")) ? null : hashed.ToString();
-    });
+        {
+            var tag = Encoding.ASCII.GetBytes(vector.Group.GetProperty("dst").GetString()!);
+            var hashed = G2Point.Hash(vector.Bytes("msg"), tag);
+            return hashed.Compressed.SequenceEqual(vector.Bytes("expected")) ? null : hashed.ToString();
+        });
 
     // u = 0 and the u with Z·u^2 = -1 take the map's exceptional branch (RFC 9380, 6.6.2).
     [Fact]
@@ -70,8 +70,10 @@ public sealed class HashToCurveTests
         Assert.True(G1Suite.MapToCurve(default).IsOnCurve);
         Assert.True(G2Suite.MapToCurve(default).IsOnCurve);
         Assert.Equal(33, Secp256k1Suite.MapToCurve(default).Compressed.Length);
-        if (Fp.TryRoot(-Fp.Invert(G1Suite.Z), out var u1)) Assert.True(G1Suite.MapToCurve(u1).IsOnCurve);
-        if (Fp2.TryRoot(-Fp2.Invert(G2Suite.Z), out var u2)) Assert.True(G2Suite.MapToCurve(u2).IsOnCurve);
+        if (Fp.TryRoot(-Fp.Invert(G1Suite.Z), out var u1))
+            Assert.True(G1Suite.MapToCurve(u1).IsOnCurve);
+        if (Fp2.TryRoot(-Fp2.Invert(G2Suite.Z), out var u2))
+            Assert.True(G2Suite.MapToCurve(u2).IsOnCurve);
         Assert.True(Fp.TryRoot(-Fp.Invert(G1Suite.Z), out _));
     }
 
@@ -122,5 +124,9 @@ public sealed class HashToCurveTests
 
     // "0xC0,0xC1" for elements of Fp2, which the wire has the other way round.
     private static byte[] Coordinates(JsonElement point) =>
-        [.. new[] { "x", "y" }.SelectMany(name => point.Text(name).Split(',').Reverse()).SelectMany(hex => Convert.FromHexString(hex.AsSpan(2)))];
+        [
+            .. new[] { "x", "y" }
+                .SelectMany(name => point.Text(name).Split(',').Reverse())
+                .SelectMany(hex => Convert.FromHexString(hex.AsSpan(2))),
+        ];
 }

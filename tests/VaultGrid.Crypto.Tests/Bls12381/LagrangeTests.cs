@@ -11,15 +11,21 @@ public sealed class LagrangeTests
     {
         foreach (var vector in GeneratedVectors.Read("bls-shares"))
         {
-            var shares = vector.GetProperty("shares").EnumerateArray()
-                .Select(s => (BlsScalar.Parse(s.Bytes("index")).Value, BlsSignature.Parse(s.Bytes("signature")).Value)).ToArray();
+            var shares = vector
+                .GetProperty("shares")
+                .EnumerateArray()
+                .Select(s => (BlsScalar.Parse(s.Bytes("index")).Value, BlsSignature.Parse(s.Bytes("signature")).Value))
+                .ToArray();
             var combined = BlsSignature.Combine(shares).Value;
             Assert.Equal(vector.Bytes("signature"), combined.Compressed);
             Assert.True(BlsPublicKey.Parse(vector.Bytes("publicKey")).Value.Verify(vector.Bytes("message"), combined));
 
             // The same shares dealt here.
-            var coefficients = vector.GetProperty("coefficients").EnumerateArray()
-                .Select(c => BlsSecretScalar.Take(Convert.FromHexString(c.GetString()!.AsSpan(2))).Value).ToArray();
+            var coefficients = vector
+                .GetProperty("coefficients")
+                .EnumerateArray()
+                .Select(c => BlsSecretScalar.Take(Convert.FromHexString(c.GetString()!.AsSpan(2))).Value)
+                .ToArray();
             foreach (var share in vector.GetProperty("shares").EnumerateArray())
             {
                 using var value = BlsSecretScalar.Evaluate(coefficients, BlsScalar.Parse(share.Bytes("index")).Value);
@@ -29,8 +35,10 @@ public sealed class LagrangeTests
                 Assert.Equal(share.Bytes("key"), plain);
             }
 
-            foreach (var coefficient in coefficients) coefficient.Dispose();
-            if (shares.Length > 2) Assert.NotEqual(combined, BlsSignature.Combine(shares[1..]).Value);
+            foreach (var coefficient in coefficients)
+                coefficient.Dispose();
+            if (shares.Length > 2)
+                Assert.NotEqual(combined, BlsSignature.Combine(shares[1..]).Value);
         }
     }
 
@@ -44,11 +52,14 @@ public sealed class LagrangeTests
             return value.TimesG1Generator();
         }
 
-        var shares = new ulong[] { 2, 5, 7 }.Select(i => (BlsScalar.From(i), Share(i))).ToArray();
+        var shares = new ulong[] { 2, 5, 7 }
+            .Select(i => (BlsScalar.From(i), Share(i)))
+            .ToArray();
         Assert.Equal(coefficients[0].TimesG1Generator(), BlsLagrange.InTheExponent(shares).Value);
         Assert.Equal(Share(9), BlsLagrange.InTheExponent(shares, BlsScalar.From(9)).Value);
         Assert.Equal(Share(5), BlsLagrange.InTheExponent(shares, BlsScalar.From(5)).Value);
-        foreach (var coefficient in coefficients) coefficient.Dispose();
+        foreach (var coefficient in coefficients)
+            coefficient.Dispose();
     }
 
     [Fact]
@@ -67,7 +78,11 @@ public sealed class LagrangeTests
     {
         Assert.Equal(RefusalCode.InputMalformed, BlsLagrange.Coefficients([]).Refusal!.Code);
         Assert.Contains("index 0", BlsLagrange.Coefficients([BlsScalar.One, BlsScalar.Zero]).Refusal!.Detail, StringComparison.Ordinal);
-        Assert.Contains("same index", BlsLagrange.Coefficients([BlsScalar.One, BlsScalar.From(2), BlsScalar.One]).Refusal!.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "same index",
+            BlsLagrange.Coefficients([BlsScalar.One, BlsScalar.From(2), BlsScalar.One]).Refusal!.Detail,
+            StringComparison.Ordinal
+        );
         Assert.NotNull(BlsSignature.Combine([(BlsScalar.Zero, new BlsSignature(G2Point.Generator))]).Refusal);
         Assert.NotNull(BlsLagrange.InTheExponent([(BlsScalar.One, G1Point.Generator), (BlsScalar.One, G1Point.Generator)]).Refusal);
     }

@@ -27,7 +27,23 @@ public sealed class MultiplicationTests
     public void Both_ways_to_multiply_agree_with_double_and_add()
     {
         var z2 = Numbers.Z * Numbers.Z;
-        var corners = new[] { 0, 1, 2, 15, 16, Numbers.Z - 1, Numbers.Z, Numbers.Z + 1, z2 - 1, z2, z2 + 1, z2 * Numbers.Z, Numbers.R - 1, Numbers.R - 2 };
+        var corners = new[]
+        {
+            0,
+            1,
+            2,
+            15,
+            16,
+            Numbers.Z - 1,
+            Numbers.Z,
+            Numbers.Z + 1,
+            z2 - 1,
+            z2,
+            z2 + 1,
+            z2 * Numbers.Z,
+            Numbers.R - 1,
+            Numbers.R - 2,
+        };
         var (p, q) = (_random.NextG1(), _random.NextG2());
         for (var i = 0; i < 100; i++)
         {
@@ -55,11 +71,28 @@ public sealed class MultiplicationTests
     {
         var points1 = Enumerable.Range(0, count).Select(i => i % 9 == 5 ? G1Point.Identity : _random.NextG1()).ToArray();
         var points2 = Enumerable.Range(0, count).Select(_ => _random.NextG2()).ToArray();
-        var scalars = Enumerable.Range(0, count).Select(i => (i % 7) switch { 3 => BlsScalar.Zero, 4 => BlsScalar.One, _ => _random.Next(Numbers.R).ToScalar() }).ToArray();
-        if (count > 2) (points1[2], points2[2]) = (points1[1].Negate(), points2[1]);
+        var scalars = Enumerable
+            .Range(0, count)
+            .Select(i =>
+                (i % 7) switch
+                {
+                    3 => BlsScalar.Zero,
+                    4 => BlsScalar.One,
+                    _ => _random.Next(Numbers.R).ToScalar(),
+                }
+            )
+            .ToArray();
+        if (count > 2)
+            (points1[2], points2[2]) = (points1[1].Negate(), points2[1]);
 
-        Assert.Equal(G1Point.Sum([.. points1.Zip(scalars, (p, k) => p.MultiplyVarTime(k))]), G1Point.LinearCombinationVarTime(points1, scalars));
-        Assert.Equal(G2Point.Sum([.. points2.Zip(scalars, (p, k) => p.MultiplyVarTime(k))]), G2Point.LinearCombinationVarTime(points2, scalars));
+        Assert.Equal(
+            G1Point.Sum([.. points1.Zip(scalars, (p, k) => p.MultiplyVarTime(k))]),
+            G1Point.LinearCombinationVarTime(points1, scalars)
+        );
+        Assert.Equal(
+            G2Point.Sum([.. points2.Zip(scalars, (p, k) => p.MultiplyVarTime(k))]),
+            G2Point.LinearCombinationVarTime(points2, scalars)
+        );
     }
 
     [Fact]

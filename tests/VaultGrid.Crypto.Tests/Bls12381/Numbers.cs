@@ -8,7 +8,9 @@ namespace VaultGrid.Crypto.Tests.Bls12381;
 /// <summary>The arithmetic's second opinion: System.Numerics, whole numbers and textbook methods.</summary>
 internal static class Numbers
 {
-    public static readonly BigInteger P = Parse("1a0111ea397fe69a4b1ba7b6434bacd764774b84f38512bf6730d2a0f6b0f6241eabfffeb153ffffb9feffffffffaaab");
+    public static readonly BigInteger P = Parse(
+        "1a0111ea397fe69a4b1ba7b6434bacd764774b84f38512bf6730d2a0f6b0f6241eabfffeb153ffffb9feffffffffaaab"
+    );
     public static readonly BigInteger R = Parse("73eda753299d7d483339d80809a1d80553bda402fffe5bfeffffffff00000001");
     public static readonly BigInteger Z = Parse("d201000000010000");
 
@@ -39,7 +41,8 @@ internal static class Numbers
         return ((value % modulus) + modulus) % modulus;
     }
 
-    public static Fp ToFp(this BigInteger number) => Fp.TryRead(Write(number, 48), out var value) ? value : throw new ArgumentException("not below p");
+    public static Fp ToFp(this BigInteger number) =>
+        Fp.TryRead(Write(number, 48), out var value) ? value : throw new ArgumentException("not below p");
 
     public static BigInteger ToNumber(this in Fp value)
     {
@@ -69,7 +72,8 @@ internal static class Numbers
         for (var bit = (int)k.GetBitLength() - 1; bit >= 0; bit--)
         {
             sum += sum;
-            if (!(k >> bit).IsEven) sum += point;
+            if (!(k >> bit).IsEven)
+                sum += point;
         }
 
         return sum;
@@ -79,13 +83,15 @@ internal static class Numbers
     public static Projective<Fp, G1Curve> NextOnCurve1(this SeededBytes random)
     {
         for (var x = random.Uniform(); ; x += Fp.One)
-            if (Fp.TryRoot((Fp.Square(x) * x) + G1Curve.B, out var y)) return new(x, y);
+            if (Fp.TryRoot((Fp.Square(x) * x) + G1Curve.B, out var y))
+                return new(x, y);
     }
 
     public static Projective<Fp2, G2Curve> NextOnCurve2(this SeededBytes random)
     {
         for (var x = new Fp2(random.Uniform(), random.Uniform()); ; x += Fp2.One)
-            if (Fp2.TryRoot((Fp2.Square(x) * x) + G2Curve.B, out var y)) return new(x, y);
+            if (Fp2.TryRoot((Fp2.Square(x) * x) + G2Curve.B, out var y))
+                return new(x, y);
     }
 
     public static G1Point NextG1(this SeededBytes random) => G1Point.Generator.MultiplyVarTime((random.Next(R - 1) + 1).ToScalar());

@@ -11,9 +11,10 @@ public sealed class PointEncodingTests
     {
         foreach (var vector in GeneratedVectors.Read("bls-encodings"))
         {
-            var accepted = vector.Text("group") == "G1"
-                ? G1Point.Parse(vector.Bytes("encoding")).Is(out _, out _)
-                : G2Point.Parse(vector.Bytes("encoding")).Is(out _, out _);
+            var accepted =
+                vector.Text("group") == "G1"
+                    ? G1Point.Parse(vector.Bytes("encoding")).Is(out _, out _)
+                    : G2Point.Parse(vector.Bytes("encoding")).Is(out _, out _);
             Assert.True(vector.GetProperty("accepted").GetBoolean() == accepted, vector.ToString());
         }
     }
@@ -36,7 +37,10 @@ public sealed class PointEncodingTests
     [Fact]
     public void The_generators_and_infinity_have_their_known_encodings()
     {
-        Assert.Equal("0x97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb", G1Point.Generator.ToString());
+        Assert.Equal(
+            "0x97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb",
+            G1Point.Generator.ToString()
+        );
         Assert.StartsWith("0x93e02b6052719f607dacd3a088274f65", G2Point.Generator.ToString(), StringComparison.Ordinal);
         Assert.Equal(Infinity(48, 0xc0), G1Point.Identity.Compressed);
         Assert.Equal(Infinity(96, 0xc0), G2Point.Identity.Compressed);
@@ -91,7 +95,8 @@ public sealed class PointEncodingTests
         {
             var p = G1Point.Generator.MultiplyVarTime(BlsScalar.From((ulong)i + 1));
             var x = Numbers.Read(WithFlags(p.Compressed, 0)) + Numbers.P;
-            if (x.GetBitLength() > 381) continue;
+            if (x.GetBitLength() > 381)
+                continue;
             added++;
             var bytes = Numbers.Write(x, 48);
             bytes[0] |= (byte)(p.Compressed[0] & 0xe0);
@@ -146,15 +151,19 @@ public sealed class PointEncodingTests
         for (var i = 0; i < 400; i++)
         {
             var bytes = _random.NextG1().Compressed.ToArray();
-            for (var n = _random.NextInt(3); n >= 0; n--) bytes[_random.NextInt(48)] ^= (byte)(1 << _random.NextInt(8));
-            if (G1Point.Parse(bytes).Is(out var point, out _)) Assert.True(point.Compressed.SequenceEqual(bytes), $"{_random}");
+            for (var n = _random.NextInt(3); n >= 0; n--)
+                bytes[_random.NextInt(48)] ^= (byte)(1 << _random.NextInt(8));
+            if (G1Point.Parse(bytes).Is(out var point, out _))
+                Assert.True(point.Compressed.SequenceEqual(bytes), $"{_random}");
         }
 
         for (var i = 0; i < 400; i++)
         {
             var bytes = _random.NextG2().ToUncompressed();
-            for (var n = _random.NextInt(3); n >= 0; n--) bytes[_random.NextInt(192)] ^= (byte)(1 << _random.NextInt(8));
-            if (G2Point.ParseUncompressed(bytes).Is(out var point, out _)) Assert.True(point.ToUncompressed().AsSpan().SequenceEqual(bytes), $"{_random}");
+            for (var n = _random.NextInt(3); n >= 0; n--)
+                bytes[_random.NextInt(192)] ^= (byte)(1 << _random.NextInt(8));
+            if (G2Point.ParseUncompressed(bytes).Is(out var point, out _))
+                Assert.True(point.ToUncompressed().AsSpan().SequenceEqual(bytes), $"{_random}");
         }
     }
 

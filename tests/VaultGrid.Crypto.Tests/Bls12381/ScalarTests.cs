@@ -18,7 +18,17 @@ public sealed class ScalarTests
     [Fact]
     public void Digits_in_base_z_make_up_the_scalar_again()
     {
-        var corners = new[] { 0, 1, Numbers.Z - 1, Numbers.Z, Numbers.Z * Numbers.Z, (Numbers.Z * Numbers.Z) - 1, Numbers.R - 1, BigInteger.Pow(Numbers.Z, 3) };
+        var corners = new[]
+        {
+            0,
+            1,
+            Numbers.Z - 1,
+            Numbers.Z,
+            Numbers.Z * Numbers.Z,
+            (Numbers.Z * Numbers.Z) - 1,
+            Numbers.R - 1,
+            BigInteger.Pow(Numbers.Z, 3),
+        };
         var digits = new ulong[4];
         for (var i = 0; i < 3000; i++)
         {
@@ -103,7 +113,8 @@ public sealed class ScalarTests
         where TModulus : struct, IModulus
     {
         var modulus = Numbers.Read(TModulus.BigEndian);
-        Residue<TModulus> From(BigInteger n) => Residue<TModulus>.TryRead(Numbers.Write(n, 32), out var value) ? value : throw new ArgumentException("too large");
+        Residue<TModulus> From(BigInteger n) =>
+            Residue<TModulus>.TryRead(Numbers.Write(n, 32), out var value) ? value : throw new ArgumentException("too large");
         BigInteger To(Residue<TModulus> value)
         {
             var bytes = new byte[32];
@@ -117,7 +128,8 @@ public sealed class ScalarTests
             Assert.True(To(From(a) + From(b)) == (a + b) % modulus, $"{_random}");
             Assert.True(To(From(a) - From(b)) == (a - b + modulus) % modulus, $"{_random}");
             Assert.True(To(From(a) * From(b)) == a * b % modulus, $"{_random}");
-            if (i % 50 == 0) Assert.True(To(Residue<TModulus>.Invert(From(a))) == BigInteger.ModPow(a, modulus - 2, modulus), $"{_random}");
+            if (i % 50 == 0)
+                Assert.True(To(Residue<TModulus>.Invert(From(a))) == BigInteger.ModPow(a, modulus - 2, modulus), $"{_random}");
             var wide = _random.Next(33 + _random.NextInt(32));
             Assert.True(To(Residue<TModulus>.Reduce(wide)) == Numbers.Read(wide) % modulus, $"{_random}");
         }

@@ -10,12 +10,24 @@ public sealed class HexAndHashTests
     public void Hex_is_written_as_it_is_read(string text) => Assert.Equal(text, Hex.Encode(Hex.Decode(text)));
 
     [Theory]
-    [InlineData(null), InlineData(""), InlineData("0"), InlineData("00"), InlineData("0x0"), InlineData("0X00"), InlineData("0xFF"), InlineData("0x0g"), InlineData("0x 0"), InlineData(" 0x00")]
+    [
+        InlineData(null),
+        InlineData(""),
+        InlineData("0"),
+        InlineData("00"),
+        InlineData("0x0"),
+        InlineData("0X00"),
+        InlineData("0xFF"),
+        InlineData("0x0g"),
+        InlineData("0x 0"),
+        InlineData(" 0x00")
+    ]
     public void Any_other_hex_is_refused(string? text)
     {
         Assert.False(Hex.TryDecode(text, out _));
         Assert.False(Hex.TryDecode(text, new byte[1]));
-        if (text is not null) Assert.Throws<FormatException>(() => Hex.Decode(text));
+        if (text is not null)
+            Assert.Throws<FormatException>(() => Hex.Decode(text));
     }
 
     [Fact]

@@ -6,23 +6,24 @@ public sealed class Bech32Tests
     private static readonly string Zeros = new('q', 82);
     private static readonly string Ones = new('l', 82);
 
-    public static TheoryData<string, Bech32Variant> Valid => new()
-    {
-        { "A12UEL5L", Bech32Variant.Bech32 },
-        { "a12uel5l", Bech32Variant.Bech32 },
-        { "an83characterlonghumanreadablepartthatcontainsthenumber1andtheexcludedcharactersbio1tt5tgs", Bech32Variant.Bech32 },
-        { "abcdef1qpzry9x8gf2tvdw0s3jn54khce6mua7lmqqqxw", Bech32Variant.Bech32 },
-        { $"11{Zeros}c8247j", Bech32Variant.Bech32 },
-        { "split1checkupstagehandshakeupstreamerranterredcaperred2y9e3w", Bech32Variant.Bech32 },
-        { "?1ezyfcl", Bech32Variant.Bech32 },
-        { "A1LQFN3A", Bech32Variant.Bech32m },
-        { "a1lqfn3a", Bech32Variant.Bech32m },
-        { "an83characterlonghumanreadablepartthatcontainsthetheexcludedcharactersbioandnumber11sg7hg6", Bech32Variant.Bech32m },
-        { "abcdef1l7aum6echk45nj3s0wdvt2fg8x9yrzpqzd3ryx", Bech32Variant.Bech32m },
-        { $"11{Ones}ludsr8", Bech32Variant.Bech32m },
-        { "split1checkupstagehandshakeupstreamerranterredcaperredlc445v", Bech32Variant.Bech32m },
-        { "?1v759aa", Bech32Variant.Bech32m },
-    };
+    public static TheoryData<string, Bech32Variant> Valid =>
+        new()
+        {
+            { "A12UEL5L", Bech32Variant.Bech32 },
+            { "a12uel5l", Bech32Variant.Bech32 },
+            { "an83characterlonghumanreadablepartthatcontainsthenumber1andtheexcludedcharactersbio1tt5tgs", Bech32Variant.Bech32 },
+            { "abcdef1qpzry9x8gf2tvdw0s3jn54khce6mua7lmqqqxw", Bech32Variant.Bech32 },
+            { $"11{Zeros}c8247j", Bech32Variant.Bech32 },
+            { "split1checkupstagehandshakeupstreamerranterredcaperred2y9e3w", Bech32Variant.Bech32 },
+            { "?1ezyfcl", Bech32Variant.Bech32 },
+            { "A1LQFN3A", Bech32Variant.Bech32m },
+            { "a1lqfn3a", Bech32Variant.Bech32m },
+            { "an83characterlonghumanreadablepartthatcontainsthetheexcludedcharactersbioandnumber11sg7hg6", Bech32Variant.Bech32m },
+            { "abcdef1l7aum6echk45nj3s0wdvt2fg8x9yrzpqzd3ryx", Bech32Variant.Bech32m },
+            { $"11{Ones}ludsr8", Bech32Variant.Bech32m },
+            { "split1checkupstagehandshakeupstreamerranterredcaperredlc445v", Bech32Variant.Bech32m },
+            { "?1v759aa", Bech32Variant.Bech32m },
+        };
 
     [Theory, MemberData(nameof(Valid))]
     public void Published_texts_are_read_and_written_again(string text, Bech32Variant variant)

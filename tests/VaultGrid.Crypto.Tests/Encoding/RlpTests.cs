@@ -98,9 +98,10 @@ public sealed class RlpTests
         Assert.Equal([0x82, 0xAB, 0xCD], decoded.Encode());
     }
 
-    private static RlpItem Build(JsonElement value) => value.ValueKind == JsonValueKind.Array
-        ? RlpItem.ListOf(value.EnumerateArray().Select(Build))
-        : RlpItem.Of(Convert.FromHexString(value.GetString().AsSpan(2)));
+    private static RlpItem Build(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Array
+            ? RlpItem.ListOf(value.EnumerateArray().Select(Build))
+            : RlpItem.Of(Convert.FromHexString(value.GetString().AsSpan(2)));
 
     private static void AssertSame(JsonElement expected, RlpItem actual)
     {
@@ -112,6 +113,7 @@ public sealed class RlpTests
 
         var items = Assert.IsType<RlpItem.List>(actual).Items;
         Assert.Equal(expected.GetArrayLength(), items.Count);
-        foreach (var (child, item) in expected.EnumerateArray().Zip(items)) AssertSame(child, item);
+        foreach (var (child, item) in expected.EnumerateArray().Zip(items))
+            AssertSame(child, item);
     }
 }

@@ -36,7 +36,9 @@ public sealed class ContractDescriptorTests
               "display": { "formats": { "lend(address token, uint256 amount)": { "fields": [{ "path": "amount", "label": "Sum" }, { "path": "token", "label": "Of" }] } } } }
             """;
         Assert.Contains("'includes' names another file", Parse(Outer).Refusal!.Detail, StringComparison.Ordinal);
-        var merged = ContractDescriptor.Parse(ContractDescriptor.Merge(Encoding.UTF8.GetBytes(Outer), Encoding.UTF8.GetBytes(Good)).Value).Value;
+        var merged = ContractDescriptor
+            .Parse(ContractDescriptor.Merge(Encoding.UTF8.GetBytes(Outer), Encoding.UTF8.GetBytes(Good)).Value)
+            .Value;
         Assert.Equal("Bank", merged.Owner);
         Assert.Equal(10ul, Assert.Single(merged.Deployments).Chain);
         var fields = merged.Find(new AbiFunction("lend(address,uint256)").Selector)!.Fields;

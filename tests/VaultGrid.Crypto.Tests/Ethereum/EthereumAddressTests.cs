@@ -18,7 +18,8 @@ public sealed class EthereumAddressTests
     public void Reads_an_address_without_capitals_as_one_without_a_checksum() =>
         Assert.Equal(
             "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed",
-            EthereumAddress.Parse("0x5aaeb6053f3e94c9b9a09f33669435e7ef1beaed").Value.ToString());
+            EthereumAddress.Parse("0x5aaeb6053f3e94c9b9a09f33669435e7ef1beaed").Value.ToString()
+        );
 
     [Theory]
     [InlineData(null)]
@@ -34,7 +35,8 @@ public sealed class EthereumAddressTests
     [InlineData("0x5aAeb6053F3E94C9b9A09f33669435E7Ef1Beaed")]
     [InlineData("0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAeD")]
     [InlineData("0x5aaeb6053f3e94c9b9a09f33669435e7ef1bea\u212ad")] // a letter that ToLower turns into an ASCII k
-    public void Refuses_every_other_text(string? text) => Assert.Equal(RefusalCode.InputMalformed, EthereumAddress.Parse(text).Refusal!.Code);
+    public void Refuses_every_other_text(string? text) =>
+        Assert.Equal(RefusalCode.InputMalformed, EthereumAddress.Parse(text).Refusal!.Code);
 
     [Fact]
     public void A_changed_case_of_any_letter_is_refused()
@@ -44,9 +46,11 @@ public sealed class EthereumAddressTests
             var text = vector.Text("address");
             for (var i = 2; i < text.Length; i++)
             {
-                if (char.IsAsciiDigit(text[i])) continue;
+                if (char.IsAsciiDigit(text[i]))
+                    continue;
                 var changed = text[..i] + (char)(text[i] ^ 0x20) + text[(i + 1)..];
-                if (changed.Any(char.IsAsciiLetterUpper)) Assert.NotNull(EthereumAddress.Parse(changed).Refusal);
+                if (changed.Any(char.IsAsciiLetterUpper))
+                    Assert.NotNull(EthereumAddress.Parse(changed).Refusal);
             }
         }
     }

@@ -18,20 +18,38 @@ public sealed class EthereumLiveTests
         var transactions = new RandomTransactions(_random);
         EthereumTransaction[] all = [.. Enumerable.Range(0, Cases).Select(_ => transactions.Next())];
         var secret = _random.Next(32);
-        var questions = all.Select(transaction => (object)new { ask = "transaction", transaction = JsonDocument.Parse(TransactionJson.Write(transaction)), key = Hex.Encode(secret) }).ToList();
+        var questions = all.Select(transaction =>
+                (object)
+                    new
+                    {
+                        ask = "transaction",
+                        transaction = JsonDocument.Parse(TransactionJson.Write(transaction)),
+                        key = Hex.Encode(secret),
+                    }
+            )
+            .ToList();
         using var key = PrivateKey.Take(secret).Value;
         var answers = await OtherLibrary.AskAsync("ethereum-live.mjs", "ethers", [.. questions], TestContext.Current.CancellationToken);
         foreach (var (transaction, answer) in all.Zip(answers))
         {
             var json = Encoding.UTF8.GetString(TransactionJson.Write(transaction));
             Assert.True(answer.Text("unsigned") == Hex.Encode(transaction.EncodeUnsigned()), $"{_random}: {json}");
-            Assert.True(answer.Text("signed") == Hex.Encode(transaction.EncodeSigned(key.SignDeterministic(transaction.SigningHash.ToArray()))), $"{_random}: {json}");
+            Assert.True(
+                answer.Text("signed") == Hex.Encode(transaction.EncodeSigned(key.SignDeterministic(transaction.SigningHash.ToArray()))),
+                $"{_random}: {json}"
+            );
             if (transaction is Eip7702Transaction { Authorizations: var authorizations })
-                Assert.Equal(authorizations.Select(authorization => authorization.RecoverAccount().Value.ToString()), answer.GetProperty("signers").EnumerateArray().Select(signer => signer.GetString()));
+                Assert.Equal(
+                    authorizations.Select(authorization => authorization.RecoverAccount().Value.ToString()),
+                    answer.GetProperty("signers").EnumerateArray().Select(signer => signer.GetString())
+                );
             foreach (var text in new[] { json, answer.Text("ethers"), answer.Text("viem"), answer.Text("rpc") }.OfType<string>())
             {
                 var read = TransactionJson.Parse(Encoding.UTF8.GetBytes(text));
-                Assert.True(read.Refusal is null && PublicBytes.Equal(read.Value.Transaction.EncodeUnsigned(), transaction.EncodeUnsigned()), $"{_random}: {text}: {read.Refusal}");
+                Assert.True(
+                    read.Refusal is null && PublicBytes.Equal(read.Value.Transaction.EncodeUnsigned(), transaction.EncodeUnsigned()),
+                    $"{_random}: {text}: {read.Refusal}"
+                );
             }
         }
     }
@@ -51,13 +69,20 @@ public sealed class EthereumLiveTests
             foreach (var text in answer.GetProperty("texts").EnumerateArray().Select(text => text.GetString()!))
             {
                 var data = TypedData.Parse(Encoding.UTF8.GetBytes(text));
-                Assert.True(data.Refusal is null && data.Value.Digest.ToString() == answer.Text("digest"), $"{_random}: {text}: {data.Refusal}");
+                Assert.True(
+                    data.Refusal is null && data.Value.Digest.ToString() == answer.Text("digest"),
+                    $"{_random}: {text}: {data.Refusal}"
+                );
             }
         }
 
-        foreach (var answer in answers.Skip(Cases).Take(100)) AssertSignIn(answer);
+        foreach (var answer in answers.Skip(Cases).Take(100))
+            AssertSignIn(answer);
         foreach (var (question, answer) in questions.Zip(answers).Skip(Cases + 100))
-            Assert.Equal(answer.GetString(), PersonalMessage.Digest(JsonSerializer.SerializeToElement(question).Bytes("message")).ToString());
+            Assert.Equal(
+                answer.GetString(),
+                PersonalMessage.Digest(JsonSerializer.SerializeToElement(question).Bytes("message")).ToString()
+            );
     }
 
     [Fact]
@@ -73,11 +98,15 @@ public sealed class EthereumLiveTests
             var arguments = function.Arguments(Call("data"));
             Assert.True(arguments is not null, $"{_random}: {answer}");
             Assert.Equal(answer.GetProperty("texts").EnumerateArray().Select(text => text.GetString()), Parts(arguments));
-            Assert.True(function.Arguments(Call("changed")) is not null == answer.GetProperty("isCanonical").GetBoolean(), $"{_random}: {answer}");
+            Assert.True(
+                function.Arguments(Call("changed")) is not null == answer.GetProperty("isCanonical").GetBoolean(),
+                $"{_random}: {answer}"
+            );
         }
     }
 
-    private static IEnumerable<string> Parts(AbiValue value) => value is AbiValue.List list ? list.Values.SelectMany(Parts) : [value.ToString()!];
+    private static IEnumerable<string> Parts(AbiValue value) =>
+        value is AbiValue.List list ? list.Values.SelectMany(Parts) : [value.ToString()!];
 
     private static void AssertSignIn(JsonElement answer)
     {

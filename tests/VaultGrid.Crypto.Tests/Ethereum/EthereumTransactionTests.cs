@@ -89,7 +89,8 @@ public sealed class EthereumTransactionTests
         foreach (var vector in TransactionVectors.All.Take(60))
         {
             var bytes = vector.Bytes("unsigned");
-            for (var length = 0; length < bytes.Length; length++) Assert.NotNull(EthereumTransaction.DecodeUnsigned(bytes.AsSpan(0, length)).Refusal);
+            for (var length = 0; length < bytes.Length; length++)
+                Assert.NotNull(EthereumTransaction.DecodeUnsigned(bytes.AsSpan(0, length)).Refusal);
             Assert.NotNull(EthereumTransaction.DecodeUnsigned([.. bytes, 0]).Refusal);
             Assert.NotNull(EthereumTransaction.DecodeUnsigned([0, .. bytes]).Refusal);
         }
@@ -101,7 +102,11 @@ public sealed class EthereumTransactionTests
     {
         var transaction = new Eip155Transaction
         {
-            ChainId = 1, Nonce = 9, GasPrice = 20_000_000_000, GasLimit = 21_000, Value = 1_000_000_000_000_000_000,
+            ChainId = 1,
+            Nonce = 9,
+            GasPrice = 20_000_000_000,
+            GasLimit = 21_000,
+            Value = 1_000_000_000_000_000_000,
             To = EthereumAddress.Parse("0x3535353535353535353535353535353535353535").Value,
         };
         Assert.Equal("0xdaf5a779ae972f972197303d7b574746c7ef83eadac0f2791ad23db92e4c8e53", transaction.SigningHash.ToString());

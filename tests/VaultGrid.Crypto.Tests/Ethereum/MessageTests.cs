@@ -24,7 +24,10 @@ public sealed class MessageTests
     // Known from other wallets: personal_sign of "hello world".
     [Fact]
     public void A_personal_message_is_hashed_with_its_length() =>
-        Assert.Equal("0xd9eba16ed0ecae432b71fe008c98cc872bb4cc214d3220a36f365326cf807d68", PersonalMessage.Digest("hello world"u8).ToString());
+        Assert.Equal(
+            "0xd9eba16ed0ecae432b71fe008c98cc872bb4cc214d3220a36f365326cf807d68",
+            PersonalMessage.Digest("hello world"u8).ToString()
+        );
 
     [Fact]
     public void A_text_to_sign_in_says_who_asks_and_until_when()

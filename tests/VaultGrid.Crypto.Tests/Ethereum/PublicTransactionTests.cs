@@ -27,10 +27,13 @@ public sealed class PublicTransactionTests
             foreach (var (form, type, members) in Forms)
             {
                 var json = new JsonObject { ["type"] = type };
-                foreach (var name in Common.Concat(members)) json[name] = JsonNode.Parse(vector.GetProperty("transaction").GetProperty(name).GetRawText());
+                foreach (var name in Common.Concat(members))
+                    json[name] = JsonNode.Parse(vector.GetProperty("transaction").GetProperty(name).GetRawText());
                 var read = TransactionJson.Parse(JsonSerializer.SerializeToUtf8Bytes(json));
-                if (type == 3 && HasNoBlob(vector)) Assert.Equal(RefusalCode.TransactionMalformed, read.Refusal!.Code);
-                else Assert.Equal(vector.Text($"unsigned{form}"), Hex.Encode(read.Value.Transaction.EncodeUnsigned()));
+                if (type == 3 && HasNoBlob(vector))
+                    Assert.Equal(RefusalCode.TransactionMalformed, read.Refusal!.Code);
+                else
+                    Assert.Equal(vector.Text($"unsigned{form}"), Hex.Encode(read.Value.Transaction.EncodeUnsigned()));
             }
         }
     }
@@ -44,14 +47,22 @@ public sealed class PublicTransactionTests
             using var key = PrivateKey.Take(vector.Bytes("privateKey")).Value;
             foreach (var form in Forms.Select(form => form.Form).Append("Legacy"))
             {
-                if (form == "Cancun" && HasNoBlob(vector)) continue;
+                if (form == "Cancun" && HasNoBlob(vector))
+                    continue;
                 var transaction = EthereumTransaction.DecodeUnsigned(vector.Bytes($"unsigned{form}")).Value;
-                Assert.Equal(vector.Text($"signed{form}"), Hex.Encode(transaction.EncodeSigned(key.SignDeterministic(transaction.SigningHash.ToArray()))));
-                Assert.Equal(EthereumAddress.Of(key.PublicKey), EthereumTransaction.DecodeSigned(vector.Bytes($"signed{form}")).Value.RecoverSender().Value);
+                Assert.Equal(
+                    vector.Text($"signed{form}"),
+                    Hex.Encode(transaction.EncodeSigned(key.SignDeterministic(transaction.SigningHash.ToArray())))
+                );
+                Assert.Equal(
+                    EthereumAddress.Of(key.PublicKey),
+                    EthereumTransaction.DecodeSigned(vector.Bytes($"signed{form}")).Value.RecoverSender().Value
+                );
             }
         }
     }
 
     // Which no chain takes (EIP-4844).
-    private static bool HasNoBlob(JsonElement vector) => vector.GetProperty("transaction").GetProperty("blobVersionedHashes").GetArrayLength() == 0;
+    private static bool HasNoBlob(JsonElement vector) =>
+        vector.GetProperty("transaction").GetProperty("blobVersionedHashes").GetArrayLength() == 0;
 }

@@ -7,26 +7,76 @@ internal sealed class RandomTransactions(SeededBytes random)
 {
     public EthereumTransaction Next()
     {
-        var (nonce, gas, value, data) = ((ulong)random.NextInt(int.MaxValue), (ulong)random.NextInt(int.MaxValue), Number(), random.Next(random.NextInt(4) * random.NextInt(100)));
+        var (nonce, gas, value, data) = (
+            (ulong)random.NextInt(int.MaxValue),
+            (ulong)random.NextInt(int.MaxValue),
+            Number(),
+            random.Next(random.NextInt(4) * random.NextInt(100))
+        );
         EthereumAddress? to = data.Length > 0 && random.NextInt(5) == 0 ? null : Address();
         var (chain, low, high) = ((ulong)random.NextInt(int.MaxValue) + 1, Number(), Number());
-        if (low > high) (low, high) = (high, low);
+        if (low > high)
+            (low, high) = (high, low);
         return random.NextInt(5) switch
         {
-            0 => new Eip155Transaction { ChainId = chain, Nonce = nonce, GasPrice = low, GasLimit = gas, To = to, Value = value, Data = data },
-            1 => new Eip2930Transaction { ChainId = chain, Nonce = nonce, GasPrice = low, GasLimit = gas, To = to, Value = value, Data = data, AccessList = AccessList() },
+            0 => new Eip155Transaction
+            {
+                ChainId = chain,
+                Nonce = nonce,
+                GasPrice = low,
+                GasLimit = gas,
+                To = to,
+                Value = value,
+                Data = data,
+            },
+            1 => new Eip2930Transaction
+            {
+                ChainId = chain,
+                Nonce = nonce,
+                GasPrice = low,
+                GasLimit = gas,
+                To = to,
+                Value = value,
+                Data = data,
+                AccessList = AccessList(),
+            },
             2 => new Eip1559Transaction
             {
-                ChainId = chain, Nonce = nonce, MaxPriorityFeePerGas = low, MaxFeePerGas = high, GasLimit = gas, To = to, Value = value, Data = data, AccessList = AccessList(),
+                ChainId = chain,
+                Nonce = nonce,
+                MaxPriorityFeePerGas = low,
+                MaxFeePerGas = high,
+                GasLimit = gas,
+                To = to,
+                Value = value,
+                Data = data,
+                AccessList = AccessList(),
             },
             3 => new Eip4844Transaction
             {
-                ChainId = chain, Nonce = nonce, MaxPriorityFeePerGas = low, MaxFeePerGas = high, GasLimit = gas, To = Address(), Value = value, Data = data, AccessList = AccessList(),
-                MaxFeePerBlobGas = Number(), BlobVersionedHashes = Several(1, () => new Hash256([1, .. random.Next(31)])),
+                ChainId = chain,
+                Nonce = nonce,
+                MaxPriorityFeePerGas = low,
+                MaxFeePerGas = high,
+                GasLimit = gas,
+                To = Address(),
+                Value = value,
+                Data = data,
+                AccessList = AccessList(),
+                MaxFeePerBlobGas = Number(),
+                BlobVersionedHashes = Several(1, () => new Hash256([1, .. random.Next(31)])),
             },
             _ => new Eip7702Transaction
             {
-                ChainId = chain, Nonce = nonce, MaxPriorityFeePerGas = low, MaxFeePerGas = high, GasLimit = gas, To = Address(), Value = value, Data = data, AccessList = AccessList(),
+                ChainId = chain,
+                Nonce = nonce,
+                MaxPriorityFeePerGas = low,
+                MaxFeePerGas = high,
+                GasLimit = gas,
+                To = Address(),
+                Value = value,
+                Data = data,
+                AccessList = AccessList(),
                 Authorizations = Several(1, Authorization),
             },
         };
@@ -40,11 +90,17 @@ internal sealed class RandomTransactions(SeededBytes random)
     public Eip7702Authorization Authorization()
     {
         using var key = random.PrivateKey();
-        var unsigned = new Eip7702Authorization((ulong)random.NextInt(3), Address(), (ulong)random.NextInt(1000), key.SignDeterministic(new byte[32]));
+        var unsigned = new Eip7702Authorization(
+            (ulong)random.NextInt(3),
+            Address(),
+            (ulong)random.NextInt(1000),
+            key.SignDeterministic(new byte[32])
+        );
         return unsigned with { Signature = key.SignDeterministic(unsigned.SigningHash.ToArray()) };
     }
 
-    private AccessListEntry[] AccessList() => Several(0, () => new AccessListEntry(Address(), Several(0, () => new Hash256(random.Next(32)))));
+    private AccessListEntry[] AccessList() =>
+        Several(0, () => new AccessListEntry(Address(), Several(0, () => new Hash256(random.Next(32)))));
 
     private T[] Several<T>(int least, Func<T> make) => [.. Enumerable.Range(0, least + random.NextInt(3)).Select(_ => make())];
 }

@@ -11,10 +11,18 @@ public sealed class TransactionJsonTests
     private const string Same = $"{{{Payment},{Fees}}}";
 
     [Theory]
-    [InlineData("""{"type":2,"to":"0x70997970C51812dc3A010C7d01b50e0d17dc79C8","data":"0x","nonce":3,"gasLimit":"21000","gasPrice":null,"maxPriorityFeePerGas":"1500000000","maxFeePerGas":"30000000000","value":"1000","chainId":"1","sig":null,"accessList":[]}""")]
-    [InlineData("""{"from":"0x3c44cdddb6a900fa2b585dd299e03d12fa4293bc","to":"0x70997970c51812dc3a010c7d01b50e0d17dc79c8","gas":"0x5208","maxFeePerGas":"0x6fc23ac00","maxPriorityFeePerGas":"0x59682f00","value":"0x3e8","nonce":"0x3","chainId":"0x1","input":"0x","type":"0x2"}""")]
-    [InlineData("""{"type":"eip1559","to":"0x70997970C51812DC3A010C7D01B50E0D17DC79C8","gas":21000,"gasLimit":21000,"maxFeePerGas":30000000000,"maxPriorityFeePerGas":1500000000,"value":1000,"nonce":3,"chainId":1,"data":"0x","input":"0x"}""")]
-    [InlineData("""{"account":{"address":"0x3C44CdDdB6a900fa2b585dd299e03d12FA4293BC","type":"json-rpc"},"type":"eip1559","to":"0x70997970C51812dc3A010C7d01b50e0d17dc79C8","gas":"21000","maxFeePerGas":"30000000000","maxPriorityFeePerGas":"1500000000","value":"1000","nonce":3,"chainId":1}""")]
+    [InlineData(
+        """{"type":2,"to":"0x70997970C51812dc3A010C7d01b50e0d17dc79C8","data":"0x","nonce":3,"gasLimit":"21000","gasPrice":null,"maxPriorityFeePerGas":"1500000000","maxFeePerGas":"30000000000","value":"1000","chainId":"1","sig":null,"accessList":[]}"""
+    )]
+    [InlineData(
+        """{"from":"0x3c44cdddb6a900fa2b585dd299e03d12fa4293bc","to":"0x70997970c51812dc3a010c7d01b50e0d17dc79c8","gas":"0x5208","maxFeePerGas":"0x6fc23ac00","maxPriorityFeePerGas":"0x59682f00","value":"0x3e8","nonce":"0x3","chainId":"0x1","input":"0x","type":"0x2"}"""
+    )]
+    [InlineData(
+        """{"type":"eip1559","to":"0x70997970C51812DC3A010C7D01B50E0D17DC79C8","gas":21000,"gasLimit":21000,"maxFeePerGas":30000000000,"maxPriorityFeePerGas":1500000000,"value":1000,"nonce":3,"chainId":1,"data":"0x","input":"0x"}"""
+    )]
+    [InlineData(
+        """{"account":{"address":"0x3C44CdDdB6a900fa2b585dd299e03d12FA4293BC","type":"json-rpc"},"type":"eip1559","to":"0x70997970C51812dc3A010C7d01b50e0d17dc79C8","gas":"21000","maxFeePerGas":"30000000000","maxPriorityFeePerGas":"1500000000","value":"1000","nonce":3,"chainId":1}"""
+    )]
     public void One_transaction_is_the_same_from_every_library(string json) => Assert.Equal(Read(Same), Read(json));
 
     [Theory]
@@ -36,7 +44,9 @@ public sealed class TransactionJsonTests
     [Fact]
     public void A_call_may_leave_out_its_value_and_a_creation_its_recipient()
     {
-        var creation = TransactionJson.Parse("""{"chainId":1,"nonce":0,"gas":90000,"gasPrice":"7","input":"0x6000"}"""u8.ToArray()).Value.Transaction;
+        var creation = TransactionJson
+            .Parse("""{"chainId":1,"nonce":0,"gas":90000,"gasPrice":"7","input":"0x6000"}"""u8.ToArray())
+            .Value.Transaction;
         Assert.Null(creation.To);
         Assert.True(creation.Value.IsZero);
     }
@@ -49,7 +59,10 @@ public sealed class TransactionJsonTests
     [InlineData("\"gasLimit\":\"21001\"", "'gasLimit' and 'gas' mean the same and differ")]
     [InlineData("\"data\":\"0x00\",\"input\":\"0x01\"", "'input' and 'data' mean the same and differ")]
     [InlineData("\"r\":\"0x01\"", "'r' is of a signed transaction")]
-    [InlineData("\"blockNumber\":\"0x01\",\"v\":1", "'blockNumber' is of a signed transaction; of one that a node answered leave out v, blockNumber")]
+    [InlineData(
+        "\"blockNumber\":\"0x01\",\"v\":1",
+        "'blockNumber' is of a signed transaction; of one that a node answered leave out v, blockNumber"
+    )]
     [InlineData("\"method\":\"eth_sendTransaction\",\"params\":[]", "it is a call to a wallet (JSON-RPC)")]
     [InlineData("\"type\":3,\"blobs\":[\"0x00\"]", "'blobs' isn't signed")]
     [InlineData("\"gasPriority\":null", "'gasPriority' is not a member")]
@@ -71,7 +84,8 @@ public sealed class TransactionJsonTests
     [InlineData("\"value\":true", "'value' is not a number")]
     [InlineData("\"value\":\"0x\"", "'value' is neither a decimal number nor")]
     [InlineData("\"value\":null", "'value' is missing")]
-    public void An_amount_is_whole_and_exact(string value, string fault) => AssertRefused(Same.Replace("\"value\":\"1000\"", value, StringComparison.Ordinal), fault);
+    public void An_amount_is_whole_and_exact(string value, string fault) =>
+        AssertRefused(Same.Replace("\"value\":\"1000\"", value, StringComparison.Ordinal), fault);
 
     private static void AssertRefused(string json, string fault)
     {
@@ -80,5 +94,6 @@ public sealed class TransactionJsonTests
         Assert.StartsWith(fault, refusal.Detail, StringComparison.Ordinal);
     }
 
-    private static string Read(string json) => Hex.Encode(TransactionJson.Parse(Encoding.UTF8.GetBytes(json)).Value.Transaction.EncodeUnsigned());
+    private static string Read(string json) =>
+        Hex.Encode(TransactionJson.Parse(Encoding.UTF8.GetBytes(json)).Value.Transaction.EncodeUnsigned());
 }

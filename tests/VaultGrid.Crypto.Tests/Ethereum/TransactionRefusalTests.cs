@@ -29,14 +29,15 @@ public sealed class TransactionRefusalTests
     public void Numbers_with_a_leading_zero_too_wide_or_lists_are_refused_in_every_place()
     {
         foreach (var field in new[] { 0, 1, 2, 3, 4, 6 })
-            foreach (var bad in new[] { LeadingZero, ZeroByte, TooWide, List })
-                AssertMalformed(Decode(2, With(Good1559, field, bad)), $"field {field}");
+        foreach (var bad in new[] { LeadingZero, ZeroByte, TooWide, List })
+            AssertMalformed(Decode(2, With(Good1559, field, bad)), $"field {field}");
         foreach (var field in new[] { 0, 1, 2, 4, 6, 7, 8 })
-            foreach (var bad in new[] { LeadingZero, ZeroByte, TooWide, List })
-                AssertMalformed(Decode(null, With(Good155, field, bad)), $"field {field}");
+        foreach (var bad in new[] { LeadingZero, ZeroByte, TooWide, List })
+            AssertMalformed(Decode(null, With(Good155, field, bad)), $"field {field}");
         // Refused where it is read, with the reason, not only by the comparison with the canonical encoding at the end.
         Assert.Contains("leading zero", Decode(2, With(Good1559, 6, LeadingZero)).Refusal!.Detail, StringComparison.Ordinal);
-        foreach (var field in new[] { 0, 1, 4 }) AssertMalformed(Decode(2, With(Good1559, field, AboveUInt64)), $"field {field}");
+        foreach (var field in new[] { 0, 1, 4 })
+            AssertMalformed(Decode(2, With(Good1559, field, AboveUInt64)), $"field {field}");
     }
 
     [Fact]
@@ -66,7 +67,8 @@ public sealed class TransactionRefusalTests
             RlpItem.ListOf(RlpItem.ListOf(Address, RlpItem.ListOf(Address))),
             RlpItem.ListOf(RlpItem.ListOf(Address, RlpItem.ListOf(List))),
         ];
-        foreach (var list in bad) AssertMalformed(Decode(2, With(Good1559, 8, list)), Hex.Encode(list.Encode()));
+        foreach (var list in bad)
+            AssertMalformed(Decode(2, With(Good1559, 8, list)), Hex.Encode(list.Encode()));
     }
 
     [Fact]
@@ -75,7 +77,8 @@ public sealed class TransactionRefusalTests
         AssertMalformed(Decode(2, Good1559[..8]), "8 fields");
         AssertMalformed(Decode(2, [.. Good1559, Empty]), "10 fields");
         AssertMalformed(Decode(1, Good1559), "9 fields in type 1");
-        foreach (var count in new[] { 0, 1, 5, 7, 8 }) AssertMalformed(Decode(null, Good155[..count]), $"{count} fields");
+        foreach (var count in new[] { 0, 1, 5, 7, 8 })
+            AssertMalformed(Decode(null, Good155[..count]), $"{count} fields");
         AssertMalformed(Decode(null, [.. Good155, Empty]), "10 fields");
     }
 
@@ -103,7 +106,8 @@ public sealed class TransactionRefusalTests
     {
         foreach (var type in Enumerable.Range(0, 0x80).Where(type => type is < 1 or > 4))
             Assert.Equal(RefusalCode.InputUnsupported, Decode((byte)type, Good1559).Refusal!.Code);
-        foreach (var first in Enumerable.Range(0x80, 0x40)) AssertMalformed(Decode((byte)first, Good1559), $"{first:x2}");
+        foreach (var first in Enumerable.Range(0x80, 0x40))
+            AssertMalformed(Decode((byte)first, Good1559), $"{first:x2}");
     }
 
     [Fact]
@@ -124,7 +128,8 @@ public sealed class TransactionRefusalTests
     public void An_authorisation_is_whole_and_signed()
     {
         RlpItem[] Good() => [N(0), Address, N(7), N(1), N(5), N(6)];
-        Outcome<EthereumTransaction> Of(params RlpItem[] authorization) => Decode(4, [.. Good1559, RlpItem.ListOf(RlpItem.ListOf(authorization))]);
+        Outcome<EthereumTransaction> Of(params RlpItem[] authorization) =>
+            Decode(4, [.. Good1559, RlpItem.ListOf(RlpItem.ListOf(authorization))]);
 
         Assert.Null(Of(Good()).Refusal);
         AssertMalformed(Of(Good()[..5]), "five fields");
@@ -179,12 +184,18 @@ public sealed class TransactionRefusalTests
         foreach (var v in Enumerable.Range(0, 60).Select(v => (ulong)v))
         {
             var decoded = EthereumTransaction.DecodeSigned(RlpItem.ListOf([.. Good155[..6], N(v), N(1), N(1)]).Encode());
-            if (v is 27 or 28) Assert.IsType<LegacyTransaction>(decoded.Value.Transaction);
-            else if (v >= 37) Assert.Equal((v - 35) / 2, decoded.Value.Transaction.ChainNumber);
-            else AssertMalformed(decoded, $"v = {v}");
+            if (v is 27 or 28)
+                Assert.IsType<LegacyTransaction>(decoded.Value.Transaction);
+            else if (v >= 37)
+                Assert.Equal((v - 35) / 2, decoded.Value.Transaction.ChainNumber);
+            else
+                AssertMalformed(decoded, $"v = {v}");
         }
 
-        AssertMalformed(EthereumTransaction.DecodeSigned(RlpItem.ListOf([.. Good155[..6], N(ulong.MaxValue), N(1), N(1)]).Encode()), "v = 2^64 - 1");
+        AssertMalformed(
+            EthereumTransaction.DecodeSigned(RlpItem.ListOf([.. Good155[..6], N(ulong.MaxValue), N(1), N(1)]).Encode()),
+            "v = 2^64 - 1"
+        );
         AssertMalformed(EthereumTransaction.DecodeSigned(RlpItem.ListOf([.. Good155[..6], AboveUInt64, N(1), N(1)]).Encode()), "v = 2^64");
     }
 

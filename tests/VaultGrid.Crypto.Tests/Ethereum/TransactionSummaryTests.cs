@@ -17,8 +17,13 @@ public sealed class TransactionSummaryTests
     {
         var payment = new Eip1559Transaction
         {
-            ChainId = 11155111, Nonce = 7, To = EthereumAddress.Parse(Other).Value, Value = 1_500_000_000_000_000_001, GasLimit = 21_000,
-            MaxFeePerGas = 30_000_000_000, MaxPriorityFeePerGas = 1_000_000_000,
+            ChainId = 11155111,
+            Nonce = 7,
+            To = EthereumAddress.Parse(Other).Value,
+            Value = 1_500_000_000_000_000_001,
+            GasLimit = 21_000,
+            MaxFeePerGas = 30_000_000_000,
+            MaxPriorityFeePerGas = 1_000_000_000,
         };
         Assert.Equal(
             $"""
@@ -33,7 +38,8 @@ public sealed class TransactionSummaryTests
             nonce: 7
             signing hash: {payment.SigningHash}
             """,
-            TransactionSummary.Of(payment, EthereumAddress.Parse(Token).Value).ToString());
+            TransactionSummary.Of(payment, EthereumAddress.Parse(Token).Value).ToString()
+        );
     }
 
     [Fact]
@@ -133,7 +139,14 @@ public sealed class TransactionSummaryTests
         AssertWarns("whole coin", Transaction("", value: 1, price: 1_000_000_000_000_000));
         AssertWarns("whole coin", Transaction("", value: 1, price: UInt256.MaxValue));
         AssertWarns("below 21000", Transaction("", value: 1, gas: 20_999));
-        var unbound = new LegacyTransaction { Nonce = 0, GasPrice = 1, GasLimit = 21_000, To = EthereumAddress.Parse(Other).Value, Value = 1 };
+        var unbound = new LegacyTransaction
+        {
+            Nonce = 0,
+            GasPrice = 1,
+            GasLimit = 21_000,
+            To = EthereumAddress.Parse(Other).Value,
+            Value = 1,
+        };
         AssertWarns("bound to no chain", unbound);
         Assert.Equal("any", Line(TransactionSummary.Of(unbound), "chain"));
     }
@@ -141,11 +154,20 @@ public sealed class TransactionSummaryTests
     [Fact]
     public void Blobs_and_their_fee_are_told()
     {
-        var summary = TransactionSummary.Of(new Eip4844Transaction
-        {
-            ChainId = 1, Nonce = 7, To = EthereumAddress.Parse(Other).Value, Value = 1, GasLimit = 21_000, MaxFeePerGas = 30_000_000_000, MaxPriorityFeePerGas = 1,
-            MaxFeePerBlobGas = 1_000_000_000, BlobVersionedHashes = [new Hash256([1, .. new byte[31]])],
-        });
+        var summary = TransactionSummary.Of(
+            new Eip4844Transaction
+            {
+                ChainId = 1,
+                Nonce = 7,
+                To = EthereumAddress.Parse(Other).Value,
+                Value = 1,
+                GasLimit = 21_000,
+                MaxFeePerGas = 30_000_000_000,
+                MaxPriorityFeePerGas = 1,
+                MaxFeePerBlobGas = 1_000_000_000,
+                BlobVersionedHashes = [new Hash256([1, .. new byte[31]])],
+            }
+        );
         Assert.Equal("type 3 (EIP-4844)", Line(summary, "transaction"));
         Assert.Equal("1 gwei, for 1 of 131072", Line(summary, "max fee per blob gas"));
         Assert.Equal("0.000761072 ETH", Line(summary, "fee at most"));
@@ -156,21 +178,35 @@ public sealed class TransactionSummaryTests
     {
         using var key = new SeededBytes().PrivateKey();
         var unsigned = new Eip7702Authorization(0, EthereumAddress.Parse(Other).Value, 8, key.SignDeterministic(new byte[32]));
-        var summary = TransactionSummary.Of(new Eip7702Transaction
-        {
-            ChainId = 1, Nonce = 7, To = EthereumAddress.Parse(Other).Value, Value = 1, GasLimit = 60_000, MaxFeePerGas = 30_000_000_000, MaxPriorityFeePerGas = 1,
-            Authorizations = [unsigned with { Signature = key.SignDeterministic(unsigned.SigningHash.ToArray()) }],
-        });
+        var summary = TransactionSummary.Of(
+            new Eip7702Transaction
+            {
+                ChainId = 1,
+                Nonce = 7,
+                To = EthereumAddress.Parse(Other).Value,
+                Value = 1,
+                GasLimit = 60_000,
+                MaxFeePerGas = 30_000_000_000,
+                MaxPriorityFeePerGas = 1,
+                Authorizations = [unsigned with { Signature = key.SignDeterministic(unsigned.SigningHash.ToArray()) }],
+            }
+        );
         var account = EthereumAddress.Of(key.PublicKey);
         Assert.Equal($"{account} runs the code of {Other} on every chain", Line(summary, "delegation"));
-        Assert.Equal($"gives whoever controls the code of {Other} all that {account} has, now and later", Assert.Single(summary.Warnings).Value);
+        Assert.Equal(
+            $"gives whoever controls the code of {Other} all that {account} has, now and later",
+            Assert.Single(summary.Warnings).Value
+        );
     }
 
     [Fact]
     public void The_coin_is_that_of_the_chain()
     {
         Assert.Equal("0.000000000000000001 POL", Line(TransactionSummary.Of(Transaction("", value: 1, chain: 137)), "value"));
-        Assert.Equal("0.000000000000000001 coins of the chain", Line(TransactionSummary.Of(Transaction("", value: 1, chain: 424242)), "value"));
+        Assert.Equal(
+            "0.000000000000000001 coins of the chain",
+            Line(TransactionSummary.Of(Transaction("", value: 1, chain: 424242)), "value")
+        );
     }
 
     [Fact]
@@ -198,12 +234,30 @@ public sealed class TransactionSummaryTests
         Assert.Equal(summary.Warnings, summary.Lines.TakeLast(summary.Warnings.Count));
     }
 
-    private static Eip155Transaction Transaction(string data, UInt256 value = default, ulong chain = 1, ulong gas = 60_000, UInt256? price = null) =>
-        Transaction(data, EthereumAddress.Parse(Token).Value, value, chain, gas, price);
+    private static Eip155Transaction Transaction(
+        string data,
+        UInt256 value = default,
+        ulong chain = 1,
+        ulong gas = 60_000,
+        UInt256? price = null
+    ) => Transaction(data, EthereumAddress.Parse(Token).Value, value, chain, gas, price);
 
     private static Eip155Transaction Transaction(
-        string data, EthereumAddress? to, UInt256 value = default, ulong chain = 1, ulong gas = 60_000, UInt256? price = null) => new()
-    {
-        ChainId = chain, Nonce = 1, GasPrice = price ?? 1_000_000_000, GasLimit = gas, To = to, Value = value, Data = Convert.FromHexString(data),
-    };
+        string data,
+        EthereumAddress? to,
+        UInt256 value = default,
+        ulong chain = 1,
+        ulong gas = 60_000,
+        UInt256? price = null
+    ) =>
+        new()
+        {
+            ChainId = chain,
+            Nonce = 1,
+            GasPrice = price ?? 1_000_000_000,
+            GasLimit = gas,
+            To = to,
+            Value = value,
+            Data = Convert.FromHexString(data),
+        };
 }

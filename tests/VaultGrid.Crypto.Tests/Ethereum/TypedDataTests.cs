@@ -17,11 +17,15 @@ public sealed class TypedDataTests
         foreach (var vector in vectors.RootElement.EnumerateArray())
         {
             var json = new JsonObject();
-            foreach (var (from, to) in new[] { ("types", "types"), ("primaryType", "primaryType"), ("domain", "domain"), ("data", "message") }) json[to] = JsonNode.Parse(vector.GetProperty(from).GetRawText());
+            foreach (
+                var (from, to) in new[] { ("types", "types"), ("primaryType", "primaryType"), ("domain", "domain"), ("data", "message") }
+            )
+                json[to] = JsonNode.Parse(vector.GetProperty(from).GetRawText());
             var data = TypedData.Parse(JsonSerializer.SerializeToUtf8Bytes(json)).Value;
             Assert.Equal(vector.Text("encoded"), Hex.Encode([.. data.TypeHash.AsSpan(), .. data.EncodedMessage.Span]));
             Assert.Equal(vector.Text("digest"), data.Digest.ToString());
-            if (!vector.TryGetProperty("privateKey", out _)) continue;
+            if (!vector.TryGetProperty("privateKey", out _))
+                continue;
             using var key = PrivateKey.Take(vector.Bytes("privateKey")).Value;
             var signature = key.SignDeterministic(data.Digest.ToArray());
             Assert.Equal(vector.Text("signature"), Hex.Encode([.. signature.Compact, (byte)(27 + signature.RecoveryId!)]));
@@ -32,7 +36,8 @@ public sealed class TypedDataTests
     public void Values_are_read_as_any_library_writes_them()
     {
         var digest = Of("uint256", "\"17\"").Value.Digest;
-        foreach (var same in new[] { "17", "\"0x11\"", "\"0x0011\"" }) Assert.Equal(digest, Of("uint256", same).Value.Digest);
+        foreach (var same in new[] { "17", "\"0x11\"", "\"0x0011\"" })
+            Assert.Equal(digest, Of("uint256", same).Value.Digest);
         Assert.Equal(Of("address", $"\"{Contract}\"").Value.Digest, Of("address", $"\"{Contract.ToLowerInvariant()}\"").Value.Digest);
         Assert.Equal(Of("int8", "-128").Value.Digest, Of("int8", "\"-128\"").Value.Digest);
         Assert.Equal("-128", Of("int8", "-128").Value.Message[0].ToString());
@@ -47,7 +52,11 @@ public sealed class TypedDataTests
     [InlineData("int8", "-129", "doesn't fit into int8")]
     [InlineData("int256", "\"57896044618658097711785492504343953926634992332820282019728792003956564819968\"", "doesn't fit into int256")]
     [InlineData("int256", "\"-57896044618658097711785492504343953926634992332820282019728792003956564819969\"", "doesn't fit into int256")]
-    [InlineData("uint256", "\"115792089237316195423570985008687907853269984665640564039457584007913129639936\"", "neither a decimal number")]
+    [InlineData(
+        "uint256",
+        "\"115792089237316195423570985008687907853269984665640564039457584007913129639936\"",
+        "neither a decimal number"
+    )]
     [InlineData("uint256", "1.0", "not a whole number")]
     [InlineData("uint256", "\"01\"", "neither a decimal number")]
     [InlineData("uint256", "null", "not a string")]
@@ -68,7 +77,8 @@ public sealed class TypedDataTests
     [InlineData("uint8[]x", "[1]", "is not a type")]
     [InlineData("M", "{}", "M holds itself")]
     [InlineData("M[]", "[]", "M holds itself")]
-    public void A_value_that_no_contract_would_see_so_is_refused(string type, string value, string fault) => AssertRefused(Of(type, value), fault);
+    public void A_value_that_no_contract_would_see_so_is_refused(string type, string value, string fault) =>
+        AssertRefused(Of(type, value), fault);
 
     [Theory]
     [InlineData("\"message\":{\"x\":1}", "\"message\":{\"x\":1,\"y\":2}", "'y' is no member of M")]
@@ -82,9 +92,17 @@ public sealed class TypedDataTests
     [InlineData("\"primaryType\":\"M\"", "\"primaryType\":\"M\",\"value\":1", "'value' is not a member")]
     [InlineData("\"types\":{", "\"types\":{\"uint8\":[],", "'uint8' is a type of its own")]
     [InlineData("\"types\":{", "\"types\":{\"A(B\":[],", "'A(B' can't be a name")]
-    [InlineData("\"types\":{", "\"types\":{\"EIP712Domain\":[{\"name\":\"chainId\",\"type\":\"uint64\"}],", "'uint64 chainId' is no member of a domain")]
+    [InlineData(
+        "\"types\":{",
+        "\"types\":{\"EIP712Domain\":[{\"name\":\"chainId\",\"type\":\"uint64\"}],",
+        "'uint64 chainId' is no member of a domain"
+    )]
     [InlineData("\"types\":{", "\"types\":{\"EIP712Domain\":[],", "'chainId' is no member of EIP712Domain")]
-    [InlineData("\"types\":{", "\"types\":{\"EIP712Domain\":[{\"name\":\"chainId\",\"type\":\"uint256\"},{\"name\":\"salt\",\"type\":\"bytes32\"}],", "'EIP712Domain.salt' is missing")]
+    [InlineData(
+        "\"types\":{",
+        "\"types\":{\"EIP712Domain\":[{\"name\":\"chainId\",\"type\":\"uint256\"},{\"name\":\"salt\",\"type\":\"bytes32\"}],",
+        "'EIP712Domain.salt' is missing"
+    )]
     public void What_would_be_shown_and_not_signed_is_refused(string good, string bad, string fault) =>
         AssertRefused(TypedData.Parse(Encoding.UTF8.GetBytes(Json("uint256", "1").Replace(good, bad, StringComparison.Ordinal))), fault);
 
@@ -94,7 +112,10 @@ public sealed class TypedDataTests
         var data = Of("uint256", "1").Value;
         Assert.Equal(1ul, data.Domain.ChainId);
         Assert.Null(data.Domain.VerifyingContract);
-        Assert.Equal(["typed data: M", "domain chainId: 1", "message.x: 1", $"signing hash: {data.Digest}"], TypedDataSummary.Of(data).Select(line => line.ToString()));
+        Assert.Equal(
+            ["typed data: M", "domain chainId: 1", "message.x: 1", $"signing hash: {data.Digest}"],
+            TypedDataSummary.Of(data).Select(line => line.ToString())
+        );
     }
 
     [Fact]

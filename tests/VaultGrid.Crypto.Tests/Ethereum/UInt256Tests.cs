@@ -11,10 +11,10 @@ public sealed class UInt256Tests
     private static readonly BigInteger[] Edges =
     [
         .. from bits in new[] { 0, 1, 4, 63, 64, 65, 127, 128, 129, 191, 192, 193, 255, 256 }
-           from offset in new[] { -2, -1, 0, 1, 2 }
-           let value = (BigInteger.One << bits) + offset
-           where value >= 0 && value < Limit
-           select value,
+        from offset in new[] { -2, -1, 0, 1, 2 }
+        let value = (BigInteger.One << bits) + offset
+        where value >= 0 && value < Limit
+        select value,
         .. from power in Enumerable.Range(0, 78) select BigInteger.Pow(10, power),
     ];
 
@@ -29,7 +29,8 @@ public sealed class UInt256Tests
             Assert.True(UInt256.TryParse(value.ToString(), out var parsed));
             Assert.Equal(number, parsed);
             Assert.Equal(value <= ulong.MaxValue, number.TryToUInt64(out var small));
-            if (value <= ulong.MaxValue) Assert.Equal((ulong)value, small);
+            if (value <= ulong.MaxValue)
+                Assert.Equal((ulong)value, small);
         }
     }
 
@@ -41,7 +42,8 @@ public sealed class UInt256Tests
             foreach (var right in Edges)
             {
                 Assert.Equal(left + right < Limit, From(left).TryAdd(From(right), out var sum));
-                if (left + right < Limit) Assert.Equal(From(left + right), sum);
+                if (left + right < Limit)
+                    Assert.Equal(From(left + right), sum);
                 Assert.Equal(left.CompareTo(right), Math.Sign(From(left).CompareTo(From(right))));
             }
         }
@@ -55,8 +57,10 @@ public sealed class UInt256Tests
             foreach (var right in Edges)
             {
                 Assert.Equal(left >= right, From(left).TrySubtract(From(right), out var difference));
-                if (left >= right) Assert.Equal(From(left - right), difference);
-                if (right.IsZero || right > ulong.MaxValue) continue;
+                if (left >= right)
+                    Assert.Equal(From(left - right), difference);
+                if (right.IsZero || right > ulong.MaxValue)
+                    continue;
                 Assert.Equal(From(left / right), From(left).Divide((ulong)right, out var rest));
                 Assert.Equal((ulong)(left % right), rest);
             }
@@ -71,7 +75,8 @@ public sealed class UInt256Tests
             foreach (var right in Edges.Where(edge => edge <= ulong.MaxValue))
             {
                 Assert.Equal(left * right < Limit, From(left).TryMultiply((ulong)right, out var product));
-                if (left * right < Limit) Assert.Equal(From(left * right), product);
+                if (left * right < Limit)
+                    Assert.Equal(From(left * right), product);
             }
         }
     }

@@ -50,7 +50,12 @@ public sealed class FileEncryptionTests
         var plaintext = RandomNumberGenerator.GetBytes((3 * Chunk) + 100);
         var file = await Encrypt(plaintext);
         var boundaries = Enumerable.Range(0, 4).Select(chunk => FileHeader.Length + (chunk * Sealed));
-        foreach (var cut in boundaries.SelectMany(at => new[] { at - 1, at, at + 1, at + 15, at + 16, at + 17 }).Append(file.Length - 1).Where(at => at >= FileHeader.Length))
+        foreach (
+            var cut in boundaries
+                .SelectMany(at => new[] { at - 1, at, at + 1, at + 15, at + 16, at + 17 })
+                .Append(file.Length - 1)
+                .Where(at => at >= FileHeader.Length)
+        )
         {
             var (outcome, written) = await Decrypt(file[..cut]);
             var whole = (cut - FileHeader.Length) % Sealed == 0;
@@ -74,11 +79,20 @@ public sealed class FileEncryptionTests
     {
         var plaintext = RandomNumberGenerator.GetBytes((3 * Chunk) + 100);
         var file = await Encrypt(plaintext);
-        byte[] header = file[..FileHeader.Length], last = file[(FileHeader.Length + (3 * Sealed))..];
-        var chunks = Enumerable.Range(0, 3).Select(i => file.AsSpan(FileHeader.Length + (i * Sealed), Sealed).ToArray()).Append(last).ToArray();
-        var orders = from a in Enumerable.Range(0, 4) from b in Enumerable.Range(0, 4) from c in Enumerable.Range(0, 4) from d in Enumerable.Range(-1, 5)
-                     where (a, b, c, d) != (0, 1, 2, 3)
-                     select new[] { a, b, c, d }.Where(place => place >= 0).ToArray();
+        byte[] header = file[..FileHeader.Length],
+            last = file[(FileHeader.Length + (3 * Sealed))..];
+        var chunks = Enumerable
+            .Range(0, 3)
+            .Select(i => file.AsSpan(FileHeader.Length + (i * Sealed), Sealed).ToArray())
+            .Append(last)
+            .ToArray();
+        var orders =
+            from a in Enumerable.Range(0, 4)
+            from b in Enumerable.Range(0, 4)
+            from c in Enumerable.Range(0, 4)
+            from d in Enumerable.Range(-1, 5)
+            where (a, b, c, d) != (0, 1, 2, 3)
+            select new[] { a, b, c, d }.Where(place => place >= 0).ToArray();
         foreach (var order in orders)
         {
             var (outcome, written) = await Decrypt([.. header, .. order.SelectMany(place => chunks[place])]);
@@ -136,18 +150,33 @@ public sealed class FileEncryptionTests
         // The same file key, header and bytes under the other flag: built by hand from the description in docs/formats.md.
         using var fileKey = SecretBytes.Random(32);
         var header = Header(fileKey, FileHeader.SmallestChunkBits);
-        var key = HKDF.DeriveKey(HashAlgorithmName.SHA256, Copy(fileKey), 32, header.StreamPart.Span[18..].ToArray(), [.. "VaultGrid/v1/file-stream\0"u8, .. header.StreamPart.Span]);
+        var key = HKDF.DeriveKey(
+            HashAlgorithmName.SHA256,
+            Copy(fileKey),
+            32,
+            header.StreamPart.Span[18..].ToArray(),
+            [.. "VaultGrid/v1/file-stream\0"u8, .. header.StreamPart.Span]
+        );
         using var gcm = new AesGcm(key, 16);
         foreach (var flag in new byte[] { 0, 1, 2 })
         {
             var nonce = new byte[12];
             BinaryPrimitives.WriteUInt64BigEndian(nonce, 0);
             nonce[11] = flag;
-            byte[] text = new byte[5], tag = new byte[16];
+            byte[] text = new byte[5],
+                tag = new byte[16];
             gcm.Encrypt(nonce, "hello"u8, text, tag);
             using var output = new MemoryStream();
             var outcome = await FileEncryption.DecryptAsync(fileKey, header, new MemoryStream([.. text, .. tag]), output);
-            Assert.Equal(flag switch { 0 => RefusalCode.FileTruncated, 1 => null, _ => RefusalCode.FileTampered }, outcome.Refusal?.Code);
+            Assert.Equal(
+                flag switch
+                {
+                    0 => RefusalCode.FileTruncated,
+                    1 => null,
+                    _ => RefusalCode.FileTampered,
+                },
+                outcome.Refusal?.Code
+            );
             Assert.Equal(flag == 1 ? "hello"u8.ToArray() : [], output.ToArray());
         }
     }
@@ -173,8 +202,15 @@ public sealed class FileEncryptionTests
         var seen = new List<long>();
         await Encrypt(new byte[(2 * Chunk) + 1], progress: new Reports(seen));
         Assert.Equal([Chunk, 2 * Chunk, (2 * Chunk) + 1], seen);
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => FileEncryption.EncryptAsync(
-            Master, Header(Master, 16), new MemoryStream(new byte[10]), new MemoryStream(), cancellationToken: new CancellationToken(canceled: true)));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            FileEncryption.EncryptAsync(
+                Master,
+                Header(Master, 16),
+                new MemoryStream(new byte[10]),
+                new MemoryStream(),
+                cancellationToken: new CancellationToken(canceled: true)
+            )
+        );
     }
 
     [Fact]
@@ -186,14 +222,19 @@ public sealed class FileEncryptionTests
         for (var i = 0; i < 5_000; i++)
         {
             var bytes = mutations.Of(good, other);
-            if (FileHeader.Parse(bytes).Is(out var header, out var refusal)) Assert.Equal(bytes, header.Bytes.ToArray());
-            else Assert.True(refusal.Code == RefusalCode.FileMalformed, mutations.ToString());
+            if (FileHeader.Parse(bytes).Is(out var header, out var refusal))
+                Assert.Equal(bytes, header.Bytes.ToArray());
+            else
+                Assert.True(refusal.Code == RefusalCode.FileMalformed, mutations.ToString());
         }
     }
 
     private static void AssertVerifiedPrefix(byte[] plaintext, byte[] written, int mostChunks)
     {
-        Assert.True(written.Length % Chunk == 0 && written.Length <= mostChunks * Chunk, $"{written.Length} bytes where at most {mostChunks} chunks are good");
+        Assert.True(
+            written.Length % Chunk == 0 && written.Length <= mostChunks * Chunk,
+            $"{written.Length} bytes where at most {mostChunks} chunks are good"
+        );
         Assert.Equal(plaintext.AsSpan(0, written.Length).ToArray(), written);
     }
 
@@ -203,7 +244,12 @@ public sealed class FileEncryptionTests
         return FileHeader.Create(part, Domain, 1, FileKeyWrap.Wrap(Master, part, Domain, 1, fileKey)).Value;
     }
 
-    private static async Task<byte[]> Encrypt(byte[] plaintext, int chunkBits = FileHeader.SmallestChunkBits, bool dribble = false, IProgress<long>? progress = null)
+    private static async Task<byte[]> Encrypt(
+        byte[] plaintext,
+        int chunkBits = FileHeader.SmallestChunkBits,
+        bool dribble = false,
+        IProgress<long>? progress = null
+    )
     {
         using var fileKey = SecretBytes.Random(32);
         using var output = new MemoryStream();
@@ -214,10 +260,13 @@ public sealed class FileEncryptionTests
     private static async Task<(Outcome<Done> Outcome, byte[] Written)> Decrypt(byte[] file, bool dribble = false)
     {
         var input = Input(file, dribble);
-        if (!(await FileHeader.ReadAsync(input)).Is(out var header, out var refusal)) return (refusal, []);
-        if (!FileKeyWrap.Unwrap(Master, header).Is(out var fileKey, out refusal)) return (refusal, []);
+        if (!(await FileHeader.ReadAsync(input)).Is(out var header, out var refusal))
+            return (refusal, []);
+        if (!FileKeyWrap.Unwrap(Master, header).Is(out var fileKey, out refusal))
+            return (refusal, []);
         using var output = new MemoryStream();
-        using (fileKey) return (await FileEncryption.DecryptAsync(fileKey, header, input, output), output.ToArray());
+        using (fileKey)
+            return (await FileEncryption.DecryptAsync(fileKey, header, input, output), output.ToArray());
     }
 
     private static Stream Input(byte[] bytes, bool dribble) => dribble ? new DribblingStream(bytes) : new MemoryStream(bytes);

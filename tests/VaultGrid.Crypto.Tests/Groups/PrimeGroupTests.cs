@@ -7,7 +7,12 @@ public sealed class PrimeGroupTests
 {
     private static readonly PrimeGroup[] Groups =
     [
-        PrimeGroup.Secp256k1, PrimeGroup.Ed25519, PrimeGroup.Ristretto255, PrimeGroup.Bls12381G1, PrimeGroup.Bls12381G2, ToyGroup.Instance,
+        PrimeGroup.Secp256k1,
+        PrimeGroup.Ed25519,
+        PrimeGroup.Ristretto255,
+        PrimeGroup.Bls12381G1,
+        PrimeGroup.Bls12381G2,
+        ToyGroup.Instance,
     ];
 
     public static TheoryData<string> Names => [.. Groups.Select(g => g.Name)];
@@ -36,7 +41,8 @@ public sealed class PrimeGroupTests
             Assert.Equal(negated.TimesGenerator(), -big);
             Assert.True((big + -big).IsIdentity);
             Assert.True((big - big).IsIdentity);
-            if (!a.Reveal().IsZero) Assert.Equal(group.Generator, big.MultiplyVarTime(a.Reveal().Invert()));
+            if (!a.Reveal().IsZero)
+                Assert.Equal(group.Generator, big.MultiplyVarTime(a.Reveal().Invert()));
         }
     }
 
@@ -50,7 +56,17 @@ public sealed class PrimeGroupTests
             using var b = group.RandomSecret();
             using var c = group.RandomSecret();
             var (one, other, element) = (a.Reveal(), b.Reveal(), c.TimesGenerator());
-            foreach (var (left, right) in new[] { (one, other), (group.Zero, other), (one, group.Zero), (group.Zero, group.Zero), (group.One, -group.One), (one, one) })
+            foreach (
+                var (left, right) in new[]
+                {
+                    (one, other),
+                    (group.Zero, other),
+                    (one, group.Zero),
+                    (group.Zero, group.Zero),
+                    (group.One, -group.One),
+                    (one, one),
+                }
+            )
             {
                 var sum = group.Generator.MultiplyVarTime(left) + element.MultiplyVarTime(right);
                 Assert.Equal(sum, group.CombineVarTime(left, element, right));
@@ -105,7 +121,11 @@ public sealed class PrimeGroupTests
     {
         using var secret = PrimeGroup.Secp256k1.DecodeSecret(SecretBytes.Take(PrimeGroup.Secp256k1.Scalar(0x1234).Bytes.ToArray())).Value;
         Assert.Equal("SecretScalar(redacted)", $"{secret}");
-        Assert.DoesNotContain("1234", System.Text.Json.JsonSerializer.Serialize(new { Text = secret.ToString() }), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "1234",
+            System.Text.Json.JsonSerializer.Serialize(new { Text = secret.ToString() }),
+            StringComparison.Ordinal
+        );
     }
 
     // RFC 9591, section 6.1: torsion, small order, identity and encodings that are not canonical.
@@ -136,9 +156,20 @@ public sealed class PrimeGroupTests
     public void Ristretto255_is_that_of_the_RFC()
     {
         Assert.Equal("0xe2f2ae0a6abc4e71a884a961c500515f58e30b6aa582dd8db6a65945e08d2d76", PrimeGroup.Ristretto255.Generator.ToString());
-        Assert.Equal("0x6a493210f7499cd17fecb510ae0cea23a110e8d5b901f8acadd3095c73a3b919", (PrimeGroup.Ristretto255.Generator + PrimeGroup.Ristretto255.Generator).ToString());
-        Assert.NotNull(PrimeGroup.Ristretto255.Decode(Convert.FromHexString("00ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff")).Refusal);
-        Assert.NotNull(PrimeGroup.Ristretto255.Decode(Convert.FromHexString("0100000000000000000000000000000000000000000000000000000000000000")).Refusal);
+        Assert.Equal(
+            "0x6a493210f7499cd17fecb510ae0cea23a110e8d5b901f8acadd3095c73a3b919",
+            (PrimeGroup.Ristretto255.Generator + PrimeGroup.Ristretto255.Generator).ToString()
+        );
+        Assert.NotNull(
+            PrimeGroup
+                .Ristretto255.Decode(Convert.FromHexString("00ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff"))
+                .Refusal
+        );
+        Assert.NotNull(
+            PrimeGroup
+                .Ristretto255.Decode(Convert.FromHexString("0100000000000000000000000000000000000000000000000000000000000000"))
+                .Refusal
+        );
     }
 
     [Theory]

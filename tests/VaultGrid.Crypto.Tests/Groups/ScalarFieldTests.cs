@@ -20,8 +20,20 @@ public sealed class ScalarFieldTests
     {
         var (group, order, littleEndian) = Fields[index];
         var random = new SeededBytes();
-        BigInteger[] awkward = [0, 1, 2, order - 1, order - 2, order / 2, (BigInteger.One << 64) % order, ((BigInteger.One << 192) - 1) % order];
-        var numbers = awkward.Concat(Enumerable.Range(0, 40).Select(_ => new BigInteger(random.Next(40), isUnsigned: true) % order)).ToArray();
+        BigInteger[] awkward =
+        [
+            0,
+            1,
+            2,
+            order - 1,
+            order - 2,
+            order / 2,
+            (BigInteger.One << 64) % order,
+            ((BigInteger.One << 192) - 1) % order,
+        ];
+        var numbers = awkward
+            .Concat(Enumerable.Range(0, 40).Select(_ => new BigInteger(random.Next(40), isUnsigned: true) % order))
+            .ToArray();
         foreach (var a in numbers)
         {
             var x = Scalar(a);
@@ -52,7 +64,14 @@ public sealed class ScalarFieldTests
     {
         var (group, order, littleEndian) = Fields[index];
         var random = new SeededBytes();
-        byte[][] wides = [[], [7], [.. Enumerable.Repeat((byte)255, 64)], [.. Enumerable.Repeat((byte)255, 32)], .. Enumerable.Range(0, 100).Select(i => random.Next(1 + (i % 64)))];
+        byte[][] wides =
+        [
+            [],
+            [7],
+            [.. Enumerable.Repeat((byte)255, 64)],
+            [.. Enumerable.Repeat((byte)255, 32)],
+            .. Enumerable.Range(0, 100).Select(i => random.Next(1 + (i % 64))),
+        ];
         foreach (var wide in wides)
         {
             var expected = new BigInteger(wide, isUnsigned: true, isBigEndian: !littleEndian) % order;
@@ -70,7 +89,8 @@ public sealed class ScalarFieldTests
         {
             var bytes = number.ToByteArray(isUnsigned: true);
             Array.Resize(ref bytes, 32);
-            if (!littleEndian) Array.Reverse(bytes);
+            if (!littleEndian)
+                Array.Reverse(bytes);
             Assert.Equal(RefusalCode.InputMalformed, group.DecodeScalar(bytes).Refusal!.Code);
             Assert.Equal(RefusalCode.InputMalformed, group.DecodeSecret(SecretBytes.Take(bytes)).Refusal!.Code);
         }

@@ -2,15 +2,15 @@ using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Crypto.Tests.Groups;
 
-/// <summary>The integers modulo 13 under addition, generator 1: small enough to try everything. An element is one byte, its own discrete logarithm.</summary>
+/// <summary>
+/// The integers modulo 13 under addition, generator 1: small enough to try everything. An element is one byte, its own discrete logarithm.
+/// </summary>
 internal sealed class ToyGroup : PrimeGroup
 {
     public const int Order = 13;
 
     private ToyGroup()
-        : base("toy13", 1, [.. new byte[31], Order], littleEndian: false)
-    {
-    }
+        : base("toy13", 1, [.. new byte[31], Order], littleEndian: false) { }
 
     public static ToyGroup Instance { get; } = new();
 

@@ -29,12 +29,12 @@ public sealed class Keccak256Tests
         Keccak256.Hash(data, digest);
 
         var before = GC.GetAllocatedBytesForCurrentThread();
-        for (var i = 0; i < Calls; i++) Keccak256.Hash(data, digest);
+        for (var i = 0; i < Calls; i++)
+            Keccak256.Hash(data, digest);
         // The runtime itself may allocate a little once (tiering); one object a call would be 24 bytes or more each.
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 10 * Calls);
     }
 
     [Fact]
-    public void A_short_destination_is_a_bug_of_the_caller() =>
-        Assert.Throws<ArgumentException>(() => Keccak256.Hash([], new byte[31]));
+    public void A_short_destination_is_a_bug_of_the_caller() => Assert.Throws<ArgumentException>(() => Keccak256.Hash([], new byte[31]));
 }

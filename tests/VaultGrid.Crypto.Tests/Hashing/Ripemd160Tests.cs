@@ -19,8 +19,7 @@ public sealed class Ripemd160Tests
         Assert.Equal("52783243c1697bdbe16d37f97f68f08325dc1528", Digest([.. Enumerable.Repeat((byte)'a', 1_000_000)]));
 
     [Fact]
-    public void A_short_destination_is_a_bug_of_the_caller() =>
-        Assert.Throws<ArgumentException>(() => Ripemd160.Hash([], new byte[19]));
+    public void A_short_destination_is_a_bug_of_the_caller() => Assert.Throws<ArgumentException>(() => Ripemd160.Hash([], new byte[19]));
 
     private static string Digest(byte[] data)
     {

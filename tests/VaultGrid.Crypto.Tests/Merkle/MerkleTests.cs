@@ -2,10 +2,23 @@ using VaultGrid.Crypto.Merkle;
 
 namespace VaultGrid.Crypto.Tests.Merkle;
 
-/// <summary>Trees, inclusion and consistency against RFC 6962 §2.1: the well-known roots of its eight test leaves, and its recursive definitions, written down again here.</summary>
+/// <summary>
+/// Trees, inclusion and consistency against RFC 6962 §2.1: the well-known roots of its eight test leaves, and its recursive definitions,
+/// written down again here.
+/// </summary>
 public sealed class MerkleTests
 {
-    private static readonly string[] Leaves = ["", "00", "10", "2021", "3031", "40414243", "5051525354555657", "606162636465666768696a6b6c6d6e6f"];
+    private static readonly string[] Leaves =
+    [
+        "",
+        "00",
+        "10",
+        "2021",
+        "3031",
+        "40414243",
+        "5051525354555657",
+        "606162636465666768696a6b6c6d6e6f",
+    ];
 
     [Theory]
     [InlineData(0, "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855")]
@@ -20,7 +33,8 @@ public sealed class MerkleTests
     public void The_known_leaves_have_the_known_roots(int count, string root)
     {
         var tree = new MerkleAccumulator();
-        foreach (var leaf in Leaves.Take(count)) tree.Append(MerkleHash.Leaf(Convert.FromHexString(leaf)));
+        foreach (var leaf in Leaves.Take(count))
+            tree.Append(MerkleHash.Leaf(Convert.FromHexString(leaf)));
         Assert.Equal("0x" + root, tree.Root.ToString());
         Assert.Equal(tree.Root, MerkleAccumulator.At(tree.Size, tree.Edge).Root);
     }
@@ -42,7 +56,8 @@ public sealed class MerkleTests
                 Assert.False(MerkleProof.Includes(leaves[index], (ulong)index, (ulong)size, [.. proof, root], root));
                 for (var other = 0; other < size; other++)
                 {
-                    if (other != index) Assert.False(MerkleProof.Includes(leaves[index], (ulong)other, (ulong)size, proof, root));
+                    if (other != index)
+                        Assert.False(MerkleProof.Includes(leaves[index], (ulong)other, (ulong)size, proof, root));
                 }
             }
         }
@@ -96,22 +111,25 @@ public sealed class MerkleTests
     private static int Half(int count)
     {
         var k = 1;
-        while (k * 2 < count) k *= 2;
+        while (k * 2 < count)
+            k *= 2;
         return k;
     }
 
     // MTH(D[n])
-    private static Hash256 Root(Hash256[] leaves) => leaves.Length switch
-    {
-        0 => MerkleHash.Empty,
-        1 => leaves[0],
-        _ => MerkleHash.Node(Root(leaves[..Half(leaves.Length)]), Root(leaves[Half(leaves.Length)..])),
-    };
+    private static Hash256 Root(Hash256[] leaves) =>
+        leaves.Length switch
+        {
+            0 => MerkleHash.Empty,
+            1 => leaves[0],
+            _ => MerkleHash.Node(Root(leaves[..Half(leaves.Length)]), Root(leaves[Half(leaves.Length)..])),
+        };
 
     // PATH(m, D[n])
     private static List<Hash256> Path(int index, Hash256[] leaves)
     {
-        if (leaves.Length == 1) return [];
+        if (leaves.Length == 1)
+            return [];
         var k = Half(leaves.Length);
         return index < k ? [.. Path(index, leaves[..k]), Root(leaves[k..])] : [.. Path(index - k, leaves[k..]), Root(leaves[..k])];
     }
@@ -119,7 +137,8 @@ public sealed class MerkleTests
     // SUBPROOF(m, D[n], b)
     private static List<Hash256> SubProof(int first, Hash256[] leaves, bool whole)
     {
-        if (first == leaves.Length) return whole ? [] : [Root(leaves)];
+        if (first == leaves.Length)
+            return whole ? [] : [Root(leaves)];
         var k = Half(leaves.Length);
         return first <= k
             ? [.. SubProof(first, leaves[..k], whole), Root(leaves[k..])]

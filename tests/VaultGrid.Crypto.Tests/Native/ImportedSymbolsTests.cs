@@ -13,7 +13,8 @@ public sealed class ImportedSymbolsTests
     public void The_list_holds_exactly_what_is_imported()
     {
         const BindingFlags All = BindingFlags.Static | BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
-        var imported = typeof(SecretBytes).Assembly.GetTypes()
+        var imported = typeof(SecretBytes)
+            .Assembly.GetTypes()
             .SelectMany(type => type.GetMethods(All))
             .Where(method => method.Attributes.HasFlag(MethodAttributes.PinvokeImpl))
             .Select(method => method.GetCustomAttribute<DllImportAttribute>()!)
@@ -33,7 +34,8 @@ public sealed class ImportedSymbolsTests
         foreach (var line in Listed)
         {
             var (library, function) = (line.Split(' ')[0], line.Split(' ')[1]);
-            var handle = NativeDependency.All.SingleOrDefault(d => d.ImportName == library)?.Load(assembly, null) ?? NativeLibrary.Load("libc.so.6");
+            var handle = NativeDependency.All.SingleOrDefault(d => d.ImportName == library)?.Load(assembly, null)
+                ?? NativeLibrary.Load("libc.so.6");
             Assert.True(NativeLibrary.TryGetExport(handle, function, out _), line);
         }
     }

@@ -9,7 +9,10 @@ public sealed partial class MissingLibraryTests
 
     static MissingLibraryTests() =>
         NativeLibrary.SetDllImportResolver(typeof(MissingLibraryTests).Assembly, (name, assembly, path) =>
-            name == Nowhere ? new NativeDependency(Nowhere, "libnowhere1", ["libnowhere.so.1", "libnowhere.so.2"], []).Load(assembly, path) : 0);
+            name == Nowhere
+                ? new NativeDependency(Nowhere, "libnowhere1", ["libnowhere.so.1", "libnowhere.so.2"], []).Load(assembly, path)
+                : 0
+        );
 
     [Fact]
     public void A_missing_library_names_the_package_to_install_where_it_is_called()
@@ -24,11 +27,15 @@ public sealed partial class MissingLibraryTests
     [Fact]
     public void A_library_without_a_module_counts_as_missing() =>
         Assert.Throws<NativeLibraryMissingException>(() =>
-            (NativeDependency.Secp256k1 with { Modules = ["secp256k1_no_such_module"] }).Load(typeof(SecretBytes).Assembly, null));
+            (NativeDependency.Secp256k1 with { Modules = ["secp256k1_no_such_module"] }).Load(typeof(SecretBytes).Assembly, null)
+        );
 
     [Fact]
     public void Every_library_of_ours_names_a_Debian_package() =>
-        Assert.Equal(["libsecp256k1-1", "libgmp10", "libsodium23", "libssl3"], NativeDependency.All.Select(d => d.DebianPackage).Distinct());
+        Assert.Equal(
+            ["libsecp256k1-1", "libgmp10", "libsodium23", "libssl3"],
+            NativeDependency.All.Select(d => d.DebianPackage).Distinct()
+        );
 
     [Fact]
     public void The_libraries_here_can_be_used() => NativeLibraryCheck.Run();

@@ -23,7 +23,8 @@ public sealed class GmpMemoryTests
 
         number.Dispose();
 
-        for (var i = 0; i < 48; i++) Assert.Equal(0, Marshal.ReadInt64(limbs, i * 8));
+        for (var i = 0; i < 48; i++)
+            Assert.Equal(0, Marshal.ReadInt64(limbs, i * 8));
         neighbour.Dispose();
     }
 

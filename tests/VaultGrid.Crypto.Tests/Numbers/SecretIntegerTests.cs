@@ -10,7 +10,11 @@ public sealed class SecretIntegerTests
         var random = new SeededBytes();
         for (var round = 0; round < 60; round++)
         {
-            var (value, exponent, modulus) = (random.Next(1 + random.NextInt(400)), random.Next(1 + random.NextInt(100)), random.Next(1 + random.NextInt(400)));
+            var (value, exponent, modulus) = (
+                random.Next(1 + random.NextInt(400)),
+                random.Next(1 + random.NextInt(100)),
+                random.Next(1 + random.NextInt(400))
+            );
             exponent[0] |= 1;
             modulus[0] |= 0x10;
             modulus[^1] |= 1;

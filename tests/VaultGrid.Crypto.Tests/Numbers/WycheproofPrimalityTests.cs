@@ -5,12 +5,12 @@ namespace VaultGrid.Crypto.Tests;
 public sealed class WycheproofPrimalityTests
 {
     [Fact]
-    public void Primes_and_composites_are_told_apart_as_published() =>
-        WycheproofFile.RunAll("primality_test.json", vector =>
+    public void Primes_and_composites_are_told_apart_as_published() => WycheproofFile.RunAll("primality_test.json", vector =>
         {
             // Two's complement, as Java writes it. Ours has no negative numbers: they are no primes and never get here as such.
             var bytes = vector.Bytes("value");
-            if (bytes.Length > 0 && bytes[0] >= 0x80) return vector.IsValid ? "a negative prime?" : null;
+            if (bytes.Length > 0 && bytes[0] >= 0x80)
+                return vector.IsValid ? "a negative prime?" : null;
 
             using var number = SecretInteger.FromBytes(bytes);
             var isPrime = number.IsProbablePrimeVarTime();
@@ -24,7 +24,8 @@ public sealed class WycheproofPrimalityTests
         WycheproofFile.RunAll("primality_test.json", vector =>
         {
             var bytes = vector.Bytes("value").AsSpan().TrimStart((byte)0);
-            if (bytes.Length < 2 || vector.Bytes("value")[0] >= 0x80 || (bytes[^1] & 3) != 3) return null;
+            if (bytes.Length < 2 || vector.Bytes("value")[0] >= 0x80 || (bytes[^1] & 3) != 3)
+                return null;
             using var number = Limbs.FromBytes(bytes, (bytes.Length + 7) / 8);
             ran++;
             return PaillierPrimes.IsPrimeVarTime(number, PaillierKeys.Random) == vector.IsValid ? null : "disagrees";

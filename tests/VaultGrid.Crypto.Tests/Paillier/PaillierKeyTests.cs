@@ -38,7 +38,19 @@ public sealed class PaillierKeyTests
 
     // CVE-2023-33241: a modulus with small factors gives the whole key away in a handful of signatures.
     public static TheoryData<string> Malformed =>
-        ["small factor", "composite", "prime and one", "equal", "close", "1 mod 4", "even", "short prime", "long prime", "another modulus", "zero"];
+        [
+            "small factor",
+            "composite",
+            "prime and one",
+            "equal",
+            "close",
+            "1 mod 4",
+            "even",
+            "short prime",
+            "long prime",
+            "another modulus",
+            "zero",
+        ];
 
     [Theory]
     [MemberData(nameof(Malformed))]
@@ -62,7 +74,10 @@ public sealed class PaillierKeyTests
             _ => throw new ArgumentOutOfRangeException(nameof(how)),
         };
         var modulus = how == "another modulus" ? p1 * p3 : bad1 * bad2;
-        using var primes = SecretBytes.Take([.. Fixed(bad1, how == "prime and one" ? 2 * Half : Half), .. Fixed(bad2, how == "prime and one" ? 0 : Half)]);
+        using var primes = SecretBytes.Take([
+            .. Fixed(bad1, how == "prime and one" ? 2 * Half : Half),
+            .. Fixed(bad2, how == "prime and one" ? 0 : Half),
+        ]);
         var outcome = PaillierPrivateKey.Import(primes, Fixed(modulus, 2 * Half), PaillierModulusSize.UnsafeBits2048, Random);
         Assert.Equal(RefusalCode.InputMalformed, outcome.Refusal?.Code);
     }
@@ -85,15 +100,19 @@ public sealed class PaillierKeyTests
     {
         while (true)
         {
-            var product = NextOf(Unsigned(RandomNumberGenerator.GetBytes(64)) | (BigInteger.One << 511), 1) * NextOf(Unsigned(RandomNumberGenerator.GetBytes(64)) | (BigInteger.One << 511), 3);
-            if (product >> 1022 == 3 && product % 4 == 3) return product;
+            var product =
+                NextOf(Unsigned(RandomNumberGenerator.GetBytes(64)) | (BigInteger.One << 511), 1)
+                * NextOf(Unsigned(RandomNumberGenerator.GetBytes(64)) | (BigInteger.One << 511), 3);
+            if (product >> 1022 == 3 && product % 4 == 3)
+                return product;
         }
     }
 
     // The two highest bits set and 3 mod 4, still a multiple of 3.
     private static BigInteger Shape(BigInteger number)
     {
-        while (number % 4 != 3) number += number % 3 == 0 ? 3 : 1;
+        while (number % 4 != 3)
+            number += number % 3 == 0 ? 3 : 1;
         return number;
     }
 
@@ -104,11 +123,13 @@ public sealed class PaillierKeyTests
     private static BigInteger NextOf(BigInteger from, int modFour)
     {
         var candidate = from;
-        while (candidate % 4 != modFour) candidate++;
+        while (candidate % 4 != modFour)
+            candidate++;
         while (true)
         {
             using var number = SecretInteger.FromBytes(candidate.ToByteArray(isUnsigned: true, isBigEndian: true));
-            if (number.IsProbablePrimeVarTime()) return candidate;
+            if (number.IsProbablePrimeVarTime())
+                return candidate;
             candidate += 4;
         }
     }
@@ -126,6 +147,8 @@ public sealed class PaillierKeyTests
     private static byte[] Fixed(BigInteger value, int length)
     {
         var bytes = value.IsZero ? [] : value.ToByteArray(isUnsigned: true, isBigEndian: true);
-        return length == 0 ? [] : bytes.Length >= length ? bytes[^length..] : [.. new byte[length - bytes.Length], .. bytes];
+        return length == 0 ? []
+            : bytes.Length >= length ? bytes[^length..]
+            : [.. new byte[length - bytes.Length], .. bytes];
     }
 }

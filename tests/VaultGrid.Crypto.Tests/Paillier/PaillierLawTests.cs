@@ -50,7 +50,9 @@ public sealed class PaillierLawTests
     public void Equal_plaintexts_have_unequal_ciphertexts()
     {
         using var one = Group.ReduceSecret([1]);
-        var ciphertexts = Enumerable.Range(0, 8).Select(_ => Convert.ToHexString(Key.Encrypt(one, Key.DrawNoise(PaillierKeys.Random)).Bytes));
+        var ciphertexts = Enumerable
+            .Range(0, 8)
+            .Select(_ => Convert.ToHexString(Key.Encrypt(one, Key.DrawNoise(PaillierKeys.Random)).Bytes));
         Assert.Equal(8, ciphertexts.Distinct().Count());
     }
 
@@ -71,7 +73,8 @@ public sealed class PaillierLawTests
         }
         foreach (var bad in (BigInteger[])[0, limit, limit + 1, N - 1, N / 2])
             Assert.Equal(RefusalCode.InputMalformed, Key.DecryptScalar(Encrypt(bad), bound).Refusal?.Code);
-        if (factors > 1) Assert.NotNull(Key.DecryptScalar(Encrypt(limit - Order), bound).Refusal);
+        if (factors > 1)
+            Assert.NotNull(Key.DecryptScalar(Encrypt(limit - Order), bound).Refusal);
     }
 
     [Theory]
@@ -176,7 +179,8 @@ public sealed class PaillierLawTests
         PaillierNoise[] taken = [pool.Take(PaillierKeys.Random), pool.Take(PaillierKeys.Random), pool.Take(PaillierKeys.Random)];
         Assert.Equal(3, taken.Distinct().Count());
         Assert.Equal(0, pool.Count);
-        foreach (var each in taken) Key.Encrypt(one, each);
+        foreach (var each in taken)
+            Key.Encrypt(one, each);
     }
 
     [Fact]

@@ -20,7 +20,10 @@ public sealed class PrimeSquareTests
             modulus[0] |= 0x80;
             modulus[^1] |= 1;
             var p = Unsigned(modulus);
-            var value = round % 5 == 0 ? (p * p) - 1 - (round % 3) : round % 7 == 0 ? p - 1 : Unsigned(random.Next(limbs * 16));
+            var value =
+                round % 5 == 0 ? (p * p) - 1 - (round % 3)
+                : round % 7 == 0 ? p - 1
+                : Unsigned(random.Next(limbs * 16));
             var exponent = round % 6 == 0 ? p - 1 : Unsigned(random.Next(8 * (1 + random.NextInt(limbs))));
 
             using var square = new PrimeSquare(Number(p, limbs));
@@ -34,11 +37,13 @@ public sealed class PrimeSquareTests
     private static byte[] Extreme(int limbs, int round)
     {
         var bytes = new byte[limbs * 8];
-        if (round % 8 == 0) bytes.AsSpan().Fill(0xff);
+        if (round % 8 == 0)
+            bytes.AsSpan().Fill(0xff);
         return bytes;
     }
 
-    private static Limbs Number(BigInteger value, int limbs) => Limbs.FromBytes(value.ToByteArray(isUnsigned: true, isBigEndian: true), limbs);
+    private static Limbs Number(BigInteger value, int limbs) =>
+        Limbs.FromBytes(value.ToByteArray(isUnsigned: true, isBigEndian: true), limbs);
 
     private static BigInteger Value(Limbs number)
     {

@@ -31,7 +31,10 @@ public sealed class KeyArithmeticTests
 
             using var tweaked = key.TweakAdd(tweak).Value;
             Check(key.PublicKey.TweakAdd(tweak).Value.Equals(tweaked.PublicKey), "(k + t)G = kG + tG");
-            Check(PublicKey.Sum([key.PublicKey, other.PublicKey]).Value.Equals(PublicKey.Sum([other.PublicKey, key.PublicKey]).Value), "P + Q = Q + P");
+            Check(
+                PublicKey.Sum([key.PublicKey, other.PublicKey]).Value.Equals(PublicKey.Sum([other.PublicKey, key.PublicKey]).Value),
+                "P + Q = Q + P"
+            );
             Check(PublicKey.Sum([key.PublicKey, other.PublicKey, other.PublicKey.Negate()]).Value.Equals(key.PublicKey), "P + Q - Q = P");
             Check(PublicKey.Parse(key.PublicKey.Compressed).Value.Equals(key.PublicKey), "compressed form");
             Check(PublicKey.ParseUncompressed(key.PublicKey.ToUncompressed()).Value.Equals(key.PublicKey), "uncompressed form");
@@ -65,14 +68,26 @@ public sealed class KeyArithmeticTests
         {
             var changed = signature.Compact.ToArray();
             changed[bit / 8] ^= (byte)(1 << (bit % 8));
-            Assert.False(EcdsaSignature.FromCompact(changed).Is(out var forged, out _) && key.PublicKey.Verify(digest, forged), $"bit {bit}");
+            Assert.False(
+                EcdsaSignature.FromCompact(changed).Is(out var forged, out _) && key.PublicKey.Verify(digest, forged),
+                $"bit {bit}"
+            );
         }
     }
 
     [Fact]
     public void Scalars_that_are_none_are_refused_and_wiped()
     {
-        foreach (var scalar in new[] { new byte[32], (byte[])Order.Clone(), Enumerable.Repeat((byte)0xff, 32).ToArray(), new byte[31], new byte[33] })
+        foreach (
+            var scalar in new[]
+            {
+                new byte[32],
+                (byte[])Order.Clone(),
+                Enumerable.Repeat((byte)0xff, 32).ToArray(),
+                new byte[31],
+                new byte[33],
+            }
+        )
         {
             Assert.Equal(RefusalCode.InputMalformed, PrivateKey.Take(scalar).Refusal?.Code);
             Assert.All(scalar, b => Assert.Equal(0, b));
@@ -104,10 +119,14 @@ public sealed class KeyArithmeticTests
     [InlineData("02")]
     [InlineData("0279be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f8179800")]
     [InlineData("0479be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798")]
-    [InlineData("0679be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798483ada7726a3c4655da4fbfc0e1108a8fd17b448a68554199c47d08ffb10d4b8")]
+    [InlineData(
+        "0679be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798483ada7726a3c4655da4fbfc0e1108a8fd17b448a68554199c47d08ffb10d4b8"
+    )]
     [InlineData("02fffffffffffffffffffffffffffffffffffffffffffffffffffffffefffffc2f")]
     [InlineData("020000000000000000000000000000000000000000000000000000000000000000")]
-    [InlineData("0400000000000000000000000000000000000000000000000000000000000000010000000000000000000000000000000000000000000000000000000000000001")]
+    [InlineData(
+        "0400000000000000000000000000000000000000000000000000000000000000010000000000000000000000000000000000000000000000000000000000000001"
+    )]
     public void Bytes_that_are_no_point_are_refused(string hex)
     {
         Assert.Equal(RefusalCode.InputMalformed, PublicKey.Parse(Convert.FromHexString(hex)).Refusal?.Code);

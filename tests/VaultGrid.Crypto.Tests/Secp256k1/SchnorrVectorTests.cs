@@ -18,7 +18,8 @@ public sealed class SchnorrVectorTests
             var verified = XOnlyPublicKey.Parse(publicKey).Is(out var key, out _) && key.Verify(message, signature);
             Assert.True(verified == (columns[6] == "TRUE"), $"vector {columns[0]}: {columns[7]}");
 
-            if (columns[1].Length == 0) continue;
+            if (columns[1].Length == 0)
+                continue;
             using var privateKey = PrivateKey.Take(Bytes(columns[1])).Value;
             using var pair = SchnorrKeyPair.Of(privateKey);
             Assert.Equal(publicKey, pair.PublicKey.Bytes);

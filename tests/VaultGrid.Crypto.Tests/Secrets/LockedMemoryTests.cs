@@ -68,7 +68,8 @@ public sealed unsafe class LockedMemoryTests
 
         // What slabs that are open have room for is taken first, however many earlier tests left: the last of these opened one of its own.
         var fillers = new List<SecretBytes>();
-        for (var full = Locked(); Locked() == full;) fillers.Add(SecretBytes.Random(32));
+        for (var full = Locked(); Locked() == full; )
+            fillers.Add(SecretBytes.Random(32));
         var before = Locked();
         var secrets = Enumerable.Range(0, 10_000).Select(_ => SecretBytes.Random(32)).ToArray();
         var held = Locked() - before;
@@ -104,8 +105,7 @@ public sealed unsafe class LockedMemoryTests
     }
 
     [Fact]
-    public void Many_threads_may_rent_at_once() =>
-        Parallel.For(0, 20_000, i =>
+    public void Many_threads_may_rent_at_once() => Parallel.For(0, 20_000, i =>
         {
             var marker = BitConverter.GetBytes(i);
             using var secret = SecretBytes.Take([.. marker, .. new byte[i % 300]]);
@@ -125,7 +125,8 @@ public sealed unsafe class LockedMemoryTests
     public void Refused_locked_memory_is_said_clearly_and_keeps_nothing()
     {
         Assert.Equal(0, Libc.GetLimit(Libc.RlimitMemlock, out var limit));
-        if (limit.Soft > 1 << 30) Assert.Skip($"RLIMIT_MEMLOCK is {limit.Soft}: locking that much to see a refusal would starve the machine.");
+        if (limit.Soft > 1 << 30)
+            Assert.Skip($"RLIMIT_MEMLOCK is {limit.Soft}: locking that much to see a refusal would starve the machine.");
 
         // Root may lock without limit. Capabilities belong to a thread: this one gives its own up and ends.
         Exception? refused = null;
@@ -153,7 +154,8 @@ public sealed unsafe class LockedMemoryTests
         for (var round = 0; round < 3; round++)
         {
             var secrets = Enumerable.Range(0, 30).Select(at => SecretBytes.Random(5000 + (at * 1000))).ToArray();
-            foreach (var secret in secrets) Assert.Contains(Copy(secret), b => b != 0);
+            foreach (var secret in secrets)
+                Assert.Contains(Copy(secret), b => b != 0);
             Array.ForEach(secrets, secret => secret.Dispose());
             Assert.InRange(Locked() - before, -8 * 32 * 1024, 8 * 32 * 1024);
         }
@@ -172,7 +174,8 @@ public sealed unsafe class LockedMemoryTests
         while (true)
         {
             var (secret, neighbour) = (SecretBytes.Random(length), SecretBytes.Random(length));
-            if (MemoryMap.Read().Single(map => map.Contains(Address(secret))).Contains(Address(neighbour))) return (secret, neighbour);
+            if (MemoryMap.Read().Single(map => map.Contains(Address(secret))).Contains(Address(neighbour)))
+                return (secret, neighbour);
         }
     }
 
@@ -197,5 +200,6 @@ public sealed unsafe class LockedMemoryTests
 
     // VmLck of proc(5), in bytes.
     private static long Locked() =>
-        long.Parse(File.ReadLines("/proc/self/status").Single(l => l.StartsWith("VmLck:", StringComparison.Ordinal))[6..^2].Trim(), null) * 1024;
+        long.Parse(File.ReadLines("/proc/self/status").Single(l => l.StartsWith("VmLck:", StringComparison.Ordinal))[6..^2].Trim(), null)
+        * 1024;
 }

@@ -15,7 +15,8 @@ internal sealed record MemoryMap(nint Start, nint End, string Permissions)
         foreach (var line in File.ReadLines("/proc/self/smaps"))
         {
             var words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-            if (words[0] == "VmFlags:") maps[^1].Flags = words[1..];
+            if (words[0] == "VmFlags:")
+                maps[^1].Flags = words[1..];
             else if (!words[0].EndsWith(':'))
             {
                 var range = words[0].Split('-');

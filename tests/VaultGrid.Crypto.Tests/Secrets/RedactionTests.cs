@@ -34,18 +34,21 @@ public sealed class RedactionTests
         texts.Add(Record.Exception(() => Use(bearer))?.ToString() ?? "");
 
         foreach (var text in texts)
-            foreach (var form in Forms())
-                Assert.DoesNotContain(form, text, StringComparison.OrdinalIgnoreCase);
+        foreach (var form in Forms())
+            Assert.DoesNotContain(form, text, StringComparison.OrdinalIgnoreCase);
     }
 
     [Fact]
     public void No_secret_bearing_type_is_forgotten_here()
     {
         Type[] containers = [typeof(SecretBytes), typeof(LockedBlock), typeof(MpzHandle), typeof(Limbs)];
-        var bearing = typeof(SecretBytes).Assembly.GetTypes()
+        var bearing = typeof(SecretBytes)
+            .Assembly.GetTypes()
             .Where(t => !t.IsNested && !t.IsDefined(typeof(CompilerGeneratedAttribute)))
-            .Where(t => t.GetFields(BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.Public)
-                .Any(f => containers.Contains(f.FieldType) || f.FieldType == typeof(PrivateKey)))
+            .Where(t =>
+                t.GetFields(BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.Public)
+                    .Any(f => containers.Contains(f.FieldType) || f.FieldType == typeof(PrivateKey))
+            )
             .Select(t => t.Name);
         Assert.Empty(bearing.Except(Names.Select(name => name.Data)));
     }
@@ -57,8 +60,13 @@ public sealed class RedactionTests
         using var bearer = Make(name);
         var type = bearer.GetType();
         Assert.Contains("redacted", type.GetCustomAttribute<DebuggerDisplayAttribute>()!.Value, StringComparison.Ordinal);
-        Assert.DoesNotContain(type.GetCustomAttributes(), a => a.GetType().Name is "GenerateSerializerAttribute" or "JsonConverterAttribute" or "SerializableAttribute");
-        foreach (var field in type.GetFields(BindingFlags.Instance | BindingFlags.NonPublic).Where(f => f.FieldType.IsAssignableTo(typeof(IDisposable))))
+        Assert.DoesNotContain(type.GetCustomAttributes(), a =>
+            a.GetType().Name is "GenerateSerializerAttribute" or "JsonConverterAttribute" or "SerializableAttribute"
+        );
+        foreach (
+            var field in type.GetFields(BindingFlags.Instance | BindingFlags.NonPublic)
+                .Where(f => f.FieldType.IsAssignableTo(typeof(IDisposable)))
+        )
             if (!field.Name.StartsWith('<'))
                 Assert.Equal(DebuggerBrowsableState.Never, field.GetCustomAttribute<DebuggerBrowsableAttribute>()?.State);
     }
@@ -131,37 +139,93 @@ public sealed class RedactionTests
     {
         switch (bearer)
         {
-            case SecretBytes secret: secret.CopyTo(new byte[32]); break;
-            case PrivateKey key: key.Sign(new byte[32]); break;
-            case ExtendedPrivateKey key: key.Derive(DerivationPath.Hardened); break;
-            case Mnemonic mnemonic: mnemonic.ToEntropy(); break;
-            case SchnorrKeyPair pair: pair.Sign(new byte[32]); break;
-            case SecretBuffer buffer: buffer.ToSecret(); break;
-            case Once<SecretBytes> once: once.Take(); break;
-            case P256SigningKey key: key.Sign([]); break;
-            case P256AgreementKey key: key.Export(); break;
-            case PreparedBox box: box.Seal([], []); break;
-            case BoxStock stock: Assert.False(stock.FillOne()); break;
-            case RsaOaepPrivateKey key: key.Export(); break;
-            case WrapKey key: key.Export(); break;
-            case MasterKey key: key.Seal(key.Secret, []); break;
-            case Limbs number: number.CopyTo(new byte[32]); break;
-            case SecretScalar scalar: scalar.ToSecret(); break;
-            case SecretElement element: element.ToSecret(); break;
-            case BlsSecretScalar scalar: scalar.ToBytes(); break;
-            case BlsSecretKey key: key.Sign([]); break;
-            case PrimeSquare square: square.Square.CopyTo(new byte[80]); break;
-            case PaillierPrivateKey key: key.Export(); break;
-            case PaillierNoise noise: noise.Take(); break;
-            case PaillierNoisePool pool: Assert.False(pool.FillOne(PaillierKeys.Random)); break;
-            case SecretInteger number: number.IsProbablePrimeVarTime(); break;
-            default: throw new UnreachableException(bearer.GetType().Name);
+            case SecretBytes secret:
+                secret.CopyTo(new byte[32]);
+                break;
+            case PrivateKey key:
+                key.Sign(new byte[32]);
+                break;
+            case ExtendedPrivateKey key:
+                key.Derive(DerivationPath.Hardened);
+                break;
+            case Mnemonic mnemonic:
+                mnemonic.ToEntropy();
+                break;
+            case SchnorrKeyPair pair:
+                pair.Sign(new byte[32]);
+                break;
+            case SecretBuffer buffer:
+                buffer.ToSecret();
+                break;
+            case Once<SecretBytes> once:
+                once.Take();
+                break;
+            case P256SigningKey key:
+                key.Sign([]);
+                break;
+            case P256AgreementKey key:
+                key.Export();
+                break;
+            case PreparedBox box:
+                box.Seal([], []);
+                break;
+            case BoxStock stock:
+                Assert.False(stock.FillOne());
+                break;
+            case RsaOaepPrivateKey key:
+                key.Export();
+                break;
+            case WrapKey key:
+                key.Export();
+                break;
+            case MasterKey key:
+                key.Seal(key.Secret, []);
+                break;
+            case Limbs number:
+                number.CopyTo(new byte[32]);
+                break;
+            case SecretScalar scalar:
+                scalar.ToSecret();
+                break;
+            case SecretElement element:
+                element.ToSecret();
+                break;
+            case BlsSecretScalar scalar:
+                scalar.ToBytes();
+                break;
+            case BlsSecretKey key:
+                key.Sign([]);
+                break;
+            case PrimeSquare square:
+                square.Square.CopyTo(new byte[80]);
+                break;
+            case PaillierPrivateKey key:
+                key.Export();
+                break;
+            case PaillierNoise noise:
+                noise.Take();
+                break;
+            case PaillierNoisePool pool:
+                Assert.False(pool.FillOne(PaillierKeys.Random));
+                break;
+            case SecretInteger number:
+                number.IsProbablePrimeVarTime();
+                break;
+            default:
+                throw new UnreachableException(bearer.GetType().Name);
         }
     }
 
     private static IEnumerable<string> Forms()
     {
         var part = Marker.AsSpan(0, 8).ToArray();
-        return [Convert.ToHexString(part), Convert.ToBase64String(Marker)[..10], string.Join(',', part), string.Join(", ", part), "card" /* a word of its mnemonic */];
+        return
+        [
+            Convert.ToHexString(part),
+            Convert.ToBase64String(Marker)[..10],
+            string.Join(',', part),
+            string.Join(", ", part),
+            "card", /* a word of its mnemonic */
+        ];
     }
 }

@@ -83,7 +83,8 @@ public sealed class SecretBytesTests
         var taken = 0;
         Parallel.For(0, 100, _ =>
         {
-            if (!once.TryTake(out var secret)) return;
+            if (!once.TryTake(out var secret))
+                return;
             Interlocked.Increment(ref taken);
             secret.Dispose();
         });

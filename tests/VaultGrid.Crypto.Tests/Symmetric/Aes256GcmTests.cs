@@ -16,8 +16,7 @@ public sealed class Aes256GcmTests : IDisposable
     }
 
     [Fact]
-    public void Two_sealings_never_look_alike() =>
-        Assert.NotEqual(Aes256Gcm.Seal(_key, "a"u8, []), Aes256Gcm.Seal(_key, "a"u8, []));
+    public void Two_sealings_never_look_alike() => Assert.NotEqual(Aes256Gcm.Seal(_key, "a"u8, []), Aes256Gcm.Seal(_key, "a"u8, []));
 
     [Fact]
     public void Any_change_is_refused()

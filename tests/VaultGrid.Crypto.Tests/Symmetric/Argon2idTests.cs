@@ -7,7 +7,11 @@ public sealed class Argon2idTests
     // Computed with @noble/hashes 1.8.0: argon2id("correct horse", salt, { m, t, p: 1, version: 0x13 }).
     [Theory]
     [InlineData(8192, 1, "2da4d0fc97c9ad9882ff7fa52f82c5abe7ed9b9752acf5ae7bf9b9c14fae6081")]
-    [InlineData(8192, 3, "828d090c71ef12db92fc4e10b3973a0cc2a9c72deb4dbf2391942b4227b628a75cd913802c816eba94e1cc953f01144273ece84a6f69c9a368a63a5925e229f5")]
+    [InlineData(
+        8192,
+        3,
+        "828d090c71ef12db92fc4e10b3973a0cc2a9c72deb4dbf2391942b4227b628a75cd913802c816eba94e1cc953f01144273ece84a6f69c9a368a63a5925e229f5"
+    )]
     [InlineData(16384, 2, "f1e3455aa5ea1c29c86fbb8ed431bd04")]
     public void A_key_is_what_another_implementation_derives(int memoryKiB, int passes, string expected)
     {

@@ -20,10 +20,12 @@ public sealed class WycheproofSymmetricTests
 
             // Our nonce has 12 bytes. What another length gives must not open.
             var opened = Aes256Gcm.Open(key, sealedBytes, aad);
-            if (nonce.Length != Aes256Gcm.NonceLength) return opened.Refusal is null ? "opened under a nonce of another length" : null;
+            if (nonce.Length != Aes256Gcm.NonceLength)
+                return opened.Refusal is null ? "opened under a nonce of another length" : null;
 
             ours++;
-            if (!opened.Is(out var plaintext, out _)) return vector.IsValid ? "refused" : null;
+            if (!opened.Is(out var plaintext, out _))
+                return vector.IsValid ? "refused" : null;
             using (plaintext)
                 return !vector.IsValid ? "opened"
                     : !plaintext.Span.SequenceEqual(message) ? "another plaintext"
@@ -34,13 +36,14 @@ public sealed class WycheproofSymmetricTests
     }
 
     [Fact]
-    public void Hkdf_derives_as_published() =>
-        WycheproofFile.RunAll("hkdf_sha256_test.json", vector =>
+    public void Hkdf_derives_as_published() => WycheproofFile.RunAll("hkdf_sha256_test.json", vector =>
         {
             using var material = SecretBytes.Take(vector.Bytes("ikm"));
             var size = vector.Test.GetProperty("size").GetInt32();
             if (!vector.IsValid)
-                return Record.Exception(() => HkdfSha256.Derive(material, vector.Bytes("salt"), vector.Bytes("info"), size)) is ArgumentOutOfRangeException
+                return
+                    Record.Exception(() => HkdfSha256.Derive(material, vector.Bytes("salt"), vector.Bytes("info"), size))
+                    is ArgumentOutOfRangeException
                     ? null
                     : "a length that HKDF does not have was given";
 

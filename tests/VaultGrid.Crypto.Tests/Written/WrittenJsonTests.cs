@@ -24,11 +24,33 @@ public sealed class WrittenJsonTests
     public async Task Typed_data_has_the_digest_of_ethers_and_viem_in_every_form_and_with_any_names()
     {
         var answers = await AskAsync(
-            new { ask = "typedData", primaryType = "HyperliquidTransaction:ApproveAgent", member = "agentName" },
-            new { ask = "typedData", primaryType = "Sign In", member = "Market contract" },
-            new { ask = "typedData", primaryType = "Order", member = "Amount (USD)" },
-            new { ask = "typedData", primaryType = "注文", member = "größe" });
-        foreach (var answer in answers) Assert.All(Texts(answer), text => Assert.Equal(answer.Text("digest"), Digest(text)));
+            new
+            {
+                ask = "typedData",
+                primaryType = "HyperliquidTransaction:ApproveAgent",
+                member = "agentName",
+            },
+            new
+            {
+                ask = "typedData",
+                primaryType = "Sign In",
+                member = "Market contract",
+            },
+            new
+            {
+                ask = "typedData",
+                primaryType = "Order",
+                member = "Amount (USD)",
+            },
+            new
+            {
+                ask = "typedData",
+                primaryType = "注文",
+                member = "größe",
+            }
+        );
+        foreach (var answer in answers)
+            Assert.All(Texts(answer), text => Assert.Equal(answer.Text("digest"), Digest(text)));
     }
 
     [Theory]
@@ -94,8 +116,8 @@ public sealed class WrittenJsonTests
     [Fact]
     public void Unusual_names_are_shown_escaped_and_in_quotes()
     {
-        var text =
-            Vote.Replace("Vote", "Vote for free", StringComparison.Ordinal).Replace("\"n\"", "\"n\\u202E\"", StringComparison.Ordinal);
+        var text = Vote.Replace("Vote", "Vote for free", StringComparison.Ordinal)
+            .Replace("\"n\"", "\"n\\u202E\"", StringComparison.Ordinal);
         var data = TypedData.Parse(Encoding.UTF8.GetBytes(text)).Value;
         Assert.Equal("\"Vote for free\"", data.TypeName);
         Assert.Equal(["\"n\\u{202E}\""], data.Message.Names!);

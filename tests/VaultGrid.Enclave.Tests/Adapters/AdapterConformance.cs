@@ -21,13 +21,12 @@ public abstract class AdapterConformance : IDisposable
     private protected abstract IVaultAdapter CreateOther();
 
     /// <summary>Switches the hardware off, after its adapters are closed.</summary>
-    protected virtual void Close()
-    {
-    }
+    protected virtual void Close() { }
 
     public void Dispose()
     {
-        if (_adapter.IsValueCreated) _adapter.Value.Dispose();
+        if (_adapter.IsValueCreated)
+            _adapter.Value.Dispose();
         Close();
         GC.SuppressFinalize(this);
     }
@@ -53,21 +52,27 @@ public abstract class AdapterConformance : IDisposable
         var parameters = Adapter.NewParameters();
         using var own = Adapter.SealingKey(parameters).Value;
         using var stranger = CreateOther();
-        if (!stranger.SealingKey(parameters).Is(out var other, out var refusal)) Assert.Equal(RefusalCode.StoreSealed, refusal.Code);
-        else Assert.NotEqual(Bytes(own), Bytes(other));
+        if (!stranger.SealingKey(parameters).Is(out var other, out var refusal))
+            Assert.Equal(RefusalCode.StoreSealed, refusal.Code);
+        else
+            Assert.NotEqual(Bytes(own), Bytes(other));
     }
 
     [Fact]
     public void Parameters_that_are_none_are_refused()
     {
-        foreach (var parameters in new byte[][] { [], [0], [99, 1, 2, 3], [2], [2, .. new byte[24]], [2, .. Enumerable.Repeat((byte)0xff, 24)] })
+        foreach (
+            var parameters in new byte[][] { [], [0], [99, 1, 2, 3], [2], [2, .. new byte[24]], [2, .. Enumerable.Repeat((byte)0xff, 24)] }
+        )
             Assert.NotNull(Adapter.SealingKey(parameters).Refusal);
     }
 
     [Theory]
     [InlineData(DeviceKeyAlgorithm.P256)]
     [InlineData(DeviceKeyAlgorithm.Rsa3072)]
-    public void A_device_key_signs_what_its_public_key_verifies_also_after_a_restart_and_no_other_handle_opens_it(DeviceKeyAlgorithm algorithm)
+    public void A_device_key_signs_what_its_public_key_verifies_also_after_a_restart_and_no_other_handle_opens_it(
+        DeviceKeyAlgorithm algorithm
+    )
     {
         using var handle = Handle(algorithm, 1);
         using var key = Adapter.OpenDeviceKey(algorithm, handle).Value;
@@ -106,13 +111,16 @@ public abstract class AdapterConformance : IDisposable
     {
         using var handle = Adapter.CreateDeviceKey(DeviceKeyAlgorithm.P256);
         using var key = Adapter.OpenDeviceKey(DeviceKeyAlgorithm.P256, handle).Value;
-        Parallel.For(0, 200, i => Assert.True(key.PublicKey.VerifiesStatement(BitConverter.GetBytes(i), key.Sign(BitConverter.GetBytes(i)))));
+        Parallel.For(0, 200, i =>
+            Assert.True(key.PublicKey.VerifiesStatement(BitConverter.GetBytes(i), key.Sign(BitConverter.GetBytes(i))))
+        );
     }
 
     // A key in software is its own handle, whatever seals the store, and one of RSA takes a second to draw.
-    private SecretBytes Handle(DeviceKeyAlgorithm algorithm, int number) => Adapter is SoftwareAdapter
-        ? SoftwareKeys.GetOrAdd((algorithm, number), _ => Adapter.CreateDeviceKey(algorithm)).Clone()
-        : Adapter.CreateDeviceKey(algorithm);
+    private SecretBytes Handle(DeviceKeyAlgorithm algorithm, int number) =>
+        Adapter is SoftwareAdapter
+            ? SoftwareKeys.GetOrAdd((algorithm, number), _ => Adapter.CreateDeviceKey(algorithm)).Clone()
+            : Adapter.CreateDeviceKey(algorithm);
 
     private static byte[] Bytes(SecretBytes secret)
     {

@@ -9,8 +9,10 @@ public sealed class AdapterFigures(ITestOutputHelper output)
     [Fact(Explicit = true)]
     public void Adapters_seal_open_and_sign()
     {
-        using (var software = new SoftwareAdapter(KeyFileSecret.Read(SecretFiles.Write(new byte[32])).Value)) Measure("software", software);
-        using (var token = Pkcs11Adapter.Open(SoftHsm.Module!, "vault", SoftHsm.Instance.PinFile(), SoftHsm.Instance.NewFolder()).Value) Measure("SoftHSM2", token);
+        using (var software = new SoftwareAdapter(KeyFileSecret.Read(SecretFiles.Write(new byte[32])).Value))
+            Measure("software", software);
+        using (var token = Pkcs11Adapter.Open(SoftHsm.Module!, "vault", SoftHsm.Instance.PinFile(), SoftHsm.Instance.NewFolder()).Value)
+            Measure("SoftHSM2", token);
         using var chip = new SoftTpm();
         using var tpm = TpmAdapter.Open(chip.Tcti, TpmPcrs.Parse("7")!.Value, TpmCounter.Usual).Value;
         Measure("swtpm", tpm);
@@ -34,7 +36,8 @@ public sealed class AdapterFigures(ITestOutputHelper output)
     {
         work();
         var clock = Stopwatch.StartNew();
-        for (var i = 0; i < count; i++) work();
+        for (var i = 0; i < count; i++)
+            work();
         output.WriteLine($"{name}: {what}: {clock.Elapsed.TotalMicroseconds / count:F0} us");
     }
 }

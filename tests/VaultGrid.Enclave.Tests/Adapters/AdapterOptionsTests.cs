@@ -17,7 +17,10 @@ public sealed class AdapterOptionsTests
     public void A_token_takes_a_module_a_label_and_a_pin_file()
     {
         var options = Parse(Token).Value;
-        Assert.Equal((AdapterKind.Pkcs11, "m", "t", "p"), (options.Adapter, options.Pkcs11Module, options.Pkcs11Token, options.Pkcs11PinFile));
+        Assert.Equal(
+            (AdapterKind.Pkcs11, "m", "t", "p"),
+            (options.Adapter, options.Pkcs11Module, options.Pkcs11Token, options.Pkcs11PinFile)
+        );
     }
 
     [Fact]

@@ -4,7 +4,10 @@ using VaultGrid.Testing.Hardware;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Stands in front of a TPM in software and answers some commands itself, as real ones do that are busy, save their memory or see a register change.</summary>
+/// <summary>
+/// Stands in front of a TPM in software and answers some commands itself, as real ones do that are busy, save their memory or see a
+/// register change.
+/// </summary>
 internal sealed class BusyTpm : IDisposable
 {
     public const uint Unseal = 0x15E;
@@ -53,7 +56,8 @@ internal sealed class BusyTpm : IDisposable
                 using var caller = _listener.Accept();
                 using var tpm = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
                 tpm.Connect(new UnixDomainSocketEndPoint(_behind));
-                while (Read(caller) is { } command) caller.Send(Refused(command) ?? Done(tpm, command));
+                while (Read(caller) is { } command)
+                    caller.Send(Refused(command) ?? Done(tpm, command));
             }
         }
         catch (Exception closed) when (closed is SocketException or ObjectDisposedException)
@@ -64,7 +68,8 @@ internal sealed class BusyTpm : IDisposable
 
     private byte[]? Refused(byte[] command)
     {
-        if (_answer.Times == 0 || BinaryPrimitives.ReadUInt32BigEndian(command.AsSpan(6)) != _answer.Command) return null;
+        if (_answer.Times == 0 || BinaryPrimitives.ReadUInt32BigEndian(command.AsSpan(6)) != _answer.Command)
+            return null;
         _answer.Times--;
         return new WireWriter().U16(0x8001).U32(HeadLength).U32(_answer.Code).ToArray();
     }
@@ -79,7 +84,8 @@ internal sealed class BusyTpm : IDisposable
     private static byte[]? Read(Socket from)
     {
         var head = new byte[HeadLength];
-        if (!Fill(from, head)) return null;
+        if (!Fill(from, head))
+            return null;
         byte[] message = [.. head, .. new byte[BinaryPrimitives.ReadInt32BigEndian(head.AsSpan(2)) - HeadLength]];
         return Fill(from, message.AsSpan(HeadLength)) ? message : null;
     }
@@ -89,7 +95,8 @@ internal sealed class BusyTpm : IDisposable
         while (!room.IsEmpty)
         {
             var read = from.Receive(room);
-            if (read == 0) return false;
+            if (read == 0)
+                return false;
             room = room[read..];
         }
 

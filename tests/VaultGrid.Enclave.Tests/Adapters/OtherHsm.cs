@@ -3,10 +3,18 @@ using VaultGrid.Testing.Hardware;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>SoftHSM2 behind functions that behave as another maker's do: a copy of its CK_FUNCTION_LIST in which some are replaced.</summary>
+/// <summary>
+/// SoftHSM2 behind functions that behave as another maker's do: a copy of its CK_FUNCTION_LIST in which some are replaced.
+/// </summary>
 internal sealed unsafe class OtherHsm : IDisposable
 {
-    public const int GetTokenInfo = 6, Login = 18, DestroyObject = 22, EncryptInit = 29, Encrypt = 30, GenerateKey = 58, GenerateKeyPair = 59;
+    public const int GetTokenInfo = 6,
+        Login = 18,
+        DestroyObject = 22,
+        EncryptInit = 29,
+        Encrypt = 30,
+        GenerateKey = 58,
+        GenerateKeyPair = 59;
 
     // A version, padded to a pointer, and the functions of v2.40.
     private const int Length = 1 + 68;
@@ -21,7 +29,8 @@ internal sealed unsafe class OtherHsm : IDisposable
         _ = SoftHsm.Instance;
         _ = CryptokiModule.Load(SoftHsm.Module!).Value;
         nint own;
-        var get = (delegate* unmanaged[Cdecl]<nint*, nuint>)NativeLibrary.GetExport(NativeLibrary.Load(SoftHsm.Module!), "C_GetFunctionList");
+        var get = (delegate* unmanaged[Cdecl]<nint*, nuint>)
+            NativeLibrary.GetExport(NativeLibrary.Load(SoftHsm.Module!), "C_GetFunctionList");
         Assert.Equal(Cryptoki.Ok, get(&own));
         _own = (nint*)own;
         new ReadOnlySpan<nint>(_own, Length).CopyTo(new Span<nint>(_list, Length));
@@ -41,7 +50,15 @@ internal sealed unsafe class OtherHsm : IDisposable
     public delegate nuint KeyFunction(nuint session, CkMechanism* mechanism, CkAttribute* template, nuint count, nuint* key);
 
     public delegate nuint KeyPairFunction(
-        nuint session, CkMechanism* mechanism, CkAttribute* open, nuint openCount, CkAttribute* secret, nuint secretCount, nuint* openKey, nuint* secretKey);
+        nuint session,
+        CkMechanism* mechanism,
+        CkAttribute* open,
+        nuint openCount,
+        CkAttribute* secret,
+        nuint secretCount,
+        nuint* openKey,
+        nuint* secretKey
+    );
 
     public CryptokiModule Module { get; }
 

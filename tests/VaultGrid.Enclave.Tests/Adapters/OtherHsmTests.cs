@@ -7,7 +7,8 @@ namespace VaultGrid.Enclave.Tests;
 [Collection(SoftHsmTokens.Name)]
 public sealed unsafe class OtherHsmTests : IDisposable
 {
-    private const nuint Refused = 0x71, ValueInvalid = 0x13;
+    private const nuint Refused = 0x71,
+        ValueInvalid = 0x13;
     private const int FlagsAt = 96;
 
     private readonly OtherHsm? _hsm;
@@ -34,7 +35,8 @@ public sealed unsafe class OtherHsmTests : IDisposable
     {
         var tried = CountLogins();
         Assert.Contains("CKR_PIN_INCORRECT", Why("not-the-pin"), StringComparison.Ordinal);
-        for (var restart = 0; restart < 3; restart++) Assert.Contains($"delete {Remembered}", Why("not-the-pin"), StringComparison.Ordinal);
+        for (var restart = 0; restart < 3; restart++)
+            Assert.Contains($"delete {Remembered}", Why("not-the-pin"), StringComparison.Ordinal);
         Assert.Equal(1, tried());
 
         // Another PIN is what a person gives, and so is the word that this one is right now.
@@ -54,7 +56,11 @@ public sealed unsafe class OtherHsmTests : IDisposable
         var kept = File.ReadAllBytes(Remembered);
         Assert.Equal(-1, kept.AsSpan().IndexOf("not-the"u8));
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Remembered));
-        Assert.Contains("CKR_PIN_INCORRECT", Pkcs11Adapter.Open(Hsm.Module, "other", SoftHsm.Instance.PinFile("not-the-pin"), _folder).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "CKR_PIN_INCORRECT",
+            Pkcs11Adapter.Open(Hsm.Module, "other", SoftHsm.Instance.PinFile("not-the-pin"), _folder).Refusal?.Detail,
+            StringComparison.Ordinal
+        );
 
         File.WriteAllBytes(Remembered, kept[..^1]);
         Assert.Contains("refused this PIN before", Why("any"), StringComparison.Ordinal);
@@ -63,7 +69,10 @@ public sealed unsafe class OtherHsmTests : IDisposable
     [Fact]
     public void A_note_that_was_written_once_still_holds()
     {
-        File.WriteAllBytes(Remembered, Convert.FromHexString("01000102030405060708090a0b0c0d0e0fa8e856b42e0e92c02382f39ea8f518e50000000767756573736564"));
+        File.WriteAllBytes(
+            Remembered,
+            Convert.FromHexString("01000102030405060708090a0b0c0d0e0fa8e856b42e0e92c02382f39ea8f518e50000000767756573736564")
+        );
         Assert.Contains("refused this PIN before", Why("not-the-pin"), StringComparison.Ordinal);
         Assert.Contains("CKR_PIN_INCORRECT", Why("another-pin"), StringComparison.Ordinal);
     }
@@ -82,11 +91,11 @@ public sealed unsafe class OtherHsmTests : IDisposable
     {
         var tried = CountLogins();
         Hsm.Replace<OtherHsm.TokenInfoFunction>(OtherHsm.GetTokenInfo, own => (slot, info) =>
-        {
-            var returned = own(slot, info);
-            *(nuint*)(info + FlagsAt) |= (nuint)flag;
-            return returned;
-        });
+            {
+                var returned = own(slot, info);
+                *(nuint*)(info + FlagsAt) |= (nuint)flag;
+                return returned;
+            });
         Assert.Contains(says, Why(SoftHsm.Pin), StringComparison.Ordinal);
         Assert.Equal(0, tried());
     }
@@ -99,26 +108,32 @@ public sealed unsafe class OtherHsmTests : IDisposable
         // Luna in FIPS mode: no nonce is taken, and what was chosen stands behind the tag.
         var nonce = RandomNumberGenerator.GetBytes(length);
         Hsm.Replace<OtherHsm.BeginFunction>(OtherHsm.EncryptInit, own => (session, mechanism, key) =>
-        {
-            var asked = (CkGcmParameters*)mechanism->Parameter;
-            if (asked->Nonce != null || asked->NonceLength != 0) return Refused;
-            fixed (byte* at = nonce)
             {
-                var parameters = *asked;
-                parameters.Nonce = at;
-                parameters.NonceLength = (nuint)nonce.Length;
-                parameters.NonceBits = (nuint)nonce.Length * 8;
-                var with = new CkMechanism { Type = mechanism->Type, Parameter = &parameters, Length = mechanism->Length };
-                return own(session, &with, key);
-            }
-        });
+                var asked = (CkGcmParameters*)mechanism->Parameter;
+                if (asked->Nonce != null || asked->NonceLength != 0)
+                    return Refused;
+                fixed (byte* at = nonce)
+                {
+                    var parameters = *asked;
+                    parameters.Nonce = at;
+                    parameters.NonceLength = (nuint)nonce.Length;
+                    parameters.NonceBits = (nuint)nonce.Length * 8;
+                    var with = new CkMechanism
+                    {
+                        Type = mechanism->Type,
+                        Parameter = &parameters,
+                        Length = mechanism->Length,
+                    };
+                    return own(session, &with, key);
+                }
+            });
         Hsm.Replace<OtherHsm.TurnFunction>(OtherHsm.Encrypt, own => (session, data, count, output, written) =>
-        {
-            var returned = own(session, data, count, output, written);
-            nonce.CopyTo(new Span<byte>(output + *written, nonce.Length));
-            *written += (nuint)nonce.Length;
-            return returned;
-        });
+            {
+                var returned = own(session, data, count, output, written);
+                nonce.CopyTo(new Span<byte>(output + *written, nonce.Length));
+                *written += (nuint)nonce.Length;
+                return returned;
+            });
         SealsAStore(form: length == 12 ? (byte)3 : (byte)5, nonce);
     }
 
@@ -128,28 +143,32 @@ public sealed unsafe class OtherHsmTests : IDisposable
         // AWS CloudHSM: pIv has to be 12 zeros, and holds what was chosen afterwards.
         var nonce = RandomNumberGenerator.GetBytes(12);
         Hsm.Replace<OtherHsm.BeginFunction>(OtherHsm.EncryptInit, own => (session, mechanism, key) =>
-        {
-            var parameters = (CkGcmParameters*)mechanism->Parameter;
-            var room = new Span<byte>(parameters->Nonce, (int)parameters->NonceLength);
-            if (room.Length != 12 || room.ContainsAnyExcept((byte)0)) return Refused;
-            nonce.CopyTo(room);
-            return own(session, mechanism, key);
-        });
+            {
+                var parameters = (CkGcmParameters*)mechanism->Parameter;
+                var room = new Span<byte>(parameters->Nonce, (int)parameters->NonceLength);
+                if (room.Length != 12 || room.ContainsAnyExcept((byte)0))
+                    return Refused;
+                nonce.CopyTo(room);
+                return own(session, mechanism, key);
+            });
         SealsAStore(form: 3, nonce);
     }
 
     [Fact]
     public void A_token_whose_public_keys_are_always_private_makes_device_keys()
     {
-        Hsm.Replace<OtherHsm.KeyPairFunction>(OtherHsm.GenerateKeyPair, own => (session, mechanism, open, openCount, secret, secretCount, openKey, secretKey) =>
-        {
-            foreach (var attribute in new ReadOnlySpan<CkAttribute>(open, (int)openCount))
+        Hsm.Replace<OtherHsm.KeyPairFunction>(OtherHsm.GenerateKeyPair, own =>
+            (session, mechanism, open, openCount, secret, secretCount, openKey, secretKey) =>
             {
-                if (attribute.Type == Cryptoki.Private && *(byte*)attribute.Value != 1) return ValueInvalid;
-            }
+                foreach (var attribute in new ReadOnlySpan<CkAttribute>(open, (int)openCount))
+                {
+                    if (attribute.Type == Cryptoki.Private && *(byte*)attribute.Value != 1)
+                        return ValueInvalid;
+                }
 
-            return own(session, mechanism, open, openCount, secret, secretCount, openKey, secretKey);
-        });
+                return own(session, mechanism, open, openCount, secret, secretCount, openKey, secretKey);
+            }
+        );
         using var adapter = Open(SoftHsm.Pin);
         using var handle = adapter.CreateDeviceKey(DeviceKeyAlgorithm.P256);
         using var key = adapter.OpenDeviceKey(DeviceKeyAlgorithm.P256, handle).Value;
@@ -160,20 +179,22 @@ public sealed unsafe class OtherHsmTests : IDisposable
     [Fact]
     public void Starts_that_fail_leave_no_further_key_in_the_token()
     {
-        List<nuint> made = [], destroyed = [];
+        List<nuint> made = [],
+            destroyed = [];
         Hsm.Replace<OtherHsm.KeyFunction>(OtherHsm.GenerateKey, own => (session, mechanism, template, count, key) =>
-        {
-            var returned = own(session, mechanism, template, count, key);
-            made.Add(*key);
-            return returned;
-        });
+            {
+                var returned = own(session, mechanism, template, count, key);
+                made.Add(*key);
+                return returned;
+            });
         Hsm.Replace<OtherHsm.DestroyFunction>(OtherHsm.DestroyObject, own => (session, key) =>
-        {
-            destroyed.Add(key);
-            return own(session, key);
-        });
+            {
+                destroyed.Add(key);
+                return own(session, key);
+            });
         byte[] first;
-        using (var adapter = Open(SoftHsm.Pin)) first = adapter.NewParameters();
+        using (var adapter = Open(SoftHsm.Pin))
+            first = adapter.NewParameters();
         for (var restart = 0; restart < 3; restart++)
         {
             using var adapter = Open(SoftHsm.Pin);
@@ -187,13 +208,18 @@ public sealed unsafe class OtherHsmTests : IDisposable
         File.Delete(Path.Combine(_folder, "sealing.parameters"));
         Hsm.Replace<OtherHsm.BeginFunction>(OtherHsm.EncryptInit, _ => (_, _, _) => Refused);
         using var unable = Open(SoftHsm.Pin);
-        Assert.Contains("CKR_MECHANISM_PARAM_INVALID", Assert.Throws<CryptokiException>(unable.NewParameters).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "CKR_MECHANISM_PARAM_INVALID",
+            Assert.Throws<CryptokiException>(unable.NewParameters).Message,
+            StringComparison.Ordinal
+        );
         Assert.Equal(made[1..], destroyed);
     }
 
     private void SealsAStore(byte form, byte[] nonce)
     {
-        byte[] parameters, master;
+        byte[] parameters,
+            master;
         using (var adapter = Open(SoftHsm.Pin))
         {
             parameters = adapter.NewParameters();
@@ -221,14 +247,15 @@ public sealed unsafe class OtherHsmTests : IDisposable
     {
         var tried = 0;
         Hsm.Replace<OtherHsm.LoginFunction>(OtherHsm.Login, own => (session, user, pin, length) =>
-        {
-            tried++;
-            return own(session, user, pin, length);
-        });
+            {
+                tried++;
+                return own(session, user, pin, length);
+            });
         return () => tried;
     }
 
-    private Pkcs11Adapter Open(string pin, string label = "vault") => Pkcs11Adapter.Open(Hsm.Module, label, SoftHsm.Instance.PinFile(pin), _folder).Value;
+    private Pkcs11Adapter Open(string pin, string label = "vault") =>
+        Pkcs11Adapter.Open(Hsm.Module, label, SoftHsm.Instance.PinFile(pin), _folder).Value;
 
     private string Why(string pin) => Pkcs11Adapter.Open(Hsm.Module, "guessed", SoftHsm.Instance.PinFile(pin), _folder).Refusal!.Detail;
 }

@@ -39,7 +39,9 @@ public sealed class Pkcs11AdapterTests : AdapterConformance
     {
         var path = library is null
             ? SecretFiles.Write("not a library"u8.ToArray())
-            : new[] { "/lib/x86_64-linux-gnu", "/lib/aarch64-linux-gnu", "/lib64" }.Select(folder => Path.Combine(folder, library)).First(File.Exists);
+            : new[] { "/lib/x86_64-linux-gnu", "/lib/aarch64-linux-gnu", "/lib64" }
+                .Select(folder => Path.Combine(folder, library))
+                .First(File.Exists);
         Assert.Contains(says, Refused(path, "vault", SoftHsm.Pin), StringComparison.Ordinal);
     }
 
@@ -48,12 +50,20 @@ public sealed class Pkcs11AdapterTests : AdapterConformance
     {
         var file = SoftHsm.Instance.PinFile();
         File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.GroupRead);
-        Assert.Contains("chmod 600", Pkcs11Adapter.Open(SoftHsm.Module!, "vault", file, SoftHsm.Instance.NewFolder()).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "chmod 600",
+            Pkcs11Adapter.Open(SoftHsm.Module!, "vault", file, SoftHsm.Instance.NewFolder()).Refusal?.Detail,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public void An_empty_pin_is_refused() =>
-        Assert.Contains("empty", Pkcs11Adapter.Open(SoftHsm.Module!, "vault", SoftHsm.Instance.PinFile(""), SoftHsm.Instance.NewFolder()).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "empty",
+            Pkcs11Adapter.Open(SoftHsm.Module!, "vault", SoftHsm.Instance.PinFile(""), SoftHsm.Instance.NewFolder()).Refusal?.Detail,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void Changed_parameters_unseal_nothing()
@@ -93,7 +103,14 @@ public sealed class Pkcs11AdapterTests : AdapterConformance
         using var handle = adapter.CreateDeviceKey(algorithm);
         var id = new byte[handle.Length];
         handle.CopyTo(id);
-        using var token = CryptokiToken.Open(CryptokiModule.Load(SoftHsm.Module!).Value, "vault", PinFile.Read(SoftHsm.Instance.PinFile()).Value, new RefusedPin(Path.Combine(SoftHsm.Instance.NewFolder(), "refused"))).Value;
+        using var token = CryptokiToken
+            .Open(
+                CryptokiModule.Load(SoftHsm.Module!).Value,
+                "vault",
+                PinFile.Read(SoftHsm.Instance.PinFile()).Value,
+                new RefusedPin(Path.Combine(SoftHsm.Instance.NewFolder(), "refused"))
+            )
+            .Value;
         var (value, isPrivate) = token.Use(session =>
         {
             var key = Pkcs11Adapter.Find(session, Cryptoki.PrivateKeyClass, id.AsSpan(1))!.Value;
@@ -111,7 +128,11 @@ public sealed class Pkcs11AdapterTests : AdapterConformance
         using var key = adapter.OpenDeviceKey(DeviceKeyAlgorithm.P256, handle).Value;
         key.Sign([1]);
         adapter.DestroyDeviceKey(DeviceKeyAlgorithm.P256, handle);
-        Assert.Contains("does not hold it", adapter.OpenDeviceKey(DeviceKeyAlgorithm.P256, handle).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "does not hold it",
+            adapter.OpenDeviceKey(DeviceKeyAlgorithm.P256, handle).Refusal?.Detail,
+            StringComparison.Ordinal
+        );
         Assert.ThrowsAny<IOException>(() => key.Sign([1]));
     }
 
@@ -134,7 +155,8 @@ public sealed class Pkcs11AdapterTests : AdapterConformance
         for (var reset = 0; reset < 3; reset++)
         {
             // What a token does that is taken out and put in again: all sessions are gone, and the log-in with them.
-            var close = (delegate* unmanaged[Cdecl]<nuint, nuint>)NativeLibrary.GetExport(NativeLibrary.Load(SoftHsm.Module!), "C_CloseAllSessions");
+            var close = (delegate* unmanaged[Cdecl]<nuint, nuint>)
+                NativeLibrary.GetExport(NativeLibrary.Load(SoftHsm.Module!), "C_CloseAllSessions");
             Assert.Equal(Cryptoki.Ok, close(CryptokiModule.Load(SoftHsm.Module!).Value.SlotOf("guessed").Value));
             Assert.True(key.PublicKey.VerifiesStatement([2], key.Sign([2])));
             adapter.SealingKey(parameters).Value.Dispose();
@@ -145,7 +167,8 @@ public sealed class Pkcs11AdapterTests : AdapterConformance
 
     private protected override IVaultAdapter CreateOther() => Open("other");
 
-    private static Pkcs11Adapter Open(string label) => Pkcs11Adapter.Open(SoftHsm.Module!, label, SoftHsm.Instance.PinFile(), SoftHsm.Instance.NewFolder()).Value;
+    private static Pkcs11Adapter Open(string label) =>
+        Pkcs11Adapter.Open(SoftHsm.Module!, label, SoftHsm.Instance.PinFile(), SoftHsm.Instance.NewFolder()).Value;
 
     private static string Refused(string module, string label, string pin)
     {

@@ -28,7 +28,8 @@ public sealed class RetiredKeyTests : IDisposable
         SaveStep? at = null;
         _store.Probe = step =>
         {
-            if (step == at) throw new IOException("the power fails");
+            if (step == at)
+                throw new IOException("the power fails");
         };
         var (node, retire, handle) = await CertifiedAsync();
         at = Enum.Parse<SaveStep>(moment);
@@ -61,8 +62,10 @@ public sealed class RetiredKeyTests : IDisposable
         }
 
         _isTokenAway = false;
-        if (isRestarted) node = _store.Start(_grid);
-        else Assert.IsType<Performed.Moved>(await node.AskAsync(retire));
+        if (isRestarted)
+            node = _store.Start(_grid);
+        else
+            Assert.IsType<Performed.Moved>(await node.AskAsync(retire));
         Assert.True(IsGone(handle));
 
         // What is gone stays gone, and is looked for no more.
@@ -70,7 +73,8 @@ public sealed class RetiredKeyTests : IDisposable
         Assert.IsType<Performed.Moved>(await node.AskAsync(retire));
     }
 
-    private static Pkcs11Adapter Open() => Pkcs11Adapter.Open(SoftHsm.Module!, "vault", SoftHsm.Instance.PinFile(), SoftHsm.Instance.NewFolder()).Value;
+    private static Pkcs11Adapter Open() =>
+        Pkcs11Adapter.Open(SoftHsm.Module!, "vault", SoftHsm.Instance.PinFile(), SoftHsm.Instance.NewFolder()).Value;
 
     private async Task<(TestNode Node, PerformCall Retire, byte[] Handle)> CertifiedAsync()
     {
@@ -87,7 +91,8 @@ public sealed class RetiredKeyTests : IDisposable
     {
         using var adapter = Open();
         using var secret = SecretBytes.Take(handle.ToArray());
-        if (!adapter.OpenDeviceKey(DeviceKeyAlgorithm.P256, secret).Is(out var key, out _)) return true;
+        if (!adapter.OpenDeviceKey(DeviceKeyAlgorithm.P256, secret).Is(out var key, out _))
+            return true;
         key.Dispose();
         return false;
     }
@@ -103,11 +108,13 @@ public sealed class RetiredKeyTests : IDisposable
 
         public SecretBytes CreateDeviceKey(DeviceKeyAlgorithm algorithm) => token.CreateDeviceKey(algorithm);
 
-        public Outcome<IDeviceKey> OpenDeviceKey(DeviceKeyAlgorithm algorithm, SecretBytes handle) => token.OpenDeviceKey(algorithm, handle);
+        public Outcome<IDeviceKey> OpenDeviceKey(DeviceKeyAlgorithm algorithm, SecretBytes handle) =>
+            token.OpenDeviceKey(algorithm, handle);
 
         public void DestroyDeviceKey(DeviceKeyAlgorithm algorithm, SecretBytes handle)
         {
-            if (isAway()) throw new CryptokiException(Cryptoki.PinLocked, "C_DestroyObject");
+            if (isAway())
+                throw new CryptokiException(Cryptoki.PinLocked, "C_DestroyObject");
             token.DestroyDeviceKey(algorithm, handle);
         }
 

@@ -22,7 +22,8 @@ public sealed class KeyFileAdapterTests : AdapterConformance
 
     private protected override IVaultAdapter Create() => new SoftwareAdapter(KeyFileSecret.Read(_file).Value);
 
-    private protected override IVaultAdapter CreateOther() => new SoftwareAdapter(KeyFileSecret.Read(SecretFiles.Write(RandomNumberGenerator.GetBytes(32))).Value);
+    private protected override IVaultAdapter CreateOther() =>
+        new SoftwareAdapter(KeyFileSecret.Read(SecretFiles.Write(RandomNumberGenerator.GetBytes(32))).Value);
 
     [Theory]
     [InlineData(UnixFileMode.UserRead | UnixFileMode.GroupRead)]
@@ -75,8 +76,11 @@ public sealed class PassphraseAdapterTests : AdapterConformance
     }
 
     [Fact]
-    public void A_passphrase_that_is_too_short_is_refused() => Assert.Equal(
-        RefusalCode.StoreSealed, PassphraseSecret.Read(SecretFiles.Write(Encoding.UTF8.GetBytes("short\n")), Argon2idCost.UnsafeFast).Refusal?.Code);
+    public void A_passphrase_that_is_too_short_is_refused() =>
+        Assert.Equal(
+            RefusalCode.StoreSealed,
+            PassphraseSecret.Read(SecretFiles.Write(Encoding.UTF8.GetBytes("short\n")), Argon2idCost.UnsafeFast).Refusal?.Code
+        );
 
     private static SoftwareAdapter Open(string path) => new(PassphraseSecret.Read(path, Argon2idCost.UnsafeFast).Value);
 }

@@ -14,8 +14,10 @@ public sealed class TpmAdapterTests : AdapterConformance
 
     protected override void Close()
     {
-        if (_tpm.IsValueCreated) _tpm.Value.Dispose();
-        if (_other.IsValueCreated) _other.Value.Dispose();
+        if (_tpm.IsValueCreated)
+            _tpm.Value.Dispose();
+        if (_other.IsValueCreated)
+            _other.Value.Dispose();
     }
 
     [Fact]
@@ -29,7 +31,8 @@ public sealed class TpmAdapterTests : AdapterConformance
         }
 
         _tpm.Value.Extend(8);
-        using (var adapter = Create()) adapter.SealingKey(parameters).Value.Dispose();
+        using (var adapter = Create())
+            adapter.SealingKey(parameters).Value.Dispose();
 
         _tpm.Value.Extend(7);
         using (var adapter = Create())
@@ -40,13 +43,15 @@ public sealed class TpmAdapterTests : AdapterConformance
         }
 
         _tpm.Value.Restart();
-        using (var adapter = Create()) adapter.SealingKey(parameters).Value.Dispose();
+        using (var adapter = Create())
+            adapter.SealingKey(parameters).Value.Dispose();
     }
 
     [Fact]
     public void Sessions_that_killed_processes_left_take_no_room_from_the_next()
     {
-        for (var i = 0; i < 3; i++) _tpm.Value.LeaveSession();
+        for (var i = 0; i < 3; i++)
+            _tpm.Value.LeaveSession();
         using var adapter = Create();
         adapter.SealingKey(adapter.NewParameters()).Value.Dispose();
     }
@@ -96,7 +101,14 @@ public sealed class TpmAdapterTests : AdapterConformance
     [Fact]
     public void A_public_area_with_a_policy_of_any_length_is_no_device_keys()
     {
-        var area = new WireWriter().U16(0x0023).U16(TpmTemplates.Sha256).U32(0).Sized(new byte[200]).Fixed(new byte[10]).Sized(new byte[32]).Sized(new byte[32]);
+        var area = new WireWriter()
+            .U16(0x0023)
+            .U16(TpmTemplates.Sha256)
+            .U32(0)
+            .Sized(new byte[200])
+            .Fixed(new byte[10])
+            .Sized(new byte[32])
+            .Sized(new byte[32]);
         Assert.Null(TpmTemplates.KeyInfo(new WireWriter().Sized(area.Written).ToArray(), rsa: false));
     }
 
@@ -104,11 +116,14 @@ public sealed class TpmAdapterTests : AdapterConformance
     public void Another_or_a_cleared_tpm_is_told_from_a_changed_register()
     {
         byte[] parameters;
-        using (var adapter = Create()) parameters = adapter.NewParameters();
-        using (var stranger = CreateOther()) Assert.Contains("another TPM", stranger.SealingKey(parameters).Refusal?.Detail, StringComparison.Ordinal);
+        using (var adapter = Create())
+            parameters = adapter.NewParameters();
+        using (var stranger = CreateOther())
+            Assert.Contains("another TPM", stranger.SealingKey(parameters).Refusal?.Detail, StringComparison.Ordinal);
 
         _tpm.Value.Clear();
-        using (var adapter = Create()) Assert.Contains("cleared", adapter.SealingKey(parameters).Refusal?.Detail, StringComparison.Ordinal);
+        using (var adapter = Create())
+            Assert.Contains("cleared", adapter.SealingKey(parameters).Refusal?.Detail, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -139,12 +154,14 @@ public sealed class TpmAdapterTests : AdapterConformance
     public void Changed_parameters_unseal_nothing_else()
     {
         byte[] parameters;
-        using (var adapter = Create()) parameters = adapter.NewParameters();
+        using (var adapter = Create())
+            parameters = adapter.NewParameters();
         using var again = Create();
         for (var i = 0; i < parameters.Length; i += 5)
         {
             // The base of the counter (bytes 9 to 16) is no part of the sealed object: the store's own sealing authenticates it.
-            if (i is >= 9 and < 17) continue;
+            if (i is >= 9 and < 17)
+                continue;
             var changed = parameters.ToArray();
             changed[i] ^= 1;
             Assert.NotNull(again.SealingKey(changed).Refusal);
@@ -155,7 +172,8 @@ public sealed class TpmAdapterTests : AdapterConformance
     public void Other_switches_than_the_store_was_made_with_are_named()
     {
         byte[] parameters;
-        using (var adapter = Create()) parameters = adapter.NewParameters();
+        using (var adapter = Create())
+            parameters = adapter.NewParameters();
         using (var adapter = TpmAdapter.Open(_tpm.Value.Tcti, TpmPcrs.Parse("0,7")!.Value, TpmCounter.Usual).Value)
             Assert.Contains("give --tpm-pcrs 7", adapter.SealingKey(parameters).Refusal?.Detail, StringComparison.Ordinal);
         using (var adapter = TpmAdapter.Open(_tpm.Value.Tcti, Seven, TpmCounter.First).Value)
@@ -164,7 +182,11 @@ public sealed class TpmAdapterTests : AdapterConformance
 
     [Fact]
     public void A_tpm_that_is_not_there_is_refused() =>
-        Assert.Contains("can't be reached", TpmAdapter.Open("device:/nonexistent/tpm", Seven, TpmCounter.Usual).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "can't be reached",
+            TpmAdapter.Open("device:/nonexistent/tpm", Seven, TpmCounter.Usual).Refusal?.Detail,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void An_index_that_could_be_written_back_is_no_counter()
@@ -186,7 +208,8 @@ public sealed class TpmAdapterTests : AdapterConformance
         }
 
         _tpm.Value.Undefine(TpmCounter.Usual);
-        using (var adapter = (TpmAdapter)Create()) Assert.True(adapter.Counter.Read() > before);
+        using (var adapter = (TpmAdapter)Create())
+            Assert.True(adapter.Counter.Read() > before);
     }
 
     private protected override IVaultAdapter Create() => Open(_tpm.Value);

@@ -78,7 +78,8 @@ public sealed class TpmRollbackTests : IAsyncLifetime
     [Fact]
     public async Task A_crash_between_store_and_counter_is_no_rollback()
     {
-        // The store with version v + 1 while the counter stands at v: what a crash between the two leaves. A copy of the TPM's state takes the counter back.
+        // The store with version v + 1 while the counter stands at v: what a crash between the two leaves. A copy of the TPM's state takes
+        // the counter back.
         Stop();
         var state = _tpm.State;
         Start();
@@ -150,14 +151,17 @@ public sealed class TpmRollbackTests : IAsyncLifetime
         await _node.AskAsync(_grid.Approved(_grid.CreateKey(policy), policy.ToUtf8()));
     }
 
-    private Outcome<EnclaveCore> Compose() => EnclaveHost.Compose(new EnclaveOptions
-    {
-        Store = Path.Combine(_root.FullName, "store"),
-        Socket = Path.Combine(_root.FullName, "socket"),
-        Adapter = AdapterKind.Tpm,
-        TpmTcti = _tpm.Tcti,
-        TpmPcrs = TpmPcrs.Parse("0,7"),
-    });
+    private Outcome<EnclaveCore> Compose() =>
+        EnclaveHost.Compose(
+            new EnclaveOptions
+            {
+                Store = Path.Combine(_root.FullName, "store"),
+                Socket = Path.Combine(_root.FullName, "socket"),
+                Adapter = AdapterKind.Tpm,
+                TpmTcti = _tpm.Tcti,
+                TpmPcrs = TpmPcrs.Parse("0,7"),
+            }
+        );
 
     private void Start()
     {

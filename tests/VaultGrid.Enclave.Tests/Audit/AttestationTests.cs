@@ -71,7 +71,17 @@ public sealed class AttestationTests : IDisposable
     [Fact]
     public async Task A_key_is_not_copied_to_a_node_that_rests_on_something_else_or_runs_another_program()
     {
-        var demands = new[] { TestGrid.Membership([1, 2]) with { Adapters = ["pkcs11", "tpm"] }, TestGrid.Membership([1, 2]) with { Measurements = [Hash256.Sha256([1])] } };
+        var demands = new[]
+        {
+            TestGrid.Membership([1, 2]) with
+            {
+                Adapters = ["pkcs11", "tpm"],
+            },
+            TestGrid.Membership([1, 2]) with
+            {
+                Measurements = [Hash256.Sha256([1])],
+            },
+        };
         foreach (var record in demands)
         {
             using var first = new TestStore(_time);
@@ -104,13 +114,21 @@ public sealed class AttestationTests : IDisposable
         Assert.Equal(demanding, MembershipRecord.Parse(demanding.ToUtf8()).Value);
         Assert.NotNull(MembershipRecord.Parse((plain with { Adapters = ["tpm", "pkcs11"] }).ToUtf8()).Refusal);
         Assert.NotNull(MembershipRecord.Parse((plain with { Adapters = ["Tpm"] }).ToUtf8()).Refusal);
-        var empty = System.Text.Encoding.UTF8.GetString(plain.ToUtf8()).Replace("{\"cluster\"", "{\"adapters\":[],\"cluster\"", StringComparison.Ordinal);
+        var empty = System
+            .Text.Encoding.UTF8.GetString(plain.ToUtf8())
+            .Replace("{\"cluster\"", "{\"adapters\":[],\"cluster\"", StringComparison.Ordinal);
         Assert.NotNull(MembershipRecord.Parse(System.Text.Encoding.UTF8.GetBytes(empty)).Refusal);
     }
 
-    private Task<(TestNode Holder, TestNode Joiner)> PairAsync(MembershipRecord holders, MembershipRecord joiners) => PairAsync(holders, joiners, _first, _second);
+    private Task<(TestNode Holder, TestNode Joiner)> PairAsync(MembershipRecord holders, MembershipRecord joiners) =>
+        PairAsync(holders, joiners, _first, _second);
 
-    private async Task<(TestNode Holder, TestNode Joiner)> PairAsync(MembershipRecord holders, MembershipRecord joiners, TestStore first, TestStore second)
+    private async Task<(TestNode Holder, TestNode Joiner)> PairAsync(
+        MembershipRecord holders,
+        MembershipRecord joiners,
+        TestStore first,
+        TestStore second
+    )
     {
         var (holder, joiner) = (first.Start(_grid), second.Start(_grid, "1/2"));
         await holder.JoinClusterAsync(holders);

@@ -46,7 +46,9 @@ public sealed class AuditEntryTests : IAsyncLifetime
 
         var entries = await AuditFiles.ReadAsync(_node);
         Assert.Equal(
-            ["node.provision", "node.certify", "change-membership", "create-key", "sign", "key.audit-sign", "sign"], entries.Select(entry => entry.Action));
+            ["node.provision", "node.certify", "change-membership", "create-key", "sign", "key.audit-sign", "sign"],
+            entries.Select(entry => entry.Action)
+        );
         Assert.Equal(["done", "approval.quorum"], entries.Where(entry => entry.Action == "sign").Select(entry => entry.Outcome));
         var signed = entries[4];
         Assert.Equal(_key, signed.Key);
@@ -62,8 +64,12 @@ public sealed class AuditEntryTests : IAsyncLifetime
         var other = _second.Start(_grid, "1/2");
         await other.JoinClusterAsync(TestGrid.Membership([1, 2]));
         await other.CopyKeyAsync(_node);
-        Assert.Contains(await AuditFiles.ReadAsync(_node), entry => entry is { Action: "key.release", Subject: "treasury to 1/2" } && entry.Key == _key);
-        Assert.Contains(await AuditFiles.ReadAsync(other), entry => entry is { Action: "key.accept", Subject: "treasury" } && entry.Key == _key);
+        Assert.Contains(await AuditFiles.ReadAsync(_node), entry =>
+            entry is { Action: "key.release", Subject: "treasury to 1/2" } && entry.Key == _key
+        );
+        Assert.Contains(await AuditFiles.ReadAsync(other), entry =>
+            entry is { Action: "key.accept", Subject: "treasury" } && entry.Key == _key
+        );
     }
 
     [Fact]
@@ -84,7 +90,10 @@ public sealed class AuditEntryTests : IAsyncLifetime
         var key = RoleCertificate.Parse(head.Certificate.Span).Value.Key;
         var chain = AuditChain.After(_node.Id, key, (ulong)entries.Count, Hash256.Sha256(entries[^1].ToBytes()));
         Assert.Null(chain.End(head.Statement.Span, head.Signature.Span, nonce).Refusal);
-        Assert.Equal(RefusalCode.AuditTampered, chain.End(head.Statement.Span, head.Signature.Span, RandomNumberGenerator.GetBytes(32)).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.AuditTampered,
+            chain.End(head.Statement.Span, head.Signature.Span, RandomNumberGenerator.GetBytes(32)).Refusal?.Code
+        );
 
         var cut = AuditChain.After(_node.Id, key, (ulong)entries.Count - 1, entries[^1].Previous);
         var refusal = cut.End(head.Statement.Span, head.Signature.Span, nonce).Refusal;
@@ -98,8 +107,10 @@ public sealed class AuditEntryTests : IAsyncLifetime
     {
         var signing = _grid.Approved(_grid.Sign(_key, _policy));
         var few = signing with { Approvals = [signing.Approvals[0]] };
-        for (var i = 0; i < CallNotes.RefusalBurst + 20; i++) Assert.NotNull((await _node.TryAsync(few)).Refusal);
-        for (var i = 0; i < 20; i++) await _node.AskAsync(signing);
+        for (var i = 0; i < CallNotes.RefusalBurst + 20; i++)
+            Assert.NotNull((await _node.TryAsync(few)).Refusal);
+        for (var i = 0; i < 20; i++)
+            await _node.AskAsync(signing);
         var entries = await AuditFiles.ReadAsync(_node);
         Assert.Equal(CallNotes.RefusalBurst, entries.Count(entry => entry.Outcome == "approval.quorum"));
         Assert.Equal(20, entries.Count(entry => entry is { Action: "sign", Outcome: "done" }));
@@ -120,16 +131,19 @@ public sealed class AuditEntryTests : IAsyncLifetime
     public async Task A_checkpoint_of_the_merged_log_must_extend_the_last()
     {
         var tree = new MerkleAccumulator();
-        for (var i = 0; i < 5; i++) tree.Append(MerkleHash.Leaf([(byte)i]));
+        for (var i = 0; i < 5; i++)
+            tree.Append(MerkleHash.Leaf([(byte)i]));
         var first = tree.Root;
         await _node.AskAsync(new AuditCheckpointCall(5, first, 0, []));
         await _node.AskAsync(new AuditCheckpointCall(5, first, 0, []));
         var leaves = Enumerable.Range(0, 8).Select(i => MerkleHash.Leaf([(byte)i])).ToArray();
-        for (var i = 5; i < 8; i++) tree.Append(leaves[i]);
+        for (var i = 5; i < 8; i++)
+            tree.Append(leaves[i]);
         var proof = MerkleProof.Consistency(5, 8).Select(range => Tree(leaves[(int)range.Start..(int)range.End])).ToList();
 
         var another = new MerkleAccumulator();
-        for (var i = 0; i < 8; i++) another.Append(MerkleHash.Leaf([(byte)(i + 1)]));
+        for (var i = 0; i < 8; i++)
+            another.Append(MerkleHash.Leaf([(byte)(i + 1)]));
         await _node.RefusesAsync(RefusalCode.AuditTampered, new AuditCheckpointCall(8, another.Root, 5, proof));
         await _node.RefusesAsync(RefusalCode.StateStale, new AuditCheckpointCall(8, tree.Root, 0, proof));
         _store.Stop();
@@ -137,13 +151,17 @@ public sealed class AuditEntryTests : IAsyncLifetime
         await _node.RefusesAsync(RefusalCode.AuditTampered, new AuditCheckpointCall(8, another.Root, 5, proof));
         await _node.AskAsync(new AuditCheckpointCall(8, tree.Root, 5, proof));
         Assert.Equal($"8 {tree.Root}", (await AuditFiles.ReadAsync(_node))[^1].Subject);
-        Assert.Equal((8ul, tree.Root), ((await _node.AskAsync(new AuditEntriesCall(1))).TreeSize, (await _node.AskAsync(new AuditEntriesCall(1))).TreeRoot));
+        Assert.Equal(
+            (8ul, tree.Root),
+            ((await _node.AskAsync(new AuditEntriesCall(1))).TreeSize, (await _node.AskAsync(new AuditEntriesCall(1))).TreeRoot)
+        );
     }
 
     private static Hash256 Tree(IEnumerable<Hash256> leaves)
     {
         var tree = new MerkleAccumulator();
-        foreach (var leaf in leaves) tree.Append(leaf);
+        foreach (var leaf in leaves)
+            tree.Append(leaf);
         return tree.Root;
     }
 }

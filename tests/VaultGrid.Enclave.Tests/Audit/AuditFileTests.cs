@@ -18,7 +18,8 @@ public sealed class AuditFileTests : IAsyncLifetime
         await _node.JoinClusterAsync(TestGrid.Membership([1]));
         var (key, policy) = await _node.CreateKeyAsync();
         _signing = _grid.Approved(_grid.Sign(key, policy));
-        for (var i = 0; i < 6; i++) await _node.AskAsync(_signing);
+        for (var i = 0; i < 6; i++)
+            await _node.AskAsync(_signing);
     }
 
     public ValueTask DisposeAsync()
@@ -186,7 +187,8 @@ public sealed class AuditFileTests : IAsyncLifetime
         _store.Stop();
         _store.Audit = new AuditSpace(1500);
         _node = _store.Start(_grid);
-        for (var i = 0; i < 20; i++) await _node.AskAsync(_signing);
+        for (var i = 0; i < 20; i++)
+            await _node.AskAsync(_signing);
         var files = AuditFiles.Of(_store);
         Assert.True(files.Count > 4, $"{files.Count} files");
         Assert.Equal(32, (await AuditFiles.ReadAsync(_node)).Count);
@@ -209,21 +211,26 @@ public sealed class AuditFileTests : IAsyncLifetime
         _store.Stop();
         _store.Audit = new AuditSpace(1500, Limit: 6000);
         _node = _store.Start(_grid);
-        for (var i = 0; i < 20; i++) await _node.AskAsync(_signing);
+        for (var i = 0; i < 20; i++)
+            await _node.AskAsync(_signing);
         var entries = await AuditFiles.ReadAsync(_node);
         var chain = (await _node.StatusAsync()).DeviceKey;
         var leaves = entries.Select(entry => AuditLog.Leaf(chain, entry.ToBytes())).ToArray();
         var size = (ulong)leaves.Length;
         await _node.AskAsync(new AuditCheckpointCall(size, RootOf(leaves), 0, []));
         var whole = AuditFiles.Of(_store);
-        IReadOnlyList<Hash256> ProofOf(ulong position) => [.. MerkleProof.Inclusion(position, size).Select(range => RootOf(leaves[(int)range.Start..(int)range.End]))];
+        IReadOnlyList<Hash256> ProofOf(ulong position) =>
+            [.. MerkleProof.Inclusion(position, size).Select(range => RootOf(leaves[(int)range.Start..(int)range.End]))];
 
         await _node.RefusesAsync(RefusalCode.AuditTampered, new AuditMergedCall(size, size - 2, ProofOf(size - 1)));
         await _node.RefusesAsync(RefusalCode.AuditTampered, new AuditMergedCall(size - 1, size - 1, ProofOf(size - 1)));
         Assert.Equal(whole, AuditFiles.Of(_store));
 
         // Of an entry in the third file two files are older, however long the log is.
-        var third = ulong.Parse(Path.GetFileNameWithoutExtension(whole[2]).Split('-')[1], System.Globalization.CultureInfo.InvariantCulture);
+        var third = ulong.Parse(
+            Path.GetFileNameWithoutExtension(whole[2]).Split('-')[1],
+            System.Globalization.CultureInfo.InvariantCulture
+        );
         await _node.AskAsync(new AuditMergedCall(third, third - 1, ProofOf(third - 1)));
         Assert.Equal(whole.Skip(2), AuditFiles.Of(_store).Take(whole.Count - 2));
 
@@ -239,7 +246,8 @@ public sealed class AuditFileTests : IAsyncLifetime
     private static Hash256 RootOf(IEnumerable<Hash256> leaves)
     {
         var tree = new MerkleAccumulator();
-        foreach (var leaf in leaves) tree.Append(leaf);
+        foreach (var leaf in leaves)
+            tree.Append(leaf);
         return tree.Root;
     }
 
@@ -276,7 +284,8 @@ public sealed class AuditFileTests : IAsyncLifetime
     private void Refused(RefusalCode code, string place)
     {
         var outcome = _store.TryStart();
-        if (outcome.Is(out _, out var refusal)) _store.Stop();
+        if (outcome.Is(out _, out var refusal))
+            _store.Stop();
         Assert.True(refusal?.Code == code, $"expected {code.Name()}, got {refusal?.ToString() ?? "an enclave"}");
         Assert.Contains(place, refusal!.Detail, StringComparison.Ordinal);
     }

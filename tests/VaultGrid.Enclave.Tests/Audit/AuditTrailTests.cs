@@ -23,7 +23,14 @@ public sealed class AuditTrailTests : IDisposable
         _key = new GatedKey(_adapter.OpenDeviceKey(DeviceKeyAlgorithm.P256, handle).Value);
         var identity = new DeviceIdentity(NodeId.Parse("1/1"), DeviceKeyAlgorithm.P256, _key.PublicKey, default, default, _key, handle);
         var state = VaultState.Fresh with { Identity = identity };
-        _trail = AuditTrail.Open(Path.Combine(_folder, "audit"), state, new EnclaveClock(TimeProvider.System, DateTimeOffset.UnixEpoch), AuditSpace.Unlimited).Value;
+        _trail = AuditTrail
+            .Open(
+                Path.Combine(_folder, "audit"),
+                state,
+                new EnclaveClock(TimeProvider.System, DateTimeOffset.UnixEpoch),
+                AuditSpace.Unlimited
+            )
+            .Value;
     }
 
     public void Dispose()
@@ -42,7 +49,8 @@ public sealed class AuditTrailTests : IDisposable
         var first = _trail.Write(new AuditNote("sign"));
         _key.Entered.Wait(TestContext.Current.CancellationToken);
         var kept = 0;
-        for (var i = 0; i < 500; i++) _trail.WhenKept(_trail.Write(new AuditNote("sign")), done => Interlocked.Add(ref kept, done ? 1 : 0));
+        for (var i = 0; i < 500; i++)
+            _trail.WhenKept(_trail.Write(new AuditNote("sign")), done => Interlocked.Add(ref kept, done ? 1 : 0));
         Assert.Equal(0ul, _trail.Kept.Number);
         Assert.Equal(0, kept);
 
@@ -54,7 +62,8 @@ public sealed class AuditTrailTests : IDisposable
         var chain = new AuditChain(NodeId.Parse("1/1"), _key.PublicKey);
         var batches = _trail.Read(1, int.MaxValue).Value;
         Assert.Equal([1, 500], batches.Select(batch => batch.Entries.Count));
-        foreach (var batch in batches) Assert.Null(batch.Follow(chain).Refusal);
+        foreach (var batch in batches)
+            Assert.Null(batch.Follow(chain).Refusal);
     }
 
     [Fact, ByChance]
@@ -63,23 +72,32 @@ public sealed class AuditTrailTests : IDisposable
         var last = 0UL;
         foreach (var together in (int[])[1, 7, 1, 30, 2, 19])
         {
-            for (var i = 0; i < together; i++) last = _trail.Write(new AuditNote("sign") { Subject = new string('x', i) });
+            for (var i = 0; i < together; i++)
+                last = _trail.Write(new AuditNote("sign") { Subject = new string('x', i) });
             Assert.True(_trail.Wait(last));
         }
 
-        Gen.Choose(1, (int)last).Zip(Gen.Choose(1, 5000)).Holds(asked =>
-        {
-            var (from, bytes) = asked;
-            var seen = new List<int>();
-            for (var next = from; next <= (int)last; next = seen[^1] + 1)
+        Gen.Choose(1, (int)last)
+            .Zip(Gen.Choose(1, 5000))
+            .Holds(asked =>
             {
-                int[] page = [.. _trail.Read((ulong)next, bytes).Value.SelectMany(batch => batch.Entries).Select(entry => (int)AuditEntry.Parse(entry.Span).Value.Number)];
-                Assert.InRange(next, page[0], page[^1]);
-                seen.AddRange(page.Where(number => number >= next));
-            }
+                var (from, bytes) = asked;
+                var seen = new List<int>();
+                for (var next = from; next <= (int)last; next = seen[^1] + 1)
+                {
+                    int[] page =
+                    [
+                        .. _trail
+                            .Read((ulong)next, bytes)
+                            .Value.SelectMany(batch => batch.Entries)
+                            .Select(entry => (int)AuditEntry.Parse(entry.Span).Value.Number),
+                    ];
+                    Assert.InRange(next, page[0], page[^1]);
+                    seen.AddRange(page.Where(number => number >= next));
+                }
 
-            Assert.Equal(Enumerable.Range(from, (int)last - from + 1), seen);
-        });
+                Assert.Equal(Enumerable.Range(from, (int)last - from + 1), seen);
+            });
     }
 
     [Fact]
@@ -100,7 +118,8 @@ public sealed class AuditTrailTests : IDisposable
         for (var round = 0; round < 3; round++)
         {
             _key.Gate.Reset();
-            for (var i = 0; i < 64; i++) _trail.Write(new AuditNote("sign"));
+            for (var i = 0; i < 64; i++)
+                _trail.Write(new AuditNote("sign"));
             _key.Gate.Set();
             Assert.True(_trail.Wait(_trail.Write(new AuditNote("sign"))));
             Assert.True(_trail.Wait(_trail.Write(new AuditNote("sign"))));
@@ -108,7 +127,8 @@ public sealed class AuditTrailTests : IDisposable
 
         Assert.Equal(198ul, _trail.Kept.Number);
         var chain = new AuditChain(NodeId.Parse("1/1"), _key.PublicKey);
-        foreach (var batch in _trail.Read(1, int.MaxValue).Value) Assert.Null(batch.Follow(chain).Refusal);
+        foreach (var batch in _trail.Read(1, int.MaxValue).Value)
+            Assert.Null(batch.Follow(chain).Refusal);
     }
 
     [Fact]
@@ -172,7 +192,11 @@ public sealed class AuditTrailTests : IDisposable
         call.WaitForThoseBefore();
         Assert.Equal(request, call.Awaited);
         using var answered = new ManualResetEventSlim();
-        _trail.WhenKept(call.Awaited, kept => { if (kept) answered.Set(); });
+        _trail.WhenKept(call.Awaited, kept =>
+        {
+            if (kept)
+                answered.Set();
+        });
         Assert.Equal(0ul, _trail.Kept.Number);
         Assert.False(answered.IsSet);
         _key.Gate.Set();
@@ -184,28 +208,44 @@ public sealed class AuditTrailTests : IDisposable
     [Fact, ByChance]
     public async Task However_calls_come_together_each_is_answered_and_each_entry_comes_to_disk()
     {
-        const int Callers = 8, Each = 400;
+        const int Callers = 8,
+            Each = 400;
         var answered = 0;
         void Call(Random random)
         {
             var call = new CallEntries();
             _trail.Write(new AuditNote("sign"), call);
-            if (random.Next(4) == 0) call.WaitForThoseBefore();
-            else if (random.Next(4) == 0) call.WaitForNone(isNeeded: random.Next(2) == 0);
+            if (random.Next(4) == 0)
+                call.WaitForThoseBefore();
+            else if (random.Next(4) == 0)
+                call.WaitForNone(isNeeded: random.Next(2) == 0);
             using var done = new ManualResetEventSlim();
-            if (call.Awaited == 0) done.Set();
-            else _trail.WhenKept(call.Awaited, _ => done.Set());
+            if (call.Awaited == 0)
+                done.Set();
+            else
+                _trail.WhenKept(call.Awaited, _ => done.Set());
             _trail.Announce(call.Urgency);
-            if (done.Wait(TimeSpan.FromMinutes(3))) Interlocked.Increment(ref answered);
+            if (done.Wait(TimeSpan.FromMinutes(3)))
+                Interlocked.Increment(ref answered);
         }
 
-        await Task.WhenAll(Enumerable.Range(0, Callers).Select(caller => Task.Factory.StartNew(
-            () =>
-            {
-                var random = new Random(caller);
-                for (var i = 0; i < Each; i++) Call(random);
-            },
-            TestContext.Current.CancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, Callers)
+                .Select(caller =>
+                    Task.Factory.StartNew(
+                        () =>
+                        {
+                            var random = new Random(caller);
+                            for (var i = 0; i < Each; i++)
+                                Call(random);
+                        },
+                        TestContext.Current.CancellationToken,
+                        TaskCreationOptions.LongRunning,
+                        TaskScheduler.Default
+                    )
+                )
+        );
         Assert.Equal(Callers * Each, answered);
         Assert.True(SpinWait.SpinUntil(() => _trail.Kept.Number == Callers * Each, TimeSpan.FromMinutes(3)));
     }
@@ -224,7 +264,9 @@ public sealed class AuditTrailTests : IDisposable
         Assert.Equal(0ul, _trail.Write(new AuditNote("sign")));
     }
 
-    /// <summary>What an entry costs with 64 callers, and that it doesn't depend on how long the log is. Prints; run it on a quiet machine.</summary>
+    /// <summary>
+    /// What an entry costs with 64 callers, and that it doesn't depend on how long the log is. Prints; run it on a quiet machine.
+    /// </summary>
     [Fact(Explicit = true)]
     public async Task Figures()
     {
@@ -232,18 +274,32 @@ public sealed class AuditTrailTests : IDisposable
         foreach (var round in Enumerable.Range(1, 5))
         {
             var (before, wall) = (Process.GetCurrentProcess().TotalProcessorTime, Stopwatch.StartNew());
-            await Task.WhenAll(Enumerable.Range(0, Callers).Select(async _ =>
-            {
-                for (var i = 0; i < 1000; i++)
-                {
-                    var done = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
-                    _trail.WhenKept(_trail.Write(new AuditNote("sign") { Approvals = [default, default], Subject = "0b5f3c1e-9a67-4c58-8e7f-1d2c3b4a5968" }), done.SetResult);
-                    await done.Task;
-                }
-            }));
+            await Task.WhenAll(
+                Enumerable
+                    .Range(0, Callers)
+                    .Select(async _ =>
+                    {
+                        for (var i = 0; i < 1000; i++)
+                        {
+                            var done = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+                            _trail.WhenKept(
+                                _trail.Write(
+                                    new AuditNote("sign")
+                                    {
+                                        Approvals = [default, default],
+                                        Subject = "0b5f3c1e-9a67-4c58-8e7f-1d2c3b4a5968",
+                                    }
+                                ),
+                                done.SetResult
+                            );
+                            await done.Task;
+                        }
+                    })
+            );
             var used = Process.GetCurrentProcess().TotalProcessorTime - before;
             TestContext.Current.TestOutputHelper?.WriteLine(
-                $"round {round}, {_trail.Kept.Number} entries in the log: {Callers * 1000 / wall.Elapsed.TotalSeconds:0} entries/s, {used.TotalMicroseconds / (Callers * 1000):0.0} µs of processor time each");
+                $"round {round}, {_trail.Kept.Number} entries in the log: {Callers * 1000 / wall.Elapsed.TotalSeconds:0} entries/s, {used.TotalMicroseconds / (Callers * 1000):0.0} µs of processor time each"
+            );
         }
     }
 

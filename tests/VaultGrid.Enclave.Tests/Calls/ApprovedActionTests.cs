@@ -2,7 +2,10 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>What every approved action asks for: its quorum, its own node, the state that it replaces, a certificate that counts. What is refused changes nothing.</summary>
+/// <summary>
+/// What every approved action asks for: its quorum, its own node, the state that it replaces, a certificate that counts. What is refused
+/// changes nothing.
+/// </summary>
 public sealed class ApprovedActionTests : IAsyncLifetime
 {
     private static readonly NodeId Liar = NodeId.Parse("2/1");
@@ -51,7 +54,8 @@ public sealed class ApprovedActionTests : IAsyncLifetime
     {
         var calls = await AllAsync();
         _time.Advance(TimeSpan.FromHours(1) + TimeSpan.FromSeconds(1));
-        foreach (var call in calls) await _node.RefusesAsync(RefusalCode.RequestExpired, call);
+        foreach (var call in calls)
+            await _node.RefusesAsync(RefusalCode.RequestExpired, call);
     }
 
     [Fact]
@@ -68,8 +72,15 @@ public sealed class ApprovedActionTests : IAsyncLifetime
     public async Task A_node_whose_certificate_was_revoked_changes_neither_administrators_nor_members()
     {
         var own = RoleCertificate.Parse((await _node.StatusAsync()).Certificate.Span).Value;
-        await _node.AskAsync(new AddAuthoritiesCall(_grid.Bundle(_grid.Clusters[0].List(2, _time.GetUtcNow(), (Convert.FromHexString(own.Serial.ToString()), _time.GetUtcNow())))));
-        foreach (var call in (await AllAsync()).Where(call => Of(call) is not RetireNodeRequest)) await _node.RefusesAsync(RefusalCode.CertificateRevoked, call);
+        await _node.AskAsync(
+            new AddAuthoritiesCall(
+                _grid.Bundle(
+                    _grid.Clusters[0].List(2, _time.GetUtcNow(), (Convert.FromHexString(own.Serial.ToString()), _time.GetUtcNow()))
+                )
+            )
+        );
+        foreach (var call in (await AllAsync()).Where(call => Of(call) is not RetireNodeRequest))
+            await _node.RefusesAsync(RefusalCode.CertificateRevoked, call);
     }
 
     [Fact]
@@ -77,7 +88,10 @@ public sealed class ApprovedActionTests : IAsyncLifetime
     {
         var status = await _node.StatusAsync();
         await _node.RefusesAsync(RefusalCode.NodeForeign, _grid.Approved(_grid.Retire(2, status.DeviceKey)));
-        await _node.RefusesAsync(RefusalCode.NodeForeign, _grid.Approved(_grid.ClearAlarms(NodeId.Parse("1/2"), _key, status.AlarmsHash, Liar)));
+        await _node.RefusesAsync(
+            RefusalCode.NodeForeign,
+            _grid.Approved(_grid.ClearAlarms(NodeId.Parse("1/2"), _key, status.AlarmsHash, Liar))
+        );
         var policy = _grid.KeyPolicy("other");
         await _node.RefusesAsync(RefusalCode.NodeForeign, _grid.Approved(_grid.CreateKey(policy, node: 2), policy.ToUtf8()));
     }
@@ -102,11 +116,17 @@ public sealed class ApprovedActionTests : IAsyncLifetime
     {
         var second = TestGrid.Policy(KeyId.Provisioning, 1, [_grid.Admins[2]], _grid.AdminPolicy);
         var third = TestGrid.Policy(KeyId.Provisioning, 2, _grid.Admins, second);
-        await _node.RefusesAsync(RefusalCode.StateConflict, _grid.Approved(_grid.ChangeAdmins(_grid.AdminPolicy, second) with { Replaces = second.Hash() }, second.ToUtf8()));
+        await _node.RefusesAsync(
+            RefusalCode.StateConflict,
+            _grid.Approved(_grid.ChangeAdmins(_grid.AdminPolicy, second) with { Replaces = second.Hash() }, second.ToUtf8())
+        );
         await _node.RefusesAsync(RefusalCode.StateConflict, _grid.Approved(_grid.ChangeAdmins(_grid.AdminPolicy, third), third.ToUtf8()));
         await _node.RefusesAsync(RefusalCode.InputMalformed, _grid.Approved(_grid.ChangeAdmins(_grid.AdminPolicy, second), third.ToUtf8()));
         await _node.RefusesAsync(RefusalCode.StateConflict, _grid.Approved(_grid.Retire(1, Hash256.Sha256([1]))));
-        await _node.RefusesAsync(RefusalCode.InputMalformed, _grid.Approved(_grid.ChangeMembership(TestGrid.Membership([1], _membership), _membership.Hash()), _membership.ToUtf8()));
+        await _node.RefusesAsync(
+            RefusalCode.InputMalformed,
+            _grid.Approved(_grid.ChangeMembership(TestGrid.Membership([1], _membership), _membership.Hash()), _membership.ToUtf8())
+        );
     }
 
     [Fact]
@@ -121,8 +141,14 @@ public sealed class ApprovedActionTests : IAsyncLifetime
     public async Task A_document_that_was_approved_and_is_none_is_refused()
     {
         byte[] none = [1, 2, 3];
-        await _node.RefusesAsync(RefusalCode.PolicyMalformed, _grid.Approved(_grid.ChangePolicy(_key, _policy, _policy) with { NextPolicy = Documents.PolicyHash(none) }, none));
-        await _node.RefusesAsync(RefusalCode.PolicyMalformed, _grid.Approved(_grid.ChangeAdmins(_grid.AdminPolicy, _policy) with { NextPolicy = Documents.PolicyHash(none) }, none));
+        await _node.RefusesAsync(
+            RefusalCode.PolicyMalformed,
+            _grid.Approved(_grid.ChangePolicy(_key, _policy, _policy) with { NextPolicy = Documents.PolicyHash(none) }, none)
+        );
+        await _node.RefusesAsync(
+            RefusalCode.PolicyMalformed,
+            _grid.Approved(_grid.ChangeAdmins(_grid.AdminPolicy, _policy) with { NextPolicy = Documents.PolicyHash(none) }, none)
+        );
         var members = _grid.ChangeMembership(_membership, _membership.Hash()) with { Membership = Documents.MembershipHash(none) };
         var outcome = await _node.TryAsync(_grid.Approved(members, none));
         Assert.Equal(MembershipRecord.Parse(none).Refusal!.Code, outcome.Refusal?.Code);
@@ -133,20 +159,22 @@ public sealed class ApprovedActionTests : IAsyncLifetime
     {
         var calls = await AllAsync();
         var large = _port.State.Memberships[0] with { Document = new byte[EnclaveLimits.Frame / 2] };
-        _port.Change(state => state with
-        {
-            AdminChanges = [large],
-            Memberships = [large],
-        });
-        foreach (var call in calls.Where(call => Of(call) is ChangeAdminsRequest or ChangeMembershipRequest)
-            .OrderBy(call => Of(call) is ChangeAdminsRequest))
+        _port.Change(state => state with { AdminChanges = [large], Memberships = [large] });
+        foreach (
+            var call in calls
+                .Where(call => Of(call) is ChangeAdminsRequest or ChangeMembershipRequest)
+                .OrderBy(call => Of(call) is ChangeAdminsRequest)
+        )
             Assert.IsType<Performed.Recorded>(await _node.AskAsync(call));
     }
 
     [Fact]
     public async Task An_alarm_is_cleared_as_it_is_and_once()
     {
-        await _node.RefusesAsync(RefusalCode.StateConflict, _grid.Approved(_grid.ClearAlarms(_node.Id, _key, (await _node.StatusAsync()).AlarmsHash, Liar)));
+        await _node.RefusesAsync(
+            RefusalCode.StateConflict,
+            _grid.Approved(_grid.ClearAlarms(_node.Id, _key, (await _node.StatusAsync()).AlarmsHash, Liar))
+        );
         _port.Change(state => state with { Alarms = state.Alarms.Raise(_key, [Liar]) });
         var alarms = (await _node.StatusAsync()).AlarmsHash;
         await _node.RefusesAsync(RefusalCode.StateConflict, _grid.Approved(_grid.ClearAlarms(_node.Id, _key, Hash256.Sha256([1]), Liar)));
@@ -173,7 +201,8 @@ public sealed class ApprovedActionTests : IAsyncLifetime
             _grid.Approved(_grid.ChangeAdmins(_grid.AdminPolicy, admins), admins.ToUtf8()),
         ];
         var done = new List<ApprovedRecord>();
-        foreach (var call in calls) done.Add(Assert.IsType<Performed.Recorded>(await _node.AskAsync(call)).Record);
+        foreach (var call in calls)
+            done.Add(Assert.IsType<Performed.Recorded>(await _node.AskAsync(call)).Record);
         foreach (var (call, record) in calls.Zip(done))
         {
             var again = Assert.IsType<Performed.Recorded>(await _node.AskAsync(call)).Record;
@@ -201,7 +230,10 @@ public sealed class ApprovedActionTests : IAsyncLifetime
         var second = _grid.KeyPolicy(after: _policy);
         var change = _grid.ChangePolicy(_key, _policy, second);
         await _node.RefusesAsync(RefusalCode.KeyUnknown, _grid.Approved(change with { Key = Hash256.Sha256([1]) }, second.ToUtf8()));
-        await _node.RefusesAsync(RefusalCode.RequestCluster, _grid.Approved(change with { Clusters = ClusterSet.Of(1, 2) }, second.ToUtf8()));
+        await _node.RefusesAsync(
+            RefusalCode.RequestCluster,
+            _grid.Approved(change with { Clusters = ClusterSet.Of(1, 2) }, second.ToUtf8())
+        );
     }
 
     [Fact]
@@ -209,13 +241,25 @@ public sealed class ApprovedActionTests : IAsyncLifetime
     {
         var policy = _grid.KeyPolicy("generated");
         var holders = HolderSet.Of([NodeId.Parse("1/1"), NodeId.Parse("1/2"), NodeId.Parse("1/3")], 1).Value;
-        await _node.RefusesAsync(RefusalCode.RequestAction, _grid.Approved(
-            new GenerateKeyRequest
-            {
-                KeyId = policy.KeyId, Kind = KeyKind.FrostSecp256k1, Holders = holders, FirstPolicy = policy.Hash(), Id = _grid.NextId(), Cluster = new ClusterId(1),
-                Policy = _grid.AdminPolicy.Hash(), Revocations = 1, Expires = _grid.In(TimeSpan.FromHours(1)), Purpose = "a key that nobody has",
-            },
-            policy.ToUtf8()));
+        await _node.RefusesAsync(
+            RefusalCode.RequestAction,
+            _grid.Approved(
+                new GenerateKeyRequest
+                {
+                    KeyId = policy.KeyId,
+                    Kind = KeyKind.FrostSecp256k1,
+                    Holders = holders,
+                    FirstPolicy = policy.Hash(),
+                    Id = _grid.NextId(),
+                    Cluster = new ClusterId(1),
+                    Policy = _grid.AdminPolicy.Hash(),
+                    Revocations = 1,
+                    Expires = _grid.In(TimeSpan.FromHours(1)),
+                    Purpose = "a key that nobody has",
+                },
+                policy.ToUtf8()
+            )
+        );
     }
 
     [Fact]

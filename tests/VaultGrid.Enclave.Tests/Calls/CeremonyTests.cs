@@ -20,7 +20,8 @@ public sealed class CeremonyTests : IDisposable
 
     public void Dispose()
     {
-        foreach (var store in _stores) store.Dispose();
+        foreach (var store in _stores)
+            store.Dispose();
     }
 
     [Theory]
@@ -28,9 +29,11 @@ public sealed class CeremonyTests : IDisposable
     [InlineData(DeviceKeyAlgorithm.Rsa3072)]
     public async Task Three_enclaves_share_a_key_and_each_of_them_signs_what_is_approved(DeviceKeyAlgorithm algorithm)
     {
-        foreach (var node in _nodes) await node.JoinClusterAsync(_membership, node == _nodes[2] ? DeviceKeyAlgorithm.P256 : algorithm);
+        foreach (var node in _nodes)
+            await node.JoinClusterAsync(_membership, node == _nodes[2] ? DeviceKeyAlgorithm.P256 : algorithm);
         var (key, policy) = await _nodes[0].CreateKeyAsync();
-        foreach (var node in _nodes[1..]) Assert.Equal(key, (await node.CopyKeyAsync(_nodes[0])).Key);
+        foreach (var node in _nodes[1..])
+            Assert.Equal(key, (await node.CopyKeyAsync(_nodes[0])).Key);
 
         var call = _grid.Approved(_grid.Sign(key, policy));
         foreach (var node in _nodes)
@@ -50,11 +53,18 @@ public sealed class CeremonyTests : IDisposable
         var (key, policy) = await _nodes[0].CreateKeyAsync();
         var transaction = new Eip1559Transaction
         {
-            ChainId = 31337, Nonce = 7, GasLimit = 21000, To = EthereumAddress.Parse("0x70997970c51812dc3a010c7d01b50e0d17dc79c8").Value,
-            Value = UInt256.FromBigEndian([1, 0]), MaxFeePerGas = UInt256.FromBigEndian([9]), MaxPriorityFeePerGas = UInt256.FromBigEndian([1]),
+            ChainId = 31337,
+            Nonce = 7,
+            GasLimit = 21000,
+            To = EthereumAddress.Parse("0x70997970c51812dc3a010c7d01b50e0d17dc79c8").Value,
+            Value = UInt256.FromBigEndian([1, 0]),
+            MaxFeePerGas = UInt256.FromBigEndian([9]),
+            MaxPriorityFeePerGas = UInt256.FromBigEndian([1]),
         };
 
-        var call = _grid.Approved(_grid.Sign(key, policy, new SigningSubject.EthereumTransaction(transaction.EncodeUnsigned()), "m/44'/60'/0'/0/3"));
+        var call = _grid.Approved(
+            _grid.Sign(key, policy, new SigningSubject.EthereumTransaction(transaction.EncodeUnsigned()), "m/44'/60'/0'/0/3")
+        );
         var signed = Assert.IsType<Performed.Signed>(await _nodes[0].AskAsync(call)).Signature;
 
         Assert.Equal(transaction.SigningHash, signed.Digest);
@@ -68,7 +78,8 @@ public sealed class CeremonyTests : IDisposable
     [Fact]
     public async Task A_restarted_enclave_goes_on_where_it_was()
     {
-        foreach (var node in _nodes) await node.JoinClusterAsync(_membership);
+        foreach (var node in _nodes)
+            await node.JoinClusterAsync(_membership);
         var (key, policy) = await _nodes[0].CreateKeyAsync();
         var before = await _nodes[0].StatusAsync();
 
@@ -89,7 +100,8 @@ public sealed class CeremonyTests : IDisposable
         var signed = await _nodes[0].AskAsync(new AuditSignCall(key, new byte[] { 1, 2, 3, 4, 5, 6, 7, 8 }));
         Assert.Equal(AuditSignCall.DigestOf([1, 2, 3, 4, 5, 6, 7, 8]), signed.Digest);
         await _nodes[0].RefusesAsync(RefusalCode.AuditTooLong, new AuditSignCall(key, new byte[9]));
-        for (var i = 1; i < 16; i++) await _nodes[0].AskAsync(new AuditSignCall(key, new byte[1]));
+        for (var i = 1; i < 16; i++)
+            await _nodes[0].AskAsync(new AuditSignCall(key, new byte[1]));
         await _nodes[0].RefusesAsync(RefusalCode.AuditRate, new AuditSignCall(key, new byte[1]));
         _time.Advance(TimeSpan.FromSeconds(1));
         await _nodes[0].AskAsync(new AuditSignCall(key, new byte[1]));

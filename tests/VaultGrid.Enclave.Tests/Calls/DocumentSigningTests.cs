@@ -8,7 +8,8 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>Subjects that travel beside their request: the enclave reads them itself, and signs all of them or nothing.</summary>
 public sealed class DocumentSigningTests : IAsyncLifetime
 {
-    private const string Ethereum = "m/44'/60'/0'/0/0", Coins = "m/84'/0'/0'";
+    private const string Ethereum = "m/44'/60'/0'/0/0",
+        Coins = "m/84'/0'/0'";
 
     private static readonly byte[] Permit = Encoding.UTF8.GetBytes(
         """
@@ -16,7 +17,8 @@ public sealed class DocumentSigningTests : IAsyncLifetime
         "Permit":[{"name":"owner","type":"address"},{"name":"spender","type":"address"},{"name":"value","type":"uint256"},{"name":"nonce","type":"uint256"},{"name":"deadline","type":"uint256"}]},
         "primaryType":"Permit","domain":{"name":"USD Coin","chainId":1,"verifyingContract":"0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48"},
         "message":{"owner":"0x70997970C51812dc3A010C7d01b50e0d17dc79C8","spender":"0x3C44CdDdB6a900fa2b585dd299e03d12FA4293BC","value":"1000000","nonce":0,"deadline":"1800000000"}}
-        """);
+        """
+    );
 
     private readonly ManualTime _time = new();
     private readonly TestGrid _grid;
@@ -37,7 +39,14 @@ public sealed class DocumentSigningTests : IAsyncLifetime
         await _node.JoinClusterAsync(TestGrid.Membership([1]));
         _policy = TestGrid.Policy(KeyId.Parse("desk"), 2, _grid.Admins, null, "m/44'/60'/0'/0/*", Coins + "/0/*") with
         {
-            Algorithms = [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.EthereumTypedData, SigningAlgorithm.EthereumMessage, SigningAlgorithm.BitcoinTransaction, SigningAlgorithm.BitcoinMessage],
+            Algorithms =
+            [
+                SigningAlgorithm.EthereumTransaction,
+                SigningAlgorithm.EthereumTypedData,
+                SigningAlgorithm.EthereumMessage,
+                SigningAlgorithm.BitcoinTransaction,
+                SigningAlgorithm.BitcoinMessage,
+            ],
         };
         var created = Assert.IsType<Performed.KeyCreated>(await _node.AskAsync(_grid.Approved(_grid.CreateKey(_policy), _policy.ToUtf8())));
         _key = BirthRecord.Parse(created.Evidence.Birth.Document.Span).Value.Hash();
@@ -60,16 +69,29 @@ public sealed class DocumentSigningTests : IAsyncLifetime
         Assert.NotNull(SignedBitcoin.Of(request, psbt, signed.Signatures).Value.Transaction);
 
         // A path that the policy doesn't lead to spoils all of it.
-        var narrow = _policy with { KeyId = KeyId.Parse("narrow"), Paths = [PathPattern.TryParse(Coins + "/0/3", out var only) ? only : null!] };
+        var narrow = _policy with
+        {
+            KeyId = KeyId.Parse("narrow"),
+            Paths = [PathPattern.TryParse(Coins + "/0/3", out var only) ? only : null!],
+        };
         var created = Assert.IsType<Performed.KeyCreated>(await _node.AskAsync(_grid.Approved(_grid.CreateKey(narrow), narrow.ToUtf8())));
         var other = BirthRecord.Parse(created.Evidence.Birth.Document.Span).Value.Hash();
         var others = await AccountAsync(other);
         foreach (var (indexes, isAllowed) in new[] { ((uint[])[3], true), ([3, 8], false) })
         {
             psbt = WatchedCoins.Spending(others, indexes);
-            var call = _grid.Approved(Sign(SigningAlgorithm.BitcoinTransaction, psbt, Coins, others) with { Key = other, Policy = narrow.Hash() }, psbt);
-            if (isAllowed) Assert.IsType<Performed.PartsSigned>(await _node.AskAsync(call));
-            else await _node.RefusesAsync(RefusalCode.PolicyPath, call);
+            var call = _grid.Approved(
+                Sign(SigningAlgorithm.BitcoinTransaction, psbt, Coins, others) with
+                {
+                    Key = other,
+                    Policy = narrow.Hash(),
+                },
+                psbt
+            );
+            if (isAllowed)
+                Assert.IsType<Performed.PartsSigned>(await _node.AskAsync(call));
+            else
+                await _node.RefusesAsync(RefusalCode.PolicyPath, call);
         }
 
         // Nor do coins return to where the key could never spend them.
@@ -77,8 +99,10 @@ public sealed class DocumentSigningTests : IAsyncLifetime
         {
             psbt = WatchedCoins.Spending(ours, (branch, 9), [3]);
             var call = _grid.Approved(Sign(SigningAlgorithm.BitcoinTransaction, psbt, Coins, ours), psbt);
-            if (isAllowed) Assert.IsType<Performed.PartsSigned>(await _node.AskAsync(call));
-            else await _node.RefusesAsync(RefusalCode.PolicyPath, call);
+            if (isAllowed)
+                Assert.IsType<Performed.PartsSigned>(await _node.AskAsync(call));
+            else
+                await _node.RefusesAsync(RefusalCode.PolicyPath, call);
         }
     }
 
@@ -107,7 +131,14 @@ public sealed class DocumentSigningTests : IAsyncLifetime
     {
         var creation = new Eip1559Transaction
         {
-            ChainId = 1, Nonce = 0, To = null, Value = 0, GasLimit = 15_000_000, MaxFeePerGas = 2_000_000_000, MaxPriorityFeePerGas = 1, Data = Enumerable.Repeat((byte)0x5B, 49_152).ToArray(),
+            ChainId = 1,
+            Nonce = 0,
+            To = null,
+            Value = 0,
+            GasLimit = 15_000_000,
+            MaxFeePerGas = 2_000_000_000,
+            MaxPriorityFeePerGas = 1,
+            Data = Enumerable.Repeat((byte)0x5B, 49_152).ToArray(),
         };
         var answer = await SignsAsync(SigningAlgorithm.EthereumTransaction, creation.EncodeUnsigned(), creation.SigningHash);
         Assert.Equal(creation.SigningHash, EthereumTransaction.DecodeSigned(answer.Transaction.Span).Value.Transaction.SigningHash);
@@ -118,24 +149,50 @@ public sealed class DocumentSigningTests : IAsyncLifetime
     {
         var (ours, theirs) = (await AccountAsync(_key), Stranger());
         var psbt = WatchedCoins.Spending(theirs, 3);
-        await _node.RefusesAsync(RefusalCode.InputMalformed, _grid.Approved(Sign(SigningAlgorithm.EthereumTypedData, Permit, Ethereum), "{}"u8.ToArray()));
-        await _node.RefusesAsync(RefusalCode.RequestMalformed, _grid.Approved(Sign(SigningAlgorithm.BitcoinTransaction, psbt, Coins, theirs), psbt));
-        await _node.RefusesAsync(RefusalCode.InputUnsupported, _grid.Approved(Sign(SigningAlgorithm.BitcoinTransaction, psbt, Coins, ours), psbt));
-        await _node.RefusesAsync(RefusalCode.PolicyAlgorithm, _grid.Approved(Sign(SigningAlgorithm.BitcoinMessageLegacy, Permit, Coins + "/0/0", ours), Permit));
-        await _node.RefusesAsync(RefusalCode.PolicyPath, _grid.Approved(Sign(SigningAlgorithm.EthereumTypedData, Permit, "m/44'/60'/1'/0/0"), Permit));
+        await _node.RefusesAsync(
+            RefusalCode.InputMalformed,
+            _grid.Approved(Sign(SigningAlgorithm.EthereumTypedData, Permit, Ethereum), "{}"u8.ToArray())
+        );
+        await _node.RefusesAsync(
+            RefusalCode.RequestMalformed,
+            _grid.Approved(Sign(SigningAlgorithm.BitcoinTransaction, psbt, Coins, theirs), psbt)
+        );
+        await _node.RefusesAsync(
+            RefusalCode.InputUnsupported,
+            _grid.Approved(Sign(SigningAlgorithm.BitcoinTransaction, psbt, Coins, ours), psbt)
+        );
+        await _node.RefusesAsync(
+            RefusalCode.PolicyAlgorithm,
+            _grid.Approved(Sign(SigningAlgorithm.BitcoinMessageLegacy, Permit, Coins + "/0/0", ours), Permit)
+        );
+        await _node.RefusesAsync(
+            RefusalCode.PolicyPath,
+            _grid.Approved(Sign(SigningAlgorithm.EthereumTypedData, Permit, "m/44'/60'/1'/0/0"), Permit)
+        );
     }
 
     [Fact]
     public async Task What_was_approved_with_a_fee_ceiling_is_sped_up_without_new_approvals()
     {
-        static Eip1559Transaction Pay(ulong price, ulong value = 5) => new()
-        {
-            ChainId = 1, Nonce = 3, To = EthereumAddress.Parse("0x70997970C51812dc3A010C7d01b50e0d17dc79C8").Value, Value = value, GasLimit = 21_000, MaxFeePerGas = price, MaxPriorityFeePerGas = 1,
-        };
+        static Eip1559Transaction Pay(ulong price, ulong value = 5) =>
+            new()
+            {
+                ChainId = 1,
+                Nonce = 3,
+                To = EthereumAddress.Parse("0x70997970C51812dc3A010C7d01b50e0d17dc79C8").Value,
+                Value = value,
+                GasLimit = 21_000,
+                MaxFeePerGas = price,
+                MaxPriorityFeePerGas = 1,
+            };
         var request = _grid.Sign(_key, _policy, new SigningSubject.EthereumTransaction(Pay(10).EncodeUnsigned()), Ethereum);
         var (stuck, approved) = (_grid.Approved(request), _grid.Approved(request with { FeeCeiling = 21_000 * 20 }));
         PerformCall Instead(PerformCall call, Eip1559Transaction next) =>
-            call with { Request = new ReplacementDocument(call.Request, default, Hash256.Sha256(next.EncodeUnsigned())).ToBytes(), Document = next.EncodeUnsigned() };
+            call with
+            {
+                Request = new ReplacementDocument(call.Request, default, Hash256.Sha256(next.EncodeUnsigned())).ToBytes(),
+                Document = next.EncodeUnsigned(),
+            };
 
         Assert.IsType<Performed.Signed>(await _node.AskAsync(approved));
         var signed = Assert.IsType<Performed.Signed>(await _node.AskAsync(Instead(approved, Pay(20)))).Signature;
@@ -154,15 +211,34 @@ public sealed class DocumentSigningTests : IAsyncLifetime
         var ours = await AccountAsync(_key);
         var psbt = WatchedCoins.Spending(ours, 3, 8);
         var withdrawal = _grid.Approved(Sign(SigningAlgorithm.BitcoinTransaction, psbt, Coins, ours) with { FeeCeiling = 100_000 }, psbt);
-        Assert.IsType<Performed.PartsSigned>(await _node.AskAsync(withdrawal with { Request = new ReplacementDocument(withdrawal.Request, psbt, Hash256.Sha256(psbt)).ToBytes() }));
-        await _node.RefusesAsync(RefusalCode.InputMalformed, withdrawal with { Request = new ReplacementDocument(withdrawal.Request, default, Hash256.Sha256(psbt)).ToBytes() });
+        Assert.IsType<Performed.PartsSigned>(
+            await _node.AskAsync(
+                withdrawal with
+                {
+                    Request = new ReplacementDocument(withdrawal.Request, psbt, Hash256.Sha256(psbt)).ToBytes(),
+                }
+            )
+        );
+        await _node.RefusesAsync(
+            RefusalCode.InputMalformed,
+            withdrawal with
+            {
+                Request = new ReplacementDocument(withdrawal.Request, default, Hash256.Sha256(psbt)).ToBytes(),
+            }
+        );
     }
 
     private async Task<EcdsaAnswer> SignsAsync(SigningAlgorithm algorithm, byte[] document, Hash256 digest)
     {
-        var signed = Assert.IsType<Performed.Signed>(await _node.AskAsync(_grid.Approved(Sign(algorithm, document, Ethereum), document))).Signature;
+        var signed = Assert
+            .IsType<Performed.Signed>(await _node.AskAsync(_grid.Approved(Sign(algorithm, document, Ethereum), document)))
+            .Signature;
         Assert.Equal(digest, signed.Digest);
-        Assert.True(PublicKey.Parse(signed.PublicKey.Span).Value.Verify(digest.AsSpan(), EcdsaSignature.FromCompact([.. signed.R.Span, .. signed.S.Span], signed.RecoveryId).Value));
+        Assert.True(
+            PublicKey
+                .Parse(signed.PublicKey.Span)
+                .Value.Verify(digest.AsSpan(), EcdsaSignature.FromCompact([.. signed.R.Span, .. signed.S.Span], signed.RecoveryId).Value)
+        );
         return signed;
     }
 

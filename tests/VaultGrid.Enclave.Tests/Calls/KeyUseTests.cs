@@ -40,22 +40,38 @@ public sealed class KeyUseTests : IAsyncLifetime
         await _node.RefusesAsync(RefusalCode.RequestCluster, _grid.Approved(request with { Clusters = ClusterSet.Of(1, 2) }));
         await _node.RefusesAsync(RefusalCode.RequestCluster, _grid.Approved(request with { Cluster = new ClusterId(2) }));
         await _node.RefusesAsync(RefusalCode.KeyUnknown, _grid.Approved(request with { Key = Hash256.Sha256([1]) }));
-        await _node.RefusesAsync(RefusalCode.PolicyPath, _grid.Approved(request with { Path = DerivationPath.Parse("m/44'/60'/0'/1/0").Value }));
+        await _node.RefusesAsync(
+            RefusalCode.PolicyPath,
+            _grid.Approved(request with { Path = DerivationPath.Parse("m/44'/60'/0'/1/0").Value })
+        );
         Assert.IsType<Performed.Signed>(await _node.AskAsync(_grid.Approved(request)));
     }
 
     [Fact]
     public async Task The_taproot_output_of_an_account_is_spent_by_its_key_and_its_scripts_are_signed_for()
     {
-        var policy = _grid.KeyPolicy("coins") with { Algorithms = [SigningAlgorithm.Taproot], Paths = [PathPattern.TryParse("m/86'/0'/0'/0/*", out var paths) ? paths : default!] };
-        var created = Assert.IsType<Performed.KeyCreated>(await _node.AskAsync(_grid.Approved(_grid.CreateKey(policy, 1), policy.ToUtf8())));
-        var key = BirthRecord.Parse(created.Evidence.Birth.Document.Span).Value.Hash();
-        var account = ExtendedPublicKey.FromBytes((await _node.AskAsync(new DeriveAccountCall(key, DerivationPath.Parse("m/86'/0'/0'").Value))).Span).Value.Derive(0, 5).Value.PublicKey.ToXOnly();
-        var (digest, scripts) = (Hash256.Sha256([7]).ToArray(), Hash256.Sha256([8]));
-        foreach (var (tweak, signer) in new[]
+        var policy = _grid.KeyPolicy("coins") with
         {
-            (TaprootTweak.Key, TaprootOutput.Of(account).Key), (TaprootTweak.Scripts(scripts), TaprootOutput.Of(account, scripts).Key), (TaprootTweak.None, account),
-        })
+            Algorithms = [SigningAlgorithm.Taproot],
+            Paths = [PathPattern.TryParse("m/86'/0'/0'/0/*", out var paths) ? paths : default!],
+        };
+        var created = Assert.IsType<Performed.KeyCreated>(
+            await _node.AskAsync(_grid.Approved(_grid.CreateKey(policy, 1), policy.ToUtf8()))
+        );
+        var key = BirthRecord.Parse(created.Evidence.Birth.Document.Span).Value.Hash();
+        var account = ExtendedPublicKey
+            .FromBytes((await _node.AskAsync(new DeriveAccountCall(key, DerivationPath.Parse("m/86'/0'/0'").Value))).Span)
+            .Value.Derive(0, 5)
+            .Value.PublicKey.ToXOnly();
+        var (digest, scripts) = (Hash256.Sha256([7]).ToArray(), Hash256.Sha256([8]));
+        foreach (
+            var (tweak, signer) in new[]
+            {
+                (TaprootTweak.Key, TaprootOutput.Of(account).Key),
+                (TaprootTweak.Scripts(scripts), TaprootOutput.Of(account, scripts).Key),
+                (TaprootTweak.None, account),
+            }
+        )
         {
             var request = _grid.Sign(key, policy, new SigningSubject.Message(SigningAlgorithm.Taproot, digest, tweak), "m/86'/0'/0'/0/5");
             var signed = Assert.IsType<Performed.MessageSigned>(await _node.AskAsync(_grid.Approved(request)));
@@ -63,14 +79,20 @@ public sealed class KeyUseTests : IAsyncLifetime
             Assert.True(signer.Verify(digest, signed.Signature.Span));
         }
 
-
         // Raw digests include it: coins that were sent to a taproot address before policies knew of them are not stuck.
         Assert.Contains(SigningAlgorithm.EcdsaSecp256k1, _policy.Algorithms);
-        Assert.IsType<Performed.MessageSigned>(await _node.AskAsync(_grid.Approved(_grid.Sign(_key, _policy, new SigningSubject.Message(SigningAlgorithm.Taproot, digest, TaprootTweak.Key)))));
+        Assert.IsType<Performed.MessageSigned>(
+            await _node.AskAsync(
+                _grid.Approved(_grid.Sign(_key, _policy, new SigningSubject.Message(SigningAlgorithm.Taproot, digest, TaprootTweak.Key)))
+            )
+        );
         var other = policy with { KeyId = KeyId.Parse("other"), Algorithms = [SigningAlgorithm.Ed25519] };
         created = Assert.IsType<Performed.KeyCreated>(await _node.AskAsync(_grid.Approved(_grid.CreateKey(other, 1), other.ToUtf8())));
         key = BirthRecord.Parse(created.Evidence.Birth.Document.Span).Value.Hash();
-        await _node.RefusesAsync(RefusalCode.InputUnsupported, _grid.Approved(_grid.Sign(key, other, new SigningSubject.Message(SigningAlgorithm.Ed25519, digest, null), "m/86'/0'/0'/0/5")));
+        await _node.RefusesAsync(
+            RefusalCode.InputUnsupported,
+            _grid.Approved(_grid.Sign(key, other, new SigningSubject.Message(SigningAlgorithm.Ed25519, digest, null), "m/86'/0'/0'/0/5"))
+        );
     }
 
     [Fact]
@@ -91,7 +113,8 @@ public sealed class KeyUseTests : IAsyncLifetime
         await _node.AskAsync(new AuditSignCall(_key, new byte[1]));
 
         // Checks of keys are counted with them.
-        for (var i = 0; i < 7; i++) await _node.AskAsync(new CheckKeyCall(_key));
+        for (var i = 0; i < 7; i++)
+            await _node.AskAsync(new CheckKeyCall(_key));
         await _node.RefusesAsync(RefusalCode.AuditRate, new CheckKeyCall(_key));
     }
 
@@ -100,11 +123,15 @@ public sealed class KeyUseTests : IAsyncLifetime
     {
         Assert.Equal(78, (await _node.AskAsync(new DeriveAccountCall(_key, DerivationPath.Parse("m/44'/60'/7'").Value))).Length);
         await _node.RefusesAsync(RefusalCode.PolicyPath, new DeriveAccountCall(_key, DerivationPath.Parse("m/44'/61'").Value));
-        await _node.RefusesAsync(RefusalCode.KeyUnknown, new DeriveAccountCall(Hash256.Sha256([1]), DerivationPath.Parse("m/44'/60'").Value));
+        await _node.RefusesAsync(
+            RefusalCode.KeyUnknown,
+            new DeriveAccountCall(Hash256.Sha256([1]), DerivationPath.Parse("m/44'/60'").Value)
+        );
         var several = TestGrid.Policy(KeyId.Parse("several"), 2, _grid.Admins, null, "m/44'/60'/*'/0/*", "m/84'/0'/*'/0/*");
         var made = Assert.IsType<Performed.KeyCreated>(await _node.AskAsync(_grid.Approved(_grid.CreateKey(several), several.ToUtf8())));
         var key = BirthRecord.Parse(made.Evidence.Birth.Document.Span).Value.Hash();
-        foreach (var path in new[] { "m/44'/60'/7'", "m/84'/0'/7'" }) await _node.AskAsync(new DeriveAccountCall(key, DerivationPath.Parse(path).Value));
+        foreach (var path in new[] { "m/44'/60'/7'", "m/84'/0'/7'" })
+            await _node.AskAsync(new DeriveAccountCall(key, DerivationPath.Parse(path).Value));
         await _node.RefusesAsync(RefusalCode.PolicyPath, new DeriveAccountCall(key, DerivationPath.Parse("m/84'/60'").Value));
         await _node.RefusesAsync(RefusalCode.KeyUnknown, new DescribeThresholdCall(_key));
         await _node.RefusesAsync(RefusalCode.KeyUnknown, new DescribeThresholdCall(Hash256.Sha256([1])));
@@ -134,7 +161,9 @@ public sealed class KeyUseTests : IAsyncLifetime
 
         var keys = state.Keys;
         while (keys.Count < EnclaveLimits.Keys - 1)
-            keys = keys.With(new VaultKey(key.Evidence, key.Birth with { KeyId = KeyId.Parse($"key-{keys.Count}") }, key.Policies, key.Seed));
+            keys = keys.With(
+                new VaultKey(key.Evidence, key.Birth with { KeyId = KeyId.Parse($"key-{keys.Count}") }, key.Policies, key.Seed)
+            );
         Assert.Null(Births.Room(free, state with { Keys = keys }).Refusal);
         keys = keys.With(new VaultKey(key.Evidence, key.Birth with { KeyId = KeyId.Parse("last") }, key.Policies, key.Seed));
         Assert.Equal(RefusalCode.InputTooLarge, Births.Room(free, state with { Keys = keys }).Refusal?.Code);

@@ -2,7 +2,10 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Records that a member lies about, signed by a device that the Cluster CA certified: each has to be approved, for its time, and to fit what is known.</summary>
+/// <summary>
+/// Records that a member lies about, signed by a device that the Cluster CA certified: each has to be approved, for its time, and to fit
+/// what is known.
+/// </summary>
 public sealed class LearningTests : IAsyncLifetime
 {
     private readonly ManualTime _time = new();
@@ -103,9 +106,13 @@ public sealed class LearningTests : IAsyncLifetime
     [Fact]
     public async Task Nothing_is_learned_that_another_document_came_with()
     {
-        foreach (var (request, _) in All()) Assert.NotNull((await _node.TryAsync(new LearnCall([Record(request, _grid.KeyPolicy("other").ToUtf8())]))).Refusal);
+        foreach (var (request, _) in All())
+            Assert.NotNull((await _node.TryAsync(new LearnCall([Record(request, _grid.KeyPolicy("other").ToUtf8())]))).Refusal);
         await Refuses(RefusalCode.InputMalformed, Record(_grid.ChangeAdmins(_grid.AdminPolicy, NextAdmins), Next.ToUtf8()));
-        await Refuses(RefusalCode.InputMalformed, Record(_grid.ChangeMembership(NextMembership, _membership.Hash()), TestGrid.Membership([1], _membership).ToUtf8()));
+        await Refuses(
+            RefusalCode.InputMalformed,
+            Record(_grid.ChangeMembership(NextMembership, _membership.Hash()), TestGrid.Membership([1], _membership).ToUtf8())
+        );
         await Refuses(RefusalCode.JoinMismatch, Record(_grid.ChangePolicy(_key, _policy, Next), _grid.KeyPolicy("other").ToUtf8()));
         await Refuses(RefusalCode.InputMalformed, Record(_grid.DeleteKey(Hash256.Sha256([1]), _policy), _birth));
         await Refuses(RefusalCode.InputMalformed, Record(_grid.DeleteKey(_key, _policy, ClusterSet.Of([1u, 2u])), _birth));
@@ -116,11 +123,17 @@ public sealed class LearningTests : IAsyncLifetime
     {
         var third = TestGrid.Policy(KeyId.Provisioning, 2, _grid.Admins, NextAdmins);
         await Refuses(RefusalCode.StateConflict, Record(_grid.ChangeAdmins(NextAdmins, third), third.ToUtf8()));
-        await Refuses(RefusalCode.StateConflict, Record(_grid.ChangeAdmins(_grid.AdminPolicy, NextAdmins) with { Policy = Hash256.Sha256([1]) }, NextAdmins.ToUtf8()));
+        await Refuses(
+            RefusalCode.StateConflict,
+            Record(_grid.ChangeAdmins(_grid.AdminPolicy, NextAdmins) with { Policy = Hash256.Sha256([1]) }, NextAdmins.ToUtf8())
+        );
         await Refuses(RefusalCode.StateConflict, Record(_grid.ChangeAdmins(_grid.AdminPolicy, third), third.ToUtf8()));
         var later = _grid.KeyPolicy(after: Next);
         await Refuses(RefusalCode.StateConflict, Record(_grid.ChangePolicy(_key, Next, later), later.ToUtf8()));
-        await Refuses(RefusalCode.StateConflict, Record(_grid.ChangePolicy(_key, _policy, Next) with { Policy = Hash256.Sha256([1]) }, Next.ToUtf8()));
+        await Refuses(
+            RefusalCode.StateConflict,
+            Record(_grid.ChangePolicy(_key, _policy, Next) with { Policy = Hash256.Sha256([1]) }, Next.ToUtf8())
+        );
         await Refuses(RefusalCode.StateConflict, Record(_grid.ChangePolicy(_key, _policy, later), later.ToUtf8()));
         var skipped = TestGrid.Membership([1, 3], NextMembership);
         await Refuses(RefusalCode.StateConflict, Record(_grid.ChangeMembership(skipped, _membership.Hash()), skipped.ToUtf8()));
@@ -140,7 +153,14 @@ public sealed class LearningTests : IAsyncLifetime
     [Fact]
     public async Task That_a_dealt_key_was_deleted_is_learned_from_any_cluster_that_was_asked_to()
     {
-        var birth = new BirthRecord { KeyId = KeyId.Parse("dealt"), Kind = KeyKind.ThresholdEcdsa, Fingerprint = Hash256.Sha256([1]), Policy = _policy.Hash(), Request = Hash256.Sha256([2]) };
+        var birth = new BirthRecord
+        {
+            KeyId = KeyId.Parse("dealt"),
+            Kind = KeyKind.ThresholdEcdsa,
+            Fingerprint = Hash256.Sha256([1]),
+            Policy = _policy.Hash(),
+            Request = Hash256.Sha256([2]),
+        };
         _liar = new LyingDevice(_grid.Leaf(_grid.Clusters[1], CertificateIdentity.Device(NodeId.Parse("2/1"))));
         await Refuses(RefusalCode.NodeForeign, Record(_grid.DeleteKey(birth.Hash(), _policy, ClusterSet.Of([1u, 3u])), birth.ToUtf8()));
         await Refuses(RefusalCode.NodeForeign, Record(_grid.DeleteKey(_key, _policy), _birth));
@@ -154,26 +174,41 @@ public sealed class LearningTests : IAsyncLifetime
         var request = _grid.ChangePolicy(_key, _policy, Next);
         var before = Record(request, Next.ToUtf8(), at: _grid.Start.AddMinutes(-1));
         Assert.NotNull((await _node.TryAsync(new LearnCall([before]))).Refusal);
-        var forged = Record(request, Next.ToUtf8()) with { Witness = _grid.Leaf(_grid.Clusters[0], CertificateIdentity.Device(NodeId.Parse("1/2"))).Der };
+        var forged = Record(request, Next.ToUtf8()) with
+        {
+            Witness = _grid.Leaf(_grid.Clusters[0], CertificateIdentity.Device(NodeId.Parse("1/2"))).Der,
+        };
         await Refuses(RefusalCode.ApprovalInvalid, forged);
         var stranger = new TestGrid(_grid.Start);
-        await Refuses(RefusalCode.CertificateUntrusted, Record(request, Next.ToUtf8()) with { Witness = stranger.Leaf(stranger.Clusters[0], CertificateIdentity.Device(NodeId.Parse("1/2"))).Der });
+        await Refuses(
+            RefusalCode.CertificateUntrusted,
+            Record(request, Next.ToUtf8()) with
+            {
+                Witness = stranger.Leaf(stranger.Clusters[0], CertificateIdentity.Device(NodeId.Parse("1/2"))).Der,
+            }
+        );
     }
 
     private IEnumerable<(Request Request, byte[] Document)> All() =>
-    [
-        (_grid.ChangeAdmins(_grid.AdminPolicy, NextAdmins), NextAdmins.ToUtf8()),
-        (_grid.ChangeMembership(NextMembership, _membership.Hash()), NextMembership.ToUtf8()),
-        (_grid.ChangePolicy(_key, _policy, Next), Next.ToUtf8()),
-        (_grid.DeleteKey(_key, _policy), _birth),
-    ];
+        [
+            (_grid.ChangeAdmins(_grid.AdminPolicy, NextAdmins), NextAdmins.ToUtf8()),
+            (_grid.ChangeMembership(NextMembership, _membership.Hash()), NextMembership.ToUtf8()),
+            (_grid.ChangePolicy(_key, _policy, Next), Next.ToUtf8()),
+            (_grid.DeleteKey(_key, _policy), _birth),
+        ];
 
     private ApprovedRecord Record(Request request, byte[] document, int approvals = 2, DateTimeOffset? at = null)
     {
         var call = _grid.Approved(request);
         var time = DateTimeOffset.FromUnixTimeSeconds((at ?? _time.GetUtcNow()).ToUnixTimeSeconds());
         return new ApprovedRecord(
-            call.Request, [.. call.Approvals.Take(approvals)], document, time, _liar.Certificate, _liar.SignBytes(ApprovedRecord.Statement(call.Request.Span, document, time)));
+            call.Request,
+            [.. call.Approvals.Take(approvals)],
+            document,
+            time,
+            _liar.Certificate,
+            _liar.SignBytes(ApprovedRecord.Statement(call.Request.Span, document, time))
+        );
     }
 
     private Task Refuses(RefusalCode code, ApprovedRecord record) => _node.RefusesAsync(code, new LearnCall([record]));

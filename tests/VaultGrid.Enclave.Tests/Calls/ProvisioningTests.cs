@@ -42,8 +42,20 @@ public sealed class ProvisioningTests : IDisposable
         var call = node.Provisioning();
         await node.RefusesAsync(RefusalCode.CertificateRole, call with { Root = _grid.AdminCa.Der });
         await node.RefusesAsync(RefusalCode.PolicyMalformed, call with { Admins = [new byte[] { 1 }] });
-        await node.RefusesAsync(RefusalCode.StateConflict, call with { Admins = [TestGrid.Policy(KeyId.Provisioning, 2, _grid.Admins, _grid.AdminPolicy).ToUtf8()] });
-        await node.RefusesAsync(RefusalCode.CertificateExpired, call with { Root = new TestGrid(_time.GetUtcNow().AddDays(-4000)).Root.Der });
+        await node.RefusesAsync(
+            RefusalCode.StateConflict,
+            call with
+            {
+                Admins = [TestGrid.Policy(KeyId.Provisioning, 2, _grid.Admins, _grid.AdminPolicy).ToUtf8()],
+            }
+        );
+        await node.RefusesAsync(
+            RefusalCode.CertificateExpired,
+            call with
+            {
+                Root = new TestGrid(_time.GetUtcNow().AddDays(-4000)).Root.Der,
+            }
+        );
         Assert.Equal(EnclavePhase.Unprovisioned, (await node.StatusAsync()).Phase);
     }
 
@@ -61,7 +73,10 @@ public sealed class ProvisioningTests : IDisposable
         await node.RefusesAsync(RefusalCode.NodeForeign, new CertifyCall(elsewhere.Der, bundle));
         await node.RefusesAsync(RefusalCode.CertificateUntrusted, new CertifyCall(_grid.Device(request.Span).Der, default));
         await node.RefusesAsync(RefusalCode.CertificateMalformed, new CertifyCall(new byte[] { 1 }, bundle));
-        await node.RefusesAsync(AuthorityBundle.Parse([1]).Refusal!.Code, new CertifyCall(_grid.Device(request.Span).Der, new byte[] { 1 }));
+        await node.RefusesAsync(
+            AuthorityBundle.Parse([1]).Refusal!.Code,
+            new CertifyCall(_grid.Device(request.Span).Der, new byte[] { 1 })
+        );
         Assert.Equal(EnclavePhase.Provisioned, (await node.StatusAsync()).Phase);
 
         await node.AskAsync(new CertifyCall(_grid.Device(request.Span).Der, bundle));
@@ -133,7 +148,10 @@ public sealed class ProvisioningTests : IDisposable
         var node = _store.Start(_grid);
         var fresh = await node.StatusAsync();
         Assert.Equal((EnclavePhase.Unprovisioned, null, "software"), (fresh.Phase, fresh.Node, fresh.Adapter));
-        Assert.Equal((default, default, default, 0ul, 0ul), (fresh.DeviceKey, fresh.Admins, fresh.Membership, fresh.AdminsNumber, fresh.MembershipNumber));
+        Assert.Equal(
+            (default, default, default, 0ul, 0ul),
+            (fresh.DeviceKey, fresh.Admins, fresh.Membership, fresh.AdminsNumber, fresh.MembershipNumber)
+        );
         Assert.True(fresh.Certificate.IsEmpty);
         Assert.Empty(fresh.RevocationLists);
 
@@ -143,13 +161,24 @@ public sealed class ProvisioningTests : IDisposable
         var status = await node.StatusAsync();
         var state = ((CorePort)node.Port).State;
         Assert.Equal((EnclavePhase.Member, node.Id, state.Version), (status.Phase, status.Node, status.StoreVersion));
-        Assert.Equal((state.VersionedPart, state.Identity!.KeyHash, state.Alarms.Hash), (status.VersionedPart, status.DeviceKey, status.AlarmsHash));
+        Assert.Equal(
+            (state.VersionedPart, state.Identity!.KeyHash, state.Alarms.Hash),
+            (status.VersionedPart, status.DeviceKey, status.AlarmsHash)
+        );
         Assert.Equal(state.Certificate!.Der.ToArray(), status.Certificate.ToArray());
-        Assert.Equal((_grid.AdminPolicy.Hash(), 1ul, membership.Hash(), 1ul), (status.Admins, status.AdminsNumber, status.Membership, status.MembershipNumber));
-        Assert.Equal(new HeldKey(policy.KeyId, KeyKind.Bip32, key, state.Keys.Find(key).Value.Birth.Fingerprint, policy.Hash(), 1), Assert.Single(status.Keys));
+        Assert.Equal(
+            (_grid.AdminPolicy.Hash(), 1ul, membership.Hash(), 1ul),
+            (status.Admins, status.AdminsNumber, status.Membership, status.MembershipNumber)
+        );
+        Assert.Equal(
+            new HeldKey(policy.KeyId, KeyKind.Bip32, key, state.Keys.Find(key).Value.Birth.Fingerprint, policy.Hash(), 1),
+            Assert.Single(status.Keys)
+        );
         Assert.Equal(EnclaveCore.Software, status.SoftwareVersion);
         Assert.Equal(
-            ["admin-ca", "cluster-ca/1", "cluster-ca/2", "device-ca", "operator-ca", "relay-ca", "root"], status.RevocationLists.Select(list => list.Issuer).Order(StringComparer.Ordinal));
+            ["admin-ca", "cluster-ca/1", "cluster-ca/2", "device-ca", "operator-ca", "relay-ca", "root"],
+            status.RevocationLists.Select(list => list.Issuer).Order(StringComparer.Ordinal)
+        );
         Assert.All(status.RevocationLists, list => Assert.Equal(1ul, list.Number));
     }
 }

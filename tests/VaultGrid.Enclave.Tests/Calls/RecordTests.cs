@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Policies, administrators and members change by approved records, which travel between enclaves and are verified again.</summary>
+/// <summary>
+/// Policies, administrators and members change by approved records, which travel between enclaves and are verified again.
+/// </summary>
 public sealed class RecordTests : IAsyncLifetime
 {
     private readonly ManualTime _time = new();
@@ -29,7 +31,8 @@ public sealed class RecordTests : IAsyncLifetime
 
     public ValueTask DisposeAsync()
     {
-        foreach (var store in _stores) store.Dispose();
+        foreach (var store in _stores)
+            store.Dispose();
         return ValueTask.CompletedTask;
     }
 
@@ -64,7 +67,12 @@ public sealed class RecordTests : IAsyncLifetime
         port.Change(state =>
         {
             var key = state.Keys.All.Single();
-            return state with { Keys = state.Keys.With(key.With(key.Evidence with { Changes = [.. Enumerable.Repeat(key.Evidence.Changes.Single(), 1800)] }, key.Policies)) };
+            return state with
+            {
+                Keys = state.Keys.With(
+                    key.With(key.Evidence with { Changes = [.. Enumerable.Repeat(key.Evidence.Changes.Single(), 1800)] }, key.Policies)
+                ),
+            };
         });
 
         var told = new List<ApprovedRecord>();
@@ -90,7 +98,10 @@ public sealed class RecordTests : IAsyncLifetime
         var second = _grid.KeyPolicy(after: _first);
         var third = _grid.KeyPolicy(after: second);
         await _one.RefusesAsync(RefusalCode.StateConflict, _grid.Approved(_grid.ChangePolicy(_key, _first, third), third.ToUtf8()));
-        await _one.RefusesAsync(RefusalCode.StateConflict, _grid.Approved(_grid.ChangePolicy(_key, _first, second) with { Replaces = second.Hash() }, second.ToUtf8()));
+        await _one.RefusesAsync(
+            RefusalCode.StateConflict,
+            _grid.Approved(_grid.ChangePolicy(_key, _first, second) with { Replaces = second.Hash() }, second.ToUtf8())
+        );
         await _one.RefusesAsync(RefusalCode.InputMalformed, _grid.Approved(_grid.ChangePolicy(_key, _first, second), third.ToUtf8()));
         var other = _grid.KeyPolicy("other", after: _first);
         await _one.RefusesAsync(RefusalCode.StateConflict, _grid.Approved(_grid.ChangePolicy(_key, _first, other), other.ToUtf8()));
@@ -136,7 +147,13 @@ public sealed class RecordTests : IAsyncLifetime
         await Refuses(RefusalCode.CertificateRole, record with { Witness = _grid.Admins[0].Der });
         await Refuses(RefusalCode.JoinMismatch, record with { Document = _grid.KeyPolicy("other").ToUtf8() });
         await Refuses(RefusalCode.RequestAction, record with { Request = RequestDocument.Of(_grid.Sign(_key, _first)).Utf8 });
-        await Refuses(RefusalCode.RequestCluster, record with { Request = RequestDocument.Of(_grid.ChangePolicy(_key, _first, second) with { Cluster = new ClusterId(2) }).Utf8 });
+        await Refuses(
+            RefusalCode.RequestCluster,
+            record with
+            {
+                Request = RequestDocument.Of(_grid.ChangePolicy(_key, _first, second) with { Cluster = new ClusterId(2) }).Utf8,
+            }
+        );
         var foreign = _grid.Leaf(_grid.Clusters[1], VaultGrid.Model.Certificates.CertificateIdentity.Device(NodeId.Parse("2/1")));
         await Refuses(RefusalCode.NodeForeign, record with { Witness = foreign.Der });
     }
@@ -147,7 +164,24 @@ public sealed class RecordTests : IAsyncLifetime
         var second = _grid.KeyPolicy(after: _first);
         await _one.AskAsync(_grid.Approved(_grid.ChangePolicy(_key, _first, second), second.ToUtf8()));
         var records = await _one.AskAsync(new RecordsCall());
-        await _two.RefusesAsync(RefusalCode.ApprovalInvalid, new LearnCall([.. records, records[^1] with { Document = records[0].Document, Request = records[0].Request, Signature = new byte[70] }, records[^1] with { Time = records[^1].Time.AddSeconds(9), Document = _grid.KeyPolicy(after: second).ToUtf8(), Request = RequestDocument.Of(_grid.ChangePolicy(_key, second, _grid.KeyPolicy(after: second))).Utf8 }]));
+        await _two.RefusesAsync(
+            RefusalCode.ApprovalInvalid,
+            new LearnCall([
+                .. records,
+                records[^1] with
+                {
+                    Document = records[0].Document,
+                    Request = records[0].Request,
+                    Signature = new byte[70],
+                },
+                records[^1] with
+                {
+                    Time = records[^1].Time.AddSeconds(9),
+                    Document = _grid.KeyPolicy(after: second).ToUtf8(),
+                    Request = RequestDocument.Of(_grid.ChangePolicy(_key, second, _grid.KeyPolicy(after: second))).Utf8,
+                },
+            ])
+        );
     }
 
     [Fact]
@@ -160,7 +194,9 @@ public sealed class RecordTests : IAsyncLifetime
         await _one.RefusesAsync(RefusalCode.ApprovalStranger, _grid.Approved(_grid.CreateKey(policy, admins: next), policy.ToUtf8()));
 
         var document = RequestDocument.Of(_grid.CreateKey(policy, admins: next));
-        Assert.IsType<Performed.KeyCreated>(await _one.AskAsync(new PerformCall(document.Utf8, [_grid.Approve(document, _grid.Admins[2])], policy.ToUtf8())));
+        Assert.IsType<Performed.KeyCreated>(
+            await _one.AskAsync(new PerformCall(document.Utf8, [_grid.Approve(document, _grid.Admins[2])], policy.ToUtf8()))
+        );
 
         // The other node can't judge a birth under administrators that it doesn't know; when it has learned of them it can.
         var release = await _one.AskAsync(new ReleaseCall(await _two.AskAsync(new JoinCall(policy.KeyId))));
@@ -216,9 +252,15 @@ public sealed class RecordTests : IAsyncLifetime
         var other = TestGrid.Membership([1, 2, 3]);
         await _one.RefusesAsync(RefusalCode.StateConflict, _grid.Approved(_grid.ChangeMembership(other), other.ToUtf8()));
         var skipping = TestGrid.Membership([1, 2, 3], _membership) with { Number = 3 };
-        await _one.RefusesAsync(RefusalCode.StateConflict, _grid.Approved(_grid.ChangeMembership(skipping, _membership.Hash()), skipping.ToUtf8()));
+        await _one.RefusesAsync(
+            RefusalCode.StateConflict,
+            _grid.Approved(_grid.ChangeMembership(skipping, _membership.Hash()), skipping.ToUtf8())
+        );
         var foreign = TestGrid.Membership([1, 2, 3], _membership, cluster: 2);
-        await _one.RefusesAsync(RefusalCode.RequestCluster, _grid.Approved(_grid.ChangeMembership(foreign, _membership.Hash()), foreign.ToUtf8()));
+        await _one.RefusesAsync(
+            RefusalCode.RequestCluster,
+            _grid.Approved(_grid.ChangeMembership(foreign, _membership.Hash()), foreign.ToUtf8())
+        );
     }
 
     [Fact]

@@ -38,8 +38,15 @@ public sealed class RevocationTests : IAsyncLifetime
         await AddAsync(_grid.AdminCa.List(2, _time.GetUtcNow(), (_grid.Admins[1].Serial, _time.GetUtcNow())));
         await _node.RefusesAsync(RefusalCode.CertificateRevoked, Signing());
         var document = RequestDocument.Of(_grid.Sign(_key, _policy));
-        Assert.IsType<Performed.Signed>(await _node.AskAsync(new PerformCall(
-            document.Utf8, [_grid.Approve(document, _grid.Admins[0]), _grid.Approve(document, _grid.Admins[2])], default)));
+        Assert.IsType<Performed.Signed>(
+            await _node.AskAsync(
+                new PerformCall(
+                    document.Utf8,
+                    [_grid.Approve(document, _grid.Admins[0]), _grid.Approve(document, _grid.Admins[2])],
+                    default
+                )
+            )
+        );
     }
 
     [Fact]

@@ -31,7 +31,8 @@ public sealed class TokenBucketTests
     private static int Taken(TokenBucket bucket)
     {
         var taken = 0;
-        while (bucket.TryTake()) taken++;
+        while (bucket.TryTake())
+            taken++;
         return taken;
     }
 }

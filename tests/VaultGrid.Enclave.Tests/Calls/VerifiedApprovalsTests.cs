@@ -41,5 +41,6 @@ public sealed class VerifiedApprovalsTests
         Assert.False(_verified.Verifies(_one.Parsed.Key, Statement, signature));
     }
 
-    private static byte[] Signed(ForgedCertificate admin) => ((ECDsa)admin.Key).SignData(Statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
+    private static byte[] Signed(ForgedCertificate admin) =>
+        ((ECDsa)admin.Key).SignData(Statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
 }

@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A holder comes back after days: what the others did meanwhile it learns from them, long after the approvals have run out.</summary>
+/// <summary>
+/// A holder comes back after days: what the others did meanwhile it learns from them, long after the approvals have run out.
+/// </summary>
 public sealed class AwayHolderTests
 {
     private static readonly TimeSpan Away = TimeSpan.FromDays(3);
@@ -11,7 +13,8 @@ public sealed class AwayHolderTests
         await using var grid = await SharedGrid.StartAsync();
         var first = await grid.Generate(KeyKind.Taproot).RunAsync();
         var replaced = await ReplaceAsync(grid, first, "2/2");
-        foreach (var id in (string[])["1/1", "1/2", "2/2"]) await grid[id].AskAsync(replaced);
+        foreach (var id in (string[])["1/1", "1/2", "2/2"])
+            await grid[id].AskAsync(replaced);
         await grid.Repair(first.Certified, "2/2", "1/1", "1/2").RunAsync();
         var refresh = grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified));
         refresh.Silent.Add("2/1");
@@ -36,10 +39,12 @@ public sealed class AwayHolderTests
 
         // Three have voted for a version that still names the old device.
         var replaced = await ReplaceAsync(grid, first, "2/2");
-        foreach (var id in grid.All) await grid[id].AskAsync(replaced);
+        foreach (var id in grid.All)
+            await grid[id].AskAsync(replaced);
         if (areRestarted)
         {
-            foreach (var id in grid.All) grid.Enclaves.Restart(id);
+            foreach (var id in grid.All)
+                grid.Enclaves.Restart(id);
         }
 
         refresh.Tamper = null;
@@ -58,13 +63,21 @@ public sealed class AwayHolderTests
         var first = await grid.Generate(KeyKind.Taproot).RunAsync();
         var replaced = await ReplaceAsync(grid, first, "2/2");
         var records = new List<ApprovedRecord>();
-        foreach (var id in (string[])["1/1", "1/2", "2/2"]) records.Add(Assert.IsType<Performed.Recorded>(await grid[id].AskAsync(replaced)).Record);
+        foreach (var id in (string[])["1/1", "1/2", "2/2"])
+            records.Add(Assert.IsType<Performed.Recorded>(await grid[id].AskAsync(replaced)).Record);
 
         Pass(grid, Away);
         await grid["2/1"].RefusesAsync(RefusalCode.RequestExpired, replaced);
 
         // One may lie, and the fresh device is none that this holder knows.
-        foreach (var few in (ApprovedRecord[][])[[records[0]], [records[0], records[0]], [records[0], records[2]]])
+        foreach (
+            var few in (ApprovedRecord[][])
+                [
+                    [records[0]],
+                    [records[0], records[0]],
+                    [records[0], records[2]],
+                ]
+        )
             await grid["2/1"].RefusesAsync(RefusalCode.ApprovalQuorum, replaced with { Document = CarriedOut.Write(few) });
         var late = new ApprovedRecord[] { records[0], records[1] with { Time = records[1].Time.AddDays(1) } };
         await grid["2/1"].RefusesAsync(RefusalCode.ApprovalQuorum, replaced with { Document = CarriedOut.Write(late) });
@@ -80,7 +93,8 @@ public sealed class AwayHolderTests
         var first = await grid.Generate(KeyKind.Ed25519, policy: policy).RunAsync();
         var delete = grid.DeleteRequest(first.Key, policy);
         var records = new List<ApprovedRecord>();
-        foreach (var id in (string[])["1/1", "1/2", "2/1"]) records.Add(Assert.IsType<Performed.Recorded>(await grid[id].AskAsync(delete)).Record);
+        foreach (var id in (string[])["1/1", "1/2", "2/1"])
+            records.Add(Assert.IsType<Performed.Recorded>(await grid[id].AskAsync(delete)).Record);
         Pass(grid, Away);
         await grid["2/2"].RefusesAsync(RefusalCode.RequestExpired, delete);
         await grid["2/2"].RefusesAsync(RefusalCode.ApprovalQuorum, delete with { Document = CarriedOut.Write([records[0]]) });
@@ -95,12 +109,20 @@ public sealed class AwayHolderTests
         var policy = grid.Policy(KeyKind.Ed25519);
         var first = await grid.Generate(KeyKind.Ed25519, policy: policy).RunAsync();
         var delete = grid.Grid.Approved(grid.Ask([new ClusterId(1)], (id, cluster, several) => new DeleteKeyRequest
-        {
-            Key = first.Key, Replaces = policy.Hash(), Id = id, Cluster = cluster, Clusters = several,
-            Policy = grid.Grid.AdminPolicy.Hash(), Revocations = 1, Expires = grid.Grid.In(TimeSpan.FromHours(1)), Purpose = "not needed any more",
-        }));
+                {
+                    Key = first.Key,
+                    Replaces = policy.Hash(),
+                    Id = id,
+                    Cluster = cluster,
+                    Clusters = several,
+                    Policy = grid.Grid.AdminPolicy.Hash(),
+                    Revocations = 1,
+                    Expires = grid.Grid.In(TimeSpan.FromHours(1)),
+                    Purpose = "not needed any more",
+                }));
         var records = new List<ApprovedRecord>();
-        foreach (var id in (string[])["1/1", "1/2"]) records.Add(Assert.IsType<Performed.Recorded>(await grid[id].AskAsync(delete)).Record);
+        foreach (var id in (string[])["1/1", "1/2"])
+            records.Add(Assert.IsType<Performed.Recorded>(await grid[id].AskAsync(delete)).Record);
         await grid["2/1"].RefusesAsync(RefusalCode.RequestCluster, delete);
         await grid["2/1"].RefusesAsync(RefusalCode.ApprovalQuorum, delete with { Document = CarriedOut.Write([records[0]]) });
         await grid["2/1"].AskAsync(delete with { Document = CarriedOut.Write(records) });
@@ -115,10 +137,21 @@ public sealed class AwayHolderTests
         var first = await grid.Generate(KeyKind.Ed25519, policy: policy).RunAsync();
         var next = policy with { Number = 2, Predecessor = policy.Hash(), Quorum = 3 };
         var change = grid.Grid.Approved(
-            grid.Ask([new ClusterId(1), new ClusterId(2)], (id, cluster, several) => grid.Grid.ChangePolicy(first.Key, policy, next) with { Id = id, Cluster = cluster, Clusters = several }), next.ToUtf8());
-        foreach (var id in (string[])["1/1", "1/2"]) await grid[id].AskAsync(change);
+            grid.Ask([new ClusterId(1), new ClusterId(2)], (id, cluster, several) =>
+                grid.Grid.ChangePolicy(first.Key, policy, next) with
+                {
+                    Id = id,
+                    Cluster = cluster,
+                    Clusters = several,
+                }
+            ),
+            next.ToUtf8()
+        );
+        foreach (var id in (string[])["1/1", "1/2"])
+            await grid[id].AskAsync(change);
         Pass(grid, Away);
-        await grid["2/1"].AskAsync(new LearnVersionCall(first.Certified, await grid["1/1"].AskAsync(new DescribeKeyCall(first.Key)), default, []));
+        await grid["2/1"]
+            .AskAsync(new LearnVersionCall(first.Certified, await grid["1/1"].AskAsync(new DescribeKeyCall(first.Key)), default, []));
         Assert.Equal(next.Hash(), Assert.Single((await grid["2/1"].StatusAsync()).Keys).Policy);
     }
 
@@ -139,7 +172,10 @@ public sealed class AwayHolderTests
         var reshare = await grid.Reshare(current, first.Routes.Evidence!, ["1/2", "1/3", "1/4", "2/4"], 1).RunAsync();
         await grid["2/2"].RefusesAsync(RefusalCode.StateStale, new LearnVersionCall(reshare.Certified, null, default, []));
         await grid["2/2"].AskAsync(new LearnVersionCall(current, null, default, []));
-        Assert.Equal((ShareState.Missing, 4u), ((await grid.ShareAsync("2/2", first.Key)).State, (await grid.ShareAsync("2/2", first.Key)).Certified.Version.Number));
+        Assert.Equal(
+            (ShareState.Missing, 4u),
+            ((await grid.ShareAsync("2/2", first.Key)).State, (await grid.ShareAsync("2/2", first.Key)).Certified.Version.Number)
+        );
     }
 
     private static void Pass(SharedGrid grid, TimeSpan time)
@@ -154,7 +190,8 @@ public sealed class AwayHolderTests
         var old = grid.Holder(id);
         await grid.Enclaves.ReplaceAsync(id);
         var fresh = await grid.LearnDeviceAsync(id);
-        await grid[id].AskAsync(new LearnVersionCall(first.Certified, await grid["1/1"].AskAsync(new DescribeKeyCall(first.Key)), default, []));
+        await grid[id]
+            .AskAsync(new LearnVersionCall(first.Certified, await grid["1/1"].AskAsync(new DescribeKeyCall(first.Key)), default, []));
         return grid.ReplaceRequest(first.Key, old, fresh);
     }
 }

@@ -15,7 +15,8 @@ public sealed class CeremonyJournalTests : IDisposable
     {
         using (var journal = Open())
         {
-            foreach (var text in (string[])["first", "second", "third"]) Append(journal, text, isDurable);
+            foreach (var text in (string[])["first", "second", "third"])
+                Append(journal, text, isDurable);
         }
 
         Assert.Equal("third", Last());
@@ -26,7 +27,8 @@ public sealed class CeremonyJournalTests : IDisposable
     {
         using (var journal = Open())
         {
-            for (var i = 0; i < 10; i++) Append(journal, i + new string('x', 1_000_000), isDurable: false);
+            for (var i = 0; i < 10; i++)
+                Append(journal, i + new string('x', 1_000_000), isDurable: false);
             Append(journal, "last", isDurable: true);
         }
 
@@ -51,7 +53,8 @@ public sealed class CeremonyJournalTests : IDisposable
     {
         using (var journal = Open())
         {
-            for (var i = 0; i < 50; i++) Append(journal, $"{i} {new string('x', 4000)}", isDurable: false);
+            for (var i = 0; i < 50; i++)
+                Append(journal, $"{i} {new string('x', 4000)}", isDurable: false);
             journal.Release();
             Append(journal, "short", isDurable: true);
         }
@@ -100,7 +103,8 @@ public sealed class CeremonyJournalTests : IDisposable
     {
         using var journal = Open();
         using var last = journal.ReadLast();
-        if (last is null) return null;
+        if (last is null)
+            return null;
         var text = new byte[last.Length];
         last.CopyTo(text);
         return Encoding.UTF8.GetString(text);

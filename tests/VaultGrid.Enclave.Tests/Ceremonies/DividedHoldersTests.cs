@@ -1,6 +1,9 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A coordinator that lies divides the holders of a key among ceremonies of which none can end. Another one ends them, and the key gets its next version.</summary>
+/// <summary>
+/// A coordinator that lies divides the holders of a key among ceremonies of which none can end. Another one ends them, and the key gets its
+/// next version.
+/// </summary>
 public sealed class DividedHoldersTests
 {
     [Theory, InlineData(true, false), InlineData(false, false), InlineData(true, true), InlineData(false, true)]
@@ -8,10 +11,16 @@ public sealed class DividedHoldersTests
     {
         await using var grid = await SharedGrid.StartAsync();
         var first = await grid.Generate(KeyKind.Ed25519).RunAsync();
-        var (refresh, reshare) = (grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)), grid.Reshare(first.Certified, first.Routes.Evidence!, grid.All, 1));
+        var (refresh, reshare) = (
+            grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)),
+            grid.Reshare(first.Certified, first.Routes.Evidence!, grid.All, 1)
+        );
 
         // Two seal new shares, the other two deal their old ones.
-        refresh.Tamper = (message, to) => message.Kind == CeremonyMessageKind.Vote || (message.Kind == CeremonyMessageKind.Acknowledgement && to.Node.Cluster.Number == 2) ? [] : [message];
+        refresh.Tamper = (message, to) =>
+            message.Kind == CeremonyMessageKind.Vote || (message.Kind == CeremonyMessageKind.Acknowledgement && to.Node.Cluster.Number == 2)
+                ? []
+                : [message];
         await refresh.OpenAsync();
         await refresh.CarryAsync(proposals: 0);
         refresh.Tamper = null;
@@ -30,7 +39,8 @@ public sealed class DividedHoldersTests
         Assert.True(await grid.WithdrawAsync(ended));
         foreach (var id in grid.All)
         {
-            if (areRestarted) grid.Enclaves.Restart(id);
+            if (areRestarted)
+                grid.Enclaves.Restart(id);
             await grid[id].RefusesAsync(RefusalCode.StateConflict, await ended.OpeningAsync());
         }
 
@@ -58,9 +68,18 @@ public sealed class DividedHoldersTests
         var refresh = grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified));
         refresh.Tamper = (message, _) => message is { Kind: CeremonyMessageKind.Acknowledgement, From: 3 } ? [] : [message];
         await refresh.OpenAsync();
-        while (!refresh.Routes.IsQuiet) await refresh.RoundAsync(propose: false);
+        while (!refresh.Routes.IsQuiet)
+            await refresh.RoundAsync(propose: false);
         for (byte place = 0; place < 3; place++)
-            await refresh.AskAsync(place, new StepCeremonyCall(refresh.Plan.Id, [], [], new CeremonyProposal(CeremonyProposalKind.Version, place < 2 ? [0, 1] : [0, 2])));
+            await refresh.AskAsync(
+                place,
+                new StepCeremonyCall(
+                    refresh.Plan.Id,
+                    [],
+                    [],
+                    new CeremonyProposal(CeremonyProposalKind.Version, place < 2 ? [0, 1] : [0, 2])
+                )
+            );
         refresh.Tamper = null;
         await refresh.RecoverAsync();
         await refresh.CarryAsync();
@@ -77,7 +96,11 @@ public sealed class DividedHoldersTests
         await using var grid = await SharedGrid.StartAsync();
         var first = await grid.Generate(KeyKind.Ed25519).RunAsync();
         var refresh = grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified));
-        refresh.Tamper = (message, to) => message.Kind == CeremonyMessageKind.Vote || (message.Kind == CeremonyMessageKind.Acknowledgement && to.Node == NodeId.Parse("2/2")) ? [] : [message];
+        refresh.Tamper = (message, to) =>
+            message.Kind == CeremonyMessageKind.Vote
+            || (message.Kind == CeremonyMessageKind.Acknowledgement && to.Node == NodeId.Parse("2/2"))
+                ? []
+                : [message];
         await refresh.OpenAsync();
         await refresh.CarryAsync(proposals: 0);
         var opening = await refresh.OpeningAsync() with { Directory = [] };
@@ -87,10 +110,25 @@ public sealed class DividedHoldersTests
         // Only the fourth has not sealed its share: one is no more than can lie.
         var left = await grid["2/2"].AskAsync(new WithdrawCeremonyCall(opening, []));
         Assert.True(CeremonyStanding.Parse(left.Statement.Span).Value.IsWithdrawn);
-        var other = await grid["2/2"].AskAsync(new WithdrawCeremonyCall(await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync(), []));
+        var other = await grid["2/2"]
+            .AskAsync(
+                new WithdrawCeremonyCall(await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync(), [])
+            );
         var forged = left with { Certificate = stands.Certificate };
-        foreach (var said in (SignedStatement[][])[[left], [left, left, left], [left, other], [left, forged], [left, left with { Statement = other.Statement }]])
-            Assert.Equal(stands.Statement.ToArray(), (await grid["1/1"].AskAsync(new WithdrawCeremonyCall(opening, said))).Statement.ToArray());
+        foreach (
+            var said in (SignedStatement[][])
+                [
+                    [left],
+                    [left, left, left],
+                    [left, other],
+                    [left, forged],
+                    [left, left with { Statement = other.Statement }],
+                ]
+        )
+            Assert.Equal(
+                stands.Statement.ToArray(),
+                (await grid["1/1"].AskAsync(new WithdrawCeremonyCall(opening, said))).Statement.ToArray()
+            );
 
         // The three vote; from then on nothing makes them withdraw.
         refresh.Tamper = (message, _) => TestCeremony.IsVote(message) ? [] : [message];
@@ -115,10 +153,12 @@ public sealed class DividedHoldersTests
         var opening = await reshare.OpeningAsync() with { Directory = [] };
         await grid["1/1"].RefusesAsync(RefusalCode.StateConflict, new WithdrawCeremonyCall(opening, []));
         var said = new List<SignedStatement>();
-        foreach (var id in (string[])["1/3", "1/4"]) said.Add(await grid[id].AskAsync(new WithdrawCeremonyCall(opening, [])));
+        foreach (var id in (string[])["1/3", "1/4"])
+            said.Add(await grid[id].AskAsync(new WithdrawCeremonyCall(opening, [])));
         await grid["1/1"].RefusesAsync(RefusalCode.StateConflict, new WithdrawCeremonyCall(opening, said));
         said.Add(await grid["2/3"].AskAsync(new WithdrawCeremonyCall(opening, [])));
-        foreach (var id in old) await grid[id].AskAsync(new WithdrawCeremonyCall(opening, said));
+        foreach (var id in old)
+            await grid[id].AskAsync(new WithdrawCeremonyCall(opening, said));
         Assert.Equal(old, (await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).RunAsync()).Done);
     }
 
@@ -127,7 +167,11 @@ public sealed class DividedHoldersTests
     {
         await using var grid = await SharedGrid.StartAsync();
         var first = await grid.Generate(KeyKind.Ed25519).RunAsync();
-        for (var i = 0; i < JournalFolder.Capacity; i++) await grid["1/1"].AskAsync(new WithdrawCeremonyCall(await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync(), []));
+        for (var i = 0; i < JournalFolder.Capacity; i++)
+            await grid["1/1"]
+                .AskAsync(
+                    new WithdrawCeremonyCall(await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync(), [])
+                );
         var last = await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync();
         await grid["1/1"].RefusesAsync(RefusalCode.EnclaveBusy, new WithdrawCeremonyCall(last, []));
         await grid["1/1"].RefusesAsync(RefusalCode.EnclaveBusy, last);
@@ -145,7 +189,11 @@ public sealed class DividedHoldersTests
         await using var grid = await SharedGrid.StartAsync();
         var birth = grid.Generate(KeyKind.Ed25519);
         await grid["1/1"].RefusesAsync(RefusalCode.SessionMismatch, new WithdrawCeremonyCall(await birth.OpeningAsync(), []));
-        await grid["1/1"].RefusesAsync(RefusalCode.InputMalformed, new WithdrawCeremonyCall(new OpenCeremonyCall(default, [], default, [], default), []));
+        await grid["1/1"]
+            .RefusesAsync(
+                RefusalCode.InputMalformed,
+                new WithdrawCeremonyCall(new OpenCeremonyCall(default, [], default, [], default), [])
+            );
         var first = await birth.RunAsync();
         var refresh = await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync();
         await grid["1/1"].RefusesAsync(RefusalCode.ApprovalQuorum, new WithdrawCeremonyCall(refresh with { Approvals = [] }, []));

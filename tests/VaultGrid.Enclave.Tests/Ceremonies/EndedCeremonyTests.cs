@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A ceremony that ends is erased only once something on disk keeps it from being opened anew, where the enclave would deal twice.</summary>
+/// <summary>
+/// A ceremony that ends is erased only once something on disk keeps it from being opened anew, where the enclave would deal twice.
+/// </summary>
 public sealed class EndedCeremonyTests
 {
     [Fact]
@@ -12,10 +14,17 @@ public sealed class EndedCeremonyTests
             holder.BeginAnew();
             Assert.Equal(Deeds.Dealt, holder.Take(new(HolderAct.Open)));
             TakeAllSlots(holder);
-            if (isFirst) Assert.Equal(Deeds.Withdrawn, holder.Take(new(HolderAct.Withdrawals)));
+            if (isFirst)
+                Assert.Equal(Deeds.Withdrawn, holder.Take(new(HolderAct.Withdrawals)));
             Assert.Equal(Deeds.Withdrawn, holder.Take(new(HolderAct.Withdrawals, Others: 3)));
-            Refused.With(RefusalCode.EnclaveBusy, await holder.Port.AskAsync(holder.Others(1).Opening, TestContext.Current.CancellationToken));
-            Refused.With(RefusalCode.EnclaveBusy, await holder.Port.AskAsync(new WithdrawCeremonyCall(holder.Others(1).Opening, []), TestContext.Current.CancellationToken));
+            Refused.With(
+                RefusalCode.EnclaveBusy,
+                await holder.Port.AskAsync(holder.Others(1).Opening, TestContext.Current.CancellationToken)
+            );
+            Refused.With(
+                RefusalCode.EnclaveBusy,
+                await holder.Port.AskAsync(new WithdrawCeremonyCall(holder.Others(1).Opening, []), TestContext.Current.CancellationToken)
+            );
             StaysEnded(holder, Deeds.Withdrawn);
         }
     }
@@ -47,7 +56,8 @@ public sealed class EndedCeremonyTests
             holder.BeginAnew();
             holder.Take(new(HolderAct.Open));
             var call = new WithdrawCeremonyCall(holder.Others(0).Opening, holder.Others(0).Withdrawn[1..]);
-            using (failing()) Assert.NotNull(Record.Exception(() => holder.Port.Ceremonies.Withdraw(call, holder.Port.Call(call.Kind))));
+            using (failing())
+                Assert.NotNull(Record.Exception(() => holder.Port.Ceremonies.Withdraw(call, holder.Port.Call(call.Kind))));
             Assert.Equal(Deeds.Withdrawn, holder.Take(new(HolderAct.Withdrawals, Others: 3)));
             StaysEnded(holder, Deeds.Withdrawn);
         }
@@ -71,11 +81,16 @@ public sealed class EndedCeremonyTests
         var opening = await over.OpeningAsync();
 
         // The other names another device for the new holder, whose withdrawal doesn't count there.
-        var other = over.Plan with { Id = Hash256.Sha256([1]), Members = [.. over.Plan.Members.SkipLast(1), grid.Holder("2/3") with { Device = Hash256.Sha256([2]) }] };
+        var other = over.Plan with
+        {
+            Id = Hash256.Sha256([1]),
+            Members = [.. over.Plan.Members.SkipLast(1), grid.Holder("2/3") with { Device = Hash256.Sha256([2]) }],
+        };
         await grid["1/1"].AskAsync(opening with { Directory = [] });
         await grid["1/1"].AskAsync(opening with { Plan = other.ToBytes() });
         var said = new List<SignedStatement>();
-        foreach (var node in (string[])["2/1", "2/2", "2/3"]) said.Add(await grid[node].AskAsync(new WithdrawCeremonyCall(opening, [])));
+        foreach (var node in (string[])["2/1", "2/2", "2/3"])
+            said.Add(await grid[node].AskAsync(new WithdrawCeremonyCall(opening, [])));
 
         await grid["1/1"].RefusesAsync(RefusalCode.StateConflict, new WithdrawCeremonyCall(opening, said), "too few");
         Assert.NotNull(grid["1/1"].Inside.FindCeremony(over.Plan.Id));
@@ -86,7 +101,8 @@ public sealed class EndedCeremonyTests
     private static void TakeAllSlots(RealHolder holder)
     {
         var taken = new List<CeremonyJournal>();
-        while (Slots(holder).Take().Is(out var journal, out _)) taken.Add(journal);
+        while (Slots(holder).Take().Is(out var journal, out _))
+            taken.Add(journal);
         taken.ForEach(journal => journal.Dispose());
     }
 

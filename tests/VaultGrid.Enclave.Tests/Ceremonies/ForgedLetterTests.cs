@@ -2,7 +2,10 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A share that fits its dealer's signed dealing is taken whoever brought it; one that nobody signed and that does not fit is nothing, and convicts nobody.</summary>
+/// <summary>
+/// A share that fits its dealer's signed dealing is taken whoever brought it; one that nobody signed and that does not fit is nothing, and
+/// convicts nobody.
+/// </summary>
 public sealed class ForgedLetterTests
 {
     [Fact]
@@ -20,7 +23,8 @@ public sealed class ForgedLetterTests
         var forged = 0;
         ceremony.Tamper = (message, receiver) =>
         {
-            if (message.Kind != CeremonyMessageKind.Share) return [message];
+            if (message.Kind != CeremonyMessageKind.Share)
+                return [message];
             forged++;
             return [Forge(ceremony.Plan, message, keys[receiver.Node]), message, Forge(ceremony.Plan, message, keys[receiver.Node])];
         };
@@ -28,7 +32,8 @@ public sealed class ForgedLetterTests
         Assert.Equal(12, forged);
         Assert.Equal(grid.All, ceremony.Done);
         Assert.Empty(ceremony.Culprits);
-        foreach (var id in grid.All) Assert.Equal(ShareState.Held, (await grid.ShareAsync(id, ceremony.Key)).State);
+        foreach (var id in grid.All)
+            Assert.Equal(ShareState.Held, (await grid.ShareAsync(id, ceremony.Key)).State);
     }
 
     // Anybody can seal to a session key: 32 bytes that fit nothing, and bytes in the signature's place.
@@ -36,8 +41,16 @@ public sealed class ForgedLetterTests
     {
         var letter = RandomNumberGenerator.GetBytes(32 + 70);
         letter[0] = 0;
-        var data = Tagged.Statement("ceremony-letter", new WireWriter().Hash(plan.Hash()).U8((byte)like.Kind).U8(like.From).U8(like.To).Written);
+        var data = Tagged.Statement(
+            "ceremony-letter",
+            new WireWriter().Hash(plan.Hash()).U8((byte)like.Kind).U8(like.From).U8(like.To).Written
+        );
         var name = Hash256.Sha256(receiver.Bytes);
-        return new CeremonyMessage(like.Kind, like.From, like.To, new WireWriter().Hash(name).Fixed(SealedBox.Seal(receiver, data, data, letter)).ToArray());
+        return new CeremonyMessage(
+            like.Kind,
+            like.From,
+            like.To,
+            new WireWriter().Hash(name).Fixed(SealedBox.Seal(receiver, data, data, letter)).ToArray()
+        );
     }
 }

@@ -47,14 +47,16 @@ public sealed class GenerateTests
         for (var round = 0; round < 20 && ceremony.Done.Count < 4; round++)
         {
             // All at once, and with them all session keys; the coordinator has forgotten everything too.
-            foreach (var id in grid.All) grid.Enclaves.Restart(id);
+            foreach (var id in grid.All)
+                grid.Enclaves.Restart(id);
             await ceremony.RecoverAsync();
             await ceremony.RoundAsync(propose: false);
             await ceremony.RoundAsync(propose: false);
         }
 
         Assert.Equal(4, ceremony.Done.Count);
-        foreach (var id in grid.All) Assert.Equal(ShareState.Held, (await grid.ShareAsync(id, ceremony.Key)).State);
+        foreach (var id in grid.All)
+            Assert.Equal(ShareState.Held, (await grid.ShareAsync(id, ceremony.Key)).State);
     }
 
     [Fact]

@@ -1,6 +1,9 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Every enclave is killed at every moment of the write that puts a new version in force: it comes back with the old one or the new one, and all end with the new.</summary>
+/// <summary>
+/// Every enclave is killed at every moment of the write that puts a new version in force: it comes back with the old one or the new one,
+/// and all end with the new.
+/// </summary>
 public sealed class KilledWhileSavingTests
 {
     [Fact]
@@ -13,16 +16,19 @@ public sealed class KilledWhileSavingTests
             var refresh = grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified));
             refresh.Tamper = (message, _) => TestCeremony.IsVote(message) ? [] : [message];
             await refresh.OpenAsync();
-            for (var round = 0; round < 4; round++) await refresh.RoundAsync(propose: false);
+            for (var round = 0; round < 4; round++)
+                await refresh.RoundAsync(propose: false);
 
             // All have voted and none has the others' votes: now they get them, and each dies in the write that follows.
             refresh.Tamper = null;
-            foreach (var id in grid.All) grid.Enclaves.Store(id).Probe = null;
+            foreach (var id in grid.All)
+                grid.Enclaves.Store(id).Probe = null;
             foreach (var id in grid.All)
             {
                 grid.Enclaves.Restart(id, step =>
                 {
-                    if (step == moment) throw new IOException("the power fails");
+                    if (step == moment)
+                        throw new IOException("the power fails");
                 });
             }
 
@@ -64,12 +70,14 @@ public sealed class KilledWhileSavingTests
             var votes = new Dictionary<byte, CeremonyMessage>();
             refresh.Tamper = (message, _) =>
             {
-                if (!TestCeremony.IsVote(message)) return [message];
+                if (!TestCeremony.IsVote(message))
+                    return [message];
                 votes[message.From] = message;
                 return [];
             };
             await refresh.OpenAsync();
-            for (var round = 0; round < 4; round++) await refresh.RoundAsync(propose: false);
+            for (var round = 0; round < 4; round++)
+                await refresh.RoundAsync(propose: false);
             Assert.Equal(4, votes.Count);
             foreach (var next in order)
             {
@@ -77,7 +85,8 @@ public sealed class KilledWhileSavingTests
                 var isDead = false;
                 grid.Enclaves.Restart(next, step =>
                 {
-                    if (step != moment || isDead) return;
+                    if (step != moment || isDead)
+                        return;
                     isDead = true;
                     throw new IOException("the power fails");
                 });
@@ -85,18 +94,30 @@ public sealed class KilledWhileSavingTests
                 Assert.True(isDead, $"{next} was not killed at {moment}");
                 grid.Enclaves.Restart(next, null);
                 var versions = await VersionsAsync();
-                Assert.True(versions.GroupBy(version => version).Any(same => same.Count() >= 2), $"{string.Join(" ", order)}, {next} killed at {moment}: {string.Join(", ", versions)}");
+                Assert.True(
+                    versions.GroupBy(version => version).Any(same => same.Count() >= 2),
+                    $"{string.Join(" ", order)}, {next} killed at {moment}: {string.Join(", ", versions)}"
+                );
                 Assert.True(versions.Where(version => version != old).Distinct().Count() <= 1, "two versions follow one");
             }
 
             // The same votes again, to whoever has still the old one; those of the new one have forgotten the ceremony.
-            foreach (var id in grid.All) await HearAsync(id);
+            foreach (var id in grid.All)
+                await HearAsync(id);
             Assert.Single((await VersionsAsync()).Distinct());
             current = (await grid.ShareAsync("1/1", current.Version.Key)).Certified;
             Assert.NotEqual(old, current.Version.Hash());
 
-            async Task HearAsync(string id) => _ = await grid[id].TryAsync(new StepCeremonyCall(
-                refresh.Plan.Id, [.. votes.Values.Where(vote => refresh.Plan.Members[vote.From].Node != NodeId.Parse(id))], [], CeremonyProposal.None));
+            async Task HearAsync(string id) =>
+                _ = await grid[id]
+                    .TryAsync(
+                        new StepCeremonyCall(
+                            refresh.Plan.Id,
+                            [.. votes.Values.Where(vote => refresh.Plan.Members[vote.From].Node != NodeId.Parse(id))],
+                            [],
+                            CeremonyProposal.None
+                        )
+                    );
         }
 
         async Task<List<Hash256>> VersionsAsync()
@@ -114,5 +135,10 @@ public sealed class KilledWhileSavingTests
     }
 
     private static IEnumerable<string[]> Orders(string[] all) =>
-        all.Length == 0 ? [[]] : all.SelectMany(first => Orders([.. all.Where(one => one != first)]).Select(rest => (string[])[first, .. rest]));
+        all.Length == 0
+            ?
+            [
+                [],
+            ]
+            : all.SelectMany(first => Orders([.. all.Where(one => one != first)]).Select(rest => (string[])[first, .. rest]));
 }

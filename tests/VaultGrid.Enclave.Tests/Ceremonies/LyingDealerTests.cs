@@ -2,7 +2,10 @@ using VaultGrid.Protocols;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>One of four lies while a key is made: it is named where that can be, the other three finish, and nobody is left with a share that fits nothing.</summary>
+/// <summary>
+/// One of four lies while a key is made: it is named where that can be, the other three finish, and nobody is left with a share that fits
+/// nothing.
+/// </summary>
 public sealed class LyingDealerTests
 {
     [Fact]
@@ -29,19 +32,24 @@ public sealed class LyingDealerTests
         ceremony.Inject(liar.Say(CeremonyMessageKind.Commit, liar.Part.Said[0].Body));
         ceremony.Listen = message =>
         {
-            if (Kind(message) is { } kind) liar.Part.Receive(new PartyIndex(message.From + 1), kind, message.Body.Span);
+            if (Kind(message) is { } kind)
+                liar.Part.Receive(new PartyIndex(message.From + 1), kind, message.Body.Span);
             var answers = new List<CeremonyMessage>();
             foreach (var output in liar.Part.Advance(null))
             {
-                if (output.Kind is DealingOutputKind.Opening) continue;
+                if (output.Kind is DealingOutputKind.Opening)
+                    continue;
                 answers.Add(liar.Say(Kind(output.Kind), output.Body));
-                if (output.Kind != DealingOutputKind.Dealing) continue;
+                if (output.Kind != DealingOutputKind.Dealing)
+                    continue;
                 for (byte to = 0; to < 3; to++)
                 {
                     using var share = liar.Part.ShareFor(new PartyIndex(to + 1));
                     using var bad = SecretBytes.Random(32);
-                    if (to > 0) answers.Add(liar.Share(to, share));
-                    else if (isBad) answers.Add(liar.Share(to, bad));
+                    if (to > 0)
+                        answers.Add(liar.Share(to, share));
+                    else if (isBad)
+                        answers.Add(liar.Share(to, bad));
                 }
             }
 
@@ -49,7 +57,8 @@ public sealed class LyingDealerTests
         };
         await ceremony.CarryAsync();
         Assert.Equal(["1/1", "1/2", "2/1"], ceremony.Done);
-        foreach (var id in ceremony.Done) Assert.Equal(ShareState.Held, (await grid.ShareAsync(id, ceremony.Key)).State);
+        foreach (var id in ceremony.Done)
+            Assert.Equal(ShareState.Held, (await grid.ShareAsync(id, ceremony.Key)).State);
     }
 
     [Fact]
@@ -63,8 +72,17 @@ public sealed class LyingDealerTests
             for (byte variant = 0; variant < 8; variant++)
             {
                 // A vote is a party and its signature, a dealing has a version before them and a body between.
-                ceremony.Inject(new CeremonyMessage(CeremonyMessageKind.ListVote, 3, CeremonyMessage.All, new byte[] { party, 0, 0, 0, 1, variant }));
-                ceremony.Inject(new CeremonyMessage(CeremonyMessageKind.Dealing, 3, CeremonyMessage.All, new byte[] { 1, party, 0, 0, 0, 1, variant, 0, 0, 0, 1, 0 }));
+                ceremony.Inject(
+                    new CeremonyMessage(CeremonyMessageKind.ListVote, 3, CeremonyMessage.All, new byte[] { party, 0, 0, 0, 1, variant })
+                );
+                ceremony.Inject(
+                    new CeremonyMessage(
+                        CeremonyMessageKind.Dealing,
+                        3,
+                        CeremonyMessage.All,
+                        new byte[] { 1, party, 0, 0, 0, 1, variant, 0, 0, 0, 1, 0 }
+                    )
+                );
             }
         }
 
@@ -79,9 +97,16 @@ public sealed class LyingDealerTests
         var ceremony = await grid.Generate(KeyKind.FrostSecp256k1).OpenAsync();
         foreach (var (to, member) in ceremony.Plan.Members.Index())
         {
-            var forged = from sender in Enumerable.Range(0, 4) where sender != to
-                         from variant in Enumerable.Range(0, 8)
-                         select new CeremonyMessage(CeremonyMessageKind.ListVote, (byte)sender, CeremonyMessage.All, new byte[] { (byte)(sender + 1), 0, 0, 0, 1, (byte)variant });
+            var forged =
+                from sender in Enumerable.Range(0, 4)
+                where sender != to
+                from variant in Enumerable.Range(0, 8)
+                select new CeremonyMessage(
+                    CeremonyMessageKind.ListVote,
+                    (byte)sender,
+                    CeremonyMessage.All,
+                    new byte[] { (byte)(sender + 1), 0, 0, 0, 1, (byte)variant }
+                );
             await grid[member.Node].AskAsync(new StepCeremonyCall(ceremony.Plan.Id, [.. forged], [], CeremonyProposal.None));
         }
 
@@ -129,20 +154,22 @@ public sealed class LyingDealerTests
         Assert.Equal(grid.All, two.Done);
     }
 
-    private static DealingOutputKind? Kind(CeremonyMessage message) => message.Kind switch
-    {
-        CeremonyMessageKind.Commit => DealingOutputKind.Commit,
-        CeremonyMessageKind.ListVote => DealingOutputKind.ListVote,
-        CeremonyMessageKind.Dealing => DealingOutputKind.Dealing,
-        CeremonyMessageKind.Acknowledgement => DealingOutputKind.Acknowledgement,
-        _ => null,
-    };
+    private static DealingOutputKind? Kind(CeremonyMessage message) =>
+        message.Kind switch
+        {
+            CeremonyMessageKind.Commit => DealingOutputKind.Commit,
+            CeremonyMessageKind.ListVote => DealingOutputKind.ListVote,
+            CeremonyMessageKind.Dealing => DealingOutputKind.Dealing,
+            CeremonyMessageKind.Acknowledgement => DealingOutputKind.Acknowledgement,
+            _ => null,
+        };
 
-    private static CeremonyMessageKind Kind(DealingOutputKind kind) => kind switch
-    {
-        DealingOutputKind.Commit => CeremonyMessageKind.Commit,
-        DealingOutputKind.ListVote => CeremonyMessageKind.ListVote,
-        DealingOutputKind.Dealing => CeremonyMessageKind.Dealing,
-        _ => CeremonyMessageKind.Acknowledgement,
-    };
+    private static CeremonyMessageKind Kind(DealingOutputKind kind) =>
+        kind switch
+        {
+            DealingOutputKind.Commit => CeremonyMessageKind.Commit,
+            DealingOutputKind.ListVote => CeremonyMessageKind.ListVote,
+            DealingOutputKind.Dealing => CeremonyMessageKind.Dealing,
+            _ => CeremonyMessageKind.Acknowledgement,
+        };
 }

@@ -36,7 +36,11 @@ internal sealed class LyingMember : IStatementSigner, IDisposable
         members[place] = new KeyHolder(id, new Hash256(certificate.Parsed.Key.SpkiHash.Span));
         var plan = ceremony.Plan with { Members = members };
         var session = device.Session(grid.Grid.Now);
-        SignedStatement[] directory = [.. await grid.DirectoryAsync(members.Where(member => member.Node != id)), new(session.ToBytes(), device.Certificate, session.Signature)];
+        SignedStatement[] directory =
+        [
+            .. await grid.DirectoryAsync(members.Where(member => member.Node != id)),
+            new(session.ToBytes(), device.Certificate, session.Signature),
+        ];
         var lied = ceremony.With(plan, directory);
         lied.Silent.Add(node);
         return (lied, new LyingMember(device, plan, place, directory));
@@ -49,7 +53,8 @@ internal sealed class LyingMember : IStatementSigner, IDisposable
 
     public CeremonyMessage Say(CeremonyMessageKind kind, byte[] body) => new(kind, _place, CeremonyMessage.All, body);
 
-    public CeremonyMessage Share(byte to, SecretBytes share) => CeremonyMail.Pack(_plan.Hash(), CeremonyMessageKind.Share, _place, to, _others[to]!, share, new Device(_device));
+    public CeremonyMessage Share(byte to, SecretBytes share) =>
+        CeremonyMail.Pack(_plan.Hash(), CeremonyMessageKind.Share, _place, to, _others[to]!, share, new Device(_device));
 
     public void Dispose() => Part.Dispose();
 
@@ -58,9 +63,17 @@ internal sealed class LyingMember : IStatementSigner, IDisposable
         foreach (var said in directory)
         {
             var statement = SessionKeyStatement.Parse(said.Statement.Span, said.Signature).Value;
-            if (statement.Node != member.Node) continue;
+            if (statement.Node != member.Node)
+                continue;
             var certificate = RoleCertificate.Parse(said.Certificate.Span).Value;
-            return new(certificate.Key, said.Certificate, P256PublicKey.Parse(statement.PublicKey.Span).Value, Hash256.Sha256(statement.PublicKey.Span), statement.From, said);
+            return new(
+                certificate.Key,
+                said.Certificate,
+                P256PublicKey.Parse(statement.PublicKey.Span).Value,
+                Hash256.Sha256(statement.PublicKey.Span),
+                statement.From,
+                said
+            );
         }
 
         return null;
@@ -78,8 +91,6 @@ internal sealed class LyingMember : IStatementSigner, IDisposable
 
         public byte[] Sign(ReadOnlySpan<byte> statement) => device.SignBytes(statement.ToArray());
 
-        public void Dispose()
-        {
-        }
+        public void Dispose() { }
     }
 }

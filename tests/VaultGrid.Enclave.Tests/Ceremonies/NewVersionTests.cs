@@ -7,7 +7,8 @@ public sealed class NewVersionTests
     public async Task A_refresh_that_is_due_needs_nobodys_approval_and_one_that_is_not_does()
     {
         await using var grid = await SharedGrid.StartAsync();
-        var first = await grid.Generate(KeyKind.FrostSecp256k1, policy: grid.Policy(KeyKind.FrostSecp256k1, refresh: TimeSpan.FromDays(1))).RunAsync();
+        var first = await grid.Generate(KeyKind.FrostSecp256k1, policy: grid.Policy(KeyKind.FrostSecp256k1, refresh: TimeSpan.FromDays(1)))
+            .RunAsync();
         var early = grid.Refresh(first.Certified);
         await grid["1/1"].RefusesAsync(RefusalCode.StateConflict, await early.OpeningAsync());
         Assert.False((await grid.ShareAsync("1/1", first.Key)).IsRefreshDue);
@@ -21,7 +22,8 @@ public sealed class NewVersionTests
         Assert.True((await grid.ShareAsync("1/1", first.Key)).IsRefreshDue);
         var third = await grid.Refresh(second.Certified).RunAsync();
         Assert.Equal(3u, third.Certified.Version.Number);
-        foreach (var id in grid.All) Assert.Equal((ShareState.Held, third.Certified.Version.Hash()), await StateAsync(grid, id, first.Key));
+        foreach (var id in grid.All)
+            Assert.Equal((ShareState.Held, third.Certified.Version.Hash()), await StateAsync(grid, id, first.Key));
     }
 
     [Fact]
@@ -35,23 +37,27 @@ public sealed class NewVersionTests
             var at = stop;
             refresh.Before = (step, member) =>
             {
-                if (step % 8 == at % 8 && step >= at - 4) grid.Enclaves.Restart(member.Node.ToString());
+                if (step % 8 == at % 8 && step >= at - 4)
+                    grid.Enclaves.Restart(member.Node.ToString());
                 return Task.CompletedTask;
             };
             await refresh.OpenAsync();
             for (var round = 0; round < 12 && refresh.Done.Count < 4; round++)
             {
                 await refresh.RoundAsync(propose: round > 8);
-                if (refresh.Routes.IsQuiet && refresh.Done.Count < 4) await refresh.RecoverAsync();
+                if (refresh.Routes.IsQuiet && refresh.Done.Count < 4)
+                    await refresh.RecoverAsync();
             }
 
-            foreach (var id in grid.All.Except(refresh.Done)) await grid[id].AskAsync(new LearnVersionCall(refresh.Certified, null, default, []));
+            foreach (var id in grid.All.Except(refresh.Done))
+                await grid[id].AskAsync(new LearnVersionCall(refresh.Certified, null, default, []));
             var held = new List<string>();
             foreach (var id in grid.All)
             {
                 var share = await grid.ShareAsync(id, first.Key);
                 Assert.Equal(refresh.Certified.Version.Hash(), share.Certified.Version.Hash());
-                if (share.State == ShareState.Held) held.Add(id);
+                if (share.State == ShareState.Held)
+                    held.Add(id);
             }
 
             Assert.True(held.Count >= 3, $"restarts at {stop} left shares at {string.Join(", ", held)}");
@@ -63,17 +69,27 @@ public sealed class NewVersionTests
     {
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 5);
         var first = await grid.Generate(KeyKind.Ed25519, nodes: ["1/1", "1/2", "2/1", "2/2"]).RunAsync();
-        var reshare = await grid.Reshare(first.Certified, first.Routes.Evidence!, ["1/2", "1/3", "1/4", "2/2", "2/3", "2/4", "2/5"], 2).RunAsync();
+        var reshare = await grid.Reshare(first.Certified, first.Routes.Evidence!, ["1/2", "1/3", "1/4", "2/2", "2/3", "2/4", "2/5"], 2)
+            .RunAsync();
         Assert.Equal(["1/2", "1/3", "1/4", "2/2", "2/3", "2/4", "2/5"], reshare.Done.Order());
         foreach (var old in (string[])["1/1", "2/1"])
         {
             Assert.Equal(ShareState.Held, (await grid.ShareAsync(old, first.Key)).State);
-            await grid[old].AskAsync(new LearnVersionCall(reshare.Certified, null, (await reshare.OpeningAsync()).Request, (await reshare.OpeningAsync()).Approvals));
+            await grid[old]
+                .AskAsync(
+                    new LearnVersionCall(
+                        reshare.Certified,
+                        null,
+                        (await reshare.OpeningAsync()).Request,
+                        (await reshare.OpeningAsync()).Approvals
+                    )
+                );
             Assert.Equal(ShareState.Released, (await grid.ShareAsync(old, first.Key)).State);
         }
 
         Assert.True(PublicBytes.Equal(first.Certified.Version.PublicKey.Span, reshare.Certified.Version.PublicKey.Span));
-        foreach (var id in reshare.Done) Assert.Equal((ShareState.Held, reshare.Certified.Version.Hash()), await StateAsync(grid, id, first.Key));
+        foreach (var id in reshare.Done)
+            Assert.Equal((ShareState.Held, reshare.Certified.Version.Hash()), await StateAsync(grid, id, first.Key));
     }
 
     [Fact]
@@ -102,8 +118,16 @@ public sealed class NewVersionTests
         // It still has its old share, which fits nothing any more.
         Assert.Equal((ShareState.Held, first.Certified.Version.Hash()), await StateAsync(grid, "2/2", first.Key));
         var votes = refresh.Certified.Votes;
-        await grid["2/2"].RefusesAsync(RefusalCode.SessionMismatch, new LearnVersionCall(refresh.Certified with { Votes = [votes[0], votes[1]] }, null, default, []));
-        await grid["2/2"].RefusesAsync(RefusalCode.SessionMismatch, new LearnVersionCall(refresh.Certified with { Votes = [votes[0], votes[1], votes[1]] }, null, default, []));
+        await grid["2/2"]
+            .RefusesAsync(
+                RefusalCode.SessionMismatch,
+                new LearnVersionCall(refresh.Certified with { Votes = [votes[0], votes[1]] }, null, default, [])
+            );
+        await grid["2/2"]
+            .RefusesAsync(
+                RefusalCode.SessionMismatch,
+                new LearnVersionCall(refresh.Certified with { Votes = [votes[0], votes[1], votes[1]] }, null, default, [])
+            );
         await grid["2/2"].AskAsync(new LearnVersionCall(refresh.Certified, null, default, []));
         Assert.Equal((ShareState.Missing, refresh.Certified.Version.Hash()), await StateAsync(grid, "2/2", first.Key));
 
@@ -124,12 +148,14 @@ public sealed class NewVersionTests
         var old = grid.Holder("2/2");
         await grid.Enclaves.ReplaceAsync("2/2");
         var fresh = await grid.LearnDeviceAsync("2/2");
-        await grid["2/2"].AskAsync(new LearnVersionCall(first.Certified, await grid["2/1"].AskAsync(new DescribeKeyCall(first.Key)), default, []));
+        await grid["2/2"]
+            .AskAsync(new LearnVersionCall(first.Certified, await grid["2/1"].AskAsync(new DescribeKeyCall(first.Key)), default, []));
         Assert.Equal(ShareState.Released, (await grid.ShareAsync("2/2", first.Key)).State);
         await grid["1/1"].RefusesAsync(RefusalCode.SessionMismatch, await grid.Repair(first.Certified, "2/2", "1/1", "2/1").OpeningAsync());
 
         var approved = grid.ReplaceRequest(first.Key, old, fresh);
-        foreach (var id in grid.All) Assert.IsType<Performed.Recorded>(await grid[id].AskAsync(approved));
+        foreach (var id in grid.All)
+            Assert.IsType<Performed.Recorded>(await grid[id].AskAsync(approved));
         Assert.IsType<Performed.Recorded>(await grid["1/1"].AskAsync(approved));
         await grid.Repair(first.Certified, "2/2", "1/1", "2/1").RunAsync();
         Assert.Equal(ShareState.Held, (await grid.ShareAsync("2/2", first.Key)).State);
@@ -149,7 +175,11 @@ public sealed class NewVersionTests
             await grid[id].AskAsync(approved);
             grid.Enclaves.Restart(id);
             Assert.Equal(ShareState.Deleted, (await grid.ShareAsync(id, first.Key)).State);
-            await grid[id].RefusesAsync(RefusalCode.KeyUnknown, await grid.Repair(first.Certified, id, [.. grid.All.Where(other => other != id).Take(2)]).OpeningAsync());
+            await grid[id]
+                .RefusesAsync(
+                    RefusalCode.KeyUnknown,
+                    await grid.Repair(first.Certified, id, [.. grid.All.Where(other => other != id).Take(2)]).OpeningAsync()
+                );
         }
 
         await grid["1/1"].RefusesAsync(RefusalCode.KeyExists, await grid.Generate(KeyKind.FrostSecp256k1).OpeningAsync());

@@ -34,13 +34,16 @@ public sealed class NothingLeftTests
         var ceremony = ((CorePort)grid["1/1"].Port).Ceremony(reshare.Plan.Id);
         var share = ((CorePort)grid["1/1"].Port).State.Keys.Find(first.Key).Value.Shared!.Secret!;
         Assert.NotEqual(0, HeldSecrets.In(ceremony));
-        if (isDeleted) await grid["1/1"].AskAsync(grid.DeleteRequest(first.Key, policy));
-        else await grid["1/1"].AskAsync(new LearnVersionCall(reshare.Certified, null, default, []));
+        if (isDeleted)
+            await grid["1/1"].AskAsync(grid.DeleteRequest(first.Key, policy));
+        else
+            await grid["1/1"].AskAsync(new LearnVersionCall(reshare.Certified, null, default, []));
         Assert.Equal(0, HeldSecrets.In(ceremony));
         Assert.Equal(0, HeldSecrets.In(share));
 
         // Whoever was told that it left is asked to delete, too.
-        if (!isDeleted) await grid["1/1"].AskAsync(grid.DeleteRequest(first.Key, policy));
+        if (!isDeleted)
+            await grid["1/1"].AskAsync(grid.DeleteRequest(first.Key, policy));
         Assert.Equal(ShareState.Deleted, (await grid.ShareAsync("1/1", first.Key)).State);
         grid.Enclaves.Store("1/1").Stop();
         Assert.Equal(0, grid.Enclaves.Store("1/1").CountJournals());
@@ -78,7 +81,8 @@ public sealed class NothingLeftTests
         var policy = grid.Policy(KeyKind.Ed25519);
         var first = await grid.Generate(KeyKind.Ed25519, policy: policy).RunAsync();
         Assert.Single((await grid["1/1"].StatusAsync()).Keys);
-        foreach (var id in grid.All) await grid[id].AskAsync(grid.DeleteRequest(first.Key, policy));
+        foreach (var id in grid.All)
+            await grid[id].AskAsync(grid.DeleteRequest(first.Key, policy));
         Assert.Empty((await grid["1/1"].StatusAsync()).Keys);
         await grid["1/1"].RefusesAsync(RefusalCode.KeyExists, await grid.Generate(KeyKind.Ed25519, policy: policy).OpeningAsync());
 
@@ -89,10 +93,23 @@ public sealed class NothingLeftTests
             while (keys.Count <= EnclaveLimits.Keys)
             {
                 var birth = key.Birth with { KeyId = KeyId.Parse($"deleted-{keys.Count}") };
-                keys = keys.With(new VaultKey(key.Evidence with { Birth = key.Evidence.Birth with { Document = birth.ToUtf8() } }, birth, key.Policies, key.Shared!));
+                keys = keys.With(
+                    new VaultKey(
+                        key.Evidence with
+                        {
+                            Birth = key.Evidence.Birth with { Document = birth.ToUtf8() },
+                        },
+                        birth,
+                        key.Policies,
+                        key.Shared!
+                    )
+                );
             }
 
-            return state with { Keys = keys };
+            return state with
+            {
+                Keys = keys,
+            };
         });
         grid.Enclaves.Restart("1/1");
         var next = await grid.Generate(KeyKind.Ed25519, policy: grid.Policy(KeyKind.Ed25519, "next")).RunAsync();
@@ -135,6 +152,7 @@ public sealed class NothingLeftTests
         Assert.NotEqual(0, members.Sum(id => HeldSecrets.In(((CorePort)grid[id].Port).Ceremony(repair.Plan.Id))));
         await repair.CarryAsync();
         Assert.Equal(members.Order(), repair.Done.Order());
-        foreach (var id in members) Assert.Equal(0, HeldSecrets.In(((CorePort)grid[id].Port).Ceremony(repair.Plan.Id)));
+        foreach (var id in members)
+            Assert.Equal(0, HeldSecrets.In(((CorePort)grid[id].Port).Ceremony(repair.Plan.Id)));
     }
 }

@@ -2,7 +2,9 @@ using System.Reflection;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A step and the opening of a rival at once end as one after the other does, which <see cref="CeremonyGraph"/> explores.</summary>
+/// <summary>
+/// A step and the opening of a rival at once end as one after the other does, which <see cref="CeremonyGraph"/> explores.
+/// </summary>
 public sealed class OverlappingCallsTests
 {
     [Theory, InlineData(false), InlineData(true)]
@@ -25,7 +27,8 @@ public sealed class OverlappingCallsTests
             holder.BeginAnew();
             holder.Take(new(HolderAct.Open));
             holder.Take(new(HolderAct.Dealings, Others: 2));
-            if (!wasSetAside) return;
+            if (!wasSetAside)
+                return;
             holder.Take(new(HolderAct.Open, 1));
             holder.Take(new(HolderAct.Open));
         }
@@ -58,5 +61,10 @@ public sealed class OverlappingCallsTests
     }
 
     private static Refusal? StepFirst(RealHolder holder, IReadOnlyList<CeremonyMessage> messages) =>
-        holder.Port.Ceremonies.Step(new StepCeremonyCall(holder.Others(0).Plan.Id, messages, [], CeremonyProposal.None), holder.Port.Call(EnclaveCallKind.StepCeremony)).Refusal;
+        holder
+            .Port.Ceremonies.Step(
+                new StepCeremonyCall(holder.Others(0).Plan.Id, messages, [], CeremonyProposal.None),
+                holder.Port.Call(EnclaveCallKind.StepCeremony)
+            )
+            .Refusal;
 }

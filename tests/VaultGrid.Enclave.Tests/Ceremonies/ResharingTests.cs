@@ -1,9 +1,13 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Old holders are bound by the resharing in which they deal: they begin when it can end, and whoever was away or had no share comes in later.</summary>
+/// <summary>
+/// Old holders are bound by the resharing in which they deal: they begin when it can end, and whoever was away or had no share comes in
+/// later.
+/// </summary>
 public sealed class ResharingTests
 {
-    private static readonly string[] Old = ["1/1", "1/2", "2/1", "2/2"], Fresh = ["1/3", "1/4", "2/3", "2/4"];
+    private static readonly string[] Old = ["1/1", "1/2", "2/1", "2/2"],
+        Fresh = ["1/3", "1/4", "2/3", "2/4"];
 
     [Theory, InlineData(2, false), InlineData(2, true), InlineData(3, false), InlineData(3, true)]
     public async Task Old_holders_deal_once_as_many_of_them_are_there_as_have_to_and_a_restart_deals_nothing(int present, bool areRestarted)
@@ -11,13 +15,20 @@ public sealed class ResharingTests
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         var first = await grid.Generate(KeyKind.Ed25519, nodes: Old).RunAsync();
         var reshare = grid.Reshare(first.Certified, first.Routes.Evidence!, Fresh, 1);
-        reshare = reshare.With(reshare.Plan, await grid.DirectoryAsync(reshare.Plan.Members.Where(member => !Old.Skip(present).Contains(member.Node.ToString()))));
+        reshare = reshare.With(
+            reshare.Plan,
+            await grid.DirectoryAsync(reshare.Plan.Members.Where(member => !Old.Skip(present).Contains(member.Node.ToString())))
+        );
         reshare.Silent.UnionWith(Old.Skip(present));
         await reshare.RunAsync();
         foreach (var id in Old.Take(present))
         {
-            if (areRestarted) grid.Enclaves.Restart(id);
-            Assert.Equal(present == 3 ? RefusalCode.StateConflict : null, (await grid[id].TryAsync(new CloseCeremonyCall(reshare.Plan.Id))).Refusal?.Code);
+            if (areRestarted)
+                grid.Enclaves.Restart(id);
+            Assert.Equal(
+                present == 3 ? RefusalCode.StateConflict : null,
+                (await grid[id].TryAsync(new CloseCeremonyCall(reshare.Plan.Id))).Refusal?.Code
+            );
         }
 
         Assert.Equal(present == 3 ? Fresh : [], reshare.Done.Order());
@@ -41,7 +52,8 @@ public sealed class ResharingTests
         Assert.Empty(reshare.Done);
 
         Assert.Contains("2/2", (await grid.Repair(refresh.Certified, "2/2", "1/1", "1/2").RunAsync()).Done);
-        if (isRestarted) grid.Enclaves.Restart("2/2");
+        if (isRestarted)
+            grid.Enclaves.Restart("2/2");
         await reshare.RecoverAsync();
         await reshare.CarryAsync();
         Assert.Equal(next, reshare.Done.Order());
@@ -74,8 +86,13 @@ public sealed class ResharingTests
     {
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         var first = await grid.Generate(KeyKind.Ed25519, nodes: Old).RunAsync();
-        TestCeremony[] ceremonies = [grid.Reshare(first.Certified, first.Routes.Evidence!, Fresh, 1), grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified))];
-        if (isLate) grid.Enclaves.Time.Advance(TimeSpan.FromHours(2));
+        TestCeremony[] ceremonies =
+        [
+            grid.Reshare(first.Certified, first.Routes.Evidence!, Fresh, 1),
+            grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)),
+        ];
+        if (isLate)
+            grid.Enclaves.Time.Advance(TimeSpan.FromHours(2));
         foreach (var ceremony in ceremonies)
         {
             var opening = await ceremony.OpeningAsync();
@@ -89,7 +106,8 @@ public sealed class ResharingTests
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         var first = await grid.Generate(KeyKind.Ed25519, nodes: Old).RunAsync();
         Assert.Equal(Fresh, (await grid.Generate(KeyKind.Ed25519, nodes: Fresh).RunAsync()).Done);
-        await grid["1/3"].RefusesAsync(RefusalCode.KeyExists, await grid.Reshare(first.Certified, first.Routes.Evidence!, Fresh, 1).OpeningAsync());
+        await grid["1/3"]
+            .RefusesAsync(RefusalCode.KeyExists, await grid.Reshare(first.Certified, first.Routes.Evidence!, Fresh, 1).OpeningAsync());
     }
 
     [Fact]

@@ -8,7 +8,14 @@ public sealed class SevenHoldersTests
     private static readonly string[] Holders = ["1/1", "1/2", "1/3", "1/4", "2/1", "2/2", "2/3"];
 
     [Theory]
-    [InlineData(KeyKind.Ed25519, 0), InlineData(KeyKind.Ed25519, 2), InlineData(KeyKind.FrostSecp256k1, 1), InlineData(KeyKind.Taproot, 2), InlineData(KeyKind.Bls, 2), InlineData(KeyKind.Dise, 2)]
+    [
+        InlineData(KeyKind.Ed25519, 0),
+        InlineData(KeyKind.Ed25519, 2),
+        InlineData(KeyKind.FrostSecp256k1, 1),
+        InlineData(KeyKind.Taproot, 2),
+        InlineData(KeyKind.Bls, 2),
+        InlineData(KeyKind.Dise, 2)
+    ]
     public async Task A_key_of_seven_is_made_refreshed_and_used_by_any_three(KeyKind kind, int dead)
     {
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
@@ -27,15 +34,33 @@ public sealed class SevenHoldersTests
         Assert.Equal(alive, refresh.Done.Order());
         Assert.Equal(2u, refresh.Certified.Version.Number);
         Assert.True(PublicBytes.Equal(made.Certified.Version.PublicKey.Span, refresh.Certified.Version.PublicKey.Span));
-        if (kind == KeyKind.Dise) return;
+        if (kind == KeyKind.Dise)
+            return;
 
-        foreach (var signers in (string[][])[[.. alive[..3]], [.. alive[^3..]], [alive[0], alive[2], alive[^1]]])
+        foreach (
+            var signers in (string[][])
+                [
+                    [.. alive[..3]],
+                    [.. alive[^3..]],
+                    [alive[0], alive[2], alive[^1]],
+                ]
+        )
         {
             var call = ops.Sign(made.Key, SharedSigningTests.Message(kind)).ToBytes();
-            var session = await new SharedSession(grid, refresh.Certified, kind == KeyKind.Bls ? BlsSessions.ProtocolName : FrostProtocol.Name, signers)
-                .PlanAsync(SessionPurpose.Request, Hash256.Sha256(call).AsSpan().ToArray());
+            var session = await new SharedSession(
+                grid,
+                refresh.Certified,
+                kind == KeyKind.Bls ? BlsSessions.ProtocolName : FrostProtocol.Name,
+                signers
+            ).PlanAsync(SessionPurpose.Request, Hash256.Sha256(call).AsSpan().ToArray());
             await session.OpenAsync(call);
-            Assert.True(SharedSigningTests.Verifies(kind, await session.SignAsync(signers[0], call), SharedSigningTests.Message(kind).Bytes.ToArray()));
+            Assert.True(
+                SharedSigningTests.Verifies(
+                    kind,
+                    await session.SignAsync(signers[0], call),
+                    SharedSigningTests.Message(kind).Bytes.ToArray()
+                )
+            );
         }
     }
 }

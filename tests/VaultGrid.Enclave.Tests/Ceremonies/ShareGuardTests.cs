@@ -2,7 +2,9 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>What is asked of a shared key's holders besides signatures: each time one thing is wrong, and nothing else refuses it.</summary>
+/// <summary>
+/// What is asked of a shared key's holders besides signatures: each time one thing is wrong, and nothing else refuses it.
+/// </summary>
 public sealed class ShareGuardTests : IAsyncLifetime
 {
     private SharedGrid _grid = null!;
@@ -22,17 +24,28 @@ public sealed class ShareGuardTests : IAsyncLifetime
     public async Task A_refresh_that_too_few_approved_is_not_held()
     {
         var approved = _grid.RefreshRequest(_first.Certified);
-        await _grid["1/1"].RefusesAsync(RefusalCode.ApprovalQuorum, await _grid.Refresh(_first.Certified, approved with { Approvals = [approved.Approvals[0]] }).OpeningAsync());
+        await _grid["1/1"]
+            .RefusesAsync(
+                RefusalCode.ApprovalQuorum,
+                await _grid.Refresh(_first.Certified, approved with { Approvals = [approved.Approvals[0]] }).OpeningAsync()
+            );
     }
 
     [Fact]
     public async Task A_refresh_that_was_approved_for_another_cluster_alone_is_not_held_here()
     {
         var approved = _grid.Grid.Approved(_grid.Ask([new ClusterId(2)], (id, cluster, several) => new RefreshKeyRequest
-        {
-            Key = _first.Key, Replaces = _first.Certified.Version.Hash(), Id = id, Cluster = cluster, Clusters = several,
-            Policy = _grid.Grid.AdminPolicy.Hash(), Revocations = 1, Expires = _grid.Grid.In(TimeSpan.FromHours(1)), Purpose = "new shares",
-        }));
+                {
+                    Key = _first.Key,
+                    Replaces = _first.Certified.Version.Hash(),
+                    Id = id,
+                    Cluster = cluster,
+                    Clusters = several,
+                    Policy = _grid.Grid.AdminPolicy.Hash(),
+                    Revocations = 1,
+                    Expires = _grid.Grid.In(TimeSpan.FromHours(1)),
+                    Purpose = "new shares",
+                }));
         await _grid["1/1"].RefusesAsync(RefusalCode.RequestCluster, await _grid.Refresh(_first.Certified, approved).OpeningAsync());
     }
 
@@ -45,16 +58,29 @@ public sealed class ShareGuardTests : IAsyncLifetime
 
         // Four certified devices call themselves its holders, and all of them vote for it.
         LyingDevice[] devices = [.. ((string[])["1/6", "1/7", "2/6", "2/7"]).Select(Device)];
-        version = version with { Holders = [.. devices.Select(device => new KeyHolder(device.Node, new Hash256(RoleCertificate.Parse(device.Certificate.Span).Value.Key.SpkiHash.Span)))] };
-        var votes = devices.Select((device, i) => new VersionVote((byte)(i + 1), device.Certificate, device.SignBytes(VersionVote.Statement(version))));
-        await _grid["2/2"].RefusesAsync(RefusalCode.SessionMismatch, new LearnVersionCall(new CertifiedVersion(version, [.. votes]), null, default, []));
+        version = version with
+        {
+            Holders =
+            [
+                .. devices.Select(device => new KeyHolder(
+                    device.Node,
+                    new Hash256(RoleCertificate.Parse(device.Certificate.Span).Value.Key.SpkiHash.Span)
+                )),
+            ],
+        };
+        var votes = devices.Select(
+            (device, i) => new VersionVote((byte)(i + 1), device.Certificate, device.SignBytes(VersionVote.Statement(version)))
+        );
+        await _grid["2/2"]
+            .RefusesAsync(RefusalCode.SessionMismatch, new LearnVersionCall(new CertifiedVersion(version, [.. votes]), null, default, []));
     }
 
     [Fact]
     public async Task A_device_takes_the_place_of_the_one_that_the_request_names()
     {
         var (old, fresh) = (_grid.Holder("2/2"), new KeyHolder(NodeId.Parse("2/2"), Hash256.Sha256([1])));
-        await _grid["1/1"].RefusesAsync(RefusalCode.StateConflict, _grid.ReplaceRequest(_first.Key, old with { Device = Hash256.Sha256([2]) }, fresh));
+        await _grid["1/1"]
+            .RefusesAsync(RefusalCode.StateConflict, _grid.ReplaceRequest(_first.Key, old with { Device = Hash256.Sha256([2]) }, fresh));
         await _grid["1/1"].AskAsync(_grid.ReplaceRequest(_first.Key, old, fresh));
     }
 
@@ -92,11 +118,26 @@ public sealed class ShareGuardTests : IAsyncLifetime
 
         // Another device of the same name, whose certificate is good; and the holder's own signature of something else.
         var other = Device(version.Holders[votes[2].Share - 1].Node.ToString());
-        Assert.Equal(RefusalCode.SessionMismatch, Verify([.. votes[..2], votes[2] with { Certificate = other.Certificate, Signature = other.SignBytes(VersionVote.Statement(version)) }]).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.SessionMismatch,
+            Verify([
+                .. votes[..2],
+                votes[2] with
+                {
+                    Certificate = other.Certificate,
+                    Signature = other.SignBytes(VersionVote.Statement(version)),
+                },
+            ]).Refusal?.Code
+        );
         Assert.Equal(RefusalCode.SessionMismatch, Verify([.. votes[..2], votes[2] with { Signature = votes[1].Signature }]).Refusal?.Code);
 
         Outcome<Protocols.SharedKey> Verify(VersionVote[] brought) =>
-            Evidence().Verify(new CertifiedVersion(version, brought), BirthRecord.Parse(_first.Routes.Evidence!.Birth.Document.Span).Value, State);
+            Evidence()
+                .Verify(
+                    new CertifiedVersion(version, brought),
+                    BirthRecord.Parse(_first.Routes.Evidence!.Birth.Document.Span).Value,
+                    State
+                );
     }
 
     private VaultState State => ((CorePort)_grid["1/1"].Port).State;

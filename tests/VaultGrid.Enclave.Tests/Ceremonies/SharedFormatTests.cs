@@ -1,20 +1,40 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>What is signed, hashed or sealed about shared keys keeps its bytes. The expected hashes were computed apart from this code, from docs/formats.md.</summary>
+/// <summary>
+/// What is signed, hashed or sealed about shared keys keeps its bytes. The expected hashes were computed apart from this code, from
+/// docs/formats.md.
+/// </summary>
 public sealed class SharedFormatTests
 {
-    private static readonly KeyHolder[] Holders = [new(NodeId.Parse("1/1"), H(1)), new(NodeId.Parse("2/7"), H(2)), new(NodeId.Parse("2/8"), H(3))];
+    private static readonly KeyHolder[] Holders =
+    [
+        new(NodeId.Parse("1/1"), H(1)),
+        new(NodeId.Parse("2/7"), H(2)),
+        new(NodeId.Parse("2/8"), H(3)),
+    ];
 
     private static KeyVersion Version => new(H(5), 2, H(6), H(8), Holders, 1, new byte[] { 1, 2, 3 }, new byte[] { 4, 5 });
 
-    private static CallBody Call => new()
-    {
-        Action = SignParameters.Action, Target = new CallTarget.Key(H(5)), Cluster = new ClusterId(1), Clusters = ClusterSet.Of(1, 3), Parameters = H(9),
-        Expires = new DateTimeOffset(2026, 1, 31, 12, 0, 0, TimeSpan.Zero), Nonce = Enumerable.Range(0, 16).Select(i => (byte)i).ToArray(), AnswerKey = new byte[] { 4 }.Concat(new byte[64]).ToArray(),
-    };
+    private static CallBody Call =>
+        new()
+        {
+            Action = SignParameters.Action,
+            Target = new CallTarget.Key(H(5)),
+            Cluster = new ClusterId(1),
+            Clusters = ClusterSet.Of(1, 3),
+            Parameters = H(9),
+            Expires = new DateTimeOffset(2026, 1, 31, 12, 0, 0, TimeSpan.Zero),
+            Nonce = Enumerable.Range(0, 16).Select(i => (byte)i).ToArray(),
+            AnswerKey = new byte[] { 4 }
+                .Concat(new byte[64])
+                .ToArray(),
+        };
 
-    private static SignParameters Parameters => new(
-        new SigningSubject.Message(SigningAlgorithm.Taproot, new byte[] { 1, 2 }, TaprootTweak.Key), DerivationPath.Parse("m/0/5").Value);
+    private static SignParameters Parameters =>
+        new(
+            new SigningSubject.Message(SigningAlgorithm.Taproot, new byte[] { 1, 2 }, TaprootTweak.Key),
+            DerivationPath.Parse("m/0/5").Value
+        );
 
     [Fact]
     public void A_plan_keeps_its_bytes()
@@ -30,7 +50,10 @@ public sealed class SharedFormatTests
     public void A_version_and_a_vote_for_it_keep_their_bytes()
     {
         Same("0xb080c9b27a87a633d1270be91baeb5bdc244818c9b80b7dc5501be2bf1b3adf5", Version.ToBytes());
-        Same("0xa984749910aca9953fcad7ed772db73b89c196399026826549980a4a91f882bc", (Version with { Number = 1, Previous = null }).ToBytes());
+        Same(
+            "0xa984749910aca9953fcad7ed772db73b89c196399026826549980a4a91f882bc",
+            (Version with { Number = 1, Previous = null }).ToBytes()
+        );
         Same("0xdcfacc86e9e8bc14cd448e5e88fbc9c1e18fabed9354d06c289f2dc1229ec20a", VersionVote.Statement(Version));
         Assert.Equal(Version.ToBytes(), KeyVersion.Parse(Version.ToBytes()).Value.ToBytes());
         Assert.NotNull(KeyVersion.Parse(Version.ToBytes().AsSpan()[..^1]).Refusal);

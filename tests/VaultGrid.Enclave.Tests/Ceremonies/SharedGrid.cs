@@ -14,7 +14,10 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
 
     public TestGrid Grid => Enclaves.Grid;
 
-    public IEnumerable<string> All => from cluster in Enumerable.Range(1, clusters) from index in Enumerable.Range(1, nodesPerCluster) select $"{cluster}/{index}";
+    public IEnumerable<string> All =>
+        from cluster in Enumerable.Range(1, clusters)
+        from index in Enumerable.Range(1, nodesPerCluster)
+        select $"{cluster}/{index}";
 
     public TestNode this[string id] => Enclaves[id];
 
@@ -24,7 +27,8 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
     {
         var grid = new SharedGrid(clusters, nodesPerCluster, witnesses);
         await grid.Enclaves.StartAsync();
-        foreach (var id in grid.All) await grid.LearnDeviceAsync(id);
+        foreach (var id in grid.All)
+            await grid.LearnDeviceAsync(id);
         return grid;
     }
 
@@ -32,7 +36,10 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
     public async Task<KeyHolder> LearnDeviceAsync(string id)
     {
         var said = await this[id].AskAsync(new SessionKeyCall());
-        return _devices[id] = new KeyHolder(NodeId.Parse(id), new Hash256(RoleCertificate.Parse(said.Certificate.Span).Value.Key.SpkiHash.Span));
+        return _devices[id] = new KeyHolder(
+            NodeId.Parse(id),
+            new Hash256(RoleCertificate.Parse(said.Certificate.Span).Value.Key.SpkiHash.Span)
+        );
     }
 
     public KeyHolder Holder(string id) => _devices[id];
@@ -42,7 +49,8 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
         var statements = new List<SignedStatement>();
         foreach (var member in members)
         {
-            if ((await this[member.Node].TryAsync(new SessionKeyCall())).Is(out var statement, out _)) statements.Add(statement);
+            if ((await this[member.Node].TryAsync(new SessionKeyCall())).Is(out var statement, out _))
+                statements.Add(statement);
         }
 
         return statements;
@@ -52,7 +60,9 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
     public KeyPolicy Policy(KeyKind kind, string name = "shared", TimeSpan? refresh = null, params KeyGrant[] permissions) =>
         TestGrid.Policy(KeyId.Parse(name), 2, Grid.Admins, null, "m", "m/0/*") with
         {
-            Algorithms = kind.Algorithm() is { } algorithm ? [algorithm] : [], Permissions = [.. permissions], Refresh = refresh,
+            Algorithms = kind.Algorithm() is { } algorithm ? [algorithm] : [],
+            Permissions = [.. permissions],
+            Refresh = refresh,
         };
 
     public T Ask<T>(IEnumerable<ClusterId> clusters, Func<RequestId, ClusterId, ClusterSet?, T> make)
@@ -62,54 +72,135 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
         return make(Grid.NextId(), all[0], all.Length > 1 ? ClusterSet.Of(all.Select(cluster => cluster.Number)) : null);
     }
 
-    public GenerateKeyRequest GenerateRequest(KeyPolicy policy, KeyKind kind, HolderSet holders) => Ask(holders.Clusters, (id, cluster, several) => new GenerateKeyRequest
-    {
-        KeyId = policy.KeyId, Kind = kind, Holders = holders, FirstPolicy = policy.Hash(), Id = id, Cluster = cluster, Clusters = several,
-        Policy = Grid.AdminPolicy.Hash(), Revocations = 1, Expires = Grid.In(TimeSpan.FromHours(1)), Purpose = "a key that nobody has",
-    });
+    public GenerateKeyRequest GenerateRequest(KeyPolicy policy, KeyKind kind, HolderSet holders) =>
+        Ask(holders.Clusters, (id, cluster, several) => new GenerateKeyRequest
+            {
+                KeyId = policy.KeyId,
+                Kind = kind,
+                Holders = holders,
+                FirstPolicy = policy.Hash(),
+                Id = id,
+                Cluster = cluster,
+                Clusters = several,
+                Policy = Grid.AdminPolicy.Hash(),
+                Revocations = 1,
+                Expires = Grid.In(TimeSpan.FromHours(1)),
+                Purpose = "a key that nobody has",
+            });
 
     public TestCeremony Generate(KeyKind kind, int faulty = 1, KeyPolicy? policy = null, IEnumerable<string>? nodes = null)
     {
         policy ??= Policy(kind);
         var holders = HolderSet.Of((nodes ?? All).Select(NodeId.Parse), faulty).Value;
         var approved = Grid.Approved(GenerateRequest(policy, kind, holders), policy.ToUtf8());
-        return Ceremony(CeremonyKind.Generate, default, default, approved, [.. holders.Nodes.Select(node => Holder(node.ToString()))], faulty);
+        return Ceremony(
+            CeremonyKind.Generate,
+            default,
+            default,
+            approved,
+            [.. holders.Nodes.Select(node => Holder(node.ToString()))],
+            faulty
+        );
     }
 
-    public TestCeremony Refresh(CertifiedVersion current, PerformCall? approved = null) => Ceremony(
-        CeremonyKind.Refresh, current.Version.Key, current.Version.Hash(), approved, [.. current.Version.Holders.Select(holder => Holder(holder.Node.ToString()))], current.Version.Faulty);
+    public TestCeremony Refresh(CertifiedVersion current, PerformCall? approved = null) =>
+        Ceremony(
+            CeremonyKind.Refresh,
+            current.Version.Key,
+            current.Version.Hash(),
+            approved,
+            [.. current.Version.Holders.Select(holder => Holder(holder.Node.ToString()))],
+            current.Version.Faulty
+        );
 
-    public PerformCall RefreshRequest(CertifiedVersion current) => Grid.Approved(Ask(current.Version.Holders.Select(holder => holder.Node.Cluster), (id, cluster, several) => new RefreshKeyRequest
-    {
-        Key = current.Version.Key, Replaces = current.Version.Hash(), Id = id, Cluster = cluster, Clusters = several,
-        Policy = Grid.AdminPolicy.Hash(), Revocations = 1, Expires = Grid.In(TimeSpan.FromHours(1)), Purpose = "new shares",
-    }));
+    public PerformCall RefreshRequest(CertifiedVersion current) =>
+        Grid.Approved(Ask(current.Version.Holders.Select(holder => holder.Node.Cluster), (id, cluster, several) => new RefreshKeyRequest
+                {
+                    Key = current.Version.Key,
+                    Replaces = current.Version.Hash(),
+                    Id = id,
+                    Cluster = cluster,
+                    Clusters = several,
+                    Policy = Grid.AdminPolicy.Hash(),
+                    Revocations = 1,
+                    Expires = Grid.In(TimeSpan.FromHours(1)),
+                    Purpose = "new shares",
+                }));
 
-    public PerformCall DeleteRequest(Hash256 key, KeyPolicy policy) => Grid.Approved(Everywhere((id, cluster, several) => new DeleteKeyRequest
-    {
-        Key = key, Replaces = policy.Hash(), Id = id, Cluster = cluster, Clusters = several,
-        Policy = Grid.AdminPolicy.Hash(), Revocations = 1, Expires = Grid.In(TimeSpan.FromHours(1)), Purpose = "not needed any more",
-    }));
+    public PerformCall DeleteRequest(Hash256 key, KeyPolicy policy) =>
+        Grid.Approved(
+            Everywhere(
+                (id, cluster, several) =>
+                    new DeleteKeyRequest
+                    {
+                        Key = key,
+                        Replaces = policy.Hash(),
+                        Id = id,
+                        Cluster = cluster,
+                        Clusters = several,
+                        Policy = Grid.AdminPolicy.Hash(),
+                        Revocations = 1,
+                        Expires = Grid.In(TimeSpan.FromHours(1)),
+                        Purpose = "not needed any more",
+                    }
+            )
+        );
 
     /// <summary>A fresh device in the place of a lost one.</summary>
-    public PerformCall ReplaceRequest(Hash256 key, KeyHolder old, KeyHolder fresh) => Grid.Approved(Everywhere((id, cluster, several) => new RepairShareRequest
-    {
-        Key = key, Node = fresh.Node, Device = fresh.Device, Replaces = old.Device, Id = id, Cluster = cluster, Clusters = several,
-        Policy = Grid.AdminPolicy.Hash(), Revocations = 1, Expires = Grid.In(TimeSpan.FromHours(1)), Purpose = "its disk died",
-    }));
+    public PerformCall ReplaceRequest(Hash256 key, KeyHolder old, KeyHolder fresh) =>
+        Grid.Approved(
+            Everywhere(
+                (id, cluster, several) =>
+                    new RepairShareRequest
+                    {
+                        Key = key,
+                        Node = fresh.Node,
+                        Device = fresh.Device,
+                        Replaces = old.Device,
+                        Id = id,
+                        Cluster = cluster,
+                        Clusters = several,
+                        Policy = Grid.AdminPolicy.Hash(),
+                        Revocations = 1,
+                        Expires = Grid.In(TimeSpan.FromHours(1)),
+                        Purpose = "its disk died",
+                    }
+            )
+        );
 
-    public RestoreShareRequest RestoreRequest(Hash256 key, string node, Hash256 backup, Hash256 version) => new()
-    {
-        Key = key, Node = NodeId.Parse(node), Backup = backup, Replaces = version, Id = Grid.NextId(), Cluster = NodeId.Parse(node).Cluster,
-        Policy = Grid.AdminPolicy.Hash(), Revocations = 1, Expires = Grid.In(TimeSpan.FromHours(1)), Purpose = "all shares were lost",
-    };
-
-    public PerformCall ReshareRequest(CertifiedVersion current, HolderSet holders) => Grid.Approved(Ask(
-        current.Version.Holders.Select(holder => holder.Node.Cluster).Concat(holders.Clusters), (id, cluster, several) => new ReshareKeyRequest
+    public RestoreShareRequest RestoreRequest(Hash256 key, string node, Hash256 backup, Hash256 version) =>
+        new()
         {
-            Key = current.Version.Key, Holders = holders, Replaces = current.Version.Hash(), Id = id, Cluster = cluster, Clusters = several,
-            Policy = Grid.AdminPolicy.Hash(), Revocations = 1, Expires = Grid.In(TimeSpan.FromHours(1)), Purpose = "other holders",
-        }));
+            Key = key,
+            Node = NodeId.Parse(node),
+            Backup = backup,
+            Replaces = version,
+            Id = Grid.NextId(),
+            Cluster = NodeId.Parse(node).Cluster,
+            Policy = Grid.AdminPolicy.Hash(),
+            Revocations = 1,
+            Expires = Grid.In(TimeSpan.FromHours(1)),
+            Purpose = "all shares were lost",
+        };
+
+    public PerformCall ReshareRequest(CertifiedVersion current, HolderSet holders) =>
+        Grid.Approved(
+            Ask(current.Version.Holders.Select(holder => holder.Node.Cluster).Concat(holders.Clusters), (id, cluster, several) =>
+                new ReshareKeyRequest
+                {
+                    Key = current.Version.Key,
+                    Holders = holders,
+                    Replaces = current.Version.Hash(),
+                    Id = id,
+                    Cluster = cluster,
+                    Clusters = several,
+                    Policy = Grid.AdminPolicy.Hash(),
+                    Revocations = 1,
+                    Expires = Grid.In(TimeSpan.FromHours(1)),
+                    Purpose = "other holders",
+                }
+            )
+        );
 
     public TestCeremony Reshare(CertifiedVersion current, KeyEvidence evidence, IEnumerable<string> nodes, int faulty)
     {
@@ -119,8 +210,16 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
         byte[] receivers = [.. holders.Nodes.Select(node => (byte)Array.FindIndex(members, member => member.Node == node))];
         var approved = ReshareRequest(current, holders);
         var plan = new CeremonyPlan(
-            new Hash256(RandomNumberGenerator.GetBytes(32)), CeremonyKind.Reshare, current.Version.Key, current.Version.Hash(), Hash256.Sha256(approved.Request.Span), members,
-            [.. Enumerable.Range(0, old.Length).Select(i => (byte)i)], receivers, (byte)faulty);
+            new Hash256(RandomNumberGenerator.GetBytes(32)),
+            CeremonyKind.Reshare,
+            current.Version.Key,
+            current.Version.Hash(),
+            Hash256.Sha256(approved.Request.Span),
+            members,
+            [.. Enumerable.Range(0, old.Length).Select(i => (byte)i)],
+            receivers,
+            (byte)faulty
+        );
         var writer = new Model.Wire.WireWriter();
         KeyEvidence.Write(writer, evidence);
         CertifiedVersion.Write(writer, current);
@@ -130,17 +229,40 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
     public TestCeremony Repair(CertifiedVersion current, string lost, params string[] helpers)
     {
         KeyHolder[] members = [Holder(lost), .. helpers.Select(Holder)];
-        return new TestCeremony(this, new CeremonyPlan(
-            new Hash256(RandomNumberGenerator.GetBytes(32)), CeremonyKind.Repair, current.Version.Key, current.Version.Hash(), default, members,
-            [.. Enumerable.Range(1, helpers.Length).Select(i => (byte)i)], [0], current.Version.Faulty), null);
+        return new TestCeremony(
+            this,
+            new CeremonyPlan(
+                new Hash256(RandomNumberGenerator.GetBytes(32)),
+                CeremonyKind.Repair,
+                current.Version.Key,
+                current.Version.Hash(),
+                default,
+                members,
+                [.. Enumerable.Range(1, helpers.Length).Select(i => (byte)i)],
+                [0],
+                current.Version.Faulty
+            ),
+            null
+        );
     }
 
     /// <summary>The repair of a share of the version that a ceremony is about to put in force.</summary>
-    public TestCeremony Help(TestCeremony with, string starved, params string[] helpers) => new(this, with.Plan with
-    {
-        Id = new Hash256(RandomNumberGenerator.GetBytes(32)), Kind = CeremonyKind.Repair, Key = default, Version = with.Plan.Hash(), Request = default,
-        Members = [Holder(starved), .. helpers.Select(Holder)], Dealers = [.. Enumerable.Range(1, helpers.Length).Select(i => (byte)i)], Receivers = [0],
-    }, null);
+    public TestCeremony Help(TestCeremony with, string starved, params string[] helpers) =>
+        new(
+            this,
+            with.Plan with
+            {
+                Id = new Hash256(RandomNumberGenerator.GetBytes(32)),
+                Kind = CeremonyKind.Repair,
+                Key = default,
+                Version = with.Plan.Hash(),
+                Request = default,
+                Members = [Holder(starved), .. helpers.Select(Holder)],
+                Dealers = [.. Enumerable.Range(1, helpers.Length).Select(i => (byte)i)],
+                Receivers = [0],
+            },
+            null
+        );
 
     public async Task<ShareStatement> ShareAsync(string node, Hash256 key)
     {
@@ -161,7 +283,8 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
             var next = new List<SignedStatement>();
             foreach (var member in ceremony.Plan.Members)
             {
-                if ((await this[member.Node].TryAsync(new WithdrawCeremonyCall(opening, said))).Is(out var stands, out _)) next.Add(stands);
+                if ((await this[member.Node].TryAsync(new WithdrawCeremonyCall(opening, said))).Is(out var stands, out _))
+                    next.Add(stands);
             }
 
             said = next;
@@ -170,15 +293,23 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
         return said.Count(stands => CeremonyStanding.Parse(stands.Statement.Span).Value.IsWithdrawn) == ceremony.Plan.Members.Count;
     }
 
-    /// <summary>Whether the shares of these holders make a signature of a version that signs with FROST; no nonce may have come before in this grid.</summary>
+    /// <summary>
+    /// Whether the shares of these holders make a signature of a version that signs with FROST; no nonce may have come before in this grid.
+    /// </summary>
     public async Task<bool> SignsAsync(KeyKind kind, CertifiedVersion version, params string[] signers)
     {
         byte[] asked = [1, 2, 3];
         var session = await new SharedSession(this, version, FrostProtocol.Name, signers).PlanAsync(SessionPurpose.Audit, asked);
         await session.OpenAsync(default);
-        var nonces = session.Commitments.Select(packet => NonceCommitment.Parse(kind.Group(), packet.Result().Value.Span).Value).SelectMany(pair => new[] { pair.Hiding, pair.Binding });
+        var nonces = session
+            .Commitments.Select(packet => NonceCommitment.Parse(kind.Group(), packet.Result().Value.Span).Value)
+            .SelectMany(pair => new[] { pair.Hiding, pair.Binding });
         Assert.True(nonces.All(nonce => _nonces.Add(Hash256.Sha256(nonce.Bytes))), "a nonce is used twice");
-        return SharedSigningTests.Verifies(kind, await session.SignAsync(signers[0], default), AuditSignCall.DigestOf(asked).AsSpan().ToArray());
+        return SharedSigningTests.Verifies(
+            kind,
+            await session.SignAsync(signers[0], default),
+            AuditSignCall.DigestOf(asked).AsSpan().ToArray()
+        );
     }
 
     public ValueTask DisposeAsync() => Enclaves.DisposeAsync();
@@ -186,10 +317,30 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
     private T Everywhere<T>(Func<RequestId, ClusterId, ClusterSet?, T> make)
         where T : Request => Ask(Enumerable.Range(1, clusters).Select(number => new ClusterId((uint)number)), make);
 
-    private TestCeremony Ceremony(CeremonyKind kind, Hash256 key, Hash256 version, PerformCall? approved, IReadOnlyList<KeyHolder> members, int faulty)
+    private TestCeremony Ceremony(
+        CeremonyKind kind,
+        Hash256 key,
+        Hash256 version,
+        PerformCall? approved,
+        IReadOnlyList<KeyHolder> members,
+        int faulty
+    )
     {
         byte[] everybody = [.. Enumerable.Range(0, members.Count).Select(i => (byte)i)];
-        return new TestCeremony(this, new CeremonyPlan(
-            new Hash256(RandomNumberGenerator.GetBytes(32)), kind, key, version, approved is null ? default : Hash256.Sha256(approved.Request.Span), members, everybody, everybody, (byte)faulty), approved);
+        return new TestCeremony(
+            this,
+            new CeremonyPlan(
+                new Hash256(RandomNumberGenerator.GetBytes(32)),
+                kind,
+                key,
+                version,
+                approved is null ? default : Hash256.Sha256(approved.Request.Span),
+                members,
+                everybody,
+                everybody,
+                (byte)faulty
+            ),
+            approved
+        );
     }
 }

@@ -8,7 +8,8 @@ public sealed class SigningGoesOnTests
     {
         await using var grid = await SharedGrid.StartAsync();
         var ops = new SharedClient(grid.Grid);
-        var first = await grid.Generate(KeyKind.Ed25519, policy: grid.Policy(KeyKind.Ed25519, permissions: ops.May(KeyOperations.Sign))).RunAsync();
+        var first = await grid.Generate(KeyKind.Ed25519, policy: grid.Policy(KeyKind.Ed25519, permissions: ops.May(KeyOperations.Sign)))
+            .RunAsync();
         var refresh = await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpenAsync();
         refresh.Tamper = (message, _) => message.Kind == CeremonyMessageKind.Vote ? [] : [message];
         await refresh.CarryAsync(proposals: 0);
@@ -25,7 +26,10 @@ public sealed class SigningGoesOnTests
         // Nonces and sessions of the old version are gone, its number is refused, and versions don't mix.
         var call = ops.Sign(first.Key, SharedSigningTests.Message(KeyKind.Ed25519)).ToBytes();
         await grid["1/1"].RefusesAsync(RefusalCode.SessionUnknown, prepared.Step("1/1", call));
-        var old = await new SharedSession(grid, first.Certified, "frost", "1/1", "2/2").PlanAsync(SessionPurpose.Request, Hash256.Sha256(call).AsSpan().ToArray());
+        var old = await new SharedSession(grid, first.Certified, "frost", "1/1", "2/2").PlanAsync(
+            SessionPurpose.Request,
+            Hash256.Sha256(call).AsSpan().ToArray()
+        );
         await grid["1/1"].RefusesAsync(RefusalCode.SessionMismatch, old.Opening(call));
         await grid["1/1"].RefusesAsync(RefusalCode.SessionMismatch, new AggregateCall(old.Plan, call, []));
         Assert.True(await SignsAsync(grid, ops, refresh.Certified, "1/2", "2/1"));
@@ -56,7 +60,10 @@ public sealed class SigningGoesOnTests
     private static async Task<bool> SignsAsync(SharedGrid grid, SharedClient client, CertifiedVersion version, params string[] signers)
     {
         var call = client.Sign(version.Version.Key, SharedSigningTests.Message(KeyKind.Ed25519)).ToBytes();
-        var session = await new SharedSession(grid, version, "frost", signers).PlanAsync(SessionPurpose.Request, Hash256.Sha256(call).AsSpan().ToArray());
+        var session = await new SharedSession(grid, version, "frost", signers).PlanAsync(
+            SessionPurpose.Request,
+            Hash256.Sha256(call).AsSpan().ToArray()
+        );
         await session.OpenAsync(call);
         var answer = await session.SignAsync(signers[0], call);
         return SharedSigningTests.Verifies(KeyKind.Ed25519, answer, SharedSigningTests.Message(KeyKind.Ed25519).Bytes.ToArray());

@@ -1,6 +1,9 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>(7, 2): one node dead, one deals to all but one, acknowledges, and does not vote. Four of the five honest can vote by themselves, and a version takes five.</summary>
+/// <summary>
+/// (7, 2): one node dead, one deals to all but one, acknowledges, and does not vote. Four of the five honest can vote by themselves, and a
+/// version takes five.
+/// </summary>
 public sealed class StarvedReceiverTests
 {
     private static readonly string[] Holders = ["1/1", "1/2", "1/3", "1/4", "2/1", "2/2", "2/3"];
@@ -12,7 +15,8 @@ public sealed class StarvedReceiverTests
         var ceremony = Starving(grid.Generate(KeyKind.FrostSecp256k1, 2, nodes: Holders));
         await ceremony.RunAsync();
         Assert.Equal(Holders[..5], ceremony.Done.Order());
-        foreach (var id in Holders[..5]) Assert.Equal(ShareState.Held, (await grid.ShareAsync(id, ceremony.Key)).State);
+        foreach (var id in Holders[..5])
+            Assert.Equal(ShareState.Held, (await grid.ShareAsync(id, ceremony.Key)).State);
     }
 
     [Fact]
@@ -21,10 +25,14 @@ public sealed class StarvedReceiverTests
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         var first = await grid.Generate(KeyKind.Ed25519, 2, nodes: Holders).RunAsync();
         var refresh = Starving(grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)));
-        refresh.Propose = proposal => proposal.Kind == CeremonyProposalKind.Version ? proposal with { Dealers = [0, 1, 2, 3, 4, 5] } : proposal;
+        refresh.Propose = proposal =>
+            proposal.Kind == CeremonyProposalKind.Version ? proposal with { Dealers = [0, 1, 2, 3, 4, 5] } : proposal;
         await refresh.RunAsync();
         Assert.Empty(refresh.Done);
-        Assert.Equal([CeremonyStage.Acknowledging, CeremonyStage.Voting, CeremonyStage.Voting, CeremonyStage.Voting, CeremonyStage.Voting], Enumerable.Range(0, 5).Select(place => refresh.Routes.StageOf((byte)place)!.Value));
+        Assert.Equal(
+            [CeremonyStage.Acknowledging, CeremonyStage.Voting, CeremonyStage.Voting, CeremonyStage.Voting, CeremonyStage.Voting],
+            Enumerable.Range(0, 5).Select(place => refresh.Routes.StageOf((byte)place)!.Value)
+        );
 
         // Nobody helps who has no share of it, nobody is helped who needs none, and not by fewer or others than f + 1 holders.
         await grid["1/1"].RefusesAsync(RefusalCode.StateConflict, await grid.Help(refresh, "1/2", "1/1", "1/3", "1/4").OpeningAsync());
@@ -50,12 +58,13 @@ public sealed class StarvedReceiverTests
     {
         var (victim, liar) = (NodeId.Parse("1/1"), NodeId.Parse("2/2"));
         ceremony.Silent.Add("2/3");
-        ceremony.Tamper = (message, to) => message.Kind switch
-        {
-            CeremonyMessageKind.Vote when message.From == 5 || to.Node == liar => [],
-            CeremonyMessageKind.Share when message.From == 5 && to.Node == victim => [],
-            _ => [message],
-        };
+        ceremony.Tamper = (message, to) =>
+            message.Kind switch
+            {
+                CeremonyMessageKind.Vote when message.From == 5 || to.Node == liar => [],
+                CeremonyMessageKind.Share when message.From == 5 && to.Node == victim => [],
+                _ => [message],
+            };
         return ceremony;
     }
 }

@@ -1,7 +1,15 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A coordinator that does what a test tells it: who is silent, what becomes of messages on their way, what happens between two steps.</summary>
-internal sealed class TestCeremony(SharedGrid grid, CeremonyPlan plan, PerformCall? approved, IReadOnlyList<SignedStatement>? directory = null, byte? dealersFaulty = null)
+/// <summary>
+/// A coordinator that does what a test tells it: who is silent, what becomes of messages on their way, what happens between two steps.
+/// </summary>
+internal sealed class TestCeremony(
+    SharedGrid grid,
+    CeremonyPlan plan,
+    PerformCall? approved,
+    IReadOnlyList<SignedStatement>? directory = null,
+    byte? dealersFaulty = null
+)
 {
     public CeremonyPlan Plan => plan;
 
@@ -27,22 +35,35 @@ internal sealed class TestCeremony(SharedGrid grid, CeremonyPlan plan, PerformCa
 
     public int Steps { get; private set; }
 
-    public CertifiedVersion Certified => Routes.Certified ?? throw new InvalidOperationException($"No version came out: {string.Join("; ", Refusals.Select(pair => $"{pair.Key} {pair.Value}"))}");
+    public CertifiedVersion Certified =>
+        Routes.Certified
+        ?? throw new InvalidOperationException(
+            $"No version came out: {string.Join("; ", Refusals.Select(pair => $"{pair.Key} {pair.Value}"))}"
+        );
 
     public Hash256 Key => Certified.Version.Key;
 
     public IReadOnlyList<string> Done => [.. Routes.Done.Select(place => plan.Members[place].Node.ToString())];
 
-    public IReadOnlyList<string> Culprits => [.. Routes.Faults.Select(fault => plan.Members[fault.Place].Node.ToString()).Distinct().Order()];
+    public IReadOnlyList<string> Culprits =>
+        [.. Routes.Faults.Select(fault => plan.Members[fault.Place].Node.ToString()).Distinct().Order()];
 
-    public async Task<OpenCeremonyCall> OpeningAsync() => new(
-        plan.ToBytes(), directory ?? await grid.DirectoryAsync(plan.Members), approved?.Request ?? default, approved?.Approvals ?? [], Document);
+    public async Task<OpenCeremonyCall> OpeningAsync() =>
+        new(
+            plan.ToBytes(),
+            directory ?? await grid.DirectoryAsync(plan.Members),
+            approved?.Request ?? default,
+            approved?.Approvals ?? [],
+            Document
+        );
 
     /// <summary>The same request for another plan, with given session keys.</summary>
-    public TestCeremony With(CeremonyPlan other, IReadOnlyList<SignedStatement> statements) => new(grid, other, approved, statements, dealersFaulty);
+    public TestCeremony With(CeremonyPlan other, IReadOnlyList<SignedStatement> statements) =>
+        new(grid, other, approved, statements, dealersFaulty);
 
     /// <summary>Hands a message of a member outside the enclaves over.</summary>
-    public void Inject(CeremonyMessage message) => Routes.Take(message.From, new CeremonyAnswer(CeremonyStage.Committing, [message], [], [], null, null));
+    public void Inject(CeremonyMessage message) =>
+        Routes.Take(message.From, new CeremonyAnswer(CeremonyStage.Committing, [message], [], [], null, null));
 
     // A key's evidence is for those who don't know the key; it does the others no harm.
     private ReadOnlyMemory<byte> Document => approved?.Document ?? default;
@@ -50,7 +71,8 @@ internal sealed class TestCeremony(SharedGrid grid, CeremonyPlan plan, PerformCa
     public async Task<TestCeremony> OpenAsync()
     {
         var opening = await OpeningAsync();
-        for (byte place = 0; place < plan.Members.Count; place++) await AskAsync(place, opening);
+        for (byte place = 0; place < plan.Members.Count; place++)
+            await AskAsync(place, opening);
         return this;
     }
 
@@ -71,7 +93,8 @@ internal sealed class TestCeremony(SharedGrid grid, CeremonyPlan plan, PerformCa
                 await RoundAsync(propose: false);
             }
 
-            if (Routes.Done.Count >= Answering.Count()) return this;
+            if (Routes.Done.Count >= Answering.Count())
+                return this;
             await RoundAsync(propose: true);
         }
 
@@ -97,17 +120,28 @@ internal sealed class TestCeremony(SharedGrid grid, CeremonyPlan plan, PerformCa
             var messages = Routes.For(place).SelectMany(message => Tamper?.Invoke(message, plan.Members[place]) ?? [message]).ToArray();
             if (Silent.Contains(plan.Members[place].Node.ToString()))
             {
-                foreach (var said in messages.SelectMany(message => Listen?.Invoke(message) ?? []).ToArray()) Inject(said);
+                foreach (var said in messages.SelectMany(message => Listen?.Invoke(message) ?? []).ToArray())
+                    Inject(said);
                 continue;
             }
 
-            if (messages.Length == 0 && !propose) continue;
-            await AskAsync(place, new StepCeremonyCall(plan.Id, messages, [], propose ? Propose?.Invoke(Routes.Proposal(place)) ?? Routes.Proposal(place) : CeremonyProposal.None));
+            if (messages.Length == 0 && !propose)
+                continue;
+            await AskAsync(
+                place,
+                new StepCeremonyCall(
+                    plan.Id,
+                    messages,
+                    [],
+                    propose ? Propose?.Invoke(Routes.Proposal(place)) ?? Routes.Proposal(place) : CeremonyProposal.None
+                )
+            );
         }
     }
 
     /// <summary>True for a vote; not for the word before it, that a share is sealed.</summary>
-    public static bool IsVote(CeremonyMessage message) => message.Kind == CeremonyMessageKind.Vote && message.Body.Span[0] < VersionVote.SealedOnly;
+    public static bool IsVote(CeremonyMessage message) =>
+        message.Kind == CeremonyMessageKind.Vote && message.Body.Span[0] < VersionVote.SealedOnly;
 
     private IEnumerable<KeyHolder> Answering => plan.Members.Where(member => !Silent.Contains(member.Node.ToString()));
 
@@ -115,9 +149,13 @@ internal sealed class TestCeremony(SharedGrid grid, CeremonyPlan plan, PerformCa
     public async Task AskAsync(byte place, EnclaveCall<CeremonyAnswer> call)
     {
         var member = plan.Members[place];
-        if (Silent.Contains(member.Node.ToString())) return;
-        if (Before is { } before) await before(Steps++, member);
-        if ((await grid[member.Node].TryAsync(call)).Is(out var answer, out var refusal)) Routes.Take(place, answer);
-        else Refusals[member.Node.ToString()] = refusal;
+        if (Silent.Contains(member.Node.ToString()))
+            return;
+        if (Before is { } before)
+            await before(Steps++, member);
+        if ((await grid[member.Node].TryAsync(call)).Is(out var answer, out var refusal))
+            Routes.Take(place, answer);
+        else
+            Refusals[member.Node.ToString()] = refusal;
     }
 }

@@ -2,7 +2,9 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Whoever has voted for a version keeps its new share until a certificate decides, whatever it hears, from whom, and in which order.</summary>
+/// <summary>
+/// Whoever has voted for a version keeps its new share until a certificate decides, whatever it hears, from whom, and in which order.
+/// </summary>
 public sealed class VotedVersionTests
 {
     [Theory, InlineData(false), InlineData(true)]
@@ -13,7 +15,8 @@ public sealed class VotedVersionTests
         var refresh = await FinishedByOneAsync(grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)));
         foreach (var id in grid.All.Skip(1))
         {
-            if (isRestarted) grid.Enclaves.Restart(id);
+            if (isRestarted)
+                grid.Enclaves.Restart(id);
             await grid[id].AskAsync(new LearnVersionCall(refresh.Certified, null, default, []));
         }
 
@@ -29,7 +32,8 @@ public sealed class VotedVersionTests
         var birth = await FinishedByOneAsync(grid.Generate(KeyKind.Ed25519));
         foreach (var id in grid.All.Skip(1))
         {
-            if (isRestarted) grid.Enclaves.Restart(id);
+            if (isRestarted)
+                grid.Enclaves.Restart(id);
             await grid[id].AskAsync(new LearnVersionCall(birth.Certified, birth.Routes.Evidence, default, []));
         }
 
@@ -44,7 +48,8 @@ public sealed class VotedVersionTests
         var first = await grid.Generate(KeyKind.FrostSecp256k1).RunAsync();
         var refresh = await FinishedByOneAsync(grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)));
         var second = grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified));
-        foreach (var id in grid.All) await grid[id].RefusesAsync(RefusalCode.StateConflict, await second.OpeningAsync());
+        foreach (var id in grid.All)
+            await grid[id].RefusesAsync(RefusalCode.StateConflict, await second.OpeningAsync());
 
         // Anybody may carry the first one on.
         refresh.Tamper = null;
@@ -66,10 +71,16 @@ public sealed class VotedVersionTests
         var refresh = grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified));
 
         // Two hear all acknowledgements, and vote; two don't, and give way to another refresh, which then finds too few.
-        refresh.Tamper = (message, to) => message.Kind is CeremonyMessageKind.Vote || (message.Kind == CeremonyMessageKind.Acknowledgement && to.Node.Cluster.Number == 2) ? [] : [message];
+        refresh.Tamper = (message, to) =>
+            message.Kind is CeremonyMessageKind.Vote || (message.Kind == CeremonyMessageKind.Acknowledgement && to.Node.Cluster.Number == 2)
+                ? []
+                : [message];
         await refresh.OpenAsync();
         await refresh.CarryAsync(proposals: 0);
-        Assert.Equal([CeremonyStage.Voting, CeremonyStage.Voting, CeremonyStage.Acknowledging, CeremonyStage.Acknowledging], Enumerable.Range(0, 4).Select(place => refresh.Routes.StageOf((byte)place)!.Value));
+        Assert.Equal(
+            [CeremonyStage.Voting, CeremonyStage.Voting, CeremonyStage.Acknowledging, CeremonyStage.Acknowledging],
+            Enumerable.Range(0, 4).Select(place => refresh.Routes.StageOf((byte)place)!.Value)
+        );
         foreach (var id in grid.All)
         {
             var closed = await grid[id].TryAsync(new CloseCeremonyCall(refresh.Plan.Id));
@@ -79,7 +90,8 @@ public sealed class VotedVersionTests
         Assert.Empty((await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).RunAsync()).Done);
         if (isRestarted)
         {
-            foreach (var id in grid.All) grid.Enclaves.Restart(id);
+            foreach (var id in grid.All)
+                grid.Enclaves.Restart(id);
         }
 
         refresh.Tamper = null;
@@ -107,7 +119,8 @@ public sealed class VotedVersionTests
         var opening = await grid["1/1"].AskAsync(asked);
         Assert.Equal(ceremony.Plan.ToBytes(), opening.Plan.ToArray());
         ceremony.Tamper = null;
-        foreach (var id in grid.All) await grid[id].AskAsync(opening);
+        foreach (var id in grid.All)
+            await grid[id].AskAsync(opening);
         await ceremony.RecoverAsync();
         await ceremony.CarryAsync();
         Assert.Equal(grid.All, ceremony.Done);
@@ -126,7 +139,8 @@ public sealed class VotedVersionTests
         await other.CarryAsync(proposals: 0);
         foreach (var id in grid.All)
         {
-            if (isRestarted) grid.Enclaves.Restart(id);
+            if (isRestarted)
+                grid.Enclaves.Restart(id);
             await grid[id].AskAsync(new CloseCeremonyCall(left.Plan.Id));
             await grid[id].RefusesAsync(RefusalCode.StateConflict, await left.OpeningAsync());
         }
@@ -152,8 +166,10 @@ public sealed class VotedVersionTests
         var acknowledgements = new List<CeremonyMessage>();
         refresh.Tamper = (message, to) =>
         {
-            if (to.Node != NodeId.Parse("1/1") || message.Kind is not (CeremonyMessageKind.Acknowledgement or CeremonyMessageKind.Vote)) return [message];
-            if (message.Kind == CeremonyMessageKind.Acknowledgement) acknowledgements.Add(message);
+            if (to.Node != NodeId.Parse("1/1") || message.Kind is not (CeremonyMessageKind.Acknowledgement or CeremonyMessageKind.Vote))
+                return [message];
+            if (message.Kind == CeremonyMessageKind.Acknowledgement)
+                acknowledgements.Add(message);
             return [];
         };
         await refresh.OpenAsync();
@@ -168,7 +184,12 @@ public sealed class VotedVersionTests
             other.Start();
             SpinWait.SpinUntil(() => other.ThreadState.HasFlag(ThreadState.WaitSleepJoin) || !other.IsAlive);
         });
-        var answer = core.Ceremonies.Step(new StepCeremonyCall(refresh.Plan.Id, messages, [], CeremonyProposal.None), core.Call(EnclaveCallKind.StepCeremony)).Value;
+        var answer = core
+            .Ceremonies.Step(
+                new StepCeremonyCall(refresh.Plan.Id, messages, [], CeremonyProposal.None),
+                core.Call(EnclaveCallKind.StepCeremony)
+            )
+            .Value;
         other.Join();
         Assert.Contains(answer.Messages, message => message.Kind == CeremonyMessageKind.Vote);
         Assert.Equal(RefusalCode.StateConflict, closed.Refusal?.Code);
@@ -191,7 +212,8 @@ public sealed class VotedVersionTests
         foreach (var id in fresh.Skip(1))
         {
             await grid[id].AskAsync(new LearnVersionCall(first.Certified, first.Routes.Evidence, default, []));
-            if (isRestarted) grid.Enclaves.Restart(id);
+            if (isRestarted)
+                grid.Enclaves.Restart(id);
             await grid[id].AskAsync(new LearnVersionCall(reshare.Certified, null, default, []));
         }
 
@@ -213,13 +235,29 @@ public sealed class VotedVersionTests
             while (keys.Count < EnclaveLimits.Keys)
             {
                 var birth = key.Birth with { KeyId = KeyId.Parse($"held-{keys.Count}") };
-                keys = keys.With(new VaultKey(key.Evidence with { Birth = key.Evidence.Birth with { Document = birth.ToUtf8() } }, birth, key.Policies, key.Shared!));
+                keys = keys.With(
+                    new VaultKey(
+                        key.Evidence with
+                        {
+                            Birth = key.Evidence.Birth with { Document = birth.ToUtf8() },
+                        },
+                        birth,
+                        key.Policies,
+                        key.Shared!
+                    )
+                );
             }
 
-            return state with { Keys = keys };
+            return state with
+            {
+                Keys = keys,
+            };
         });
         grid.Enclaves.Restart("1/1");
-        Assert.Equal(next.Plan.ToBytes(), (await grid["1/1"].AskAsync(new BindingCeremonyCall(default, KeyId.Parse("shared")))).Plan.ToArray());
+        Assert.Equal(
+            next.Plan.ToBytes(),
+            (await grid["1/1"].AskAsync(new BindingCeremonyCall(default, KeyId.Parse("shared")))).Plan.ToArray()
+        );
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -229,7 +267,8 @@ public sealed class VotedVersionTests
         var birth = await FinishedByOneAsync(grid.Generate(KeyKind.Ed25519));
         foreach (var id in grid.All.Skip(1))
         {
-            if (isRestarted) grid.Enclaves.Restart(id);
+            if (isRestarted)
+                grid.Enclaves.Restart(id);
             var (node, policy) = (NodeId.Parse(id), grid.Grid.KeyPolicy("shared"));
             var other = grid.Grid.CreateKey(policy, node.Index, cluster: node.Cluster.Number);
             await grid[id].RefusesAsync(RefusalCode.KeyExists, grid.Grid.Approved(other, policy.ToUtf8()));
@@ -244,7 +283,11 @@ public sealed class VotedVersionTests
     {
         await using var grid = await SharedGrid.StartAsync();
         var ceremony = grid.Generate(KeyKind.Ed25519);
-        ceremony.Tamper = (message, to) => message.Kind == CeremonyMessageKind.Vote || (message.Kind == CeremonyMessageKind.Acknowledgement && to.Node == NodeId.Parse("1/1")) ? [] : [message];
+        ceremony.Tamper = (message, to) =>
+            message.Kind == CeremonyMessageKind.Vote
+            || (message.Kind == CeremonyMessageKind.Acknowledgement && to.Node == NodeId.Parse("1/1"))
+                ? []
+                : [message];
         await ceremony.OpenAsync();
         await ceremony.CarryAsync(proposals: 0);
         var policy = grid.Grid.KeyPolicy("shared");
@@ -268,7 +311,10 @@ public sealed class VotedVersionTests
         reshare.Silent.UnionWith(fresh);
         await reshare.RunAsync();
         foreach (var id in (string[])["1/1", "1/2", "2/1", "2/2"])
-            Assert.Equal(mayGiveUp ? null : RefusalCode.StateConflict, (await grid[id].TryAsync(new CloseCeremonyCall(reshare.Plan.Id))).Refusal?.Code);
+            Assert.Equal(
+                mayGiveUp ? null : RefusalCode.StateConflict,
+                (await grid[id].TryAsync(new CloseCeremonyCall(reshare.Plan.Id))).Refusal?.Code
+            );
         var other = await grid.Reshare(first.Certified, first.Routes.Evidence!, ["1/1", "1/3", "2/1", "2/3"], 1).RunAsync();
         Assert.Equal(mayGiveUp ? 4 : 0, other.Done.Intersect(["1/1", "1/3", "2/1", "2/3"]).Count());
     }
@@ -285,7 +331,10 @@ public sealed class VotedVersionTests
 
         // Two of the four that the version in force rests on are revoked while everybody has voted for the next.
         var now = grid.Grid.Now;
-        ReadOnlyMemory<byte>[] lists = [.. grid.Grid.Clusters.Select((ca, i) => (ReadOnlyMemory<byte>)ca.List(2, now, (SerialOf(first.Certified.Votes[2 * i]), now)))];
+        ReadOnlyMemory<byte>[] lists =
+        [
+            .. grid.Grid.Clusters.Select((ca, i) => (ReadOnlyMemory<byte>)ca.List(2, now, (SerialOf(first.Certified.Votes[2 * i]), now))),
+        ];
         foreach (var id in fresh)
         {
             await grid[id].AskAsync(new AddAuthoritiesCall(new AuthorityBundle([], [.. lists]).ToBytes()));
@@ -297,10 +346,12 @@ public sealed class VotedVersionTests
         await reshare.CarryAsync();
         Assert.Equal(fresh, reshare.Done.Intersect(fresh).Order());
 
-        static byte[] SerialOf(VersionVote vote) => Convert.FromHexString(RoleCertificate.Parse(vote.Certificate.Span).Value.Serial.ToString());
+        static byte[] SerialOf(VersionVote vote) =>
+            Convert.FromHexString(RoleCertificate.Parse(vote.Certificate.Span).Value.Serial.ToString());
     }
 
-    // Each hears everything but the votes; only 1/1 hears those too: a carrier that is slow, dies or lies after the first member has finished.
+    // Each hears everything but the votes; only 1/1 hears those too: a carrier that is slow, dies or lies after the first member has
+    // finished.
     private static async Task<TestCeremony> FinishedByOneAsync(TestCeremony ceremony)
     {
         ceremony.Tamper = (message, to) => TestCeremony.IsVote(message) && to.Node != NodeId.Parse("1/1") ? [] : [message];

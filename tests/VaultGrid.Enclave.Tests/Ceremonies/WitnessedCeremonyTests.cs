@@ -1,6 +1,9 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A step that witnesses have not recorded yet is on disk and has not taken effect: in between no ceremony begins for what it ends, and nothing of one is left behind it.</summary>
+/// <summary>
+/// A step that witnesses have not recorded yet is on disk and has not taken effect: in between no ceremony begins for what it ends, and
+/// nothing of one is left behind it.
+/// </summary>
 public sealed class WitnessedCeremonyTests
 {
     [Fact]
@@ -21,7 +24,8 @@ public sealed class WitnessedCeremonyTests
         var other = grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified));
         other.Tamper = (message, _) =>
         {
-            if (message.Kind == CeremonyMessageKind.Vote) voters.Add(message.From);
+            if (message.Kind == CeremonyMessageKind.Vote)
+                voters.Add(message.From);
             return [message];
         };
         await other.RunAsync();
@@ -44,13 +48,15 @@ public sealed class WitnessedCeremonyTests
         var first = await grid.Generate(KeyKind.Ed25519, policy: policy).RunAsync();
         var delete = grid.DeleteRequest(first.Key, policy);
         grid.Enclaves.CarryWords(false);
-        foreach (var id in grid.All) Assert.Equal(RefusalCode.WitnessPending, (await grid[id].TryAsync(delete)).Refusal?.Code);
+        foreach (var id in grid.All)
+            Assert.Equal(RefusalCode.WitnessPending, (await grid[id].TryAsync(delete)).Refusal?.Code);
         var refresh = grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified));
         refresh.Tamper = (message, _) => message.Kind == CeremonyMessageKind.Vote ? [] : [message];
         await refresh.RunAsync();
 
         grid.Enclaves.CarryWords(true);
-        foreach (var id in grid.All) await grid[id].AskAsync(delete);
+        foreach (var id in grid.All)
+            await grid[id].AskAsync(delete);
         NothingLeft(grid, grid.All);
     }
 

@@ -26,13 +26,15 @@ public sealed class ChainJudgeTests(RegtestNode bitcoin) : IClassFixture<Regtest
         var random = Seeded.New(out var seed);
         using var enclave = await JudgedEnclave.StartAsync();
         string[] arguments = [script, random.Next().ToString(CultureInfo.InvariantCulture), rounds.ToString(CultureInfo.InvariantCulture)];
-        using var judge = Process.Start(new ProcessStartInfo("node", [.. arguments, .. more])
-        {
-            WorkingDirectory = Repository.PathOf("tests", "independent", "judge"),
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        })!;
+        using var judge = Process.Start(
+            new ProcessStartInfo("node", [.. arguments, .. more])
+            {
+                WorkingDirectory = Repository.PathOf("tests", "independent", "judge"),
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
+        )!;
         var report = judge.StandardError.ReadToEndAsync();
         try
         {

@@ -38,16 +38,19 @@ internal sealed class JudgedEnclave : IDisposable
         var outcome = question.Create is { } key ? await CreateAsync(key) : await SignAsync(question.Sign!);
         return JsonSerializer.Serialize(
             outcome.Is(out var answer, out var refusal) ? answer : new Answer { Refused = refusal.Detail },
-            JsonSerializerOptions.Web);
+            JsonSerializerOptions.Web
+        );
     }
 
     public void Dispose() => _store.Dispose();
 
-    private static Outcome<PolicyRules> RulesOf(NewKey key) => PolicyRules.Create(
-        key.Rules.Select(rule => PolicyRule.Understand(rule).Value),
-        key.Tokens.Select(text => PolicyToken.TryParse(text, out var token) ? token : throw new FormatException(text)),
-        key.Lists.Select(text => NamedAddress.TryParse(text, out var address) ? address : throw new FormatException(text)),
-        [ApproverGroup.TryParse("desk 1", out var desk) ? desk : throw new FormatException()]);
+    private static Outcome<PolicyRules> RulesOf(NewKey key) =>
+        PolicyRules.Create(
+            key.Rules.Select(rule => PolicyRule.Understand(rule).Value),
+            key.Tokens.Select(text => PolicyToken.TryParse(text, out var token) ? token : throw new FormatException(text)),
+            key.Lists.Select(text => NamedAddress.TryParse(text, out var address) ? address : throw new FormatException(text)),
+            [ApproverGroup.TryParse("desk 1", out var desk) ? desk : throw new FormatException()]
+        );
 
     private static SigningAlgorithm AlgorithmOf(string name) =>
         SigningAlgorithms.TryParse(name, out var algorithm) ? algorithm : throw new FormatException(name);
@@ -56,7 +59,8 @@ internal sealed class JudgedEnclave : IDisposable
 
     private async Task<Outcome<Answer>> CreateAsync(NewKey key)
     {
-        if (!RulesOf(key).Is(out var rules, out var refusal)) return refusal;
+        if (!RulesOf(key).Is(out var rules, out var refusal))
+            return refusal;
         _policy = TestGrid.Policy(KeyId.Parse($"judged-{++_keys}"), 2, _grid.Admins, null, key.Paths) with
         {
             Algorithms = [.. key.Algorithms.Select(AlgorithmOf)],
@@ -73,16 +77,21 @@ internal sealed class JudgedEnclave : IDisposable
         var (algorithm, path, document) = (AlgorithmOf(asked.Algorithm), DerivationPath.Parse(asked.Path).Value, BytesOf(asked.Document));
         var account = SigningSubject.Document.HasAccount(algorithm) ? await AccountAsync(asked.Path) : null;
         var subject = new SigningSubject.Document(algorithm, Hash256.Sha256(document), account);
-        var call = asked.Asker == "client"
-            ? new PerformCall(_client.Sign(_key, subject, asked.Path).ToBytes(), [], document)
-            : Approved(asked, subject, document);
-        if (!(await _node.TryAsync(call)).Is(out var performed, out var refusal)) return refusal;
+        var call =
+            asked.Asker == "client"
+                ? new PerformCall(_client.Sign(_key, subject, asked.Path).ToBytes(), [], document)
+                : Approved(asked, subject, document);
+        if (!(await _node.TryAsync(call)).Is(out var performed, out var refusal))
+            return refusal;
 
         // Approvers see the request, never its replacement.
         var shown = SigningReader.Read(subject, path, document, _policy.Rules!.Book).Value;
         var signed = asked.Replacement is { } next ? SigningReader.Read(subject, path, BytesOf(next), _policy.Rules.Book).Value : shown;
         IEnumerable<byte[]> signatures = performed is Performed.Signed { Signature: var one }
-            ? [[.. one.R.Span, .. one.S.Span, one.RecoveryId]]
+            ?
+            [
+                [.. one.R.Span, .. one.S.Span, one.RecoveryId],
+            ]
             : ((Performed.PartsSigned)performed).Signatures.Select(part => part.Signature.ToArray());
         return new Answer
         {
@@ -99,7 +108,8 @@ internal sealed class JudgedEnclave : IDisposable
         var request = RequestDocument.Of(_grid.Sign(_key, _policy, subject, asked.Path) with { FeeCeiling = ceiling });
         var admins = asked.Asker == "desk" ? _grid.Admins.Take(1) : _grid.Admins.Skip(1);
         var call = new PerformCall(request.Utf8, [.. admins.Select(admin => _grid.Approve(request, admin))], document);
-        if (asked.Replacement is null) return call;
+        if (asked.Replacement is null)
+            return call;
 
         var next = BytesOf(asked.Replacement);
         return call with { Request = new ReplacementDocument(request.Utf8, document, Hash256.Sha256(next)).ToBytes(), Document = next };
@@ -118,13 +128,15 @@ internal sealed class JudgedEnclave : IDisposable
 
     private sealed record ShownEffect(string Kind, string? Asset, string? Amount, string? From, string? To, string Text)
     {
-        public static ShownEffect Of(Effect effect) => new(
-            effect.Kind.ToString().ToLowerInvariant(),
-            effect.Asset,
-            effect.Amount?.ToString(),
-            effect.Source,
-            effect.Beneficiary ?? effect.RevokedFrom,
-            effect.Text);
+        public static ShownEffect Of(Effect effect) =>
+            new(
+                effect.Kind.ToString().ToLowerInvariant(),
+                effect.Asset,
+                effect.Amount?.ToString(),
+                effect.Source,
+                effect.Beneficiary ?? effect.RevokedFrom,
+                effect.Text
+            );
     }
 
     private sealed record Answer

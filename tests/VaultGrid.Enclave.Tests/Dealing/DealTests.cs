@@ -16,7 +16,8 @@ public sealed class DealTests : IAsyncLifetime
     public async Task A_dealt_key_has_one_name_in_every_cluster_and_survives_copies_and_restarts()
     {
         var deal = await _grid.DealAsync(threshold: 2);
-        foreach (var cluster in Enumerable.Range(1, 3)) Assert.Equal(deal.Key, Assert.Single((await _grid.First(cluster).StatusAsync()).Keys).Key);
+        foreach (var cluster in Enumerable.Range(1, 3))
+            Assert.Equal(deal.Key, Assert.Single((await _grid.First(cluster).StatusAsync()).Keys).Key);
 
         // Each copy and each start proves both primes again.
         foreach (var cluster in Soak.IsOn ? (int[])[1, 2, 3] : [2])
@@ -49,12 +50,17 @@ public sealed class DealTests : IAsyncLifetime
     {
         var deal = await Draw();
         var imports = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => Task.Run(() => _grid.First(1).AskAsync(deal.Import(One)))));
-        Assert.All(imports, performed => Assert.Equal(
-            Assert.IsType<Performed.KeyCreated>(imports[0]).Evidence.Birth.Signature.ToArray(),
-            Assert.IsType<Performed.KeyCreated>(performed).Evidence.Birth.Signature.ToArray()));
+        Assert.All(imports, performed =>
+            Assert.Equal(
+                Assert.IsType<Performed.KeyCreated>(imports[0]).Evidence.Birth.Signature.ToArray(),
+                Assert.IsType<Performed.KeyCreated>(performed).Evidence.Birth.Signature.ToArray()
+            )
+        );
         Assert.Equal(deal.Key, Assert.Single((await _grid.First(1).StatusAsync()).Keys).Key);
 
-        var copies = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => Task.Run(() => _grid["1/2"].CopyKeyAsync(_grid.First(1), "shared"))));
+        var copies = await Task.WhenAll(
+            Enumerable.Range(0, 3).Select(_ => Task.Run(() => _grid["1/2"].CopyKeyAsync(_grid.First(1), "shared")))
+        );
         Assert.All(copies, held => Assert.Equal(deal.Key, held.Key));
         Assert.Single((await _grid["1/2"].StatusAsync()).Keys);
     }
@@ -66,8 +72,12 @@ public sealed class DealTests : IAsyncLifetime
         _grid.Restart("1/1");
         var second = await _grid.First(1).AskAsync(new WrapKeyCall(Shared));
         Assert.Equal(first.Statement.ToArray(), second.Statement.ToArray());
-        Assert.NotEqual(first.Statement.ToArray(), (await _grid.First(1).AskAsync(new WrapKeyCall(KeyId.Parse("other")))).Statement.ToArray());
-        for (var i = 2; i < EnclaveLimits.WrapKeys; i++) await _grid.First(1).AskAsync(new WrapKeyCall(KeyId.Parse($"key-{i}")));
+        Assert.NotEqual(
+            first.Statement.ToArray(),
+            (await _grid.First(1).AskAsync(new WrapKeyCall(KeyId.Parse("other")))).Statement.ToArray()
+        );
+        for (var i = 2; i < EnclaveLimits.WrapKeys; i++)
+            await _grid.First(1).AskAsync(new WrapKeyCall(KeyId.Parse($"key-{i}")));
         await _grid.First(1).RefusesAsync(RefusalCode.EnclaveBusy, new WrapKeyCall(KeyId.Parse("one-more")));
     }
 
@@ -153,12 +163,23 @@ public sealed class DealTests : IAsyncLifetime
     {
         var (deal, other) = (await Draw(), await Draw());
         var document = deal.Document(One);
-        foreach (var harmed in new[]
-        {
-            document with { Manifest = other.Manifest.ToBytes() },
-            document with { FirstPolicy = _grid.Grid.KeyPolicy("elsewhere").ToUtf8() },
-            document with { Wrap = other.Document(One).Wrap },
-        })
+        foreach (
+            var harmed in new[]
+            {
+                document with
+                {
+                    Manifest = other.Manifest.ToBytes(),
+                },
+                document with
+                {
+                    FirstPolicy = _grid.Grid.KeyPolicy("elsewhere").ToUtf8(),
+                },
+                document with
+                {
+                    Wrap = other.Document(One).Wrap,
+                },
+            }
+        )
             await _grid.First(1).RefusesAsync(RefusalCode.InputMalformed, _grid.Grid.Approved(deal.Request, harmed.ToBytes()));
     }
 
@@ -190,7 +211,8 @@ public sealed class DealTests : IAsyncLifetime
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(_grid.Store(id).KeyFile).Value);
         var (sealing, state) = StoreSealing.Open(File.ReadAllBytes(_grid.Store(id).StoreFile), adapter).Value;
         sealing.Dispose();
-        foreach (var key in state.Keys.All) key.Close();
+        foreach (var key in state.Keys.All)
+            key.Close();
         return state;
     }
 

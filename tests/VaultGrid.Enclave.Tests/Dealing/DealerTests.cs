@@ -4,7 +4,9 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>The dealer's program against real enclaves: what it wraps is imported and signs, and what it should refuse it refuses.</summary>
+/// <summary>
+/// The dealer's program against real enclaves: what it wraps is imported and signs, and what it should refuse it refuses.
+/// </summary>
 public sealed class DealerTests : IAsyncLifetime
 {
     private static readonly RandomNumberGenerator Random = RandomNumberGenerator.Create();
@@ -13,7 +15,10 @@ public sealed class DealerTests : IAsyncLifetime
     private readonly ThresholdGrid _grid = new(clusters: 3);
 
     private TrustedAuthorities Authorities =>
-        TrustedAuthorities.Pin(_grid.Grid.Root.Der).Then(pinned => AuthorityBundle.Parse(_grid.Grid.Bundle()).Then(bundle => pinned.TryAdd(bundle, _grid.Grid.Now))).Value;
+        TrustedAuthorities
+            .Pin(_grid.Grid.Root.Der)
+            .Then(pinned => AuthorityBundle.Parse(_grid.Grid.Bundle()).Then(bundle => pinned.TryAdd(bundle, _grid.Grid.Now)))
+            .Value;
 
     private KeyPolicy Policy => TestGrid.Policy(Shared, 2, _grid.Grid.Admins, null, "m", "m/44/60/*/0/*");
 
@@ -80,12 +85,24 @@ public sealed class DealerTests : IAsyncLifetime
         Assert.Equal(RefusalCode.KeyForeign, VerifiedWrapKey.Verify(said, KeyId.Parse("other"), Authorities, _grid.Grid.Now).Refusal?.Code);
 
         var other = await _grid.First(2).AskAsync(new WrapKeyCall(Shared));
-        Assert.Equal(RefusalCode.NodeForeign, VerifiedWrapKey.Verify(said with { Certificate = other.Certificate }, Shared, Authorities, _grid.Grid.Now).Refusal?.Code);
-        Assert.Equal(RefusalCode.CertificateKey, VerifiedWrapKey.Verify(said with { Signature = other.Signature }, Shared, Authorities, _grid.Grid.Now).Refusal?.Code);
-        Assert.Equal(RefusalCode.CertificateRole, VerifiedWrapKey.Verify(said with { Certificate = _grid.Grid.Admins[0].Der }, Shared, Authorities, _grid.Grid.Now).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.NodeForeign,
+            VerifiedWrapKey.Verify(said with { Certificate = other.Certificate }, Shared, Authorities, _grid.Grid.Now).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.CertificateKey,
+            VerifiedWrapKey.Verify(said with { Signature = other.Signature }, Shared, Authorities, _grid.Grid.Now).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.CertificateRole,
+            VerifiedWrapKey.Verify(said with { Certificate = _grid.Grid.Admins[0].Der }, Shared, Authorities, _grid.Grid.Now).Refusal?.Code
+        );
 
         var stranger = new TestGrid(_grid.Grid.Start) { Now = _grid.Grid.Now };
-        var foreign = TrustedAuthorities.Pin(stranger.Root.Der).Then(pinned => AuthorityBundle.Parse(stranger.Bundle()).Then(bundle => pinned.TryAdd(bundle, _grid.Grid.Now))).Value;
+        var foreign = TrustedAuthorities
+            .Pin(stranger.Root.Der)
+            .Then(pinned => AuthorityBundle.Parse(stranger.Bundle()).Then(bundle => pinned.TryAdd(bundle, _grid.Grid.Now)))
+            .Value;
         Assert.Equal(RefusalCode.CertificateUntrusted, VerifiedWrapKey.Verify(said, Shared, foreign, _grid.Grid.Now).Refusal?.Code);
     }
 
@@ -95,8 +112,21 @@ public sealed class DealerTests : IAsyncLifetime
         var said = new SignedStatement(new byte[] { 1, 2 }, new byte[] { 3 }, new byte[] { 4, 5 });
         var text = WrapKeyFile.ToText(said);
         var read = WrapKeyFile.Parse(System.Text.Encoding.UTF8.GetBytes(text)).Value;
-        Assert.Equal([said.Statement.ToArray(), said.Certificate.ToArray(), said.Signature.ToArray()], new[] { read.Statement.ToArray(), read.Certificate.ToArray(), read.Signature.ToArray() });
-        foreach (var wrong in (string[])["", "[]", "{", text.Replace("\"v\": 1", "\"v\": 2", StringComparison.Ordinal), text.Replace("0x0102", "0x01Z2", StringComparison.Ordinal), text.Replace("\"v\": 1", "\"v\": 1, \"x\": 1", StringComparison.Ordinal)])
+        Assert.Equal(
+            [said.Statement.ToArray(), said.Certificate.ToArray(), said.Signature.ToArray()],
+            new[] { read.Statement.ToArray(), read.Certificate.ToArray(), read.Signature.ToArray() }
+        );
+        foreach (
+            var wrong in (string[])
+                [
+                    "",
+                    "[]",
+                    "{",
+                    text.Replace("\"v\": 1", "\"v\": 2", StringComparison.Ordinal),
+                    text.Replace("0x0102", "0x01Z2", StringComparison.Ordinal),
+                    text.Replace("\"v\": 1", "\"v\": 1, \"x\": 1", StringComparison.Ordinal),
+                ]
+        )
             Assert.Equal(RefusalCode.InputMalformed, WrapKeyFile.Parse(System.Text.Encoding.UTF8.GetBytes(wrong)).Refusal?.Code);
         Assert.Equal(RefusalCode.InputTooLarge, WrapKeyFile.Parse(new byte[WrapKeyFile.Limit + 1]).Refusal?.Code);
     }
@@ -108,9 +138,18 @@ public sealed class DealerTests : IAsyncLifetime
         var steps = new List<DealStep>();
         Assert.Equal(RefusalCode.InputUnsupported, DealCeremony.Deal(order with { Threshold = 4 }, Random, steps.Add).Refusal?.Code);
         Assert.Equal(RefusalCode.InputUnsupported, DealCeremony.Deal(order with { Threshold = 1 }, Random, steps.Add).Refusal?.Code);
-        Assert.Equal(RefusalCode.InputUnsupported, DealCeremony.Deal(order with { FirstPolicy = _grid.Grid.KeyPolicy("shared") }, Random, steps.Add).Refusal?.Code);
-        Assert.Equal(RefusalCode.KeyForeign, DealCeremony.Deal(order with { FirstPolicy = Policy with { KeyId = KeyId.Parse("other") } }, Random, steps.Add).Refusal?.Code);
-        Assert.Equal(RefusalCode.InputUnsupported, DealCeremony.Deal(order with { Recipients = [order.Recipients[1], order.Recipients[0]] }, Random, steps.Add).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.InputUnsupported,
+            DealCeremony.Deal(order with { FirstPolicy = _grid.Grid.KeyPolicy("shared") }, Random, steps.Add).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.KeyForeign,
+            DealCeremony.Deal(order with { FirstPolicy = Policy with { KeyId = KeyId.Parse("other") } }, Random, steps.Add).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.InputUnsupported,
+            DealCeremony.Deal(order with { Recipients = [order.Recipients[1], order.Recipients[0]] }, Random, steps.Add).Refusal?.Code
+        );
         using var key = PrivateKey.Generate();
         Assert.Equal(RefusalCode.InputMalformed, DealCeremony.Shard(order, key, new byte[31], Random, steps.Add).Refusal?.Code);
         Assert.Empty(steps);
@@ -133,13 +172,19 @@ public sealed class DealerTests : IAsyncLifetime
 
         Check(scalar.ToArray(), null);
         Check(System.Text.Encoding.ASCII.GetBytes(platform.ExportPkcs8PrivateKeyPem()), null);
-        var encrypted = platform.ExportEncryptedPkcs8PrivateKeyPem("pass"u8, new PbeParameters(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, 2000));
+        var encrypted = platform.ExportEncryptedPkcs8PrivateKeyPem(
+            "pass"u8,
+            new PbeParameters(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, 2000)
+        );
         Check(System.Text.Encoding.ASCII.GetBytes(encrypted), "pass");
         Assert.Equal(RefusalCode.StoreSealed, Take(System.Text.Encoding.ASCII.GetBytes(encrypted), "wrong").Refusal?.Code);
         Assert.Equal(RefusalCode.StoreSealed, Take(System.Text.Encoding.ASCII.GetBytes(encrypted), null).Refusal?.Code);
 
         using var foreign = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        Assert.Equal(RefusalCode.InputMalformed, Take(System.Text.Encoding.ASCII.GetBytes(foreign.ExportPkcs8PrivateKeyPem()), null).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            Take(System.Text.Encoding.ASCII.GetBytes(foreign.ExportPkcs8PrivateKeyPem()), null).Refusal?.Code
+        );
         Assert.Equal(RefusalCode.InputMalformed, Take(new byte[32], null).Refusal?.Code);
         Assert.Equal(RefusalCode.InputMalformed, Take(new byte[33], null).Refusal?.Code);
 
@@ -157,17 +202,29 @@ public sealed class DealerTests : IAsyncLifetime
         return ExistingKey.Take(file, secret);
     }
 
-    private SignRequest Sign(TestDeal deal, string path) => _grid.Grid.Sign(deal.Key, deal.Policy) with
-    {
-        Clusters = ClusterSet.Of(1, 2, 3), Path = DerivationPath.Parse(path).Value, Subject = new SigningSubject.Digest(Hash256.Sha256("imported"u8)),
-    };
+    private SignRequest Sign(TestDeal deal, string path) =>
+        _grid.Grid.Sign(deal.Key, deal.Policy) with
+        {
+            Clusters = ClusterSet.Of(1, 2, 3),
+            Path = DerivationPath.Parse(path).Value,
+            Subject = new SigningSubject.Digest(Hash256.Sha256("imported"u8)),
+        };
 
     private async Task<DealOrder> OrderAsync()
     {
         var recipients = new List<VerifiedWrapKey>();
         foreach (var cluster in Enumerable.Range(1, 3))
-            recipients.Add(VerifiedWrapKey.Verify(await _grid.First(cluster).AskAsync(new WrapKeyCall(Shared)), Shared, Authorities, _grid.Grid.Now).Value);
-        return new DealOrder { FirstPolicy = Policy, Threshold = 2, Recipients = recipients };
+            recipients.Add(
+                VerifiedWrapKey
+                    .Verify(await _grid.First(cluster).AskAsync(new WrapKeyCall(Shared)), Shared, Authorities, _grid.Grid.Now)
+                    .Value
+            );
+        return new DealOrder
+        {
+            FirstPolicy = Policy,
+            Threshold = 2,
+            Recipients = recipients,
+        };
     }
 
     private async Task<TestDeal> ImportAsync(DealtKey dealt)
@@ -175,8 +232,13 @@ public sealed class DealerTests : IAsyncLifetime
         var deal = TestDeal.Of(_grid.Grid, Policy, dealt);
         foreach (var cluster in Enumerable.Range(1, 3))
         {
-            var created = Assert.IsType<Performed.KeyCreated>(await _grid.First(cluster).AskAsync(deal.Import(new ClusterId((uint)cluster))));
-            Assert.Equal(dealt.KeyIn(RequestDocument.Of(deal.Request)), BirthRecord.Parse(created.Evidence.Birth.Document.Span).Value.Hash());
+            var created = Assert.IsType<Performed.KeyCreated>(
+                await _grid.First(cluster).AskAsync(deal.Import(new ClusterId((uint)cluster)))
+            );
+            Assert.Equal(
+                dealt.KeyIn(RequestDocument.Of(deal.Request)),
+                BirthRecord.Parse(created.Evidence.Birth.Document.Span).Value.Hash()
+            );
         }
 
         return deal;

@@ -4,8 +4,8 @@ using VaultGrid.Protocols.ThresholdEcdsa;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
-/// Puts a dealt key into an enclave as its import would, for tests of what comes afterwards. An import proves both primes, a quarter of a second each time; what is stored here is the same, and a restart
-/// checks all of it.
+/// Puts a dealt key into an enclave as its import would, for tests of what comes afterwards. An import proves both primes, a quarter of a
+/// second each time; what is stored here is the same, and a restart checks all of it.
 /// </summary>
 internal static class PlantedKey
 {
@@ -16,13 +16,22 @@ internal static class PlantedKey
         var (port, cluster) = (node.Inside, node.Id.Cluster);
         using var part = SecretBytes.Take(deal.PartOf(cluster));
         using var shares = part.Slice(sizeof(uint), part.Length - sizeof(uint) - TestDeal.Paillier.Modulus.Length);
-        var share = New<ThresholdShare>(deal.Statement, ShareSet.Import(deal.Statement.Table, cluster.Number, shares).Value, New<PaillierPrivateKey>(Prime("_p1"), Prime("_p2")));
+        var share = New<ThresholdShare>(
+            deal.Statement,
+            ShareSet.Import(deal.Statement.Table, cluster.Number, shares).Value,
+            New<PaillierPrivateKey>(Prime("_p1"), Prime("_p2"))
+        );
         var key = new VaultKey(
-            new KeyEvidence(port.Services.Maker.Make(deal.Import(cluster), deal.Birth.ToUtf8(), port.State), deal.Policy.ToUtf8(), []), deal.Birth, PolicyChain.Start(deal.Policy).Value,
-            new Leased<SecretBytes>(ThresholdPart.Pack(deal.Manifest.ToBytes(), part)), New<ThresholdPart>(deal.Request.Manifest, deal.Statement, new OpenShare(share, noise: 64)));
+            new KeyEvidence(port.Services.Maker.Make(deal.Import(cluster), deal.Birth.ToUtf8(), port.State), deal.Policy.ToUtf8(), []),
+            deal.Birth,
+            PolicyChain.Start(deal.Policy).Value,
+            new Leased<SecretBytes>(ThresholdPart.Pack(deal.Manifest.ToBytes(), part)),
+            New<ThresholdPart>(deal.Request.Manifest, deal.Statement, new OpenShare(share, noise: 64))
+        );
 
         using var taken = new CheckedKey(key);
-        var imported = port.Call(EnclaveCallKind.Perform).Change(state => port.Keys.Imports.Import(RequestDocument.Of(deal.Request), deal.Request, deal.Import(cluster), taken, state));
+        var imported = port.Call(EnclaveCallKind.Perform)
+            .Change(state => port.Keys.Imports.Import(RequestDocument.Of(deal.Request), deal.Request, deal.Import(cluster), taken, state));
         Assert.IsType<Performed.KeyCreated>(imported.Value);
     }
 

@@ -4,7 +4,9 @@ using VaultGrid.Protocols.ThresholdEcdsa;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>What a dealer's machine does: draws a key, wraps each cluster's part for its first node, writes the manifest and the request.</summary>
+/// <summary>
+/// What a dealer's machine does: draws a key, wraps each cluster's part for its first node, writes the manifest and the request.
+/// </summary>
 internal sealed class TestDeal
 {
     private static readonly RandomNumberGenerator Random = RandomNumberGenerator.Create();
@@ -19,9 +21,17 @@ internal sealed class TestDeal
         (_grid, Policy, Statement, Manifest) = (grid, policy, statement, manifest);
         Request = new DealKeyRequest
         {
-            KeyId = policy.KeyId, Kind = KeyKind.ThresholdEcdsa, Manifest = DealManifest.HashOf(manifest.ToBytes()), FirstPolicy = policy.Hash(),
-            Id = grid.NextId(), Cluster = manifest.Recipients[0].Node.Cluster, Clusters = ClusterSet.Of(manifest.Recipients.Select(r => r.Node.Cluster.Number)),
-            Policy = grid.AdminPolicy.Hash(), Revocations = 1, Expires = grid.In(TimeSpan.FromHours(1)), Purpose = "a key of several clusters",
+            KeyId = policy.KeyId,
+            Kind = KeyKind.ThresholdEcdsa,
+            Manifest = DealManifest.HashOf(manifest.ToBytes()),
+            FirstPolicy = policy.Hash(),
+            Id = grid.NextId(),
+            Cluster = manifest.Recipients[0].Node.Cluster,
+            Clusters = ClusterSet.Of(manifest.Recipients.Select(r => r.Node.Cluster.Number)),
+            Policy = grid.AdminPolicy.Hash(),
+            Revocations = 1,
+            Expires = grid.In(TimeSpan.FromHours(1)),
+            Purpose = "a key of several clusters",
         };
     }
 
@@ -39,11 +49,15 @@ internal sealed class TestDeal
     /// <summary>The hash of the key's birth record.</summary>
     public Hash256 Key => Birth.Hash();
 
-    public BirthRecord Birth => new()
-    {
-        KeyId = Policy.KeyId, Kind = KeyKind.ThresholdEcdsa, Policy = Policy.Hash(), Request = RequestDocument.Of(Request).Hash,
-        Fingerprint = BirthRecord.FingerprintOf(Statement.PublicKey.Compressed, Statement.ChainCode),
-    };
+    public BirthRecord Birth =>
+        new()
+        {
+            KeyId = Policy.KeyId,
+            Kind = KeyKind.ThresholdEcdsa,
+            Policy = Policy.Hash(),
+            Request = RequestDocument.Of(Request).Hash,
+            Fingerprint = BirthRecord.FingerprintOf(Statement.PublicKey.Compressed, Statement.ChainCode),
+        };
 
     /// <summary>Deals to the given first nodes.</summary>
     /// <param name="grid">The grid.</param>
@@ -53,14 +67,27 @@ internal sealed class TestDeal
     /// <param name="policy">The first policy; the usual one where none is given.</param>
     /// <param name="harm">Spoils a cluster's part (T behind its length, P) before it is wrapped.</param>
     public static async Task<TestDeal> DrawAsync(
-        TestGrid grid, IReadOnlyList<TestNode> nodes, int threshold, string name = "shared", Action<uint, byte[]>? harm = null, Func<string, KeyPolicy>? policy = null)
+        TestGrid grid,
+        IReadOnlyList<TestNode> nodes,
+        int threshold,
+        string name = "shared",
+        Action<uint, byte[]>? harm = null,
+        Func<string, KeyPolicy>? policy = null
+    )
     {
         var wraps = new List<WrapKeyStatement>();
-        foreach (var node in nodes) wraps.Add(WrapKeyStatement.Parse((await node.AskAsync(new WrapKeyCall(KeyId.Parse(name)))).Statement.Span).Value);
+        foreach (var node in nodes)
+            wraps.Add(WrapKeyStatement.Parse((await node.AskAsync(new WrapKeyCall(KeyId.Parse(name)))).Statement.Span).Value);
 
-        using var drawn = Dealer.Draw(ShareTable.Of([.. nodes.Select(node => node.Id.Cluster.Number)], threshold).Value, Drawn.Value, Random).Value;
+        using var drawn = Dealer
+            .Draw(ShareTable.Of([.. nodes.Select(node => node.Id.Cluster.Number)], threshold).Value, Drawn.Value, Random)
+            .Value;
         var manifest = new DealManifest(
-            KeyId.Parse(name), KeyKind.ThresholdEcdsa, drawn.Statement.Bytes.ToArray(), [.. wraps.Select(wrap => new DealRecipient(wrap.Node, wrap.Hash()))]);
+            KeyId.Parse(name),
+            KeyKind.ThresholdEcdsa,
+            drawn.Statement.Bytes.ToArray(),
+            [.. wraps.Select(wrap => new DealRecipient(wrap.Node, wrap.Hash()))]
+        );
         var deal = new TestDeal(grid, policy?.Invoke(name) ?? grid.KeyPolicy(name), drawn.Statement, manifest);
         for (var i = 0; i < wraps.Count; i++)
         {
@@ -78,7 +105,8 @@ internal sealed class TestDeal
     {
         var manifest = DealManifest.Parse(dealt.Package.Manifest.Span).Value;
         var deal = new TestDeal(grid, policy, dealt.Statement, manifest);
-        foreach (var recipient in manifest.Recipients) deal._wraps[recipient.Node.Cluster] = dealt.Package.For(recipient.Node.Cluster)!.Wrap.ToArray();
+        foreach (var recipient in manifest.Recipients)
+            deal._wraps[recipient.Node.Cluster] = dealt.Package.For(recipient.Node.Cluster)!.Wrap.ToArray();
         return deal;
     }
 

@@ -37,21 +37,27 @@ internal sealed class ThresholdGrid : IAsyncDisposable
             {
                 _stores[id] = new TestStore(Time) { Witnesses = _witnesses };
                 _nodes[id] = _stores[id].Start(Grid, id);
-                if (_witnesses) _nodes[id] = new TestNode(Grid, _nodes[id].Id, new CourierPort(() => _stores[id].Core!, () => CarryAsync(id)));
+                if (_witnesses)
+                    _nodes[id] = new TestNode(Grid, _nodes[id].Id, new CourierPort(() => _stores[id].Core!, () => CarryAsync(id)));
                 await _nodes[id].CertifyAsync();
             }
 
             // Witnesses of the first step are certified before.
-            var membership = TestGrid.Membership([.. Enumerable.Range(1, _nodesPerCluster).Select(index => (uint)index)], cluster: (uint)cluster);
+            var membership = TestGrid.Membership(
+                [.. Enumerable.Range(1, _nodesPerCluster).Select(index => (uint)index)],
+                cluster: (uint)cluster
+            );
             var change = Grid.Approved(Grid.ChangeMembership(membership, cluster: (uint)cluster), membership.ToUtf8());
-            foreach (var id in ids) await _nodes[id].AskAsync(change);
+            foreach (var id in ids)
+                await _nodes[id].AskAsync(change);
         }
     }
 
     /// <summary>Where nodes are each other's witnesses: whether anybody carries what they say.</summary>
     public void CarryWords(bool isCarried)
     {
-        foreach (var node in _nodes.Values) ((CourierPort)node.Port).Carries = isCarried;
+        foreach (var node in _nodes.Values)
+            ((CourierPort)node.Port).Carries = isCarried;
     }
 
     /// <summary>Stops an enclave and starts it again from its store.</summary>
@@ -78,16 +84,24 @@ internal sealed class ThresholdGrid : IAsyncDisposable
         _stores[id].Dispose();
         _stores[id] = new TestStore(Time);
         _nodes[id] = _stores[id].Start(Grid, id);
-        await _nodes[id].JoinClusterAsync(TestGrid.Membership([.. Enumerable.Range(1, _nodesPerCluster).Select(index => (uint)index)], cluster: NodeId.Parse(id).Cluster.Number));
+        await _nodes[id]
+            .JoinClusterAsync(
+                TestGrid.Membership(
+                    [.. Enumerable.Range(1, _nodesPerCluster).Select(index => (uint)index)],
+                    cluster: NodeId.Parse(id).Cluster.Number
+                )
+            );
     }
 
     // The request to all others of the cluster, their words back.
     private async Task<WitnessNeed> CarryAsync(string id)
     {
         var need = await AskAsync(id, new WitnessesCall([]));
-        if (need.Request is null) return need;
+        if (need.Request is null)
+            return need;
         var words = new List<SignedStatement>();
-        foreach (var other in _stores.Keys.Where(other => other != id && NodeId.Parse(other).Cluster == NodeId.Parse(id).Cluster)) words.Add(await AskAsync(other, new WitnessCall(need.Request)));
+        foreach (var other in _stores.Keys.Where(other => other != id && NodeId.Parse(other).Cluster == NodeId.Parse(id).Cluster))
+            words.Add(await AskAsync(other, new WitnessCall(need.Request)));
         return await AskAsync(id, new WitnessesCall(words));
     }
 
@@ -98,7 +112,8 @@ internal sealed class ThresholdGrid : IAsyncDisposable
     public async Task<TestDeal> DealAsync(int threshold, string name = "shared", Func<string, KeyPolicy>? policy = null)
     {
         var deal = await TestDeal.DrawAsync(Grid, [.. Enumerable.Range(1, Clusters).Select(First)], threshold, name, policy: policy);
-        foreach (var cluster in Enumerable.Range(1, Clusters)) await First(cluster).AskAsync(deal.Import(new ClusterId((uint)cluster)));
+        foreach (var cluster in Enumerable.Range(1, Clusters))
+            await First(cluster).AskAsync(deal.Import(new ClusterId((uint)cluster)));
         return deal;
     }
 
@@ -106,13 +121,15 @@ internal sealed class ThresholdGrid : IAsyncDisposable
     public async Task<TestDeal> PlantAsync(int threshold, Func<string, KeyPolicy>? policy = null)
     {
         var deal = await TestDeal.DrawAsync(Grid, [.. Enumerable.Range(1, Clusters).Select(First)], threshold, policy: policy);
-        foreach (var cluster in Enumerable.Range(1, Clusters)) PlantedKey.Into(First(cluster), deal);
+        foreach (var cluster in Enumerable.Range(1, Clusters))
+            PlantedKey.Into(First(cluster), deal);
         return deal;
     }
 
     public ValueTask DisposeAsync()
     {
-        foreach (var store in _stores.Values) store.Dispose();
+        foreach (var store in _stores.Values)
+            store.Dispose();
         return ValueTask.CompletedTask;
     }
 }

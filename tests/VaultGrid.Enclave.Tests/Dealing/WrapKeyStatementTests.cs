@@ -10,7 +10,12 @@ public sealed class WrapKeyStatementTests
     [Fact]
     public void A_new_one_has_a_tag_that_no_Trust_uses()
     {
-        var statement = new WrapKeyStatement(new NodeId(new ClusterId(1), 2), KeyId.Parse("k"), Point, DateTimeOffset.FromUnixTimeSeconds(1));
+        var statement = new WrapKeyStatement(
+            new NodeId(new ClusterId(1), 2),
+            KeyId.Parse("k"),
+            Point,
+            DateTimeOffset.FromUnixTimeSeconds(1)
+        );
 
         Assert.Equal([.. "VaultGrid/v2/deal-wrap-key\0"u8, .. Fields], statement.ToBytes());
     }

@@ -4,7 +4,10 @@ using VaultGrid.Model.Tests.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Enclaves of one cluster in this process, five operators, and clients: whole chains and Domains the way a grid would bring them about, and short ways to break one thing.</summary>
+/// <summary>
+/// Enclaves of one cluster in this process, five operators, and clients: whole chains and Domains the way a grid would bring them about,
+/// and short ways to break one thing.
+/// </summary>
 internal sealed class DomainGrid : IDisposable
 {
     private readonly Dictionary<int, TestNode> _nodes = [];
@@ -18,7 +21,8 @@ internal sealed class DomainGrid : IDisposable
     public DomainGrid(WitnessCluster cluster)
         : this(cluster.Time, cluster.Grid)
     {
-        foreach (var node in cluster.Nodes) _nodes[(int)node.Id.Index] = node;
+        foreach (var node in cluster.Nodes)
+            _nodes[(int)node.Id.Index] = node;
     }
 
     private DomainGrid(ManualTime time, TestGrid? grid = null)
@@ -74,7 +78,8 @@ internal sealed class DomainGrid : IDisposable
     public ForgedCertificate ClientFor(string name, params DomainClaim[] claims)
     {
         var client = Grid.Leaf(Grid.RelayCa, CertificateIdentity.Client(name).Value);
-        if (claims.Length > 0) client.More.Add((VaultGridOid.ClientClaims, false, ClientClaims.Of(claims).Value.ToDer()));
+        if (claims.Length > 0)
+            client.More.Add((VaultGridOid.ClientClaims, false, ClientClaims.Of(claims).Value.ToDer()));
         return client;
     }
 
@@ -83,14 +88,23 @@ internal sealed class DomainGrid : IDisposable
     public async Task<TrustHsm> EntryAsync(int node, TrustId? chain = null, WrapKeyKind kind = WrapKeyKind.P256) =>
         TrustHsm.Parse((await this[node].AskAsync(new ChainKeyCall(chain ?? Chain, kind))).Span, Certificates).Value;
 
-    public async Task<TrustBody> BodyAsync(TrustBody? predecessor, int[] nodes, int operators = 5, int quorum = 3, TrustId? chain = null, WrapKeyKind kind = WrapKeyKind.P256)
+    public async Task<TrustBody> BodyAsync(
+        TrustBody? predecessor,
+        int[] nodes,
+        int operators = 5,
+        int quorum = 3,
+        TrustId? chain = null,
+        WrapKeyKind kind = WrapKeyKind.P256
+    )
     {
         var entries = new List<TrustHsm>();
-        foreach (var node in nodes) entries.Add(await EntryAsync(node, chain, kind));
+        foreach (var node in nodes)
+            entries.Add(await EntryAsync(node, chain, kind));
         return TrustBody.Create(predecessor, chain ?? Chain, entries, Operators.Take(operators).Select(one => one.Parsed), quorum).Value;
     }
 
-    public static OperatorSignature Signature(ForgedCertificate signer, Hash256 trust) => new(signer.Parsed, Sign(signer, OperatorSignature.Statement(trust)));
+    public static OperatorSignature Signature(ForgedCertificate signer, Hash256 trust) =>
+        new(signer.Parsed, Sign(signer, OperatorSignature.Statement(trust)));
 
     public Trust SignedBy(TrustBody body, params int[] operators) =>
         operators.Aggregate(Trust.Of(body), (trust, index) => trust.With(Signature(Operators[index - 1], trust.Hash)).Value);
@@ -98,7 +112,8 @@ internal sealed class DomainGrid : IDisposable
     public static byte[] Sign(ForgedCertificate signer, ReadOnlySpan<byte> statement) =>
         ((ECDsa)signer.Key).SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
 
-    public async Task<Trust> SealAsync(int node, Trust trust, params Trust[] before) => Parse(await this[node].AskAsync(Sealing(trust, before)));
+    public async Task<Trust> SealAsync(int node, Trust trust, params Trust[] before) =>
+        Parse(await this[node].AskAsync(Sealing(trust, before)));
 
     public static SealTrustCall Sealing(Trust trust, params Trust[] before) => new(trust.ToBytes(), Documents(before), []);
 
@@ -116,34 +131,60 @@ internal sealed class DomainGrid : IDisposable
     public Trust Parse(ReadOnlyMemory<byte> trust) => Trust.Parse(trust.Span, Certificates).Value;
 
     /// <summary>The approved way to begin the grid, or to end its bootstrap.</summary>
-    public PerformCall Bootstrapping(Trust trust) => Grid.Approved(
-        new BootstrapTrustRequest
-        {
-            Trust = trust.Hash, Replaces = trust.Body.Predecessor, Id = Grid.NextId(), Cluster = new ClusterId(1), Policy = Grid.AdminPolicy.Hash(),
-            Revocations = 1, Expires = Grid.In(TimeSpan.FromHours(1)), Purpose = "the grid begins",
-        },
-        trust.ToBytes());
+    public PerformCall Bootstrapping(Trust trust) =>
+        Grid.Approved(
+            new BootstrapTrustRequest
+            {
+                Trust = trust.Hash,
+                Replaces = trust.Body.Predecessor,
+                Id = Grid.NextId(),
+                Cluster = new ClusterId(1),
+                Policy = Grid.AdminPolicy.Hash(),
+                Revocations = 1,
+                Expires = Grid.In(TimeSpan.FromHours(1)),
+                Purpose = "the grid begins",
+            },
+            trust.ToBytes()
+        );
 
     public async Task<Trust> BootstrapAsync(int node, Trust trust) =>
         Parse(Assert.IsType<Performed.TrustSealed>(await this[node].AskAsync(Bootstrapping(trust))).Trust);
 
     // Calls on Domains.
 
-    public ClientCall Call(DomainParameters parameters, DomainId? target = null, ForgedCertificate? client = null, byte[]? nonce = null, DateTimeOffset? expires = null, string? action = null)
+    public ClientCall Call(
+        DomainParameters parameters,
+        DomainId? target = null,
+        ForgedCertificate? client = null,
+        byte[]? nonce = null,
+        DateTimeOffset? expires = null,
+        string? action = null
+    )
     {
         var answerKey = P256AgreementKey.Generate();
         var bytes = parameters.ToBytes();
         var body = new CallBody
         {
-            Action = action ?? parameters.Action, Target = new CallTarget.OfDomain(target ?? Domain), Cluster = new ClusterId(1), Parameters = CallBody.HashOf(bytes),
-            Expires = expires ?? Time.GetUtcNow() + CallBody.LongestLife, Nonce = nonce ?? RandomNumberGenerator.GetBytes(CallBody.NonceLength),
+            Action = action ?? parameters.Action,
+            Target = new CallTarget.OfDomain(target ?? Domain),
+            Cluster = new ClusterId(1),
+            Parameters = CallBody.HashOf(bytes),
+            Expires = expires ?? Time.GetUtcNow() + CallBody.LongestLife,
+            Nonce = nonce ?? RandomNumberGenerator.GetBytes(CallBody.NonceLength),
             AnswerKey = answerKey.PublicKey.Bytes.ToArray(),
         }.ToBytes();
         client ??= Client;
         return new ClientCall(new SignedCall(body, client.Der, Sign(client, CallBody.Statement(body))), bytes, answerKey);
     }
 
-    public async Task<Domain> CreateAsync(int node, Trust newest, MasterKeyKind kind = MasterKeyKind.Aes256, string owner = "", DomainId? id = null, Hash256? first = null)
+    public async Task<Domain> CreateAsync(
+        int node,
+        Trust newest,
+        MasterKeyKind kind = MasterKeyKind.Aes256,
+        string owner = "",
+        DomainId? id = null,
+        Hash256? first = null
+    )
     {
         var call = Call(new DomainParameters.Create(kind, owner, first ?? newest.Hash, newest.Hash), id);
         return Keys(await this[node].AskAsync(call.Create())).Under(newest);
@@ -152,10 +193,18 @@ internal sealed class DomainGrid : IDisposable
     public SealedKeys Keys(ReadOnlyMemory<byte> keys) => SealedKeys.Parse(keys.Span, Certificates).Value;
 
     /// <summary>A call that has a file key wrapped, sealed to a node's session key.</summary>
-    public async Task<ClientCall> EncryptingAsync(int node, Domain domain, SecretBytes fileKey, byte[] streamPart, ForgedCertificate? client = null)
+    public async Task<ClientCall> EncryptingAsync(
+        int node,
+        Domain domain,
+        SecretBytes fileKey,
+        byte[] streamPart,
+        ForgedCertificate? client = null
+    )
     {
         var said = await this[node].AskAsync(new SessionKeyCall());
-        var offer = SessionKeyOffer.Check(said.Statement.Span, said.Certificate.Span, said.Signature.Span, domain.Trust.Body, Time.GetUtcNow()).Value;
+        var offer = SessionKeyOffer
+            .Check(said.Statement.Span, said.Certificate.Span, said.Signature.Span, domain.Trust.Body, Time.GetUtcNow())
+            .Value;
         var nonce = RandomNumberGenerator.GetBytes(CallBody.NonceLength);
         var context = CallSecrets.InCall("domain-encrypt", new CallTarget.OfDomain(domain.Keys.Id), (client ?? Client).Parsed.Key, nonce);
         var box = SealedBox.Seal(offer.Key, context, [], fileKey);
@@ -172,7 +221,8 @@ internal sealed class DomainGrid : IDisposable
         return (FileHeader.Create(part, domain.Keys.Id.Value, answer.Master, answer.Result.Span).Value, fileKey);
     }
 
-    public ClientCall Decrypting(Domain domain, FileHeader header) => Call(new DomainParameters.DecryptFile(domain.Keys.Hash, header.Bytes), domain.Keys.Id);
+    public ClientCall Decrypting(Domain domain, FileHeader header) =>
+        Call(new DomainParameters.DecryptFile(domain.Keys.Hash, header.Bytes), domain.Keys.Id);
 
     public async Task<byte[]> DecryptAsync(int node, Domain domain, FileHeader header)
     {
@@ -182,8 +232,10 @@ internal sealed class DomainGrid : IDisposable
 
     public void Dispose()
     {
-        foreach (var store in _stores.Values) store.Dispose();
+        foreach (var store in _stores.Values)
+            store.Dispose();
     }
 
-    private static List<ReadOnlyMemory<byte>> Documents(IEnumerable<Trust> trusts) => [.. trusts.Select(trust => (ReadOnlyMemory<byte>)trust.ToBytes())];
+    private static List<ReadOnlyMemory<byte>> Documents(IEnumerable<Trust> trusts) =>
+        [.. trusts.Select(trust => (ReadOnlyMemory<byte>)trust.ToBytes())];
 }

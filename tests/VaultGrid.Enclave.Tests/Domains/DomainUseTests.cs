@@ -28,15 +28,23 @@ public sealed class DomainUseTests : IAsyncLifetime
         var domain = await _grid.CreateAsync(1, _first);
         Assert.Equal((_grid.Domain, 1UL, 3), (domain.Keys.Id, domain.Keys.Revision, domain.Keys.Tokens.Length));
         var (header, fileKey) = await _grid.EncryptAsync(2, domain);
-        foreach (var node in new[] { 1, 2, 3 }) Assert.Equal(fileKey, await _grid.DecryptAsync(node, domain, header));
+        foreach (var node in new[] { 1, 2, 3 })
+            Assert.Equal(fileKey, await _grid.DecryptAsync(node, domain, header));
     }
 
     [Fact]
     public async Task Wrap_keys_of_both_kinds_serve_in_one_Trust()
     {
         var chain = new TrustId(Guid.NewGuid());
-        var body = TrustBody.Create(
-            null, chain, [await _grid.EntryAsync(1, chain), await _grid.EntryAsync(2, chain, WrapKeyKind.Rsa3072)], _grid.Operators.Select(one => one.Parsed), 3).Value;
+        var body = TrustBody
+            .Create(
+                null,
+                chain,
+                [await _grid.EntryAsync(1, chain), await _grid.EntryAsync(2, chain, WrapKeyKind.Rsa3072)],
+                _grid.Operators.Select(one => one.Parsed),
+                3
+            )
+            .Value;
         var trust = await _grid.SealAsync(1, _grid.SignedBy(body, 1, 2, 3));
         await _grid.LearnAsync(2, trust);
         var domain = await _grid.CreateAsync(1, trust);
@@ -60,8 +68,10 @@ public sealed class DomainUseTests : IAsyncLifetime
         var answer = await _grid[2].AskAsync(call.Use(domain));
         Assert.True(Verifies(kind, domain.Keys.Current.Public.Span, message, digest, answer.Result.Span));
 
-        if (kind == MasterKeyKind.Ed25519) return;
-        await _grid[2].RefusesAsync(RefusalCode.InputMalformed, _grid.Call(new DomainParameters.Sign(domain.Keys.Hash, 0, message)).Use(domain));
+        if (kind == MasterKeyKind.Ed25519)
+            return;
+        await _grid[2]
+            .RefusesAsync(RefusalCode.InputMalformed, _grid.Call(new DomainParameters.Sign(domain.Keys.Hash, 0, message)).Use(domain));
     }
 
     [Fact]
@@ -75,7 +85,11 @@ public sealed class DomainUseTests : IAsyncLifetime
         var answer = await _grid[3].AskAsync(call.Use(domain));
         Assert.Equal(secret, call.Open(answer.Result.Span));
         Assert.Equal(-1, answer.Result.Span.IndexOf(secret));
-        await _grid[3].RefusesAsync(RefusalCode.InputMalformed, _grid.Call(new DomainParameters.DecryptData(domain.Keys.Hash, 1, new byte[384])).Use(domain));
+        await _grid[3]
+            .RefusesAsync(
+                RefusalCode.InputMalformed,
+                _grid.Call(new DomainParameters.DecryptData(domain.Keys.Hash, 1, new byte[384])).Use(domain)
+            );
     }
 
     [Fact]
@@ -84,11 +98,21 @@ public sealed class DomainUseTests : IAsyncLifetime
         var aes = await _grid.CreateAsync(1, _first);
         var pair = await _grid.CreateAsync(1, _first, MasterKeyKind.EcdsaP256, id: _grid.Other);
         await _grid[1].RefusesAsync(RefusalCode.DomainUse, _grid.Call(new DomainParameters.Sign(aes.Keys.Hash, 0, new byte[32])).Use(aes));
-        await _grid[1].RefusesAsync(RefusalCode.DomainUse, _grid.Call(new DomainParameters.DecryptData(aes.Keys.Hash, 0, new byte[384])).Use(aes));
-        await _grid[1].RefusesAsync(RefusalCode.DomainUse, _grid.Call(new DomainParameters.DecryptData(pair.Keys.Hash, 0, new byte[384]), _grid.Other).Use(pair));
-        await _grid[1].RefusesAsync(RefusalCode.DomainUse, _grid.Call(new DomainParameters.Sign(pair.Keys.Hash, 2, new byte[32]), _grid.Other).Use(pair));
+        await _grid[1]
+            .RefusesAsync(RefusalCode.DomainUse, _grid.Call(new DomainParameters.DecryptData(aes.Keys.Hash, 0, new byte[384])).Use(aes));
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.DomainUse,
+                _grid.Call(new DomainParameters.DecryptData(pair.Keys.Hash, 0, new byte[384]), _grid.Other).Use(pair)
+            );
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.DomainUse,
+                _grid.Call(new DomainParameters.Sign(pair.Keys.Hash, 2, new byte[32]), _grid.Other).Use(pair)
+            );
         using var fileKey = SecretBytes.Random(32);
-        await _grid[1].RefusesAsync(RefusalCode.DomainUse, (await _grid.EncryptingAsync(1, pair, fileKey, FileHeader.NewStreamPart())).Use(pair));
+        await _grid[1]
+            .RefusesAsync(RefusalCode.DomainUse, (await _grid.EncryptingAsync(1, pair, fileKey, FileHeader.NewStreamPart())).Use(pair));
     }
 
     [Fact]
@@ -134,7 +158,11 @@ public sealed class DomainUseTests : IAsyncLifetime
         // The first Trust is superseded now, for new Domains and rotations.
         var old = _grid.Call(new DomainParameters.Rotate(domain.Keys.Hash, _first.Hash, false, 0));
         await _grid[1].RefusesAsync(RefusalCode.TrustSuperseded, old.Rotate(domain));
-        await _grid[1].RefusesAsync(RefusalCode.TrustSuperseded, _grid.Call(new DomainParameters.Create(MasterKeyKind.Aes256, "", _first.Hash, _first.Hash), _grid.Other).Create());
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.TrustSuperseded,
+                _grid.Call(new DomainParameters.Create(MasterKeyKind.Aes256, "", _first.Hash, _first.Hash), _grid.Other).Create()
+            );
         var dropped = _grid.Call(new DomainParameters.Rotate(rotated.Keys.Hash, second.Hash, false, 2));
         Assert.Equal(2U, Assert.Single(_grid.Keys(await _grid[1].AskAsync(dropped.Rotate(rotated))).Keys.Masters).Version);
     }
@@ -166,12 +194,19 @@ public sealed class DomainUseTests : IAsyncLifetime
         var batch = new[] { one, two, current }.Select(SealedKeys.Of).ToList();
         var torn = SealedKeys.Of(one) with { Keys = two.Keys };
 
-        var call = new RewrapDomainsCall(_grid.Chain, second.Hash, [.. batch.Append(torn).Select(keys => (ReadOnlyMemory<byte>)keys.ToBytes()), new byte[] { 1, 2 }]);
+        var call = new RewrapDomainsCall(
+            _grid.Chain,
+            second.Hash,
+            [.. batch.Append(torn).Select(keys => (ReadOnlyMemory<byte>)keys.ToBytes()), new byte[] { 1, 2 }]
+        );
         await _grid[2].RefusesAsync(RefusalCode.TrustUnknown, call);
         await _grid.LearnAsync(2, second);
         var results = await _grid[2].AskAsync(call);
 
-        Assert.Equal([RefusalCode.StateConflict, RefusalCode.DomainInvalid, RefusalCode.DomainMalformed], results.OfType<RewrappedDomain.Refused>().Select(refused => refused.Refusal.Code));
+        Assert.Equal(
+            [RefusalCode.StateConflict, RefusalCode.DomainInvalid, RefusalCode.DomainMalformed],
+            results.OfType<RewrappedDomain.Refused>().Select(refused => refused.Refusal.Code)
+        );
         var next = results.OfType<RewrappedDomain.Next>().Select(done => _grid.Keys(done.Keys).Under(second)).ToList();
         Assert.Equal([one.Keys.Id, two.Keys.Id], next.Select(domain => domain.Keys.Id));
         Assert.All(next, domain => Assert.Equal((2UL, second.Hash), (domain.Keys.Revision, domain.Keys.Trust)));
@@ -194,7 +229,9 @@ public sealed class DomainUseTests : IAsyncLifetime
 
         var done = results.TakeWhile(one => one is RewrappedDomain.Next).Count();
         Assert.InRange(done, 1, 19);
-        Assert.All(results.Skip(done), one => Assert.Equal(RefusalCode.EnclaveBusy, Assert.IsType<RewrappedDomain.Refused>(one).Refusal.Code));
+        Assert.All(results.Skip(done), one =>
+            Assert.Equal(RefusalCode.EnclaveBusy, Assert.IsType<RewrappedDomain.Refused>(one).Refusal.Code)
+        );
         Assert.All(await _grid[1].AskAsync(call), one => Assert.IsType<RewrappedDomain.Next>(one));
     }
 
@@ -210,7 +247,10 @@ public sealed class DomainUseTests : IAsyncLifetime
 
         Assert.Equal(RefusalCode.DomainForeign, (await _grid[3].TryAsync(_grid.Decrypting(domain, header).Use(domain))).Refusal?.Code);
         var batch = new RewrapDomainsCall(chain, second.Hash, [SealedKeys.Of(domain).ToBytes()]);
-        Assert.Equal(RefusalCode.DomainForeign, Assert.IsType<RewrappedDomain.Refused>(Assert.Single(await _grid[3].AskAsync(batch))).Refusal.Code);
+        Assert.Equal(
+            RefusalCode.DomainForeign,
+            Assert.IsType<RewrappedDomain.Refused>(Assert.Single(await _grid[3].AskAsync(batch))).Refusal.Code
+        );
         var next = _grid.Keys(Assert.IsType<RewrappedDomain.Next>(Assert.Single(await _grid[1].AskAsync(batch))).Keys).Under(second);
         Assert.Equal(fileKey, await _grid.DecryptAsync(3, next, header));
     }
@@ -227,10 +267,23 @@ public sealed class DomainUseTests : IAsyncLifetime
         var elsewhere = await _grid[3].AskAsync(new VerifyDomainCall(domain.ToBytes(), [first.ToBytes()]));
         Assert.Equal((second.Hash, null, false), (elsewhere.Newest!.Value, elsewhere.WrapKey, elsewhere.IsNamed));
         await _grid[3].RefusesAsync(RefusalCode.TrustUnknown, new VerifyDomainCall(domain.ToBytes(), []));
-        await _grid[3].RefusesAsync(RefusalCode.DomainInvalid, new VerifyDomainCall((domain with { Seal = domain.Seal with { Time = domain.Seal.Time.AddSeconds(1) } }).ToBytes(), [first.ToBytes()]));
+        await _grid[3]
+            .RefusesAsync(
+                RefusalCode.DomainInvalid,
+                new VerifyDomainCall(
+                    (domain with { Seal = domain.Seal with { Time = domain.Seal.Time.AddSeconds(1) } }).ToBytes(),
+                    [first.ToBytes()]
+                )
+            );
     }
 
-    private static bool Verifies(MasterKeyKind kind, ReadOnlySpan<byte> publicHalf, byte[] message, byte[] digest, ReadOnlySpan<byte> signature)
+    private static bool Verifies(
+        MasterKeyKind kind,
+        ReadOnlySpan<byte> publicHalf,
+        byte[] message,
+        byte[] digest,
+        ReadOnlySpan<byte> signature
+    )
     {
         switch (kind)
         {

@@ -57,7 +57,11 @@ public sealed class HostileDomainTests : IAsyncLifetime
         await _grid[1].RefusesAsync(RefusalCode.CallExpired, _grid.Call(parameters, expires: now.AddSeconds(-1)).Use(_domain));
         await _grid[1].RefusesAsync(RefusalCode.CallExpired, _grid.Call(parameters, expires: now.AddSeconds(301)).Use(_domain));
         var call = _grid.Call(parameters);
-        await _grid[1].RefusesAsync(RefusalCode.CallInvalid, (call with { Parameters = new DomainParameters.DecryptFile(_domain.Keys.Hash, new byte[150]).ToBytes() }).Use(_domain));
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.CallInvalid,
+                (call with { Parameters = new DomainParameters.DecryptFile(_domain.Keys.Hash, new byte[150]).ToBytes() }).Use(_domain)
+            );
         _grid.Time.Advance(TimeSpan.FromMinutes(6));
         await _grid[1].RefusesAsync(RefusalCode.CallExpired, call.Use(_domain));
     }
@@ -74,9 +78,21 @@ public sealed class HostileDomainTests : IAsyncLifetime
         Assert.Equal(1U, (await _grid[1].AskAsync(_grid.Call(decrypt, client: reader).Use(_domain))).Master);
         await _grid[1].RefusesAsync(RefusalCode.CallDenied, _grid.Call(decrypt, client: elsewhere).Use(_domain));
         await _grid[1].RefusesAsync(RefusalCode.CallDenied, _grid.Call(decrypt, client: nobody).Use(_domain));
-        await _grid[1].RefusesAsync(RefusalCode.CallDenied, (await _grid.EncryptingAsync(1, _domain, fileKey, FileHeader.NewStreamPart(), reader)).Use(_domain));
-        await _grid[1].RefusesAsync(RefusalCode.CallDenied, _grid.Call(new DomainParameters.Rotate(_domain.Keys.Hash, _first.Hash, false, 0), client: reader).Rotate(_domain));
-        await _grid[1].RefusesAsync(RefusalCode.CallDenied, _grid.Call(new DomainParameters.Create(MasterKeyKind.Aes256, "", _first.Hash, _first.Hash), client: reader).Create());
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.CallDenied,
+                (await _grid.EncryptingAsync(1, _domain, fileKey, FileHeader.NewStreamPart(), reader)).Use(_domain)
+            );
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.CallDenied,
+                _grid.Call(new DomainParameters.Rotate(_domain.Keys.Hash, _first.Hash, false, 0), client: reader).Rotate(_domain)
+            );
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.CallDenied,
+                _grid.Call(new DomainParameters.Create(MasterKeyKind.Aes256, "", _first.Hash, _first.Hash), client: reader).Create()
+            );
         await _grid[1].RefusesAsync(RefusalCode.CertificateRole, _grid.Call(decrypt, client: _grid.Grid.Admins[0]).Use(_domain));
         await _grid[1].RefusesAsync(RefusalCode.CertificateRole, _grid.Call(decrypt, client: _grid.Operators[0]).Use(_domain));
 
@@ -98,7 +114,8 @@ public sealed class HostileDomainTests : IAsyncLifetime
         await _grid[1].RefusesAsync(RefusalCode.CallInvalid, forTwo.Use(_domain));
 
         // The box in a call of somebody else, or in another call of the same client.
-        var sealedFor = (DomainParameters.Encrypt)DomainParameters.Parse((await _grid.EncryptingAsync(1, _domain, fileKey, part)).Parameters).Value;
+        var sealedFor = (DomainParameters.Encrypt)
+            DomainParameters.Parse((await _grid.EncryptingAsync(1, _domain, fileKey, part)).Parameters).Value;
         var thief = _grid.ClientFor("thief", new DomainClaim(_grid.Domain, DomainOperations.All));
         await _grid[1].RefusesAsync(RefusalCode.CallInvalid, _grid.Call(sealedFor, client: thief).Use(_domain));
         await _grid[1].RefusesAsync(RefusalCode.CallInvalid, _grid.Call(sealedFor).Use(_domain));
@@ -107,10 +124,19 @@ public sealed class HostileDomainTests : IAsyncLifetime
         var said = await _grid[3].AskAsync(new SessionKeyCall());
         var two = TrustBody.Create(null, _grid.Chain, _first.Body.Hsms.Take(2), _first.Body.Operators, 3).Value;
         var now = _grid.Time.GetUtcNow();
-        Assert.Equal(RefusalCode.TrustStranger, SessionKeyOffer.Check(said.Statement.Span, said.Certificate.Span, said.Signature.Span, two, now).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.TrustStranger,
+            SessionKeyOffer.Check(said.Statement.Span, said.Certificate.Span, said.Signature.Span, two, now).Refusal?.Code
+        );
         var other = await _grid[2].AskAsync(new SessionKeyCall());
-        Assert.Equal(RefusalCode.CallInvalid, SessionKeyOffer.Check(said.Statement.Span, other.Certificate.Span, said.Signature.Span, two, now).Refusal?.Code);
-        Assert.Equal(RefusalCode.CallExpired, SessionKeyOffer.Check(other.Statement.Span, other.Certificate.Span, other.Signature.Span, two, now.AddHours(2)).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.CallInvalid,
+            SessionKeyOffer.Check(said.Statement.Span, other.Certificate.Span, said.Signature.Span, two, now).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.CallExpired,
+            SessionKeyOffer.Check(other.Statement.Span, other.Certificate.Span, other.Signature.Span, two, now.AddHours(2)).Refusal?.Code
+        );
     }
 
     [Fact]
@@ -120,20 +146,59 @@ public sealed class HostileDomainTests : IAsyncLifetime
 
         // Keys that were verified before are known by their hash, whatever seal comes with them now: so a verifier is asked.
         await _grid[1].RefusesAsync(RefusalCode.DomainInvalid, new VerifyDomainCall((_domain with { Seal = other.Seal }).ToBytes(), []));
-        await RefusesAsync(RefusalCode.DomainInvalid, _domain with { Keys = Made(_domain.Keys.Terms, other.Keys.Masters, _domain.Keys.Tokens) });
-        await RefusesAsync(RefusalCode.DomainInvalid, _domain with { Keys = Made(_domain.Keys.Terms, _domain.Keys.Masters, other.Keys.Tokens) });
+        await RefusesAsync(
+            RefusalCode.DomainInvalid,
+            _domain with
+            {
+                Keys = Made(_domain.Keys.Terms, other.Keys.Masters, _domain.Keys.Tokens),
+            }
+        );
+        await RefusesAsync(
+            RefusalCode.DomainInvalid,
+            _domain with
+            {
+                Keys = Made(_domain.Keys.Terms, _domain.Keys.Masters, other.Keys.Tokens),
+            }
+        );
 
         // One token of another Domain, or two tokens swapped.
-        await RefusesAsync(RefusalCode.DomainInvalid, _domain with { Keys = Made(_domain.Keys.Terms, _domain.Keys.Masters, _domain.Keys.Tokens.SetItem(0, other.Keys.Tokens[0])) });
-        var (a, b) = (_domain.Keys.Tokens[0], _domain.Keys.Tokens[1]);
-        await RefusesAsync(RefusalCode.DomainForeign, _domain with { Keys = Made(_domain.Keys.Terms, _domain.Keys.Masters, _domain.Keys.Tokens.SetItem(0, b).SetItem(1, a)) });
         await RefusesAsync(
-            RefusalCode.DomainInvalid, _domain with { Keys = Made(_domain.Keys.Terms, _domain.Keys.Masters, _domain.Keys.Tokens.SetItem(0, a with { Bytes = b.Bytes }).SetItem(1, b with { Bytes = a.Bytes })) });
+            RefusalCode.DomainInvalid,
+            _domain with
+            {
+                Keys = Made(_domain.Keys.Terms, _domain.Keys.Masters, _domain.Keys.Tokens.SetItem(0, other.Keys.Tokens[0])),
+            }
+        );
+        var (a, b) = (_domain.Keys.Tokens[0], _domain.Keys.Tokens[1]);
+        await RefusesAsync(
+            RefusalCode.DomainForeign,
+            _domain with
+            {
+                Keys = Made(_domain.Keys.Terms, _domain.Keys.Masters, _domain.Keys.Tokens.SetItem(0, b).SetItem(1, a)),
+            }
+        );
+        await RefusesAsync(
+            RefusalCode.DomainInvalid,
+            _domain with
+            {
+                Keys = Made(
+                    _domain.Keys.Terms,
+                    _domain.Keys.Masters,
+                    _domain.Keys.Tokens.SetItem(0, a with { Bytes = b.Bytes }).SetItem(1, b with { Bytes = a.Bytes })
+                ),
+            }
+        );
 
         // Under another Trust: of this chain, or of none.
         var second = await _grid.NextAsync(_first, sealer: 1, 1, 2);
         await _grid[1].RefusesAsync(RefusalCode.DomainInvalid, new VerifyDomainCall((_domain with { Trust = second }).ToBytes(), []));
-        await RefusesAsync(RefusalCode.DomainInvalid, _domain with { Keys = Made(_domain.Keys.Terms with { First = second.Hash }, _domain.Keys.Masters, _domain.Keys.Tokens) });
+        await RefusesAsync(
+            RefusalCode.DomainInvalid,
+            _domain with
+            {
+                Keys = Made(_domain.Keys.Terms with { First = second.Hash }, _domain.Keys.Masters, _domain.Keys.Tokens),
+            }
+        );
         Assert.Equal(_fileKey, await _grid.DecryptAsync(1, _domain, _header));
     }
 
@@ -142,9 +207,27 @@ public sealed class HostileDomainTests : IAsyncLifetime
     {
         using var mine = Crypto.WrapKey.Generate(WrapKeyKind.P256);
         var stranger = new DomainToken(mine.Public.Hash, _domain.Keys.Tokens[0].Bytes);
-        await RefusesAsync(RefusalCode.DomainForeign, _domain with { Keys = Made(_domain.Keys.Terms, _domain.Keys.Masters, _domain.Keys.Tokens.Add(stranger)) });
-        await RefusesAsync(RefusalCode.DomainForeign, _domain with { Keys = Made(_domain.Keys.Terms, _domain.Keys.Masters, _domain.Keys.Tokens.RemoveAt(2)) });
-        await RefusesAsync(RefusalCode.DomainForeign, _domain with { Keys = Made(_domain.Keys.Terms, _domain.Keys.Masters, _domain.Keys.Tokens.SetItem(1, stranger)) });
+        await RefusesAsync(
+            RefusalCode.DomainForeign,
+            _domain with
+            {
+                Keys = Made(_domain.Keys.Terms, _domain.Keys.Masters, _domain.Keys.Tokens.Add(stranger)),
+            }
+        );
+        await RefusesAsync(
+            RefusalCode.DomainForeign,
+            _domain with
+            {
+                Keys = Made(_domain.Keys.Terms, _domain.Keys.Masters, _domain.Keys.Tokens.RemoveAt(2)),
+            }
+        );
+        await RefusesAsync(
+            RefusalCode.DomainForeign,
+            _domain with
+            {
+                Keys = Made(_domain.Keys.Terms, _domain.Keys.Masters, _domain.Keys.Tokens.SetItem(1, stranger)),
+            }
+        );
     }
 
     [Fact]
@@ -165,15 +248,27 @@ public sealed class HostileDomainTests : IAsyncLifetime
         Assert.Equal(_fileKey, await _grid.DecryptAsync(3, _domain, _header));
         await _grid.LearnAsync(3, second);
         await _grid[3].RefusesAsync(RefusalCode.TrustSuperseded, _grid.Decrypting(_domain, _header).Use(_domain));
-        await _grid[3].RefusesAsync(RefusalCode.TrustSuperseded, _grid.Call(new DomainParameters.Rotate(_domain.Keys.Hash, second.Hash, false, 0)).Rotate(_domain));
-        await _grid[3].RefusesAsync(RefusalCode.TrustStranger, _grid.Call(new DomainParameters.Create(MasterKeyKind.Aes256, "", _first.Hash, second.Hash)).Create());
+        await _grid[3]
+            .RefusesAsync(
+                RefusalCode.TrustSuperseded,
+                _grid.Call(new DomainParameters.Rotate(_domain.Keys.Hash, second.Hash, false, 0)).Rotate(_domain)
+            );
+        await _grid[3]
+            .RefusesAsync(
+                RefusalCode.TrustStranger,
+                _grid.Call(new DomainParameters.Create(MasterKeyKind.Aes256, "", _first.Hash, second.Hash)).Create()
+            );
     }
 
     [Fact]
     public async Task A_removed_HSM_learns_of_it_from_any_Domain_of_the_newer_Trust()
     {
         var second = await _grid.NextAsync(_first, sealer: 1, 1, 2);
-        var rotated = _grid.Keys(await _grid[1].AskAsync(_grid.Call(new DomainParameters.Rotate(_domain.Keys.Hash, second.Hash, false, 0)).Rotate(_domain))).Under(second);
+        var rotated = _grid
+            .Keys(
+                await _grid[1].AskAsync(_grid.Call(new DomainParameters.Rotate(_domain.Keys.Hash, second.Hash, false, 0)).Rotate(_domain))
+            )
+            .Under(second);
         Assert.Equal(RefusalCode.TrustSuperseded, (await _grid[3].TryAsync(_grid.Decrypting(rotated, _header).Use(rotated))).Refusal?.Code);
         Assert.False(Assert.Single(await _grid[3].AskAsync(new ChainsCall())).IsNamed);
         await _grid[3].RefusesAsync(RefusalCode.TrustSuperseded, _grid.Decrypting(_domain, _header).Use(_domain));
@@ -191,7 +286,11 @@ public sealed class HostileDomainTests : IAsyncLifetime
         await _grid[1].RefusesAsync(RefusalCode.TrustForked, sameUnder.Use(under));
         await _grid[1].RefusesAsync(RefusalCode.TrustForked, sameUnder.Use(null));
         Assert.Equal(RefusalCode.TrustForked, (await _grid[1].TryAsync(new VerifyDomainCall(under.ToBytes(), []))).Refusal?.Code);
-        await _grid[1].RefusesAsync(RefusalCode.TrustForked, _grid.Call(new DomainParameters.Create(MasterKeyKind.Aes256, "", _first.Hash, one.Hash), _grid.Other).Create());
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.TrustForked,
+                _grid.Call(new DomainParameters.Create(MasterKeyKind.Aes256, "", _first.Hash, one.Hash), _grid.Other).Create()
+            );
         Assert.Equal(_fileKey, await _grid.DecryptAsync(1, _domain, _header));
     }
 
@@ -237,7 +336,12 @@ public sealed class HostileDomainTests : IAsyncLifetime
     private async Task RevokeAsync(int at, int node, DateTimeOffset since)
     {
         var serial = Convert.FromHexString(((CorePort)_grid[node].Port).State.Certificate!.Serial.ToString());
-        await _grid[at].AskAsync(new AddAuthoritiesCall(new AuthorityBundle([], [_grid.Grid.Clusters[0].List(2, _grid.Time.GetUtcNow(), (serial, since))]).ToBytes()));
+        await _grid[at]
+            .AskAsync(
+                new AddAuthoritiesCall(
+                    new AuthorityBundle([], [_grid.Grid.Clusters[0].List(2, _grid.Time.GetUtcNow(), (serial, since))]).ToBytes()
+                )
+            );
     }
 
     private static DomainKeys Made(DomainTerms terms, IReadOnlyCollection<DomainMaster> masters, IReadOnlyCollection<DomainToken> tokens) =>

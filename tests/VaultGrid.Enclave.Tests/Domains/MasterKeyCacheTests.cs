@@ -9,7 +9,8 @@ public sealed class MasterKeyCacheTests
     {
         using var cache = new MasterKeyCache();
         var master = MasterKey.Generate(MasterKeyKind.Aes256);
-        using (var lease = cache.Keep(Name(1), master, cache.Epoch)) Assert.Same(master, lease.Value.Key);
+        using (var lease = cache.Keep(Name(1), master, cache.Epoch))
+            Assert.Same(master, lease.Value.Key);
         Assert.True(cache.TryTake(Name(1), out var used));
         Assert.False(cache.TryTake(Name(2), out _));
 
@@ -35,7 +36,8 @@ public sealed class MasterKeyCacheTests
     {
         using var cache = new MasterKeyCache();
         const int Most = MasterKeyCache.Capacity / 32;
-        for (var n = 0; n < Most; n++) cache.Keep(Name(n), MasterKey.Generate(MasterKeyKind.Aes256), cache.Epoch).Dispose();
+        for (var n = 0; n < Most; n++)
+            cache.Keep(Name(n), MasterKey.Generate(MasterKeyKind.Aes256), cache.Epoch).Dispose();
         Assert.True(cache.TryTake(Name(0), out var first));
         first.Dispose();
         cache.Keep(Name(Most), MasterKey.Generate(MasterKeyKind.Aes256), cache.Epoch).Dispose();

@@ -2,7 +2,9 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A key's evidence as a certified liar might write it: each of its parts has to fit the others, and what administrators approved.</summary>
+/// <summary>
+/// A key's evidence as a certified liar might write it: each of its parts has to fit the others, and what administrators approved.
+/// </summary>
 public sealed class EvidenceCheckTests : IAsyncLifetime
 {
     private static readonly KeyId Treasury = KeyId.Parse("treasury");
@@ -84,10 +86,27 @@ public sealed class EvidenceCheckTests : IAsyncLifetime
     [Fact]
     public void The_first_policy_is_the_birth_s()
     {
-        Refuses(RefusalCode.JoinMismatch, Evidence() with { FirstPolicy = TestGrid.Policy(Treasury, 1, _grid.Admins, null, "m/44'/60'/*'/0/*").ToUtf8() });
+        Refuses(
+            RefusalCode.JoinMismatch,
+            Evidence() with
+            {
+                FirstPolicy = TestGrid.Policy(Treasury, 1, _grid.Admins, null, "m/44'/60'/*'/0/*").ToUtf8(),
+            }
+        );
         Refuses(RefusalCode.StateConflict, Evidence() with { FirstPolicy = Second.ToUtf8() });
         var other = _grid.KeyPolicy("other");
-        Refuses(RefusalCode.JoinMismatch, Evidence(asked: _grid.CreateKey(_policy, node: 3) with { FirstPolicy = other.Hash() }, birth: birth => birth with { Policy = other.Hash() }) with { FirstPolicy = other.ToUtf8() });
+        Refuses(
+            RefusalCode.JoinMismatch,
+            Evidence(asked: _grid.CreateKey(_policy, node: 3) with { FirstPolicy = other.Hash() }, birth: birth =>
+                birth with
+                {
+                    Policy = other.Hash(),
+                }
+            ) with
+            {
+                FirstPolicy = other.ToUtf8(),
+            }
+        );
     }
 
     [Fact]
@@ -96,10 +115,22 @@ public sealed class EvidenceCheckTests : IAsyncLifetime
         Refuses(RefusalCode.ApprovalQuorum, Evidence(changes: [Change(_policy, Second, approvals: 1)]));
         Refuses(RefusalCode.StateConflict, Evidence(changes: [Change(Second, _grid.KeyPolicy(after: Second))]));
         Refuses(RefusalCode.StateConflict, Evidence(changes: [Change(_policy, Second), Change(_policy, Second)]));
-        Refuses(RefusalCode.StateConflict, Evidence(changes: [Change(_policy, Second, request => request with { Policy = Second.Hash() })]));
-        Refuses(RefusalCode.JoinMismatch, Evidence(changes: [Change(_policy, Second, request => request with { Key = Hash256.Sha256([1]) })]));
-        Refuses(RefusalCode.JoinMismatch, Evidence(changes: [Change(_policy, Second, request => request with { NextPolicy = _policy.Hash() })]));
-        Refuses(RefusalCode.RequestCluster, Evidence(changes: [Change(_policy, Second, request => request with { Cluster = new ClusterId(2) })]));
+        Refuses(
+            RefusalCode.StateConflict,
+            Evidence(changes: [Change(_policy, Second, request => request with { Policy = Second.Hash() })])
+        );
+        Refuses(
+            RefusalCode.JoinMismatch,
+            Evidence(changes: [Change(_policy, Second, request => request with { Key = Hash256.Sha256([1]) })])
+        );
+        Refuses(
+            RefusalCode.JoinMismatch,
+            Evidence(changes: [Change(_policy, Second, request => request with { NextPolicy = _policy.Hash() })])
+        );
+        Refuses(
+            RefusalCode.RequestCluster,
+            Evidence(changes: [Change(_policy, Second, request => request with { Cluster = new ClusterId(2) })])
+        );
         Refuses(RefusalCode.JoinMismatch, Evidence(changes: [Record(_grid.Sign(Key(), _policy), Second.ToUtf8())]));
         var skipping = _grid.KeyPolicy(after: Second);
         Refuses(RefusalCode.StateConflict, Evidence(changes: [Change(_policy, skipping)]));
@@ -107,7 +138,8 @@ public sealed class EvidenceCheckTests : IAsyncLifetime
 
     private Hash256 Key() => BirthRecord.Parse(Evidence().Birth.Document.Span).Value.Hash();
 
-    private Outcome<(BirthRecord Birth, PolicyChain Policies)> Check(KeyEvidence evidence) => new EvidenceCheck(new RecordCheck(_certificates)).Verify(evidence, _state);
+    private Outcome<(BirthRecord Birth, PolicyChain Policies)> Check(KeyEvidence evidence) =>
+        new EvidenceCheck(new RecordCheck(_certificates)).Verify(evidence, _state);
 
     private void Refuses(RefusalCode code, KeyEvidence evidence)
     {
@@ -118,14 +150,31 @@ public sealed class EvidenceCheckTests : IAsyncLifetime
     private CreateKeyRequest? _asked;
 
     // What the liar, node 1/3, made of a request for a key of its own: right, but for what a test changes.
-    private KeyEvidence Evidence(Request? asked = null, Func<BirthRecord, BirthRecord>? birth = null, int approvals = 2, params ApprovedRecord[] changes)
+    private KeyEvidence Evidence(
+        Request? asked = null,
+        Func<BirthRecord, BirthRecord>? birth = null,
+        int approvals = 2,
+        params ApprovedRecord[] changes
+    )
     {
         var request = asked ?? (_asked ??= _grid.CreateKey(_policy, node: 3));
-        var honest = new BirthRecord { KeyId = Treasury, Kind = KeyKind.Bip32, Fingerprint = Hash256.Sha256([5]), Policy = _policy.Hash(), Request = RequestDocument.Of(request).Hash };
+        var honest = new BirthRecord
+        {
+            KeyId = Treasury,
+            Kind = KeyKind.Bip32,
+            Fingerprint = Hash256.Sha256([5]),
+            Policy = _policy.Hash(),
+            Request = RequestDocument.Of(request).Hash,
+        };
         return new KeyEvidence(Record(request, (birth?.Invoke(honest) ?? honest).ToUtf8(), approvals), _policy.ToUtf8(), changes);
     }
 
-    private ApprovedRecord Change(KeyPolicy from, KeyPolicy to, Func<ChangePolicyRequest, ChangePolicyRequest>? lie = null, int approvals = 2)
+    private ApprovedRecord Change(
+        KeyPolicy from,
+        KeyPolicy to,
+        Func<ChangePolicyRequest, ChangePolicyRequest>? lie = null,
+        int approvals = 2
+    )
     {
         var request = _grid.ChangePolicy(Key(), from, to);
         return Record(lie?.Invoke(request) ?? request, to.ToUtf8(), approvals);
@@ -136,6 +185,12 @@ public sealed class EvidenceCheckTests : IAsyncLifetime
         var call = _grid.Approved(request);
         var time = DateTimeOffset.FromUnixTimeSeconds(_time.GetUtcNow().ToUnixTimeSeconds());
         return new ApprovedRecord(
-            call.Request, [.. call.Approvals.Take(approvals)], document, time, _liar.Certificate, _liar.SignBytes(ApprovedRecord.Statement(call.Request.Span, document, time)));
+            call.Request,
+            [.. call.Approvals.Take(approvals)],
+            document,
+            time,
+            _liar.Certificate,
+            _liar.SignBytes(ApprovedRecord.Statement(call.Request.Span, document, time))
+        );
     }
 }

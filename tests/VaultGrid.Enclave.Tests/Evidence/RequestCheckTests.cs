@@ -23,7 +23,10 @@ public sealed class RequestCheckTests
         _requests = new RequestCheck(_clock, _certificates);
         _next = TestGrid.Policy(KeyId.Provisioning, 2, _grid.Admins, _grid.AdminPolicy);
         _admins = PolicyChain.Start(_grid.AdminPolicy).Then(chain => chain.Add(_next, _time.GetUtcNow())).Value;
-        _authorities = TrustedAuthorities.Pin(_grid.Root.Der).Value.TryAdd(AuthorityBundle.Parse(_grid.Bundle()).Value, _time.GetUtcNow()).Value;
+        _authorities = TrustedAuthorities
+            .Pin(_grid.Root.Der)
+            .Value.TryAdd(AuthorityBundle.Parse(_grid.Bundle()).Value, _time.GetUtcNow())
+            .Value;
     }
 
     private VaultState State => VaultState.Fresh with { Authorities = _authorities };
@@ -37,7 +40,10 @@ public sealed class RequestCheckTests
         Assert.Equal(RefusalCode.RequestExpired, Approved(call).Refusal?.Code);
         Assert.Null(Quorum(call).Refusal);
         Assert.Equal(RefusalCode.ApprovalQuorum, Quorum(call with { Approvals = [call.Approvals[1]] }).Refusal?.Code);
-        Assert.Equal(RefusalCode.StateStale, Quorum(_grid.Approved(_grid.CreateKey(_grid.KeyPolicy()) with { Policy = Hash256.Sha256([1]) })).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.StateStale,
+            Quorum(_grid.Approved(_grid.CreateKey(_grid.KeyPolicy()) with { Policy = Hash256.Sha256([1]) })).Refusal?.Code
+        );
     }
 
     [Fact]
@@ -59,7 +65,11 @@ public sealed class RequestCheckTests
         foreach (var hidden in (string[])["\u3164", "\u115f", "\u034f", "\ufe0f", "\u2800", "\u00a0", "\u3000", "\U000e0100"])
         {
             Assert.Throws<FormatException>(() => RequestDocument.Of(request with { Purpose = "to" + hidden + "Alice" }));
-            var utf8 = System.Text.Encoding.UTF8.GetBytes(System.Text.Encoding.UTF8.GetString(RequestDocument.Of(request).Utf8.Span).Replace("to Alice", "to" + hidden + "Alice", StringComparison.Ordinal));
+            var utf8 = System.Text.Encoding.UTF8.GetBytes(
+                System
+                    .Text.Encoding.UTF8.GetString(RequestDocument.Of(request).Utf8.Span)
+                    .Replace("to Alice", "to" + hidden + "Alice", StringComparison.Ordinal)
+            );
             var document = RequestDocument.Parse(utf8).Value;
             var call = new PerformCall(utf8, [_grid.Approve(document, _grid.Admins[0]), _grid.Approve(document, _grid.Admins[1])], default);
             Assert.Equal(RefusalCode.RequestMalformed, Approved(call).Refusal?.Code);
@@ -77,7 +87,10 @@ public sealed class RequestCheckTests
         var document = RequestDocument.Parse(call.Request.Span).Value;
         Assert.Equal(RefusalCode.PolicyRules, _requests.Approved(document, call.Approvals, chain, State).Refusal?.Code);
         Assert.Equal([PolicyAdmin.Of(_grid.Admins[0].Parsed)], _requests.Approvers(document, [call.Approvals[0]], chain, State).Value);
-        Assert.Equal(RefusalCode.ApprovalDuplicate, _requests.Approvers(document, [call.Approvals[0], call.Approvals[0]], chain, State).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.ApprovalDuplicate,
+            _requests.Approvers(document, [call.Approvals[0], call.Approvals[0]], chain, State).Refusal?.Code
+        );
 
         // Everything else is up to the quorum, as ever.
         var change = _grid.Approved(_grid.ChangePolicy(default, policy, policy));
@@ -88,9 +101,15 @@ public sealed class RequestCheckTests
     public void Without_a_list_of_the_Admin_CA_nothing_is_approved()
     {
         var bundle = _grid.Bundle([.. _grid.Authorities.Where(ca => ca != _grid.AdminCa).Select(ca => ca.List(1, _grid.Start))]);
-        var state = VaultState.Fresh with { Authorities = TrustedAuthorities.Pin(_grid.Root.Der).Value.TryAdd(AuthorityBundle.Parse(bundle).Value, _time.GetUtcNow()).Value };
+        var state = VaultState.Fresh with
+        {
+            Authorities = TrustedAuthorities.Pin(_grid.Root.Der).Value.TryAdd(AuthorityBundle.Parse(bundle).Value, _time.GetUtcNow()).Value,
+        };
         var call = _grid.Approved(_grid.CreateKey(_grid.KeyPolicy(), admins: _next));
-        Assert.Equal(RefusalCode.RevocationsMissing, _requests.Approved(RequestDocument.Parse(call.Request.Span).Value, call.Approvals, _admins, state).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.RevocationsMissing,
+            _requests.Approved(RequestDocument.Parse(call.Request.Span).Value, call.Approvals, _admins, state).Refusal?.Code
+        );
     }
 
     [Fact]
@@ -129,9 +148,12 @@ public sealed class RequestCheckTests
 
     private ForgedCertificate Admin() => _grid.Leaf(_grid.AdminCa, CertificateIdentity.Admin(1));
 
-    private Outcome<RoleCertificate> Judge(ForgedCertificate certificate) => _certificates.Now(certificate.Parsed, CertificateRole.Admin, _authorities);
+    private Outcome<RoleCertificate> Judge(ForgedCertificate certificate) =>
+        _certificates.Now(certificate.Parsed, CertificateRole.Admin, _authorities);
 
-    private Outcome<Done> Approved(PerformCall call) => _requests.Approved(RequestDocument.Parse(call.Request.Span).Value, call.Approvals, _admins, State);
+    private Outcome<Done> Approved(PerformCall call) =>
+        _requests.Approved(RequestDocument.Parse(call.Request.Span).Value, call.Approvals, _admins, State);
 
-    private Outcome<Done> Quorum(PerformCall call) => _requests.Quorum(RequestDocument.Parse(call.Request.Span).Value, call.Approvals, _admins, State);
+    private Outcome<Done> Quorum(PerformCall call) =>
+        _requests.Quorum(RequestDocument.Parse(call.Request.Span).Value, call.Approvals, _admins, State);
 }

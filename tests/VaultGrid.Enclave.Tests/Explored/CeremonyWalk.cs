@@ -3,9 +3,10 @@ using System.Globalization;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
-/// Four enclaves that share a key, and two approved ceremonies for its next version at once, refreshes or resharings, under a carrier that does whatever a carrier can: opens, brings, loses,
-/// repeats, proposes, gives up, and meanwhile enclaves are restarted, or killed while they write. After every act all is looked at that has to hold at every moment. Half of the acts bring a
-/// ceremony on; of the others it prefers what it has done least where that enclave is, so that in the end everything is tried everywhere.
+/// Four enclaves that share a key, and two approved ceremonies for its next version at once, refreshes or resharings, under a carrier that
+/// does whatever a carrier can: opens, brings, loses, repeats, proposes, gives up, and meanwhile enclaves are restarted, or killed while
+/// they write. After every act all is looked at that has to hold at every moment. Half of the acts bring a ceremony on; of the others it
+/// prefers what it has done least where that enclave is, so that in the end everything is tried everywhere.
 /// </summary>
 internal sealed class CeremonyWalk : IAsyncDisposable
 {
@@ -27,7 +28,8 @@ internal sealed class CeremonyWalk : IAsyncDisposable
     private CeremonyWalk(SharedGrid grid, TestCeremony first, Random random, string seed)
     {
         (_grid, _current, _evidence, _random, _seed, _nodes) = (grid, first.Certified, first.Routes.Evidence!, random, seed, [.. grid.All]);
-        foreach (var node in _nodes) RestartNode(node);
+        foreach (var node in _nodes)
+            RestartNode(node);
     }
 
     private enum Act
@@ -54,7 +56,8 @@ internal sealed class CeremonyWalk : IAsyncDisposable
     }
 
     /// <summary>
-    /// Two refreshes: so many acts at most, then an honest carrier comes. Carriers that took enclaves from each other, or forgot what they proposed, may have left shares of several versions:
+    /// Two refreshes: so many acts at most, then an honest carrier comes. Carriers that took enclaves from each other, or forgot what they
+    /// proposed, may have left shares of several versions:
     /// all four have their share of one next version in the end, whatever happened.
     /// </summary>
     public async Task RefreshAsync(int acts)
@@ -76,7 +79,8 @@ internal sealed class CeremonyWalk : IAsyncDisposable
     public ValueTask DisposeAsync() => _grid.DisposeAsync();
 
     // Whoever deals in a resharing is bound by it, so that these end more rarely.
-    private TestCeremony Next() => _random.Next(4) == 0 ? _grid.Reshare(_current, _evidence, _nodes, 1) : _grid.Refresh(_current, _grid.RefreshRequest(_current));
+    private TestCeremony Next() =>
+        _random.Next(4) == 0 ? _grid.Reshare(_current, _evidence, _nodes, 1) : _grid.Refresh(_current, _grid.RefreshRequest(_current));
 
     private CorePort Port(string node) => (CorePort)_grid[node].Port;
 
@@ -88,7 +92,8 @@ internal sealed class CeremonyWalk : IAsyncDisposable
         var (node, ceremony) = (_nodes[place], _ceremonies[which]);
         var act = Port(node).FindCeremony(ceremony.Plan.Id) is { IsSetAside: false } ? Act.Bring : Act.Open;
         var at = Describe(node);
-        if (_random.Next(2) == 0) act = Enum.GetValues<Act>().OrderBy(one => _tried.GetValueOrDefault($"{at} {one}")).ThenBy(_ => _random.Next()).First();
+        if (_random.Next(2) == 0)
+            act = Enum.GetValues<Act>().OrderBy(one => _tried.GetValueOrDefault($"{at} {one}")).ThenBy(_ => _random.Next()).First();
         _tried[$"{at} {act}"] = _tried.GetValueOrDefault($"{at} {act}") + 1;
         _acts.Add(string.Create(CultureInfo.InvariantCulture, $"{node} ({at}): {act} {(char)('A' + which)}"));
         switch (act)
@@ -113,10 +118,17 @@ internal sealed class CeremonyWalk : IAsyncDisposable
                 break;
             case Act.Withdraw:
                 var opening = await ceremony.OpeningAsync() with { Directory = [] };
-                if ((await _grid[node].TryAsync(new WithdrawCeremonyCall(opening, _random.Next(2) == 0 ? [] : [.. _standings.TakeLast(64)]))).Is(out var stands, out _)) _standings.Add(stands);
+                if (
+                    (
+                        await _grid[node]
+                            .TryAsync(new WithdrawCeremonyCall(opening, _random.Next(2) == 0 ? [] : [.. _standings.TakeLast(64)]))
+                    ).Is(out var stands, out _)
+                )
+                    _standings.Add(stands);
                 break;
             case Act.Learn:
-                if (Parts().FirstOrDefault(part => part.Number > _current.Version.Number) is { } newer) await _grid[node].AskAsync(new LearnVersionCall(newer.Certified, null, default, []));
+                if (Parts().FirstOrDefault(part => part.Number > _current.Version.Number) is { } newer)
+                    await _grid[node].AskAsync(new LearnVersionCall(newer.Certified, null, default, []));
                 break;
             case Act.Restart:
                 RestartNode(node);
@@ -125,15 +137,19 @@ internal sealed class CeremonyWalk : IAsyncDisposable
                 // It dies in the next write, if there is one.
                 _kills[node] = Enum.GetValues<SaveStep>()[_random.Next(4)];
                 await BringAsync(ceremony, place, ceremony.Routes.Proposal(place));
-                if (!_kills.Remove(node)) RestartNode(node);
+                if (!_kills.Remove(node))
+                    RestartNode(node);
                 break;
             default:
                 throw new InvalidOperationException("An unlisted act.");
         }
     }
 
-    private async Task BringAsync(TestCeremony ceremony, byte place, CeremonyProposal proposal) => await ceremony.AskAsync(
-        place, new StepCeremonyCall(ceremony.Plan.Id, ceremony.Routes.For(place), await _grid.DirectoryAsync(ceremony.Plan.Members), proposal));
+    private async Task BringAsync(TestCeremony ceremony, byte place, CeremonyProposal proposal) =>
+        await ceremony.AskAsync(
+            place,
+            new StepCeremonyCall(ceremony.Plan.Id, ceremony.Routes.For(place), await _grid.DirectoryAsync(ceremony.Plan.Members), proposal)
+        );
 
     private void RestartNode(string node)
     {
@@ -141,27 +157,42 @@ internal sealed class CeremonyWalk : IAsyncDisposable
         _grid.Enclaves.Time.Advance(TimeSpan.FromSeconds(1));
         _grid.Enclaves.Restart(node, step =>
         {
-            if (!_kills.TryGetValue(node, out var moment) || moment != step) return;
+            if (!_kills.TryGetValue(node, out var moment) || moment != step)
+                return;
             _kills.Remove(node);
             throw new IOException("the power fails");
         });
         Port(node).Ceremonies.Sweep();
     }
 
-    // One version of each number; one vote of each enclave for it; f + 1 shares that fit each other; and nobody is accused, for nobody lies.
+    // One version of each number; one vote of each enclave for it; f + 1 shares that fit each other; and nobody is accused, for nobody
+    // lies.
     private void Look()
     {
-        foreach (var certified in Parts().Select(part => part.Certified).Concat(_ceremonies.Select(ceremony => ceremony.Routes.Certified).OfType<CertifiedVersion>()))
+        foreach (
+            var certified in Parts()
+                .Select(part => part.Certified)
+                .Concat(_ceremonies.Select(ceremony => ceremony.Routes.Certified).OfType<CertifiedVersion>())
+        )
             Same(_versions, certified.Version.Number, certified.Version.Hash(), "two versions have one number");
         foreach (var node in _nodes)
         {
-            foreach (var version in _ceremonies.Select(ceremony => Port(node).FindCeremony(ceremony.Plan.Id)).OfType<LiveCeremony>().Select(CorePort.VotedFor).OfType<KeyVersion>())
+            foreach (
+                var version in _ceremonies
+                    .Select(ceremony => Port(node).FindCeremony(ceremony.Plan.Id))
+                    .OfType<LiveCeremony>()
+                    .Select(CorePort.VotedFor)
+                    .OfType<KeyVersion>()
+            )
                 Same(_votes, (node, version.Number), version.Hash(), $"{node} has voted twice");
         }
 
-        var most = Parts().Where(part => part.State == ShareState.Held).GroupBy(part => part.VersionHash).Max(same => (int?)same.Count()) ?? 0;
+        var most = Parts().Where(part => part.State == ShareState.Held).GroupBy(part => part.VersionHash).Max(same => (int?)same.Count())
+            ?? 0;
         Assert.True(most > _current.Version.Faulty, $"{most} shares fit each other\n{this}");
-        var accused = _ceremonies.SelectMany(ceremony => ceremony.Routes.Faults.Select(fault => $"{ceremony.Plan.Members[fault.Place].Node} {fault.Check}")).ToArray();
+        var accused = _ceremonies
+            .SelectMany(ceremony => ceremony.Routes.Faults.Select(fault => $"{ceremony.Plan.Members[fault.Place].Node} {fault.Check}"))
+            .ToArray();
         Assert.True(accused.Length == 0, $"{string.Join(", ", accused)}: nobody lies\n{this}");
         _states.Add(string.Join(" | ", _nodes.Select(Describe).Order()));
     }
@@ -169,18 +200,31 @@ internal sealed class CeremonyWalk : IAsyncDisposable
     private void Same<TKey>(Dictionary<TKey, Hash256> known, TKey key, Hash256 hash, string otherwise)
         where TKey : notnull
     {
-        if (!known.TryAdd(key, hash)) Assert.True(known[key] == hash, $"{otherwise}\n{this}");
+        if (!known.TryAdd(key, hash))
+            Assert.True(known[key] == hash, $"{otherwise}\n{this}");
     }
 
-    // What the grid does for a key: one ceremony after the other is carried on by somebody who was told nothing, who missed the version is brought it, and has its share repaired.
+    // What the grid does for a key: one ceremony after the other is carried on by somebody who was told nothing, who missed the version is
+    // brought it, and has its share repaired.
     private async Task FinishAsync()
     {
         for (var turn = 0; turn < 7 && !Parts().Any(part => part.Number > _current.Version.Number); turn++)
         {
-            // Where neither ends holders withdraw from one, so that the other does; and where nobody stands by either administrators approve a third.
-            if (turn is 4 or 5) _acts.Add($"{(await _grid.WithdrawAsync(_ceremonies[turn - 4]) ? "all" : "not all")} withdraw from {(char)('A' + turn - 4)}");
-            if (turn == 6) _ceremonies = [.. _ceremonies, _grid.Refresh(_current, _grid.RefreshRequest(_current))];
-            var which = turn switch { 6 => 2, 4 => 1, 5 => 0, _ => turn % 2 };
+            // Where neither ends holders withdraw from one, so that the other does; and where nobody stands by either administrators
+            // approve a third.
+            if (turn is 4 or 5)
+                _acts.Add(
+                    $"{(await _grid.WithdrawAsync(_ceremonies[turn - 4]) ? "all" : "not all")} withdraw from {(char)('A' + turn - 4)}"
+                );
+            if (turn == 6)
+                _ceremonies = [.. _ceremonies, _grid.Refresh(_current, _grid.RefreshRequest(_current))];
+            var which = turn switch
+            {
+                6 => 2,
+                4 => 1,
+                5 => 0,
+                _ => turn % 2,
+            };
             _acts.Add($"the carrier finishes {(char)('A' + which)}");
             await _ceremonies[which].OpenAsync();
             await _ceremonies[which].RecoverAsync();
@@ -190,15 +234,20 @@ internal sealed class CeremonyWalk : IAsyncDisposable
 
         var newer = Parts().FirstOrDefault(part => part.Number > _current.Version.Number)?.Certified;
         Assert.True(newer is not null, $"the key gets no next version any more\n{this}");
-        foreach (var node in _nodes) await _grid[node].AskAsync(new LearnVersionCall(newer, null, default, []));
+        foreach (var node in _nodes)
+            await _grid[node].AskAsync(new LearnVersionCall(newer, null, default, []));
         Look();
         var held = _nodes.Where(node => Part(node).State == ShareState.Held).ToArray();
-        foreach (var node in _nodes.Except(held)) Assert.Contains(node, (await _grid.Repair(newer, node, held[..2]).RunAsync()).Done);
+        foreach (var node in _nodes.Except(held))
+            Assert.Contains(node, (await _grid.Repair(newer, node, held[..2]).RunAsync()).Done);
         Assert.All(_nodes, node => Assert.Equal((ShareState.Held, newer.Version.Hash()), (Part(node).State, Part(node).VersionHash)));
         foreach (var node in _nodes)
         {
             Port(node).Ceremonies.Sweep();
-            Assert.True(_ceremonies.All(ceremony => Port(node).FindCeremony(ceremony.Plan.Id) is null or { IsDone: true }), $"{node} keeps what is over\n{this}");
+            Assert.True(
+                _ceremonies.All(ceremony => Port(node).FindCeremony(ceremony.Plan.Id) is null or { IsDone: true }),
+                $"{node} keeps what is over\n{this}"
+            );
         }
 
         string[] signers = [.. _nodes.OrderBy(_ => _random.Next()).Take(2)];
@@ -212,12 +261,15 @@ internal sealed class CeremonyWalk : IAsyncDisposable
     private string Describe(string node)
     {
         var part = Part(node);
-        var parts = _ceremonies.Select(ceremony => Port(node).FindCeremony(ceremony.Plan.Id) switch
-        {
-            LiveDealing live => $"{(live.IsSetAside ? "aside-" : "")}{(live.IsDone ? "done" : CorePort.VotedFor(live) is not null ? "voted" : live.HasAcknowledged ? "acknowledged" : "open")}",
-            LeftCeremony => "left",
-            _ => "none",
-        });
+        var parts = _ceremonies.Select(ceremony =>
+            Port(node).FindCeremony(ceremony.Plan.Id) switch
+            {
+                LiveDealing live =>
+                    $"{(live.IsSetAside ? "aside-" : "")}{(live.IsDone ? "done" : CorePort.VotedFor(live) is not null ? "voted" : live.HasAcknowledged ? "acknowledged" : "open")}",
+                LeftCeremony => "left",
+                _ => "none",
+            }
+        );
         return $"{part.Number - _current.Version.Number} {part.State} {string.Join(' ', parts)}";
     }
 

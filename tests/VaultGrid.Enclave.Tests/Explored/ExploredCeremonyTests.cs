@@ -1,16 +1,29 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Two ceremonies of one key at once, in whatever order everything happens: one version of a number, one vote of each enclave, enough shares that fit, and nobody accused who doesn't lie.</summary>
+/// <summary>
+/// Two ceremonies of one key at once, in whatever order everything happens: one version of a number, one vote of each enclave, enough
+/// shares that fit, and nobody accused who doesn't lie.
+/// </summary>
 public sealed class ExploredCeremonyTests
 {
     private static readonly int Refreshes = Soak.Rounds(usually: 6);
 
     // Two of different kinds have no symmetry, and take as long as the others together.
-    public static TheoryData<CeremonyKind, CeremonyKind> Pairs => new(
-        new[] { (CeremonyKind.Refresh, CeremonyKind.Refresh), (CeremonyKind.Reshare, CeremonyKind.Reshare), (CeremonyKind.Refresh, CeremonyKind.Reshare) }.Take(Soak.IsOn ? 3 : 2));
+    public static TheoryData<CeremonyKind, CeremonyKind> Pairs =>
+        new(
+            new[]
+            {
+                (CeremonyKind.Refresh, CeremonyKind.Refresh),
+                (CeremonyKind.Reshare, CeremonyKind.Reshare),
+                (CeremonyKind.Refresh, CeremonyKind.Reshare),
+            }.Take(Soak.IsOn ? 3 : 2)
+        );
 
     [Theory, MemberData(nameof(Pairs))]
-    public async Task Of_all_that_four_enclaves_can_do_in_two_ceremonies_nothing_loses_the_key_or_divides_it(CeremonyKind first, CeremonyKind second)
+    public async Task Of_all_that_four_enclaves_can_do_in_two_ceremonies_nothing_loses_the_key_or_divides_it(
+        CeremonyKind first,
+        CeremonyKind second
+    )
     {
         await using var holder = await RealHolder.StartAsync(first, second);
         var moves = HolderMachine.Of(holder, cutsCalls: Soak.IsOn);
@@ -22,13 +35,16 @@ public sealed class ExploredCeremonyTests
             var wrong = graph.Explore();
             Assert.True(wrong is null, wrong);
             Assert.NotEqual(0, graph.Certified);
-            TestContext.Current.SendDiagnosticMessage($"{first}, {second}: {moves.Count} moves in {moves.DistinctBy(move => move.From).Count()} states of one enclave, {graph.Count} states of all");
+            TestContext.Current.SendDiagnosticMessage(
+                $"{first}, {second}: {moves.Count} moves in {moves.DistinctBy(move => move.From).Count()} states of one enclave, {graph.Count} states of all"
+            );
         }
 
         // Begun anew it would deal anew, and its own signatures would convict it.
         Assert.DoesNotContain(moves, move => move.To.Next is null && (Forgets(move.From.A, move.To.A) || Forgets(move.From.B, move.To.B)));
 
-        static bool Forgets(Deeds before, Deeds after) => (before & (Deeds.Dealt | Deeds.Left | Deeds.Withdrawn)) != 0 && (after & (Deeds.Dealt | Deeds.Left | Deeds.Withdrawn)) == 0;
+        static bool Forgets(Deeds before, Deeds after) =>
+            (before & (Deeds.Dealt | Deeds.Left | Deeds.Withdrawn)) != 0 && (after & (Deeds.Dealt | Deeds.Left | Deeds.Withdrawn)) == 0;
     }
 
     [Fact]
@@ -46,7 +62,8 @@ public sealed class ExploredCeremonyTests
     {
         var random = Seeded.New(out var seed);
         await using var walk = await CeremonyWalk.StartAsync(random, seed);
-        for (var i = 0; i < Refreshes; i++) await walk.RefreshAsync(acts: random.Next(10, 80));
+        for (var i = 0; i < Refreshes; i++)
+            await walk.RefreshAsync(acts: random.Next(10, 80));
         TestContext.Current.SendDiagnosticMessage($"{Refreshes} refreshes, {walk.States} states of four enclaves, {seed}");
     }
 }

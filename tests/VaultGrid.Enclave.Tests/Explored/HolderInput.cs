@@ -11,9 +11,10 @@ internal sealed record HolderInput(HolderAct Act, int Which = 0, int Others = 0,
     /// <summary>True for what nobody can count on.</summary>
     public bool IsFailure => Cut > 0 || Act is HolderAct.Crash or HolderAct.PowerFailure;
 
-    public override string ToString() => Act >= HolderAct.Deadline
-        ? $"{Act}"
-        : $"{Act} {(char)('A' + Which)}{(Others > 0 ? $" of {Others}" : "")}{(Against > 0 ? $", {Against} for another version" : "")}{(Cut > 0 ? $", cut after write {Cut}" : "")}";
+    public override string ToString() =>
+        Act >= HolderAct.Deadline
+            ? $"{Act}"
+            : $"{Act} {(char)('A' + Which)}{(Others > 0 ? $" of {Others}" : "")}{(Against > 0 ? $", {Against} for another version" : "")}{(Cut > 0 ? $", cut after write {Cut}" : "")}";
 }
 
 internal enum HolderAct

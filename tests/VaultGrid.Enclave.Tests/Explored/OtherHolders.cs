@@ -3,8 +3,8 @@ using VaultGrid.Protocols;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
-/// All that the three other holders can say to the first in one ceremony. They have held it once without the first, and made the version of two of their own dealings: so their words fit whatever
-/// the first deals, each time it begins anew.
+/// All that the three other holders can say to the first in one ceremony. They have held it once without the first, and made the version of
+/// two of their own dealings: so their words fit whatever the first deals, each time it begins anew.
 /// </summary>
 internal sealed class OtherHolders : IDisposable
 {
@@ -15,7 +15,14 @@ internal sealed class OtherHolders : IDisposable
     private OtherHolders(SharedGrid grid, OpenCeremonyCall opening, CeremonyPlan plan)
     {
         (_grid, Opening, Plan) = (grid, opening, plan);
-        _shares = [.. plan.Members.Skip(1).Select(member => CorePort.Field<DealingMember>(grid[member.Node].Inside.Ceremony(plan.Id), "_member").ShareFor(new PartyIndex(1)))];
+        _shares =
+        [
+            .. plan
+                .Members.Skip(1)
+                .Select(member =>
+                    CorePort.Field<DealingMember>(grid[member.Node].Inside.Ceremony(plan.Id), "_member").ShareFor(new PartyIndex(1))
+                ),
+        ];
         (Withdrawn, Against) = (Standings(default), Standings(Hash256.Sha256("another version"u8)));
     }
 
@@ -50,32 +57,56 @@ internal sealed class OtherHolders : IDisposable
     }
 
     /// <summary>What so many of them have said of a kind.</summary>
-    public IEnumerable<CeremonyMessage> Said(Deeds what, int others) => _said.Where(message => message.From <= others && DeedOf(message) == what);
+    public IEnumerable<CeremonyMessage> Said(Deeds what, int others) =>
+        _said.Where(message => message.From <= others && DeedOf(message) == what);
 
     /// <summary>Their dealings, with shares for the session key that the first has now.</summary>
-    public IEnumerable<CeremonyMessage> Dealings(int others, CeremonyDirectory.Member first) => Said(Deeds.Dealt, others).Concat(Enumerable.Range(1, others)
-        .Select(place => CeremonyMail.Pack(Plan.Hash(), CeremonyMessageKind.Share, (byte)place, 0, first, _shares[place - 1], State(place).Identity!.Key!)));
+    public IEnumerable<CeremonyMessage> Dealings(int others, CeremonyDirectory.Member first) =>
+        Said(Deeds.Dealt, others)
+            .Concat(
+                Enumerable
+                    .Range(1, others)
+                    .Select(place =>
+                        CeremonyMail.Pack(
+                            Plan.Hash(),
+                            CeremonyMessageKind.Share,
+                            (byte)place,
+                            0,
+                            first,
+                            _shares[place - 1],
+                            State(place).Identity!.Key!
+                        )
+                    )
+            );
 
     /// <summary>So many tell the ceremony that they have sealed another version.</summary>
-    public IEnumerable<CeremonyMessage> SealedAnother(int others) => Enumerable.Range(1, others).Select(place =>
-    {
-        var writer = new WireWriter();
-        VersionVote.Write(writer, new VersionVote((byte)((place + 1) | VersionVote.SealedOnly), Against[place].Certificate, Against[place].Signature));
-        return new CeremonyMessage(CeremonyMessageKind.Vote, (byte)place, CeremonyMessage.All, writer.ToArray());
-    });
+    public IEnumerable<CeremonyMessage> SealedAnother(int others) =>
+        Enumerable
+            .Range(1, others)
+            .Select(place =>
+            {
+                var writer = new WireWriter();
+                VersionVote.Write(
+                    writer,
+                    new VersionVote((byte)((place + 1) | VersionVote.SealedOnly), Against[place].Certificate, Against[place].Signature)
+                );
+                return new CeremonyMessage(CeremonyMessageKind.Vote, (byte)place, CeremonyMessage.All, writer.ToArray());
+            });
 
-    public static Deeds DeedOf(CeremonyMessage message) => message.Kind switch
-    {
-        CeremonyMessageKind.Dealing => Deeds.Dealt,
-        CeremonyMessageKind.Share => Deeds.None,
-        CeremonyMessageKind.Acknowledgement => Deeds.Acknowledged,
-        CeremonyMessageKind.Vote => TestCeremony.IsVote(message) ? Deeds.Voted : Deeds.Sealed,
-        _ => throw new InvalidOperationException($"Where all shares fit nobody says {message.Kind}."),
-    };
+    public static Deeds DeedOf(CeremonyMessage message) =>
+        message.Kind switch
+        {
+            CeremonyMessageKind.Dealing => Deeds.Dealt,
+            CeremonyMessageKind.Share => Deeds.None,
+            CeremonyMessageKind.Acknowledgement => Deeds.Acknowledged,
+            CeremonyMessageKind.Vote => TestCeremony.IsVote(message) ? Deeds.Voted : Deeds.Sealed,
+            _ => throw new InvalidOperationException($"Where all shares fit nobody says {message.Kind}."),
+        };
 
     public void Dispose()
     {
-        foreach (var share in _shares) share.Dispose();
+        foreach (var share in _shares)
+            share.Dispose();
     }
 
     private VaultState State(int place) => _grid[Plan.Members[place].Node].Inside.State;
@@ -83,6 +114,12 @@ internal sealed class OtherHolders : IDisposable
     private SignedStatement[] Standings(Hash256 version)
     {
         var statement = CeremonyStanding.Of(Plan, version).ToBytes();
-        return [.. Enumerable.Range(0, Plan.Members.Count).Select(State).Select(state => new SignedStatement(statement, state.Certificate!.Der, state.Identity!.Key!.Sign(statement)))];
+        return
+        [
+            .. Enumerable
+                .Range(0, Plan.Members.Count)
+                .Select(State)
+                .Select(state => new SignedStatement(statement, state.Certificate!.Der, state.Identity!.Key!.Sign(statement))),
+        ];
     }
 }

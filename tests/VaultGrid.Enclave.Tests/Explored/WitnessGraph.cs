@@ -3,8 +3,10 @@ using System.Collections.Immutable;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
-/// Everything that can become of one node of three or four under the witness rule, with a few steps: words come late, in part or never, it stops at any moment, and older copies of its disk are put back as often as
-/// somebody likes. What is counted and recorded is left to the enclave's own <see cref="WaitingVersion"/> and <see cref="WitnessBook"/>; that whole enclaves do the rest as it is written here shows <see cref="WitnessReplay"/>.
+/// Everything that can become of one node of three or four under the witness rule, with a few steps: words come late, in part or never, it
+/// stops at any moment, and older copies of its disk are put back as often as somebody likes. What is counted and recorded is left to the
+/// enclave's own <see cref="WaitingVersion"/> and <see cref="WitnessBook"/>; that whole enclaves do the rest as it is written here shows
+/// <see cref="WitnessReplay"/>.
 /// </summary>
 /// <param name="members">The nodes, of which it is the first, and their quorums.</param>
 /// <param name="steps">How many steps and restores there are.</param>
@@ -68,8 +70,10 @@ internal sealed class WitnessGraph(MembershipRecord members, int steps)
         for (var at = 0; at < _worlds.Count; at++)
         {
             var world = _worlds[at].World;
-            if (Wrong(world) is { } wrong) return $"{wrong}\n{Told(WayTo(at))}";
-            foreach (var (next, what) in Events(world)) Add(next, at, what);
+            if (Wrong(world) is { } wrong)
+                return $"{wrong}\n{Told(WayTo(at))}";
+            foreach (var (next, what) in Events(world))
+                Add(next, at, what);
         }
 
         return null;
@@ -79,53 +83,84 @@ internal sealed class WitnessGraph(MembershipRecord members, int steps)
     /// <param name="isFine">False where moves are alike whatever the witnesses have said that they don't concern.</param>
     public IEnumerable<IReadOnlyList<(Event By, World World)>> Ways(bool isFine)
     {
-        var moves = _worlds.SelectMany((from, at) => Events(from.World).Select(next => (Kind: KindOf(from.World, next.By, next.World, isFine), At: at, Last: (next.By, next.World))));
+        var moves = _worlds.SelectMany(
+            (from, at) =>
+                Events(from.World)
+                    .Select(next => (Kind: KindOf(from.World, next.By, next.World, isFine), At: at, Last: (next.By, next.World)))
+        );
         var covered = new HashSet<object>();
 
         // The longest first: they hold shorter ones.
         foreach (var (_, at, last) in moves.DistinctBy(move => move.Kind).Reverse().Where(move => !covered.Contains(move.Kind)))
         {
             (Event By, World World)[] way = [.. WayTo(at), last];
-            covered.UnionWith(way.Select((move, index) => KindOf(index == 0 ? World.First : way[index - 1].World, move.By, move.World, isFine)));
+            covered.UnionWith(
+                way.Select((move, index) => KindOf(index == 0 ? World.First : way[index - 1].World, move.By, move.World, isFine))
+            );
             yield return way;
         }
     }
 
-    public static string Told(IEnumerable<(Event By, World World)> way) => string.Join('\n', way.Select(move => $"{move.By.Act} {move.By.Which}: {move.World}"));
+    public static string Told(IEnumerable<(Event By, World World)> way) =>
+        string.Join('\n', way.Select(move => $"{move.By.Act} {move.By.Which}: {move.World}"));
 
     // An enclave knows of another store only whether it is its own, older, newer or another of the same number.
     private object KindOf(World from, Event by, World to, bool isFine)
     {
-        var concerned = by.Act switch { Act.Asks => from.Recorded(by.Which), Act.Hears or Act.WitnessCrashes => from.Word(by.Which), Act.GetsDiskBack => by.Which, _ => from.Newest };
+        var concerned = by.Act switch
+        {
+            Act.Asks => from.Recorded(by.Which),
+            Act.Hears or Act.WitnessCrashes => from.Word(by.Which),
+            Act.GetsDiskBack => by.Which,
+            _ => from.Newest,
+        };
         var heard = by.Act == Act.Hears ? (from.Heard >> by.Which & 1, int.PopCount(from.Heard)) : default;
         var node = by.Act == Act.WitnessCrashes ? default : (from.Mode, from.HasNews, from.KeepsNews, to.Mode);
-        return (node, by.Act, Beside(concerned), heard, isFine ? string.Join(' ', Enumerable.Range(0, _witnesses.Length).Select(Witness).Order(StringComparer.Ordinal)) : null);
+        return (
+            node,
+            by.Act,
+            Beside(concerned),
+            heard,
+            isFine ? string.Join(' ', Enumerable.Range(0, _witnesses.Length).Select(Witness).Order(StringComparer.Ordinal)) : null
+        );
 
-        string Witness(int which) => $"{(by.Act >= Act.Asks && by.Which == which, from.Heard >> which & 1, Beside(from.Word(which)), Beside(from.Recorded(which)))}";
+        string Witness(int which) =>
+            $"{(by.Act >= Act.Asks && by.Which == which, from.Heard >> which & 1, Beside(from.Word(which)), Beside(from.Recorded(which)))}";
 
-        (bool IsOwn, int Order)? Beside(int? store) => store is { } other ? (other == from.Disk, from.VersionOf(other).CompareTo(from.VersionOf(from.Disk))) : null;
+        (bool IsOwn, int Order)? Beside(int? store) =>
+            store is { } other ? (other == from.Disk, from.VersionOf(other).CompareTo(from.VersionOf(from.Disk))) : null;
     }
 
     private static Hash256 PartOf(int store) => Hash256.Sha256([1, (byte)store]);
 
     private void Add(World world, int from, Event what)
     {
-        if (_known.TryAdd(world.Sorted(_witnesses.Length), _worlds.Count)) _worlds.Add((world, from, what));
+        if (_known.TryAdd(world.Sorted(_witnesses.Length), _worlds.Count))
+            _worlds.Add((world, from, what));
     }
 
     // What serves is never older than what has served, nor another of the same number; and only a disk that was put back is ever found out.
     private string? Wrong(World world)
     {
-        if (world.Mode is Mode.Serving or Mode.Waiting && world.VersionOf(world.Served) < world.VersionOf(world.Newest)) return "an older store serves";
-        if (world.Mode is Mode.Serving or Mode.Waiting && world.VersionOf(world.Served) == world.VersionOf(world.Newest) && world.Served != world.Newest) return "two stores of one number have served";
-        if (world.Mode is Mode.FoundOut or Mode.Broken && !world.WasPutBack) return "a disk that nobody put back is found out";
+        if (world.Mode is Mode.Serving or Mode.Waiting && world.VersionOf(world.Served) < world.VersionOf(world.Newest))
+            return "an older store serves";
+        if (
+            world.Mode is Mode.Serving or Mode.Waiting
+            && world.VersionOf(world.Served) == world.VersionOf(world.Newest)
+            && world.Served != world.Newest
+        )
+            return "two stores of one number have served";
+        if (world.Mode is Mode.FoundOut or Mode.Broken && !world.WasPutBack)
+            return "a disk that nobody put back is found out";
 
         // Where all others answer nobody waits for ever.
-        if (world.Mode is not (Mode.Starting or Mode.Waiting or Mode.Restoring)) return null;
+        if (world.Mode is not (Mode.Starting or Mode.Waiting or Mode.Restoring))
+            return null;
         var (later, mode) = (world, world.Mode);
         for (var round = 0; round < 4 && later.Mode == mode; round++)
         {
-            for (var witness = 0; witness < _witnesses.Length && later.Mode == mode; witness++) later = Hear(Ask(later, witness), witness);
+            for (var witness = 0; witness < _witnesses.Length && later.Mode == mode; witness++)
+                later = Hear(Ask(later, witness), witness);
         }
 
         return later.Mode == mode ? "it waits though all others answer" : null;
@@ -138,26 +173,46 @@ internal sealed class WitnessGraph(MembershipRecord members, int steps)
             yield return (world with { Mode = Mode.Starting, Served = 0, Seen = 0 }, new(Act.Starts));
             for (var store = 0; store < world.Stores; store++)
             {
-                if ((world.Copies >> store & 1) == 1 && store != world.Disk) yield return (world with { Disk = store, WasPutBack = true }, new(Act.GetsDiskBack, store));
+                if ((world.Copies >> store & 1) == 1 && store != world.Disk)
+                    yield return (world with { Disk = store, WasPutBack = true }, new(Act.GetsDiskBack, store));
             }
 
             yield break;
         }
 
         // Whoever owns the machine copies the disk whenever it stops.
-        yield return (world.Quiet() with { Mode = Mode.Stopped, Copies = world.Copies | (1 << world.Disk), Served = 0, Seen = 0, HasNews = false, KeepsNews = false }, new(Act.Crashes));
-        if (world.Mode != Mode.Broken) yield return (world, new(Act.IsLiedTo));
+        yield return (
+            world.Quiet() with
+            {
+                Mode = Mode.Stopped,
+                Copies = world.Copies | (1 << world.Disk),
+                Served = 0,
+                Seen = 0,
+                HasNews = false,
+                KeepsNews = false,
+            },
+            new(Act.Crashes)
+        );
+        if (world.Mode != Mode.Broken)
+            yield return (world, new(Act.IsLiedTo));
         var mayStep = world.Stores <= steps;
-        if (world.Mode == Mode.Serving && mayStep) yield return (Save(world) with { Mode = Mode.Waiting }, new(Act.IsToldNews));
-        if (world.Mode == Mode.FoundOut && mayStep) yield return (Save(world) with { Mode = Mode.Restoring }, new(Act.IsRestored));
-        if (world.Mode is Mode.Starting or Mode.FoundOut && mayStep) yield return (world with { HasNews = true }, new(Act.IsToldNews));
-        if (world.Mode is Mode.Waiting or Mode.Restoring) yield return (world, new(Act.IsToldNews));
-        if (world.Mode == Mode.Waiting && mayStep) yield return (Save(world, isSameQuestion: true), new(Act.IsToldTheTime));
-        if (world.Mode is not (Mode.Starting or Mode.Waiting or Mode.Restoring)) yield break;
+        if (world.Mode == Mode.Serving && mayStep)
+            yield return (Save(world) with { Mode = Mode.Waiting }, new(Act.IsToldNews));
+        if (world.Mode == Mode.FoundOut && mayStep)
+            yield return (Save(world) with { Mode = Mode.Restoring }, new(Act.IsRestored));
+        if (world.Mode is Mode.Starting or Mode.FoundOut && mayStep)
+            yield return (world with { HasNews = true }, new(Act.IsToldNews));
+        if (world.Mode is Mode.Waiting or Mode.Restoring)
+            yield return (world, new(Act.IsToldNews));
+        if (world.Mode == Mode.Waiting && mayStep)
+            yield return (Save(world, isSameQuestion: true), new(Act.IsToldTheTime));
+        if (world.Mode is not (Mode.Starting or Mode.Waiting or Mode.Restoring))
+            yield break;
         for (var witness = 0; witness < _witnesses.Length; witness++)
         {
             yield return (Ask(world, witness), new(Act.Asks, witness));
-            if (world.Word(witness) is null) continue;
+            if (world.Word(witness) is null)
+                continue;
             yield return (Hear(world, witness), new(Act.Hears, witness));
             yield return (world, new(Act.WitnessCrashes, witness));
         }
@@ -175,21 +230,46 @@ internal sealed class WitnessGraph(MembershipRecord members, int steps)
     private static World Ask(World world, int witness)
     {
         var recorded = world.Recorded(witness);
-        var book = WitnessBook.None.With(new WitnessBook.Record(Key, (ulong)world.VersionOf(recorded), PartOf(recorded))).Value
-            .With(new WitnessBook.Record(Key, (ulong)world.VersionOf(world.Disk), PartOf(world.Disk))).Value;
+        var book = WitnessBook
+            .None.With(new WitnessBook.Record(Key, (ulong)world.VersionOf(recorded), PartOf(recorded)))
+            .Value.With(new WitnessBook.Record(Key, (ulong)world.VersionOf(world.Disk), PartOf(world.Disk)))
+            .Value;
         var held = book.Find(Key)!.Part == PartOf(recorded) ? recorded : world.Disk;
-        return world.Record(witness, held).Say(witness, held) with { Heard = world.Word(witness) == held ? world.Heard : world.Heard & ~(1 << witness) };
+        return world.Record(witness, held).Say(witness, held) with
+        {
+            Heard = world.Word(witness) == held ? world.Heard : world.Heard & ~(1 << witness),
+        };
     }
 
     private World Hear(World world, int witness)
     {
         world = world with { Heard = world.Heard | (1 << witness) };
-        var quorum = new WitnessRule.Quorum(_witnesses, world is { Mode: Mode.Starting, KeepsNews: false } ? Math.Max(members.ReadWitnesses, members.WriteWitnesses) : members.WriteWitnesses);
-        var waiting = new WaitingVersion(VaultState.Fresh with { Version = (ulong)world.VersionOf(world.Disk), VersionedPart = PartOf(world.Disk) }, [quorum]);
+        var quorum = new WitnessRule.Quorum(
+            _witnesses,
+            world is { Mode: Mode.Starting, KeepsNews: false }
+                ? Math.Max(members.ReadWitnesses, members.WriteWitnesses)
+                : members.WriteWitnesses
+        );
+        var waiting = new WaitingVersion(
+            VaultState.Fresh with
+            {
+                Version = (ulong)world.VersionOf(world.Disk),
+                VersionedPart = PartOf(world.Disk),
+            },
+            [quorum]
+        );
         for (var other = 0; other < _witnesses.Length; other++)
         {
             if ((world.Heard >> other & 1) == 1 && world.Word(other) is { } said)
-                waiting.Count(new WitnessStatement(new NodeId(new ClusterId(1), _witnesses[other]), Key, (ulong)world.VersionOf(said), PartOf(said), waiting.Nonce));
+                waiting.Count(
+                    new WitnessStatement(
+                        new NodeId(new ClusterId(1), _witnesses[other]),
+                        Key,
+                        (ulong)world.VersionOf(said),
+                        PartOf(said),
+                        waiting.Nonce
+                    )
+                );
         }
 
         if (waiting.Ahead > 0)
@@ -203,16 +283,25 @@ internal sealed class WitnessGraph(MembershipRecord members, int steps)
             };
         }
 
-        if (!waiting.IsWitnessed) return world;
-        if (world.HasNews) return Save(world) with { KeepsNews = true };
+        if (!waiting.IsWitnessed)
+            return world;
+        if (world.HasNews)
+            return Save(world) with { KeepsNews = true };
         var isNewer = world.VersionOf(world.Disk) > world.VersionOf(world.Newest);
-        return world.Quiet() with { Mode = Mode.Serving, KeepsNews = false, Served = world.Disk, Newest = isNewer ? world.Disk : world.Newest };
+        return world.Quiet() with
+        {
+            Mode = Mode.Serving,
+            KeepsNews = false,
+            Served = world.Disk,
+            Newest = isNewer ? world.Disk : world.Newest,
+        };
     }
 
     private ImmutableStack<(Event By, World World)> WayTo(int world)
     {
         var way = ImmutableStack<(Event, World)>.Empty;
-        for (var at = world; at > 0; at = _worlds[at].From) way = way.Push((_worlds[at].By, _worlds[at].World));
+        for (var at = world; at > 0; at = _worlds[at].From)
+            way = way.Push((_worlds[at].By, _worlds[at].World));
         return way;
     }
 
@@ -222,7 +311,10 @@ internal sealed class WitnessGraph(MembershipRecord members, int steps)
     /// <summary>One state: stores have numbers, and each has a version.</summary>
     public readonly record struct World
     {
-        private const int Bits = 4, VersionBits = 8, None = 15, NoWords = 0xFFF;
+        private const int Bits = 4,
+            VersionBits = 8,
+            None = 15,
+            NoWords = 0xFFF;
 
         public static World First => new World { Mode = Mode.Serving, Words = NoWords }.WithStore(1);
 
@@ -265,7 +357,12 @@ internal sealed class WitnessGraph(MembershipRecord members, int steps)
 
         public int VersionOf(int store) => (int)(Versions >> (store * VersionBits) & 255);
 
-        public World WithStore(int version) => this with { Versions = Versions | ((ulong)version << (Stores * VersionBits)), Stores = Stores + 1 };
+        public World WithStore(int version) =>
+            this with
+            {
+                Versions = Versions | ((ulong)version << (Stores * VersionBits)),
+                Stores = Stores + 1,
+            };
 
         public int Recorded(int witness) => Records >> (witness * Bits) & 15;
 
@@ -282,10 +379,15 @@ internal sealed class WitnessGraph(MembershipRecord members, int steps)
         public World Sorted(int witnesses)
         {
             Span<int> all = stackalloc int[witnesses];
-            for (var i = 0; i < witnesses; i++) all[i] = ((Heard >> i & 1) << (2 * Bits)) | ((Word(i) ?? None) << Bits) | Recorded(i);
+            for (var i = 0; i < witnesses; i++)
+                all[i] = ((Heard >> i & 1) << (2 * Bits)) | ((Word(i) ?? None) << Bits) | Recorded(i);
             all.Sort();
             var sorted = this with { Heard = 0 };
-            for (var i = 0; i < witnesses; i++) sorted = sorted.Record(i, all[i] & 15).Say(i, all[i] >> Bits & 15) with { Heard = sorted.Heard | (all[i] >> (2 * Bits) << i) };
+            for (var i = 0; i < witnesses; i++)
+                sorted = sorted.Record(i, all[i] & 15).Say(i, all[i] >> Bits & 15) with
+                {
+                    Heard = sorted.Heard | (all[i] >> (2 * Bits) << i),
+                };
             return sorted;
         }
 

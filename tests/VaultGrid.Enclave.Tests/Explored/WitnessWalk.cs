@@ -3,8 +3,9 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
-/// Three enclaves under the witness rule, which learn revocation lists: each is a step. Words of witnesses come late, in part or never; enclaves stop and start; CAs and others sign what time it is;
-/// and the disk of the first is put back to an earlier day, as often as somebody likes. After every act all is looked at that has to hold at every moment.
+/// Three enclaves under the witness rule, which learn revocation lists: each is a step. Words of witnesses come late, in part or never;
+/// enclaves stop and start; CAs and others sign what time it is; and the disk of the first is put back to an earlier day, as often as
+/// somebody likes. After every act all is looked at that has to hold at every moment.
 /// </summary>
 internal sealed class WitnessWalk(Random random, string seed) : IDisposable
 {
@@ -52,15 +53,18 @@ internal sealed class WitnessWalk(Random random, string seed) : IDisposable
         }
 
         // Everybody is there, and all is carried: all go on; who was put back with the administrators' leave.
-        for (var node = 0; node < 3; node++) await ActAsync(Act.Start, node);
+        for (var node = 0; node < 3; node++)
+            await ActAsync(Act.Start, node);
         for (var round = 0; round < 4; round++)
         {
-            for (var node = 0; node < 3; node++) await ActAsync(Act.Carry, node);
+            for (var node = 0; node < 3; node++)
+                await ActAsync(Act.Carry, node);
             await ActAsync(Act.Restore, Victim);
             Look();
         }
 
-        for (var node = 0; node < 3; node++) Assert.True(Port(node).State.Phase == EnclavePhase.Member, $"node {node} is {Port(node).State.Phase}\n{this}");
+        for (var node = 0; node < 3; node++)
+            Assert.True(Port(node).State.Phase == EnclavePhase.Member, $"node {node} is {Port(node).State.Phase}\n{this}");
         await PutBackAsync();
     }
 
@@ -80,7 +84,8 @@ internal sealed class WitnessWalk(Random random, string seed) : IDisposable
         _cluster.PutBack(Victim, _disks[0]);
         await ActAsync(Act.Start, Victim);
         Assert.True(Port(Victim).State.Version < _highest[Victim], $"no step was taken since the disk was copied\n{this}");
-        for (var round = 0; round < 3; round++) await ActAsync(Act.Carry, Victim);
+        for (var round = 0; round < 3; round++)
+            await ActAsync(Act.Carry, Victim);
         Assert.True(Port(Victim).State.Phase == EnclavePhase.Held, $"the disk that was put back serves\n{this}");
     }
 
@@ -89,7 +94,8 @@ internal sealed class WitnessWalk(Random random, string seed) : IDisposable
     private async Task ActAsync(Act act, int node)
     {
         var isUp = _cluster.IsUp(node);
-        if (isUp ? act == Act.Start : act is not (Act.Start or Act.PutBack or Act.Pass)) return;
+        if (isUp ? act == Act.Start : act is not (Act.Start or Act.PutBack or Act.Pass))
+            return;
         _acts.Add($"{node}: {act}");
         switch (act)
         {
@@ -110,13 +116,15 @@ internal sealed class WitnessWalk(Random random, string seed) : IDisposable
                 break;
             case Act.Stop:
                 _cluster.Stop(node);
-                if (node == Victim) _disks.Add(_cluster.Copy(node));
+                if (node == Victim)
+                    _disks.Add(_cluster.Copy(node));
                 break;
             case Act.Start:
                 Assert.Null(_cluster.Start(node));
                 break;
             case Act.PutBack:
-                if (node == Victim && !isUp && _disks.Count > 0) _cluster.PutBack(node, _disks[random.Next(_disks.Count)]);
+                if (node == Victim && !isUp && _disks.Count > 0)
+                    _cluster.PutBack(node, _disks[random.Next(_disks.Count)]);
                 break;
             case Act.Restore:
                 await RestoreAsync(node);
@@ -133,7 +141,8 @@ internal sealed class WitnessWalk(Random random, string seed) : IDisposable
     private DateTimeOffset Sign(TimeSpan from)
     {
         var time = DateTimeOffset.FromUnixTimeSeconds((_cluster.Time.GetUtcNow() + from).ToUnixTimeSeconds());
-        if (time > _signed) _signed = time;
+        if (time > _signed)
+            _signed = time;
         return time;
     }
 
@@ -144,9 +153,11 @@ internal sealed class WitnessWalk(Random random, string seed) : IDisposable
     private async Task RestoreAsync(int node)
     {
         var state = Port(node).State;
-        if (node != Victim || state.Phase != EnclavePhase.Held) return;
+        if (node != Victim || state.Phase != EnclavePhase.Held)
+            return;
         var isFoundOut = Enumerable.Range(0, 3).Any(other => _recorded.GetValueOrDefault((other, node)) > state.Version);
-        if (!isFoundOut) return;
+        if (!isFoundOut)
+            return;
         _cluster.Time.Advance(TimeSpan.FromSeconds(1));
         _ = await _cluster.Nodes[node].TryAsync(_cluster.Grid.Approved(_cluster.Grid.Restore((uint)node + 1, state.VersionedPart)));
     }
@@ -155,7 +166,8 @@ internal sealed class WitnessWalk(Random random, string seed) : IDisposable
     {
         for (var node = 0; node < 3; node++)
         {
-            if (!_cluster.IsUp(node)) continue;
+            if (!_cluster.IsUp(node))
+                continue;
             var (port, state) = (Port(node), Port(node).State);
             for (var other = 0; other < 3; other++)
             {
@@ -164,14 +176,22 @@ internal sealed class WitnessWalk(Random random, string seed) : IDisposable
             }
 
             LookAtTime(node, port);
-            if (state.Phase != EnclavePhase.Member) continue;
+            if (state.Phase != EnclavePhase.Member)
+                continue;
 
             // What serves is never older than what has served, is known to another, and there is one of each number.
             Assert.True(state.Version >= _highest[node], $"node {node} serves version {state.Version}, after {_highest[node]}\n{this}");
             if (state.Version > _highest[node] && _highest[node] > 0)
-                Assert.True(Enumerable.Range(0, 3).Any(other => _recorded.GetValueOrDefault((other, node)) >= state.Version), $"nobody has recorded version {state.Version} of node {node}\n{this}");
+                Assert.True(
+                    Enumerable.Range(0, 3).Any(other => _recorded.GetValueOrDefault((other, node)) >= state.Version),
+                    $"nobody has recorded version {state.Version} of node {node}\n{this}"
+                );
             _highest[node] = state.Version;
-            if (!_inForce.TryAdd((node, state.Version), state.VersionedPart)) Assert.True(_inForce[(node, state.Version)] == state.VersionedPart, $"node {node} has two versions {state.Version}\n{this}");
+            if (!_inForce.TryAdd((node, state.Version), state.VersionedPart))
+                Assert.True(
+                    _inForce[(node, state.Version)] == state.VersionedPart,
+                    $"node {node} has two versions {state.Version}\n{this}"
+                );
         }
     }
 
@@ -180,7 +200,9 @@ internal sealed class WitnessWalk(Random random, string seed) : IDisposable
     {
         var (now, latest) = (port.Clock.Now, _cluster.Time.GetUtcNow() > _signed ? _cluster.Time.GetUtcNow() : _signed);
         Assert.True(now <= latest, $"node {node} shows {now:u}, and nobody has signed more than {latest:u}\n{this}");
-        if (node != Victim) Assert.True(now + FloorStep >= _floors[node], $"node {node} shows {now:u} after {_floors[node]:u}\n{this}");
-        if (port.State.Phase == EnclavePhase.Member) _floors[node] = now;
+        if (node != Victim)
+            Assert.True(now + FloorStep >= _floors[node], $"node {node} shows {now:u} after {_floors[node]:u}\n{this}");
+        if (port.State.Phase == EnclavePhase.Member)
+            _floors[node] = now;
     }
 }

@@ -12,9 +12,7 @@ internal sealed class CallSeeds
 {
     private readonly ConcurrentQueue<(EnclaveCallKind Kind, byte[] Body, byte[] Answer)> _passed = new();
 
-    private CallSeeds()
-    {
-    }
+    private CallSeeds() { }
 
     public static Lazy<Task<CallSeeds>> Recorded { get; } = new(RecordAsync);
 
@@ -51,7 +49,10 @@ internal sealed class CallSeeds
         _ = await one.AskAsync(new SessionKeyCall());
         _ = await one.AskAsync(new WrapKeyCall(KeyId.Parse("dealt")));
         _ = await one.TryAsync(new AddAuthoritiesCall(grid.Bundle()));
-        seeds.Add(new AnnounceRequestCall(key, grid.Approved(grid.Sign(key, next)).Request, []), first.Core is { } core ? new CorePort(core).State.Identity!.Request.ToArray() : []);
+        seeds.Add(
+            new AnnounceRequestCall(key, grid.Approved(grid.Sign(key, next)).Request, []),
+            first.Core is { } core ? new CorePort(core).State.Identity!.Request.ToArray() : []
+        );
         _ = await one.StatusAsync();
         _ = await one.AskAsync(new RecordsFromCall(0));
         _ = await one.AskAsync(grid.Approved(grid.DeleteKey(key, next)));
@@ -61,7 +62,8 @@ internal sealed class CallSeeds
 
         void Keep(EnclaveCallKind kind, ReadOnlyMemory<byte> body, Outcome<ReadOnlyMemory<byte>> answer)
         {
-            if (answer.Is(out var bytes, out _)) seeds._passed.Enqueue((kind, body.ToArray(), bytes.ToArray()));
+            if (answer.Is(out var bytes, out _))
+                seeds._passed.Enqueue((kind, body.ToArray(), bytes.ToArray()));
         }
 
         CorePort.Passed.Value = Keep;
@@ -70,18 +72,41 @@ internal sealed class CallSeeds
 
         List<byte[]> documents =
         [
-            [], .. grid.Authorities.Select(ca => ca.Der.ToArray()), .. grid.Admins.Select(admin => admin.Der.ToArray()), .. grid.Authorities.Select(ca => ca.List(1, grid.Start)),
-            grid.Bundle(), members.ToUtf8(), policy.ToUtf8(), next.ToUtf8(), grid.AdminPolicy.ToUtf8(), GridRights.Founding(CertificateIdentity.Client("ops").Value, new ClusterId(1)).ToUtf8(),
+            [],
+            .. grid.Authorities.Select(ca => ca.Der.ToArray()),
+            .. grid.Admins.Select(admin => admin.Der.ToArray()),
+            .. grid.Authorities.Select(ca => ca.List(1, grid.Start)),
+            grid.Bundle(),
+            members.ToUtf8(),
+            policy.ToUtf8(),
+            next.ToUtf8(),
+            grid.AdminPolicy.ToUtf8(),
+            GridRights.Founding(CertificateIdentity.Client("ops").Value, new ClusterId(1)).ToUtf8(),
             .. seeds._passed.SelectMany(call => (byte[][])[call.Body, call.Answer]),
         ];
         foreach (var folder in (string[])["tests/VaultGrid.Model.Tests/frozen", "tests/VaultGrid.Enclave.Tests/frozen", "samples"])
-            documents.AddRange(Directory.EnumerateFiles(Repository.PathOf(folder), "*.*", SearchOption.AllDirectories).Select(File.ReadAllBytes));
+            documents.AddRange(
+                Directory.EnumerateFiles(Repository.PathOf(folder), "*.*", SearchOption.AllDirectories).Select(File.ReadAllBytes)
+            );
         string[] texts =
         [
-            AuthorityBundle.Parse(grid.Bundle()).Value.ToPem(), "vaultgrid-ledger 1\nlisted 1 2026-03-01T12:00:00Z\n",
+            AuthorityBundle.Parse(grid.Bundle()).Value.ToPem(),
+            "vaultgrid-ledger 1\nlisted 1 2026-03-01T12:00:00Z\n",
             "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4", // BIP-173
         ];
-        foreach (var text in (string[])[.. texts, "m/44'/60'/0'/0/0", "m/84'/0'/*'/0/*", "vaultgrid://cluster/1/node/2", "0x00ff", "treasury", "1/2", "2026-01-02T03:04:05Z"])
+        foreach (
+            var text in (string[])
+                [
+                    .. texts,
+                    "m/44'/60'/0'/0/0",
+                    "m/84'/0'/*'/0/*",
+                    "vaultgrid://cluster/1/node/2",
+                    "0x00ff",
+                    "treasury",
+                    "1/2",
+                    "2026-01-02T03:04:05Z",
+                ]
+        )
             documents.Add(System.Text.Encoding.UTF8.GetBytes(text));
         seeds.All = documents;
         return seeds;
@@ -100,7 +125,10 @@ internal sealed class CallSeeds
         var call = grid.Call(new DomainParameters.Sign(domain.Keys.Hash, 0, new byte[32]));
         seeds.Add(call.Use(domain), domain.ToBytes());
         seeds.Add(grid.Bootstrapping(trust), domain.Keys.Bytes.ToArray());
-        seeds.Add(new RewrapDomainsCall(grid.Chain, trust.Hash, [SealedKeys.Of(domain).ToBytes()]), (await grid.EncryptAsync(1, domain)).Header.Bytes.ToArray());
+        seeds.Add(
+            new RewrapDomainsCall(grid.Chain, trust.Hash, [SealedKeys.Of(domain).ToBytes()]),
+            (await grid.EncryptAsync(1, domain)).Header.Bytes.ToArray()
+        );
         seeds.Add(new ChainsCall(), new HsmKey(grid.Chain, await grid.EntryAsync(1)).ToBytes());
         var second = await grid.NextAsync(trust, sealer: 1, 1);
         _ = await grid[1].AskAsync(new VerifyDomainCall(domain.ToBytes(), [trust.ToBytes()]));
@@ -108,7 +136,11 @@ internal sealed class CallSeeds
         seeds.Add(new ChainsCall(), WrittenBack.Of(rewrapped[0], "RewrappedDomain.Read")!);
         _ = await grid.LearnAsync(2, trust, second);
         seeds.Add(new RetireChainCall(grid.Chain), (await grid[2].AskAsync(new RetireChainCall(grid.Chain))).ToArray());
-        var bare = Trust.Of(TrustBody.Create(null, new TrustId(Guid.Empty), [await grid.EntryAsync(1, new TrustId(Guid.Empty), WrapKeyKind.Rsa3072)], [], 0).Value);
+        var bare = Trust.Of(
+            TrustBody
+                .Create(null, new TrustId(Guid.Empty), [await grid.EntryAsync(1, new TrustId(Guid.Empty), WrapKeyKind.Rsa3072)], [], 0)
+                .Value
+        );
         seeds.Add(DomainGrid.Learning(await grid.BootstrapAsync(1, bare)), []);
     }
 
@@ -118,27 +150,58 @@ internal sealed class CallSeeds
         byte[] asked = [1, 2, 3, 4, 5, 6, 7, 8];
         await using var shared = await SharedGrid.StartAsync();
         var client = new SharedClient(shared.Grid, "desk");
-        foreach (var (kind, protocol) in ((KeyKind, string)[])[(KeyKind.FrostSecp256k1, FrostProtocol.Name), (KeyKind.Ed25519, FrostProtocol.Name), (KeyKind.Bls, BlsSessions.ProtocolName)])
+        foreach (
+            var (kind, protocol) in ((KeyKind, string)[])
+                [
+                    (KeyKind.FrostSecp256k1, FrostProtocol.Name),
+                    (KeyKind.Ed25519, FrostProtocol.Name),
+                    (KeyKind.Bls, BlsSessions.ProtocolName),
+                ]
+        )
         {
             var made = await shared.Generate(kind, policy: shared.Policy(kind, kind.Name())).RunAsync();
             var audit = await new SharedSession(shared, made.Certified, protocol, "1/1", "2/2").PlanAsync(SessionPurpose.Audit, asked);
             await audit.OpenAsync(default);
             _ = await audit.SignAsync("2/1", default);
-            var said = await shared["2/2"].AskAsync(new BackupShareCall(made.Key, [.. shared.Grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))]));
+            var said = await shared["2/2"]
+                .AskAsync(new BackupShareCall(made.Key, [.. shared.Grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))]));
             _ = await shared["2/2"].AskAsync(new DescribeShareCall(made.Key));
             var input = VaultGrid.Protocols.Dise.DiseInput.Of("desk"u8, made.Key).Value;
             seeds.Add(new DescribeShareCall(made.Key), QuorumCertificate.Of(made.Key, []).ToBytes());
             seeds.Add(new DescribeShareCall(made.Key), new WireWriter().U8(1).Bytes(input.ToBytes()).Bytes(new byte[60]).ToArray());
-            seeds.Add(new DescribeShareCall(made.Key), new SessionHeader(protocol, 1, made.Key, made.Key, 1, new SessionSubject.Presign(), [new(1, 1, made.Key), new(2, 2, made.Key)]).Bytes.ToArray());
+            seeds.Add(
+                new DescribeShareCall(made.Key),
+                new SessionHeader(
+                    protocol,
+                    1,
+                    made.Key,
+                    made.Key,
+                    1,
+                    new SessionSubject.Presign(),
+                    [new(1, 1, made.Key), new(2, 2, made.Key)]
+                ).Bytes.ToArray()
+            );
             seeds.Add(new LearnVersionCall(made.Certified, null, default, []), input.ToBytes());
             seeds.Add(new BindingCeremonyCall(default, KeyId.Parse("shared")), []);
-            var subject = new SubjectParameters(new SigningSubject.Document(SigningAlgorithm.EthereumMessage, made.Key), Crypto.DerivationPath.Master);
+            var subject = new SubjectParameters(
+                new SigningSubject.Document(SigningAlgorithm.EthereumMessage, made.Key),
+                Crypto.DerivationPath.Master
+            );
             seeds.Add(new DescribeShareCall(made.Key), subject.ToBytes());
-            seeds.Add(new DescribeShareCall(made.Key), new RequestPart(new ReplacementDocument(asked, asked, made.Key).ToBytes(), asked, 1).ToBytes());
+            seeds.Add(
+                new DescribeShareCall(made.Key),
+                new RequestPart(new ReplacementDocument(asked, asked, made.Key).ToBytes(), asked, 1).ToBytes()
+            );
             seeds.Add(new DescribeShareCall(made.Key), new ReplacementDocument(asked, asked, made.Key).ToBytes());
             var refresh = await shared.Refresh(made.Certified, shared.RefreshRequest(made.Certified)).OpeningAsync();
             seeds.Add(new WithdrawCeremonyCall(refresh, [said]), new CeremonyStanding(made.Key, made.Key, made.Key, default).ToBytes());
-            seeds._passed.Enqueue((EnclaveCallKind.Perform, new RestoreDocument(said, [new OpenedPiece(1, made.Key, asked)]).ToBytes(), client.Sign(made.Key, new SigningSubject.Message(SigningAlgorithm.Schnorr, asked, null)).ToBytes()));
+            seeds._passed.Enqueue(
+                (
+                    EnclaveCallKind.Perform,
+                    new RestoreDocument(said, [new OpenedPiece(1, made.Key, asked)]).ToBytes(),
+                    client.Sign(made.Key, new SigningSubject.Message(SigningAlgorithm.Schnorr, asked, null)).ToBytes()
+                )
+            );
         }
 
         await using var dealt = new ThresholdGrid(clusters: 2);
@@ -147,15 +210,26 @@ internal sealed class CallSeeds
         _ = await (await TestSession.PlanAsync(dealt, deal, ["1/1", "2/1"], null, audit: asked)).SignAsync();
         var first = dealt.First(1);
         var documents = new[] { 1u, 2u }.Select(cluster => deal.Document(new ClusterId(cluster))).ToList();
-        seeds.Add(new DescribeThresholdCall(deal.Key), new DealPackage(documents[0].FirstPolicy, documents[0].Manifest, [.. documents.Select(document => document.Wrap)]).ToBytes());
+        seeds.Add(
+            new DescribeThresholdCall(deal.Key),
+            new DealPackage(documents[0].FirstPolicy, documents[0].Manifest, [.. documents.Select(document => document.Wrap)]).ToBytes()
+        );
         _ = await first.AskAsync(new DescribeThresholdCall(deal.Key));
         var backup = dealt.Grid.Approved(
             new BackupKeyRequest
             {
-                Key = deal.Key, Replaces = deal.Policy.Hash(), Id = dealt.Grid.NextId(), Cluster = new ClusterId(1), Clusters = deal.Request.Clusters, Policy = dealt.Grid.AdminPolicy.Hash(),
-                Revocations = 1, Expires = dealt.Grid.In(TimeSpan.FromHours(1)), Purpose = "for the safe",
+                Key = deal.Key,
+                Replaces = deal.Policy.Hash(),
+                Id = dealt.Grid.NextId(),
+                Cluster = new ClusterId(1),
+                Clusters = deal.Request.Clusters,
+                Policy = dealt.Grid.AdminPolicy.Hash(),
+                Revocations = 1,
+                Expires = dealt.Grid.In(TimeSpan.FromHours(1)),
+                Purpose = "for the safe",
             },
-            AdministratorList.Write([.. dealt.Grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))]));
+            AdministratorList.Write([.. dealt.Grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))])
+        );
         var backedUp = ((Performed.KeyBackedUp)await first.AskAsync(backup)).Backup;
         seeds.Add(new DescribeThresholdCall(deal.Key), backedUp.Statement.ToArray());
         seeds.Add(new DescribeThresholdCall(deal.Key), backup.Document.ToArray());
@@ -177,7 +251,11 @@ internal sealed class CallSeeds
 
     private sealed class Recorder(IEnclavePort port, CallSeeds seeds) : IEnclavePort
     {
-        public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(EnclaveCallKind kind, ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
+        public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(
+            EnclaveCallKind kind,
+            ReadOnlyMemory<byte> body,
+            CancellationToken cancellationToken
+        )
         {
             var answer = await port.CallAsync(kind, body, cancellationToken);
             seeds._passed.Enqueue((kind, body.ToArray(), answer.Is(out var bytes, out _) ? bytes.ToArray() : []));

@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave.Tests.Fuzz;
 
-/// <summary>A whole enclave behind its calls: whatever comes, it answers or refuses, has no fault of its own, and a refusal changes nothing.</summary>
+/// <summary>
+/// A whole enclave behind its calls: whatever comes, it answers or refuses, has no fault of its own, and a refusal changes nothing.
+/// </summary>
 internal sealed class CallTargets : IDisposable
 {
     private readonly TestGrid _grid = new(DateTimeOffset.UtcNow.AddDays(-1));
@@ -46,13 +48,17 @@ internal sealed class CallTargets : IDisposable
         if (outcome.Is(out _, out var refusal))
         {
             // A mutation that is still a good call may take effect; the next one finds an enclave as at first.
-            if (changed && kind == EnclaveCallKind.Provision) StartFresh();
-            else if (changed) StartMemberAsync().GetAwaiter().GetResult();
+            if (changed && kind == EnclaveCallKind.Provision)
+                StartFresh();
+            else if (changed)
+                StartMemberAsync().GetAwaiter().GetResult();
             return "answered";
         }
 
-        if (refusal.Code == RefusalCode.EnclaveFault) throw new DefectException($"the enclave had a fault: {refusal.Detail}");
-        if (changed) throw new DefectException($"refused with {refusal.Code}, and yet the store changed");
+        if (refusal.Code == RefusalCode.EnclaveFault)
+            throw new DefectException($"the enclave had a fault: {refusal.Detail}");
+        if (changed)
+            throw new DefectException($"refused with {refusal.Code}, and yet the store changed");
         return $"{refusal.Code}: {refusal.Detail}";
     }
 

@@ -40,18 +40,22 @@ internal sealed class DerTree
         var list = new List<DerTree>();
         while (bytes.Length > 0)
         {
-            if (bytes.Length < 2 || depth > 24 || (bytes[0] & 0x1f) == 0x1f) return null;
+            if (bytes.Length < 2 || depth > 24 || (bytes[0] & 0x1f) == 0x1f)
+                return null;
             var (tag, length, head) = (bytes[0], (int)bytes[1], 2);
             if (length >= 0x80)
             {
                 var count = length & 0x7f;
-                if (count is 0 or > 3 || bytes.Length < 2 + count) return null;
+                if (count is 0 or > 3 || bytes.Length < 2 + count)
+                    return null;
                 length = 0;
-                for (var i = 0; i < count; i++) length = (length << 8) | bytes[2 + i];
+                for (var i = 0; i < count; i++)
+                    length = (length << 8) | bytes[2 + i];
                 head += count;
             }
 
-            if (bytes.Length < head + length) return null;
+            if (bytes.Length < head + length)
+                return null;
             var content = bytes.Slice(head, length);
             var children = (tag & Constructed) != 0 ? ParseList(content, depth + 1) : null;
             list.Add(new DerTree(tag, content.ToArray(), children));

@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace VaultGrid.Enclave.Tests.Fuzz;
 
 /// <summary>
-/// Throws bytes at one target. What led to an answer that was not seen before is kept and built upon: the target's own words, without their numbers, stand
-/// for the way that was taken through its code.
+/// Throws bytes at one target. What led to an answer that was not seen before is kept and built upon: the target's own words, without their
+/// numbers, stand for the way that was taken through its code.
 /// </summary>
 internal sealed partial class FuzzRun
 {
@@ -26,9 +26,11 @@ internal sealed partial class FuzzRun
     {
         (_target, _random) = (target, new Random(seed));
         _mutation = new Mutation(_random);
-        foreach (var input in seeds) Try(input);
+        foreach (var input in seeds)
+            Try(input);
         _found.Clear();
-        if (_pool.Count == 0) _pool.Add([]);
+        if (_pool.Count == 0)
+            _pool.Add([]);
     }
 
     /// <summary>Inputs beyond the seeds that led somewhere new.</summary>
@@ -41,7 +43,8 @@ internal sealed partial class FuzzRun
     /// <exception cref="DefectException">One of them showed a defect; the message holds it.</exception>
     public void Go(int count)
     {
-        for (var i = 0; i < count; i++) Try(_mutation.Next(_pool[_random.Next(_pool.Count)], _pool[_random.Next(_pool.Count)]));
+        for (var i = 0; i < count; i++)
+            Try(_mutation.Next(_pool[_random.Next(_pool.Count)], _pool[_random.Next(_pool.Count)]));
     }
 
     /// <summary>What a target makes of one input.</summary>
@@ -67,9 +70,12 @@ internal sealed partial class FuzzRun
         var way = Digits().Replace(WayOf(_target, input), "#");
 
         var spent = GC.GetAllocatedBytesForCurrentThread() - allocated;
-        if (spent > MostAllocated) throw Defect(_target, input, $"it took {spent} bytes of memory");
-        if (ThreadTime() - started > Longest) throw Defect(_target, input, $"it took {ThreadTime() - started} of a processor");
-        if (!_seen.Add(way) || _pool.Count >= LargestPool) return;
+        if (spent > MostAllocated)
+            throw Defect(_target, input, $"it took {spent} bytes of memory");
+        if (ThreadTime() - started > Longest)
+            throw Defect(_target, input, $"it took {ThreadTime() - started} of a processor");
+        if (!_seen.Add(way) || _pool.Count >= LargestPool)
+            return;
         _pool.Add(input);
         _found.Add(input);
     }
@@ -78,7 +84,9 @@ internal sealed partial class FuzzRun
     private static TimeSpan ThreadTime()
     {
         const int OfThisThread = 3;
-        return ReadClock(OfThisThread, out var time) == 0 ? TimeSpan.FromSeconds(time.Seconds) + TimeSpan.FromMicroseconds(time.Nanoseconds / 1000.0) : default;
+        return ReadClock(OfThisThread, out var time) == 0
+            ? TimeSpan.FromSeconds(time.Seconds) + TimeSpan.FromMicroseconds(time.Nanoseconds / 1000.0)
+            : default;
     }
 
     // int clock_gettime(clockid_t clockid, struct timespec *tp); 0 = done
@@ -87,7 +95,9 @@ internal sealed partial class FuzzRun
     private static extern int ReadClock(int clock, out Moment time);
 
     private static DefectException Defect(FuzzTarget target, byte[] input, string what) =>
-        new($"{target.Name}: {what}\ninput ({input.Length} bytes), to be kept in tests/fuzz/corpus/{target.Name}:\n{Convert.ToBase64String(input)}");
+        new(
+            $"{target.Name}: {what}\ninput ({input.Length} bytes), to be kept in tests/fuzz/corpus/{target.Name}:\n{Convert.ToBase64String(input)}"
+        );
 
     /// <summary>struct timespec { time_t tv_sec; long tv_nsec; }</summary>
     [StructLayout(LayoutKind.Sequential)]

@@ -11,8 +11,31 @@ internal sealed class Mutation(Random random)
 {
     private const int LongestInput = 128 * 1024;
 
-    private static readonly uint[] Interesting = [0, 1, 2, 0x7f, 0x80, 0xff, 0x100, 0x7fff, 0x8000, 0xffff, 0x1_0000, 0x7fff_ffff, 0x8000_0000, 0xffff_fffe, 0xffff_ffff];
-    private static readonly string[] Texts = ["", "null", "\u0000", "0", "-1", "1e400", "0x", "\\ud800", "ü", "../..", "vaultgrid://", new('a', 3000), "\"", "none"];
+    // csharpier-ignore
+    private static readonly uint[] Interesting =
+    [
+        0, 1, 2, 0x7f,
+        0x80, 0xff, 0x100, 0x7fff,
+        0x8000, 0xffff, 0x1_0000, 0x7fff_ffff,
+        0x8000_0000, 0xffff_fffe, 0xffff_ffff,
+    ];
+    private static readonly string[] Texts =
+    [
+        "",
+        "null",
+        "\u0000",
+        "0",
+        "-1",
+        "1e400",
+        "0x",
+        "\\ud800",
+        "ü",
+        "../..",
+        "vaultgrid://",
+        new('a', 3000),
+        "\"",
+        "none",
+    ];
 
     /// <summary>Another input, made of one and at times of a second.</summary>
     public byte[] Next(byte[] from, byte[] other)
@@ -23,13 +46,15 @@ internal sealed class Mutation(Random random)
             0 or 1 when from is [(byte)'{', ..] && OfJson(from) is { } json => json,
             _ => from,
         };
-        for (var changes = ReferenceEquals(bytes, from) ? 1 + random.Next(3) : random.Next(2); changes > 0; changes--) bytes = Change(bytes, other);
+        for (var changes = ReferenceEquals(bytes, from) ? 1 + random.Next(3) : random.Next(2); changes > 0; changes--)
+            bytes = Change(bytes, other);
         return bytes.Length > LongestInput ? bytes[..LongestInput] : bytes;
     }
 
     private byte[] Change(byte[] from, byte[] other)
     {
-        if (from.Length == 0) return [.. other.Take(random.Next(64))];
+        if (from.Length == 0)
+            return [.. other.Take(random.Next(64))];
         var at = random.Next(from.Length);
         var length = Math.Min(from.Length - at, 1 + random.Next(random.Next(4) == 0 ? from.Length : 16));
         var bytes = (byte[])from.Clone();
@@ -52,7 +77,15 @@ internal sealed class Mutation(Random random)
             case 6 when from.Length >= 4:
                 var place = random.Next(from.Length - 3);
                 var value = BinaryPrimitives.ReadUInt32BigEndian(bytes.AsSpan(place));
-                BinaryPrimitives.WriteUInt32BigEndian(bytes.AsSpan(place), random.Next(3) switch { 0 => value + 1, 1 => value - 1, _ => Interesting[random.Next(Interesting.Length)] });
+                BinaryPrimitives.WriteUInt32BigEndian(
+                    bytes.AsSpan(place),
+                    random.Next(3) switch
+                    {
+                        0 => value + 1,
+                        1 => value - 1,
+                        _ => Interesting[random.Next(Interesting.Length)],
+                    }
+                );
                 return bytes;
             case 7:
                 return [.. bytes, .. other.Take(length)];
@@ -86,7 +119,8 @@ internal sealed class Mutation(Random random)
                 with.Reverse();
                 break;
             default:
-                if (with is null) node.Content = Change(node.Content, other);
+                if (with is null)
+                    node.Content = Change(node.Content, other);
                 break;
         }
 
@@ -99,8 +133,10 @@ internal sealed class Mutation(Random random)
         {
             var root = JsonNode.Parse(from)!.AsObject();
             var holder = root;
-            while (holder.Count > 0 && random.Next(3) == 0 && holder.ElementAt(random.Next(holder.Count)).Value is JsonObject inner) holder = inner;
-            if (holder.Count == 0) return null;
+            while (holder.Count > 0 && random.Next(3) == 0 && holder.ElementAt(random.Next(holder.Count)).Value is JsonObject inner)
+                holder = inner;
+            if (holder.Count == 0)
+                return null;
             var (name, value) = holder.ElementAt(random.Next(holder.Count));
             switch (random.Next(7))
             {
@@ -114,11 +150,17 @@ internal sealed class Mutation(Random random)
                     holder[name] = Texts[random.Next(Texts.Length)];
                     break;
                 case 3:
-                    holder[name] = random.Next(3) switch { 0 => null, 1 => JsonValue.Create(random.NextInt64()), _ => JsonValue.Create(random.NextDouble()) };
+                    holder[name] = random.Next(3) switch
+                    {
+                        0 => null,
+                        1 => JsonValue.Create(random.NextInt64()),
+                        _ => JsonValue.Create(random.NextDouble()),
+                    };
                     break;
                 case 4:
                     JsonNode nest = new JsonArray();
-                    for (var depth = random.Next(80); depth > 0; depth--) nest = new JsonArray(nest);
+                    for (var depth = random.Next(80); depth > 0; depth--)
+                        nest = new JsonArray(nest);
                     holder[name] = nest;
                     break;
                 case 5:

@@ -3,8 +3,8 @@ using System.Reflection;
 namespace VaultGrid.Enclave.Tests.Fuzz;
 
 /// <summary>
-/// Every parser of these assemblies by its shape: a static method named Parse, Read or Decode that takes bytes or text alone and answers an Outcome, or that reads
-/// one value of a message. One that is added later is found by itself.
+/// Every parser of these assemblies by its shape: a static method named Parse, Read or Decode that takes bytes or text alone and answers an
+/// Outcome, or that reads one value of a message. One that is added later is found by itself.
 /// </summary>
 internal static class ParserDiscovery
 {
@@ -12,8 +12,12 @@ internal static class ParserDiscovery
 
     private static readonly Assembly[] Assemblies =
     [
-        typeof(Crypto.PublicKey).Assembly, typeof(Model.RequestDocument).Assembly, typeof(EnclaveStatus).Assembly, typeof(EnclaveCore).Assembly,
-        typeof(Protocols.Vote).Assembly, typeof(Ceremony.Approvals.Approver).Assembly,
+        typeof(Crypto.PublicKey).Assembly,
+        typeof(Model.RequestDocument).Assembly,
+        typeof(EnclaveStatus).Assembly,
+        typeof(EnclaveCore).Assembly,
+        typeof(Protocols.Vote).Assembly,
+        typeof(Ceremony.Approvals.Approver).Assembly,
     ];
 
     private delegate TAnswer FromBytes<TAnswer>(ReadOnlySpan<byte> bytes);
@@ -24,7 +28,9 @@ internal static class ParserDiscovery
 
     private delegate TAnswer FromWire<TAnswer>(ref WireReader reader);
 
-    /// <summary>Told of every value that a parser took, of the parser, and whether the value was written back, where somebody wants to know.</summary>
+    /// <summary>
+    /// Told of every value that a parser took, of the parser, and whether the value was written back, where somebody wants to know.
+    /// </summary>
     [ThreadStatic]
     private static Action<object, string, bool>? _taken;
 
@@ -32,19 +38,28 @@ internal static class ParserDiscovery
     /// <returns>What each parser took, by its name, and the parsers whose values nothing writes back.</returns>
     public static (ILookup<string, byte[]> Taken, SortedSet<string> Uncompared) TakeApart(IEnumerable<byte[]> documents)
     {
-        var (pieces, targets, taken, uncompared) = (new Pieces(), All().ToList(), new List<(string Target, byte[] Document)>(), new SortedSet<string>(StringComparer.Ordinal));
-        foreach (var document in documents) pieces.Add(document);
+        var (pieces, targets, taken, uncompared) = (
+            new Pieces(),
+            All().ToList(),
+            new List<(string Target, byte[] Document)>(),
+            new SortedSet<string>(StringComparer.Ordinal)
+        );
+        foreach (var document in documents)
+            pieces.Add(document);
         _taken = (value, parser, isCompared) =>
         {
             pieces.Add(value);
-            if (!isCompared) uncompared.Add(parser);
+            if (!isCompared)
+                uncompared.Add(parser);
         };
         try
         {
             for (var next = 0; next < pieces.All.Count; next++)
             {
                 var piece = pieces.All[next];
-                taken.AddRange(targets.Where(target => FuzzRun.WayOf(target, piece) == FuzzTarget.Accepted).Select(target => (target.Name, piece)));
+                taken.AddRange(
+                    targets.Where(target => FuzzRun.WayOf(target, piece) == FuzzTarget.Accepted).Select(target => (target.Name, piece))
+                );
             }
         }
         finally
@@ -60,7 +75,7 @@ internal static class ParserDiscovery
         from type in assembly.GetTypes()
         where !type.ContainsGenericParameters
         from method in type.GetMethods(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
-        where Names.Contains(method.Name) && !method.IsPrivate && !method.ContainsGenericParameters 
+        where Names.Contains(method.Name) && !method.IsPrivate && !method.ContainsGenericParameters
         from target in method.GetParameters().Length switch
         {
             1 => Target(type, method) is { } alone ? [alone] : Array.Empty<FuzzTarget>(),
@@ -72,19 +87,32 @@ internal static class ParserDiscovery
     // Documents that are read under a group, beside a cache, or as one of several kinds.
     private static IEnumerable<FuzzTarget> InContext(Type type, MethodInfo method)
     {
-        if (method.ReturnType is not { IsGenericType: true } answer || answer.GetGenericTypeDefinition() != typeof(Outcome<>)) return [];
+        if (method.ReturnType is not { IsGenericType: true } answer || answer.GetGenericTypeDefinition() != typeof(Outcome<>))
+            return [];
         Type[] takes = [.. method.GetParameters().Select(parameter => parameter.ParameterType)];
         var bytesFirst = takes[0] == typeof(ReadOnlySpan<byte>);
-        if (!bytesFirst && takes[1] != typeof(ReadOnlySpan<byte>)) return [];
+        if (!bytesFirst && takes[1] != typeof(ReadOnlySpan<byte>))
+            return [];
         var context = takes[bytesFirst ? 1 : 0];
-        object[] values = context == typeof(Model.Certificates.CertificateCache) ? [new Model.Certificates.CertificateCache()]
-            : context == typeof(VaultGrid.Crypto.Groups.PrimeGroup) ? [VaultGrid.Crypto.Groups.PrimeGroup.Secp256k1, VaultGrid.Crypto.Groups.PrimeGroup.Ed25519, VaultGrid.Crypto.Groups.PrimeGroup.Bls12381G1]
+        object[] values =
+            context == typeof(Model.Certificates.CertificateCache) ? [new Model.Certificates.CertificateCache()]
+            : context == typeof(VaultGrid.Crypto.Groups.PrimeGroup)
+                ?
+                [
+                    VaultGrid.Crypto.Groups.PrimeGroup.Secp256k1,
+                    VaultGrid.Crypto.Groups.PrimeGroup.Ed25519,
+                    VaultGrid.Crypto.Groups.PrimeGroup.Bls12381G1,
+                ]
             : context.IsEnum ? [.. Enum.GetValues(context).Cast<object>()]
             : [];
-        if (values.Length == 0) return [];
-        var maker = typeof(ParserDiscovery).GetMethod(bytesFirst ? nameof(OfSpanWith) : nameof(OfWithSpan), BindingFlags.Static | BindingFlags.NonPublic)!
+        if (values.Length == 0)
+            return [];
+        var maker = typeof(ParserDiscovery)
+            .GetMethod(bytesFirst ? nameof(OfSpanWith) : nameof(OfWithSpan), BindingFlags.Static | BindingFlags.NonPublic)!
             .MakeGenericMethod(context, answer.GetGenericArguments()[0]);
-        return values.Select(value => (FuzzTarget)maker.Invoke(null, [$"{type.Name}.{method.Name}.{(values.Length > 1 ? value : context.Name)}", method, value])!);
+        return values.Select(value =>
+            (FuzzTarget)maker.Invoke(null, [$"{type.Name}.{method.Name}.{(values.Length > 1 ? value : context.Name)}", method, value])!
+        );
     }
 
     private static FuzzTarget OfSpanWith<TContext, T>(string name, MethodInfo method, TContext context)
@@ -113,15 +141,25 @@ internal static class ParserDiscovery
             (true, _) when takes == typeof(string) && type.Namespace is not "VaultGrid.Enclave" => Make(nameof(OfText), name, method),
 
             // The enclave's own store and hardware are read behind a seal: the store's target covers them.
-            (false, _) when takes == typeof(WireReader).MakeByRefType() && type.Assembly != typeof(EnclaveCore).Assembly && method.ReturnType != typeof(void) => Make(nameof(OfWire), name, method),
+            (false, _)
+                when takes == typeof(WireReader).MakeByRefType()
+                    && type.Assembly != typeof(EnclaveCore).Assembly
+                    && method.ReturnType != typeof(void) => Make(nameof(OfWire), name, method),
             _ => null,
         };
     }
 
     private static FuzzTarget Make(string maker, string name, MethodInfo method)
     {
-        var answer = method.ReturnType is { IsGenericType: true } outcome && outcome.GetGenericTypeDefinition() == typeof(Outcome<>) ? outcome.GetGenericArguments()[0] : method.ReturnType;
-        return (FuzzTarget)typeof(ParserDiscovery).GetMethod(maker, BindingFlags.Static | BindingFlags.NonPublic)!.MakeGenericMethod(answer).Invoke(null, [name, method])!;
+        var answer =
+            method.ReturnType is { IsGenericType: true } outcome && outcome.GetGenericTypeDefinition() == typeof(Outcome<>)
+                ? outcome.GetGenericArguments()[0]
+                : method.ReturnType;
+        return (FuzzTarget)
+            typeof(ParserDiscovery)
+                .GetMethod(maker, BindingFlags.Static | BindingFlags.NonPublic)!
+                .MakeGenericMethod(answer)
+                .Invoke(null, [name, method])!;
     }
 
     private static FuzzTarget OfSpan<T>(string name, MethodInfo method)
@@ -156,8 +194,10 @@ internal static class ParserDiscovery
         {
             var reader = new WireReader(bytes);
             var value = read(ref reader);
-            if (!reader.End("it", out var refusal)) return refusal.Detail;
-            if (value is not null) Took(value, name, WrittenBack.Check(value, name, bytes));
+            if (!reader.End("it", out var refusal))
+                return refusal.Detail;
+            if (value is not null)
+                Took(value, name, WrittenBack.Check(value, name, bytes));
             return FuzzTarget.Accepted;
         });
     }
@@ -167,7 +207,8 @@ internal static class ParserDiscovery
     private static string Way<T>(Outcome<T> outcome, string name, byte[] bytes, string? text = null)
         where T : notnull
     {
-        if (!outcome.Is(out var value, out var refusal)) return $"{refusal.Code}: {refusal.Detail}";
+        if (!outcome.Is(out var value, out var refusal))
+            return $"{refusal.Code}: {refusal.Detail}";
         Took(value, name, text is null ? WrittenBack.Check(value, name, bytes) : WrittenBack.CheckText(value, name, text));
         (value as IDisposable)?.Dispose();
         return FuzzTarget.Accepted;

@@ -5,8 +5,9 @@ using VaultGrid.Enclave.Contracts.Framing;
 namespace VaultGrid.Enclave.Tests.Fuzz;
 
 /// <summary>
-/// One value has one encoding: what a parser takes is written again and compared. A value finds its writer by its shape: <c>Write(WireWriter, T)</c> or <c>Write(WireWriter)</c> beside a
-/// <c>Read</c>, <c>ToBytes()</c> or <c>ToUtf8()</c> beside a <c>Parse</c>, <c>ToString()</c> for text. Of one that is named by the very bytes that it was read from, those that it keeps are compared.
+/// One value has one encoding: what a parser takes is written again and compared. A value finds its writer by its shape:
+/// <c>Write(WireWriter, T)</c> or <c>Write(WireWriter)</c> beside a <c>Read</c>, <c>ToBytes()</c> or <c>ToUtf8()</c> beside a <c>Parse</c>,
+/// <c>ToString()</c> for text. Of one that is named by the very bytes that it was read from, those that it keeps are compared.
 /// </summary>
 internal static class WrittenBack
 {
@@ -35,27 +36,36 @@ internal static class WrittenBack
     private static readonly ConcurrentDictionary<(Type, string), Func<object, byte[]?>?> Writers = new();
 
     /// <summary>The bytes of a value that a parser of this name gave; null where nothing writes it.</summary>
-    public static byte[]? Of(object value, string target) => Writers.GetOrAdd((value.GetType(), MethodOf(target)), key => Find(key.Item1, key.Item2))?.Invoke(value);
+    public static byte[]? Of(object value, string target) =>
+        Writers.GetOrAdd((value.GetType(), MethodOf(target)), key => Find(key.Item1, key.Item2))?.Invoke(value);
 
     /// <summary>Compares them with what was read.</summary>
     /// <returns>False where nothing writes the value and no reason is given.</returns>
     /// <exception cref="DefectException">They differ.</exception>
     public static bool Check(object value, string target, ReadOnlySpan<byte> read)
     {
-        if (Exceptions.ContainsKey(string.Join('.', target.Split('.').Take(2)))) return true;
-        if (Of(value, target) is not { } written) return false;
-        if (value is FrameHeader ? read.StartsWith(written) : read.SequenceEqual(written)) return true;
+        if (Exceptions.ContainsKey(string.Join('.', target.Split('.').Take(2))))
+            return true;
+        if (Of(value, target) is not { } written)
+            return false;
+        if (value is FrameHeader ? read.StartsWith(written) : read.SequenceEqual(written))
+            return true;
         throw new DefectException($"it took one encoding and writes another: {Convert.ToHexString(written)}");
     }
 
     /// <summary>The same of text; where a type says nothing of itself there is nothing to compare.</summary>
     public static bool CheckText(object value, string target, string read)
     {
-        if (Exceptions.ContainsKey(target)) return true;
+        if (Exceptions.ContainsKey(target))
+            return true;
         var type = value.GetType();
         var written = type.GetMethod("ToText", []) is { } own ? (string)own.Invoke(value, null)! : value.ToString()!;
-        var isDescription = written == type.ToString() || written.StartsWith($"{type.Name} {{", StringComparison.Ordinal) || written.Contains("redacted", StringComparison.Ordinal);
-        if (written != read && !isDescription) throw new DefectException($"it took one text and writes another: {written}");
+        var isDescription =
+            written == type.ToString()
+            || written.StartsWith($"{type.Name} {{", StringComparison.Ordinal)
+            || written.Contains("redacted", StringComparison.Ordinal);
+        if (written != read && !isDescription)
+            throw new DefectException($"it took one text and writes another: {written}");
         return written == read;
     }
 
@@ -64,27 +74,35 @@ internal static class WrittenBack
     private static Func<object, byte[]?>? Find(Type type, string parser)
     {
         const BindingFlags Any = BindingFlags.Static | BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
-        if (type == typeof(RequestDocument)) return value => RequestDocument.Of(((RequestDocument)value).Request).Utf8.ToArray();
-        if (type == typeof(ReadOnlyMemory<byte>[])) return value => AdministratorList.Write((ReadOnlyMemory<byte>[])value);
-        if (type == typeof(FrameHeader)) return value => Written((FrameHeader)value);
+        if (type == typeof(RequestDocument))
+            return value => RequestDocument.Of(((RequestDocument)value).Request).Utf8.ToArray();
+        if (type == typeof(ReadOnlyMemory<byte>[]))
+            return value => AdministratorList.Write((ReadOnlyMemory<byte>[])value);
+        if (type == typeof(FrameHeader))
+            return value => Written((FrameHeader)value);
         if (parser == "Read")
         {
             for (var owner = type; owner is not null && owner != typeof(object); owner = owner.BaseType)
             {
-                if (owner.GetMethod("Write", Any, [typeof(WireWriter), owner]) is { IsStatic: true } beside) return value => Wire(writer => beside.Invoke(null, [writer, value]));
-                if (owner.GetMethod("Write", Any, [typeof(WireWriter)]) is { IsStatic: false } own) return value => Wire(writer => own.Invoke(value, [writer]));
+                if (owner.GetMethod("Write", Any, [typeof(WireWriter), owner]) is { IsStatic: true } beside)
+                    return value => Wire(writer => beside.Invoke(null, [writer, value]));
+                if (owner.GetMethod("Write", Any, [typeof(WireWriter)]) is { IsStatic: false } own)
+                    return value => Wire(writer => own.Invoke(value, [writer]));
             }
         }
 
         foreach (var name in (string[])["ToBytes", "ToUtf8", "Encode"])
         {
-            if (type.GetMethod(name, Any, []) is { IsStatic: false } own && own.ReturnType == typeof(byte[])) return value => (byte[])own.Invoke(value, null)!;
+            if (type.GetMethod(name, Any, []) is { IsStatic: false } own && own.ReturnType == typeof(byte[]))
+                return value => (byte[])own.Invoke(value, null)!;
         }
 
         foreach (var kept in ((string[])["Compressed", "Bytes", "Der", "Spki"]).Select(name => type.GetProperty(name)))
         {
-            if (kept?.PropertyType == typeof(ReadOnlyMemory<byte>)) return value => ((ReadOnlyMemory<byte>)kept.GetValue(value)!).ToArray();
-            if (kept?.PropertyType == typeof(ReadOnlySpan<byte>)) return value => kept.GetMethod!.CreateDelegate<Spanned>(value)().ToArray();
+            if (kept?.PropertyType == typeof(ReadOnlyMemory<byte>))
+                return value => ((ReadOnlyMemory<byte>)kept.GetValue(value)!).ToArray();
+            if (kept?.PropertyType == typeof(ReadOnlySpan<byte>))
+                return value => kept.GetMethod!.CreateDelegate<Spanned>(value)().ToArray();
         }
 
         return null;

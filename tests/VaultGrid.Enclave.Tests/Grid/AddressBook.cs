@@ -13,7 +13,8 @@ internal static class AddressBook
     /// <summary>The next policy, with a book that differs from that of every other number.</summary>
     public static KeyPolicy NextWithBook(this KeyPolicy policy, SigningAlgorithm algorithm = SigningAlgorithm.EthereumTransaction)
     {
-        var addresses = Enumerable.Range((int)policy.Number, Size)
+        var addresses = Enumerable
+            .Range((int)policy.Number, Size)
             .Select(i => NamedAddress.TryParse($"book 0x{i:D40}", out var address) ? address : throw new FormatException());
         var coin = PolicyToken.TryParse("eip155:1/coin ETH 18", out var token) ? token : throw new FormatException();
         var rules = PolicyRules.Create([PolicyRule.Understand("permit transfer to book").Value], [coin], addresses, []).Value;

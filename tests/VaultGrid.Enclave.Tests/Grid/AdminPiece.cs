@@ -7,7 +7,13 @@ namespace VaultGrid.Enclave.Tests;
 internal static class AdminPiece
 {
     /// <summary>Opens the piece of an administrator and seals it to the enclave that restores.</summary>
-    public static OpenedPiece Open(IReadOnlyList<BackupPiece> pieces, byte[] header, ForgedCertificate admin, int place, SessionKeyStatement session)
+    public static OpenedPiece Open(
+        IReadOnlyList<BackupPiece> pieces,
+        byte[] header,
+        ForgedCertificate admin,
+        int place,
+        SessionKeyStatement session
+    )
     {
         using var key = P256AgreementKey.Import(SecretBytes.Take(((ECDsa)admin.Key).ExportParameters(true).D!)).Value;
         using var piece = SealedBox.Open(key, header, header, pieces[place].Sealed.Span).Value;

@@ -2,7 +2,10 @@ using System.Reflection;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Holds an enclave at a moment that otherwise passes between two instructions of another thread, or that takes years to come, until it is disposed of.</summary>
+/// <summary>
+/// Holds an enclave at a moment that otherwise passes between two instructions of another thread, or that takes years to come, until it is
+/// disposed of.
+/// </summary>
 internal sealed class Moment(Action end) : IDisposable
 {
     private const BindingFlags Private = BindingFlags.Instance | BindingFlags.NonPublic;

@@ -2,7 +2,9 @@ using System.Runtime.CompilerServices;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>An ordinary run is short and draws the same numbers each time; one with SOAK=1 or VAULTGRID_LONG goes on, with new ones.</summary>
+/// <summary>
+/// An ordinary run is short and draws the same numbers each time; one with SOAK=1 or VAULTGRID_LONG goes on, with new ones.
+/// </summary>
 internal static class Soak
 {
     private static readonly string? Long = Environment.GetEnvironmentVariable("VAULTGRID_LONG");
@@ -15,7 +17,11 @@ internal static class Soak
     [ModuleInitializer]
     internal static void FixSeed()
     {
-        if (!IsOn && Environment.GetEnvironmentVariable("VAULTGRID_FUZZ_HOURS") is null && Environment.GetEnvironmentVariable("VAULTGRID_SEED") is null or "")
+        if (
+            !IsOn
+            && Environment.GetEnvironmentVariable("VAULTGRID_FUZZ_HOURS") is null
+            && Environment.GetEnvironmentVariable("VAULTGRID_SEED") is null or ""
+        )
             Environment.SetEnvironmentVariable("VAULTGRID_SEED", "1");
     }
 }

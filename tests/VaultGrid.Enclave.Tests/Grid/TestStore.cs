@@ -45,7 +45,8 @@ internal sealed class TestStore : IDisposable
     {
         var adapter = Adapter?.Invoke() ?? new SoftwareAdapter(KeyFileSecret.Read(KeyFile).Value);
         var directory = StoreDirectory.Take(StoreFolder).Value;
-        if (SealedVault.Open(directory, adapter, Guard, _time, Probe, Witnesses, Audit).Is(out var vault, out var refusal)) return Core = new EnclaveCore(vault, adapter, _time);
+        if (SealedVault.Open(directory, adapter, Guard, _time, Probe, Witnesses, Audit).Is(out var vault, out var refusal))
+            return Core = new EnclaveCore(vault, adapter, _time);
         directory.Dispose();
         adapter.Dispose();
         return refusal;
@@ -79,19 +80,24 @@ internal sealed class TestStore : IDisposable
     /// <summary>Ends the enclave as a kill does: it writes nothing more.</summary>
     public void Kill()
     {
-        if (Core is null) return;
-        using (Moment.Of(new CorePort(Core).Services.Vault, "_broken", true)) Stop();
+        if (Core is null)
+            return;
+        using (Moment.Of(new CorePort(Core).Services.Vault, "_broken", true))
+            Stop();
     }
 
     /// <summary>The whole disk as it is now; the enclave must be stopped.</summary>
-    public Disk Copy() => new(Directory.GetFiles(StoreFolder, "*", SearchOption.AllDirectories).ToDictionary(file => file, File.ReadAllBytes));
+    public Disk Copy() =>
+        new(Directory.GetFiles(StoreFolder, "*", SearchOption.AllDirectories).ToDictionary(file => file, File.ReadAllBytes));
 
     /// <summary>Ends the enclave and puts an older disk back.</summary>
     public void PutBack(Disk disk)
     {
         Kill();
-        foreach (var file in Directory.GetFiles(StoreFolder, "*", SearchOption.AllDirectories)) File.Delete(file);
-        foreach (var (file, content) in disk.Files) File.WriteAllBytes(file, content);
+        foreach (var file in Directory.GetFiles(StoreFolder, "*", SearchOption.AllDirectories))
+            File.Delete(file);
+        foreach (var (file, content) in disk.Files)
+            File.WriteAllBytes(file, content);
     }
 
     public void Dispose()

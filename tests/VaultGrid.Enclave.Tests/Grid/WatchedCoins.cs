@@ -5,7 +5,10 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>Coins of an account, as somebody has them who knows its extended public key alone.</summary>
 internal static class WatchedCoins
 {
-    /// <summary>A PSBT (BIP-174) that spends a million satoshi at each of an account's receiving addresses, at most five, and pays all but a fee to somebody.</summary>
+    /// <summary>
+    /// A PSBT (BIP-174) that spends a million satoshi at each of an account's receiving addresses, at most five, and pays all but a fee to
+    /// somebody.
+    /// </summary>
     public static byte[] Spending(ExtendedPublicKey account, params uint[] indexes) => Spending(account, null, indexes);
 
     /// <summary>The same with half a million satoshi that return to a place below the account.</summary>
@@ -22,7 +25,18 @@ internal static class WatchedCoins
             };
             inputs.Add(new TransactionInput(new Outpoint(previous.Id, 0)));
             byte[] origin = [.. BitConverter.GetBytes(0), .. BitConverter.GetBytes(0), .. BitConverter.GetBytes(index)];
-            maps.Add([1, 0, (byte)previous.ToBytes().Length, .. previous.ToBytes(), 34, 6, .. key.Compressed, (byte)origin.Length, .. origin, 0]);
+            maps.Add([
+                1,
+                0,
+                (byte)previous.ToBytes().Length,
+                .. previous.ToBytes(),
+                34,
+                6,
+                .. key.Compressed,
+                (byte)origin.Length,
+                .. origin,
+                0,
+            ]);
         }
 
         var somebody = new byte[22];
@@ -37,7 +51,11 @@ internal static class WatchedCoins
             left -= Change;
         }
 
-        var unsigned = new BitcoinTransaction { Inputs = [.. inputs], Outputs = [.. returned, new TransactionOutput(left, somebody)] }.ToBytes();
+        var unsigned = new BitcoinTransaction
+        {
+            Inputs = [.. inputs],
+            Outputs = [.. returned, new TransactionOutput(left, somebody)],
+        }.ToBytes();
         return [0x70, 0x73, 0x62, 0x74, 0xFF, 1, 0, (byte)unsigned.Length, .. unsigned, 0, .. maps.SelectMany(map => map), 0];
     }
 }

@@ -4,7 +4,9 @@ using VaultGrid.Protocols.Sessions;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>What a coordinator brings to be put together is wrong in one thing: no signature comes of it, and no holder is blamed.</summary>
+/// <summary>
+/// What a coordinator brings to be put together is wrong in one thing: no signature comes of it, and no holder is blamed.
+/// </summary>
 public sealed class AggregationGuardTests(HolderSite site) : IClassFixture<HolderSite>
 {
     [Fact]
@@ -19,17 +21,34 @@ public sealed class AggregationGuardTests(HolderSite site) : IClassFixture<Holde
         await site.Holder.RefusesAsync(RefusalCode.RequestMalformed, good with { Request = new byte[1] });
         await MismatchAsync(good with { Plan = plan with { Purpose = SessionPurpose.Presign } }, "purpose and subject");
         await MismatchAsync(good with { Plan = plan with { ShareVersion = 2 } }, "shares of version 1");
-        await MismatchAsync(good with { Plan = plan with { Participants = [plan.Participants[0], await site.Outsider.AskAsync(new SessionKeyCall())] } }, "holds no share");
+        await MismatchAsync(
+            good with
+            {
+                Plan = plan with { Participants = [plan.Participants[0], await site.Outsider.AskAsync(new SessionKeyCall())] },
+            },
+            "holds no share"
+        );
         await MismatchAsync(good with { Plan = plan with { Protocol = BlsSessions.ProtocolName }, Packets = [] }, "of this protocol");
         await MismatchAsync(good with { Packets = [packets[0] with { Receiver = 1 }, .. packets.Skip(1)] }, "for the coordinator");
         await MismatchAsync(good with { Packets = [.. packets, packets[0]] }, "came twice");
         await MismatchAsync(good with { Packets = [.. packets.Skip(1)] }, "can't be put together");
         await MismatchAsync(good with { Packets = [.. packets.SkipLast(1)] }, "can't be put together");
 
-        var hardened = site.Grid.Sign(key.Key, HolderSite.PolicyOf(key), new SigningSubject.Message(KeyKind.FrostSecp256k1.Algorithm()!.Value, new byte[32], null), "m/0'");
+        var hardened = site.Grid.Sign(
+            key.Key,
+            HolderSite.PolicyOf(key),
+            new SigningSubject.Message(KeyKind.FrostSecp256k1.Algorithm()!.Value, new byte[32], null),
+            "m/0'"
+        );
         await site.Holder.RefusesAsync(RefusalCode.InputUnsupported, good with { Request = RequestDocument.Of(hardened).Utf8 });
         Refused.With(
-            RefusalCode.InputMalformed, SharedAccounts.Derive(FrostSuite.Taproot, site.Holder.Inside.Key(key.Key).Shared!.Key, new ApprovedMessage(key.Key, [1], DerivationPath.Master, "?")));
+            RefusalCode.InputMalformed,
+            SharedAccounts.Derive(
+                FrostSuite.Taproot,
+                site.Holder.Inside.Key(key.Key).Shared!.Key,
+                new ApprovedMessage(key.Key, [1], DerivationPath.Master, "?")
+            )
+        );
     }
 
     [Fact]
@@ -44,12 +63,21 @@ public sealed class AggregationGuardTests(HolderSite site) : IClassFixture<Holde
     {
         var (key, two) = await SignedAsync(KeyKind.FrostSecp256k1, FrostProtocol.Name);
         var (_, three) = await SignedAsync(KeyKind.FrostSecp256k1, FrostProtocol.Name, count: 3);
-        var messages = two.Packets.Append(three.Packets[^1]).Select(packet => RoundMessage.Parse(new WireReader(packet.Body.Span).Bytes(SessionPacket.Limit)).Value).ToList();
-        var (shared, asked) = (site.Holder.Inside.Key(key.Key).Shared!.Key, SessionApproval.Audited((SessionSubject.Audit)messages[0].Header.Subject));
+        var messages = two
+            .Packets.Append(three.Packets[^1])
+            .Select(packet => RoundMessage.Parse(new WireReader(packet.Body.Span).Bytes(SessionPacket.Limit)).Value)
+            .ToList();
+        var (shared, asked) = (
+            site.Holder.Inside.Key(key.Key).Shared!.Key,
+            SessionApproval.Audited((SessionSubject.Audit)messages[0].Header.Subject)
+        );
 
         // Past the check of headers: honest signers answer only for all of a session's commitments.
         var frost = typeof(SharedAggregation).GetMethod("Frost", BindingFlags.Static | BindingFlags.NonPublic)!;
-        var outcome = frost.Invoke(null, [KeyKind.FrostSecp256k1.Suite(), shared, asked, messages, shared.Parameters.Indices.ToArray(), new List<SessionPeer>()]);
+        var outcome = frost.Invoke(
+            null,
+            [KeyKind.FrostSecp256k1.Suite(), shared, asked, messages, shared.Parameters.Indices.ToArray(), new List<SessionPeer>()]
+        );
         Refused.With(RefusalCode.SessionMismatch, (Outcome<AggregateAnswer>)outcome!, "a share no signer");
     }
 
@@ -60,7 +88,8 @@ public sealed class AggregationGuardTests(HolderSite site) : IClassFixture<Holde
         var (key, signers) = (await site.Generate(kind).RunAsync(), HolderSite.Holders[..count]);
         var session = await new SharedSession(site.Shared, key.Certified, protocol, signers).PlanAsync(SessionPurpose.Audit, new byte[1]);
         var packets = (await session.OpenAsync(default)).Commitments.ToList();
-        foreach (var signer in protocol == FrostProtocol.Name ? signers : []) packets.AddRange((await site.Shared[signer].AskAsync(session.Step(signer, default))).Packets);
+        foreach (var signer in protocol == FrostProtocol.Name ? signers : [])
+            packets.AddRange((await site.Shared[signer].AskAsync(session.Step(signer, default))).Packets);
         var call = new AggregateCall(session.Plan, default, packets);
         Assert.False((await site.Holder.AskAsync(call)).Signature.IsEmpty);
         return (key, call);

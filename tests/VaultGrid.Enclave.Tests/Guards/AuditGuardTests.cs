@@ -17,7 +17,8 @@ public sealed class AuditGuardTests : IAsyncLifetime
         _signing = _grid.Approved(_grid.Sign(key, policy));
 
         // The store knows nothing of these.
-        for (var i = 0; i < 3; i++) await _node.AskAsync(_signing);
+        for (var i = 0; i < 3; i++)
+            await _node.AskAsync(_signing);
         _files = [.. AuditFiles.Of(_store).Order(StringComparer.Ordinal)];
     }
 
@@ -62,7 +63,8 @@ public sealed class AuditGuardTests : IAsyncLifetime
     public void Files_before_the_last_are_missed_at_the_start(int gone, string saying)
     {
         _store.Kill();
-        foreach (var file in _files[..^1].TakeLast(gone)) File.Delete(file);
+        foreach (var file in _files[..^1].TakeLast(gone))
+            File.Delete(file);
         Refused.With(RefusalCode.AuditTruncated, _store.TryStart(), saying);
     }
 
@@ -79,10 +81,15 @@ public sealed class AuditGuardTests : IAsyncLifetime
         var folder = Path.GetDirectoryName(_files[0])!;
         Directory.Delete(folder, recursive: true);
         File.WriteAllText(folder, "");
-        var (call, answer) = (new WireWriter(), new TaskCompletionSource<Outcome<ReadOnlyMemory<byte>>>(TaskCreationOptions.RunContinuationsAsynchronously));
+        var (call, answer) = (
+            new WireWriter(),
+            new TaskCompletionSource<Outcome<ReadOnlyMemory<byte>>>(TaskCreationOptions.RunContinuationsAsynchronously)
+        );
         _signing.Write(call);
-        if (isHandedOver) _store.Core!.Handle(_signing.Kind, call.Written, answer.SetResult);
-        else answer.SetResult(_store.Core!.Handle(_signing.Kind, call.Written));
+        if (isHandedOver)
+            _store.Core!.Handle(_signing.Kind, call.Written, answer.SetResult);
+        else
+            answer.SetResult(_store.Core!.Handle(_signing.Kind, call.Written));
         Refused.With(RefusalCode.EnclaveFault, await answer.Task, "could not be written");
     }
 }

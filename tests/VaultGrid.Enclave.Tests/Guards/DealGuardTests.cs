@@ -14,18 +14,31 @@ public sealed class DealGuardTests
         var cut = document with { Manifest = document.Manifest[..^1] };
 
         await node.RefusesAsync(RefusalCode.InputMalformed, import with { Document = import.Document[..^1] });
-        await node.RefusesAsync(RefusalCode.InputMalformed, site.Grid.Approved(deal.Request with { Manifest = DealManifest.HashOf(cut.Manifest.Span) }, cut.ToBytes()));
+        await node.RefusesAsync(
+            RefusalCode.InputMalformed,
+            site.Grid.Approved(deal.Request with { Manifest = DealManifest.HashOf(cut.Manifest.Span) }, cut.ToBytes())
+        );
         await node.RefusesAsync(RefusalCode.InputMalformed, import with { Document = cut.ToBytes() }, "not the one that it names");
-        await site.First(3).RefusesAsync(RefusalCode.RequestCluster, site.Grid.Approved(deal.Request with { Clusters = ClusterSet.Of(1, 2, 3) }, document.ToBytes()), "no part");
-        using (port.Showing(state => state with { Membership = TestGrid.Membership([2]) })) await node.RefusesAsync(RefusalCode.NodeNotMember, import);
+        await site.First(3)
+            .RefusesAsync(
+                RefusalCode.RequestCluster,
+                site.Grid.Approved(deal.Request with { Clusters = ClusterSet.Of(1, 2, 3) }, document.ToBytes()),
+                "no part"
+            );
+        using (port.Showing(state => state with { Membership = TestGrid.Membership([2]) }))
+            await node.RefusesAsync(RefusalCode.NodeNotMember, import);
 
         var (request, before) = (RequestDocument.Of(deal.Request), port.State);
         PlantedKey.Into(node, deal);
         var key = port.Key(deal.Key);
         Refused.With(RefusalCode.EnclaveBusy, port.Keys.Imports.Import(request, deal.Request, import, null, before));
-        Refused.With(RefusalCode.StateConflict, port.Keys.Imports.Import(request, deal.Request, import, new CheckedKey(key), before with { WrapKeys = [] }));
+        Refused.With(
+            RefusalCode.StateConflict,
+            port.Keys.Imports.Import(request, deal.Request, import, new CheckedKey(key), before with { WrapKeys = [] })
+        );
 
-        using (Moment.Closed(key.Threshold!.Share)) await node.RefusesAsync(RefusalCode.KeyBroken, new CheckKeyCall(deal.Key), "destroyed");
+        using (Moment.Closed(key.Threshold!.Share))
+            await node.RefusesAsync(RefusalCode.KeyBroken, new CheckKeyCall(deal.Key), "destroyed");
         Assert.True(key.Threshold.Share.TryTake(out var lease));
         var shares = CorePort.Field<object?[]>(CorePort.Field<object>(lease.Value.Share, "_shares"), "_shares");
         using (lease)
@@ -44,13 +57,22 @@ public sealed class DealGuardTests
         Refused.With(RefusalCode.RequestMalformed, Open(evidence.Birth.Request[..^1], manifest));
         Refused.With(RefusalCode.InputMalformed, Open(RequestDocument.Of(site.Grid.CreateKey(deal.Policy)).Utf8, manifest), "another kind");
         Refused.With(RefusalCode.InputMalformed, Open(evidence.Birth.Request, manifest, part: [1]), "do not fit");
-        Refused.With(RefusalCode.InputMalformed, Open(RequestDocument.Of(deal.Request with { Manifest = deal.Key }).Utf8, manifest), "was approved");
-        Refused.With(RefusalCode.InputMalformed, Open(RequestDocument.Of(deal.Request with { Clusters = ClusterSet.Of(1, 3) }).Utf8, manifest), "different clusters");
+        Refused.With(
+            RefusalCode.InputMalformed,
+            Open(RequestDocument.Of(deal.Request with { Manifest = deal.Key }).Utf8, manifest),
+            "was approved"
+        );
+        Refused.With(
+            RefusalCode.InputMalformed,
+            Open(RequestDocument.Of(deal.Request with { Clusters = ClusterSet.Of(1, 3) }).Utf8, manifest),
+            "different clusters"
+        );
         Refused.With(RefusalCode.InputMalformed, Approved(manifest[..^1]));
         Refused.With(RefusalCode.InputMalformed, Approved((deal.Manifest with { KeyId = KeyId.Parse("other") }).ToBytes()), "another key");
         Refused.With(RefusalCode.InputMalformed, Approved((deal.Manifest with { Statement = deal.Manifest.Statement[..^1] }).ToBytes()));
 
-        Outcome<ThresholdPart> Approved(byte[] named) => Open(RequestDocument.Of(deal.Request with { Manifest = DealManifest.HashOf(named) }).Utf8, named);
+        Outcome<ThresholdPart> Approved(byte[] named) =>
+            Open(RequestDocument.Of(deal.Request with { Manifest = DealManifest.HashOf(named) }).Utf8, named);
 
         Outcome<ThresholdPart> Open(ReadOnlyMemory<byte> request, byte[] brought, byte[]? part = null)
         {

@@ -33,7 +33,12 @@ public sealed class DomainGuardTests : IAsyncLifetime
         await _grid[1].RefusesAsync(RefusalCode.CallInvalid, rotate.Create(), "are those of");
         await _grid[1].RefusesAsync(RefusalCode.CallInvalid, create.Rotate(_domain), "are those of");
         await _grid[1].RefusesAsync(RefusalCode.DomainMalformed, rotate.Rotate(null) with { Domain = _domain.ToBytes().AsMemory()[..^1] });
-        await _grid[1].RefusesAsync(RefusalCode.CallInvalid, _grid.Call(DomainParameters.Parse(rotate.Parameters).Value, action: "domain-encrypt").Rotate(_domain), "the call's action");
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.CallInvalid,
+                _grid.Call(DomainParameters.Parse(rotate.Parameters).Value, action: "domain-encrypt").Rotate(_domain),
+                "the call's action"
+            );
         await _grid[3].RefusesAsync(RefusalCode.TrustUnknown, rotate.Rotate(_domain), "no wrap key");
         await _grid[3].RefusesAsync(RefusalCode.TrustUnknown, create.Create());
         await _grid[3].RefusesAsync(RefusalCode.TrustUnknown, Rewrapping(_first, _domain));
@@ -50,14 +55,23 @@ public sealed class DomainGuardTests : IAsyncLifetime
         var other = await _grid.CreateAsync(1, _first, id: _grid.Other);
         await _grid[1].RefusesAsync(RefusalCode.FileTampered, _grid.Decrypting(other, header).Use(other), "another Domain");
         await _grid[1].RefusesAsync(RefusalCode.DomainUse, _grid.Decrypting(signing, header).Use(signing));
-        await _grid[1].RefusesAsync(RefusalCode.FileMalformed, _grid.Call(new DomainParameters.DecryptFile(_domain.Keys.Hash, new byte[FileHeader.Length])).Use(_domain));
-        await _grid[1].RefusesAsync(RefusalCode.FileMalformed, (await _grid.EncryptingAsync(1, _domain, fileKey, new byte[FileHeader.StreamPartLength])).Use(_domain));
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.FileMalformed,
+                _grid.Call(new DomainParameters.DecryptFile(_domain.Keys.Hash, new byte[FileHeader.Length])).Use(_domain)
+            );
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.FileMalformed,
+                (await _grid.EncryptingAsync(1, _domain, fileKey, new byte[FileHeader.StreamPartLength])).Use(_domain)
+            );
     }
 
     [Fact]
     public async Task A_Domain_that_is_full_gets_no_more_master_keys()
     {
-        while (_domain.Keys.Masters.Length < DomainKeys.MasterLimit) _domain = _grid.Keys(await _grid[1].AskAsync(Rotating(_first).Rotate(_domain))).Under(_first);
+        while (_domain.Keys.Masters.Length < DomainKeys.MasterLimit)
+            _domain = _grid.Keys(await _grid[1].AskAsync(Rotating(_first).Rotate(_domain))).Under(_first);
         await _grid[1].RefusesAsync(RefusalCode.DomainUse, Rotating(_first).Rotate(_domain));
     }
 
@@ -86,7 +100,13 @@ public sealed class DomainGuardTests : IAsyncLifetime
 
         await _grid[2].RefusesAsync(RefusalCode.TrustRetired, Creating(third).Create());
         await _grid[2].RefusesAsync(RefusalCode.TrustRetired, Rotating(third).Rotate(_domain));
-        await _grid[2].RefusesAsync(RefusalCode.TrustRetired, DomainGrid.Sealing(_grid.SignedBy(TrustBody.Create(third.Body, _grid.Chain, third.Body.Hsms, third.Body.Operators, 3).Value, 1, 2, 3)));
+        await _grid[2]
+            .RefusesAsync(
+                RefusalCode.TrustRetired,
+                DomainGrid.Sealing(
+                    _grid.SignedBy(TrustBody.Create(third.Body, _grid.Chain, third.Body.Hsms, third.Body.Operators, 3).Value, 1, 2, 3)
+                )
+            );
     }
 
     [Fact]
@@ -127,14 +147,17 @@ public sealed class DomainGuardTests : IAsyncLifetime
         await _grid[node].AskAsync(good);
     }
 
-    private ClientCall Creating(Trust newest) => _grid.Call(new DomainParameters.Create(MasterKeyKind.Aes256, "", _first.Hash, newest.Hash));
+    private ClientCall Creating(Trust newest) =>
+        _grid.Call(new DomainParameters.Create(MasterKeyKind.Aes256, "", _first.Hash, newest.Hash));
 
-    private ClientCall Rotating(Trust newest) => _grid.Call(new DomainParameters.Rotate(_domain.Keys.Hash, newest.Hash, NewMaster: true, 0));
+    private ClientCall Rotating(Trust newest) =>
+        _grid.Call(new DomainParameters.Rotate(_domain.Keys.Hash, newest.Hash, NewMaster: true, 0));
 
     private RewrapDomainsCall Rewrapping(Trust newest, Domain domain) => new(_grid.Chain, newest.Hash, [SealedKeys.Of(domain).ToBytes()]);
 
     private async Task<RefusalCode> NotRewrappedAsync(Trust newest, Domain domain) =>
         Assert.IsType<RewrappedDomain.Refused>(Assert.Single(await _grid[1].AskAsync(Rewrapping(newest, domain)))).Refusal.Code;
 
-    private async Task<Trust> OfOtherChainAsync() => await _grid.SealAsync(1, _grid.SignedBy(await _grid.BodyAsync(null, [1], chain: OtherChain), 1, 2, 3));
+    private async Task<Trust> OfOtherChainAsync() =>
+        await _grid.SealAsync(1, _grid.SignedBy(await _grid.BodyAsync(null, [1], chain: OtherChain), 1, 2, 3));
 }

@@ -9,5 +9,10 @@ public sealed class ExcusedRefusalsTests
     [InlineData("A.cs: no; ##", "no reason is given for A.cs: no;")]
     [InlineData("B.cs: no; ## a race", "there is no such refusal: B.cs: no;")]
     public void A_refusal_that_no_test_reaches_has_a_reason_of_its_own(string line, string? fault) =>
-        Assert.Equal(fault, ExcusedRefusals.Faults([("A.cs", "1", "no;", false), ("A.cs", "2", "no;", false)], ["A.cs: no; ## a race", line]).FirstOrDefault());
+        Assert.Equal(
+            fault,
+            ExcusedRefusals
+                .Faults([("A.cs", "1", "no;", false), ("A.cs", "2", "no;", false)], ["A.cs: no; ## a race", line])
+                .FirstOrDefault()
+        );
 }

@@ -2,7 +2,9 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Five enclaves of one cluster that the tests of a class have in common: four hold keys, each test its own, and one knows none of them.</summary>
+/// <summary>
+/// Five enclaves of one cluster that the tests of a class have in common: four hold keys, each test its own, and one knows none of them.
+/// </summary>
 public sealed class HolderSite : IAsyncLifetime
 {
     private int _names;
@@ -70,9 +72,13 @@ public sealed class HolderSite : IAsyncLifetime
     }
 
     /// <summary>The state with as many keys as an enclave holds.</summary>
-    internal static VaultState Full(VaultState state, VaultKey like) => state with
-    {
-        Keys = Enumerable.Range(0, EnclaveLimits.Keys).Aggregate(
-            state.Keys, (keys, i) => keys.With(new VaultKey(like.Evidence, like.Birth with { KeyId = KeyId.Parse($"full-{i}") }, like.Policies, like.Seed))),
-    };
+    internal static VaultState Full(VaultState state, VaultKey like) =>
+        state with
+        {
+            Keys = Enumerable
+                .Range(0, EnclaveLimits.Keys)
+                .Aggregate(state.Keys, (keys, i) =>
+                    keys.With(new VaultKey(like.Evidence, like.Birth with { KeyId = KeyId.Parse($"full-{i}") }, like.Policies, like.Seed))
+                ),
+        };
 }

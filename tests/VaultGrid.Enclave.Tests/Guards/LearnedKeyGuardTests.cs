@@ -14,9 +14,44 @@ public sealed class LearnedKeyGuardTests(HolderSite site) : IClassFixture<Holder
         await RefusesAsync(RefusalCode.InputMalformed, key, evidence with { Birth = record with { Document = record.Document[..^1] } });
         await RefusesAsync(RefusalCode.ApprovalQuorum, key, evidence with { Birth = record with { Approvals = [record.Approvals[0]] } });
         await RefusesAsync(RefusalCode.PolicyMalformed, key, evidence with { FirstPolicy = evidence.FirstPolicy[..^1] });
-        await RefusesAsync(RefusalCode.SessionMismatch, key, evidence with { FirstPolicy = (HolderSite.PolicyOf(key) with { Quorum = 3 }).ToUtf8() }, "first policy");
-        BirthRecord[] others = [birth with { KeyId = KeyId.Parse("other") }, birth with { Kind = KeyKind.Taproot }, birth with { Policy = HolderSite.Unknown }, birth with { Request = HolderSite.Unknown }];
-        foreach (var other in others) await RefusesAsync(RefusalCode.SessionMismatch, key, evidence with { Birth = Witnessed(record with { Document = other.ToUtf8() }) }, "asked for");
+        await RefusesAsync(
+            RefusalCode.SessionMismatch,
+            key,
+            evidence with
+            {
+                FirstPolicy = (HolderSite.PolicyOf(key) with { Quorum = 3 }).ToUtf8(),
+            },
+            "first policy"
+        );
+        BirthRecord[] others =
+        [
+            birth with
+            {
+                KeyId = KeyId.Parse("other"),
+            },
+            birth with
+            {
+                Kind = KeyKind.Taproot,
+            },
+            birth with
+            {
+                Policy = HolderSite.Unknown,
+            },
+            birth with
+            {
+                Request = HolderSite.Unknown,
+            },
+        ];
+        foreach (var other in others)
+            await RefusesAsync(
+                RefusalCode.SessionMismatch,
+                key,
+                evidence with
+                {
+                    Birth = Witnessed(record with { Document = other.ToUtf8() }),
+                },
+                "asked for"
+            );
 
         await site.Outsider.CreateKeyAsync(birth.KeyId.ToString());
         await RefusesAsync(RefusalCode.KeyExists, key, evidence);
@@ -29,8 +64,27 @@ public sealed class LearnedKeyGuardTests(HolderSite site) : IClassFixture<Holder
         var version = key.Certified.Version;
 
         await site.Outsider.RefusesAsync(RefusalCode.InputMalformed, Learning(version with { Shared = version.Shared[..^1] }));
-        KeyVersion[] others = [version with { Key = HolderSite.Unknown }, version with { Faulty = 2 }, version with { PublicKey = new byte[33] }, version with { Holders = [.. version.Holders.Reverse()] }];
-        foreach (var other in others) await site.Outsider.RefusesAsync(RefusalCode.SessionMismatch, Learning(other), "not one of this key");
+        KeyVersion[] others =
+        [
+            version with
+            {
+                Key = HolderSite.Unknown,
+            },
+            version with
+            {
+                Faulty = 2,
+            },
+            version with
+            {
+                PublicKey = new byte[33],
+            },
+            version with
+            {
+                Holders = [.. version.Holders.Reverse()],
+            },
+        ];
+        foreach (var other in others)
+            await site.Outsider.RefusesAsync(RefusalCode.SessionMismatch, Learning(other), "not one of this key");
         await site.Outsider.AskAsync(Learning(version));
 
         var root = site.Outsider.Inside.Key((await site.Outsider.CreateKeyAsync(site.NextName())).Key);
@@ -49,15 +103,44 @@ public sealed class LearnedKeyGuardTests(HolderSite site) : IClassFixture<Holder
         var another = KeyPolicy.Parse(change.Document.Span).Value with { Quorum = 3 };
 
         await RefusesAsync(RefusalCode.RequestMalformed, key, evidence with { Changes = [change with { Request = change.Request[..^1] }] });
-        await RefusesAsync(RefusalCode.ApprovalQuorum, key, evidence with { Changes = [change with { Approvals = [change.Approvals[0]] }] });
-        await RefusesAsync(RefusalCode.SessionMismatch, key, evidence with { Changes = [Witnessed(change with { Document = another.ToUtf8() })] }, "does not follow");
+        await RefusesAsync(
+            RefusalCode.ApprovalQuorum,
+            key,
+            evidence with
+            {
+                Changes = [change with { Approvals = [change.Approvals[0]] }],
+            }
+        );
+        await RefusesAsync(
+            RefusalCode.SessionMismatch,
+            key,
+            evidence with
+            {
+                Changes = [Witnessed(change with { Document = another.ToUtf8() })],
+            },
+            "does not follow"
+        );
         await RefusesAsync(RefusalCode.StateConflict, key, evidence with { Changes = [change, change] }, "replaces another policy");
 
         // A longer chain that went another way than the one that is known; and the chain of a key that isn't.
         await ChangePolicyAsync(site.Outsider, key, 3);
-        await RefusesAsync(RefusalCode.StateConflict, key, evidence with { Changes = [change, await ChangePolicyAsync(site.Holder, key, 2)] });
+        await RefusesAsync(
+            RefusalCode.StateConflict,
+            key,
+            evidence with
+            {
+                Changes = [change, await ChangePolicyAsync(site.Holder, key, 2)],
+            }
+        );
         var other = await site.Generate().RunAsync();
-        await RefusesAsync(RefusalCode.KeyUnknown, key, other.Routes.Evidence! with { Changes = [await ChangePolicyAsync(site.Holder, other, 2), await ChangePolicyAsync(site.Holder, other, 2)] });
+        await RefusesAsync(
+            RefusalCode.KeyUnknown,
+            key,
+            other.Routes.Evidence! with
+            {
+                Changes = [await ChangePolicyAsync(site.Holder, other, 2), await ChangePolicyAsync(site.Holder, other, 2)],
+            }
+        );
     }
 
     [Fact]
@@ -68,17 +151,26 @@ public sealed class LearnedKeyGuardTests(HolderSite site) : IClassFixture<Holder
         refresh.Silent.Add("1/4");
         LyingDevice[] devices = [.. ((string[])["1/6", "1/7", "1/8", "1/9"]).Select(site.Device)];
         var version = (await refresh.RunAsync()).Certified.Version with { Holders = [.. devices.Select(device => device.Holder)] };
-        var certified = new CertifiedVersion(version, [.. devices.Select((device, i) => new VersionVote((byte)(i + 1), device.Certificate, device.SignBytes(VersionVote.Statement(version))))]);
+        var certified = new CertifiedVersion(
+            version,
+            [
+                .. devices.Select(
+                    (device, i) => new VersionVote((byte)(i + 1), device.Certificate, device.SignBytes(VersionVote.Statement(version)))
+                ),
+            ]
+        );
         var approved = site.Shared.ReshareRequest(key.Certified, HolderSet.Of(devices.Select(device => device.Node), 1).Value);
 
         await site.Away.RefusesAsync(RefusalCode.RequestMalformed, Learning(approved with { Request = approved.Request[..^1] }));
         await site.Away.RefusesAsync(RefusalCode.ApprovalQuorum, Learning(approved with { Approvals = [approved.Approvals[0]] }));
         Func<ReshareKeyRequest, Request>[] changes =
         [
-            request => request with { Key = HolderSite.Unknown }, request => request with { Replaces = HolderSite.Unknown },
+            request => request with { Key = HolderSite.Unknown },
+            request => request with { Replaces = HolderSite.Unknown },
             request => request with { Holders = HolderSet.Of(HolderSite.Holders.Select(NodeId.Parse), 1).Value },
         ];
-        foreach (var change in changes) await site.Away.RefusesAsync(RefusalCode.SessionMismatch, Learning(site.Changed(approved.Request, change)));
+        foreach (var change in changes)
+            await site.Away.RefusesAsync(RefusalCode.SessionMismatch, Learning(site.Changed(approved.Request, change)));
         await site.Away.AskAsync(Learning(approved));
         Assert.Null(site.Away.Inside.Key(key.Key).Shared!.Secret);
 
@@ -91,13 +183,19 @@ public sealed class LearnedKeyGuardTests(HolderSite site) : IClassFixture<Holder
     private ApprovedRecord Witnessed(ApprovedRecord record)
     {
         var device = site.Device("1/2");
-        return record with { Witness = device.Certificate, Signature = device.SignBytes(ApprovedRecord.Statement(record.Request.Span, record.Document.Span, record.Time)) };
+        return record with
+        {
+            Witness = device.Certificate,
+            Signature = device.SignBytes(ApprovedRecord.Statement(record.Request.Span, record.Document.Span, record.Time)),
+        };
     }
 
     private async Task<ApprovedRecord> ChangePolicyAsync(TestNode node, TestCeremony key, int quorum)
     {
         var before = node.Inside.Key(key.Key).Policies.Current;
         var to = before with { Number = before.Number + 1, Predecessor = before.Hash(), Quorum = quorum };
-        return Assert.IsType<Performed.Recorded>(await node.AskAsync(site.Grid.Approved(site.Grid.ChangePolicy(key.Key, before, to), to.ToUtf8()))).Record;
+        return Assert
+            .IsType<Performed.Recorded>(await node.AskAsync(site.Grid.Approved(site.Grid.ChangePolicy(key.Key, before, to), to.ToUtf8())))
+            .Record;
     }
 }

@@ -30,7 +30,8 @@ public sealed class NodeGuardTests : IDisposable
         var creating = new Thread(() => created = node.TryAsync(create));
 
         // Once before, so that nothing but the vault's gate makes the thread wait.
-        using (node.Inside.Showing(state => state with { IsHeld = true })) await node.RefusesAsync(RefusalCode.PhaseRefused, create);
+        using (node.Inside.Showing(state => state with { IsHeld = true }))
+            await node.RefusesAsync(RefusalCode.PhaseRefused, create);
 
         lock (CorePort.Field<Lock>(node.Inside.Services.Vault, "_gate"))
         {
@@ -47,7 +48,8 @@ public sealed class NodeGuardTests : IDisposable
     {
         var port = (await MemberAsync()).Inside;
         var call = port.Call(EnclaveCallKind.WrapKey);
-        using (port.Showing(state => state with { StoredPhase = EnclavePhase.Retired })) Refused.With(RefusalCode.PhaseRefused, call.Exclusive<Done>(_ => default(Done)));
+        using (port.Showing(state => state with { StoredPhase = EnclavePhase.Retired }))
+            Refused.With(RefusalCode.PhaseRefused, call.Exclusive<Done>(_ => default(Done)));
     }
 
     [Fact]
@@ -57,14 +59,19 @@ public sealed class NodeGuardTests : IDisposable
         var (key, policy) = await node.CreateKeyAsync();
         var (delete, birth) = (_grid.Approved(_grid.DeleteKey(key, policy)), node.Inside.Key(key).Birth.ToUtf8());
 
-        await node.RefusesAsync(RefusalCode.InputMalformed, new LearnCall([node.Inside.Services.Maker.Make(delete, birth.AsMemory()[..^1], node.Inside.State)]));
+        await node.RefusesAsync(
+            RefusalCode.InputMalformed,
+            new LearnCall([node.Inside.Services.Maker.Make(delete, birth.AsMemory()[..^1], node.Inside.State)])
+        );
     }
 
     [Fact]
     public async Task An_answer_fits_a_frame()
     {
         var calls = new CallTable();
-        calls.Add(EnclaveCallKind.Ping, PingCall.Read, (_, _) => (Outcome<ReadOnlyMemory<byte>>)new ReadOnlyMemory<byte>(new byte[EnclaveLimits.Frame]));
+        calls.Add(EnclaveCallKind.Ping, PingCall.Read, (_, _) =>
+            (Outcome<ReadOnlyMemory<byte>>)new ReadOnlyMemory<byte>(new byte[EnclaveLimits.Frame])
+        );
         var context = (await MemberAsync()).Inside.Call(EnclaveCallKind.Ping);
 
         Refused.With(RefusalCode.InputTooLarge, calls.Find(EnclaveCallKind.Ping)!([], context));
@@ -86,12 +93,18 @@ public sealed class NodeGuardTests : IDisposable
     {
         var node = await MemberAsync();
         var asked = Asking("1/2", bytes => bytes);
-        var full = Enumerable.Range(0, WitnessBook.Capacity).Aggregate(WitnessBook.None, (book, i) => book.With(new(Hash256.Sha256(BitConverter.GetBytes(i)), 1, default)).Value);
+        var full = Enumerable
+            .Range(0, WitnessBook.Capacity)
+            .Aggregate(WitnessBook.None, (book, i) => book.With(new(Hash256.Sha256(BitConverter.GetBytes(i)), 1, default)).Value);
 
-        await node.RefusesAsync(RefusalCode.CertificateMalformed, new WitnessCall(asked.Request with { Certificate = asked.Request.Certificate[..^1] }));
+        await node.RefusesAsync(
+            RefusalCode.CertificateMalformed,
+            new WitnessCall(asked.Request with { Certificate = asked.Request.Certificate[..^1] })
+        );
         await node.RefusesAsync(RefusalCode.InputMalformed, Asking("1/2", bytes => bytes[..^1]));
         await node.RefusesAsync(RefusalCode.NodeForeign, Asking("2/2", bytes => bytes), "another cluster");
-        using (node.Inside.Showing(state => state with { Witnessed = full })) await node.RefusesAsync(RefusalCode.InputTooLarge, asked);
+        using (node.Inside.Showing(state => state with { Witnessed = full }))
+            await node.RefusesAsync(RefusalCode.InputTooLarge, asked);
         Assert.True(node.Inside.State.Witnessed.IsEmpty);
 
         await node.AskAsync(asked);
@@ -129,7 +142,8 @@ public sealed class NodeGuardTests : IDisposable
             return inner.CreateDeviceKey(algorithm);
         }
 
-        public Outcome<IDeviceKey> OpenDeviceKey(DeviceKeyAlgorithm algorithm, SecretBytes handle) => new Refusal(RefusalCode.StoreSealed, "the key can't be used");
+        public Outcome<IDeviceKey> OpenDeviceKey(DeviceKeyAlgorithm algorithm, SecretBytes handle) =>
+            new Refusal(RefusalCode.StoreSealed, "the key can't be used");
 
         public void DestroyDeviceKey(DeviceKeyAlgorithm algorithm, SecretBytes handle) => Keys--;
 

@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A member's store, taken apart by somebody who has its key and sealed again: what a fault in the program that wrote it would leave.</summary>
+/// <summary>
+/// A member's store, taken apart by somebody who has its key and sealed again: what a fault in the program that wrote it would leave.
+/// </summary>
 public sealed class OpenedStore : IAsyncLifetime
 {
     private readonly TestStore _store = new(new ManualTime(DateTimeOffset.UtcNow));
@@ -30,7 +32,8 @@ public sealed class OpenedStore : IAsyncLifetime
         using var buffer = new SecretBuffer();
         StoredSecrets.Write(buffer, State);
         var reader = new WireReader(BytesOf(buffer.ToSecret()));
-        while (!reader.AtEnd) Secrets = [.. Secrets, new WireWriter().U8(reader.U8()).Hash(reader.Hash()).Bytes(reader.Bytes(int.MaxValue)).ToArray()];
+        while (!reader.AtEnd)
+            Secrets = [.. Secrets, new WireWriter().U8(reader.U8()).Hash(reader.Hash()).Bytes(reader.Bytes(int.MaxValue)).ToArray()];
     }
 
     public ValueTask DisposeAsync()
@@ -44,13 +47,17 @@ public sealed class OpenedStore : IAsyncLifetime
     internal static byte[] BytesOf(SecretBytes secret)
     {
         var bytes = new byte[secret.Length];
-        using (secret) secret.CopyTo(bytes);
+        using (secret)
+            secret.CopyTo(bytes);
         return bytes;
     }
 
     /// <summary>What is sealed; parts that are not given are as they were.</summary>
     internal byte[] Content(byte[]? versioned = null, byte[]? unversioned = null, IEnumerable<byte[]>? secrets = null) =>
-        [.. new WireWriter().Bytes(versioned ?? VersionedPart.Write(State)).Bytes(unversioned ?? UnversionedPart.Write(State)).Written, .. (secrets ?? Secrets).SelectMany(secret => secret)];
+        [
+            .. new WireWriter().Bytes(versioned ?? VersionedPart.Write(State)).Bytes(unversioned ?? UnversionedPart.Write(State)).Written,
+            .. (secrets ?? Secrets).SelectMany(secret => secret),
+        ];
 
     /// <summary>Seals it, perhaps with a step behind it, and reads the files as a start does.</summary>
     internal Outcome<VaultState> Open(byte[] content, StoreHeader? head = null, byte[]? step = null)
@@ -68,7 +75,8 @@ public sealed class OpenedStore : IAsyncLifetime
             steps.Append(record);
         }
 
-        if (!StoreFiles.Open(_store.StoreFile, Adapter, null).Is(out var opened, out var refusal)) return refusal;
+        if (!StoreFiles.Open(_store.StoreFile, Adapter, null).Is(out var opened, out var refusal))
+            return refusal;
         opened.Files.Dispose();
         return opened.State;
     }

@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Another call takes away what a ceremony rests on, between two of its checks: it stores nothing, and goes on where it still can.</summary>
+/// <summary>
+/// Another call takes away what a ceremony rests on, between two of its checks: it stores nothing, and goes on where it still can.
+/// </summary>
 public sealed class OvertakenCeremonyTests(HolderSite site) : IClassFixture<HolderSite>
 {
     [Fact]
@@ -10,7 +12,8 @@ public sealed class OvertakenCeremonyTests(HolderSite site) : IClassFixture<Hold
         foreach (var ceremony in (TestCeremony[])[site.Refresh(key), site.Shared.Repair(key.Certified, "1/4", "1/1", "1/2")])
         {
             var opening = await ceremony.OpeningAsync();
-            using (Moment.Closed(site.Holder.Inside.Key(key.Key).Shared!.Secret!)) await site.Holder.RefusesAsync(RefusalCode.StateConflict, opening, "being replaced");
+            using (Moment.Closed(site.Holder.Inside.Key(key.Key).Shared!.Secret!))
+                await site.Holder.RefusesAsync(RefusalCode.StateConflict, opening, "being replaced");
             Assert.Null(site.Holder.Inside.FindCeremony(ceremony.Plan.Id));
             await site.Holder.AskAsync(opening);
         }
@@ -24,7 +27,11 @@ public sealed class OvertakenCeremonyTests(HolderSite site) : IClassFixture<Hold
         await HolderSite.VotedAsync(site.Refresh(key));
 
         await site.Holder.RefusesAsync(RefusalCode.StateConflict, await left.OpeningAsync(), "gone over");
-        await site.Holder.RefusesAsync(RefusalCode.StateConflict, new StepCeremonyCall(left.Plan.Id, left.Routes.For(0), [], CeremonyProposal.None), "gone over");
+        await site.Holder.RefusesAsync(
+            RefusalCode.StateConflict,
+            new StepCeremonyCall(left.Plan.Id, left.Routes.For(0), [], CeremonyProposal.None),
+            "gone over"
+        );
     }
 
     [Fact]
@@ -34,7 +41,11 @@ public sealed class OvertakenCeremonyTests(HolderSite site) : IClassFixture<Hold
         var reshare = await site.Shared.Reshare(key.Certified, key.Routes.Evidence!, HolderSite.Holders, 1).OpenAsync();
         await site.Holder.AskAsync(new WithdrawCeremonyCall(await reshare.OpeningAsync(), []));
 
-        await site.Holder.RefusesAsync(RefusalCode.StateConflict, new StepCeremonyCall(reshare.Plan.Id, reshare.Routes.For(0), [], CeremonyProposal.None), "withdrawn");
+        await site.Holder.RefusesAsync(
+            RefusalCode.StateConflict,
+            new StepCeremonyCall(reshare.Plan.Id, reshare.Routes.For(0), [], CeremonyProposal.None),
+            "withdrawn"
+        );
         await site.Holder.RefusesAsync(RefusalCode.StateConflict, new CeremonyStatusCall(reshare.Plan.Id), "withdrawn");
     }
 
@@ -76,7 +87,8 @@ public sealed class OvertakenCeremonyTests(HolderSite site) : IClassFixture<Hold
             Assert.Null(site.Away.Inside.Key(key.Key).Shared!.Secret);
         }
 
-        using (site.Away.Inside.Showing(state => state with { Keys = state.Keys.Without(key.Key) })) await site.Away.RefusesAsync(RefusalCode.KeyUnknown, status);
+        using (site.Away.Inside.Showing(state => state with { Keys = state.Keys.Without(key.Key) }))
+            await site.Away.RefusesAsync(RefusalCode.KeyUnknown, status);
         Assert.Equal(CeremonyStage.Done, (await site.Away.AskAsync(status)).Stage);
     }
 
@@ -87,8 +99,15 @@ public sealed class OvertakenCeremonyTests(HolderSite site) : IClassFixture<Hold
         var refresh = await HolderSite.VotedAsync(site.Refresh(key));
         var learn = new LearnVersionCall(refresh.Certified, null, default, []);
 
-        using (site.Holder.Inside.Showing(state => HolderSite.Deleted(state, key.Key))) await site.Holder.RefusesAsync(RefusalCode.StateConflict, learn, "does not follow");
-        await site.Holder.RefusesAsync(RefusalCode.SessionMismatch, learn with { Certified = refresh.Certified with { Votes = [.. refresh.Certified.Votes.Take(2)] } });
+        using (site.Holder.Inside.Showing(state => HolderSite.Deleted(state, key.Key)))
+            await site.Holder.RefusesAsync(RefusalCode.StateConflict, learn, "does not follow");
+        await site.Holder.RefusesAsync(
+            RefusalCode.SessionMismatch,
+            learn with
+            {
+                Certified = refresh.Certified with { Votes = [.. refresh.Certified.Votes.Take(2)] },
+            }
+        );
         await site.Holder.AskAsync(learn);
         Assert.True(await site.Shared.SignsAsync(KeyKind.FrostSecp256k1, refresh.Certified, "1/1", "1/2"));
     }
@@ -107,9 +126,18 @@ public sealed class OvertakenCeremonyTests(HolderSite site) : IClassFixture<Hold
         void Overtaken(RefusalCode code, Func<VaultState, VaultState> meanwhile)
         {
             Moment? moment = null;
-            var call = new LearnVersionCall(certified with { Votes = new PausingList<VersionVote>(certified.Votes, () => moment ??= port.Showing(meanwhile)) }, null, default, []);
+            var call = new LearnVersionCall(
+                certified with
+                {
+                    Votes = new PausingList<VersionVote>(certified.Votes, () => moment ??= port.Showing(meanwhile)),
+                },
+                null,
+                default,
+                []
+            );
             var learned = CorePort.Field<ShareUse>(port.Module<ShareModule>(), "_shares").Learn(call, port.Call(call.Kind));
-            using (moment) Refused.With(code, learned);
+            using (moment)
+                Refused.With(code, learned);
         }
     }
 
@@ -142,13 +170,15 @@ public sealed class OvertakenCeremonyTests(HolderSite site) : IClassFixture<Hold
         site.Shared.Enclaves.Restart("1/1");
         var table = site.Holder.Inside.Ceremonies;
         Task<Outcome<Performed>>? created = null;
-        Thread reading = new(table.Recall), creating = new(() => created = site.Holder.TryAsync(create));
+        Thread reading = new(table.Recall),
+            creating = new(() => created = site.Holder.TryAsync(create));
 
         // The first call stands between finding the journal and claiming its name until the second has come as far as it gets.
         using (Moment.Of(site.Holder.Inside.Clock, "<time>P", new PausingTime(site.Shared.Enclaves.Time, () =>
-        {
-            if (Thread.CurrentThread == reading && creating.ThreadState.HasFlag(ThreadState.Unstarted)) Moment.RunUntilItWaits(creating);
-        })))
+                {
+                    if (Thread.CurrentThread == reading && creating.ThreadState.HasFlag(ThreadState.Unstarted))
+                        Moment.RunUntilItWaits(creating);
+                })))
         {
             reading.Start();
             reading.Join();

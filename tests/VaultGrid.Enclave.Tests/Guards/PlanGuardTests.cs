@@ -24,14 +24,16 @@ public sealed class PlanGuardTests(HolderSite site) : IClassFixture<HolderSite>
     public async Task The_request_is_whole_approved_of_this_kind_and_the_one_that_the_plan_names(CeremonyKind kind)
     {
         var ceremony = site.Generate();
-        if (kind != CeremonyKind.Generate) ceremony = kind == CeremonyKind.Refresh ? site.Refresh(await ceremony.RunAsync()) : Reshare(await ceremony.RunAsync());
+        if (kind != CeremonyKind.Generate)
+            ceremony = kind == CeremonyKind.Refresh ? site.Refresh(await ceremony.RunAsync()) : Reshare(await ceremony.RunAsync());
         var opening = await ceremony.OpeningAsync();
 
         await RefusesAsync(RefusalCode.RequestMalformed, opening with { Request = opening.Request[..^1] });
         await RefusesAsync(RefusalCode.ApprovalQuorum, opening with { Approvals = [opening.Approvals[0]] });
         await RefusesAsync(RefusalCode.RequestAction, For(opening, site.Shared.DeleteRequest(HolderSite.Unknown, site.Grid.AdminPolicy)));
         await MismatchAsync(opening, ceremony.Plan with { Request = HolderSite.Unknown }, "for another request");
-        if (kind == CeremonyKind.Generate) await RefusesAsync(RefusalCode.InputMalformed, opening with { Document = site.Grid.KeyPolicy().ToUtf8() });
+        if (kind == CeremonyKind.Generate)
+            await RefusesAsync(RefusalCode.InputMalformed, opening with { Document = site.Grid.KeyPolicy().ToUtf8() });
         await site.Holder.AskAsync(opening);
     }
 
@@ -47,8 +49,14 @@ public sealed class PlanGuardTests(HolderSite site) : IClassFixture<HolderSite>
         await MismatchAsync(opening, plan with { Receivers = [0, 1, 2] }, "not the holders");
         await MismatchAsync(opening, plan with { Faulty = 0 }, "not the holders");
         await MismatchAsync(opening with { Request = default }, plan, "didn't come");
-        await RefusesAsync(RefusalCode.StateConflict, For(opening, site.Changed<RefreshKeyRequest>(opening.Request, request => request with { Key = HolderSite.Unknown })));
-        await RefusesAsync(RefusalCode.StateConflict, For(opening, site.Changed<RefreshKeyRequest>(opening.Request, request => request with { Replaces = HolderSite.Unknown })));
+        await RefusesAsync(
+            RefusalCode.StateConflict,
+            For(opening, site.Changed<RefreshKeyRequest>(opening.Request, request => request with { Key = HolderSite.Unknown }))
+        );
+        await RefusesAsync(
+            RefusalCode.StateConflict,
+            For(opening, site.Changed<RefreshKeyRequest>(opening.Request, request => request with { Replaces = HolderSite.Unknown }))
+        );
         await site.Away.RefusesAsync(RefusalCode.StateConflict, opening, "does not fit its part");
         await site.Holder.AskAsync(opening);
     }
@@ -59,14 +67,41 @@ public sealed class PlanGuardTests(HolderSite site) : IClassFixture<HolderSite>
         var reshare = Reshare(await site.MissedAsync(site.Generate()));
         var (plan, opening) = (reshare.Plan, await reshare.OpeningAsync());
 
-        await RefusesAsync(RefusalCode.SessionMismatch, For(opening, site.Changed<ReshareKeyRequest>(opening.Request, request => request with { Key = HolderSite.Unknown })));
-        await RefusesAsync(RefusalCode.SessionMismatch, For(opening, site.Changed<ReshareKeyRequest>(opening.Request, request => request with { Replaces = HolderSite.Unknown })));
-        await RefusesAsync(RefusalCode.StateConflict, opening with { Plan = (plan with { Version = HolderSite.Unknown }).ToBytes() }, "in force here");
+        await RefusesAsync(
+            RefusalCode.SessionMismatch,
+            For(opening, site.Changed<ReshareKeyRequest>(opening.Request, request => request with { Key = HolderSite.Unknown }))
+        );
+        await RefusesAsync(
+            RefusalCode.SessionMismatch,
+            For(opening, site.Changed<ReshareKeyRequest>(opening.Request, request => request with { Replaces = HolderSite.Unknown }))
+        );
+        await RefusesAsync(
+            RefusalCode.StateConflict,
+            opening with
+            {
+                Plan = (plan with { Version = HolderSite.Unknown }).ToBytes(),
+            },
+            "in force here"
+        );
         await MismatchAsync(opening, plan with { Dealers = [0, 1, 2, 4] }, "its dealers");
-        await MismatchAsync(opening, plan with { Members = [plan.Members[0], plan.Members[1] with { Device = HolderSite.Unknown }, .. plan.Members.Skip(2)] }, "its dealers");
+        await MismatchAsync(
+            opening,
+            plan with
+            {
+                Members = [plan.Members[0], plan.Members[1] with { Device = HolderSite.Unknown }, .. plan.Members.Skip(2)],
+            },
+            "its dealers"
+        );
         await MismatchAsync(opening, plan with { Receivers = [0, 1, 3, 4] }, "its receivers");
         await MismatchAsync(opening, plan with { Faulty = 0 }, "its receivers");
-        await MismatchAsync(opening, plan with { Members = [.. plan.Members, new KeyHolder(NodeId.Parse("1/9"), HolderSite.Unknown)] }, "its receivers");
+        await MismatchAsync(
+            opening,
+            plan with
+            {
+                Members = [.. plan.Members, new KeyHolder(NodeId.Parse("1/9"), HolderSite.Unknown)],
+            },
+            "its receivers"
+        );
         await site.Away.RefusesAsync(RefusalCode.StateConflict, opening, "does not fit its part");
         await site.Holder.AskAsync(opening);
     }
@@ -78,9 +113,20 @@ public sealed class PlanGuardTests(HolderSite site) : IClassFixture<HolderSite>
         var (opening, evidence, certified) = (await Reshare(key).OpeningAsync(), key.Routes.Evidence!, key.Certified);
 
         await site.Outsider.RefusesAsync(RefusalCode.InputMalformed, opening with { Document = opening.Document[..^1] });
-        await site.Outsider.RefusesAsync(RefusalCode.ApprovalQuorum, Bringing(evidence with { Birth = evidence.Birth with { Approvals = [] } }, certified));
-        await site.Outsider.RefusesAsync(RefusalCode.SessionMismatch, Bringing(evidence, certified with { Version = certified.Version with { Ceremony = default } }), "than the plan names");
-        await site.Outsider.RefusesAsync(RefusalCode.SessionMismatch, Bringing(evidence, certified with { Votes = [.. certified.Votes.Take(2)] }), "quorum");
+        await site.Outsider.RefusesAsync(
+            RefusalCode.ApprovalQuorum,
+            Bringing(evidence with { Birth = evidence.Birth with { Approvals = [] } }, certified)
+        );
+        await site.Outsider.RefusesAsync(
+            RefusalCode.SessionMismatch,
+            Bringing(evidence, certified with { Version = certified.Version with { Ceremony = default } }),
+            "than the plan names"
+        );
+        await site.Outsider.RefusesAsync(
+            RefusalCode.SessionMismatch,
+            Bringing(evidence, certified with { Votes = [.. certified.Votes.Take(2)] }),
+            "quorum"
+        );
         await site.Outsider.CreateKeyAsync(HolderSite.PolicyOf(key).KeyId.ToString());
         await site.Outsider.RefusesAsync(RefusalCode.KeyExists, opening);
 
@@ -97,7 +143,14 @@ public sealed class PlanGuardTests(HolderSite site) : IClassFixture<HolderSite>
     public async Task A_repair_comes_without_a_request_for_a_version_that_is_here_or_about_to_be()
     {
         var key = await site.Generate().RunAsync();
-        await RefusesAsync(RefusalCode.SessionMismatch, await site.Shared.Repair(key.Certified, "1/4", "1/1", "1/2").OpeningAsync() with { Request = new byte[1] }, "no request");
+        await RefusesAsync(
+            RefusalCode.SessionMismatch,
+            await site.Shared.Repair(key.Certified, "1/4", "1/1", "1/2").OpeningAsync() with
+            {
+                Request = new byte[1],
+            },
+            "no request"
+        );
 
         var refresh = site.Refresh(key);
         var help = site.Shared.Help(refresh, "1/4", "1/1", "1/2");
@@ -112,19 +165,32 @@ public sealed class PlanGuardTests(HolderSite site) : IClassFixture<HolderSite>
     public async Task No_share_is_sealed_to_another_device_of_a_holders_name()
     {
         var (opening, twin) = (await site.Refresh(await site.Generate().RunAsync()).OpeningAsync(), site.Device("1/4"));
-        var answer = await site.Holder.AskAsync(opening with { Directory = [.. opening.Directory.Take(3), twin.Sign(twin.Session(site.Grid.Now).ToBytes())] });
+        var answer = await site.Holder.AskAsync(
+            opening with
+            {
+                Directory = [.. opening.Directory.Take(3), twin.Sign(twin.Session(site.Grid.Now).ToBytes())],
+            }
+        );
 
-        Assert.Equal([1, 2], answer.Messages.Where(message => message.Kind == CeremonyMessageKind.Share).Select(message => (int)message.To));
+        Assert.Equal(
+            [1, 2],
+            answer.Messages.Where(message => message.Kind == CeremonyMessageKind.Share).Select(message => (int)message.To)
+        );
     }
 
-    private TestCeremony Reshare(TestCeremony key) => site.Shared.Reshare(key.Certified, key.Routes.Evidence!, ["1/1", "1/2", "1/3", "1/5"], 1);
+    private TestCeremony Reshare(TestCeremony key) =>
+        site.Shared.Reshare(key.Certified, key.Routes.Evidence!, ["1/1", "1/2", "1/3", "1/5"], 1);
 
-    private static OpenCeremonyCall For(OpenCeremonyCall opening, PerformCall approved) => opening with
-    {
-        Plan = (CeremonyPlan.Parse(opening.Plan.Span).Value with { Request = Hash256.Sha256(approved.Request.Span) }).ToBytes(), Request = approved.Request, Approvals = approved.Approvals,
-    };
+    private static OpenCeremonyCall For(OpenCeremonyCall opening, PerformCall approved) =>
+        opening with
+        {
+            Plan = (CeremonyPlan.Parse(opening.Plan.Span).Value with { Request = Hash256.Sha256(approved.Request.Span) }).ToBytes(),
+            Request = approved.Request,
+            Approvals = approved.Approvals,
+        };
 
-    private Task MismatchAsync(OpenCeremonyCall opening, CeremonyPlan plan, string saying) => RefusesAsync(RefusalCode.SessionMismatch, opening with { Plan = plan.ToBytes() }, saying);
+    private Task MismatchAsync(OpenCeremonyCall opening, CeremonyPlan plan, string saying) =>
+        RefusesAsync(RefusalCode.SessionMismatch, opening with { Plan = plan.ToBytes() }, saying);
 
     private async Task RefusesAsync(RefusalCode code, OpenCeremonyCall opening, string saying = "")
     {

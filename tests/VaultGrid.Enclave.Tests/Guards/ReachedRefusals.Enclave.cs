@@ -10,7 +10,9 @@ public sealed partial class ReachedRefusals
         folders.AddRange(["Hosting", "Sandbox"]);
 
         // Their tests are skipped then.
-        if (SoftHsm.Module is null) folders.Add("Pkcs11");
-        if (!SoftTpm.IsInstalled) folders.Add("Tpm");
+        if (SoftHsm.Module is null)
+            folders.Add("Pkcs11");
+        if (!SoftTpm.IsInstalled)
+            folders.Add("Tpm");
     }
 }

@@ -62,5 +62,10 @@ public sealed class ServerGuardTests : IDisposable
     }
 
     private Outcome<EnclaveServer> Start(string path) =>
-        EnclaveServer.Start(path, _store.Core!, new HashSet<uint> { Native.Posix.EffectiveUser() }, new ServerLimits { CallsUnderWay = 1, FrameTime = TimeSpan.FromMinutes(3) });
+        EnclaveServer.Start(
+            path,
+            _store.Core!,
+            new HashSet<uint> { Native.Posix.EffectiveUser() },
+            new ServerLimits { CallsUnderWay = 1, FrameTime = TimeSpan.FromMinutes(3) }
+        );
 }

@@ -9,7 +9,11 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>Sessions that are opened, or taken on, with one thing wrong.</summary>
 public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSite>
 {
-    [Theory, InlineData(KeyKind.FrostSecp256k1, FrostProtocol.Name, BlsSessions.ProtocolName), InlineData(KeyKind.Bls, BlsSessions.ProtocolName, FrostProtocol.Name)]
+    [
+        Theory,
+        InlineData(KeyKind.FrostSecp256k1, FrostProtocol.Name, BlsSessions.ProtocolName),
+        InlineData(KeyKind.Bls, BlsSessions.ProtocolName, FrostProtocol.Name)
+    ]
     public async Task Holders_sign_with_their_shares_in_the_protocol_of_the_key(KeyKind kind, string protocol, string other)
     {
         var key = await site.MissedAsync(site.Generate(kind));
@@ -18,16 +22,39 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
         await RefusesAsync(RefusalCode.KeyUnknown, await AuditAsync(key, protocol) with { Key = HolderSite.Unknown });
         await RefusesAsync(RefusalCode.SessionMismatch, await AuditAsync(key, protocol, "1/5"), "holds no share");
         await RefusesAsync(RefusalCode.SessionMismatch, await AuditAsync(key, protocol, "1/1"), "different holders");
-        await RefusesAsync(kind == KeyKind.Bls ? RefusalCode.InputUnsupported : RefusalCode.StateConflict, await AuditAsync(key, protocol) with { ProtocolVersion = 2 });
+        await RefusesAsync(
+            kind == KeyKind.Bls ? RefusalCode.InputUnsupported : RefusalCode.StateConflict,
+            await AuditAsync(key, protocol) with
+            {
+                ProtocolVersion = 2,
+            }
+        );
         await site.Away.RefusesAsync(RefusalCode.StateConflict, new OpenSessionCall(await AuditAsync(key, protocol, "1/4"), default, []));
 
         using var random = RandomNumberGenerator.Create();
         var header = site.Holder.Inside.Sessions.Header(await AuditAsync(key, protocol), site.Holder.Inside.State).Value.Header;
-        Refused.With(RefusalCode.KeyUnknown, new EcdsaSessions().Open(site.Holder.Inside.Key(key.Key), header, 0, null, random), ThresholdEcdsaProtocol.Name);
-        if (kind != KeyKind.Bls) return;
+        Refused.With(
+            RefusalCode.KeyUnknown,
+            new EcdsaSessions().Open(site.Holder.Inside.Key(key.Key), header, 0, null, random),
+            ThresholdEcdsaProtocol.Name
+        );
+        if (kind != KeyKind.Bls)
+            return;
 
-        await RefusesAsync(RefusalCode.SessionMismatch, await AuditAsync(key, protocol) with { Purpose = SessionPurpose.Presign, Subject = default }, "nothing to prepare");
-        await site.Holder.RefusesAsync(RefusalCode.InputUnsupported, Opening(await AuditAsync(key, protocol), Request(key, kind, "m/0/1")), "no children");
+        await RefusesAsync(
+            RefusalCode.SessionMismatch,
+            await AuditAsync(key, protocol) with
+            {
+                Purpose = SessionPurpose.Presign,
+                Subject = default,
+            },
+            "nothing to prepare"
+        );
+        await site.Holder.RefusesAsync(
+            RefusalCode.InputUnsupported,
+            Opening(await AuditAsync(key, protocol), Request(key, kind, "m/0/1")),
+            "no children"
+        );
     }
 
     [Fact]
@@ -39,14 +66,29 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
         var call = client.Sign(key.Key, Message(KeyKind.FrostSecp256k1)).ToBytes();
 
         await RefusesAsync(RefusalCode.SessionMismatch, plan with { Purpose = SessionPurpose.Request }, "purpose and subject");
-        await site.Holder.RefusesAsync(RefusalCode.SessionMismatch, new OpenSessionCall(plan, request.Request, request.Approvals), "without a request");
+        await site.Holder.RefusesAsync(
+            RefusalCode.SessionMismatch,
+            new OpenSessionCall(plan, request.Request, request.Approvals),
+            "without a request"
+        );
         await site.Holder.RefusesAsync(RefusalCode.CallInvalid, Opening(plan, request with { Request = call }), "without approvals");
         await site.Holder.RefusesAsync(RefusalCode.InputMalformed, Opening(plan, new PerformCall(call.AsMemory()[..^1], [], default)));
         await site.Holder.RefusesAsync(RefusalCode.RequestAction, Opening(plan, site.Shared.RefreshRequest(key.Certified)));
 
         var device = site.Device("1/2");
-        await RefusesAsync(RefusalCode.InputMalformed, plan with { Participants = [plan.Participants[0], device.Sign((device.Session(site.Grid.Now) with { PublicKey = new byte[65] }).ToBytes())] });
-        while (site.Holder.Inside.Services.Audits.TryTake()) continue;
+        await RefusesAsync(
+            RefusalCode.InputMalformed,
+            plan with
+            {
+                Participants =
+                [
+                    plan.Participants[0],
+                    device.Sign((device.Session(site.Grid.Now) with { PublicKey = new byte[65] }).ToBytes()),
+                ],
+            }
+        );
+        while (site.Holder.Inside.Services.Audits.TryTake())
+            continue;
         await RefusesAsync(RefusalCode.AuditRate, plan);
         await site.Holder.AskAsync(Opening(plan, new PerformCall(call, [], default)));
     }
@@ -72,12 +114,16 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
         byte[] Letter(byte round, byte receiver)
         {
             var message = new RoundMessage(header, round, 1, receiver, header.Hash, [1]);
-            return new WireWriter().Bytes(message.Bytes).Bytes(device.SignBytes(Tagged.Statement("session-message", message.Bytes))).ToArray();
+            return new WireWriter()
+                .Bytes(message.Bytes)
+                .Bytes(device.SignBytes(Tagged.Statement("session-message", message.Bytes)))
+                .ToArray();
         }
 
         SessionPacket Open(byte[] letter) => new(plan.Session, 1, 1, SessionPacket.Coordinator, letter);
         SessionPacket Sealed(byte[] letter) => new(plan.Session, 1, 1, 0, SealedBox.Seal(peers[0].SessionKey, data, data, letter));
-        Task MismatchAsync(SessionPacket packet, string saying) => site.Holder.RefusesAsync(RefusalCode.SessionMismatch, new StepSessionCall(plan.Session, 1, [packet], default, []), saying);
+        Task MismatchAsync(SessionPacket packet, string saying) =>
+            site.Holder.RefusesAsync(RefusalCode.SessionMismatch, new StepSessionCall(plan.Session, 1, [packet], default, []), saying);
     }
 
     [Fact]
@@ -85,9 +131,13 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
     {
         var (key, port) = (await site.Generate().RunAsync(), site.Holder.Inside);
         var own = port.Services.SessionKeys.Current(port.State.Identity!);
-        using (Moment.Closed(CorePort.Field<Leased<P256AgreementKey>>(own, "_key"))) await RefusesAsync(RefusalCode.SessionUnknown, await AuditAsync(key), "is gone");
+        using (Moment.Closed(CorePort.Field<Leased<P256AgreementKey>>(own, "_key")))
+            await RefusesAsync(RefusalCode.SessionUnknown, await AuditAsync(key), "is gone");
 
-        var session = await new SharedSession(site.Shared, key.Certified, FrostProtocol.Name, "1/1", "1/2").PlanAsync(SessionPurpose.Presign, default);
+        var session = await new SharedSession(site.Shared, key.Certified, FrostProtocol.Name, "1/1", "1/2").PlanAsync(
+            SessionPurpose.Presign,
+            default
+        );
         await session.OpenAsync(default);
         var request = Request(key);
         var step = session.Step("1/1", request.Request, request.Approvals);
@@ -96,8 +146,10 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
         await refresh.RunAsync();
 
         // The state has moved, and the key's sessions are ended next.
-        using (port.Showing(state => state with { Keys = state.Keys.Without(key.Key) })) await site.Holder.RefusesAsync(RefusalCode.KeyUnknown, step);
-        using (port.Showing(state => state with { Keys = state.Keys.With(site.Away.Inside.Key(key.Key)) })) await site.Holder.RefusesAsync(RefusalCode.SessionUnknown, step);
+        using (port.Showing(state => state with { Keys = state.Keys.Without(key.Key) }))
+            await site.Holder.RefusesAsync(RefusalCode.KeyUnknown, step);
+        using (port.Showing(state => state with { Keys = state.Keys.With(site.Away.Inside.Key(key.Key)) }))
+            await site.Holder.RefusesAsync(RefusalCode.SessionUnknown, step);
         Live(session.Plan).Dispose();
         await site.Holder.RefusesAsync(RefusalCode.SessionUnknown, step);
         await site.Holder.RefusesAsync(RefusalCode.SessionUnknown, session.Opening(default));
@@ -111,8 +163,14 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
         var (live, theirs) = (Live(plan), await site.Shared["1/2"].AskAsync(new OpenSessionCall(plan, default, [])));
 
         using (Moment.Of(clock, "_floor", (clock.Now + SessionTable.Life).UtcTicks + 1))
-            Refused.With(RefusalCode.SessionUnknown, await site.Holder.TryAsync(new StepSessionCall(plan.Session, FrostProtocol.CommitmentRound, theirs.Packets, default, [])));
-        Refused.With(RefusalCode.SessionUnknown, live.Open(site.Holder.Inside.State.Identity!.Key!, site.Holder.Inside.Call(EnclaveCallKind.OpenSession)));
+            Refused.With(
+                RefusalCode.SessionUnknown,
+                await site.Holder.TryAsync(new StepSessionCall(plan.Session, FrostProtocol.CommitmentRound, theirs.Packets, default, []))
+            );
+        Refused.With(
+            RefusalCode.SessionUnknown,
+            live.Open(site.Holder.Inside.State.Identity!.Key!, site.Holder.Inside.Call(EnclaveCallKind.OpenSession))
+        );
     }
 
     [Fact]
@@ -120,7 +178,14 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
     {
         var port = site.Holder.Inside;
         var cast = port.Sessions.Check(await AuditAsync(await site.Generate().RunAsync()), port.State).Value;
-        using var live = new LiveSession(cast, new SessionOpening(new SessionStep.Aborts(new SessionFault.Enclave()), Stream.Null), default, port.Clock.Now, [], () => { });
+        using var live = new LiveSession(
+            cast,
+            new SessionOpening(new SessionStep.Aborts(new SessionFault.Enclave()), Stream.Null),
+            default,
+            port.Clock.Now,
+            [],
+            () => { }
+        );
 
         Refused.With(RefusalCode.EnclaveFault, live.Open(port.State.Identity!.Key!, port.Call(EnclaveCallKind.OpenSession)), "withheld");
     }
@@ -145,9 +210,14 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
         var (key, port) = (await site.Generate().RunAsync(), site.Holder.Inside);
         var (first, second) = (await AuditAsync(key), await AuditAsync(key));
         Table.Sweep();
-        using (Moment.Of(Table, "_live", SessionTable.Capacity)) await RefusesAsync(RefusalCode.EnclaveBusy, first, "under way");
-        var opened = Enumerable.Range(0, SessionKey.MostSessions).Select(number => new Hash256([.. BitConverter.GetBytes(number), .. new byte[28]])).ToHashSet();
-        using (Moment.Of(port.Services.SessionKeys.Current(port.State.Identity!), "_sessions", opened)) await RefusesAsync(RefusalCode.EnclaveBusy, second, "in this hour");
+        using (Moment.Of(Table, "_live", SessionTable.Capacity))
+            await RefusesAsync(RefusalCode.EnclaveBusy, first, "under way");
+        var opened = Enumerable
+            .Range(0, SessionKey.MostSessions)
+            .Select(number => new Hash256([.. BitConverter.GetBytes(number), .. new byte[28]]))
+            .ToHashSet();
+        using (Moment.Of(port.Services.SessionKeys.Current(port.State.Identity!), "_sessions", opened))
+            await RefusesAsync(RefusalCode.EnclaveBusy, second, "in this hour");
     }
 
     [Fact]
@@ -155,12 +225,17 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
     {
         var plan = await AuditAsync(await site.Generate().RunAsync());
         var own = (await site.Holder.AskAsync(new OpenSessionCall(plan, default, []))).Packets;
-        await site.Holder.RefusesAsync(RefusalCode.SessionMismatch, new StepSessionCall(plan.Session, FrostProtocol.CommitmentRound, own, default, []), "this enclave's own");
+        await site.Holder.RefusesAsync(
+            RefusalCode.SessionMismatch,
+            new StepSessionCall(plan.Session, FrostProtocol.CommitmentRound, own, default, []),
+            "this enclave's own"
+        );
     }
 
     private SessionTable Table => CorePort.Field<SessionTable>(site.Holder.Inside.Module<SessionModule>(), "_table");
 
-    private ConcurrentDictionary<Hash256, LiveSession> Kept => CorePort.Field<ConcurrentDictionary<Hash256, LiveSession>>(Table, "_sessions");
+    private ConcurrentDictionary<Hash256, LiveSession> Kept =>
+        CorePort.Field<ConcurrentDictionary<Hash256, LiveSession>>(Table, "_sessions");
 
     private LiveSession Live(SessionPlan plan) => Kept[plan.Session];
 
@@ -168,7 +243,9 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
     {
         // As long as it takes until one more audit is permitted.
         site.Shared.Enclaves.Time.Advance(TimeSpan.FromMilliseconds(250));
-        return (await new SharedSession(site.Shared, key.Certified, protocol, "1/1", with).PlanAsync(SessionPurpose.Audit, new byte[1])).Plan;
+        return (
+            await new SharedSession(site.Shared, key.Certified, protocol, "1/1", with).PlanAsync(SessionPurpose.Audit, new byte[1])
+        ).Plan;
     }
 
     private static SigningSubject.Message Message(KeyKind kind) => new(kind.Algorithm()!.Value, new byte[32], null);
@@ -177,7 +254,15 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
         site.Grid.Approved(site.Grid.Sign(key.Key, HolderSite.PolicyOf(key), Message(kind), path));
 
     private static OpenSessionCall Opening(SessionPlan plan, PerformCall request) =>
-        new(plan with { Purpose = SessionPurpose.Request, Subject = Hash256.Sha256(request.Request.Span).ToArray() }, request.Request, request.Approvals);
+        new(
+            plan with
+            {
+                Purpose = SessionPurpose.Request,
+                Subject = Hash256.Sha256(request.Request.Span).ToArray(),
+            },
+            request.Request,
+            request.Approvals
+        );
 
     private async Task RefusesAsync(RefusalCode code, SessionPlan plan, string saying = "")
     {

@@ -13,19 +13,31 @@ public sealed class ShareUseGuardTests(HolderSite site) : IClassFixture<HolderSi
 
         await site.Holder.RefusesAsync(RefusalCode.KeyUnknown, new DescribeShareCall(key));
         await site.Holder.RefusesAsync(RefusalCode.KeyUnknown, new BackupShareCall(key, site.Admins));
-        await site.Holder.RefusesAsync(RefusalCode.KeyUnknown, site.Shared.ReplaceRequest(key, site.Shared.Holder("1/2"), site.Device("1/2").Holder));
-        await site.Holder.RefusesAsync(RefusalCode.KeyUnknown, site.Grid.Approved(site.Shared.RestoreRequest(key, "1/1", HolderSite.Unknown, HolderSite.Unknown)));
+        await site.Holder.RefusesAsync(
+            RefusalCode.KeyUnknown,
+            site.Shared.ReplaceRequest(key, site.Shared.Holder("1/2"), site.Device("1/2").Holder)
+        );
+        await site.Holder.RefusesAsync(
+            RefusalCode.KeyUnknown,
+            site.Grid.Approved(site.Shared.RestoreRequest(key, "1/1", HolderSite.Unknown, HolderSite.Unknown))
+        );
     }
 
     [Fact]
     public async Task A_version_of_an_unknown_key_comes_with_its_evidence() =>
-        await site.Outsider.RefusesAsync(RefusalCode.KeyUnknown, new LearnVersionCall((await site.Generate().RunAsync()).Certified, null, default, []));
+        await site.Outsider.RefusesAsync(
+            RefusalCode.KeyUnknown,
+            new LearnVersionCall((await site.Generate().RunAsync()).Certified, null, default, [])
+        );
 
     [Fact]
     public async Task Only_a_holder_gets_another_device()
     {
         var key = await site.Generate().RunAsync();
-        await site.Holder.RefusesAsync(RefusalCode.NodeForeign, site.Shared.ReplaceRequest(key.Key, site.Shared.Holder("1/5"), site.Device("1/5").Holder));
+        await site.Holder.RefusesAsync(
+            RefusalCode.NodeForeign,
+            site.Shared.ReplaceRequest(key.Key, site.Shared.Holder("1/5"), site.Device("1/5").Holder)
+        );
 
         var replace = site.Shared.ReplaceRequest(key.Key, site.Shared.Holder("1/2"), site.Device("1/2").Holder);
         await site.Holder.RefusesAsync(RefusalCode.InputMalformed, replace with { Document = new byte[1] });
@@ -56,22 +68,45 @@ public sealed class ShareUseGuardTests(HolderSite site) : IClassFixture<HolderSi
         var restore = Restoring(older);
 
         await site.Away.RefusesAsync(RefusalCode.ApprovalQuorum, restore with { Approvals = [restore.Approvals[0]] });
-        await site.Away.RefusesAsync(RefusalCode.StateConflict, Restoring(older, key.Certified.Version.Hash()), "the request names another");
+        await site.Away.RefusesAsync(
+            RefusalCode.StateConflict,
+            Restoring(older, key.Certified.Version.Hash()),
+            "the request names another"
+        );
         await site.Away.RefusesAsync(RefusalCode.InputMalformed, restore with { Document = restore.Document[..^1] });
-        await site.Away.RefusesAsync(RefusalCode.InputMalformed, restore with { Document = new RestoreDocument(older with { Statement = older.Statement[..^1] }, []).ToBytes() });
-        await site.Away.RefusesAsync(RefusalCode.InputMalformed, restore with { Document = Restoring(foreign).Document }, "not the one that it names");
+        await site.Away.RefusesAsync(
+            RefusalCode.InputMalformed,
+            restore with
+            {
+                Document = new RestoreDocument(older with { Statement = older.Statement[..^1] }, []).ToBytes(),
+            }
+        );
+        await site.Away.RefusesAsync(
+            RefusalCode.InputMalformed,
+            restore with
+            {
+                Document = Restoring(foreign).Document,
+            },
+            "not the one that it names"
+        );
         await site.Away.RefusesAsync(RefusalCode.StateConflict, restore, "the backup is of another");
         await site.Away.RefusesAsync(RefusalCode.StateConflict, Restoring(foreign), "the backup is of another");
 
-        PerformCall Restoring(SignedStatement said, Hash256? replaces = null) => site.Grid.Approved(
-            site.Shared.RestoreRequest(key.Key, "1/4", ShareBackup.Parse(said.Statement.Span).Value.Hash(), replaces ?? version), new RestoreDocument(said, []).ToBytes());
+        PerformCall Restoring(SignedStatement said, Hash256? replaces = null) =>
+            site.Grid.Approved(
+                site.Shared.RestoreRequest(key.Key, "1/4", ShareBackup.Parse(said.Statement.Span).Value.Hash(), replaces ?? version),
+                new RestoreDocument(said, []).ToBytes()
+            );
     }
 
     [Fact]
     public void A_piece_that_is_no_scalar_opens_no_backup()
     {
         using var piece = SecretBytes.Take(Enumerable.Repeat(byte.MaxValue, 32).ToArray());
-        Refused.With(RefusalCode.InputMalformed, BackupKey.Combine(new Dictionary<Protocols.PartyIndex, SecretBytes> { [new(1)] = piece }, []));
+        Refused.With(
+            RefusalCode.InputMalformed,
+            BackupKey.Combine(new Dictionary<Protocols.PartyIndex, SecretBytes> { [new(1)] = piece }, [])
+        );
     }
 
     [Fact]
@@ -79,7 +114,10 @@ public sealed class ShareUseGuardTests(HolderSite site) : IClassFixture<HolderSi
     {
         var client = new SharedClient(site.Grid);
         var may = client.May(KeyOperations.Encrypt | KeyOperations.Sign);
-        var (key, signing) = (await site.MissedAsync(site.Generate(KeyKind.Dise, may)), await site.Generate(KeyKind.FrostSecp256k1, may).RunAsync());
+        var (key, signing) = (
+            await site.MissedAsync(site.Generate(KeyKind.Dise, may)),
+            await site.Generate(KeyKind.FrostSecp256k1, may).RunAsync()
+        );
         var input = DiseInput.Of(Encoding.UTF8.GetBytes(client.Identity), HolderSite.Unknown).Value.ToBytes();
         var good = Evaluating(key.Key, input);
 

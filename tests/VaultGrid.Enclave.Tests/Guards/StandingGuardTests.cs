@@ -1,6 +1,9 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Nothing that uses a key, or brings one, runs on revocation lists that have run out, where who was revoked since is not known, or on a node that is revoked or dismissed itself.</summary>
+/// <summary>
+/// Nothing that uses a key, or brings one, runs on revocation lists that have run out, where who was revoked since is not known, or on a
+/// node that is revoked or dismissed itself.
+/// </summary>
 public sealed class StandingGuardTests
 {
     [Theory, InlineData(RefusalCode.RevocationsOverdue), InlineData(RefusalCode.CertificateRevoked), InlineData(RefusalCode.NodeNotMember)]
@@ -12,13 +15,23 @@ public sealed class StandingGuardTests
         var refresh = grid.Refresh(key.Certified, grid.RefreshRequest(key.Certified));
         var opening = await refresh.OpeningAsync();
         var delete = grid.DeleteRequest(key.Key, policy);
-        var session = await new SharedSession(grid, key.Certified, Protocols.Frost.FrostProtocol.Name, "1/1", "1/2").PlanAsync(SessionPurpose.Presign, default);
+        var session = await new SharedSession(grid, key.Certified, Protocols.Frost.FrostProtocol.Name, "1/1", "1/2").PlanAsync(
+            SessionPurpose.Presign,
+            default
+        );
         var join = await grid["1/2"].AskAsync(new JoinCall(KeyId.Parse("treasury")));
         var (node, now) = (grid["1/1"], grid.Grid.Now);
         var (state, without) = (node.Inside.State, TestGrid.Membership([2], node.Inside.State.Membership));
-        if (code == RefusalCode.RevocationsOverdue) grid.Enclaves.Time.Advance(TimeSpan.FromDays(8));
-        else if (code == RefusalCode.NodeNotMember) await node.AskAsync(grid.Grid.Approved(grid.Grid.ChangeMembership(without, state.MembershipHash), without.ToUtf8()));
-        else await node.AskAsync(new AddAuthoritiesCall(grid.Grid.Bundle(grid.Grid.Clusters[0].List(2, now, (Convert.FromHexString(state.Certificate!.Serial.ToString()), now)))));
+        if (code == RefusalCode.RevocationsOverdue)
+            grid.Enclaves.Time.Advance(TimeSpan.FromDays(8));
+        else if (code == RefusalCode.NodeNotMember)
+            await node.AskAsync(grid.Grid.Approved(grid.Grid.ChangeMembership(without, state.MembershipHash), without.ToUtf8()));
+        else
+            await node.AskAsync(
+                new AddAuthoritiesCall(
+                    grid.Grid.Bundle(grid.Grid.Clusters[0].List(2, now, (Convert.FromHexString(state.Certificate!.Serial.ToString()), now)))
+                )
+            );
 
         await node.RefusesAsync(code, opening);
         await node.RefusesAsync(code, new StepCeremonyCall(refresh.Plan.Id, [], [], CeremonyProposal.None));
@@ -27,7 +40,10 @@ public sealed class StandingGuardTests
         await node.RefusesAsync(code, new WithdrawCeremonyCall(opening, []));
         await node.RefusesAsync(code, new DescribeShareCall(key.Key));
         await node.RefusesAsync(code, new LearnVersionCall(key.Certified, null, default, []));
-        await node.RefusesAsync(code, new BackupShareCall(key.Key, [.. grid.Grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))]));
+        await node.RefusesAsync(
+            code,
+            new BackupShareCall(key.Key, [.. grid.Grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))])
+        );
         await node.RefusesAsync(code, new JoinCall(KeyId.Parse("treasury")));
         await node.RefusesAsync(code, new WrapKeyCall(KeyId.Parse("treasury")));
         await node.RefusesAsync(code, delete);

@@ -18,10 +18,19 @@ public sealed class StoredGuardTests(HolderSite site) : IClassFixture<HolderSite
         var reader = new WireReader(SharesSection.Encoded(key));
         var stored = SharesSection.ReadStored(ref reader);
         var (evidence, version) = (stored.Evidence, stored.Certified.Version);
-        Refused.With(RefusalCode.InputMalformed, Open(stored with { Evidence = evidence with { Birth = evidence.Birth with { Document = evidence.Birth.Document[..^1] } } }));
-        Refused.With(RefusalCode.PolicyMalformed, Open(stored with { Evidence = evidence with { FirstPolicy = evidence.FirstPolicy[..^1] } }));
+        Refused.With(
+            RefusalCode.InputMalformed,
+            Open(stored with { Evidence = evidence with { Birth = evidence.Birth with { Document = evidence.Birth.Document[..^1] } } })
+        );
+        Refused.With(
+            RefusalCode.PolicyMalformed,
+            Open(stored with { Evidence = evidence with { FirstPolicy = evidence.FirstPolicy[..^1] } })
+        );
         Refused.With(RefusalCode.StoreTampered, Open(stored with { State = (ShareState)99 }));
-        Refused.With(RefusalCode.InputMalformed, Open(stored with { Certified = stored.Certified with { Version = version with { Shared = version.Shared[..^1] } } }));
+        Refused.With(
+            RefusalCode.InputMalformed,
+            Open(stored with { Certified = stored.Certified with { Version = version with { Shared = version.Shared[..^1] } } })
+        );
         Refused.With(RefusalCode.StoreTampered, Open(stored with { Share = 2 }));
         Open(stored).Value.Close();
 
@@ -67,7 +76,8 @@ public sealed class StoredGuardTests(HolderSite site) : IClassFixture<HolderSite
             using (last)
             using (var spoiled = Spoiled(last, wrong))
             {
-                if (wrong is "length" or "version") Refused.With(RefusalCode.StoreTampered, CeremonySnapshot.Read(spoiled));
+                if (wrong is "length" or "version")
+                    Refused.With(RefusalCode.StoreTampered, CeremonySnapshot.Read(spoiled));
                 journal.Append(spoiled, isDurable: false);
             }
         }
@@ -83,7 +93,8 @@ public sealed class StoredGuardTests(HolderSite site) : IClassFixture<HolderSite
         using var state = wrong == "state" ? new SavedState(saved.PublicPart[..^1].ToArray(), saved.SecretPart) : saved;
         var call = wrong == "plan" ? snapshot.Call with { Plan = snapshot.Call.Plan[..^1] } : snapshot.Call;
         var bytes = BytesOf(CeremonySnapshot.Write(call, snapshot.OpenedAt, call.Directory, state));
-        if (wrong is "length" or "version") bytes[wrong == "length" ? 0 : sizeof(uint)] = 99;
+        if (wrong is "length" or "version")
+            bytes[wrong == "length" ? 0 : sizeof(uint)] = 99;
         return SecretBytes.Take(bytes);
     }
 
@@ -97,7 +108,8 @@ public sealed class StoredGuardTests(HolderSite site) : IClassFixture<HolderSite
     private static byte[] BytesOf(SecretBytes secret)
     {
         var bytes = new byte[secret.Length];
-        using (secret) secret.CopyTo(bytes);
+        using (secret)
+            secret.CopyTo(bytes);
         return bytes;
     }
 }

@@ -6,8 +6,11 @@ namespace VaultGrid.Enclave.Tests;
 [Collection(SoftHsmTokens.Name)]
 public sealed unsafe class TokenGuardTests
 {
-    private const int GetMechanismInfo = 8, GetAttributeValue = 24, FindObjectsInit = 26;
-    private const nuint ArgumentsBad = 0x7, MechanismInvalid = 0x70;
+    private const int GetMechanismInfo = 8,
+        GetAttributeValue = 24,
+        FindObjectsInit = 26;
+    private const nuint ArgumentsBad = 0x7,
+        MechanismInvalid = 0x70;
 
     public TokenGuardTests() => Assert.SkipWhen(SoftHsm.Module is null, "SoftHSM2 is not installed (package softhsm2)");
 
@@ -22,7 +25,8 @@ public sealed unsafe class TokenGuardTests
         var (copy, configuration) = (Path.Combine(SoftHsm.Instance.NewFolder(), "module.so"), SoftHsm.Instance.Configuration);
         File.Copy(SoftHsm.Module!, copy);
         File.Move(configuration, configuration + ".away");
-        using (new Moment(() => File.Move(configuration + ".away", configuration))) Refused.With(RefusalCode.StoreSealed, CryptokiModule.Load(copy), "does not start");
+        using (new Moment(() => File.Move(configuration + ".away", configuration)))
+            Refused.With(RefusalCode.StoreSealed, CryptokiModule.Load(copy), "does not start");
     }
 
     [Fact]
@@ -38,7 +42,9 @@ public sealed unsafe class TokenGuardTests
     public void A_token_that_lacks_a_mechanism_is_not_used()
     {
         using var hsm = new OtherHsm();
-        hsm.Replace<OfThree>(GetMechanismInfo, own => (slot, type, info) => type == Cryptoki.EcKeyPairGen ? MechanismInvalid : own(slot, type, info));
+        hsm.Replace<OfThree>(GetMechanismInfo, own =>
+            (slot, type, info) => type == Cryptoki.EcKeyPairGen ? MechanismInvalid : own(slot, type, info)
+        );
         Refused.With(RefusalCode.StoreSealed, Open(hsm), "it has no CKM_EC");
     }
 
@@ -48,14 +54,22 @@ public sealed unsafe class TokenGuardTests
         using var hsm = new OtherHsm();
         using var adapter = Open(hsm).Value;
         using var handle = adapter.CreateDeviceKey(DeviceKeyAlgorithm.P256);
-        foreach (var (attribute, saying) in ((nuint, string)[])[(Cryptoki.AlwaysSensitive, "would give it away"), (Cryptoki.NeverExtractable, "would give it away"), (Cryptoki.EcPoint, "on its curve")])
+        foreach (
+            var (attribute, saying) in ((nuint, string)[])
+                [
+                    (Cryptoki.AlwaysSensitive, "would give it away"),
+                    (Cryptoki.NeverExtractable, "would give it away"),
+                    (Cryptoki.EcPoint, "on its curve"),
+                ]
+        )
         {
             hsm.Replace<AttributeFunction>(GetAttributeValue, own => (session, key, template, count) =>
-            {
-                var returned = own(session, key, template, count);
-                if (template->Type == attribute && template->Value != null) ((byte*)template->Value)[template->Length - 1] ^= 1;
-                return returned;
-            });
+                {
+                    var returned = own(session, key, template, count);
+                    if (template->Type == attribute && template->Value != null)
+                        ((byte*)template->Value)[template->Length - 1] ^= 1;
+                    return returned;
+                });
             Refused.With(RefusalCode.StoreSealed, adapter.OpenDeviceKey(DeviceKeyAlgorithm.P256, handle), saying);
         }
 
@@ -63,5 +77,6 @@ public sealed unsafe class TokenGuardTests
         Refused.With(RefusalCode.StoreSealed, adapter.OpenDeviceKey(DeviceKeyAlgorithm.P256, handle), "C_FindObjectsInit");
     }
 
-    private static Outcome<Pkcs11Adapter> Open(OtherHsm hsm) => Pkcs11Adapter.Open(hsm.Module, "vault", SoftHsm.Instance.PinFile(), SoftHsm.Instance.NewFolder());
+    private static Outcome<Pkcs11Adapter> Open(OtherHsm hsm) =>
+        Pkcs11Adapter.Open(hsm.Module, "vault", SoftHsm.Instance.PinFile(), SoftHsm.Instance.NewFolder());
 }

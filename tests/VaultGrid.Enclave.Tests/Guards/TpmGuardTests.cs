@@ -37,10 +37,25 @@ public sealed class TpmGuardTests
         using var adapter = Open(tpm);
         using var tooShort = SecretBytes.Random(16);
         var good = TpmParameters.Read(adapter.NewParameters()).Value;
-        Refused.With(RefusalCode.StoreSealed, adapter.SealingKey((good with { Sealed = CorePort.Field<Tpm>(adapter, "_tpm").Seal(tooShort, good.Pcrs) }).ToBytes()), "something else than a key");
+        Refused.With(
+            RefusalCode.StoreSealed,
+            adapter.SealingKey((good with { Sealed = CorePort.Field<Tpm>(adapter, "_tpm").Seal(tooShort, good.Pcrs) }).ToBytes()),
+            "something else than a key"
+        );
 
         var file = Path.Combine(store.Root, "head");
-        File.WriteAllBytes(file, new StoreHeader(adapter.Kind, (good with { Base = good.Base + 1 }).ToBytes(), default, 1, default, 0, StoreFormat.Newest).ToBytes());
+        File.WriteAllBytes(
+            file,
+            new StoreHeader(
+                adapter.Kind,
+                (good with { Base = good.Base + 1 }).ToBytes(),
+                default,
+                1,
+                default,
+                0,
+                StoreFormat.Newest
+            ).ToBytes()
+        );
         Refused.With(RefusalCode.StoreTampered, adapter.Guard(file).Read(out _), "while it was read");
         using var restarted = Open(tpm);
         Refused.With(RefusalCode.StoreTampered, restarted.Guard(file).Read(out _), "where the store began");

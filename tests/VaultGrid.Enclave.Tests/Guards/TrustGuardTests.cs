@@ -41,7 +41,11 @@ public sealed class TrustGuardTests : IAsyncLifetime
         await _grid[1].AskAsync(grid.Approved(grid.ChangeAdmins(grid.AdminPolicy, next), next.ToUtf8()));
 
         await _grid[1].RefusesAsync(RefusalCode.PolicySuperseded, approved);
-        await _grid[1].RefusesAsync(RefusalCode.TrustBootstrap, DomainGrid.Sealing(bare.With(new BootstrapApproval(RequestDocument.Parse(approved.Request.Span).Value, approved.Approvals))));
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.TrustBootstrap,
+                DomainGrid.Sealing(bare.With(new BootstrapApproval(RequestDocument.Parse(approved.Request.Span).Value, approved.Approvals)))
+            );
     }
 
     [Fact]
@@ -89,5 +93,6 @@ public sealed class TrustGuardTests : IAsyncLifetime
         await _grid[2].RefusesAsync(RefusalCode.CertificateRevoked, new RetireChainCall(_grid.Chain));
     }
 
-    private async Task<Trust> BareAsync(int node, TrustId chain) => Trust.Of(TrustBody.Create(null, chain, [await _grid.EntryAsync(node, chain)], [], 0).Value);
+    private async Task<Trust> BareAsync(int node, TrustId chain) =>
+        Trust.Of(TrustBody.Create(null, chain, [await _grid.EntryAsync(node, chain)], [], 0).Value);
 }

@@ -2,7 +2,9 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A vault whose files are not what they should be doesn't open, and one that could not write says nothing that rests on it.</summary>
+/// <summary>
+/// A vault whose files are not what they should be doesn't open, and one that could not write says nothing that rests on it.
+/// </summary>
 public sealed class VaultGuardTests
 {
     [Fact]
@@ -21,7 +23,11 @@ public sealed class VaultGuardTests
     {
         using var store = new TestStore { Adapter = () => new SoftwareAdapter(new LostSecret()) };
         Refused.With(RefusalCode.StoreSealed, store.TryStart(), "it is lost");
-        Refused.With(RefusalCode.StoreSealed, PassphraseSecret.Read(Path.Combine(store.Root, "none"), Argon2idCost.Default), "can't be read");
+        Refused.With(
+            RefusalCode.StoreSealed,
+            PassphraseSecret.Read(Path.Combine(store.Root, "none"), Argon2idCost.Default),
+            "can't be read"
+        );
         Assert.False(File.Exists(store.StoreFile));
     }
 
@@ -43,7 +49,8 @@ public sealed class VaultGuardTests
         using var cluster = await FormedAsync(2);
         var vault = Restarted(cluster);
         await cluster.Nodes[0].AskAsync(News(cluster));
-        using (Failing(vault, () => true)) Refused.With(RefusalCode.EnclaveFault, Hear(vault));
+        using (Failing(vault, () => true))
+            Refused.With(RefusalCode.EnclaveFault, Hear(vault));
         Refused.With(RefusalCode.EnclaveFault, Hear(vault));
         Assert.Equal(EnclavePhase.Held, vault.State.Phase);
     }
@@ -63,7 +70,8 @@ public sealed class VaultGuardTests
     {
         using var cluster = await FormedAsync(2);
         var vault = await RestoringAsync(cluster);
-        using (Failing(vault, () => true)) Refused.With(RefusalCode.EnclaveFault, Hear(vault, ahead: 1));
+        using (Failing(vault, () => true))
+            Refused.With(RefusalCode.EnclaveFault, Hear(vault, ahead: 1));
     }
 
     [Fact]
@@ -89,7 +97,10 @@ public sealed class VaultGuardTests
         var vault = Restarted(cluster);
         Assert.Null(Hear(vault, ahead: 1).Value.Request);
         cluster.Port(0).Carries = false;
-        Refused.With(RefusalCode.WitnessPending, await cluster.Nodes[0].TryAsync(cluster.Grid.Approved(cluster.Grid.Restore(1, vault.State.VersionedPart))));
+        Refused.With(
+            RefusalCode.WitnessPending,
+            await cluster.Nodes[0].TryAsync(cluster.Grid.Approved(cluster.Grid.Restore(1, vault.State.VersionedPart)))
+        );
         return vault;
     }
 
@@ -102,20 +113,29 @@ public sealed class VaultGuardTests
 
     private static SealedVault VaultOf(WitnessCluster cluster) => new CorePort(cluster.Core(0)).Services.Vault;
 
-    private static AddAuthoritiesCall News(WitnessCluster cluster) => new(new AuthorityBundle([], [cluster.Grid.AdminCa.List(2, cluster.Grid.Start)]).ToBytes());
+    private static AddAuthoritiesCall News(WitnessCluster cluster) =>
+        new(new AuthorityBundle([], [cluster.Grid.AdminCa.List(2, cluster.Grid.Start)]).ToBytes());
 
     // The other node has recorded what waits, or a later version.
     private static Outcome<WitnessNeed> Hear(SealedVault vault, ulong ahead = 0)
     {
         var waiting = CorePort.Field<WaitingVersion?>(vault, "_step") ?? CorePort.Field<WaitingVersion>(vault, "_start");
-        var said = new WitnessStatement(NodeId.Parse("1/2"), vault.State.Identity!.KeyHash, waiting.Next.Version + ahead, waiting.Next.VersionedPart, waiting.Nonce);
+        var said = new WitnessStatement(
+            NodeId.Parse("1/2"),
+            vault.State.Identity!.KeyHash,
+            waiting.Next.Version + ahead,
+            waiting.Next.VersionedPart,
+            waiting.Nonce
+        );
         return vault.TakeWitnesses([said], new CallContext(EnclaveCallKind.Witnesses, vault));
     }
 
-    private static Moment Failing(SealedVault vault, Func<bool> when) => Moment.Of(CorePort.Field<StoreFiles>(vault, "_files"), "<probe>P", (SaveStep _) =>
-    {
-        if (when()) throw new IOException("the disk is full");
-    });
+    private static Moment Failing(SealedVault vault, Func<bool> when) =>
+        Moment.Of(CorePort.Field<StoreFiles>(vault, "_files"), "<probe>P", (SaveStep _) =>
+        {
+            if (when())
+                throw new IOException("the disk is full");
+        });
 
     private sealed class LostSecret : ISealingSecret
     {
@@ -123,8 +143,6 @@ public sealed class VaultGuardTests
 
         public Outcome<SecretBytes> Key(ReadOnlySpan<byte> parameters) => new Refusal(RefusalCode.StoreSealed, "it is lost");
 
-        public void Dispose()
-        {
-        }
+        public void Dispose() { }
     }
 }

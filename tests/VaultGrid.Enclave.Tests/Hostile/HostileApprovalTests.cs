@@ -76,14 +76,23 @@ public sealed class HostileApprovalTests(OneProcessGrid grid) : IClassFixture<On
         await grid.Three.RefusesAsync(RefusalCode.KeyUnknown, Signing());
 
         // A policy of another key is no policy of this one, however valid its approvals.
-        await grid.One.RefusesAsync(RefusalCode.StateStale, Ceremony.Approved(Request() with { Policy = Ceremony.KeyPolicy("another").Hash() }));
+        await grid.One.RefusesAsync(
+            RefusalCode.StateStale,
+            Ceremony.Approved(Request() with { Policy = Ceremony.KeyPolicy("another").Hash() })
+        );
     }
 
     [Fact]
     public async Task A_request_lives_until_it_expires_and_seven_days_at_most()
     {
-        await grid.One.RefusesAsync(RefusalCode.RequestExpired, Ceremony.Approved(Request() with { Expires = Ceremony.In(TimeSpan.FromSeconds(-2)) }));
-        await grid.One.RefusesAsync(RefusalCode.RequestExpiryTooFar, Ceremony.Approved(Request() with { Expires = Ceremony.In(TimeSpan.FromDays(8)) }));
+        await grid.One.RefusesAsync(
+            RefusalCode.RequestExpired,
+            Ceremony.Approved(Request() with { Expires = Ceremony.In(TimeSpan.FromSeconds(-2)) })
+        );
+        await grid.One.RefusesAsync(
+            RefusalCode.RequestExpiryTooFar,
+            Ceremony.Approved(Request() with { Expires = Ceremony.In(TimeSpan.FromDays(8)) })
+        );
     }
 
     [Fact]
@@ -116,10 +125,19 @@ public sealed class HostileApprovalTests(OneProcessGrid grid) : IClassFixture<On
     [Fact]
     public async Task A_path_or_an_algorithm_that_the_policy_does_not_allow_is_refused()
     {
-        await grid.One.RefusesAsync(RefusalCode.PolicyPath, Ceremony.Approved(Request() with { Path = DerivationPath.Parse("m/44'/0'/0'/0/0").Value }));
-        await grid.One.RefusesAsync(RefusalCode.PolicyPath, Ceremony.Approved(Request() with { Path = DerivationPath.Parse("m/44'/60'/0'/0").Value }));
+        await grid.One.RefusesAsync(
+            RefusalCode.PolicyPath,
+            Ceremony.Approved(Request() with { Path = DerivationPath.Parse("m/44'/0'/0'/0/0").Value })
+        );
+        await grid.One.RefusesAsync(
+            RefusalCode.PolicyPath,
+            Ceremony.Approved(Request() with { Path = DerivationPath.Parse("m/44'/60'/0'/0").Value })
+        );
         await grid.One.RefusesAsync(RefusalCode.PolicyPath, Ceremony.Approved(Request() with { Path = DerivationPath.Master }));
-        await grid.One.RefusesAsync(RefusalCode.TransactionMalformed, Ceremony.Approved(Request() with { Subject = new SigningSubject.EthereumTransaction(new byte[] { 0xc0 }) }));
+        await grid.One.RefusesAsync(
+            RefusalCode.TransactionMalformed,
+            Ceremony.Approved(Request() with { Subject = new SigningSubject.EthereumTransaction(new byte[] { 0xc0 }) })
+        );
         await grid.One.RefusesAsync(RefusalCode.PolicyPath, new DeriveAccountCall(grid.Key, DerivationPath.Parse("m/84'").Value));
     }
 

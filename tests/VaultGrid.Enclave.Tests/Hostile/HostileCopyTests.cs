@@ -30,13 +30,19 @@ public sealed class HostileCopyTests(OneProcessGrid grid) : IClassFixture<OnePro
     {
         var foreign = await grid.Foreign.AskAsync(new JoinCall(Treasury));
         await grid.One.RefusesAsync(RefusalCode.NodeForeign, new ReleaseCall(foreign));
-        await grid.One.RefusesAsync(RefusalCode.KeyUnknown, new ReleaseCall(await grid.Three.AskAsync(new JoinCall(KeyId.Parse("nothing")))));
+        await grid.One.RefusesAsync(
+            RefusalCode.KeyUnknown,
+            new ReleaseCall(await grid.Three.AskAsync(new JoinCall(KeyId.Parse("nothing"))))
+        );
         await grid.One.RefusesAsync(RefusalCode.JoinMismatch, new ReleaseCall(await grid.One.AskAsync(new JoinCall(Treasury))));
 
         // A device that the Cluster CA certified, but that no membership record names.
         var stranger = new LyingDevice(grid.Grid.Leaf(grid.Grid.Clusters[0], CertificateIdentity.Device(NodeId.Parse("1/9"))));
         await grid.One.RefusesAsync(RefusalCode.NodeNotMember, new ReleaseCall(stranger.Join(Treasury)));
-        var client = new LyingDevice(grid.Grid.Leaf(grid.Grid.RelayCa, CertificateIdentity.Client("node").Value)) { Node = NodeId.Parse("1/3") };
+        var client = new LyingDevice(grid.Grid.Leaf(grid.Grid.RelayCa, CertificateIdentity.Client("node").Value))
+        {
+            Node = NodeId.Parse("1/3"),
+        };
         await grid.One.RefusesAsync(RefusalCode.CertificateRole, new ReleaseCall(client.Join(Treasury)));
     }
 
@@ -62,11 +68,17 @@ public sealed class HostileCopyTests(OneProcessGrid grid) : IClassFixture<OnePro
         for (var i = 0; i < length; i += 29)
         {
             var release = await grid.One.AskAsync(new ReleaseCall(await grid.Three.AskAsync(new JoinCall(Treasury))));
-            var outcome = await grid.Three.TryAsync(new AcceptCall(release with { Statement = Flipped(release.Statement, Math.Min(i, release.Statement.Length - 1)) }));
-            Assert.True(outcome.Refusal?.Code is RefusalCode.JoinMismatch or RefusalCode.JoinReplayed or RefusalCode.InputMalformed, outcome.Refusal?.ToString());
+            var outcome = await grid.Three.TryAsync(
+                new AcceptCall(release with { Statement = Flipped(release.Statement, Math.Min(i, release.Statement.Length - 1)) })
+            );
+            Assert.True(
+                outcome.Refusal?.Code is RefusalCode.JoinMismatch or RefusalCode.JoinReplayed or RefusalCode.InputMalformed,
+                outcome.Refusal?.ToString()
+            );
 
             // Burnt with its nonce, unless the nonce was what changed.
-            if (outcome.Refusal is { Code: RefusalCode.JoinMismatch }) await grid.Three.RefusesAsync(RefusalCode.JoinReplayed, new AcceptCall(release));
+            if (outcome.Refusal is { Code: RefusalCode.JoinMismatch })
+                await grid.Three.RefusesAsync(RefusalCode.JoinReplayed, new AcceptCall(release));
         }
 
         Statuses.Same(before, await grid.Three.StatusAsync());

@@ -34,15 +34,17 @@ public sealed class HostileFrameTests(OneProcessGrid grid, ITestOutputHelper out
     [Fact]
     public async Task An_unknown_call_and_a_call_with_too_many_or_too_few_bytes_are_refused()
     {
-        foreach (var (kind, body, code) in new[]
-        {
-            ((EnclaveCallKind)99, Array.Empty<byte>(), RefusalCode.InputUnsupported),
-            ((EnclaveCallKind)0, [], RefusalCode.InputUnsupported),
-            (EnclaveCallKind.Status, [1], RefusalCode.InputMalformed),
-            (EnclaveCallKind.Perform, [], RefusalCode.InputMalformed),
-            (EnclaveCallKind.Release, [0, 0, 0], RefusalCode.InputMalformed),
-            (EnclaveCallKind.Learn, [0xff, 0xff, 0xff, 0xff], RefusalCode.InputMalformed),
-        })
+        foreach (
+            var (kind, body, code) in new[]
+            {
+                ((EnclaveCallKind)99, Array.Empty<byte>(), RefusalCode.InputUnsupported),
+                ((EnclaveCallKind)0, [], RefusalCode.InputUnsupported),
+                (EnclaveCallKind.Status, [1], RefusalCode.InputMalformed),
+                (EnclaveCallKind.Perform, [], RefusalCode.InputMalformed),
+                (EnclaveCallKind.Release, [0, 0, 0], RefusalCode.InputMalformed),
+                (EnclaveCallKind.Learn, [0xff, 0xff, 0xff, 0xff], RefusalCode.InputMalformed),
+            }
+        )
         {
             var outcome = await grid.One.Port.CallAsync(kind, body, TestContext.Current.CancellationToken);
             Assert.Equal(code, outcome.Refusal?.Code);
@@ -59,12 +61,16 @@ public sealed class HostileFrameTests(OneProcessGrid grid, ITestOutputHelper out
         {
             var bytes = new byte[random.Next(1, 600)];
             random.NextBytes(bytes);
-            if (i % 2 == 0) await ExchangeAsync(bytes);
+            if (i % 2 == 0)
+                await ExchangeAsync(bytes);
             else
             {
                 var kinds = Enum.GetValues<EnclaveCallKind>();
                 var outcome = await grid.One.Port.CallAsync(kinds[random.Next(kinds.Length)], bytes, TestContext.Current.CancellationToken);
-                Assert.True(outcome.Refusal?.Code is not RefusalCode.EnclaveFault and not RefusalCode.EnclaveDetached, outcome.Refusal?.ToString());
+                Assert.True(
+                    outcome.Refusal?.Code is not RefusalCode.EnclaveFault and not RefusalCode.EnclaveDetached,
+                    outcome.Refusal?.ToString()
+                );
             }
         }
 
@@ -75,14 +81,20 @@ public sealed class HostileFrameTests(OneProcessGrid grid, ITestOutputHelper out
         for (var i = 0; i < 600; i++)
         {
             var body = writer.ToArray();
-            for (var flips = random.Next(1, 4); flips > 0; flips--) body[random.Next(body.Length)] ^= (byte)(1 << random.Next(8));
-            if (i % 5 == 0) body = body[..random.Next(body.Length)];
+            for (var flips = random.Next(1, 4); flips > 0; flips--)
+                body[random.Next(body.Length)] ^= (byte)(1 << random.Next(8));
+            if (i % 5 == 0)
+                body = body[..random.Next(body.Length)];
 
             // The same bit twice is no damage.
-            if (writer.Written.SequenceEqual(body)) continue;
+            if (writer.Written.SequenceEqual(body))
+                continue;
             var outcome = await grid.One.Port.CallAsync(EnclaveCallKind.Perform, body, TestContext.Current.CancellationToken);
             Assert.NotNull(outcome.Refusal);
-            Assert.True(outcome.Refusal.Code is not RefusalCode.EnclaveFault and not RefusalCode.EnclaveDetached, outcome.Refusal.ToString());
+            Assert.True(
+                outcome.Refusal.Code is not RefusalCode.EnclaveFault and not RefusalCode.EnclaveDetached,
+                outcome.Refusal.ToString()
+            );
         }
 
         Statuses.Same(before, await grid.One.StatusAsync());
@@ -100,7 +112,8 @@ public sealed class HostileFrameTests(OneProcessGrid grid, ITestOutputHelper out
             await socket.SendAsync(bytes, SocketFlags.None, TestContext.Current.CancellationToken);
             socket.Shutdown(SocketShutdown.Send);
             var buffer = new byte[4096];
-            while (await socket.ReceiveAsync(buffer, SocketFlags.None, TestContext.Current.CancellationToken) is > 0 and var count) received.Write(buffer, 0, count);
+            while (await socket.ReceiveAsync(buffer, SocketFlags.None, TestContext.Current.CancellationToken) is > 0 and var count)
+                received.Write(buffer, 0, count);
         }
         catch (SocketException)
         {

@@ -2,7 +2,10 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A member whose D key was stolen lies to a joiner and to a holder: every field of a release is checked, and what is not the cluster's key is not taken.</summary>
+/// <summary>
+/// A member whose D key was stolen lies to a joiner and to a holder: every field of a release is checked, and what is not the cluster's key
+/// is not taken.
+/// </summary>
 public sealed class LyingMemberTests : IAsyncLifetime
 {
     private static readonly KeyId Treasury = KeyId.Parse("treasury");
@@ -25,7 +28,8 @@ public sealed class LyingMemberTests : IAsyncLifetime
 
     public ValueTask DisposeAsync()
     {
-        foreach (var store in _stores) store.Dispose();
+        foreach (var store in _stores)
+            store.Dispose();
         return ValueTask.CompletedTask;
     }
 
@@ -58,14 +62,43 @@ public sealed class LyingMemberTests : IAsyncLifetime
         var policy = _grid.KeyPolicy();
         var request = _grid.CreateKey(policy, node: 3);
         var document = RequestDocument.Of(request);
-        var birth = new BirthRecord { KeyId = Treasury, Kind = KeyKind.Bip32, Fingerprint = Hash256.Sha256([5]), Policy = policy.Hash(), Request = document.Hash };
+        var birth = new BirthRecord
+        {
+            KeyId = Treasury,
+            Kind = KeyKind.Bip32,
+            Fingerprint = Hash256.Sha256([5]),
+            Policy = policy.Hash(),
+            Request = document.Hash,
+        };
         ApprovedRecord Born(params Approval[] approvals) => Record(document, approvals, birth.ToUtf8());
 
-        await Refuses(RefusalCode.ApprovalQuorum, header => header with { Birth = birth.Hash() }, new KeyEvidence(Born(), policy.ToUtf8(), []));
-        await Refuses(RefusalCode.ApprovalQuorum, header => header with { Birth = birth.Hash() }, new KeyEvidence(Born(_grid.Approve(document, _grid.Admins[0])), policy.ToUtf8(), []));
+        await Refuses(
+            RefusalCode.ApprovalQuorum,
+            header => header with { Birth = birth.Hash() },
+            new KeyEvidence(Born(), policy.ToUtf8(), [])
+        );
+        await Refuses(
+            RefusalCode.ApprovalQuorum,
+            header => header with { Birth = birth.Hash() },
+            new KeyEvidence(Born(_grid.Approve(document, _grid.Admins[0])), policy.ToUtf8(), [])
+        );
         await Refuses(RefusalCode.JoinMismatch, header => header, genuine with { FirstPolicy = _grid.KeyPolicy("other").ToUtf8() });
-        await Refuses(RefusalCode.StateConflict, header => header, genuine with { FirstPolicy = _grid.KeyPolicy("treasury", policy).ToUtf8() });
-        await Refuses(RefusalCode.ApprovalInvalid, header => header, genuine with { Birth = genuine.Birth with { Time = genuine.Birth.Time.AddSeconds(1) } });
+        await Refuses(
+            RefusalCode.StateConflict,
+            header => header,
+            genuine with
+            {
+                FirstPolicy = _grid.KeyPolicy("treasury", policy).ToUtf8(),
+            }
+        );
+        await Refuses(
+            RefusalCode.ApprovalInvalid,
+            header => header,
+            genuine with
+            {
+                Birth = genuine.Birth with { Time = genuine.Birth.Time.AddSeconds(1) },
+            }
+        );
     }
 
     [Fact]
@@ -74,7 +107,12 @@ public sealed class LyingMemberTests : IAsyncLifetime
         await RefusesJoin(join => join with { Session = _liar.Session(DateTimeOffset.UtcNow.AddHours(-3)) });
         await RefusesJoin(join => join with { Session = _liar.Session(DateTimeOffset.UtcNow.AddHours(1)) });
         await RefusesJoin(join => join with { Session = _liar.Session(node: NodeId.Parse("1/2")) });
-        await RefusesJoin(join => join with { Session = join.Session with { PublicKey = P256AgreementKey.Generate().PublicKey.Bytes.ToArray() } });
+        await RefusesJoin(join =>
+            join with
+            {
+                Session = join.Session with { PublicKey = P256AgreementKey.Generate().PublicKey.Bytes.ToArray() },
+            }
+        );
         await RefusesJoin(join => join with { Joiner = NodeId.Parse("1/2") });
         await RefusesJoin(join => join with { Joiner = NodeId.Parse("1/2"), Session = _liar.Session(node: NodeId.Parse("1/2")) });
     }
@@ -88,10 +126,21 @@ public sealed class LyingMemberTests : IAsyncLifetime
     {
         var time = DateTimeOffset.FromUnixTimeSeconds(DateTimeOffset.UtcNow.ToUnixTimeSeconds());
         return new ApprovedRecord(
-            request.Utf8, approvals, document, time, _liar.Certificate, _liar.SignBytes(ApprovedRecord.Statement(request.Utf8.Span, document, time)));
+            request.Utf8,
+            approvals,
+            document,
+            time,
+            _liar.Certificate,
+            _liar.SignBytes(ApprovedRecord.Statement(request.Utf8.Span, document, time))
+        );
     }
 
-    private async Task Refuses(RefusalCode code, Func<ReleaseHeader, ReleaseHeader> lie, KeyEvidence? evidence = null, bool isGenuine = true)
+    private async Task Refuses(
+        RefusalCode code,
+        Func<ReleaseHeader, ReleaseHeader> lie,
+        KeyEvidence? evidence = null,
+        bool isGenuine = true
+    )
     {
         var asked = await _joiner.AskAsync(new JoinCall(Treasury));
         var join = JoinStatement.Parse(asked.Statement.Span).Value;
@@ -100,9 +149,21 @@ public sealed class LyingMemberTests : IAsyncLifetime
         KeyEvidence.Write(travelling, shown);
 
         var honest = new ReleaseHeader(
-            ReleaseHeader.P256HkdfSha256Aes256Gcm, _liar.Node, join.Joiner, join.Nonce, Hash256.Sha256([2]), Hash256.Sha256(asked.Certificate.Span),
-            Hash256.Sha256(_liar.Certificate.Span), Hash256.Sha256(join.Session.PublicKey.Span), Treasury, KeyKind.Bip32, 1,
-            BirthRecord.Parse(shown.Birth.Document.Span).Value.Hash(), Hash256.Sha256(travelling.Written), Hash256.Of("policy", shown.FirstPolicy.Span));
+            ReleaseHeader.P256HkdfSha256Aes256Gcm,
+            _liar.Node,
+            join.Joiner,
+            join.Nonce,
+            Hash256.Sha256([2]),
+            Hash256.Sha256(asked.Certificate.Span),
+            Hash256.Sha256(_liar.Certificate.Span),
+            Hash256.Sha256(join.Session.PublicKey.Span),
+            Treasury,
+            KeyKind.Bip32,
+            1,
+            BirthRecord.Parse(shown.Birth.Document.Span).Value.Hash(),
+            Hash256.Sha256(travelling.Written),
+            Hash256.Of("policy", shown.FirstPolicy.Span)
+        );
         var header = lie(honest);
         var recipient = P256PublicKey.Parse(join.Session.PublicKey.Span).Value;
         Assert.True(_holder.Inside.State.Keys.Find(Treasury)!.Seed.TryTake(out var seed));

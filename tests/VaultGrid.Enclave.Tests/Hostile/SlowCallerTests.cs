@@ -44,7 +44,8 @@ public sealed class SlowCallerTests : IAsyncLifetime
         var drip = Task.Run(async () =>
         {
             using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
-            while (await timer.WaitForNextTickAsync(TestContext.Current.CancellationToken)) await socket.SendAsync(new byte[] { 0 }, SocketFlags.None);
+            while (await timer.WaitForNextTickAsync(TestContext.Current.CancellationToken))
+                await socket.SendAsync(new byte[] { 0 }, SocketFlags.None);
         });
         Assert.Equal(0, await ReceivedAsync(socket));
         await Assert.ThrowsAsync<SocketException>(() => drip);
@@ -57,7 +58,8 @@ public sealed class SlowCallerTests : IAsyncLifetime
         byte[] status = [0, 0, 0, 10, 1, 1, .. new byte[8]];
         var flood = Task.Run(async () =>
         {
-            while (true) await deaf.SendAsync(status, SocketFlags.None);
+            while (true)
+                await deaf.SendAsync(status, SocketFlags.None);
         });
         await Assert.ThrowsAsync<SocketException>(() => flood);
         await using var connection = new EnclaveConnection(Path);
@@ -74,7 +76,8 @@ public sealed class SlowCallerTests : IAsyncLifetime
 
         // The server notices in its own time that they went.
         await using var connection = new EnclaveConnection(Path);
-        while ((await connection.AskAsync(new PingCall(), TestContext.Current.CancellationToken)).Refusal is not null) await Task.Yield();
+        while ((await connection.AskAsync(new PingCall(), TestContext.Current.CancellationToken)).Refusal is not null)
+            await Task.Yield();
     }
 
     // The kernel says "reset" where bytes were still on their way when the enclave closed.

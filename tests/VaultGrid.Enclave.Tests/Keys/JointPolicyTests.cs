@@ -10,7 +10,8 @@ public sealed class JointPolicyTests(HolderSite site) : IClassFixture<HolderSite
     {
         var key = await site.Generate(KeyKind.Taproot).RunAsync();
         var policy = HolderSite.PolicyOf(key);
-        for (var i = 0; i < 9; i++) policy = await ChangeAsync(key, policy, policy.NextWithBook(Bitcoin) with { Quorum = i < 4 ? 2 : 1 });
+        for (var i = 0; i < 9; i++)
+            policy = await ChangeAsync(key, policy, policy.NextWithBook(Bitcoin) with { Quorum = i < 4 ? 2 : 1 });
         var evidence = await site.Holder.AskAsync(new DescribeKeyCall(key.Key));
         Assert.Equal(4, evidence.Changes.Count);
 
@@ -32,8 +33,10 @@ public sealed class JointPolicyTests(HolderSite site) : IClassFixture<HolderSite
         var key = await site.Generate(KeyKind.Taproot).RunAsync();
         var policy = HolderSite.PolicyOf(key);
         KeyPolicy Handover() => policy.NextWithBook(Bitcoin) with { Quorum = 3 - policy.Quorum };
-        while (site.Holder.Inside.Key(key.Key).Evidence.Changes.Sum(PolicyHistory.SizeOf) + Handover().ToUtf8().Length
-            < HandoverRoom.Limit - 4096)
+        while (
+            site.Holder.Inside.Key(key.Key).Evidence.Changes.Sum(PolicyHistory.SizeOf) + Handover().ToUtf8().Length
+            < HandoverRoom.Limit - 4096
+        )
             policy = await ChangeAsync(key, policy, Handover());
 
         policy = await ChangeAsync(key, policy, policy.NextWithBook(Bitcoin));

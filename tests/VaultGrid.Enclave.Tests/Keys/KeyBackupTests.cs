@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Backups of clusters' keys: two administrators together open one for a fresh enclave, on an approved request, and nobody does alone.</summary>
+/// <summary>
+/// Backups of clusters' keys: two administrators together open one for a fresh enclave, on an approved request, and nobody does alone.
+/// </summary>
 public sealed class KeyBackupTests
 {
     private static readonly DerivationPath Account = DerivationPath.Parse("m/44'/60'/0'").Value;
@@ -28,7 +30,10 @@ public sealed class KeyBackupTests
         // What an administrator has opened is no piece at all.
         using var none = SecretBytes.Take(Enumerable.Repeat(byte.MaxValue, 32).ToArray());
         var session = SessionKeyStatement.Parse((await node.AskAsync(new SessionKeyCall())).Statement.Span, default).Value;
-        var wrong = pieces[1] with { Sealed = SealedBox.Seal(P256PublicKey.Parse(session.PublicKey.Span).Value, backup.Header(), backup.Header(), none) };
+        var wrong = pieces[1] with
+        {
+            Sealed = SealedBox.Seal(P256PublicKey.Parse(session.PublicKey.Span).Value, backup.Header(), backup.Header(), none),
+        };
         await node.RefusesAsync(RefusalCode.InputMalformed, Restore(grid, said, backup, [pieces[0], wrong]));
         var restore = Restore(grid, said, backup, pieces);
         await node.RefusesAsync(RefusalCode.ApprovalQuorum, restore with { Approvals = [restore.Approvals[0]] });
@@ -83,7 +88,11 @@ public sealed class KeyBackupTests
 
         // The part of one cluster is none of another's.
         await grid.ReplaceAsync("1/1");
-        await grid["1/1"].RefusesAsync(RefusalCode.NodeForeign, Restore(grid, said, backup, [.. await OpenAsync(grid, grid["1/1"], backup, 1, 2)], cluster: 1));
+        await grid["1/1"]
+            .RefusesAsync(
+                RefusalCode.NodeForeign,
+                Restore(grid, said, backup, [.. await OpenAsync(grid, grid["1/1"], backup, 1, 2)], cluster: 1)
+            );
     }
 
     [Fact]
@@ -96,7 +105,13 @@ public sealed class KeyBackupTests
         var admins = Administrators(grid);
         await node.RefusesAsync(RefusalCode.ApprovalQuorum, backUp with { Approvals = [backUp.Approvals[0]] });
         await node.RefusesAsync(RefusalCode.ApprovalStranger, backUp with { Document = AdministratorList.Write([admins[0], admins[1]]) });
-        await node.RefusesAsync(RefusalCode.CertificateRole, backUp with { Document = AdministratorList.Write([admins[0], admins[1], grid.Grid.OperatorCa.Der]) });
+        await node.RefusesAsync(
+            RefusalCode.CertificateRole,
+            backUp with
+            {
+                Document = AdministratorList.Write([admins[0], admins[1], grid.Grid.OperatorCa.Der]),
+            }
+        );
         await node.RefusesAsync(RefusalCode.InputMalformed, backUp with { Document = new byte[] { 1 } });
         await node.RefusesAsync(RefusalCode.KeyUnknown, BackUp(grid, Hash256.Sha256([1]), policy));
         await node.RefusesAsync(RefusalCode.RequestCluster, BackUp(grid, key, policy, ClusterSet.Of([1u, 2u])));
@@ -128,11 +143,24 @@ public sealed class KeyBackupTests
         var call = BackUp(grid, key, policy);
         var document = RequestDocument.Parse(call.Request.Span).Value;
         RefusalCode? Refused(VaultKey other) =>
-            port.Keys.Backups.Make(document, (BackupKeyRequest)document.Request, call, port.State with { Keys = port.State.Keys.With(other) }).Refusal?.Code;
+            port
+                .Keys.Backups.Make(
+                    document,
+                    (BackupKeyRequest)document.Request,
+                    call,
+                    port.State with
+                    {
+                        Keys = port.State.Keys.With(other),
+                    }
+                )
+                .Refusal?.Code;
 
         // More policies than fit beside a request, and a key that is being destroyed.
         var change = held.Evidence.Birth with { Request = new byte[EnclaveLimits.Document] };
-        Assert.Equal(RefusalCode.InputTooLarge, Refused(held.With(held.Evidence with { Changes = [.. Enumerable.Repeat(change, 32)] }, held.Policies)));
+        Assert.Equal(
+            RefusalCode.InputTooLarge,
+            Refused(held.With(held.Evidence with { Changes = [.. Enumerable.Repeat(change, 32)] }, held.Policies))
+        );
         var closed = new Leased<SecretBytes>(SecretBytes.Random(1));
         closed.Close();
         Assert.Equal(RefusalCode.KeyUnknown, Refused(new VaultKey(held.Evidence, held.Birth, held.Policies, closed)));
@@ -150,9 +178,21 @@ public sealed class KeyBackupTests
         OpenedPiece[] pieces = [.. await OpenAsync(grid, node, backup, 0, 1)];
         var restore = Restore(grid, said, backup, pieces);
         await node.RefusesAsync(RefusalCode.InputMalformed, restore with { Document = new byte[] { 1 } });
-        await node.RefusesAsync(RefusalCode.InputMalformed, restore with { Document = new RestoreDocument(said with { Statement = new byte[] { 1 } }, pieces).ToBytes() });
+        await node.RefusesAsync(
+            RefusalCode.InputMalformed,
+            restore with
+            {
+                Document = new RestoreDocument(said with { Statement = new byte[] { 1 } }, pieces).ToBytes(),
+            }
+        );
         var other = backup with { Time = backup.Time.AddSeconds(1) };
-        await node.RefusesAsync(RefusalCode.InputMalformed, restore with { Document = new RestoreDocument(said with { Statement = other.ToBytes() }, pieces).ToBytes() });
+        await node.RefusesAsync(
+            RefusalCode.InputMalformed,
+            restore with
+            {
+                Document = new RestoreDocument(said with { Statement = other.ToBytes() }, pieces).ToBytes(),
+            }
+        );
         await node.RefusesAsync(RefusalCode.InputMalformed, Restore(grid, said, backup, pieces, key: Hash256.Sha256([1])));
         await grid["2/1"].RefusesAsync(RefusalCode.KeyForeign, Restore(grid, said, backup, pieces, cluster: 2));
 
@@ -171,7 +211,8 @@ public sealed class KeyBackupTests
         var (node, port) = (grid["1/1"], (CorePort)grid["1/1"].Port);
         var restore = Restore(grid, said, backup, [.. await OpenAsync(grid, node, backup, 0, 1)]);
         var document = RequestDocument.Parse(restore.Request.Span).Value;
-        RefusalCode? Refused(PerformCall call) => port.Keys.Restoring.Restore(document, (RestoreKeyRequest)document.Request, call, null, port.State).Refusal?.Code;
+        RefusalCode? Refused(PerformCall call) =>
+            port.Keys.Restoring.Restore(document, (RestoreKeyRequest)document.Request, call, null, port.State).Refusal?.Code;
         Assert.Equal(RefusalCode.EnclaveBusy, Refused(restore));
         Assert.Equal(RefusalCode.ApprovalQuorum, Refused(restore with { Approvals = [] }));
 
@@ -193,7 +234,8 @@ public sealed class KeyBackupTests
             var isArmed = false;
             grid.Restart("1/1", step =>
             {
-                if (isArmed && step == moment) throw new IOException("the power fails");
+                if (isArmed && step == moment)
+                    throw new IOException("the power fails");
             });
             var restore = Restore(grid, said, backup, [.. await OpenAsync(grid, grid["1/1"], backup, 0, 1)]);
             isArmed = true;
@@ -201,7 +243,8 @@ public sealed class KeyBackupTests
 
             // Its session key died with it: the administrators open their pieces once more, unless the key is there.
             grid.Restart("1/1", null);
-            if ((await grid["1/1"].StatusAsync()).Keys.Count == 0) restore = Restore(grid, said, backup, [.. await OpenAsync(grid, grid["1/1"], backup, 0, 1)]);
+            if ((await grid["1/1"].StatusAsync()).Keys.Count == 0)
+                restore = Restore(grid, said, backup, [.. await OpenAsync(grid, grid["1/1"], backup, 0, 1)]);
             Assert.Equal(key, KeyOf(await grid["1/1"].AskAsync(restore)));
             await grid["1/1"].AskAsync(grid.Grid.Approved(grid.Grid.Sign(key, policy)));
         }
@@ -210,19 +253,37 @@ public sealed class KeyBackupTests
     [Fact]
     public void A_backup_keeps_its_bytes()
     {
-        var record = new ApprovedRecord(new byte[] { 1 }, [], new byte[] { 2 }, DateTimeOffset.UnixEpoch, new byte[] { 3 }, new byte[] { 4 });
+        var record = new ApprovedRecord(
+            new byte[] { 1 },
+            [],
+            new byte[] { 2 },
+            DateTimeOffset.UnixEpoch,
+            new byte[] { 3 },
+            new byte[] { 4 }
+        );
         var backup = new ClusterKeyBackup(
-            NodeId.Parse("2/7"), DateTimeOffset.FromUnixTimeSeconds(5), new KeyEvidence(record, new byte[] { 6 }, []), 2, [new BackupPiece(Hash256.Sha256([7]), new byte[] { 8 })], new byte[] { 9 });
+            NodeId.Parse("2/7"),
+            DateTimeOffset.FromUnixTimeSeconds(5),
+            new KeyEvidence(record, new byte[] { 6 }, []),
+            2,
+            [new BackupPiece(Hash256.Sha256([7]), new byte[] { 8 })],
+            new byte[] { 9 }
+        );
         Assert.Equal(
             "5661756c74477269642f76312f6b65792d6261636b757000000000020000000700000000000000050000000101000000000000000102000000000000000000000001030000000104000000"
-            + "0106000000000200000001ca358758f6d27e6cf45272937977a748fd88391db679ceda7dc7bf1f005ee87900000001080000000109",
-            Convert.ToHexStringLower(backup.ToBytes()));
+                + "0106000000000200000001ca358758f6d27e6cf45272937977a748fd88391db679ceda7dc7bf1f005ee87900000001080000000109",
+            Convert.ToHexStringLower(backup.ToBytes())
+        );
         Assert.Equal(backup.ToBytes(), ClusterKeyBackup.Parse(backup.ToBytes()).Value.ToBytes());
         Assert.NotNull(ClusterKeyBackup.Parse([.. backup.ToBytes(), 0]).Refusal);
-        Assert.Equal("0x9ff28cb9e2baafb904f6b884fe4653108bd1c598fb12df1d3cd9d727c7dadc5c", Hash256.Sha256(ClusterKeyBackup.Header(new ClusterId(2), Hash256.Sha256([1]), Hash256.Sha256([2]))).ToString());
+        Assert.Equal(
+            "0x9ff28cb9e2baafb904f6b884fe4653108bd1c598fb12df1d3cd9d727c7dadc5c",
+            Hash256.Sha256(ClusterKeyBackup.Header(new ClusterId(2), Hash256.Sha256([1]), Hash256.Sha256([2]))).ToString()
+        );
     }
 
-    private static Hash256 KeyOf(Performed performed) => BirthRecord.Parse(Assert.IsType<Performed.KeyCreated>(performed).Evidence.Birth.Document.Span).Value.Hash();
+    private static Hash256 KeyOf(Performed performed) =>
+        BirthRecord.Parse(Assert.IsType<Performed.KeyCreated>(performed).Evidence.Birth.Document.Span).Value.Hash();
 
     private static async Task<ThresholdGrid> StartAsync(int clusters = 1, int nodes = 1)
     {
@@ -231,9 +292,16 @@ public sealed class KeyBackupTests
         return grid;
     }
 
-    private static ReadOnlyMemory<byte>[] Administrators(ThresholdGrid grid) => [.. grid.Grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))];
+    private static ReadOnlyMemory<byte>[] Administrators(ThresholdGrid grid) =>
+        [.. grid.Grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))];
 
-    private static async Task<(SignedStatement Said, ClusterKeyBackup Backup)> BackUpAsync(ThresholdGrid grid, string node, Hash256 key, KeyPolicy policy, ClusterSet? clusters = null)
+    private static async Task<(SignedStatement Said, ClusterKeyBackup Backup)> BackUpAsync(
+        ThresholdGrid grid,
+        string node,
+        Hash256 key,
+        KeyPolicy policy,
+        ClusterSet? clusters = null
+    )
     {
         var said = Assert.IsType<Performed.KeyBackedUp>(await grid[node].AskAsync(BackUp(grid, key, policy, clusters))).Backup;
         return (said, ClusterKeyBackup.Parse(said.Statement.Span).Value);
@@ -242,23 +310,52 @@ public sealed class KeyBackupTests
     private static PerformCall BackUp(ThresholdGrid grid, Hash256 key, KeyPolicy policy, ClusterSet? clusters = null) =>
         grid.Grid.Approved(Request(grid.Grid, key, policy, clusters), AdministratorList.Write(Administrators(grid)));
 
-    private static BackupKeyRequest Request(TestGrid grid, Hash256 key, KeyPolicy policy, ClusterSet? clusters) => new()
-    {
-        Key = key, Replaces = policy.Hash(), Id = grid.NextId(), Cluster = new ClusterId(1), Clusters = clusters, Policy = grid.AdminPolicy.Hash(),
-        Revocations = 1, Expires = grid.In(TimeSpan.FromHours(1)), Purpose = "for the safe",
-    };
+    private static BackupKeyRequest Request(TestGrid grid, Hash256 key, KeyPolicy policy, ClusterSet? clusters) =>
+        new()
+        {
+            Key = key,
+            Replaces = policy.Hash(),
+            Id = grid.NextId(),
+            Cluster = new ClusterId(1),
+            Clusters = clusters,
+            Policy = grid.AdminPolicy.Hash(),
+            Revocations = 1,
+            Expires = grid.In(TimeSpan.FromHours(1)),
+            Purpose = "for the safe",
+        };
 
-    private static async Task<IEnumerable<OpenedPiece>> OpenAsync(ThresholdGrid grid, TestNode node, ClusterKeyBackup backup, params int[] admins)
+    private static async Task<IEnumerable<OpenedPiece>> OpenAsync(
+        ThresholdGrid grid,
+        TestNode node,
+        ClusterKeyBackup backup,
+        params int[] admins
+    )
     {
         var session = SessionKeyStatement.Parse((await node.AskAsync(new SessionKeyCall())).Statement.Span, default).Value;
         return admins.Select(admin => AdminPiece.Open(backup.Pieces, backup.Header(), grid.Grid.Admins[admin], admin, session));
     }
 
-    private static PerformCall Restore(ThresholdGrid grid, SignedStatement said, ClusterKeyBackup backup, IReadOnlyList<OpenedPiece> pieces, Hash256? key = null, uint? cluster = null) => grid.Grid.Approved(
-        new RestoreKeyRequest
-        {
-            Key = key ?? backup.Key, Node = 1, Backup = backup.Hash(), Id = grid.Grid.NextId(), Cluster = new ClusterId(cluster ?? backup.Node.Cluster.Number),
-            Policy = grid.Grid.AdminPolicy.Hash(), Revocations = 1, Expires = grid.Grid.In(TimeSpan.FromHours(1)), Purpose = "all nodes were lost",
-        },
-        new RestoreDocument(said, pieces).ToBytes());
+    private static PerformCall Restore(
+        ThresholdGrid grid,
+        SignedStatement said,
+        ClusterKeyBackup backup,
+        IReadOnlyList<OpenedPiece> pieces,
+        Hash256? key = null,
+        uint? cluster = null
+    ) =>
+        grid.Grid.Approved(
+            new RestoreKeyRequest
+            {
+                Key = key ?? backup.Key,
+                Node = 1,
+                Backup = backup.Hash(),
+                Id = grid.Grid.NextId(),
+                Cluster = new ClusterId(cluster ?? backup.Node.Cluster.Number),
+                Policy = grid.Grid.AdminPolicy.Hash(),
+                Revocations = 1,
+                Expires = grid.Grid.In(TimeSpan.FromHours(1)),
+                Purpose = "all nodes were lost",
+            },
+            new RestoreDocument(said, pieces).ToBytes()
+        );
 }

@@ -1,6 +1,9 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Keys of clusters are destroyed by an approved request, and neither another node's copy, an old store nor a repeated request brings one back.</summary>
+/// <summary>
+/// Keys of clusters are destroyed by an approved request, and neither another node's copy, an old store nor a repeated request brings one
+/// back.
+/// </summary>
 public sealed class KeyDeletionTests
 {
     private static readonly ClusterSet Both = ClusterSet.Of([1u, 2u]);
@@ -24,7 +27,8 @@ public sealed class KeyDeletionTests
         Assert.False(held.Seed.TryTake(out _));
         foreach (var isRestarted in (bool[])[false, true])
         {
-            if (isRestarted) grid.Restart("1/1");
+            if (isRestarted)
+                grid.Restart("1/1");
             node = grid["1/1"];
             Assert.Empty((await node.StatusAsync()).Keys);
             await node.RefusesAsync(RefusalCode.KeyUnknown, sign);
@@ -34,8 +38,16 @@ public sealed class KeyDeletionTests
             await node.RefusesAsync(RefusalCode.KeyExists, new WrapKeyCall(policy.KeyId));
 
             // The same request is answered as then, and so is one that asks for it once more.
-            Assert.Equal(done.Signature.ToArray(), Assert.IsType<Performed.Recorded>(await node.AskAsync(delete)).Record.Signature.ToArray());
-            Assert.Equal(done.Signature.ToArray(), Assert.IsType<Performed.Recorded>(await node.AskAsync(grid.Grid.Approved(grid.Grid.DeleteKey(key, policy)))).Record.Signature.ToArray());
+            Assert.Equal(
+                done.Signature.ToArray(),
+                Assert.IsType<Performed.Recorded>(await node.AskAsync(delete)).Record.Signature.ToArray()
+            );
+            Assert.Equal(
+                done.Signature.ToArray(),
+                Assert
+                    .IsType<Performed.Recorded>(await node.AskAsync(grid.Grid.Approved(grid.Grid.DeleteKey(key, policy))))
+                    .Record.Signature.ToArray()
+            );
         }
 
         await node.CreateKeyAsync("another");
@@ -79,7 +91,10 @@ public sealed class KeyDeletionTests
         var delete = grid.Grid.Approved(grid.Grid.DeleteKey(key, policy));
         await node.RefusesAsync(RefusalCode.ApprovalQuorum, delete with { Approvals = [delete.Approvals[0]] });
         await node.RefusesAsync(RefusalCode.InputMalformed, delete with { Document = policy.ToUtf8() });
-        await node.RefusesAsync(RefusalCode.StateConflict, grid.Grid.Approved(grid.Grid.DeleteKey(key, grid.Grid.KeyPolicy(after: policy))));
+        await node.RefusesAsync(
+            RefusalCode.StateConflict,
+            grid.Grid.Approved(grid.Grid.DeleteKey(key, grid.Grid.KeyPolicy(after: policy)))
+        );
         await node.RefusesAsync(RefusalCode.RequestCluster, grid.Grid.Approved(grid.Grid.DeleteKey(key, policy, Both)));
         await node.RefusesAsync(RefusalCode.KeyUnknown, grid.Grid.Approved(grid.Grid.DeleteKey(Hash256.Sha256([1]), policy)));
         var without = TestGrid.Membership([2], TestGrid.Membership([1]));
@@ -119,11 +134,13 @@ public sealed class KeyDeletionTests
             var delete = grid.Grid.Approved(grid.Grid.DeleteKey(key, policy));
             grid.Restart("1/1", step =>
             {
-                if (step == moment) throw new IOException("the power fails");
+                if (step == moment)
+                    throw new IOException("the power fails");
             });
             Assert.Equal(RefusalCode.EnclaveFault, (await grid["1/1"].TryAsync(delete)).Refusal?.Code);
             grid.Restart("1/1", null);
-            if ((await grid["1/1"].StatusAsync()).Keys.Count > 0) await grid["1/1"].AskAsync(grid.Grid.Approved(grid.Grid.Sign(key, policy)));
+            if ((await grid["1/1"].StatusAsync()).Keys.Count > 0)
+                await grid["1/1"].AskAsync(grid.Grid.Approved(grid.Grid.Sign(key, policy)));
             Assert.IsType<Performed.Recorded>(await grid["1/1"].AskAsync(delete));
             Assert.Empty((await grid["1/1"].StatusAsync()).Keys);
         }
@@ -173,10 +190,18 @@ public sealed class KeyDeletionTests
         Assert.NotNull(DeletedKeys.Parse(DeletedKeys.None.With(birth, record with { Document = policy.ToUtf8() }).ToBytes()).Refusal);
 
         // One of a key with these bytes, for good.
-        var frozen = DeletedKeys.None.With(birth, new ApprovedRecord(new byte[] { 1 }, [], new byte[] { 2 }, DateTimeOffset.UnixEpoch, new byte[] { 3 }, new byte[] { 4 }));
-        Assert.Equal("5661756c74477269642f76312f64656c657465642d6b6579730000000001000000010100000000000000010200000000000000000000000103000000010" + "4", Convert.ToHexStringLower(frozen.ToBytes()));
+        var frozen = DeletedKeys.None.With(
+            birth,
+            new ApprovedRecord(new byte[] { 1 }, [], new byte[] { 2 }, DateTimeOffset.UnixEpoch, new byte[] { 3 }, new byte[] { 4 })
+        );
+        Assert.Equal(
+            "5661756c74477269642f76312f64656c657465642d6b6579730000000001000000010100000000000000010200000000000000000000000103000000010"
+                + "4",
+            Convert.ToHexStringLower(frozen.ToBytes())
+        );
 
-        for (var i = 1; i < EnclaveLimits.Names; i++) deleted = deleted.With(birth, record);
+        for (var i = 1; i < EnclaveLimits.Names; i++)
+            deleted = deleted.With(birth, record);
         Assert.Equal(RefusalCode.InputTooLarge, Births.Room(VaultState.Fresh with { Deleted = deleted }).Refusal?.Code);
         Assert.Null(Births.Room(VaultState.Fresh with { Deleted = DeletedKeys.None }).Refusal);
     }
@@ -187,12 +212,14 @@ public sealed class KeyDeletionTests
         await using var grid = await StartAsync(clusters: 2);
         var deal = await grid.PlantAsync(2);
         var openings = new List<OpenSessionCall>();
-        for (var i = 0; i < 80; i++) openings.Add((await TestSession.PlanAsync(grid, deal, ["1/1", "2/1"], null)).Opening);
+        for (var i = 0; i < 80; i++)
+            openings.Add((await TestSession.PlanAsync(grid, deal, ["1/1", "2/1"], null)).Opening);
         var deletion = grid.Grid.Approved(grid.Grid.DeleteKey(deal.Key, deal.Policy, ClusterSet.Of(1, 2)));
         var opened = 0;
         await Parallel.ForEachAsync(openings, new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (opening, _) =>
         {
-            if ((await grid["1/1"].TryAsync(opening)).Refusal is null && Interlocked.Increment(ref opened) == 20) await grid["1/1"].AskAsync(deletion);
+            if ((await grid["1/1"].TryAsync(opening)).Refusal is null && Interlocked.Increment(ref opened) == 20)
+                await grid["1/1"].AskAsync(deletion);
         });
         Assert.InRange(opened, 20, openings.Count);
         Assert.Equal(0u, (await grid["1/1"].StatusAsync()).Sessions);

@@ -48,7 +48,8 @@ public sealed class NodeCacheTests
     {
         var cache = new NodeCache();
         cache.Dispose();
-        using (cache.Take(_key, DerivationPath.Master).Value) Assert.Equal("NodeCache(redacted)", cache.ToString());
+        using (cache.Take(_key, DerivationPath.Master).Value)
+            Assert.Equal("NodeCache(redacted)", cache.ToString());
         _key.Seed.Close();
         Assert.Equal(RefusalCode.PhaseRefused, cache.Take(_key, DerivationPath.Master).Refusal?.Code);
     }
@@ -58,9 +59,21 @@ public sealed class NodeCacheTests
         var (seed, fingerprint) = RootSeed.Generate();
         var grid = new TestGrid(DateTimeOffset.UtcNow, admins: 2);
         var policy = grid.KeyPolicy();
-        var birth = new BirthRecord { KeyId = policy.KeyId, Kind = KeyKind.Bip32, Fingerprint = fingerprint, Policy = policy.Hash(), Request = default };
+        var birth = new BirthRecord
+        {
+            KeyId = policy.KeyId,
+            Kind = KeyKind.Bip32,
+            Fingerprint = fingerprint,
+            Policy = policy.Hash(),
+            Request = default,
+        };
         var record = new ApprovedRecord(default, [], birth.ToUtf8(), DateTimeOffset.UnixEpoch, default, default);
-        return new VaultKey(new KeyEvidence(record, policy.ToUtf8(), []), birth, PolicyChain.Start(policy).Value, new Leased<SecretBytes>(seed));
+        return new VaultKey(
+            new KeyEvidence(record, policy.ToUtf8(), []),
+            birth,
+            PolicyChain.Start(policy).Value,
+            new Leased<SecretBytes>(seed)
+        );
     }
 
     private PublicKey Derived(DerivationPath path)

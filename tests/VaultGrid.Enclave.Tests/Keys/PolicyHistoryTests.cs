@@ -30,7 +30,8 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
         // The hashes of dropped policies are all that grows, and only up to their limit; the rest is the length of signatures.
         const int Growth = (PolicyChain.DroppedLimit * Hash256.Length) + 256;
         var changes = Soak.IsOn ? 10_000 : 45;
-        for (var i = 0; i < 4; i++) await ChangeAsync(_policy.NextWithBook());
+        for (var i = 0; i < 4; i++)
+            await ChangeAsync(_policy.NextWithBook());
         var early = await CostsAsync();
 
         for (var i = 4; i < changes; i++)
@@ -54,7 +55,8 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
     public async Task Request_under_a_dropped_policy_is_superseded_after_a_restart()
     {
         var second = await ChangeAsync(_policy.NextWithBook());
-        for (var i = 0; i < 5; i++) await ChangeAsync(_policy.NextWithBook());
+        for (var i = 0; i < 5; i++)
+            await ChangeAsync(_policy.NextWithBook());
 
         _grid.Restart("1/1");
 
@@ -65,10 +67,12 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
     [Fact]
     public async Task Store_keeps_the_older_format_until_a_policy_is_left_out()
     {
-        for (var i = 0; i < 20; i++) await ChangeAsync(_policy.Next());
+        for (var i = 0; i < 20; i++)
+            await ChangeAsync(_policy.Next());
         Assert.Equal(StoreFormat.Sections, StoreFormat.For(One.Inside.State));
 
-        for (var i = 0; i < 2; i++) await ChangeAsync(_policy.NextWithBook());
+        for (var i = 0; i < 2; i++)
+            await ChangeAsync(_policy.NextWithBook());
         Assert.Equal(StoreFormat.Gaps, StoreFormat.For(One.Inside.State));
     }
 
@@ -77,11 +81,13 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
     {
         foreach (var quorum in (int[])[1, 2, 1])
         {
-            for (var i = 0; i < 4; i++) await ChangeAsync(_policy.NextWithBook());
+            for (var i = 0; i < 4; i++)
+                await ChangeAsync(_policy.NextWithBook());
             await ChangeAsync(_policy.NextWithBook() with { Quorum = quorum });
         }
 
-        for (var i = 0; i < 4; i++) await ChangeAsync(_policy.NextWithBook());
+        for (var i = 0; i < 4; i++)
+            await ChangeAsync(_policy.NextWithBook());
         var lesson = await LessonAsync(One);
         Assert.Equal(8, lesson.Records.Count);
 
@@ -93,7 +99,8 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
     [Fact]
     public async Task Quorum_of_a_key_with_an_address_book_changes_without_limit()
     {
-        for (var i = 0; i < 45; i++) await ChangeAsync(_policy.NextWithBook() with { Quorum = 1 + (i % 2) });
+        for (var i = 0; i < 45; i++)
+            await ChangeAsync(_policy.NextWithBook() with { Quorum = 1 + (i % 2) });
 
         var evidence = await One.AskAsync(new DescribeKeyCall(_key));
         Assert.InRange(evidence.Changes.Sum(PolicyHistory.SizeOf), 0, PolicyHistory.HandoverBytes + (2 * PolicyHistory.RecentBytes));
@@ -103,9 +110,11 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
     [Fact]
     public async Task Earlier_records_never_take_a_node_back()
     {
-        for (var i = 0; i < 3; i++) await ChangeAsync(_policy.NextWithBook());
+        for (var i = 0; i < 3; i++)
+            await ChangeAsync(_policy.NextWithBook());
         var earlier = await LessonAsync(One);
-        for (var i = 0; i < 4; i++) await ChangeAsync(_policy.NextWithBook());
+        for (var i = 0; i < 4; i++)
+            await ChangeAsync(_policy.NextWithBook());
         await Away.AskAsync(await LessonAsync(One));
 
         await Away.AskAsync(earlier);
@@ -116,7 +125,8 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
     [Fact]
     public async Task Gap_is_crossed_only_by_two_changes_that_the_quorum_approved()
     {
-        for (var i = 0; i < 4; i++) await ChangeAsync(_policy.NextWithBook());
+        for (var i = 0; i < 4; i++)
+            await ChangeAsync(_policy.NextWithBook());
         var pair = (await LessonAsync(One)).Records;
         await ChangeAsync(_policy.NextWithBook());
         await ChangeAsync(_policy.NextWithBook());
@@ -133,7 +143,8 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
     public async Task Longer_line_of_policies_that_is_older_replaces_nothing()
     {
         var first = _policy;
-        for (var i = 0; i < 5; i++) await ChangeAsync(_policy.NextWithBook());
+        for (var i = 0; i < 5; i++)
+            await ChangeAsync(_policy.NextWithBook());
         _grid.Time.Advance(TimeSpan.FromSeconds(5));
         await Away.AskAsync(Change(first, first.Next()));
 
@@ -157,7 +168,8 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
         // A node that carries a change out late has a record of it that is younger than those of the changes that follow.
         _grid.Time.Advance(TimeSpan.FromSeconds(5));
         await Away.AskAsync(late);
-        foreach (var lesson in lessons) await Away.AskAsync(lesson);
+        foreach (var lesson in lessons)
+            await Away.AskAsync(lesson);
         Assert.True(Away.Inside.Key(_key).Policies.HasGaps);
 
         var release = await Away.AskAsync(new ReleaseCall(await Joiner.AskAsync(new JoinCall(_policy.KeyId))));
@@ -169,7 +181,8 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
     {
         await Away.AskAsync(Change(_policy, _policy.Next() with { Quorum = 3 }));
         _grid.Time.Advance(TimeSpan.FromSeconds(5));
-        for (var i = 0; i < 5; i++) await ChangeAsync(_policy.NextWithBook());
+        for (var i = 0; i < 5; i++)
+            await ChangeAsync(_policy.NextWithBook());
 
         await Away.RefusesAsync(RefusalCode.StateStale, await LessonAsync(One), "another quorum");
         await Away.RefusesAsync(RefusalCode.StateStale, new AcceptCall(await ReleaseAsync(Away)), "another quorum");
@@ -203,8 +216,14 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
         var grid = _grid.Grid;
         var request = new BackupKeyRequest
         {
-            Key = _key, Replaces = _policy.Hash(), Id = grid.NextId(), Cluster = One.Id.Cluster, Policy = grid.AdminPolicy.Hash(),
-            Revocations = 1, Expires = grid.In(TimeSpan.FromHours(1)), Purpose = "for the safe",
+            Key = _key,
+            Replaces = _policy.Hash(),
+            Id = grid.NextId(),
+            Cluster = One.Id.Cluster,
+            Policy = grid.AdminPolicy.Hash(),
+            Revocations = 1,
+            Expires = grid.In(TimeSpan.FromHours(1)),
+            Purpose = "for the safe",
         };
         var administrators = AdministratorList.Write([.. grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))]);
         var backup = Assert.IsType<Performed.KeyBackedUp>(await One.AskAsync(grid.Approved(request, administrators))).Backup;

@@ -5,25 +5,39 @@ public sealed class PhaseTableTests
 {
     private static readonly EnclavePhase[] Phases = Enum.GetValues<EnclavePhase>();
 
-    public static TheoryData<EnclavePhase, string> Answered => new()
-    {
-        { EnclavePhase.Unprovisioned, "Status Ping Provision" },
-        { EnclavePhase.Provisioned, "Status Ping Provision Certify AddAuthorities AuditHead AuditEntries Attest" },
-        { EnclavePhase.Certified, "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest Witness Witnesses" },
-        { EnclavePhase.Member, "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditSign DescribeKey DeriveAccount Join Release Accept WrapKey SessionKey OpenSession AnnounceRequest StepSession CloseSession ChainKey SealTrust LearnTrusts Chains RetireChain CreateDomain UseDomain RotateDomain RewrapDomains VerifyDomain DescribeThreshold CheckKey AuditHead AuditEntries Attest Witness Witnesses AuditCheckpoint AuditMerged OpenCeremony StepCeremony CeremonyStatus CloseCeremony BindingCeremony WithdrawCeremony DescribeShare LearnVersion BackupShare Aggregate Evaluate" },
-        { EnclavePhase.Held, "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest Witness Witnesses" },
-        { EnclavePhase.Retired, "Status Ping Perform AuditEntries" },
-    };
+    public static TheoryData<EnclavePhase, string> Answered =>
+        new()
+        {
+            { EnclavePhase.Unprovisioned, "Status Ping Provision" },
+            { EnclavePhase.Provisioned, "Status Ping Provision Certify AddAuthorities AuditHead AuditEntries Attest" },
+            {
+                EnclavePhase.Certified,
+                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest Witness Witnesses"
+            },
+            {
+                EnclavePhase.Member,
+                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditSign DescribeKey DeriveAccount Join Release Accept WrapKey SessionKey OpenSession AnnounceRequest StepSession CloseSession ChainKey SealTrust LearnTrusts Chains RetireChain CreateDomain UseDomain RotateDomain RewrapDomains VerifyDomain DescribeThreshold CheckKey AuditHead AuditEntries Attest Witness Witnesses AuditCheckpoint AuditMerged OpenCeremony StepCeremony CeremonyStatus CloseCeremony BindingCeremony WithdrawCeremony DescribeShare LearnVersion BackupShare Aggregate Evaluate"
+            },
+            {
+                EnclavePhase.Held,
+                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest Witness Witnesses"
+            },
+            { EnclavePhase.Retired, "Status Ping Perform AuditEntries" },
+        };
 
-    public static TheoryData<EnclavePhase, string> Carried => new()
-    {
-        { EnclavePhase.Unprovisioned, "" },
-        { EnclavePhase.Provisioned, "" },
-        { EnclavePhase.Certified, "change-admins change-membership retire-node" },
-        { EnclavePhase.Member, "sign create-key change-policy change-admins change-membership retire-node bootstrap-trust alarm-clear repair-share restore-share delete-key backup-key restore-key change-rights" },
-        { EnclavePhase.Held, "restore-node retire-node" },
-        { EnclavePhase.Retired, "" },
-    };
+    public static TheoryData<EnclavePhase, string> Carried =>
+        new()
+        {
+            { EnclavePhase.Unprovisioned, "" },
+            { EnclavePhase.Provisioned, "" },
+            { EnclavePhase.Certified, "change-admins change-membership retire-node" },
+            {
+                EnclavePhase.Member,
+                "sign create-key change-policy change-admins change-membership retire-node bootstrap-trust alarm-clear repair-share restore-share delete-key backup-key restore-key change-rights"
+            },
+            { EnclavePhase.Held, "restore-node retire-node" },
+            { EnclavePhase.Retired, "" },
+        };
 
     [Theory, MemberData(nameof(Answered))]
     public void Every_phase_answers_its_calls_and_no_other(EnclavePhase phase, string calls)
@@ -58,12 +72,14 @@ public sealed class PhaseTableTests
         };
         foreach (var from in Phases)
         {
-            foreach (var to in Phases) Assert.True((from == to || legal.Contains((from, to))) == PhaseTable.Allows(from, to), $"{from} to {to}");
+            foreach (var to in Phases)
+                Assert.True((from == to || legal.Contains((from, to))) == PhaseTable.Allows(from, to), $"{from} to {to}");
         }
     }
 
     [Fact]
-    public void Retired_is_final() => Assert.All(Phases, to => Assert.Equal(to == EnclavePhase.Retired, PhaseTable.Allows(EnclavePhase.Retired, to)));
+    public void Retired_is_final() =>
+        Assert.All(Phases, to => Assert.Equal(to == EnclavePhase.Retired, PhaseTable.Allows(EnclavePhase.Retired, to)));
 
     [Fact]
     public void A_refusal_says_which_phase_refuses_what()
@@ -86,7 +102,10 @@ public sealed class PhaseTableTests
         foreach (var call in Enum.GetValues<EnclaveCallKind>())
         {
             var outcome = await node.Port.CallAsync(call, new byte[] { 1, 2, 3 }, TestContext.Current.CancellationToken);
-            Assert.Equal(PhaseTable.Answers(EnclavePhase.Unprovisioned, call) ? RefusalCode.InputMalformed : RefusalCode.PhaseRefused, outcome.Refusal?.Code);
+            Assert.Equal(
+                PhaseTable.Answers(EnclavePhase.Unprovisioned, call) ? RefusalCode.InputMalformed : RefusalCode.PhaseRefused,
+                outcome.Refusal?.Code
+            );
         }
     }
 }

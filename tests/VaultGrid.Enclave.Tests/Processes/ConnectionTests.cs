@@ -31,9 +31,16 @@ public sealed class ConnectionTests : IAsyncDisposable
     public async Task Many_calls_in_flight_get_each_its_own_answer()
     {
         await _enclave.StartAsync();
-        var calls = Enumerable.Range(0, 400).Select(async i => i % 3 == 0
-            ? (await _enclave.Connection.CallAsync((EnclaveCallKind)(100 + (i % 100)), default, Token)).Refusal!.Detail.EndsWith($" {100 + (i % 100)}", StringComparison.Ordinal)
-            : (await _enclave.Connection.AskAsync(new StatusCall(), Token)).Value.Phase == EnclavePhase.Unprovisioned);
+        var calls = Enumerable
+            .Range(0, 400)
+            .Select(async i =>
+                i % 3 == 0
+                    ? (await _enclave.Connection.CallAsync((EnclaveCallKind)(100 + (i % 100)), default, Token)).Refusal!.Detail.EndsWith(
+                        $" {100 + (i % 100)}",
+                        StringComparison.Ordinal
+                    )
+                    : (await _enclave.Connection.AskAsync(new StatusCall(), Token)).Value.Phase == EnclavePhase.Unprovisioned
+            );
         Assert.All(await Task.WhenAll(calls), Assert.True);
     }
 
@@ -44,13 +51,16 @@ public sealed class ConnectionTests : IAsyncDisposable
         using var silent = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         silent.Bind(new UnixDomainSocketEndPoint(_enclave.Socket));
         silent.Listen();
-        await using var connection = new EnclaveConnection(new EnclaveConnectionOptions { SocketPath = _enclave.Socket, CallsInFlight = 3 });
+        await using var connection = new EnclaveConnection(
+            new EnclaveConnectionOptions { SocketPath = _enclave.Socket, CallsInFlight = 3 }
+        );
         using var giveUp = new CancellationTokenSource();
         var waiting = Enumerable.Range(0, 3).Select(_ => connection.AskAsync(new PingCall(), giveUp.Token)).ToArray();
         Assert.Equal(RefusalCode.EnclaveBusy, (await connection.AskAsync(new PingCall(), Token)).Refusal?.Code);
 
         await giveUp.CancelAsync();
-        foreach (var call in waiting) await Assert.ThrowsAnyAsync<OperationCanceledException>(() => call);
+        foreach (var call in waiting)
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => call);
         var again = connection.AskAsync(new PingCall(), Token);
         Assert.False(again.IsCompleted);
         await connection.DisposeAsync();
@@ -58,8 +68,11 @@ public sealed class ConnectionTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_call_that_fits_no_frame_does_not_leave() => Assert.Equal(
-        RefusalCode.InputTooLarge, (await _enclave.Connection.CallAsync(EnclaveCallKind.Learn, new byte[EnclaveLimits.Frame], Token)).Refusal?.Code);
+    public async Task A_call_that_fits_no_frame_does_not_leave() =>
+        Assert.Equal(
+            RefusalCode.InputTooLarge,
+            (await _enclave.Connection.CallAsync(EnclaveCallKind.Learn, new byte[EnclaveLimits.Frame], Token)).Refusal?.Code
+        );
 
     [Fact]
     public async Task Asked_to_stop_it_stops_and_leaves_no_socket()

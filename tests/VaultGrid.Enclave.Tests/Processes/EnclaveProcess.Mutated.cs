@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>In a mutation run, in place of a process: an enclave in the test's own, where the code is changed that a test is to notice.</summary>
+/// <summary>
+/// In a mutation run, in place of a process: an enclave in the test's own, where the code is changed that a test is to notice.
+/// </summary>
 internal sealed class EnclaveProcess : IAsyncDisposable
 {
     private readonly TestStore _store = new();

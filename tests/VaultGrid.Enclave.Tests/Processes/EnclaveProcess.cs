@@ -7,8 +7,10 @@ namespace VaultGrid.Enclave.Tests;
 internal sealed class EnclaveProcess : IAsyncDisposable
 {
     /// <summary>The program as it was built: the tests' own copy is changed by eng/guards, and so is not compiled ahead of time.</summary>
-    public static readonly string Executable =
-        Path.GetFullPath($"../../VaultGrid.Enclave/{new DirectoryInfo(AppContext.BaseDirectory).Name}/vaultgrid-enclave", AppContext.BaseDirectory);
+    public static readonly string Executable = Path.GetFullPath(
+        $"../../VaultGrid.Enclave/{new DirectoryInfo(AppContext.BaseDirectory).Name}/vaultgrid-enclave",
+        AppContext.BaseDirectory
+    );
 
     private readonly List<string> _log = [];
     private readonly SemaphoreSlim _logged = new(0);
@@ -41,7 +43,10 @@ internal sealed class EnclaveProcess : IAsyncDisposable
     /// <summary>More switches.</summary>
     public IReadOnlyList<string> Arguments { get; set; } = [];
 
-    /// <summary>True where a test is not about the runtime in its sandbox: an ordinary run takes the native file of eng/precompile then, which starts many times faster.</summary>
+    /// <summary>
+    /// True where a test is not about the runtime in its sandbox: an ordinary run takes the native file of eng/precompile then, which
+    /// starts many times faster.
+    /// </summary>
     public bool MayBeNative { get; set; }
 
     public int Id => _process!.Id;
@@ -54,23 +59,35 @@ internal sealed class EnclaveProcess : IAsyncDisposable
     {
         get
         {
-            lock (_log) return string.Join('\n', _log);
+            lock (_log)
+                return string.Join('\n', _log);
         }
     }
 
     /// <summary>Starts it and waits until it answers.</summary>
     public async Task StartAsync()
     {
-        if (await TryStartAsync() is { } code) throw new InvalidOperationException($"The enclave ended with {code}: {Log}");
+        if (await TryStartAsync() is { } code)
+            throw new InvalidOperationException($"The enclave ended with {code}: {Log}");
     }
 
     /// <summary>Starts it; the exit code where it ended instead of answering.</summary>
     public async Task<int?> TryStartAsync()
     {
-        var process = Start(["run", "--store", Store, "--socket", Socket, .. Adapter ?? ["--sealing-key-file", KeyFile], "--without-witnesses", .. Arguments]);
+        var process = Start([
+            "run",
+            "--store",
+            Store,
+            "--socket",
+            Socket,
+            .. Adapter ?? ["--sealing-key-file", KeyFile],
+            "--without-witnesses",
+            .. Arguments,
+        ]);
         _process = process;
         var line = await process.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken);
-        if (line == "ready") return null;
+        if (line == "ready")
+            return null;
         await process.WaitForExitAsync(TestContext.Current.CancellationToken);
         return process.ExitCode;
     }
@@ -106,8 +123,10 @@ internal sealed class EnclaveProcess : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (_connection is not null) await _connection.DisposeAsync();
-        if (_process is { HasExited: false }) await KillAsync();
+        if (_connection is not null)
+            await _connection.DisposeAsync();
+        if (_process is { HasExited: false })
+            await KillAsync();
         _process?.Dispose();
         _logged.Dispose();
         Directory.Delete(Root, recursive: true);
@@ -115,16 +134,22 @@ internal sealed class EnclaveProcess : IAsyncDisposable
 
     private Process Start(IEnumerable<string> arguments)
     {
-        var program = MayBeNative && !Soak.IsOn && Environment.GetEnvironmentVariable("VAULTGRID_BIN") is { Length: > 0 } native ? Path.Combine(native, "vaultgrid-enclave") : Executable;
+        var program =
+            MayBeNative && !Soak.IsOn && Environment.GetEnvironmentVariable("VAULTGRID_BIN") is { Length: > 0 } native
+                ? Path.Combine(native, "vaultgrid-enclave")
+                : Executable;
         var start = new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
         start.Environment.Remove("DOTNET_EnableDiagnostics");
         start.Environment.Remove("VAULTGRID_ENCLAVE_HARDENED");
-        foreach (var (name, value) in Variables) start.Environment[name] = value;
+        foreach (var (name, value) in Variables)
+            start.Environment[name] = value;
         var process = Process.Start(start)!;
         process.ErrorDataReceived += (_, line) =>
         {
-            if (line.Data is not { } text) return;
-            lock (_log) _log.Add(text);
+            if (line.Data is not { } text)
+                return;
+            lock (_log)
+                _log.Add(text);
             _logged.Release();
         };
         process.BeginErrorReadLine();

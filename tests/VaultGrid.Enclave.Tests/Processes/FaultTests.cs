@@ -27,7 +27,10 @@ public sealed class FaultTests : IAsyncDisposable
     {
         // A small file system of its own: what fills it harms nobody else.
         Directory.CreateDirectory(_enclave.Store, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        if (!Environment.IsPrivilegedProcess || await RunAsync("mount", "-t", "tmpfs", "-o", "size=640k,mode=0700", "tmpfs", _enclave.Store) != 0)
+        if (
+            !Environment.IsPrivilegedProcess
+            || await RunAsync("mount", "-t", "tmpfs", "-o", "size=640k,mode=0700", "tmpfs", _enclave.Store) != 0
+        )
             Assert.Skip("needs root and the right to mount a small tmpfs");
         _mounted = _enclave.Store;
         await _enclave.StartAsync();
@@ -38,7 +41,10 @@ public sealed class FaultTests : IAsyncDisposable
         Fill(ballast);
         var first = _grid.KeyPolicy("too-late");
         var refused = (await node.TryAsync(_grid.Approved(_grid.CreateKey(first), first.ToUtf8()))).Refusal;
-        Assert.True(refused?.Code is RefusalCode.EnclaveFault or RefusalCode.EnclaveDetached, refused?.ToString() ?? "a key was made on a full disk");
+        Assert.True(
+            refused?.Code is RefusalCode.EnclaveFault or RefusalCode.EnclaveDetached,
+            refused?.ToString() ?? "a key was made on a full disk"
+        );
         Assert.Equal(ExitCodes.Fault, await _enclave.ExitAsync());
         await _enclave.SaidAsync("No space left on device");
 
@@ -82,7 +88,9 @@ public sealed class FaultTests : IAsyncDisposable
         await JumpAsync(TimeSpan.FromDays(400));
         var refusal = (await node.TryAsync(sign)).Refusal;
         Assert.True(
-            refusal?.Code is RefusalCode.RevocationsOverdue or RefusalCode.RequestExpired or RefusalCode.CertificateExpired, refusal?.ToString() ?? "signed on an overdue list");
+            refusal?.Code is RefusalCode.RevocationsOverdue or RefusalCode.RequestExpired or RefusalCode.CertificateExpired,
+            refusal?.ToString() ?? "signed on an overdue list"
+        );
         Assert.Equal(EnclavePhase.Member, (await node.StatusAsync()).Phase);
 
         await JumpAsync(TimeSpan.Zero);
@@ -135,7 +143,9 @@ public sealed class FaultTests : IAsyncDisposable
 
     private static async Task<int> RunAsync(string program, params string[] arguments)
     {
-        using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardError = true, RedirectStandardOutput = true })!;
+        using var process = Process.Start(
+            new ProcessStartInfo(program, arguments) { RedirectStandardError = true, RedirectStandardOutput = true }
+        )!;
         await process.WaitForExitAsync(CancellationToken.None);
         return process.ExitCode;
     }

@@ -40,7 +40,8 @@ public sealed class KillTests(ITestOutputHelper output)
             // The policy answered last is in force, or the one asked for after it, whose answer was lost.
             var inForce = status.Keys.Single(each => each.Key == key);
             Assert.InRange(inForce.PolicyNumber, policy.Number, policy.Number + 1);
-            if (inForce.PolicyNumber > policy.Number) policy = grid.KeyPolicy(after: policy);
+            if (inForce.PolicyNumber > policy.Number)
+                policy = grid.KeyPolicy(after: policy);
             Assert.Equal(policy.Hash(), inForce.Policy);
             Assert.IsType<Performed.Signed>(await node.AskAsync(grid.Approved(grid.Sign(key, policy))));
             answered.UnionWith(held);
@@ -51,7 +52,14 @@ public sealed class KillTests(ITestOutputHelper output)
 
     // Makes keys and changes a policy as fast as it goes; notes what was answered.
     private static async Task<KeyPolicy> WorkAsync(
-        TestNode node, TestGrid grid, Hash256 key, KeyPolicy policy, string prefix, HashSet<string> answered, CancellationToken killed)
+        TestNode node,
+        TestGrid grid,
+        Hash256 key,
+        KeyPolicy policy,
+        string prefix,
+        HashSet<string> answered,
+        CancellationToken killed
+    )
     {
         for (var i = 0; !killed.IsCancellationRequested; i++)
         {
@@ -64,7 +72,8 @@ public sealed class KillTests(ITestOutputHelper output)
 
             answered.Add(first.KeyId.ToString());
             var next = grid.KeyPolicy(after: policy);
-            if ((await node.TryAsync(grid.Approved(grid.ChangePolicy(key, policy, next), next.ToUtf8()))).Refusal is not null) return policy;
+            if ((await node.TryAsync(grid.Approved(grid.ChangePolicy(key, policy, next), next.ToUtf8()))).Refusal is not null)
+                return policy;
             policy = next;
         }
 

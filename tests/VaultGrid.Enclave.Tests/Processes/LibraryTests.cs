@@ -10,7 +10,11 @@ public sealed class LibraryTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _enclave.DisposeAsync();
 
     [Theory]
-    [InlineData("libsodium.so.23", "int sodium_init(void) { return 0; } int crypto_core_ed25519_is_valid_point(const unsigned char *p) { return 1; }", "CVE-2025-69277")]
+    [InlineData(
+        "libsodium.so.23",
+        "int sodium_init(void) { return 0; } int crypto_core_ed25519_is_valid_point(const unsigned char *p) { return 1; }",
+        "CVE-2025-69277"
+    )]
     [InlineData("libgmp.so.10", "int nothing(void) { return 0; }", "gmp")]
     public async Task A_library_that_is_wrong_or_not_whole_is_found_at_the_start(string name, string source, string says)
     {
@@ -26,7 +30,8 @@ public sealed class LibraryTests : IAsyncDisposable
 
     private static async Task<bool> CompileAsync(string source, string library)
     {
-        if (!File.Exists("/usr/bin/cc")) return false;
+        if (!File.Exists("/usr/bin/cc"))
+            return false;
         var file = library + ".c";
         await File.WriteAllTextAsync(file, source, TestContext.Current.CancellationToken);
         using var compiler = Process.Start("/usr/bin/cc", ["-shared", "-fPIC", "-o", library, file]);

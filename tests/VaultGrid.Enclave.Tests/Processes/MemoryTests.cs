@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Where a running enclave has its secrets: in locked memory, and nowhere in the memory that the runtime moves and copies.</summary>
+/// <summary>
+/// Where a running enclave has its secrets: in locked memory, and nowhere in the memory that the runtime moves and copies.
+/// </summary>
 public sealed class MemoryTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private readonly EnclaveProcess _enclave = new();
@@ -14,21 +16,25 @@ public sealed class MemoryTests(ITestOutputHelper output) : IAsyncLifetime
     [Fact]
     public async Task A_seed_lies_in_locked_memory_only()
     {
-        if (!Environment.IsPrivilegedProcess) Assert.Skip("only root reads the memory of a hardened process");
+        if (!Environment.IsPrivilegedProcess)
+            Assert.Skip("only root reads the memory of a hardened process");
 
         var grid = new TestGrid(DateTimeOffset.UtcNow.AddDays(-1));
         var node = new TestNode(grid, NodeId.Parse("1/1"), _enclave.Connection);
         await node.JoinClusterAsync(TestGrid.Membership([1]));
         var (key, policy) = await node.CreateKeyAsync();
-        for (var i = 0; i < 200; i++) await node.AskAsync(grid.Approved(grid.Sign(key, policy, path: $"m/44'/60'/{i}'/0/{i}")));
+        for (var i = 0; i < 200; i++)
+            await node.AskAsync(grid.Approved(grid.Sign(key, policy, path: $"m/44'/60'/{i}'/0/{i}")));
 
         var seed = Seed();
         var (found, outside) = (0, new List<string>());
         foreach (var (name, isLocked, memory) in Mappings(_enclave.Id))
         {
-            if (memory.AsSpan().IndexOf(seed) < 0) continue;
+            if (memory.AsSpan().IndexOf(seed) < 0)
+                continue;
             found++;
-            if (!isLocked) outside.Add(name);
+            if (!isLocked)
+                outside.Add(name);
         }
 
         output.WriteLine($"{found} places, {outside.Count} of them not locked");
@@ -60,11 +66,18 @@ public sealed class MemoryTests(ITestOutputHelper output) : IAsyncLifetime
         var head = "";
         foreach (var line in File.ReadAllLines($"/proc/{process}/smaps"))
         {
-            if (line.Length > 0 && (char.IsAsciiDigit(line[0]) || line[0] is >= 'a' and <= 'f') && line.Contains('-', StringComparison.Ordinal)) head = line;
-            if (!line.StartsWith("VmFlags:", StringComparison.Ordinal) || head.Split(' ') is not [var range, ['r', 'w', ..], ..]) continue;
+            if (
+                line.Length > 0
+                && (char.IsAsciiDigit(line[0]) || line[0] is >= 'a' and <= 'f')
+                && line.Contains('-', StringComparison.Ordinal)
+            )
+                head = line;
+            if (!line.StartsWith("VmFlags:", StringComparison.Ordinal) || head.Split(' ') is not [var range, ['r', 'w', ..], ..])
+                continue;
 
             var ends = range.Split('-').Select(text => long.Parse(text, NumberStyles.HexNumber, CultureInfo.InvariantCulture)).ToArray();
-            if (ends[1] - ends[0] > 1L << 30) continue;
+            if (ends[1] - ends[0] > 1L << 30)
+                continue;
             var bytes = new byte[ends[1] - ends[0]];
             try
             {

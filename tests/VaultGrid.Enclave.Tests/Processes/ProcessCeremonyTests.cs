@@ -9,11 +9,17 @@ public sealed class ProcessCeremonyTests(ProcessGrid grid) : IClassFixture<Proce
         await grid.Three.CopyKeyAsync(grid.Two);
         var call = grid.Grid.Approved(grid.Grid.Sign(grid.Key, grid.Policy));
         var signed = new List<EcdsaAnswer>();
-        foreach (var node in new[] { grid.One, grid.Two, grid.Three }) signed.Add(Assert.IsType<Performed.Signed>(await node.AskAsync(call)).Signature);
+        foreach (var node in new[] { grid.One, grid.Two, grid.Three })
+            signed.Add(Assert.IsType<Performed.Signed>(await node.AskAsync(call)).Signature);
 
         Assert.Single(signed.Select(answer => Hex.Encode(answer.PublicKey.Span)).Distinct());
-        Assert.All(signed, answer => Assert.True(PublicKey.Parse(answer.PublicKey.Span).Value.Verify(
-            answer.Digest.AsSpan(), EcdsaSignature.FromCompact([.. answer.R.Span, .. answer.S.Span]).Value)));
+        Assert.All(signed, answer =>
+            Assert.True(
+                PublicKey
+                    .Parse(answer.PublicKey.Span)
+                    .Value.Verify(answer.Digest.AsSpan(), EcdsaSignature.FromCompact([.. answer.R.Span, .. answer.S.Span]).Value)
+            )
+        );
 
         // Fresh entropy in every nonce: the same statement, never the same nonce.
         Assert.Equal(3, signed.Select(answer => Hex.Encode(answer.R.Span)).Distinct().Count());
@@ -35,11 +41,16 @@ public sealed class ProcessCeremonyTests(ProcessGrid grid) : IClassFixture<Proce
         var (key, policy) = await grid.One.CreateKeyAsync("busy");
         var next = grid.Grid.KeyPolicy("busy", policy);
         var change = grid.Grid.Approved(grid.Grid.ChangePolicy(key, policy, next), next.ToUtf8());
-        var calls = Enumerable.Range(0, 200).Select(i => grid.Grid.Approved(grid.Grid.Sign(key, policy, path: $"m/44'/60'/0'/0/{i}"))).ToArray();
+        var calls = Enumerable
+            .Range(0, 200)
+            .Select(i => grid.Grid.Approved(grid.Grid.Sign(key, policy, path: $"m/44'/60'/0'/0/{i}")))
+            .ToArray();
 
         var signing = calls[..100].Select(call => grid.One.TryAsync(call)).ToArray();
         await grid.One.AskAsync(change);
-        Assert.All(await Task.WhenAll(calls[100..].Select(call => grid.One.TryAsync(call))), outcome => Assert.Equal(RefusalCode.PolicySuperseded, outcome.Refusal?.Code));
+        Assert.All(await Task.WhenAll(calls[100..].Select(call => grid.One.TryAsync(call))), outcome =>
+            Assert.Equal(RefusalCode.PolicySuperseded, outcome.Refusal?.Code)
+        );
         Assert.All(await Task.WhenAll(signing), outcome => Assert.True(outcome.Refusal is null or { Code: RefusalCode.PolicySuperseded }));
     }
 }

@@ -1,6 +1,9 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Real enclaves behind real sockets: cluster 1 with three members, of which the first two have the key; cluster 2 with one member and a key.</summary>
+/// <summary>
+/// Real enclaves behind real sockets: cluster 1 with three members, of which the first two have the key; cluster 2 with one member and a
+/// key.
+/// </summary>
 public class ProcessGrid : IAsyncLifetime
 {
     private readonly List<EnclaveProcess> _processes = [];
@@ -29,7 +32,8 @@ public class ProcessGrid : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         (One, Two, Three, Foreign) = (await StartAsync("1/1"), await StartAsync("1/2"), await StartAsync("1/3"), await StartAsync("2/1"));
-        foreach (var node in new[] { One, Two, Three }) await node.JoinClusterAsync(Membership);
+        foreach (var node in new[] { One, Two, Three })
+            await node.JoinClusterAsync(Membership);
         (Key, Policy) = await One.CreateKeyAsync();
         await Two.CopyKeyAsync(One);
 
@@ -39,8 +43,10 @@ public class ProcessGrid : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var process in _processes) await process.DisposeAsync();
-        foreach (var store in _stores) store.Dispose();
+        foreach (var process in _processes)
+            await process.DisposeAsync();
+        foreach (var store in _stores)
+            store.Dispose();
         GC.SuppressFinalize(this);
     }
 

@@ -6,7 +6,18 @@ namespace VaultGrid.Enclave.Tests;
 public sealed class ProfileTests
 {
     private static readonly string[] Starting =
-        ["clone", "execve", "execveat", "clone3", "landlock_create_ruleset", "landlock_add_rule", "landlock_restrict_self", "seccomp", "wait4", "vfork"];
+    [
+        "clone",
+        "execve",
+        "execveat",
+        "clone3",
+        "landlock_create_ruleset",
+        "landlock_add_rule",
+        "landlock_restrict_self",
+        "seccomp",
+        "wait4",
+        "vfork",
+    ];
 
     private static IEnumerable<string> Running => AllowedCalls.Always.Select(call => call.Name);
 
@@ -34,5 +45,6 @@ public sealed class ProfileTests
         Assert.Equal([.. Running, .. Starting, .. AllowedCalls.Sockets.Select(call => call.Name)], listed);
     }
 
-    private static IEnumerable<string> Names(JsonElement rule) => rule.GetProperty("names").EnumerateArray().Select(name => name.GetString()!);
+    private static IEnumerable<string> Names(JsonElement rule) =>
+        rule.GetProperty("names").EnumerateArray().Select(name => name.GetString()!);
 }

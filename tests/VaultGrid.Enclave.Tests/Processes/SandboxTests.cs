@@ -3,7 +3,9 @@ using System.Runtime.InteropServices;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>What a running enclave can't do, seen from inside; and that it does its work all the same, as every other test of the process shows.</summary>
+/// <summary>
+/// What a running enclave can't do, seen from inside; and that it does its work all the same, as every other test of the process shows.
+/// </summary>
 public sealed class SandboxTests : IAsyncDisposable
 {
     private readonly EnclaveProcess _enclave = new();
@@ -15,7 +17,8 @@ public sealed class SandboxTests : IAsyncDisposable
     {
         var folder = Directory.CreateTempSubdirectory("vg-home-").FullName;
         var (code, output) = await CheckAsync([], folder);
-        if (output.Contains("this kernel has no Landlock", StringComparison.Ordinal)) Assert.Skip("this kernel has no Landlock");
+        if (output.Contains("this kernel has no Landlock", StringComparison.Ordinal))
+            Assert.Skip("this kernel has no Landlock");
         Assert.True(code == 0, output);
         Assert.Equal(12, output.Split('\n').Count(line => line.StartsWith("holds: ", StringComparison.Ordinal)));
         Directory.Delete(folder, recursive: true);
@@ -36,7 +39,8 @@ public sealed class SandboxTests : IAsyncDisposable
     {
         await _enclave.StartAsync();
         Assert.All(Directory.EnumerateDirectories($"/proc/{_enclave.Id}/task"), thread =>
-            Assert.Contains("Seccomp:\t2", File.ReadAllText(Path.Combine(thread, "status")), StringComparison.Ordinal));
+            Assert.Contains("Seccomp:\t2", File.ReadAllText(Path.Combine(thread, "status")), StringComparison.Ordinal)
+        );
     }
 
     [Theory]
@@ -55,7 +59,8 @@ public sealed class SandboxTests : IAsyncDisposable
         HashSet<int> judged = [.. AllowedCalls.Sockets.Select(Number), Number(AllowedCalls.Clone), Number(AllowedCalls.CloneThree)];
         for (var number = 0; number < 600; number++)
         {
-            if (!judged.Contains(number)) Assert.Equal(allowed.Contains(number) ? FilterMachine.Allow : FilterMachine.Errno(number < 449 ? 1u : 38u), Run(number));
+            if (!judged.Contains(number))
+                Assert.Equal(allowed.Contains(number) ? FilterMachine.Allow : FilterMachine.Errno(number < 449 ? 1u : 38u), Run(number));
         }
 
         foreach (var call in AllowedCalls.Sockets)
@@ -67,13 +72,17 @@ public sealed class SandboxTests : IAsyncDisposable
                 Assert.Equal(FilterMachine.Allow, Run(Number(call), family, isNetworked: true));
             }
 
-            foreach (var family in (uint[])[0, 16, 17, 38, 40]) Assert.Equal(FilterMachine.Errno(97), Run(Number(call), family, isNetworked: true));
+            foreach (var family in (uint[])[0, 16, 17, 38, 40])
+                Assert.Equal(FilterMachine.Errno(97), Run(Number(call), family, isNetworked: true));
         }
 
         Assert.Equal(FilterMachine.Errno(38), Run(Number(AllowedCalls.CloneThree)));
         Assert.Equal(FilterMachine.Allow, Run(Number(AllowedCalls.Clone), 0x0001_0f00));
         Assert.Equal(FilterMachine.Errno(1), Run(Number(AllowedCalls.Clone), 0x11));
-        Assert.Equal(FilterMachine.Kill, FilterMachine.Run(program, architecture == Architecture.X64 ? Architecture.Arm64 : Architecture.X64, 0, 0));
+        Assert.Equal(
+            FilterMachine.Kill,
+            FilterMachine.Run(program, architecture == Architecture.X64 ? Architecture.Arm64 : Architecture.X64, 0, 0)
+        );
         Assert.Equal(FilterMachine.Kill, Run(0x4000_0000));
     }
 
@@ -90,8 +99,36 @@ public sealed class SandboxTests : IAsyncDisposable
     [Fact]
     public void Nothing_in_the_table_makes_programs_processes_or_namespaces()
     {
-        string[] never = ["execve", "execveat", "fork", "vfork", "ptrace", "process_vm_readv", "process_vm_writev", "mount", "umount2", "unshare", "setns", "bpf", "keyctl",
-            "add_key", "perf_event_open", "userfaultfd", "kexec_load", "init_module", "pidfd_getfd", "kill", "tkill", "setuid", "setgid", "capset", "io_uring_setup", "open_by_handle_at", "seccomp"];
+        string[] never =
+        [
+            "execve",
+            "execveat",
+            "fork",
+            "vfork",
+            "ptrace",
+            "process_vm_readv",
+            "process_vm_writev",
+            "mount",
+            "umount2",
+            "unshare",
+            "setns",
+            "bpf",
+            "keyctl",
+            "add_key",
+            "perf_event_open",
+            "userfaultfd",
+            "kexec_load",
+            "init_module",
+            "pidfd_getfd",
+            "kill",
+            "tkill",
+            "setuid",
+            "setgid",
+            "capset",
+            "io_uring_setup",
+            "open_by_handle_at",
+            "seccomp",
+        ];
         Assert.Empty(never.Intersect(AllowedCalls.Always.Select(call => call.Name)));
         Assert.Equal(AllowedCalls.Always.Count, AllowedCalls.Always.Select(call => call.Name).Distinct().Count());
         Assert.Equal(AllowedCalls.Always.Count, AllowedCalls.Always.Select(call => call.X64).Distinct().Count());
@@ -99,8 +136,22 @@ public sealed class SandboxTests : IAsyncDisposable
 
     private async Task<(int Code, string Output)> CheckAsync(string[] more, string home)
     {
-        string[] arguments = ["check-sandbox", "--store", _enclave.Store, "--socket", _enclave.Socket, "--sealing-key-file", _enclave.KeyFile, .. more];
-        var start = new ProcessStartInfo(EnclaveProcess.Executable, arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
+        string[] arguments =
+        [
+            "check-sandbox",
+            "--store",
+            _enclave.Store,
+            "--socket",
+            _enclave.Socket,
+            "--sealing-key-file",
+            _enclave.KeyFile,
+            .. more,
+        ];
+        var start = new ProcessStartInfo(EnclaveProcess.Executable, arguments)
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         start.Environment["HOME"] = home;
         start.Environment.Remove("DOTNET_EnableDiagnostics");
         start.Environment.Remove("VAULTGRID_ENCLAVE_HARDENED");

@@ -4,7 +4,9 @@ using VaultGrid.Enclave.Contracts.Framing;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Calls that carry a trace's id: answered like any other, whatever the id, and by enclaves that don't know them as well.</summary>
+/// <summary>
+/// Calls that carry a trace's id: answered like any other, whatever the id, and by enclaves that don't know them as well.
+/// </summary>
 public sealed class TracedCallTests : IAsyncDisposable
 {
     private readonly EnclaveProcess _enclave = new() { MayBeNative = true };
@@ -16,12 +18,15 @@ public sealed class TracedCallTests : IAsyncDisposable
         _listener = new ActivityListener
         {
             ShouldListenTo = source => source.Name == EnclaveTraces.SourceName,
-            Sample = (ref ActivityCreationOptions<ActivityContext> options) => Activity.Current?.OperationName == nameof(TracedCallTests)
-                ? ActivitySamplingResult.AllDataAndRecorded
-                : options.Parent != default && options.Name.StartsWith("enclave handles", StringComparison.Ordinal) ? ActivitySamplingResult.AllDataAndRecorded : ActivitySamplingResult.None,
+            Sample = (ref ActivityCreationOptions<ActivityContext> options) =>
+                Activity.Current?.OperationName == nameof(TracedCallTests) ? ActivitySamplingResult.AllDataAndRecorded
+                : options.Parent != default && options.Name.StartsWith("enclave handles", StringComparison.Ordinal)
+                    ? ActivitySamplingResult.AllDataAndRecorded
+                : ActivitySamplingResult.None,
             ActivityStopped = activity =>
             {
-                lock (_spans) _spans.Add(activity);
+                lock (_spans)
+                    _spans.Add(activity);
             },
         };
         ActivitySource.AddActivityListener(_listener);
@@ -47,7 +52,10 @@ public sealed class TracedCallTests : IAsyncDisposable
         var outside = Spans(trace).Single(span => span.OperationName == "enclave Status");
         var inside = Spans(trace).Single(span => span.OperationName == "enclave handles Status");
         Assert.Equal(outside.SpanId, inside.ParentSpanId);
-        Assert.True(inside.Duration <= outside.Duration + TimeSpan.FromMilliseconds(1), $"{inside.Duration} inside, {outside.Duration} outside");
+        Assert.True(
+            inside.Duration <= outside.Duration + TimeSpan.FromMilliseconds(1),
+            $"{inside.Duration} inside, {outside.Duration} outside"
+        );
         Assert.Equal(0, inside.Duration.Ticks % TimeSpan.FromMicroseconds(100).Ticks);
         Assert.Equal("phase.refused", Spans(trace).Single(span => span.OperationName == "enclave Records").GetTagItem("vaultgrid.refusal"));
     }
@@ -77,7 +85,10 @@ public sealed class TracedCallTests : IAsyncDisposable
     public void Its_bytes_are_frozen()
     {
         byte[] id = [.. Enumerable.Range(1, TracedFrame.IdSize).Select(value => (byte)value)];
-        Assert.Equal("0102030405060708090a0b0c0d0e0f10111213141516171805aabb", Convert.ToHexStringLower(TracedFrame.Call(id, EnclaveCallKind.Perform, [0xaa, 0xbb])));
+        Assert.Equal(
+            "0102030405060708090a0b0c0d0e0f10111213141516171805aabb",
+            Convert.ToHexStringLower(TracedFrame.Call(id, EnclaveCallKind.Perform, [0xaa, 0xbb]))
+        );
         var answer = TracedFrame.Answer(TimeSpan.FromMicroseconds(101), TimeSpan.FromSeconds(2), [0xcc]);
         Assert.Equal("0000000200004e20cc", Convert.ToHexStringLower(answer));
         Assert.True(TracedFrame.TryReadTimes(answer, out var waited, out var handled));
@@ -90,7 +101,11 @@ public sealed class TracedCallTests : IAsyncDisposable
     public async Task A_traced_call_holds_one_call_and_no_other_frame()
     {
         await _enclave.StartAsync();
-        var nested = TracedFrame.Call(new byte[TracedFrame.IdSize], (EnclaveCallKind)TracedFrame.Kind, TracedFrame.Call(new byte[TracedFrame.IdSize], EnclaveCallKind.Status, []));
+        var nested = TracedFrame.Call(
+            new byte[TracedFrame.IdSize],
+            (EnclaveCallKind)TracedFrame.Kind,
+            TracedFrame.Call(new byte[TracedFrame.IdSize], EnclaveCallKind.Status, [])
+        );
         var answer = await _enclave.Connection.CallAsync((EnclaveCallKind)TracedFrame.Kind, nested, Token);
         Assert.Equal(RefusalCode.EnclaveFault, answer.Refusal?.Code); // Its kind is one that a caller who did not trace doesn't expect.
         Assert.Null((await _enclave.Connection.AskAsync(new PingCall(), Token)).Refusal);
@@ -108,9 +123,12 @@ public sealed class TracedCallTests : IAsyncDisposable
             kinds.Add(header.Kind);
             var answer = new WireWriter();
             var isKnown = header.Kind == (byte)EnclaveCallKind.Ping;
-            if (!isKnown) RefusalCodec.Write(answer, new Refusal(RefusalCode.InputUnsupported, $"this enclave does not know call {header.Kind}"));
+            if (!isKnown)
+                RefusalCodec.Write(answer, new Refusal(RefusalCode.InputUnsupported, $"this enclave does not know call {header.Kind}"));
             var frame = new byte[FrameHeader.Size + answer.Written.Length];
-            new FrameHeader(answer.Written.Length, (byte)(isKnown ? AnswerKind.Answer : AnswerKind.Refusal), header.Correlation).Write(frame);
+            new FrameHeader(answer.Written.Length, (byte)(isKnown ? AnswerKind.Answer : AnswerKind.Refusal), header.Correlation).Write(
+                frame
+            );
             answer.Written.CopyTo(frame.AsSpan(FrameHeader.Size));
             await stream.WriteAsync(frame, Token);
         }
@@ -118,6 +136,7 @@ public sealed class TracedCallTests : IAsyncDisposable
 
     private List<Activity> Spans(Activity trace)
     {
-        lock (_spans) return [.. _spans.Where(span => span.TraceId == trace.TraceId)];
+        lock (_spans)
+            return [.. _spans.Where(span => span.TraceId == trace.TraceId)];
     }
 }

@@ -8,8 +8,18 @@ public sealed class LimitFormatTests
 {
     private static readonly DateTimeOffset Now = DateTimeOffset.FromUnixTimeSeconds(1_800_000_000);
 
-    private static LimitBook Book { get; } = LimitBook.None
-        .With([KeyValuePair.Create(Hash256.Sha256([1]), ImmutableArray.Create(new Spent(7, Now.AddDays(1)), new Spent(UInt256.MaxValue, Now.AddDays(2))))], Now).Value.Forgot(Hash256.Sha256([2]), Now);
+    private static LimitBook Book { get; } =
+        LimitBook
+            .None.With(
+                [
+                    KeyValuePair.Create(
+                        Hash256.Sha256([1]),
+                        ImmutableArray.Create(new Spent(7, Now.AddDays(1)), new Spent(UInt256.MaxValue, Now.AddDays(2)))
+                    ),
+                ],
+                Now
+            )
+            .Value.Forgot(Hash256.Sha256([2]), Now);
 
     private static WaitingRequests Waiting { get; } = WaitingRequests.None.With(Hash256.Sha256([3]), Now);
 
@@ -18,10 +28,14 @@ public sealed class LimitFormatTests
     {
         Assert.Equal(
             "5661756c74477269642f76312f6c696d69747300000000006b49d200000000014bf5122f344554c53bde2ebb8cd2b7e3d1600ad631c385a5d7cce23c7785459a0000000200000000000000"
-            + "00000000000000000000000000000000000000000000000007000000006b4b2380ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff000000006b4c75000000"
-            + "0001dbc1b4c900ffe48d575b5da5c638040125f65db0fe3e24494b76ea986457d986000000006b49d200",
-            Convert.ToHexStringLower(Book.ToBytes()));
-        Assert.Equal("5661756c74477269642f76312f77616974696e670000000001084fed08b978af4d7d196a7446a86b58009e636b611db16211b65a9aadff29c5000000006b49d200", Convert.ToHexStringLower(Waiting.ToBytes()));
+                + "00000000000000000000000000000000000000000000000007000000006b4b2380ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff000000006b4c75000000"
+                + "0001dbc1b4c900ffe48d575b5da5c638040125f65db0fe3e24494b76ea986457d986000000006b49d200",
+            Convert.ToHexStringLower(Book.ToBytes())
+        );
+        Assert.Equal(
+            "5661756c74477269642f76312f77616974696e670000000001084fed08b978af4d7d196a7446a86b58009e636b611db16211b65a9aadff29c5000000006b49d200",
+            Convert.ToHexStringLower(Waiting.ToBytes())
+        );
     }
 
     [Fact]
@@ -45,7 +59,9 @@ public sealed class LimitFormatTests
         Assert.Equal(later, Book.Forgot(null, later).Since(Hash256.Sha256([2])));
         Assert.Equal(later, Book.Forgot(null, later).Since(Hash256.Sha256([9])));
         Assert.Equal(Now, Book.Forgot(null, Now.AddDays(-1)).Since(Hash256.Sha256([2])));
-        var many = Enumerable.Range(0, LimitBook.Capacity).Select(i => KeyValuePair.Create(Hash256.Sha256(BitConverter.GetBytes(i)), ImmutableArray.Create(new Spent(1, Now))));
+        var many = Enumerable
+            .Range(0, LimitBook.Capacity)
+            .Select(i => KeyValuePair.Create(Hash256.Sha256(BitConverter.GetBytes(i)), ImmutableArray.Create(new Spent(1, Now))));
         Assert.Equal(RefusalCode.PolicyRules, Book.With(many, Now).Refusal?.Code);
         Assert.Null(LimitBook.None.With(many, Now).Refusal);
     }
@@ -54,14 +70,18 @@ public sealed class LimitFormatTests
     public void As_many_requests_wait_as_there_is_room_for_and_for_as_long_as_they_live()
     {
         var waiting = Waiting;
-        for (var i = 1; i < WaitingRequests.Capacity; i++) waiting = waiting.With(Hash256.Sha256(BitConverter.GetBytes(i)), Now);
+        for (var i = 1; i < WaitingRequests.Capacity; i++)
+            waiting = waiting.With(Hash256.Sha256(BitConverter.GetBytes(i)), Now);
         Assert.Equal(Now, waiting.Since(Hash256.Sha256([3])));
         Assert.Null(waiting.With(default, Now).Since(Hash256.Sha256([3])));
         Assert.Null(Waiting.With(default, Now + Request.LongestLife + TimeSpan.FromSeconds(1)).Since(Hash256.Sha256([3])));
         Assert.Null(Waiting.Since(default));
     }
 
-    /// <summary>Whatever is signed and whenever the enclave falls, no window has more than the limit; and what a restart reads is never less than what was signed.</summary>
+    /// <summary>
+    /// Whatever is signed and whenever the enclave falls, no window has more than the limit; and what a restart reads is never less than
+    /// what was signed.
+    /// </summary>
     [Fact, ByChance]
     public void A_count_that_only_knows_what_the_store_said_allows_no_more_than_the_limit()
     {
@@ -82,14 +102,22 @@ public sealed class LimitFormatTests
                         count = count.Draw(amount, limit, now);
                         stored = count.Stored;
                         Assert.True(stored.Length <= LimitCount.Kept + 1);
-                        Assert.True(stored.Where(spent => spent.Leaves >= now).Aggregate(0UL, (all, spent) => all + (spent.Amount.TryToUInt64(out var one) ? one : throw new OverflowException())) <= limit, seed);
+                        Assert.True(
+                            stored
+                                .Where(spent => spent.Leaves >= now)
+                                .Aggregate(0UL, (all, spent) =>
+                                    all + (spent.Amount.TryToUInt64(out var one) ? one : throw new OverflowException())
+                                ) <= limit,
+                            seed
+                        );
                     }
 
                     count = count.Use(amount, now);
                     signed.Add((now, amount));
                 }
 
-                if (random.Next(20) == 0) count = LimitCount.From(stored, window);
+                if (random.Next(20) == 0)
+                    count = LimitCount.From(stored, window);
                 now += TimeSpan.FromSeconds(random.Next(0, 1500));
             }
 

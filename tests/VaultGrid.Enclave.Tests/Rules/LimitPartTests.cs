@@ -34,15 +34,19 @@ public sealed class LimitPartTests
     {
         var random = Testing.Seeded.New(out var seed);
         using var cluster = new WitnessCluster(4);
-        foreach (var node in cluster.Nodes) await node.CertifyAsync();
+        foreach (var node in cluster.Nodes)
+            await node.CertifyAsync();
         var record = await MemberAsync(cluster, null, 1, 2);
         var (key, _) = await KeyAsync(cluster, 0, 1);
         var signed = new List<(DateTimeOffset At, ulong Amount)>();
         for (var round = 0; round < 80; round++)
         {
-            if (round == 15) (record, _) = (await MemberAsync(cluster, record, 1, 2, 3), await cluster.Nodes[2].CopyKeyAsync(cluster.Nodes[0]));
-            if (round == 35) record = await MemberAsync(cluster, record, 1, 3);
-            if (round == 50) (record, _) = (await MemberAsync(cluster, record, 1, 3, 4), await cluster.Nodes[3].CopyKeyAsync(cluster.Nodes[2]));
+            if (round == 15)
+                (record, _) = (await MemberAsync(cluster, record, 1, 2, 3), await cluster.Nodes[2].CopyKeyAsync(cluster.Nodes[0]));
+            if (round == 35)
+                record = await MemberAsync(cluster, record, 1, 3);
+            if (round == 50)
+                (record, _) = (await MemberAsync(cluster, record, 1, 3, 4), await cluster.Nodes[3].CopyKeyAsync(cluster.Nodes[2]));
             for (var node = 0; node < 4; node++)
             {
                 if (random.Next(12) == 0)
@@ -53,8 +57,13 @@ public sealed class LimitPartTests
                 }
 
                 var amount = (ulong)random.Next(1, 400);
-                if (!new CorePort(cluster.Core(node)).State.IsMember || new CorePort(cluster.Core(node)).State.Keys.Find(key).Refusal is not null) continue;
-                if (Ask(cluster, node, key, amount, (round * 4) + node) is null) signed.Add((cluster.Time.GetUtcNow(), amount));
+                if (
+                    !new CorePort(cluster.Core(node)).State.IsMember
+                    || new CorePort(cluster.Core(node)).State.Keys.Find(key).Refusal is not null
+                )
+                    continue;
+                if (Ask(cluster, node, key, amount, (round * 4) + node) is null)
+                    signed.Add((cluster.Time.GetUtcNow(), amount));
                 await cluster.CarryAsync(node);
             }
 
@@ -69,7 +78,8 @@ public sealed class LimitPartTests
     public async Task A_node_that_joined_lets_out_nothing_until_a_window_has_passed()
     {
         using var cluster = new WitnessCluster(2);
-        foreach (var node in cluster.Nodes) await node.CertifyAsync();
+        foreach (var node in cluster.Nodes)
+            await node.CertifyAsync();
         var record = await MemberAsync(cluster, null, 1);
         var (key, _) = await KeyAsync(cluster, 0);
         Assert.Null(Ask(cluster, 0, key, 500, 1));
@@ -95,7 +105,14 @@ public sealed class LimitPartTests
         var (key, _) = await KeyAsync(cluster, 0);
         cluster.Time.Advance(TimeSpan.FromMinutes(1));
         var request = new CorePort(cluster.Core(1)).State.Identity!.Request;
-        await cluster.Nodes[1].AskAsync(new CertifyCall(cluster.Grid.Device(request.Span, cluster.Time.GetUtcNow().AddMinutes(-10)).Der, cluster.Grid.Bundle(lists: [])));
+        await cluster
+            .Nodes[1]
+            .AskAsync(
+                new CertifyCall(
+                    cluster.Grid.Device(request.Span, cluster.Time.GetUtcNow().AddMinutes(-10)).Der,
+                    cluster.Grid.Bundle(lists: [])
+                )
+            );
         await cluster.Nodes[1].CopyKeyAsync(cluster.Nodes[0]);
         Assert.Equal(RefusalCode.PolicyRules, Ask(cluster, 1, key, 1, 1)?.Code);
         cluster.Time.Advance(Day + TimeSpan.FromSeconds(1));
@@ -111,7 +128,8 @@ public sealed class LimitPartTests
         var key = await Ruled.CreateAsync(cluster.Nodes[0], policy);
         foreach (var node in nodes.Length == 0 ? Enumerable.Range(0, cluster.Nodes.Count) : nodes)
         {
-            if (node > 0) await cluster.Nodes[node].CopyKeyAsync(cluster.Nodes[0]);
+            if (node > 0)
+                await cluster.Nodes[node].CopyKeyAsync(cluster.Nodes[0]);
         }
 
         return (key, policy);
@@ -122,7 +140,8 @@ public sealed class LimitPartTests
         cluster.Grid.Now = cluster.Time.GetUtcNow();
         var record = TestGrid.Membership(nodes, before);
         var change = cluster.Grid.Approved(cluster.Grid.ChangeMembership(record, before?.Hash()), record.ToUtf8());
-        foreach (var node in cluster.Nodes) await node.AskAsync(change);
+        foreach (var node in cluster.Nodes)
+            await node.AskAsync(change);
         return record;
     }
 }

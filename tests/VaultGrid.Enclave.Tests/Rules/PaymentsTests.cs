@@ -5,7 +5,8 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>What an enclave remembers of payments that it charged.</summary>
 public sealed class PaymentsTests
 {
-    private static readonly Hash256 Key = Hash256.Sha256([1]), Limit = Hash256.Sha256([2]);
+    private static readonly Hash256 Key = Hash256.Sha256([1]),
+        Limit = Hash256.Sha256([2]);
 
     [Fact]
     public void Payments_with_many_inputs_take_no_more_memory_than_others()
@@ -23,5 +24,9 @@ public sealed class PaymentsTests
         Assert.Equal(UInt256.Zero, payments.Of(Key, Spending(Payments.Capacity / Inputs, Inputs)).Cost(Limit, 5));
     }
 
-    private static Model.Effects.SigningReading Spending(int number, int inputs) => Ruled.Pay(5, number) with { Spends = [.. Enumerable.Range(0, inputs).Select(input => $"{number}:{input}")] };
+    private static Model.Effects.SigningReading Spending(int number, int inputs) =>
+        Ruled.Pay(5, number) with
+        {
+            Spends = [.. Enumerable.Range(0, inputs).Select(input => $"{number}:{input}")],
+        };
 }

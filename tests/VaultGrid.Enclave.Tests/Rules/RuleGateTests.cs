@@ -38,15 +38,42 @@ public sealed class RuleGateTests : IAsyncLifetime
     [Fact]
     public async Task Whoever_is_refused_hears_that_and_not_why()
     {
-        var key = await Ruled.CreateAsync(_node, Ruled.Policy(_grid, "permit transfer to clients each 0.0000000000000001 ETH total 0.00000000000000025 ETH in 1d with 1 of desk", "forbid ownership"));
+        var key = await Ruled.CreateAsync(
+            _node,
+            Ruled.Policy(
+                _grid,
+                "permit transfer to clients each 0.0000000000000001 ETH total 0.00000000000000025 ETH in 1d with 1 of desk",
+                "forbid ownership"
+            )
+        );
         var refused = new[]
         {
-            Port.Ask(key, Ruled.Pay(1, 1)), Port.Ask(key, Ruled.Pay(1, 1, Ruled.Other), Two), Port.Ask(key, Ruled.Pay(101, 1), Two), Port.Ask(key, Ruled.Pay(1, 1) with { Effects = [new Effect { Kind = EffectKind.Ownership, Chain = "eip155:1", Text = "another owner" }] }, Two),
+            Port.Ask(key, Ruled.Pay(1, 1)),
+            Port.Ask(key, Ruled.Pay(1, 1, Ruled.Other), Two),
+            Port.Ask(key, Ruled.Pay(101, 1), Two),
+            Port.Ask(
+                key,
+                Ruled.Pay(1, 1) with
+                {
+                    Effects =
+                    [
+                        new Effect
+                        {
+                            Kind = EffectKind.Ownership,
+                            Chain = "eip155:1",
+                            Text = "another owner",
+                        },
+                    ],
+                },
+                Two
+            ),
             Port.Ask(key, Ruled.Pay(1, 1) with { Parts = [new SigningPart(DerivationPath.Parse("m/44'/60'/0'/1/0").Value, default)] }, Two),
         };
         Assert.Null(Port.Ask(key, Ruled.Pay(100, 1), Two));
         Assert.Null(Port.Ask(key, Ruled.Pay(100, 2), Two));
-        Assert.All([.. refused, Port.Ask(key, Ruled.Pay(51, 3), Two)], refusal => Assert.Equal((RefusalCode.PolicyRules, refused[0]!.Detail), (refusal!.Code, refusal.Detail)));
+        Assert.All([.. refused, Port.Ask(key, Ruled.Pay(51, 3), Two)], refusal =>
+            Assert.Equal((RefusalCode.PolicyRules, refused[0]!.Detail), (refusal!.Code, refusal.Detail))
+        );
         Assert.Null(Port.Ask(key, Ruled.Pay(50, 3), Two));
     }
 
@@ -55,7 +82,8 @@ public sealed class RuleGateTests : IAsyncLifetime
     {
         var key = await KeyAsync(100);
         Assert.Null(Port.Ask(key, Ruled.Pay(60, 1), Two));
-        for (var i = 0; i < 5; i++) Assert.Null(Port.Ask(key, Ruled.Pay(60, 1), Two));
+        for (var i = 0; i < 5; i++)
+            Assert.Null(Port.Ask(key, Ruled.Pay(60, 1), Two));
         Assert.Null(Port.Ask(key, Ruled.Pay(80, 1), Two));
         Assert.Null(Port.Ask(key, Ruled.Pay(10, 1), Two));
         Assert.NotNull(Port.Ask(key, Ruled.Pay(21, 2), Two));
@@ -63,7 +91,9 @@ public sealed class RuleGateTests : IAsyncLifetime
         Assert.Null(Port.Ask(key, Ruled.Pay(100, 1), Two));
 
         // The same nonce of another account is another payment.
-        Assert.NotNull(Port.Ask(key, Ruled.Pay(1, 1) with { Parts = [new SigningPart(DerivationPath.Parse("m/44'/60'/0'/0/1").Value, default)] }, Two));
+        Assert.NotNull(
+            Port.Ask(key, Ruled.Pay(1, 1) with { Parts = [new SigningPart(DerivationPath.Parse("m/44'/60'/0'/0/1").Value, default)] }, Two)
+        );
     }
 
     [Fact]
@@ -103,7 +133,8 @@ public sealed class RuleGateTests : IAsyncLifetime
         var key = await KeyAsync(800);
         Assert.Null(Port.Ask(key, Ruled.Pay(1, 0), Two));
         var version = Port.State.Version;
-        for (var i = 1; i < 100; i++) Assert.Null(Port.Ask(key, Ruled.Pay(1, i), Two));
+        for (var i = 1; i < 100; i++)
+            Assert.Null(Port.Ask(key, Ruled.Pay(1, i), Two));
         Assert.Equal(version, Port.State.Version);
         Assert.Null(Port.Ask(key, Ruled.Pay(1, 100), Two));
         Assert.Equal(version + 1, Port.State.Version);
@@ -134,7 +165,10 @@ public sealed class RuleGateTests : IAsyncLifetime
     public async Task A_delay_runs_from_the_approvals_that_its_own_permit_asks_for()
     {
         var soon = Model.Json.UtcTime.Format(_time.GetUtcNow().AddMinutes(30));
-        var key = await Ruled.CreateAsync(_node, Ruled.Policy(_grid, $"permit transfer with 1 of desk after 1h until {soon}", "permit transfer with 2 of desk after 1d"));
+        var key = await Ruled.CreateAsync(
+            _node,
+            Ruled.Policy(_grid, $"permit transfer with 1 of desk after 1h until {soon}", "permit transfer with 2 of desk after 1d")
+        );
         Assert.Equal(RefusalCode.PolicyWaiting, Port.Ask(key, Ruled.Pay(1, 1), Two[..1])?.Code);
         _time.Advance(TimeSpan.FromHours(23));
         Assert.Equal(RefusalCode.PolicyWaiting, Port.Ask(key, Ruled.Pay(1, 1), Two)?.Code);
@@ -148,7 +182,9 @@ public sealed class RuleGateTests : IAsyncLifetime
     public async Task Rules_that_name_the_account_itself_know_its_address()
     {
         var key = await Ruled.CreateAsync(_node, Ruled.Policy(_grid, "permit transfer to self with 1 of desk"));
-        var account = ExtendedPublicKey.FromBytes((await _node.AskAsync(new DeriveAccountCall(key, DerivationPath.Parse("m/44'/60'/0'/0/0").Value))).Span).Value;
+        var account = ExtendedPublicKey
+            .FromBytes((await _node.AskAsync(new DeriveAccountCall(key, DerivationPath.Parse("m/44'/60'/0'/0/0").Value))).Span)
+            .Value;
         Assert.Null(Port.Ask(key, Ruled.Pay(1, 1, EthereumAddress.Of(account.PublicKey).ToString().ToLowerInvariant()), Two));
         Assert.NotNull(Port.Ask(key, Ruled.Pay(1, 1), Two));
     }
@@ -169,7 +205,8 @@ public sealed class RuleGateTests : IAsyncLifetime
             Parallel.For(0, amounts.Length, i => admitted[i] = port.Ask(key, Ruled.Pay(amounts[i], first + i), Two) is null);
             nonce += amounts.Length;
             signed.AddRange(amounts.Where((_, i) => admitted[i]).Select(amount => (now, amount)));
-            if (random.Next(4) == 0) Restart();
+            if (random.Next(4) == 0)
+                Restart();
             _time.Advance(TimeSpan.FromMinutes(random.Next(1, 400)));
         }
 
@@ -185,7 +222,8 @@ public sealed class RuleGateTests : IAsyncLifetime
         {
             _store.Probe = at =>
             {
-                if (at == step) throw new IOException("the power is gone");
+                if (at == step)
+                    throw new IOException("the power is gone");
             };
             Restart();
             Assert.Equal(RefusalCode.EnclaveFault, Port.Ask(key, Ruled.Pay(20, 1), Two)?.Code);
@@ -217,7 +255,13 @@ public sealed class RuleGateTests : IAsyncLifetime
     }
 
     private Task<Hash256> KeyAsync(ulong wei) =>
-        Ruled.CreateAsync(_node, Ruled.Policy(_grid, $"permit transfer total {(wei / 1e18m).ToString("0.##################", System.Globalization.CultureInfo.InvariantCulture)} ETH in 1d with 2 of desk"));
+        Ruled.CreateAsync(
+            _node,
+            Ruled.Policy(
+                _grid,
+                $"permit transfer total {(wei / 1e18m).ToString("0.##################", System.Globalization.CultureInfo.InvariantCulture)} ETH in 1d with 2 of desk"
+            )
+        );
 
     // As a kill does: nothing is written on the way out that matters to limits.
     private void Restart()

@@ -18,11 +18,19 @@ public sealed class RuledSessionTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         await _site.StartAsync();
-        _deal = await _site.PlantAsync(2, policy: name => Ruled.With(
-            TestGrid.Policy(KeyId.Parse(name), 2, Grid.Admins, null, "m/44/60/*/0/*") with { Permissions = [_payouts.May(KeyOperations.Sign)] },
-            "permit transfer to clients each 1 ETH total 2 ETH in 1d with 1 of desk",
-            "permit transfer to clients each 0.002 ETH total 0.005 ETH in 1d fee 0.01 ETH by payouts") with
-        { Algorithms = [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.EthereumMessage] });
+        _deal = await _site.PlantAsync(2, policy: name =>
+            Ruled.With(
+                TestGrid.Policy(KeyId.Parse(name), 2, Grid.Admins, null, "m/44/60/*/0/*") with
+                {
+                    Permissions = [_payouts.May(KeyOperations.Sign)],
+                },
+                "permit transfer to clients each 1 ETH total 2 ETH in 1d with 1 of desk",
+                "permit transfer to clients each 0.002 ETH total 0.005 ETH in 1d fee 0.01 ETH by payouts"
+            ) with
+            {
+                Algorithms = [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.EthereumMessage],
+            }
+        );
         _site.Time.Advance(TimeSpan.FromDays(2));
         Grid.Now = _site.Time.GetUtcNow();
     }
@@ -58,7 +66,11 @@ public sealed class RuledSessionTests : IAsyncLifetime
         }
 
         var wrong = Request(Transaction(1, 1, Ruled.Other));
-        await _site["1/1"].RefusesAsync(RefusalCode.PolicyRules, new StepSessionCall(session.Plan.Session, Protocols.ThresholdEcdsa.EcdsaRound.Go, [], wrong.Request, wrong.Approvals));
+        await _site["1/1"]
+            .RefusesAsync(
+                RefusalCode.PolicyRules,
+                new StepSessionCall(session.Plan.Session, Protocols.ThresholdEcdsa.EcdsaRound.Go, [], wrong.Request, wrong.Approvals)
+            );
         Verify(await session.GoAsync(request), paid);
         await SignsAsync(Request(Transaction(900_000_000, 1)), Transaction(900_000_000, 1));
     }
@@ -73,18 +85,44 @@ public sealed class RuledSessionTests : IAsyncLifetime
         var alone = RequestPart.Parse(Call(_payouts, Transaction(1, 1)).Request.Span).Value;
         await _site["1/1"].RefusesAsync(RefusalCode.RequestCluster, new PerformCall(alone.Request, [], alone.Document));
         await RefusesAsync(RefusalCode.InputMalformed, new PerformCall(alone.ToBytes().AsMemory()[..^1], [], default));
-        await RefusesAsync(RefusalCode.CallInvalid, Call(_payouts, Transaction(1, 1)) with { Approvals = Request(Transaction(1, 1)).Approvals });
+        await RefusesAsync(
+            RefusalCode.CallInvalid,
+            Call(_payouts, Transaction(1, 1)) with
+            {
+                Approvals = Request(Transaction(1, 1)).Approvals,
+            }
+        );
     }
 
     [Fact]
     public async Task Nothing_travels_beside_a_request_that_names_no_document_and_no_part_is_signed_that_it_lacks()
     {
         var (paid, request) = (Transaction(1, 0), Request(Transaction(1, 0)));
-        await RefusesAsync(RefusalCode.InputMalformed, request with { Request = new RequestPart(request.Request, paid.Unsigned, 0).ToBytes() });
-        var named = Grid.Approved(Asked(new SigningSubject.Document(SigningAlgorithm.EthereumTransaction, Hash256.Sha256(paid.Unsigned.Span))));
+        await RefusesAsync(
+            RefusalCode.InputMalformed,
+            request with
+            {
+                Request = new RequestPart(request.Request, paid.Unsigned, 0).ToBytes(),
+            }
+        );
+        var named = Grid.Approved(
+            Asked(new SigningSubject.Document(SigningAlgorithm.EthereumTransaction, Hash256.Sha256(paid.Unsigned.Span)))
+        );
         await SignsAsync(named with { Request = new RequestPart(named.Request, paid.Unsigned, 0).ToBytes() }, paid);
-        await RefusesAsync(RefusalCode.SessionMismatch, named with { Request = new RequestPart(named.Request, paid.Unsigned, 1).ToBytes() });
-        await RefusesAsync(RefusalCode.InputMalformed, named with { Request = new RequestPart(named.Request, Transaction(2, 0).Unsigned, 0).ToBytes() });
+        await RefusesAsync(
+            RefusalCode.SessionMismatch,
+            named with
+            {
+                Request = new RequestPart(named.Request, paid.Unsigned, 1).ToBytes(),
+            }
+        );
+        await RefusesAsync(
+            RefusalCode.InputMalformed,
+            named with
+            {
+                Request = new RequestPart(named.Request, Transaction(2, 0).Unsigned, 0).ToBytes(),
+            }
+        );
         await RefusesAsync(RefusalCode.InputMalformed, named);
     }
 
@@ -94,27 +132,49 @@ public sealed class RuledSessionTests : IAsyncLifetime
         var paid = Transaction(1_000_000_000, 0);
         var request = Grid.Approved(Asked(paid) with { FeeCeiling = 21_000 * 300 });
         await SignsAsync(request, paid);
-        PerformCall Instead(SigningSubject.EthereumTransaction next) => request with
-        {
-            Request = new RequestPart(new ReplacementDocument(request.Request, default, Hash256.Sha256(next.Unsigned.Span)).ToBytes(), next.Unsigned, 0).ToBytes(),
-        };
+        PerformCall Instead(SigningSubject.EthereumTransaction next) =>
+            request with
+            {
+                Request = new RequestPart(
+                    new ReplacementDocument(request.Request, default, Hash256.Sha256(next.Unsigned.Span)).ToBytes(),
+                    next.Unsigned,
+                    0
+                ).ToBytes(),
+            };
         await SignsAsync(Instead(Transaction(1_000_000_000, 0, price: 300)), Transaction(1_000_000_000, 0, price: 300));
         await RefusesAsync(RefusalCode.RequestMalformed, Instead(Transaction(1_000_000_000, 0, price: 301)));
         await SignsAsync(Request(Transaction(999_000_000, 1)), Transaction(999_000_000, 1));
     }
 
-    private static SigningSubject.EthereumTransaction Transaction(ulong gwei, ulong nonce, string to = Ruled.Client, ulong price = 100) => new(new Eip1559Transaction
-    {
-        ChainId = 1, Nonce = nonce, GasLimit = 21000, To = EthereumAddress.Parse(to).Value, Value = ((UInt256)gwei).TryMultiply(1_000_000_000, out var wei) ? wei : default, MaxFeePerGas = price, MaxPriorityFeePerGas = 1,
-    }.EncodeUnsigned());
+    private static SigningSubject.EthereumTransaction Transaction(ulong gwei, ulong nonce, string to = Ruled.Client, ulong price = 100) =>
+        new(
+            new Eip1559Transaction
+            {
+                ChainId = 1,
+                Nonce = nonce,
+                GasLimit = 21000,
+                To = EthereumAddress.Parse(to).Value,
+                Value = ((UInt256)gwei).TryMultiply(1_000_000_000, out var wei) ? wei : default,
+                MaxFeePerGas = price,
+                MaxPriorityFeePerGas = 1,
+            }.EncodeUnsigned()
+        );
 
-    private SignRequest Asked(SigningSubject subject) => Grid.Sign(_deal.Key, _deal.Policy, subject, Account) with { Clusters = ClusterSet.Of(1, 2) };
+    private SignRequest Asked(SigningSubject subject) =>
+        Grid.Sign(_deal.Key, _deal.Policy, subject, Account) with
+        {
+            Clusters = ClusterSet.Of(1, 2),
+        };
 
     private PerformCall Request(SigningSubject.EthereumTransaction transaction) => Grid.Approved(Asked(transaction));
 
     private PerformCall Call(SharedClient client, SigningSubject.EthereumTransaction transaction)
     {
-        var call = client.Sign(_deal.Key, new SigningSubject.Document(SigningAlgorithm.EthereumTransaction, Hash256.Sha256(transaction.Unsigned.Span)), Account);
+        var call = client.Sign(
+            _deal.Key,
+            new SigningSubject.Document(SigningAlgorithm.EthereumTransaction, Hash256.Sha256(transaction.Unsigned.Span)),
+            Account
+        );
         return new PerformCall(new RequestPart(call.ToBytes(), transaction.Unsigned, 0).ToBytes(), [], default);
     }
 
@@ -125,7 +185,8 @@ public sealed class RuledSessionTests : IAsyncLifetime
     private async Task RefusesAsync(RefusalCode code, PerformCall asked)
     {
         var session = await TestSession.PlanAsync(_site, _deal, ["1/1", "2/1"], asked);
-        foreach (var node in (string[])["1/1", "2/1"]) await _site[node].RefusesAsync(code, session.Opening);
+        foreach (var node in (string[])["1/1", "2/1"])
+            await _site[node].RefusesAsync(code, session.Opening);
     }
 
     private void Verify(ReadOnlyMemory<byte>? result, SigningSubject.EthereumTransaction transaction)

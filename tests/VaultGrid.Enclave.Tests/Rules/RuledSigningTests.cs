@@ -25,7 +25,13 @@ public sealed class RuledSigningTests : IAsyncLifetime
         _node = _store.Start(_grid);
         await _node.JoinClusterAsync(TestGrid.Membership([1]));
         _policy = Ruled.Policy(
-            _grid, "permit transfer to clients each 1 ETH with 1 of desk", "permit transfer to clients each 0.002 ETH total 0.005 ETH in 1d fee 0.0001 ETH by payouts") with { Permissions = [_payouts.May(KeyOperations.Sign)] };
+            _grid,
+            "permit transfer to clients each 1 ETH with 1 of desk",
+            "permit transfer to clients each 0.002 ETH total 0.005 ETH in 1d fee 0.0001 ETH by payouts"
+        ) with
+        {
+            Permissions = [_payouts.May(KeyOperations.Sign)],
+        };
         _key = await Ruled.CreateAsync(_node, _policy);
     }
 
@@ -54,7 +60,10 @@ public sealed class RuledSigningTests : IAsyncLifetime
         await _node.RefusesAsync(RefusalCode.ApprovalDuplicate, call with { Approvals = [call.Approvals[0], call.Approvals[0]] });
         await _node.RefusesAsync(RefusalCode.PolicyAlgorithm, _grid.Approved(_grid.Sign(_key, _policy)));
         await _node.RefusesAsync(RefusalCode.PolicyPath, _grid.Approved(request with { Path = DerivationPath.Master }));
-        await _node.RefusesAsync(RefusalCode.TransactionMalformed, _grid.Approved(request with { Subject = new SigningSubject.EthereumTransaction(new byte[] { 0xc0 }) }));
+        await _node.RefusesAsync(
+            RefusalCode.TransactionMalformed,
+            _grid.Approved(request with { Subject = new SigningSubject.EthereumTransaction(new byte[] { 0xc0 }) })
+        );
     }
 
     [Fact]
@@ -62,7 +71,8 @@ public sealed class RuledSigningTests : IAsyncLifetime
     {
         Assert.IsType<Performed.Signed>(await _node.AskAsync(Call(_payouts, Transaction(1_000_000, nonce: 1))));
         var same = Call(_payouts, Transaction(2_000_000, nonce: 2));
-        for (var i = 0; i < 3; i++) Assert.IsType<Performed.Signed>(await _node.AskAsync(same));
+        for (var i = 0; i < 3; i++)
+            Assert.IsType<Performed.Signed>(await _node.AskAsync(same));
         await _node.RefusesAsync(RefusalCode.PolicyRules, Call(_payouts, Transaction(2_000_001, nonce: 3)));
         await _node.RefusesAsync(RefusalCode.PolicyRules, Call(_payouts, Transaction(1, Ruled.Other, nonce: 3)));
         Assert.IsType<Performed.Signed>(await _node.AskAsync(Call(_payouts, Transaction(1_900_000, nonce: 3))));
@@ -76,17 +86,41 @@ public sealed class RuledSigningTests : IAsyncLifetime
         await _node.RefusesAsync(RefusalCode.InputMalformed, call with { Document = new byte[1] });
         await _node.RefusesAsync(RefusalCode.CallInvalid, call with { Approvals = _grid.Approved(_grid.Sign(_key, _policy)).Approvals });
         await _node.RefusesAsync(RefusalCode.CallDenied, Call(new SharedClient(_grid, "payouts"), Transaction(1)));
-        await _node.RefusesAsync(RefusalCode.CallDenied, Call(_payouts, Transaction(1), change: body => body with { Action = "key-encrypt" }));
-        await _node.RefusesAsync(RefusalCode.CallDenied, Call(_payouts, Transaction(1), change: body => body with { Target = new CallTarget.OfDomain(new DomainId(Guid.NewGuid())) }));
-        await _node.RefusesAsync(RefusalCode.KeyUnknown, Call(_payouts, Transaction(1), change: body => body with { Target = new CallTarget.Key(default) }));
+        await _node.RefusesAsync(
+            RefusalCode.CallDenied,
+            Call(_payouts, Transaction(1), change: body => body with { Action = "key-encrypt" })
+        );
+        await _node.RefusesAsync(
+            RefusalCode.CallDenied,
+            Call(_payouts, Transaction(1), change: body => body with { Target = new CallTarget.OfDomain(new DomainId(Guid.NewGuid())) })
+        );
+        await _node.RefusesAsync(
+            RefusalCode.KeyUnknown,
+            Call(_payouts, Transaction(1), change: body => body with { Target = new CallTarget.Key(default) })
+        );
         await _node.RefusesAsync(RefusalCode.PolicyPath, Call(_payouts, Transaction(1), "m"));
-        await _node.RefusesAsync(RefusalCode.TransactionMalformed, Call(_payouts, new SigningSubject.EthereumTransaction(new byte[] { 0xc0 })));
+        await _node.RefusesAsync(
+            RefusalCode.TransactionMalformed,
+            Call(_payouts, new SigningSubject.EthereumTransaction(new byte[] { 0xc0 }))
+        );
         await _node.RefusesAsync(RefusalCode.InputMalformed, call with { Request = call.Request[..^1] });
         var signed = CallDocument.Parse(call.Request.Span).Value;
-        await _node.RefusesAsync(RefusalCode.CallMalformed, call with { Request = (signed with { Call = signed.Call with { Body = signed.Call.Body[1..] } }).ToBytes() });
-        await _node.RefusesAsync(RefusalCode.CallMalformed, new PerformCall(new CallDocument(CallDocument.Parse(call.Request.Span).Value.Call, new byte[] { 2 }).ToBytes(), [], default));
+        await _node.RefusesAsync(
+            RefusalCode.CallMalformed,
+            call with
+            {
+                Request = (signed with { Call = signed.Call with { Body = signed.Call.Body[1..] } }).ToBytes(),
+            }
+        );
+        await _node.RefusesAsync(
+            RefusalCode.CallMalformed,
+            new PerformCall(new CallDocument(CallDocument.Parse(call.Request.Span).Value.Call, new byte[] { 2 }).ToBytes(), [], default)
+        );
         var (plain, _) = await _node.CreateKeyAsync("plain");
-        await _node.RefusesAsync(RefusalCode.CallDenied, Call(_payouts, Transaction(1), change: body => body with { Target = new CallTarget.Key(plain) }));
+        await _node.RefusesAsync(
+            RefusalCode.CallDenied,
+            Call(_payouts, Transaction(1), change: body => body with { Target = new CallTarget.Key(plain) })
+        );
         _time.Advance(TimeSpan.FromMinutes(6));
         await _node.RefusesAsync(RefusalCode.CallExpired, call);
         var without = TestGrid.Membership([2], TestGrid.Membership([1]));
@@ -104,12 +138,26 @@ public sealed class RuledSigningTests : IAsyncLifetime
         await node.RefusesAsync(RefusalCode.PhaseRefused, Call(_payouts, Transaction(1)));
     }
 
-    private static SigningSubject.EthereumTransaction Transaction(ulong gwei, string to = Ruled.Client, ulong nonce = 0) => new(new Eip1559Transaction
-    {
-        ChainId = 1, Nonce = nonce, GasLimit = 21000, To = EthereumAddress.Parse(to).Value, Value = ((UInt256)gwei).TryMultiply(1_000_000_000, out var wei) ? wei : default, MaxFeePerGas = 100, MaxPriorityFeePerGas = 1,
-    }.EncodeUnsigned());
+    private static SigningSubject.EthereumTransaction Transaction(ulong gwei, string to = Ruled.Client, ulong nonce = 0) =>
+        new(
+            new Eip1559Transaction
+            {
+                ChainId = 1,
+                Nonce = nonce,
+                GasLimit = 21000,
+                To = EthereumAddress.Parse(to).Value,
+                Value = ((UInt256)gwei).TryMultiply(1_000_000_000, out var wei) ? wei : default,
+                MaxFeePerGas = 100,
+                MaxPriorityFeePerGas = 1,
+            }.EncodeUnsigned()
+        );
 
-    private PerformCall Call(SharedClient client, SigningSubject.EthereumTransaction transaction, string path = "m/44'/60'/0'/0/0", Func<CallBody, CallBody>? change = null)
+    private PerformCall Call(
+        SharedClient client,
+        SigningSubject.EthereumTransaction transaction,
+        string path = "m/44'/60'/0'/0/0",
+        Func<CallBody, CallBody>? change = null
+    )
     {
         var subject = new SigningSubject.Document(SigningAlgorithm.EthereumTransaction, Hash256.Sha256(transaction.Unsigned.Span));
         return new PerformCall(client.Sign(_key, subject, path, change).ToBytes(), [], transaction.Unsigned);

@@ -2,7 +2,9 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>For tests of sessions: clusters of one enclave that hold a dealt key together, and requests for signatures with one of its accounts.</summary>
+/// <summary>
+/// For tests of sessions: clusters of one enclave that hold a dealt key together, and requests for signatures with one of its accounts.
+/// </summary>
 public abstract class AccountSessions : IAsyncLifetime
 {
     private protected const string Account = "m/44/60/0/0/7";
@@ -39,13 +41,22 @@ public abstract class AccountSessions : IAsyncLifetime
         Grid.Now = Site.Time.GetUtcNow();
         var digest = new Hash256(RandomNumberGenerator.GetBytes(32));
         var clusters = ClusterSet.Of(Enumerable.Range(1, Site.Clusters).Select(number => (uint)number));
-        return (Grid.Approved(Grid.Sign(Deal.Key, Deal.Policy, subject ?? new SigningSubject.Digest(digest), Account) with { Clusters = clusters }), digest);
+        return (
+            Grid.Approved(
+                Grid.Sign(Deal.Key, Deal.Policy, subject ?? new SigningSubject.Digest(digest), Account) with
+                {
+                    Clusters = clusters,
+                }
+            ),
+            digest
+        );
     }
 
     private protected PerformCall Request() => NewRequest().Call;
 
     /// <summary>Plans a session of nodes for a request, or a prepared one.</summary>
-    private protected Task<TestSession> PlanAsync(PerformCall? call, params string[] nodes) => TestSession.PlanAsync(Site, Deal, nodes, call);
+    private protected Task<TestSession> PlanAsync(PerformCall? call, params string[] nodes) =>
+        TestSession.PlanAsync(Site, Deal, nodes, call);
 
     /// <summary>A session of the first two clusters that waits for its request.</summary>
     private protected async Task<TestSession> PreparedAsync()

@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A request that is announced to a participant of a prepared session: its signatures are verified ahead, and nothing else is decided.</summary>
+/// <summary>
+/// A request that is announced to a participant of a prepared session: its signatures are verified ahead, and nothing else is decided.
+/// </summary>
 public sealed class AnnouncementTests() : AccountSessions(clusters: 2, threshold: 2)
 {
     [Fact]
@@ -10,7 +12,8 @@ public sealed class AnnouncementTests() : AccountSessions(clusters: 2, threshold
         foreach (var brought in new[] { announced, other })
         {
             var session = await PreparedAsync();
-            for (var time = 0; time < 2; time++) await Site["2/1"].AskAsync(Announced(session, announced));
+            for (var time = 0; time < 2; time++)
+                await Site["2/1"].AskAsync(Announced(session, announced));
             Assert.Equal(65, (await session.GoAsync(brought))?.Length);
         }
     }
@@ -19,7 +22,16 @@ public sealed class AnnouncementTests() : AccountSessions(clusters: 2, threshold
     public async Task What_was_announced_is_checked_again_when_it_is_brought()
     {
         var call = Request();
-        var (forged, few) = (call.Approvals[1] with { Signature = call.Approvals[0].Signature }, call with { Approvals = [call.Approvals[0]] });
+        var (forged, few) = (
+            call.Approvals[1] with
+            {
+                Signature = call.Approvals[0].Signature,
+            },
+            call with
+            {
+                Approvals = [call.Approvals[0]],
+            }
+        );
         var session = await PreparedAsync();
         await Site["2/1"].AskAsync(Announced(session, call));
 
@@ -35,7 +47,8 @@ public sealed class AnnouncementTests() : AccountSessions(clusters: 2, threshold
         var late = await PreparedAsync();
         Site.Time.Advance(TimeSpan.FromSeconds(2));
         await Site["2/1"].RefusesAsync(RefusalCode.RequestExpired, Announced(late, call));
-        await Site["2/1"].RefusesAsync(RefusalCode.RequestExpired, new StepSessionCall(late.Plan.Session, 4, [], call.Request, call.Approvals));
+        await Site["2/1"]
+            .RefusesAsync(RefusalCode.RequestExpired, new StepSessionCall(late.Plan.Session, 4, [], call.Request, call.Approvals));
 
         Task BroughtAsync(RefusalCode code, PerformCall brought) =>
             Site["2/1"].RefusesAsync(code, new StepSessionCall(session.Plan.Session, 4, [], brought.Request, brought.Approvals));
@@ -48,7 +61,8 @@ public sealed class AnnouncementTests() : AccountSessions(clusters: 2, threshold
         var session = await PreparedAsync();
         await Site["2/1"].RefusesAsync(RefusalCode.ApprovalQuorum, Announced(session, call with { Approvals = [call.Approvals[0]] }));
         await Site["2/1"].RefusesAsync(RefusalCode.RequestMalformed, Announced(session, call with { Request = new byte[] { 1 } }));
-        await Site["2/1"].RefusesAsync(RefusalCode.SessionUnknown, new AnnounceRequestCall(Hash256.Sha256([1]), call.Request, call.Approvals));
+        await Site["2/1"]
+            .RefusesAsync(RefusalCode.SessionUnknown, new AnnounceRequestCall(Hash256.Sha256([1]), call.Request, call.Approvals));
         Assert.Equal(65, (await session.GoAsync(call))?.Length);
     }
 
@@ -77,7 +91,12 @@ public sealed class AnnouncementTests() : AccountSessions(clusters: 2, threshold
         foreach (var node in new[] { "1/1", "2/1" })
         {
             Assert.Equal(
-                [(AuditActions.SessionRequest, Hash256.Sha256(first.Request.Span)), (AuditActions.SessionDone, Hash256.Sha256(first.Request.Span))], await ToldAsync(node, session));
+                [
+                    (AuditActions.SessionRequest, Hash256.Sha256(first.Request.Span)),
+                    (AuditActions.SessionDone, Hash256.Sha256(first.Request.Span)),
+                ],
+                await ToldAsync(node, session)
+            );
         }
 
         var other = await PreparedAsync();
@@ -94,7 +113,8 @@ public sealed class AnnouncementTests() : AccountSessions(clusters: 2, threshold
         var session = await PreparedAsync();
         var few = call with { Approvals = [call.Approvals[0]] };
         await Site["2/1"].RefusesAsync(RefusalCode.ApprovalQuorum, Announced(session, few));
-        await Site["2/1"].RefusesAsync(RefusalCode.ApprovalQuorum, new StepSessionCall(session.Plan.Session, 4, [], few.Request, few.Approvals));
+        await Site["2/1"]
+            .RefusesAsync(RefusalCode.ApprovalQuorum, new StepSessionCall(session.Plan.Session, 4, [], few.Request, few.Approvals));
         Assert.Empty(await ToldAsync("2/1", session));
     }
 
@@ -103,9 +123,14 @@ public sealed class AnnouncementTests() : AccountSessions(clusters: 2, threshold
     {
         var refused = Request();
         Assert.NotNull((await Site[node].TryAsync(new PerformCall(refused.Request, [], default))).Refusal);
-        return [.. (await AuditFiles.ReadAsync(Site[node]))
-            .Where(entry => entry.Subject == session.Plan.Session.ToString()).Select(entry => (entry.Action, entry.Request))];
+        return
+        [
+            .. (await AuditFiles.ReadAsync(Site[node]))
+                .Where(entry => entry.Subject == session.Plan.Session.ToString())
+                .Select(entry => (entry.Action, entry.Request)),
+        ];
     }
 
-    private static AnnounceRequestCall Announced(TestSession session, PerformCall call) => new(session.Plan.Session, call.Request, call.Approvals);
+    private static AnnounceRequestCall Announced(TestSession session, PerformCall call) =>
+        new(session.Plan.Session, call.Request, call.Approvals);
 }

@@ -25,11 +25,40 @@ public sealed class HostileCoordinatorTests() : AccountSessions(clusters: 3, thr
         var session = await Plan(Request());
         await session.OpenAsync();
         var packet = session.Waiting.Single();
-        foreach (var harmed in new[]
-        {
-            packet with { Round = 2 }, packet with { Sender = 1, Receiver = 0 }, packet with { Sender = 7 }, packet with { Receiver = SessionPacket.Coordinator },
-            packet with { Body = packet.Body[..^1] }, packet with { Body = default }, packet with { Body = Flip(packet.Body) },
-        })
+        foreach (
+            var harmed in new[]
+            {
+                packet with
+                {
+                    Round = 2,
+                },
+                packet with
+                {
+                    Sender = 1,
+                    Receiver = 0,
+                },
+                packet with
+                {
+                    Sender = 7,
+                },
+                packet with
+                {
+                    Receiver = SessionPacket.Coordinator,
+                },
+                packet with
+                {
+                    Body = packet.Body[..^1],
+                },
+                packet with
+                {
+                    Body = default,
+                },
+                packet with
+                {
+                    Body = Flip(packet.Body),
+                },
+            }
+        )
             await Refuses("2/1", RefusalCode.SessionMismatch, Step(session, harmed));
         await Refuses("2/1", RefusalCode.SessionMismatch, Step(session, packet) with { Packets = [packet, packet] });
         await Refuses("2/1", RefusalCode.SessionMismatch, Step(session, packet) with { Packets = [] });
@@ -64,7 +93,16 @@ public sealed class HostileCoordinatorTests() : AccountSessions(clusters: 3, thr
         var twin = await PlanAsync(other, "1/1", "3/1");
         await session.OpenAsync();
         await Refuses("1/1", RefusalCode.SessionConflict, twin.Opening with { Plan = twin.Plan with { Session = session.Plan.Session } });
-        await Refuses("1/1", RefusalCode.SessionConflict, session.Opening with { Plan = session.Plan with { Subject = twin.Plan.Subject }, Request = other.Request, Approvals = other.Approvals });
+        await Refuses(
+            "1/1",
+            RefusalCode.SessionConflict,
+            session.Opening with
+            {
+                Plan = session.Plan with { Subject = twin.Plan.Subject },
+                Request = other.Request,
+                Approvals = other.Approvals,
+            }
+        );
         Assert.NotNull(await session.RunAsync());
     }
 
@@ -72,7 +110,8 @@ public sealed class HostileCoordinatorTests() : AccountSessions(clusters: 3, thr
     public async Task A_session_that_was_closed_or_expired_opens_no_more()
     {
         var (closed, expired) = (await Plan(Request()), await Plan(Request()));
-        foreach (var session in new[] { closed, expired }) await session.OpenAsync();
+        foreach (var session in new[] { closed, expired })
+            await session.OpenAsync();
         var packets = new[] { closed.Waiting.Single(), expired.Waiting.Single() };
         await Site["2/1"].AskAsync(new CloseSessionCall(closed.Plan.Session));
         await Site["2/1"].AskAsync(new CloseSessionCall(closed.Plan.Session));
@@ -97,7 +136,11 @@ public sealed class HostileCoordinatorTests() : AccountSessions(clusters: 3, thr
         // c_1 is gone: its nonce with it. The other waits in vain; a new session under a new id signs.
         Assert.Equal(RefusalCode.SessionUnknown, (await RunAsync(first))?.Code);
         await Refuses("1/1", RefusalCode.SessionUnknown, first.Opening);
-        await Refuses("1/1", RefusalCode.SessionUnknown, new StepSessionCall(prepared.Plan.Session, EcdsaRound.Go, [], Request().Request, Request().Approvals));
+        await Refuses(
+            "1/1",
+            RefusalCode.SessionUnknown,
+            new StepSessionCall(prepared.Plan.Session, EcdsaRound.Go, [], Request().Request, Request().Approvals)
+        );
         Site.Restart("2/1");
         await Refuses("2/1", RefusalCode.SessionUnknown, Step(last, last.Waiting.Single()));
         await Refuses("2/1", RefusalCode.SessionUnknown, last.Opening);
@@ -110,13 +153,35 @@ public sealed class HostileCoordinatorTests() : AccountSessions(clusters: 3, thr
         // As the last participant of prepared sessions: nothing is computed at the opening, so many are quick.
         var theirs = await Site["1/1"].AskAsync(new SessionKeyCall());
         var mine = await Site["2/1"].AskAsync(new SessionKeyCall());
-        var outcomes = await Task.WhenAll(Enumerable.Range(0, SessionTable.Capacity + 50).Select(_ => Task.Run(() => Site["2/1"].TryAsync(new OpenSessionCall(
-            new SessionPlan(
-                ThresholdEcdsaProtocol.Name, ThresholdEcdsaProtocol.Version, new Hash256(RandomNumberGenerator.GetBytes(32)), Deal.Key, 1, SessionPurpose.Presign, default,
-                [theirs, mine]),
-            default, [])))));
+        var outcomes = await Task.WhenAll(
+            Enumerable
+                .Range(0, SessionTable.Capacity + 50)
+                .Select(_ =>
+                    Task.Run(() =>
+                        Site["2/1"]
+                            .TryAsync(
+                                new OpenSessionCall(
+                                    new SessionPlan(
+                                        ThresholdEcdsaProtocol.Name,
+                                        ThresholdEcdsaProtocol.Version,
+                                        new Hash256(RandomNumberGenerator.GetBytes(32)),
+                                        Deal.Key,
+                                        1,
+                                        SessionPurpose.Presign,
+                                        default,
+                                        [theirs, mine]
+                                    ),
+                                    default,
+                                    []
+                                )
+                            )
+                    )
+                )
+        );
         Assert.Equal(SessionTable.Capacity, outcomes.Count(outcome => outcome.Refusal is null));
-        Assert.All(outcomes.Where(outcome => outcome.Refusal is not null), outcome => Assert.Equal(RefusalCode.EnclaveBusy, outcome.Refusal!.Code));
+        Assert.All(outcomes.Where(outcome => outcome.Refusal is not null), outcome =>
+            Assert.Equal(RefusalCode.EnclaveBusy, outcome.Refusal!.Code)
+        );
 
         // What has lived too long makes room.
         Site.Time.Advance(SessionTable.PreparedLife + TimeSpan.FromSeconds(1));
@@ -134,11 +199,15 @@ public sealed class HostileCoordinatorTests() : AccountSessions(clusters: 3, thr
         var signed = session.Steps[^1];
 
         // The same step again: the same bytes. Another request: over, at each participant.
-        Assert.Equal(signed.Answer.Packets.Single().Body.ToArray(), (await Site["2/1"].AskAsync(signed.Call)).Packets.Single().Body.ToArray());
+        Assert.Equal(
+            signed.Answer.Packets.Single().Body.ToArray(),
+            (await Site["2/1"].AskAsync(signed.Call)).Packets.Single().Body.ToArray()
+        );
         foreach (var (node, place) in new[] { ("1/1", 0), ("2/1", 1) })
         {
             var packets = place == 1 ? signed.Call.Packets : [];
-            var answer = await Site[node].AskAsync(new StepSessionCall(session.Plan.Session, EcdsaRound.Go, packets, other.Request, other.Approvals));
+            var answer = await Site[node]
+                .AskAsync(new StepSessionCall(session.Plan.Session, EcdsaRound.Go, packets, other.Request, other.Approvals));
             Assert.Empty(answer.Packets);
             Assert.NotNull(answer.Failure);
         }
@@ -160,7 +229,11 @@ public sealed class HostileCoordinatorTests() : AccountSessions(clusters: 3, thr
         var session = await Plan(null);
         await session.SignAsync();
         var call = Request();
-        await Refuses("1/1", RefusalCode.ApprovalQuorum, new StepSessionCall(session.Plan.Session, EcdsaRound.Go, [], call.Request, [call.Approvals[0]]));
+        await Refuses(
+            "1/1",
+            RefusalCode.ApprovalQuorum,
+            new StepSessionCall(session.Plan.Session, EcdsaRound.Go, [], call.Request, [call.Approvals[0]])
+        );
         Assert.NotNull(await session.GoAsync(call));
     }
 
@@ -170,7 +243,11 @@ public sealed class HostileCoordinatorTests() : AccountSessions(clusters: 3, thr
         var session = await Plan(Request());
         await session.OpenAsync();
         var other = Request();
-        await Refuses("2/1", RefusalCode.SessionMismatch, new StepSessionCall(session.Plan.Session, EcdsaRound.Go, [], other.Request, other.Approvals));
+        await Refuses(
+            "2/1",
+            RefusalCode.SessionMismatch,
+            new StepSessionCall(session.Plan.Session, EcdsaRound.Go, [], other.Request, other.Approvals)
+        );
         Assert.NotNull(await session.RunAsync());
     }
 
@@ -181,17 +258,19 @@ public sealed class HostileCoordinatorTests() : AccountSessions(clusters: 3, thr
         var session = await Plan(call);
         var (one, two) = (session.Plan.Participants[0], session.Plan.Participants[1]);
         var three = await Site["3/1"].AskAsync(new SessionKeyCall());
-        foreach (var (code, participants) in new (RefusalCode, SignedStatement[])[]
-        {
-            (RefusalCode.SessionMismatch, [two, three]),                                      // this enclave is not in it
-            (RefusalCode.SessionMismatch, [one]),
-            (RefusalCode.SessionMismatch, [one, one]),
-            (RefusalCode.SessionMismatch, [one, two with { Statement = three.Statement, Signature = three.Signature }]),
-            (RefusalCode.SessionMismatch, [one, two with { Certificate = three.Certificate }]),
-            (RefusalCode.SessionMismatch, [one, two with { Signature = three.Signature }]),
-            (RefusalCode.InputMalformed, [one, two with { Statement = two.Statement[..^1] }]),
-            (RefusalCode.CertificateRole, [one, two with { Certificate = Grid.Admins[0].Der }]),
-        })
+        foreach (
+            var (code, participants) in new (RefusalCode, SignedStatement[])[]
+            {
+                (RefusalCode.SessionMismatch, [two, three]), // this enclave is not in it
+                (RefusalCode.SessionMismatch, [one]),
+                (RefusalCode.SessionMismatch, [one, one]),
+                (RefusalCode.SessionMismatch, [one, two with { Statement = three.Statement, Signature = three.Signature }]),
+                (RefusalCode.SessionMismatch, [one, two with { Certificate = three.Certificate }]),
+                (RefusalCode.SessionMismatch, [one, two with { Signature = three.Signature }]),
+                (RefusalCode.InputMalformed, [one, two with { Statement = two.Statement[..^1] }]),
+                (RefusalCode.CertificateRole, [one, two with { Certificate = Grid.Admins[0].Der }]),
+            }
+        )
             await Refuses("1/1", code, session.Opening with { Plan = session.Plan with { Participants = participants } });
 
         await Refuses("1/1", RefusalCode.InputUnsupported, session.Opening with { Plan = session.Plan with { Protocol = "frostier" } });
@@ -229,7 +308,8 @@ public sealed class HostileCoordinatorTests() : AccountSessions(clusters: 3, thr
     private Task Refuses<TAnswer>(string node, RefusalCode code, EnclaveCall<TAnswer> call)
         where TAnswer : notnull => Site[node].RefusesAsync(code, call);
 
-    private static StepSessionCall Step(TestSession session, SessionPacket packet) => new(session.Plan.Session, packet.Round, [packet], default, []);
+    private static StepSessionCall Step(TestSession session, SessionPacket packet) =>
+        new(session.Plan.Session, packet.Round, [packet], default, []);
 
     // Carries on by hand where an enclave is expected to refuse.
     private async Task<Refusal?> RunAsync(TestSession session)

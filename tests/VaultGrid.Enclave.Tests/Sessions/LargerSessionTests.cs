@@ -33,15 +33,23 @@ public sealed class LargerSessionTests() : AccountSessions(clusters: 5, threshol
     [Fact, ByChance]
     public async Task Sessions_of_one_key_run_beside_each_other()
     {
-        var signed = await Task.WhenAll(Enumerable.Range(0, 8).Select(turn => Task.Run(async () =>
-        {
-            PerformCall call;
-            Hash256 digest;
-            lock (Grid) (call, digest) = NewRequest();
-            string[] nodes = turn % 2 == 0 ? ["1/1", "2/1", "3/1"] : ["3/1", "1/1", "5/1"];
-            return (Result: await (await PlanAsync(call, nodes)).SignAsync(), Digest: digest);
-        })));
-        foreach (var (result, digest) in signed) Verify(result, digest);
+        var signed = await Task.WhenAll(
+            Enumerable
+                .Range(0, 8)
+                .Select(turn =>
+                    Task.Run(async () =>
+                    {
+                        PerformCall call;
+                        Hash256 digest;
+                        lock (Grid)
+                            (call, digest) = NewRequest();
+                        string[] nodes = turn % 2 == 0 ? ["1/1", "2/1", "3/1"] : ["3/1", "1/1", "5/1"];
+                        return (Result: await (await PlanAsync(call, nodes)).SignAsync(), Digest: digest);
+                    })
+                )
+        );
+        foreach (var (result, digest) in signed)
+            Verify(result, digest);
 
         // No nonce twice: every r is another.
         Assert.Equal(signed.Length, signed.Select(one => Hex.Encode(one.Result!.Value.Span[..32])).Distinct().Count());

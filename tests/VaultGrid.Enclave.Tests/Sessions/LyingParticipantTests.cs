@@ -4,7 +4,9 @@ using VaultGrid.Protocols.ThresholdEcdsa;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A participant whose D key an attacker has: it is named, what it sends is never answered with a secret, and alarms about it last.</summary>
+/// <summary>
+/// A participant whose D key an attacker has: it is named, what it sends is never answered with a secret, and alarms about it last.
+/// </summary>
 public sealed class LyingParticipantTests() : AccountSessions(clusters: 3, threshold: 2)
 {
     private const int CiphertextLength = 2 * 3072 / 8;
@@ -110,7 +112,10 @@ public sealed class LyingParticipantTests() : AccountSessions(clusters: 3, thres
         await AlarmAsync();
         Assert.IsType<Performed.AlarmsCleared>(await node.AskAsync(approved));
         await node.RefusesAsync(RefusalCode.SessionAlarmed, (await PlanAsync()).Opening);
-        await node.RefusesAsync(RefusalCode.StateConflict, Grid.Approved(Grid.ClearAlarms(node.Id, Deal.Key, status.AlarmsHash, _liar.Node)));
+        await node.RefusesAsync(
+            RefusalCode.StateConflict,
+            Grid.Approved(Grid.ClearAlarms(node.Id, Deal.Key, status.AlarmsHash, _liar.Node))
+        );
     }
 
     [Fact]
@@ -119,7 +124,8 @@ public sealed class LyingParticipantTests() : AccountSessions(clusters: 3, thres
         var (lie, port) = (Lie(await OpenAsync(), Random()), Site["2/1"].Inside);
         var table = CorePort.Field<SessionTable>(port.Module<SessionModule>(), "_table");
 
-        using (Moment.Of(port.Services.Vault, "_broken", true)) Refused.With(RefusalCode.EnclaveFault, table.Step(lie, port.Call(lie.Kind)));
+        using (Moment.Of(port.Services.Vault, "_broken", true))
+            Refused.With(RefusalCode.EnclaveFault, table.Step(lie, port.Call(lie.Kind)));
         Assert.Equal(SessionFailureKind.Inconsistent, (await Site["2/1"].AskAsync(lie)).Failure?.Kind);
         Assert.Equal(1u, port.State.Alarms.Of(Deal.Key, [_liar.Node]));
     }
@@ -147,11 +153,24 @@ public sealed class LyingParticipantTests() : AccountSessions(clusters: 3, thres
         var receiver = SessionKeyStatement.Parse(theirs.Statement.Span, theirs.Signature).Value;
         var hash = Hash256.Sha256(call.Request.Span);
         var plan = new SessionPlan(
-            ThresholdEcdsaProtocol.Name, ThresholdEcdsaProtocol.Version, new Hash256(RandomNumberGenerator.GetBytes(32)), Deal.Key, 1,
-            SessionPurpose.Request, hash.ToArray(), [new SignedStatement(mine.ToBytes(), _liar.Certificate, mine.Signature), theirs]);
+            ThresholdEcdsaProtocol.Name,
+            ThresholdEcdsaProtocol.Version,
+            new Hash256(RandomNumberGenerator.GetBytes(32)),
+            Deal.Key,
+            1,
+            SessionPurpose.Request,
+            hash.ToArray(),
+            [new SignedStatement(mine.ToBytes(), _liar.Certificate, mine.Signature), theirs]
+        );
         var header = new SessionHeader(
-            plan.Protocol, plan.ProtocolVersion, plan.Session, plan.Key, 1, new SessionSubject.Request(hash),
-            [new Participant(1, 9, mine.Hash()), new Participant(2, 1, receiver.Hash())]);
+            plan.Protocol,
+            plan.ProtocolVersion,
+            plan.Session,
+            plan.Key,
+            1,
+            new SessionSubject.Request(hash),
+            [new Participant(1, 9, mine.Hash()), new Participant(2, 1, receiver.Hash())]
+        );
         return new LyingSession(new OpenSessionCall(plan, call.Request, call.Approvals), header, receiver);
     }
 
@@ -163,7 +182,13 @@ public sealed class LyingParticipantTests() : AccountSessions(clusters: 3, thres
         var data = Tagged.Statement("session-packet", [.. session.Header.Bytes, round, 0, 1]);
         var receiver = P256PublicKey.Parse(session.Receiver.PublicKey.Span).Value;
         var sealedBytes = SealedBox.Seal(receiver, data, data, new WireWriter().Bytes(message.Bytes).Bytes(signature).Written);
-        return new StepSessionCall(session.Header.Session, round, [new SessionPacket(session.Header.Session, round, 0, 1, sealedBytes)], default, []);
+        return new StepSessionCall(
+            session.Header.Session,
+            round,
+            [new SessionPacket(session.Header.Session, round, 0, 1, sealedBytes)],
+            default,
+            []
+        );
     }
 
     private static byte[] Random()
@@ -179,7 +204,8 @@ public sealed class LyingParticipantTests() : AccountSessions(clusters: 3, thres
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(Site.Store("2/1").KeyFile).Value);
         var (sealing, state) = StoreSealing.Open(File.ReadAllBytes(Site.Store("2/1").StoreFile), adapter).Value;
         sealing.Dispose();
-        foreach (var key in state.Keys.All) key.Close();
+        foreach (var key in state.Keys.All)
+            key.Close();
         return state.Alarms;
     }
 }

@@ -9,7 +9,9 @@ public sealed class NoiseFillingTests
     private const int Capacity = 3;
 
     private static readonly RandomNumberGenerator Random = RandomNumberGenerator.Create();
-    private static readonly Lazy<PaillierPrivateKey> Paillier = new(() => PaillierPrivateKey.Generate(Random, PaillierModulusSize.UnsafeBits2048));
+    private static readonly Lazy<PaillierPrivateKey> Paillier = new(() =>
+        PaillierPrivateKey.Generate(Random, PaillierModulusSize.UnsafeBits2048)
+    );
 
     [Fact]
     public void Idle_time_fills_every_stock_and_a_session_that_used_some_has_it_filled_again()
@@ -18,16 +20,19 @@ public sealed class NoiseFillingTests
         using (var filling = new NoiseFilling(() => shares, () => shares))
         {
             filling.Start();
-            foreach (var share in shares) Until(share, Capacity);
+            foreach (var share in shares)
+                Until(share, Capacity);
 
             Assert.True(shares[1].TryTake(out var lease));
-            using (lease) lease.Value.Noise.Take(Random).Dispose();
+            using (lease)
+                lease.Value.Noise.Take(Random).Dispose();
             filling.Begin();
             filling.End(EnclaveCallKind.OpenSession);
             Until(shares[1], Capacity);
         }
 
-        foreach (var share in shares) share.Close();
+        foreach (var share in shares)
+            share.Close();
     }
 
     [Fact]
@@ -54,11 +59,13 @@ public sealed class NoiseFillingTests
         using (var filling = new NoiseFilling(() => shares, () => shares, boxes.FillOne))
         {
             filling.Start();
-            foreach (var share in shares) Until(share, Capacity);
+            foreach (var share in shares)
+                Until(share, Capacity);
             Assert.Equal(Capacity, boxes.Count);
         }
 
-        foreach (var share in shares) share.Close();
+        foreach (var share in shares)
+            share.Close();
     }
 
     [Fact]
@@ -74,13 +81,18 @@ public sealed class NoiseFillingTests
     {
         var paillier = Paillier.Value;
         using var deal = Dealer.Draw(ShareTable.Of([1, 2], 2).Value, paillier, Random).Value;
-        return [.. deal.Shares.Select(set =>
-        {
-            using var shares = set.Export();
-            using var primes = paillier.Export();
-            var share = ThresholdShare.Import(deal.Statement, set.Cluster, shares, primes, PaillierModulusSize.UnsafeBits2048, Random).Value;
-            return new Leased<OpenShare>(new OpenShare(share, Capacity));
-        })];
+        return
+        [
+            .. deal.Shares.Select(set =>
+            {
+                using var shares = set.Export();
+                using var primes = paillier.Export();
+                var share = ThresholdShare
+                    .Import(deal.Statement, set.Cluster, shares, primes, PaillierModulusSize.UnsafeBits2048, Random)
+                    .Value;
+                return new Leased<OpenShare>(new OpenShare(share, Capacity));
+            }),
+        ];
     }
 
     private static void Until(Leased<OpenShare> share, int count)
@@ -91,7 +103,8 @@ public sealed class NoiseFillingTests
             Assert.True(share.TryTake(out var lease));
             using (lease)
             {
-                if (lease.Value.Noise.Count == count) return;
+                if (lease.Value.Noise.Count == count)
+                    return;
             }
 
             TestContext.Current.CancellationToken.ThrowIfCancellationRequested();

@@ -20,13 +20,15 @@ public sealed class SessionTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         (_one, _two) = (_stores[0].Start(_grid, "1/1"), _stores[1].Start(_grid, "1/2"));
-        foreach (var node in new[] { _one, _two }) await node.JoinClusterAsync(TestGrid.Membership([1, 2]));
+        foreach (var node in new[] { _one, _two })
+            await node.JoinClusterAsync(TestGrid.Membership([1, 2]));
         await _one.CreateKeyAsync();
     }
 
     public ValueTask DisposeAsync()
     {
-        foreach (var store in _stores) store.Dispose();
+        foreach (var store in _stores)
+            store.Dispose();
         return ValueTask.CompletedTask;
     }
 
@@ -83,7 +85,8 @@ public sealed class SessionTests : IAsyncLifetime
     [Fact]
     public async Task Only_so_many_joins_wait_at_a_time()
     {
-        for (var i = 0; i < PendingJoins.Capacity; i++) await _two.AskAsync(new JoinCall(Treasury));
+        for (var i = 0; i < PendingJoins.Capacity; i++)
+            await _two.AskAsync(new JoinCall(Treasury));
         await _two.RefusesAsync(RefusalCode.EnclaveBusy, new JoinCall(Treasury));
         _time.Advance(PendingJoins.Life + TimeSpan.FromSeconds(1));
         await _two.CopyKeyAsync(_one);
@@ -97,6 +100,6 @@ public sealed class SessionTests : IAsyncLifetime
         await _one.RefusesAsync(RefusalCode.JoinMismatch, new ReleaseCall(join));
     }
 
-    private async Task<Hash256> SessionAsync() => Hash256.Sha256(
-        JoinStatement.Parse((await _two.AskAsync(new JoinCall(Treasury))).Statement.Span).Value.Session.PublicKey.Span);
+    private async Task<Hash256> SessionAsync() =>
+        Hash256.Sha256(JoinStatement.Parse((await _two.AskAsync(new JoinCall(Treasury))).Statement.Span).Value.Session.PublicKey.Span);
 }

@@ -21,11 +21,21 @@ internal sealed class SharedClient(TestGrid grid, string name = "ops")
         AnswerKey = P256AgreementKey.Generate();
         var body = new CallBody
         {
-            Action = action, Target = new CallTarget.Key(key), Cluster = new ClusterId(1), Clusters = ClusterSet.Of(1, 2), Parameters = CallBody.HashOf(parameters),
-            Expires = grid.In(CallBody.LongestLife), Nonce = RandomNumberGenerator.GetBytes(CallBody.NonceLength), AnswerKey = AnswerKey.PublicKey.Bytes.ToArray(),
+            Action = action,
+            Target = new CallTarget.Key(key),
+            Cluster = new ClusterId(1),
+            Clusters = ClusterSet.Of(1, 2),
+            Parameters = CallBody.HashOf(parameters),
+            Expires = grid.In(CallBody.LongestLife),
+            Nonce = RandomNumberGenerator.GetBytes(CallBody.NonceLength),
+            AnswerKey = AnswerKey.PublicKey.Bytes.ToArray(),
         };
         var bytes = (change?.Invoke(body) ?? body).ToBytes();
-        var signature = ((ECDsa)_certificate.Key).SignData(CallBody.Statement(bytes), HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
+        var signature = ((ECDsa)_certificate.Key).SignData(
+            CallBody.Statement(bytes),
+            HashAlgorithmName.SHA256,
+            DSASignatureFormat.Rfc3279DerSequence
+        );
         return new SignedCall(bytes, _certificate.Der, signature);
     }
 

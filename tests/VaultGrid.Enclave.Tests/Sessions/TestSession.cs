@@ -3,7 +3,9 @@ using VaultGrid.Protocols.ThresholdEcdsa;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A coordinator: makes the plan, opens every part, carries packets. A test may change, keep back or repeat what it carries.</summary>
+/// <summary>
+/// A coordinator: makes the plan, opens every part, carries packets. A test may change, keep back or repeat what it carries.
+/// </summary>
 internal sealed class TestSession
 {
     private readonly ThresholdGrid _grid;
@@ -30,10 +32,17 @@ internal sealed class TestSession
 
     /// <summary>Plans a session of nodes for a request, or a prepared one where there is none.</summary>
     public static async Task<TestSession> PlanAsync(
-        ThresholdGrid grid, TestDeal deal, IReadOnlyList<string> nodes, PerformCall? request, Func<SessionPacket, SessionPacket?>? carry = null, byte[]? audit = null)
+        ThresholdGrid grid,
+        TestDeal deal,
+        IReadOnlyList<string> nodes,
+        PerformCall? request,
+        Func<SessionPacket, SessionPacket?>? carry = null,
+        byte[]? audit = null
+    )
     {
         var keys = new List<SignedStatement>();
-        foreach (var node in nodes) keys.Add(await grid[node].AskAsync(new SessionKeyCall()));
+        foreach (var node in nodes)
+            keys.Add(await grid[node].AskAsync(new SessionKeyCall()));
         var (purpose, subject) = (request, audit) switch
         {
             (not null, _) => (SessionPurpose.Request, Hash256.Sha256(request.Request.Span).ToArray()),
@@ -41,7 +50,15 @@ internal sealed class TestSession
             _ => (SessionPurpose.Presign, []),
         };
         var plan = new SessionPlan(
-            ThresholdEcdsaProtocol.Name, ThresholdEcdsaProtocol.Version, new Hash256(RandomNumberGenerator.GetBytes(32)), deal.Key, 1, purpose, subject, keys);
+            ThresholdEcdsaProtocol.Name,
+            ThresholdEcdsaProtocol.Version,
+            new Hash256(RandomNumberGenerator.GetBytes(32)),
+            deal.Key,
+            1,
+            purpose,
+            subject,
+            keys
+        );
         return new TestSession(grid, [.. nodes], plan, request) { Carry = carry ?? (packet => packet) };
     }
 
@@ -50,7 +67,8 @@ internal sealed class TestSession
     /// <summary>Opens every part.</summary>
     public async Task OpenAsync()
     {
-        foreach (var node in _nodes) Take(await _grid[node].AskAsync(Opening));
+        foreach (var node in _nodes)
+            Take(await _grid[node].AskAsync(Opening));
     }
 
     /// <summary>Carries packets until none is left, or one is for the coordinator.</summary>
@@ -59,7 +77,8 @@ internal sealed class TestSession
     {
         while (Failure is null && _waiting.TryDequeue(out var packet))
         {
-            if (packet.Receiver == SessionPacket.Coordinator) return packet.Result().Value;
+            if (packet.Receiver == SessionPacket.Coordinator)
+                return packet.Result().Value;
             await StepAsync(_nodes[packet.Receiver], new StepSessionCall(Plan.Session, packet.Round, [packet], default, []));
         }
 
@@ -101,7 +120,8 @@ internal sealed class TestSession
         Failure ??= answer.Failure;
         foreach (var packet in answer.Packets)
         {
-            if (Carry(packet) is { } carried) _waiting.Enqueue(carried);
+            if (Carry(packet) is { } carried)
+                _waiting.Enqueue(carried);
         }
     }
 }

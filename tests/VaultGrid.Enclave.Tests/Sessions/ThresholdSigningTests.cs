@@ -48,9 +48,15 @@ public sealed class ThresholdSigningTests() : AccountSessions(clusters: 3, thres
         await using var grid = new ThresholdGrid(clusters: 2, nodesPerCluster: 2);
         await grid.StartAsync();
         var deal = await grid.PlantAsync(threshold: 2, policy: name => Accounts(grid.Grid, name));
-        foreach (var cluster in new[] { 1, 2 }) await grid[$"{cluster}/2"].CopyKeyAsync(grid.First(cluster), "shared");
+        foreach (var cluster in new[] { 1, 2 })
+            await grid[$"{cluster}/2"].CopyKeyAsync(grid.First(cluster), "shared");
         var digest = Hash256.Sha256([7]);
-        var request = grid.Grid.Approved(grid.Grid.Sign(deal.Key, deal.Policy, new SigningSubject.Digest(digest), Account) with { Clusters = ClusterSet.Of(1, 2) });
+        var request = grid.Grid.Approved(
+            grid.Grid.Sign(deal.Key, deal.Policy, new SigningSubject.Digest(digest), Account) with
+            {
+                Clusters = ClusterSet.Of(1, 2),
+            }
+        );
         var session = await TestSession.PlanAsync(grid, deal, ["2/2", "1/2"], request);
         Verify(await session.SignAsync(), digest, deal);
     }
@@ -85,8 +91,10 @@ public sealed class ThresholdSigningTests() : AccountSessions(clusters: 3, thres
     {
         var (call, other) = (Request(), Request());
         var session = await PlanAsync(call, "1/1", "2/1");
-        await Site["2/1"].RefusesAsync(RefusalCode.RequestConflict, session.Opening with { Request = other.Request, Approvals = other.Approvals });
-        await Site["1/1"].RefusesAsync(RefusalCode.RequestConflict, session.Opening with { Request = other.Request, Approvals = other.Approvals });
+        await Site["2/1"]
+            .RefusesAsync(RefusalCode.RequestConflict, session.Opening with { Request = other.Request, Approvals = other.Approvals });
+        await Site["1/1"]
+            .RefusesAsync(RefusalCode.RequestConflict, session.Opening with { Request = other.Request, Approvals = other.Approvals });
     }
 
     [Fact]
@@ -106,7 +114,10 @@ public sealed class ThresholdSigningTests() : AccountSessions(clusters: 3, thres
     public async Task A_superseded_policy_signs_nothing()
     {
         var second = Accounts(Grid, "shared", after: Deal.Policy);
-        await Site["2/1"].AskAsync(Grid.Approved(Grid.ChangePolicy(Deal.Key, Deal.Policy, second) with { Clusters = ClusterSet.Of(1, 2, 3) }, second.ToUtf8()));
+        await Site["2/1"]
+            .AskAsync(
+                Grid.Approved(Grid.ChangePolicy(Deal.Key, Deal.Policy, second) with { Clusters = ClusterSet.Of(1, 2, 3) }, second.ToUtf8())
+            );
         var session = await PlanAsync(Request(), "1/1", "2/1");
         await Site["2/1"].RefusesAsync(RefusalCode.PolicySuperseded, session.Opening);
     }

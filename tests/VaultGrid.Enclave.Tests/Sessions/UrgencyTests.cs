@@ -26,7 +26,8 @@ public sealed class UrgencyTests() : AccountSessions(clusters: 2, threshold: 2)
         _ = store.TryStart().Value;
         foreach (var kind in Enum.GetValues<EnclaveCallKind>())
         {
-            for (var length = 0; length < 200; length++) Assert.Null(Record.Exception(() => store.Core!.IsUrgent(kind, [.. Enumerable.Repeat((byte)(length % 3 * 127), length)])));
+            for (var length = 0; length < 200; length++)
+                Assert.Null(Record.Exception(() => store.Core!.IsUrgent(kind, [.. Enumerable.Repeat((byte)(length % 3 * 127), length)])));
         }
     }
 }

@@ -58,13 +58,17 @@ public sealed class BootstrapTests : IAsyncLifetime
     {
         var bootstrap = await BeginAsync();
         var owner = _grid.Operators[0].Identity.Uri;
-        foreach (var (kind, whose) in new[] { (MasterKeyKind.Aes256, owner), (MasterKeyKind.EcdsaP256, ""), (MasterKeyKind.Ed25519, owner) })
+        foreach (
+            var (kind, whose) in new[] { (MasterKeyKind.Aes256, owner), (MasterKeyKind.EcdsaP256, ""), (MasterKeyKind.Ed25519, owner) }
+        )
         {
             var call = _grid.Call(new DomainParameters.Create(kind, whose, bootstrap.Hash, bootstrap.Hash));
             await _grid[1].RefusesAsync(RefusalCode.TrustBootstrap, call.Create());
         }
 
-        var admin = _grid.Call(new DomainParameters.Create(MasterKeyKind.EcdsaP256, _grid.Grid.Admins[0].Identity.Uri, bootstrap.Hash, bootstrap.Hash));
+        var admin = _grid.Call(
+            new DomainParameters.Create(MasterKeyKind.EcdsaP256, _grid.Grid.Admins[0].Identity.Uri, bootstrap.Hash, bootstrap.Hash)
+        );
         await _grid[1].RefusesAsync(RefusalCode.InputMalformed, admin.Create());
     }
 
@@ -80,7 +84,13 @@ public sealed class BootstrapTests : IAsyncLifetime
         await _grid[1].RefusesAsync(RefusalCode.InputMalformed, call with { Document = other.ToBytes() });
 
         // In the place where they approved it: here as the first of its chain.
-        var misplaced = _grid.Grid.Approved(((BootstrapTrustRequest)RequestDocument.Parse(call.Request.Span).Value.Request) with { Replaces = other.Hash }, trust.ToBytes());
+        var misplaced = _grid.Grid.Approved(
+            ((BootstrapTrustRequest)RequestDocument.Parse(call.Request.Span).Value.Request) with
+            {
+                Replaces = other.Hash,
+            },
+            trust.ToBytes()
+        );
         await _grid[1].RefusesAsync(RefusalCode.StateConflict, misplaced);
 
         // An ordinary Trust isn't theirs to seal.

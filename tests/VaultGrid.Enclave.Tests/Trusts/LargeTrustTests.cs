@@ -46,7 +46,8 @@ public sealed class LargeTrustTests : IAsyncLifetime
     {
         await _grid.FirstAsync(1, 2);
         var unused = await _grid.EntryAsync(1, Id(1));
-        for (var n = 2; n < EnclaveLimits.Chains; n++) await _grid.EntryAsync(1, Id(n));
+        for (var n = 2; n < EnclaveLimits.Chains; n++)
+            await _grid.EntryAsync(1, Id(n));
         Assert.Equal(EnclaveLimits.Chains, (await _grid[1].AskAsync(new ChainsCall())).Count);
         var next = new ChainKeyCall(Id(EnclaveLimits.Chains), WrapKeyKind.P256);
         await _grid[1].RefusesAsync(RefusalCode.EnclaveBusy, next);
@@ -73,13 +74,20 @@ public sealed class LargeTrustTests : IAsyncLifetime
         var domain = await _grid.CreateAsync(1, trust);
         var (header, fileKey) = await _grid.EncryptAsync(1, domain);
         using var grown = new CancellationTokenSource();
-        var users = Enumerable.Range(0, 4).Select(_ => Task.Run(async () =>
-        {
-            var uses = 0;
-            for (; uses < 5 || (uses < 200 && !grown.IsCancellationRequested); uses++) Assert.Equal(fileKey, await _grid.DecryptAsync(1, domain, header));
-            return uses;
-        })).ToList();
-        for (var n = 0; n < 8; n++) trust = await _grid.NextAsync(trust, sealer: 1, 1, 2);
+        var users = Enumerable
+            .Range(0, 4)
+            .Select(_ =>
+                Task.Run(async () =>
+                {
+                    var uses = 0;
+                    for (; uses < 5 || (uses < 200 && !grown.IsCancellationRequested); uses++)
+                        Assert.Equal(fileKey, await _grid.DecryptAsync(1, domain, header));
+                    return uses;
+                })
+            )
+            .ToList();
+        for (var n = 0; n < 8; n++)
+            trust = await _grid.NextAsync(trust, sealer: 1, 1, 2);
         await grown.CancelAsync();
         Assert.All(await Task.WhenAll(users), uses => Assert.True(uses >= 5));
         Assert.Equal(9UL, Assert.Single(await _grid[1].AskAsync(new ChainsCall())).Number);
@@ -90,7 +98,10 @@ public sealed class LargeTrustTests : IAsyncLifetime
     private async Task WaitAsync(ulong list, TimeSpan time)
     {
         _grid.Time.Advance(time);
-        await _grid[1].AskAsync(new AddAuthoritiesCall(_grid.Grid.Bundle([.. _grid.Grid.Authorities.Select(ca => ca.List(list, _grid.Time.GetUtcNow()))])));
+        await _grid[1]
+            .AskAsync(
+                new AddAuthoritiesCall(_grid.Grid.Bundle([.. _grid.Grid.Authorities.Select(ca => ca.List(list, _grid.Time.GetUtcNow()))]))
+            );
     }
 
     private async Task<List<TrustHsm>> HsmsAsync(int count) =>
@@ -101,6 +112,10 @@ public sealed class LargeTrustTests : IAsyncLifetime
     {
         var device = _grid.Grid.Leaf(_grid.Grid.Clusters[0], CertificateIdentity.Device(new NodeId(new ClusterId(1), index)));
         using var key = Crypto.WrapKey.Generate(WrapKeyKind.P256);
-        return new TrustHsm(device.Parsed, key.Public, DomainGrid.Sign(device, TrustHsm.Statement(_grid.Chain, device.Parsed.Key, key.Public)));
+        return new TrustHsm(
+            device.Parsed,
+            key.Public,
+            DomainGrid.Sign(device, TrustHsm.Statement(_grid.Chain, device.Parsed.Key, key.Public))
+        );
     }
 }

@@ -35,7 +35,8 @@ public sealed class RetirementTests : IAsyncLifetime
         await _grid[3].RefusesAsync(RefusalCode.TrustRetired, new ChainKeyCall(_grid.Chain, WrapKeyKind.P256));
         await _grid.LearnAsync(3, first, second);
         Assert.NotNull((await _grid[3].TryAsync(_grid.Decrypting(domain, header).Use(domain))).Refusal);
-        await _grid[3].RefusesAsync(RefusalCode.TrustRetired, new RewrapDomainsCall(_grid.Chain, second.Hash, [SealedKeys.Of(domain).ToBytes()]));
+        await _grid[3]
+            .RefusesAsync(RefusalCode.TrustRetired, new RewrapDomainsCall(_grid.Chain, second.Hash, [SealedKeys.Of(domain).ToBytes()]));
 
         // Not even where operators name it again: its wrap key is gone, and whoever knows that seals no such Trust.
         var entry = first.Body.Hsms.Single(hsm => hsm.Signatory == retirement.Seal.Signatory);
@@ -73,7 +74,9 @@ public sealed class RetirementTests : IAsyncLifetime
         await _grid[1].RefusesAsync(RefusalCode.PhaseRefused, new ChainKeyCall(_grid.Chain, WrapKeyKind.P256));
         _grid.Store(1).Stop();
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(_grid.Store(1).KeyFile).Value);
-        var (sealing, state) = StoreSealing.Open(await File.ReadAllBytesAsync(_grid.Store(1).StoreFile, TestContext.Current.CancellationToken), adapter).Value;
+        var (sealing, state) = StoreSealing
+            .Open(await File.ReadAllBytesAsync(_grid.Store(1).StoreFile, TestContext.Current.CancellationToken), adapter)
+            .Value;
         sealing.Dispose();
         Assert.True(state.Chains.IsEmpty);
     }

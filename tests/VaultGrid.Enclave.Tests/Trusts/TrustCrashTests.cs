@@ -1,6 +1,9 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>The enclave dies at every moment of writing an irreversible step of its chains: it comes back before or after the step, never between, and the call can be repeated.</summary>
+/// <summary>
+/// The enclave dies at every moment of writing an irreversible step of its chains: it comes back before or after the step, never between,
+/// and the call can be repeated.
+/// </summary>
 public sealed class TrustCrashTests
 {
     public static TheoryData<int> Steps => [.. Enum.GetValues<SaveStep>().Select(step => (int)step)];
@@ -17,7 +20,8 @@ public sealed class TrustCrashTests
         var taken = await CrashAsync(grid, 1, stopAt, DomainGrid.Sealing(signed, first));
 
         Assert.Equal(taken ? 2UL : 1UL, Assert.Single(await grid[1].AskAsync(new ChainsCall())).Number);
-        if (taken) await grid[1].RefusesAsync(RefusalCode.StateConflict, DomainGrid.Sealing(rival, first));
+        if (taken)
+            await grid[1].RefusesAsync(RefusalCode.StateConflict, DomainGrid.Sealing(rival, first));
         Assert.Equal(signed.Hash, (await grid.SealAsync(1, signed, first)).Hash);
         await grid[1].RefusesAsync(RefusalCode.StateConflict, DomainGrid.Sealing(rival, first));
     }
@@ -64,7 +68,8 @@ public sealed class TrustCrashTests
         var rival = Trust.Of(TrustBody.Create(null, other, [await grid.EntryAsync(1, other)], [], 0).Value);
 
         var taken = await CrashAsync(grid, 1, stopAt, grid.Bootstrapping(trust));
-        if (taken) await grid[1].RefusesAsync(RefusalCode.TrustBootstrap, grid.Bootstrapping(rival));
+        if (taken)
+            await grid[1].RefusesAsync(RefusalCode.TrustBootstrap, grid.Bootstrapping(rival));
         Assert.Equal(trust.Hash, (await grid.BootstrapAsync(1, trust)).Hash);
         await grid[1].RefusesAsync(RefusalCode.TrustBootstrap, grid.Bootstrapping(rival));
     }
@@ -77,7 +82,8 @@ public sealed class TrustCrashTests
         store.Stop();
         store.Probe = step =>
         {
-            if ((int)step == stopAt) throw new IOException("the power fails");
+            if ((int)step == stopAt)
+                throw new IOException("the power fails");
         };
         grid.Restart(node);
         Assert.Equal(RefusalCode.EnclaveFault, (await grid[node].TryAsync(call)).Refusal?.Code);

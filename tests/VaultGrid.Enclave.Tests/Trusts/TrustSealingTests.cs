@@ -32,7 +32,11 @@ public sealed class TrustSealingTests : IAsyncLifetime
             Assert.NotEqual(entry.WrapKey, (await _grid.EntryAsync(2, kind: kind)).WrapKey);
         }
 
-        await _grid[1].RefusesAsync(RefusalCode.StateConflict, new ChainKeyCall(_grid.Chain, kind == WrapKeyKind.P256 ? WrapKeyKind.Rsa3072 : WrapKeyKind.P256));
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.StateConflict,
+                new ChainKeyCall(_grid.Chain, kind == WrapKeyKind.P256 ? WrapKeyKind.Rsa3072 : WrapKeyKind.P256)
+            );
         await _grid[1].RefusesAsync(RefusalCode.InputUnsupported, new ChainKeyCall(new TrustId(Guid.NewGuid()), (WrapKeyKind)9));
     }
 
@@ -110,8 +114,16 @@ public sealed class TrustSealingTests : IAsyncLifetime
 
         // An operator of the name alone is a stranger.
         var stranger = _grid.Grid.Leaf(_grid.Grid.OperatorCa, CertificateIdentity.Operator(3));
-        await RefusesRawAsync(RefusalCode.TrustStranger, body, [.. new[] { one, two, stranger }.Select(signer => DomainGrid.Signature(signer, body.Hash))]);
-        await RefusesRawAsync(RefusalCode.TrustMalformed, body, [.. new[] { one, two, _grid.Grid.Admins[0] }.Select(signer => DomainGrid.Signature(signer, body.Hash))]);
+        await RefusesRawAsync(
+            RefusalCode.TrustStranger,
+            body,
+            [.. new[] { one, two, stranger }.Select(signer => DomainGrid.Signature(signer, body.Hash))]
+        );
+        await RefusesRawAsync(
+            RefusalCode.TrustMalformed,
+            body,
+            [.. new[] { one, two, _grid.Grid.Admins[0] }.Select(signer => DomainGrid.Signature(signer, body.Hash))]
+        );
     }
 
     [Fact]
@@ -150,7 +162,8 @@ public sealed class TrustSealingTests : IAsyncLifetime
         await _grid[1].RefusesAsync(RefusalCode.StateConflict, DomainGrid.Sealing(rival, first));
 
         // Nor a second first Trust of a chain.
-        await _grid[1].RefusesAsync(RefusalCode.StateConflict, DomainGrid.Sealing(_grid.SignedBy(await _grid.BodyAsync(null, [1, 3]), 1, 2, 3)));
+        await _grid[1]
+            .RefusesAsync(RefusalCode.StateConflict, DomainGrid.Sealing(_grid.SignedBy(await _grid.BodyAsync(null, [1, 3]), 1, 2, 3)));
     }
 
     [Fact]
@@ -166,7 +179,9 @@ public sealed class TrustSealingTests : IAsyncLifetime
         // A false key in an honest name: signed by nobody's D key, or by the right one for another chain.
         var entry = await _grid.EntryAsync(2);
         using var mine = Crypto.WrapKey.Generate(WrapKeyKind.P256);
-        var false1 = TrustBody.Create(first.Body, _grid.Chain, [await _grid.EntryAsync(1), entry with { WrapKey = mine.Public }], first.Body.Operators, 3).Value;
+        var false1 = TrustBody
+            .Create(first.Body, _grid.Chain, [await _grid.EntryAsync(1), entry with { WrapKey = mine.Public }], first.Body.Operators, 3)
+            .Value;
         await _grid[1].RefusesAsync(RefusalCode.TrustSignature, DomainGrid.Sealing(_grid.SignedBy(false1, 1, 2, 3), first));
         var elsewhere = await _grid.EntryAsync(2, new TrustId(Guid.Empty));
         var false2 = TrustBody.Create(first.Body, _grid.Chain, [await _grid.EntryAsync(1), elsewhere], first.Body.Operators, 3).Value;
@@ -207,14 +222,20 @@ public sealed class TrustSealingTests : IAsyncLifetime
         Assert.Equal(forked, Assert.Single(await _grid[3].AskAsync(new ChainsCall())));
         await _grid[3].RefusesAsync(RefusalCode.TrustForked, DomainGrid.Learning(first, one, after));
         Assert.Equal(forked, await _grid.LearnAsync(3, first, one));
-        await _grid[3].RefusesAsync(RefusalCode.TrustForked, DomainGrid.Sealing(_grid.SignedBy(await _grid.BodyAsync(first.Body, [1, 3]), 1, 2, 3), first));
+        await _grid[3]
+            .RefusesAsync(
+                RefusalCode.TrustForked,
+                DomainGrid.Sealing(_grid.SignedBy(await _grid.BodyAsync(first.Body, [1, 3]), 1, 2, 3), first)
+            );
 
         // Who sealed one of them sees it as well. Both documents are kept for people.
         Assert.NotNull((await _grid.LearnAsync(1, other)).Fork);
         foreach (var node in new[] { 1, 3 })
         {
-            var kept = Directory.GetFiles(Path.Combine(_grid.Store(node).StoreFolder, "forks")).Order().Select(file =>
-                Trust.Parse(DocumentFile.Read("trust", File.ReadAllBytes(file)).Value, _grid.Certificates).Value.Hash);
+            var kept = Directory
+                .GetFiles(Path.Combine(_grid.Store(node).StoreFolder, "forks"))
+                .Order()
+                .Select(file => Trust.Parse(DocumentFile.Read("trust", File.ReadAllBytes(file)).Value, _grid.Certificates).Value.Hash);
             Assert.Equal(new[] { one.Hash, other.Hash }.OrderBy(hash => hash.ToString(), StringComparer.Ordinal), kept);
         }
     }
@@ -227,7 +248,11 @@ public sealed class TrustSealingTests : IAsyncLifetime
         var rogue = _grid.SignedBy(await _grid.BodyAsync(null, [3], operators: 1, quorum: 1), 1);
         var rogueSealed = await _grid.SealAsync(3, rogue);
         await _grid[2].RefusesAsync(RefusalCode.TrustChain, DomainGrid.Learning(rogueSealed));
-        await _grid[2].RefusesAsync(RefusalCode.TrustSignature, DomainGrid.Learning(_grid.SignedBy(await _grid.BodyAsync(first.Body, [1, 2]), 1, 2, 3)));
+        await _grid[2]
+            .RefusesAsync(
+                RefusalCode.TrustSignature,
+                DomainGrid.Learning(_grid.SignedBy(await _grid.BodyAsync(first.Body, [1, 2]), 1, 2, 3))
+            );
 
         var second = await _grid.NextAsync(first, sealer: 1, 1, 2, 3);
         var third = await _grid.NextAsync(second, sealer: 1, 1, 2, 3);
@@ -235,7 +260,11 @@ public sealed class TrustSealingTests : IAsyncLifetime
         await _grid[2].RefusesAsync(RefusalCode.TrustUnknown, DomainGrid.Learning(third));
 
         // A seal's time isn't covered by the name of a Trust that is known: the seal is checked again.
-        await _grid[2].RefusesAsync(RefusalCode.TrustSignature, DomainGrid.Learning(first.With(first.Seal! with { Time = first.Seal.Time.AddHours(-1) })));
+        await _grid[2]
+            .RefusesAsync(
+                RefusalCode.TrustSignature,
+                DomainGrid.Learning(first.With(first.Seal! with { Time = first.Seal.Time.AddHours(-1) }))
+            );
     }
 
     [Fact]
@@ -265,9 +294,15 @@ public sealed class TrustSealingTests : IAsyncLifetime
 
     private async Task RefusesRawAsync(RefusalCode code, TrustBody body, List<OperatorSignature> signatures)
     {
-        var raw = new WireWriter().U8(Trust.Version).Bytes(body.Bytes.Span)
-            .List([.. signatures.OrderBy(signature => signature.Signatory)], (to, signature) => to.Bytes(signature.Certificate.Der.Span).Bytes(signature.Bytes.Span))
-            .U32(0).U32(0).ToArray();
+        var raw = new WireWriter()
+            .U8(Trust.Version)
+            .Bytes(body.Bytes.Span)
+            .List([.. signatures.OrderBy(signature => signature.Signatory)], (to, signature) =>
+                to.Bytes(signature.Certificate.Der.Span).Bytes(signature.Bytes.Span)
+            )
+            .U32(0)
+            .U32(0)
+            .ToArray();
         await _grid[1].RefusesAsync(code, new SealTrustCall(raw, [], []));
     }
 }

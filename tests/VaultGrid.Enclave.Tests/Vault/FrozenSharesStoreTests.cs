@@ -2,7 +2,10 @@ using System.Runtime.CompilerServices;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A store of format 3 with shares of keys that nobody has: held in version 1 and 2, missing, released by a resharing, deleted (<c>frozen/</c>). Every later version reads it.</summary>
+/// <summary>
+/// A store of format 3 with shares of keys that nobody has: held in version 1 and 2, missing, released by a resharing, deleted
+/// (<c>frozen/</c>). Every later version reads it.
+/// </summary>
 public sealed class FrozenSharesStoreTests
 {
     [Fact]
@@ -36,11 +39,19 @@ public sealed class FrozenSharesStoreTests
 
         var policy = grid.Policy(KeyKind.FrostSecp256k1, "deleted");
         var gone = await grid.Generate(KeyKind.FrostSecp256k1, policy: policy, nodes: four).RunAsync();
-        await grid["1/1"].AskAsync(grid.Grid.Approved(grid.Ask([new ClusterId(1), new ClusterId(2)], (id, cluster, several) => new DeleteKeyRequest
-        {
-            Key = gone.Key, Replaces = policy.Hash(), Id = id, Cluster = cluster, Clusters = several,
-            Policy = grid.Grid.AdminPolicy.Hash(), Revocations = 1, Expires = grid.Grid.In(TimeSpan.FromHours(1)), Purpose = "not needed any more",
-        })));
+        await grid["1/1"]
+            .AskAsync(grid.Grid.Approved(grid.Ask([new ClusterId(1), new ClusterId(2)], (id, cluster, several) => new DeleteKeyRequest
+                        {
+                            Key = gone.Key,
+                            Replaces = policy.Hash(),
+                            Id = id,
+                            Cluster = cluster,
+                            Clusters = several,
+                            Policy = grid.Grid.AdminPolicy.Hash(),
+                            Revocations = 1,
+                            Expires = grid.Grid.In(TimeSpan.FromHours(1)),
+                            Purpose = "not needed any more",
+                        })));
 
         var store = grid.Enclaves.Store("1/1");
         store.Stop();
@@ -61,7 +72,9 @@ public sealed class FrozenSharesStoreTests
         foreach (var key in state.Keys.All.OrderBy(key => key.Birth.KeyId.ToString(), StringComparer.Ordinal))
         {
             var part = key.Shared!;
-            lines.Add($"key {key.Birth.KeyId} {key.Birth.Kind.Name()} {key.Hash} version {part.Number} {part.VersionHash}: share {part.Share} {part.State} of {part.Holders.Length}, {part.Certified.Votes.Count} votes, {part.Records.Length} records, {UseOf(part)}");
+            lines.Add(
+                $"key {key.Birth.KeyId} {key.Birth.Kind.Name()} {key.Hash} version {part.Number} {part.VersionHash}: share {part.Share} {part.State} of {part.Holders.Length}, {part.Certified.Votes.Count} votes, {part.Records.Length} records, {UseOf(part)}"
+            );
             key.Close();
         }
 
@@ -70,11 +83,16 @@ public sealed class FrozenSharesStoreTests
 
     private static string UseOf(SharedPart part)
     {
-        if (part.Secret is not { } secret || !secret.TryTake(out var lease)) return "no share";
-        using (lease) return lease.Value.Share.Key.Equals(part.Key) && lease.Value.Share.Index.Value == part.Share ? "with its share" : "with another share";
+        if (part.Secret is not { } secret || !secret.TryTake(out var lease))
+            return "no share";
+        using (lease)
+            return lease.Value.Share.Key.Equals(part.Key) && lease.Value.Share.Index.Value == part.Share
+                ? "with its share"
+                : "with another share";
     }
 
     private static string Frozen(string name) => Path.Combine(AppContext.BaseDirectory, "frozen", name);
 
-    private static string Source(string name, [CallerFilePath] string path = "") => Path.Combine(Path.GetDirectoryName(path)!, "..", "frozen", name);
+    private static string Source(string name, [CallerFilePath] string path = "") =>
+        Path.Combine(Path.GetDirectoryName(path)!, "..", "frozen", name);
 }

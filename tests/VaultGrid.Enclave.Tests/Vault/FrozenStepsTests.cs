@@ -2,7 +2,10 @@ using System.Runtime.CompilerServices;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A store of format 4 with steps beside it: a key that the file has, two that were added, a mark of the audit log (<c>frozen/</c>). Every later version reads both files.</summary>
+/// <summary>
+/// A store of format 4 with steps beside it: a key that the file has, two that were added, a mark of the audit log (<c>frozen/</c>). Every
+/// later version reads both files.
+/// </summary>
 public sealed class FrozenStepsTests
 {
     [Fact]
@@ -27,7 +30,10 @@ public sealed class FrozenStepsTests
         var steps = await File.ReadAllBytesAsync(StoreFiles.StepsOf(store.StoreFile));
         await File.WriteAllBytesAsync(Source("steps-4.sealed"), steps[..(steps.AsSpan().LastIndexOfAnyExcept((byte)0) + 1)]);
         File.Copy(store.KeyFile, Source("store-4.key"), overwrite: true);
-        await File.WriteAllTextAsync(Source("store-4.txt"), Describe(Source("store-4.sealed"), Source("steps-4.sealed"), Source("store-4.key")));
+        await File.WriteAllTextAsync(
+            Source("store-4.txt"),
+            Describe(Source("store-4.sealed"), Source("steps-4.sealed"), Source("store-4.key"))
+        );
     }
 
     private static string Describe(string store, string steps, string keyFile)
@@ -43,7 +49,13 @@ public sealed class FrozenStepsTests
             using var adapter = new SoftwareAdapter(KeyFileSecret.Read(SecretFiles.Write(File.ReadAllBytes(keyFile))).Value);
             var (files, state) = StoreFiles.Open(path, adapter, null).Value;
             files.Dispose();
-            List<string> lines = [$"node {state.Node}", $"version {state.Version}", $"part {state.VersionedPart}", $"audit {state.Audit.Number}"];
+            List<string> lines =
+            [
+                $"node {state.Node}",
+                $"version {state.Version}",
+                $"part {state.VersionedPart}",
+                $"audit {state.Audit.Number}",
+            ];
             foreach (var key in state.Keys.All)
             {
                 lines.Add($"key {key.Birth.KeyId} {key.Birth.Kind.Name()} {key.Hash}: {key.Shared!.State} {key.Shared.VersionHash}");
@@ -60,5 +72,6 @@ public sealed class FrozenStepsTests
 
     private static string Frozen(string name) => Path.Combine(AppContext.BaseDirectory, "frozen", name);
 
-    private static string Source(string name, [CallerFilePath] string path = "") => Path.Combine(Path.GetDirectoryName(path)!, "..", "frozen", name);
+    private static string Source(string name, [CallerFilePath] string path = "") =>
+        Path.Combine(Path.GetDirectoryName(path)!, "..", "frozen", name);
 }

@@ -23,7 +23,8 @@ public sealed class FrozenStoreTests
         Thaw(store);
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(store.KeyFile).Value);
         var (sealing, state) = StoreSealing.Open(File.ReadAllBytes(store.StoreFile), adapter).Value;
-        using (sealing) Assert.Equal(state.VersionedPart, VersionedPart.Hash(state));
+        using (sealing)
+            Assert.Equal(state.VersionedPart, VersionedPart.Hash(state));
     }
 
     [Fact]
@@ -58,14 +59,22 @@ public sealed class FrozenStoreTests
         File.Copy(store.KeyFile, Source("store-1.key"), overwrite: true);
     }
 
-    private static string Describe(EnclaveStatus status) => string.Join(
-        '\n',
-        [
-            $"phase {status.Phase}", $"node {status.Node}", $"version {status.StoreVersion}", $"part {status.VersionedPart}", $"device {status.DeviceKey}",
-            $"admins {status.AdminsNumber} {status.Admins}", $"membership {status.MembershipNumber} {status.Membership}",
-            .. status.RevocationLists.Select(list => $"list {list.Issuer} {list.Number}"),
-            .. status.Keys.Select(key => $"key {key.KeyId} {key.Key} {key.Fingerprint} {key.PolicyNumber} {key.Policy}"), "",
-        ]);
+    private static string Describe(EnclaveStatus status) =>
+        string.Join(
+            '\n',
+            [
+                $"phase {status.Phase}",
+                $"node {status.Node}",
+                $"version {status.StoreVersion}",
+                $"part {status.VersionedPart}",
+                $"device {status.DeviceKey}",
+                $"admins {status.AdminsNumber} {status.Admins}",
+                $"membership {status.MembershipNumber} {status.Membership}",
+                .. status.RevocationLists.Select(list => $"list {list.Issuer} {list.Number}"),
+                .. status.Keys.Select(key => $"key {key.KeyId} {key.Key} {key.Fingerprint} {key.PolicyNumber} {key.Policy}"),
+                "",
+            ]
+        );
 
     private static void Thaw(TestStore store)
     {
@@ -77,5 +86,6 @@ public sealed class FrozenStoreTests
 
     private static string Frozen(string name) => Path.Combine(AppContext.BaseDirectory, "frozen", name);
 
-    private static string Source(string name, [CallerFilePath] string path = "") => Path.Combine(Path.GetDirectoryName(path)!, "..", "frozen", name);
+    private static string Source(string name, [CallerFilePath] string path = "") =>
+        Path.Combine(Path.GetDirectoryName(path)!, "..", "frozen", name);
 }

@@ -2,7 +2,9 @@ using System.Runtime.CompilerServices;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A store of format 2, with a part of a threshold key, a wrap key and an alarm (<c>frozen/</c>): every later version reads it.</summary>
+/// <summary>
+/// A store of format 2, with a part of a threshold key, a wrap key and an alarm (<c>frozen/</c>): every later version reads it.
+/// </summary>
 public sealed class FrozenThresholdStoreTests
 {
     private static readonly DateTimeOffset Time = new(2030, 1, 2, 0, 0, 0, TimeSpan.Zero);
@@ -54,13 +56,21 @@ public sealed class FrozenThresholdStoreTests
         var key = state.Keys.All.Single();
         key.Close();
         return string.Join(
-            '\n', $"phase {state.Phase}", $"node {state.Node}", $"version {state.Version}", $"part {state.VersionedPart}",
-            $"key {key.Birth.KeyId} {key.Birth.Kind.Name()} {key.Hash} {key.Birth.Fingerprint}", $"deal {key.Threshold!.Statement.Hash}",
+            '\n',
+            $"phase {state.Phase}",
+            $"node {state.Node}",
+            $"version {state.Version}",
+            $"part {state.VersionedPart}",
+            $"key {key.Birth.KeyId} {key.Birth.Kind.Name()} {key.Hash} {key.Birth.Fingerprint}",
+            $"deal {key.Threshold!.Statement.Hash}",
             $"wrap key {state.WrapKeys.Single().Statement.KeyId} {state.WrapKeys.Single().Statement.Hash()}",
-            $"alarms about 2/1: {state.Alarms.Of(key.Hash, [NodeId.Parse("2/1")])}", "");
+            $"alarms about 2/1: {state.Alarms.Of(key.Hash, [NodeId.Parse("2/1")])}",
+            ""
+        );
     }
 
     private static string Frozen(string name) => Path.Combine(AppContext.BaseDirectory, "frozen", name);
 
-    private static string Source(string name, [CallerFilePath] string path = "") => Path.Combine(Path.GetDirectoryName(path)!, "..", "frozen", name);
+    private static string Source(string name, [CallerFilePath] string path = "") =>
+        Path.Combine(Path.GetDirectoryName(path)!, "..", "frozen", name);
 }

@@ -2,7 +2,10 @@ using System.Runtime.CompilerServices;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A store of format 3 with chains of Trusts: one that ended its bootstrap, one forked, one retired from, one without a Trust (<c>frozen/</c>). Every later version reads it.</summary>
+/// <summary>
+/// A store of format 3 with chains of Trusts: one that ended its bootstrap, one forked, one retired from, one without a Trust
+/// (<c>frozen/</c>). Every later version reads it.
+/// </summary>
 public sealed class FrozenTrustStoreTests
 {
     [Fact]
@@ -18,7 +21,10 @@ public sealed class FrozenTrustStoreTests
     {
         using var grid = new DomainGrid();
         await grid.StartAsync(nodes: 2);
-        var begun = await grid.BootstrapAsync(1, Trust.Of(TrustBody.Create(null, grid.Chain, [await grid.EntryAsync(1), await grid.EntryAsync(2)], [], 0).Value));
+        var begun = await grid.BootstrapAsync(
+            1,
+            Trust.Of(TrustBody.Create(null, grid.Chain, [await grid.EntryAsync(1), await grid.EntryAsync(2)], [], 0).Value)
+        );
         await grid.BootstrapAsync(1, grid.SignedBy(await grid.BodyAsync(begun.Body, [1, 2]), 1, 2, 3));
 
         var forked = new TrustId(Guid.Parse("11111111-1111-1111-1111-111111111111"));
@@ -49,15 +55,25 @@ public sealed class FrozenTrustStoreTests
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(own).Value);
         var (sealing, state) = StoreSealing.Open(store, adapter).Value;
         sealing.Dispose();
-        var lines = state.Chains.All.Select(chain => string.Join(
-            ' ', $"chain {chain.Id} {chain.WrapKey.Kind} {chain.WrapKey.Hash}:", string.Join(' ', chain.Trusts.Select(trust => $"{trust.Hash}{(trust.IsNamed ? "" : " (not named)")}")),
-            chain.Fork is { } fork ? $"forked {fork.One} {fork.Other}" : "", chain.IsRetired ? "retired" : $"key {chain.Key!.TryTake(out _)}"));
-        var text = string.Join('\n', [$"node {state.Node}", $"part {state.VersionedPart}", $"bootstrap {state.Chains.Bootstrap}", .. lines, ""]);
+        var lines = state.Chains.All.Select(chain =>
+            string.Join(
+                ' ',
+                $"chain {chain.Id} {chain.WrapKey.Kind} {chain.WrapKey.Hash}:",
+                string.Join(' ', chain.Trusts.Select(trust => $"{trust.Hash}{(trust.IsNamed ? "" : " (not named)")}")),
+                chain.Fork is { } fork ? $"forked {fork.One} {fork.Other}" : "",
+                chain.IsRetired ? "retired" : $"key {chain.Key!.TryTake(out _)}"
+            )
+        );
+        var text = string.Join(
+            '\n',
+            [$"node {state.Node}", $"part {state.VersionedPart}", $"bootstrap {state.Chains.Bootstrap}", .. lines, ""]
+        );
         state.Chains.Close();
         return text;
     }
 
     private static string Frozen(string name) => Path.Combine(AppContext.BaseDirectory, "frozen", name);
 
-    private static string Source(string name, [CallerFilePath] string path = "") => Path.Combine(Path.GetDirectoryName(path)!, "..", "frozen", name);
+    private static string Source(string name, [CallerFilePath] string path = "") =>
+        Path.Combine(Path.GetDirectoryName(path)!, "..", "frozen", name);
 }

@@ -27,9 +27,18 @@ public sealed class RedactionTests : IDisposable
         using var sealing = StoreSealing.Create(new SoftwareAdapter(KeyFileSecret.Read(_store.KeyFile).Value)).Value;
         object[] holders =
         [
-            secret, state.Keys.All.First(), state.Identity!, state.Identity!.Key!, state.Keys.All.First().Seed, sealing,
-            KeyFileSecret.Read(_store.KeyFile).Value, PassphraseSecret.Read(SecretFiles.Write([.. seed]), Argon2idCost.UnsafeFast).Value, new NodeCache(),
-            new MasterKeyCache(), ChainKey.Generate(WrapKeyKind.P256), new OpenMaster(MasterKey.Generate(MasterKeyKind.EcdsaP256)),
+            secret,
+            state.Keys.All.First(),
+            state.Identity!,
+            state.Identity!.Key!,
+            state.Keys.All.First().Seed,
+            sealing,
+            KeyFileSecret.Read(_store.KeyFile).Value,
+            PassphraseSecret.Read(SecretFiles.Write([.. seed]), Argon2idCost.UnsafeFast).Value,
+            new NodeCache(),
+            new MasterKeyCache(),
+            ChainKey.Generate(WrapKeyKind.P256),
+            new OpenMaster(MasterKey.Generate(MasterKeyKind.EcdsaP256)),
         ];
         foreach (var holder in holders)
         {
@@ -46,14 +55,16 @@ public sealed class RedactionTests : IDisposable
         var (state, seed, device) = await StateAsync();
         var node = new TestNode(_grid, NodeId.Parse("1/1"), new CorePort(_store.TryStart().Value));
         var key = state.Keys.All.First();
-        foreach (var (kind, body) in new (EnclaveCallKind, byte[])[]
-        {
-            (EnclaveCallKind.Status, []),
-            (EnclaveCallKind.Records, []),
-            (EnclaveCallKind.DescribeKey, key.Hash.ToArray()),
-            (EnclaveCallKind.Join, new WireWriter().Text("treasury").ToArray()),
-            (EnclaveCallKind.DeriveAccount, new WireWriter().Hash(key.Hash).Text("m/44'").ToArray()),
-        })
+        foreach (
+            var (kind, body) in new (EnclaveCallKind, byte[])[]
+            {
+                (EnclaveCallKind.Status, []),
+                (EnclaveCallKind.Records, []),
+                (EnclaveCallKind.DescribeKey, key.Hash.ToArray()),
+                (EnclaveCallKind.Join, new WireWriter().Text("treasury").ToArray()),
+                (EnclaveCallKind.DeriveAccount, new WireWriter().Hash(key.Hash).Text("m/44'").ToArray()),
+            }
+        )
         {
             var answer = (await node.Port.CallAsync(kind, body, TestContext.Current.CancellationToken)).Value.ToArray();
             Assert.Equal(-1, answer.AsSpan().IndexOf(seed));
@@ -68,7 +79,16 @@ public sealed class RedactionTests : IDisposable
     [Fact]
     public void No_type_of_the_enclave_that_holds_a_secret_is_a_record_that_prints_its_members()
     {
-        var secrets = new[] { typeof(SecretBytes), typeof(IDeviceKey), typeof(ExtendedPrivateKey), typeof(P256AgreementKey), typeof(P256SigningKey), typeof(MasterKey), typeof(Crypto.WrapKey) };
+        var secrets = new[]
+        {
+            typeof(SecretBytes),
+            typeof(IDeviceKey),
+            typeof(ExtendedPrivateKey),
+            typeof(P256AgreementKey),
+            typeof(P256SigningKey),
+            typeof(MasterKey),
+            typeof(Crypto.WrapKey),
+        };
         foreach (var type in typeof(EnclaveCore).Assembly.GetTypes().Where(type => !type.Name.Contains('<', StringComparison.Ordinal)))
         {
             var holds = type.GetFields(BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.Public)
@@ -84,7 +104,9 @@ public sealed class RedactionTests : IDisposable
         await node.JoinClusterAsync(TestGrid.Membership([1]));
         await node.CreateKeyAsync();
         _store.Stop();
-        var (_, state) = StoreSealing.Open(File.ReadAllBytes(_store.StoreFile), new SoftwareAdapter(KeyFileSecret.Read(_store.KeyFile).Value)).Value;
+        var (_, state) = StoreSealing
+            .Open(File.ReadAllBytes(_store.StoreFile), new SoftwareAdapter(KeyFileSecret.Read(_store.KeyFile).Value))
+            .Value;
         Assert.True(state.Keys.All.First().Seed.TryTake(out var lease));
         using (lease)
         {
@@ -101,7 +123,8 @@ public sealed class RedactionTests : IDisposable
         {
             return JsonSerializer.Serialize(holder, holder.GetType());
         }
-        catch (Exception refused) when (refused is NotSupportedException or InvalidOperationException or JsonException or CryptographicException)
+        catch (Exception refused)
+            when (refused is NotSupportedException or InvalidOperationException or JsonException or CryptographicException)
         {
             return "";
         }

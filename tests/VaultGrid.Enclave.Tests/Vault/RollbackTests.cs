@@ -117,17 +117,22 @@ public sealed class RollbackTests : IAsyncLifetime
         var (created, changed) = (_grid.KeyPolicy("later"), _grid.KeyPolicy(after: _policy));
         var admins = TestGrid.Policy(KeyId.Provisioning, 1, [_grid.Admins[2]], _grid.AdminPolicy);
         var (first, next) = (TestGrid.Membership([1]), TestGrid.Membership([1, 2], TestGrid.Membership([1])));
-        foreach (var call in new[]
-        {
-            _grid.Approved(_grid.CreateKey(created), created.ToUtf8()),
-            _grid.Approved(_grid.ChangePolicy(_key, _policy, changed), changed.ToUtf8()),
-            _grid.Approved(_grid.ChangeAdmins(_grid.AdminPolicy, admins), admins.ToUtf8()),
-            _grid.Approved(_grid.ChangeMembership(next, first.Hash()), next.ToUtf8()),
-            _grid.Approved(_grid.ClearAlarms(_node.Id, _key, (await _node.StatusAsync()).AlarmsHash, NodeId.Parse("2/1"))),
-        })
+        foreach (
+            var call in new[]
+            {
+                _grid.Approved(_grid.CreateKey(created), created.ToUtf8()),
+                _grid.Approved(_grid.ChangePolicy(_key, _policy, changed), changed.ToUtf8()),
+                _grid.Approved(_grid.ChangeAdmins(_grid.AdminPolicy, admins), admins.ToUtf8()),
+                _grid.Approved(_grid.ChangeMembership(next, first.Hash()), next.ToUtf8()),
+                _grid.Approved(_grid.ClearAlarms(_node.Id, _key, (await _node.StatusAsync()).AlarmsHash, NodeId.Parse("2/1"))),
+            }
+        )
             await _node.RefusesAsync(RefusalCode.PhaseRefused, call);
 
-        Assert.Equal(new Performed.Moved(EnclavePhase.Retired), await _node.AskAsync(_grid.Approved(_grid.Retire(1, (await _node.StatusAsync()).DeviceKey))));
+        Assert.Equal(
+            new Performed.Moved(EnclavePhase.Retired),
+            await _node.AskAsync(_grid.Approved(_grid.Retire(1, (await _node.StatusAsync()).DeviceKey)))
+        );
     }
 
     [Fact]
@@ -170,7 +175,8 @@ public sealed class RollbackTests : IAsyncLifetime
     private async Task RollBackAsync(int steps)
     {
         var old = File.ReadAllBytes(_store.StoreFile);
-        for (var i = 0; i < steps; i++) await StepAsync();
+        for (var i = 0; i < steps; i++)
+            await StepAsync();
         _store.Stop();
         File.WriteAllBytes(_store.StoreFile, old);
         _node = _store.Start(_grid);

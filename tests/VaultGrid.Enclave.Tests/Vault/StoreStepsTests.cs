@@ -1,6 +1,9 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>New keys are kept as steps beside the store: they count once they are whole, beside the file that they were written for, and stand nowhere once the store is written as a whole.</summary>
+/// <summary>
+/// New keys are kept as steps beside the store: they count once they are whole, beside the file that they were written for, and stand
+/// nowhere once the store is written as a whole.
+/// </summary>
 public sealed class StoreStepsTests : IAsyncLifetime
 {
     private const string Node = "1/1";
@@ -22,7 +25,8 @@ public sealed class StoreStepsTests : IAsyncLifetime
         var keys = new List<Hash256> { await GenerateAsync("first") };
         var file = await ReadAsync(Store.StoreFile);
         Assert.Equal(StoreFormat.Steps, StoreHeader.Read(file, out _).Value.Format);
-        foreach (var name in (string[])["second", "third"]) keys.Add(await GenerateAsync(name));
+        foreach (var name in (string[])["second", "third"])
+            keys.Add(await GenerateAsync(name));
         Assert.Equal(file, await ReadAsync(Store.StoreFile));
         Assert.True(LengthOf(await ReadAsync(Steps)) > 0);
 
@@ -30,12 +34,14 @@ public sealed class StoreStepsTests : IAsyncLifetime
         Restart();
         var after = await _grid[Node].StatusAsync();
         Assert.Equal((before.StoreVersion, before.VersionedPart), (after.StoreVersion, after.VersionedPart));
-        foreach (var key in keys) Assert.Equal(ShareState.Held, (await _grid.ShareAsync(Node, key)).State);
+        foreach (var key in keys)
+            Assert.Equal(ShareState.Held, (await _grid.ShareAsync(Node, key)).State);
 
         // And on from there: the next is the step after the last.
         keys.Add(await GenerateAsync("fourth"));
         Restart();
-        foreach (var key in keys) Assert.Equal(ShareState.Held, (await _grid.ShareAsync(Node, key)).State);
+        foreach (var key in keys)
+            Assert.Equal(ShareState.Held, (await _grid.ShareAsync(Node, key)).State);
     }
 
     [Fact]
@@ -93,7 +99,8 @@ public sealed class StoreStepsTests : IAsyncLifetime
 
         await WriteAsync(bytes);
         Restart();
-        foreach (var key in (Hash256[])[second, third]) Assert.Equal(ShareState.Held, (await _grid.ShareAsync(Node, key)).State);
+        foreach (var key in (Hash256[])[second, third])
+            Assert.Equal(ShareState.Held, (await _grid.ShareAsync(Node, key)).State);
     }
 
     [Fact]
@@ -136,7 +143,8 @@ public sealed class StoreStepsTests : IAsyncLifetime
         await RefreshAsync(key);
         Store.Stop();
 
-        // The older store beside newer steps, the newer store beside older steps, both older: all are older than what the guard has seen, or as if there were no steps.
+        // The older store beside newer steps, the newer store beside older steps, both older: all are older than what the guard has seen,
+        // or as if there were no steps.
         var newer = await ReadAsync(Store.StoreFile);
         await File.WriteAllBytesAsync(Store.StoreFile, older.Store, TestContext.Current.CancellationToken);
         Restart();
@@ -188,7 +196,8 @@ public sealed class StoreStepsTests : IAsyncLifetime
         {
             _grid.Enclaves.Restart(Node, step =>
             {
-                if (step == moment) throw new IOException("the power fails");
+                if (step == moment)
+                    throw new IOException("the power fails");
             });
             var ceremony = Ceremony($"killed-{moment}");
             await ceremony.RunAsync();
@@ -211,7 +220,8 @@ public sealed class StoreStepsTests : IAsyncLifetime
     {
         _grid.Enclaves.Restart(Node, step =>
         {
-            if (step == SaveStep.Renamed) throw new IOException("the power fails");
+            if (step == SaveStep.Renamed)
+                throw new IOException("the power fails");
         });
         var ceremony = Ceremony(name);
         await ceremony.RunAsync();
@@ -220,7 +230,8 @@ public sealed class StoreStepsTests : IAsyncLifetime
         return ceremony.Key;
     }
 
-    private TestCeremony Ceremony(string name) => _grid.Generate(KeyKind.FrostSecp256k1, policy: _grid.Policy(KeyKind.FrostSecp256k1, name.ToLowerInvariant()));
+    private TestCeremony Ceremony(string name) =>
+        _grid.Generate(KeyKind.FrostSecp256k1, policy: _grid.Policy(KeyKind.FrostSecp256k1, name.ToLowerInvariant()));
 
     private async Task<Hash256> GenerateAsync(string name) => (await Ceremony(name).RunAsync()).Key;
 
@@ -236,7 +247,8 @@ public sealed class StoreStepsTests : IAsyncLifetime
     private static (int Start, int End) LastOf(byte[] bytes)
     {
         var (start, at) = (0, Epoch);
-        while (System.Buffers.Binary.BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(at)) is > 0 and var length) (start, at) = (at, at + sizeof(uint) + length);
+        while (System.Buffers.Binary.BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(at)) is > 0 and var length)
+            (start, at) = (at, at + sizeof(uint) + length);
         return (start, at);
     }
 

@@ -39,7 +39,10 @@ public sealed class StoreTests : IAsyncLifetime
             var refusal = Start(changed);
 
             // A length in the head that reaches past the file looks cut; everything else is told as what it is.
-            Assert.True(refusal is RefusalCode.StoreTampered || (i is >= 12 and < 16 && refusal == RefusalCode.StoreTruncated), $"byte {i}: {refusal}");
+            Assert.True(
+                refusal is RefusalCode.StoreTampered || (i is >= 12 and < 16 && refusal == RefusalCode.StoreTruncated),
+                $"byte {i}: {refusal}"
+            );
         }
 
         Assert.Null(Start(_good));
@@ -48,7 +51,8 @@ public sealed class StoreTests : IAsyncLifetime
     [Fact]
     public void A_store_that_is_cut_anywhere_is_refused_as_truncated()
     {
-        for (var length = 0; length < _good.Length; length += length < 200 ? 1 : 53) Assert.Equal(RefusalCode.StoreTruncated, Start(_good[..length]));
+        for (var length = 0; length < _good.Length; length += length < 200 ? 1 : 53)
+            Assert.Equal(RefusalCode.StoreTruncated, Start(_good[..length]));
         Assert.Equal(RefusalCode.StoreTruncated, Start(_good[..^1]));
     }
 
@@ -113,7 +117,8 @@ public sealed class StoreTests : IAsyncLifetime
     {
         _store.Probe = step =>
         {
-            if ((int)step == stopAt) throw new IOException("the power fails");
+            if ((int)step == stopAt)
+                throw new IOException("the power fails");
         };
         var node = _store.Start(_grid);
         var policy = _grid.KeyPolicy("second");

@@ -2,7 +2,10 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>What a node is told while its start waits for witnesses: it counts at once, and stays; and a certificate that ran out is renewed whoever waits for whom.</summary>
+/// <summary>
+/// What a node is told while its start waits for witnesses: it counts at once, and stays; and a certificate that ran out is renewed whoever
+/// waits for whom.
+/// </summary>
 public sealed class NewsAtStartTests
 {
     [Fact]
@@ -38,9 +41,11 @@ public sealed class NewsAtStartTests
         cluster.Stop(0);
         Pass(cluster, TimeSpan.FromDays(1));
         Assert.Null(cluster.Start(0));
-        if (isHeld) await CertifyAsync(cluster, 0, TimeSpan.FromDays(300));
+        if (isHeld)
+            await CertifyAsync(cluster, 0, TimeSpan.FromDays(300));
         await StartedAsync(cluster, 0);
-        if (!isHeld) await CertifyAsync(cluster, 0, TimeSpan.FromDays(300));
+        if (!isHeld)
+            await CertifyAsync(cluster, 0, TimeSpan.FromDays(300));
         Assert.IsType<Performed.Signed>(await cluster.Nodes[0].AskAsync(cluster.Grid.Approved(cluster.Grid.Sign(key, policy))));
         cluster.Stop(0);
         Assert.Null(cluster.Start(0));
@@ -55,14 +60,19 @@ public sealed class NewsAtStartTests
         using var cluster = new WitnessCluster(2);
         await cluster.FormAsync();
         var (key, policy) = await cluster.Nodes[0].CreateKeyAsync();
-        for (var i = 0; i < 2; i++) await CertifyAsync(cluster, i, TimeSpan.FromHours(20));
-        for (var i = 0; i < 2 && isRestarted; i++) cluster.Stop(i);
+        for (var i = 0; i < 2; i++)
+            await CertifyAsync(cluster, i, TimeSpan.FromHours(20));
+        for (var i = 0; i < 2 && isRestarted; i++)
+            cluster.Stop(i);
         Pass(cluster, TimeSpan.FromDays(1));
-        for (var i = 0; i < 2 && isRestarted; i++) Assert.Null(cluster.Start(i));
+        for (var i = 0; i < 2 && isRestarted; i++)
+            Assert.Null(cluster.Start(i));
 
         // Each needs the other's word for its renewal, which is signed under a certificate that is being renewed itself.
-        for (var i = 0; i < 2; i++) await cluster.Nodes[i].TryAsync(Renewal(cluster, i, TimeSpan.FromDays(300)));
-        for (var i = 0; i < 2; i++) await StartedAsync(cluster, i);
+        for (var i = 0; i < 2; i++)
+            await cluster.Nodes[i].TryAsync(Renewal(cluster, i, TimeSpan.FromDays(300)));
+        for (var i = 0; i < 2; i++)
+            await StartedAsync(cluster, i);
         Assert.IsType<Performed.Signed>(await cluster.Nodes[0].AskAsync(cluster.Grid.Approved(cluster.Grid.Sign(key, policy))));
     }
 
@@ -77,8 +87,17 @@ public sealed class NewsAtStartTests
         Assert.Null(cluster.Start(0));
         var request = new WitnessCall((await cluster.AskAsync(0, new WitnessesCall([]))).Request!);
         await cluster.Nodes[1].AskAsync(request);
-        var (now, serial) = (cluster.Time.GetUtcNow(), RoleCertificate.Parse((await cluster.Nodes[0].StatusAsync()).Certificate.Span).Value.Serial);
-        await cluster.Nodes[1].AskAsync(new AddAuthoritiesCall(cluster.Grid.Bundle(cluster.Grid.Clusters[0].List(2, now, (Convert.FromHexString(serial.ToString()), now)))));
+        var (now, serial) = (
+            cluster.Time.GetUtcNow(),
+            RoleCertificate.Parse((await cluster.Nodes[0].StatusAsync()).Certificate.Span).Value.Serial
+        );
+        await cluster
+            .Nodes[1]
+            .AskAsync(
+                new AddAuthoritiesCall(
+                    cluster.Grid.Bundle(cluster.Grid.Clusters[0].List(2, now, (Convert.FromHexString(serial.ToString()), now)))
+                )
+            );
         await cluster.Nodes[1].RefusesAsync(RefusalCode.CertificateRevoked, request);
     }
 
@@ -97,7 +116,8 @@ public sealed class NewsAtStartTests
 
         Assert.Null(cluster.Start(0));
         await CertifyAsync(cluster, 0, TimeSpan.FromDays(300));
-        for (var i = 0; i < 4; i++) await cluster.CarryAsync(0);
+        for (var i = 0; i < 4; i++)
+            await cluster.CarryAsync(0);
         Assert.Equal(EnclavePhase.Held, (await cluster.Nodes[0].StatusAsync()).Phase);
         Assert.Contains(await AuditFiles.ReadAsync(cluster.Nodes[0]), entry => entry.Action == "node.rolled-back");
     }
@@ -134,7 +154,8 @@ public sealed class NewsAtStartTests
         cluster.Grid.Now = cluster.Time.GetUtcNow();
     }
 
-    private static async Task CertifyAsync(WitnessCluster cluster, int index, TimeSpan life) => await cluster.Nodes[index].AskAsync(Renewal(cluster, index, life));
+    private static async Task CertifyAsync(WitnessCluster cluster, int index, TimeSpan life) =>
+        await cluster.Nodes[index].AskAsync(Renewal(cluster, index, life));
 
     private static CertifyCall Renewal(WitnessCluster cluster, int index, TimeSpan life)
     {

@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>A cluster of enclaves in this process under the witness rule: each may be stopped, put back to an older disk and started again.</summary>
+/// <summary>
+/// A cluster of enclaves in this process under the witness rule: each may be stopped, put back to an older disk and started again.
+/// </summary>
 internal sealed class WitnessCluster : IDisposable
 {
     private readonly TestStore[] _stores;
@@ -11,8 +13,12 @@ internal sealed class WitnessCluster : IDisposable
         Grid = new TestGrid(Time.GetUtcNow().AddDays(-1)) { Now = Time.GetUtcNow() };
         _stores = [.. Enumerable.Range(0, nodes).Select(_ => new TestStore(Time) { Witnesses = true })];
         _ports = [.. Enumerable.Range(0, nodes).Select(index => new CourierPort(() => Core(index), () => CarryAsync(index)))];
-        Nodes = [.. Enumerable.Range(0, nodes).Select(index => new TestNode(Grid, new NodeId(new ClusterId(1), (uint)index + 1), _ports[index]))];
-        foreach (var store in _stores) Assert.Null(store.TryStart().Refusal);
+        Nodes =
+        [
+            .. Enumerable.Range(0, nodes).Select(index => new TestNode(Grid, new NodeId(new ClusterId(1), (uint)index + 1), _ports[index])),
+        ];
+        foreach (var store in _stores)
+            Assert.Null(store.TryStart().Refusal);
     }
 
     public ManualTime Time { get; } = new();
@@ -31,11 +37,14 @@ internal sealed class WitnessCluster : IDisposable
     /// <param name="writers">How many witnesses a step needs; a start needs so many fewer than there are nodes.</param>
     public async Task<MembershipRecord> FormAsync(int? writers = null)
     {
-        foreach (var node in Nodes) await node.CertifyAsync();
+        foreach (var node in Nodes)
+            await node.CertifyAsync();
         var record = TestGrid.Membership([.. Nodes.Select(node => node.Id.Index)]);
-        if (writers is { } write) record = record with { WriteWitnesses = write, ReadWitnesses = Nodes.Count - write };
+        if (writers is { } write)
+            record = record with { WriteWitnesses = write, ReadWitnesses = Nodes.Count - write };
         var change = Grid.Approved(Grid.ChangeMembership(record), record.ToUtf8());
-        foreach (var node in Nodes) await node.AskAsync(change);
+        foreach (var node in Nodes)
+            await node.AskAsync(change);
         return record;
     }
 
@@ -45,18 +54,27 @@ internal sealed class WitnessCluster : IDisposable
     public async Task<WitnessNeed> CarryAsync(int index, int? only = null)
     {
         var need = await AskAsync(index, new WitnessesCall([]));
-        if (need.Request is null) return need;
+        if (need.Request is null)
+            return need;
         var words = new List<SignedStatement>();
         for (var other = 0; other < Nodes.Count; other++)
         {
-            if (other == index || !IsUp(other) || (only is { } one && other != one)) continue;
-            if ((await new CorePort(Core(other)).AskAsync(new WitnessCall(need.Request), TestContext.Current.CancellationToken)).Is(out var said, out _)) words.Add(said);
+            if (other == index || !IsUp(other) || (only is { } one && other != one))
+                continue;
+            if (
+                (await new CorePort(Core(other)).AskAsync(new WitnessCall(need.Request), TestContext.Current.CancellationToken)).Is(
+                    out var said,
+                    out _
+                )
+            )
+                words.Add(said);
         }
 
         return await AskAsync(index, new WitnessesCall(words));
     }
 
-    public async Task<WitnessNeed> AskAsync(int index, WitnessesCall call) => (await new CorePort(Core(index)).AskAsync(call, TestContext.Current.CancellationToken)).Value;
+    public async Task<WitnessNeed> AskAsync(int index, WitnessesCall call) =>
+        (await new CorePort(Core(index)).AskAsync(call, TestContext.Current.CancellationToken)).Value;
 
     public void Stop(int index) => _stores[index].Stop();
 
@@ -70,6 +88,7 @@ internal sealed class WitnessCluster : IDisposable
 
     public void Dispose()
     {
-        foreach (var store in _stores) store.Dispose();
+        foreach (var store in _stores)
+            store.Dispose();
     }
 }

@@ -2,7 +2,10 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>The witness rule (protocols §2, rollback): steps take effect when others have recorded them, starts are completed by them, and what goes unseen.</summary>
+/// <summary>
+/// The witness rule (protocols §2, rollback): steps take effect when others have recorded them, starts are completed by them, and what goes
+/// unseen.
+/// </summary>
 public sealed class WitnessTests
 {
     [Fact]
@@ -34,7 +37,8 @@ public sealed class WitnessTests
         await cluster.FormAsync();
         var (key, policy) = await cluster.Nodes[0].CreateKeyAsync();
         cluster.Stop(1);
-        for (var i = 0; i < 3; i++) await cluster.Nodes[0].AskAsync(cluster.Grid.Approved(cluster.Grid.Sign(key, policy)));
+        for (var i = 0; i < 3; i++)
+            await cluster.Nodes[0].AskAsync(cluster.Grid.Approved(cluster.Grid.Sign(key, policy)));
 
         // A step does, and is refused until the other is back.
         var next = cluster.Grid.KeyPolicy(after: policy);
@@ -72,10 +76,14 @@ public sealed class WitnessTests
         using var cluster = new WitnessCluster(3);
         await cluster.FormAsync();
         await cluster.Nodes[1].CreateKeyAsync();
-        for (var i = 0; i < 3; i++) cluster.Stop(i);
-        for (var i = 0; i < 3; i++) Assert.Null(cluster.Start(i));
-        for (var i = 0; i < 3; i++) await cluster.CarryAsync(i);
-        foreach (var node in cluster.Nodes) Assert.Equal(EnclavePhase.Member, (await node.StatusAsync()).Phase);
+        for (var i = 0; i < 3; i++)
+            cluster.Stop(i);
+        for (var i = 0; i < 3; i++)
+            Assert.Null(cluster.Start(i));
+        for (var i = 0; i < 3; i++)
+            await cluster.CarryAsync(i);
+        foreach (var node in cluster.Nodes)
+            Assert.Equal(EnclavePhase.Member, (await node.StatusAsync()).Phase);
     }
 
     [Fact]
@@ -134,7 +142,9 @@ public sealed class WitnessTests
         cluster.PutBack(0, old);
         Assert.Null(cluster.Start(0));
         await cluster.CarryAsync(0);
-        await cluster.Nodes[0].AskAsync(cluster.Grid.Approved(cluster.Grid.Restore(1, (await cluster.Nodes[0].StatusAsync()).VersionedPart)));
+        await cluster
+            .Nodes[0]
+            .AskAsync(cluster.Grid.Approved(cluster.Grid.Restore(1, (await cluster.Nodes[0].StatusAsync()).VersionedPart)));
 
         Assert.Null(cluster.Start(1));
         cluster.Stop(0);
@@ -160,7 +170,8 @@ public sealed class WitnessTests
 
         using var whole = new WitnessCluster(3);
         await RollBackAsync(whole, 0, 1, 2);
-        foreach (var node in whole.Nodes) Assert.Equal(EnclavePhase.Member, (await node.StatusAsync()).Phase);
+        foreach (var node in whole.Nodes)
+            Assert.Equal(EnclavePhase.Member, (await node.StatusAsync()).Phase);
     }
 
     [Fact]
@@ -181,7 +192,10 @@ public sealed class WitnessTests
         await RefusedAsync(cluster, word with { Certificate = request.Certificate });
         await RefusedAsync(cluster, request);
         Assert.Equal(RefusalCode.NodeForeign, (await cluster.Nodes[0].TryAsync(new WitnessCall(request))).Refusal?.Code);
-        Assert.Equal(RefusalCode.NodeForeign, (await cluster.Nodes[1].TryAsync(new WitnessCall(request with { Signature = word.Signature }))).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.NodeForeign,
+            (await cluster.Nodes[1].TryAsync(new WitnessCall(request with { Signature = word.Signature }))).Refusal?.Code
+        );
         Assert.Null((await cluster.AskAsync(0, new WitnessesCall([word]))).Request);
     }
 
@@ -256,7 +270,8 @@ public sealed class WitnessTests
     public async Task A_membership_change_is_witnessed_under_the_old_and_the_new_record()
     {
         using var cluster = new WitnessCluster(3);
-        foreach (var node in cluster.Nodes) await node.CertifyAsync();
+        foreach (var node in cluster.Nodes)
+            await node.CertifyAsync();
         var first = TestGrid.Membership([1, 2]);
         var change = cluster.Grid.Approved(cluster.Grid.ChangeMembership(first), first.ToUtf8());
         await cluster.Nodes[0].AskAsync(change);
@@ -299,7 +314,10 @@ public sealed class WitnessTests
         await cluster.Nodes[0].TryAsync(new AddAuthoritiesCall(new AuthorityBundle([], [cluster.Grid.RelayCa.List(3, signed)]).ToBytes()));
         cluster.Stop(0);
         Assert.Null(cluster.Start(0));
-        Assert.True(new CorePort(cluster.Core(0)).Clock.Now >= signed.AddMinutes(-10), $"{new CorePort(cluster.Core(0)).Clock.Now:u} after {signed:u}");
+        Assert.True(
+            new CorePort(cluster.Core(0)).Clock.Now >= signed.AddMinutes(-10),
+            $"{new CorePort(cluster.Core(0)).Clock.Now:u} after {signed:u}"
+        );
         cluster.Port(0).Carries = true;
         await cluster.CarryAsync(0);
         Assert.Equal(EnclavePhase.Member, (await cluster.Nodes[0].StatusAsync()).Phase);
@@ -313,15 +331,23 @@ public sealed class WitnessTests
     {
         await cluster.FormAsync();
         var all = Enumerable.Range(0, cluster.Nodes.Count).ToList();
-        foreach (var node in all) cluster.Stop(node);
+        foreach (var node in all)
+            cluster.Stop(node);
         var disks = nodes.ToDictionary(node => node, cluster.Copy);
-        foreach (var node in all) Assert.Null(cluster.Start(node));
-        foreach (var node in all) await cluster.CarryAsync(node);
+        foreach (var node in all)
+            Assert.Null(cluster.Start(node));
+        foreach (var node in all)
+            await cluster.CarryAsync(node);
         await cluster.Nodes[0].CreateKeyAsync();
-        foreach (var node in all) cluster.Stop(node);
-        foreach (var node in nodes) cluster.PutBack(node, disks[node]);
-        foreach (var node in all) Assert.Null(cluster.Start(node));
-        foreach (var node in all) await cluster.CarryAsync(node);
-        foreach (var node in all) await cluster.CarryAsync(node);
+        foreach (var node in all)
+            cluster.Stop(node);
+        foreach (var node in nodes)
+            cluster.PutBack(node, disks[node]);
+        foreach (var node in all)
+            Assert.Null(cluster.Start(node));
+        foreach (var node in all)
+            await cluster.CarryAsync(node);
+        foreach (var node in all)
+            await cluster.CarryAsync(node);
     }
 }

@@ -9,29 +9,60 @@ internal sealed class CodecRules(IReadOnlyList<Assembly> assemblies)
 {
     private static readonly HashSet<Type> Simple =
     [
-        typeof(string), typeof(decimal), typeof(DateTime), typeof(DateTimeOffset), typeof(TimeSpan), typeof(DateOnly), typeof(TimeOnly),
-        typeof(Guid), typeof(Uri), typeof(Version), typeof(BigInteger), typeof(CancellationToken), typeof(GrainId), typeof(ReadOnlyMemory<byte>),
+        typeof(string),
+        typeof(decimal),
+        typeof(DateTime),
+        typeof(DateTimeOffset),
+        typeof(TimeSpan),
+        typeof(DateOnly),
+        typeof(TimeOnly),
+        typeof(Guid),
+        typeof(Uri),
+        typeof(Version),
+        typeof(BigInteger),
+        typeof(CancellationToken),
+        typeof(GrainId),
+        typeof(ReadOnlyMemory<byte>),
     ];
 
     private static readonly HashSet<Type> Generic =
     [
-        typeof(List<>), typeof(HashSet<>), typeof(Queue<>), typeof(SortedSet<>), typeof(Dictionary<,>), typeof(SortedDictionary<,>),
-        typeof(ImmutableArray<>), typeof(ImmutableList<>), typeof(ImmutableHashSet<>), typeof(ImmutableDictionary<,>),
-        typeof(ImmutableSortedDictionary<,>), typeof(KeyValuePair<,>), typeof(Nullable<>),
+        typeof(List<>),
+        typeof(HashSet<>),
+        typeof(Queue<>),
+        typeof(SortedSet<>),
+        typeof(Dictionary<,>),
+        typeof(SortedDictionary<,>),
+        typeof(ImmutableArray<>),
+        typeof(ImmutableList<>),
+        typeof(ImmutableHashSet<>),
+        typeof(ImmutableDictionary<,>),
+        typeof(ImmutableSortedDictionary<,>),
+        typeof(KeyValuePair<,>),
+        typeof(Nullable<>),
     ];
 
     private readonly Dictionary<Type, string> _reached = [];
     private readonly List<string> _violations = [];
     private readonly HashSet<Type> _converted =
     [
-        .. assemblies.SelectMany(assembly => assembly.GetTypes())
+        .. assemblies
+            .SelectMany(assembly => assembly.GetTypes())
             .Where(type => type.IsDefined(typeof(RegisterConverterAttribute), inherit: false))
-            .SelectMany(type => type.GetInterfaces().Where(face => face.IsGenericType && face.GetGenericTypeDefinition() == typeof(IConverter<,>)))
+            .SelectMany(type =>
+                type.GetInterfaces().Where(face => face.IsGenericType && face.GetGenericTypeDefinition() == typeof(IConverter<,>))
+            )
             .Select(face => face.GetGenericArguments()[0]),
     ];
 
     /// <summary>The annotated types that were reached, in the order of their names.</summary>
-    public IReadOnlyList<Type> Annotated => [.. _reached.Keys.Where(IsAnnotated).OrderBy(type => ContractRules.AliasOf(type), StringComparer.Ordinal).ThenBy(type => type.ToString(), StringComparer.Ordinal)];
+    public IReadOnlyList<Type> Annotated =>
+        [
+            .. _reached
+                .Keys.Where(IsAnnotated)
+                .OrderBy(type => ContractRules.AliasOf(type), StringComparer.Ordinal)
+                .ThenBy(type => type.ToString(), StringComparer.Ordinal),
+        ];
 
     public static bool IsAnnotated(Type type) => type.IsDefined(typeof(GenerateSerializerAttribute), inherit: false);
 
@@ -41,8 +72,14 @@ internal sealed class CodecRules(IReadOnlyList<Assembly> assemblies)
         const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
         return
         [
-            .. type.GetFields(Declared).Select(field => (Id: field.GetCustomAttribute<IdAttribute>(false)?.Id, field.Name, Type: field.FieldType))
-                .Concat(type.GetProperties(Declared).Select(property => (Id: property.GetCustomAttribute<IdAttribute>(false)?.Id, property.Name, Type: property.PropertyType)))
+            .. type.GetFields(Declared)
+                .Select(field => (Id: field.GetCustomAttribute<IdAttribute>(false)?.Id, field.Name, Type: field.FieldType))
+                .Concat(
+                    type.GetProperties(Declared)
+                        .Select(property =>
+                            (Id: property.GetCustomAttribute<IdAttribute>(false)?.Id, property.Name, Type: property.PropertyType)
+                        )
+                )
                 .Where(member => member.Id is not null)
                 .Select(member => (member.Id!.Value, member.Name, member.Type))
                 .OrderBy(member => member.Value),
@@ -60,7 +97,10 @@ internal sealed class CodecRules(IReadOnlyList<Assembly> assemblies)
         {
             Reach(type.GetElementType()!, where);
         }
-        else if (type.IsGenericType && (Generic.Contains(type.GetGenericTypeDefinition()) || typeof(System.Runtime.CompilerServices.ITuple).IsAssignableFrom(type)))
+        else if (
+            type.IsGenericType
+            && (Generic.Contains(type.GetGenericTypeDefinition()) || typeof(System.Runtime.CompilerServices.ITuple).IsAssignableFrom(type))
+        )
         {
             foreach (var argument in type.GetGenericArguments())
             {
@@ -83,8 +123,11 @@ internal sealed class CodecRules(IReadOnlyList<Assembly> assemblies)
 
     public IEnumerable<string> Violations()
     {
-        var aliases = Annotated.Select(type => type.IsGenericType ? type.GetGenericTypeDefinition() : type).Distinct()
-            .GroupBy(type => ContractRules.AliasOf(type)).Where(group => group.Key is not null && group.Count() > 1)
+        var aliases = Annotated
+            .Select(type => type.IsGenericType ? type.GetGenericTypeDefinition() : type)
+            .Distinct()
+            .GroupBy(type => ContractRules.AliasOf(type))
+            .Where(group => group.Key is not null && group.Count() > 1)
             .Select(group => $"alias '{group.Key}' is used by {string.Join(" and ", group.Select(type => type.Name))}");
         return _violations.Concat(aliases);
     }
@@ -114,7 +157,12 @@ internal sealed class CodecRules(IReadOnlyList<Assembly> assemblies)
             Reach(derived, $"{type.Name} (base)");
         }
 
-        if (type.BaseType is { } ancestor && ancestor != typeof(object) && ancestor != typeof(ValueType) && ancestor.Assembly == type.Assembly)
+        if (
+            type.BaseType is { } ancestor
+            && ancestor != typeof(object)
+            && ancestor != typeof(ValueType)
+            && ancestor.Assembly == type.Assembly
+        )
         {
             Reach(ancestor, $"{type.Name} (derived)");
         }
@@ -122,7 +170,9 @@ internal sealed class CodecRules(IReadOnlyList<Assembly> assemblies)
 
     private void CheckEveryFieldHasAnId(Type type, HashSet<string> known)
     {
-        foreach (var field in type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly))
+        foreach (
+            var field in type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
+        )
         {
             var name = field.Name.StartsWith('<') ? field.Name[1..field.Name.IndexOf('>', StringComparison.Ordinal)] : field.Name;
             if (!known.Contains(name))

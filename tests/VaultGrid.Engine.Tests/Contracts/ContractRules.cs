@@ -13,17 +13,33 @@ internal sealed class ContractRules(IReadOnlyList<Assembly> assemblies)
 
     /// <summary>The grain interfaces, in the order of their names.</summary>
     public IReadOnlyList<Type> Interfaces =>
-        [.. Types.Where(type => type.IsInterface && typeof(IGrain).IsAssignableFrom(type)).OrderBy(type => type.FullName, StringComparer.Ordinal)];
+        [
+            .. Types
+                .Where(type => type.IsInterface && typeof(IGrain).IsAssignableFrom(type))
+                .OrderBy(type => type.FullName, StringComparer.Ordinal),
+        ];
 
     /// <summary>The records that grain classes ask for.</summary>
     public IReadOnlyList<(Type Grain, string Name, string? Store, Type State)> States =>
-    [
-        .. Types.Where(type => type.IsClass && typeof(IGrainBase).IsAssignableFrom(type))
-            .SelectMany(type => type.GetConstructors().SelectMany(constructor => constructor.GetParameters()), (type, parameter) => (type, parameter))
-            .Select(pair => (pair.type, pair.parameter, Wanted: pair.parameter.GetCustomAttributes().OfType<IPersistentStateConfiguration>().FirstOrDefault()))
-            .Where(found => found.Wanted is not null)
-            .Select(found => (found.type, found.Wanted!.StateName, found.Wanted.StorageName, found.parameter.ParameterType.GetGenericArguments()[0])),
-    ];
+        [
+            .. Types
+                .Where(type => type.IsClass && typeof(IGrainBase).IsAssignableFrom(type))
+                .SelectMany(
+                    type => type.GetConstructors().SelectMany(constructor => constructor.GetParameters()),
+                    (type, parameter) => (type, parameter)
+                )
+                .Select(pair =>
+                    (
+                        pair.type,
+                        pair.parameter,
+                        Wanted: pair.parameter.GetCustomAttributes().OfType<IPersistentStateConfiguration>().FirstOrDefault()
+                    )
+                )
+                .Where(found => found.Wanted is not null)
+                .Select(found =>
+                    (found.type, found.Wanted!.StateName, found.Wanted.StorageName, found.parameter.ParameterType.GetGenericArguments()[0])
+                ),
+        ];
 
     public IReadOnlyList<string> Check(bool everyCallCanBeCancelled)
     {
@@ -48,7 +64,8 @@ internal sealed class ContractRules(IReadOnlyList<Assembly> assemblies)
         return [.. _violations, .. _codecs.Violations()];
     }
 
-    internal static string? AliasOf(MemberInfo member) => member.GetCustomAttributes<AliasAttribute>(inherit: false).FirstOrDefault()?.Alias;
+    internal static string? AliasOf(MemberInfo member) =>
+        member.GetCustomAttributes<AliasAttribute>(inherit: false).FirstOrDefault()?.Alias;
 
     private void CheckInterface(Type type, bool everyCallCanBeCancelled)
     {
@@ -62,7 +79,8 @@ internal sealed class ContractRules(IReadOnlyList<Assembly> assemblies)
             var kind = returned.IsGenericType ? returned.GetGenericTypeDefinition() : returned;
             Require(
                 kind == typeof(Task) || kind == typeof(ValueTask) || kind == typeof(Task<>) || kind == typeof(ValueTask<>),
-                $"{name} returns neither Task nor ValueTask");
+                $"{name} returns neither Task nor ValueTask"
+            );
             foreach (var parameter in method.GetParameters())
             {
                 Require(!parameter.ParameterType.IsByRef, $"{name} has a ref or out parameter");
@@ -75,16 +93,25 @@ internal sealed class ContractRules(IReadOnlyList<Assembly> assemblies)
             }
 
             Require(
-                !everyCallCanBeCancelled || method.GetParameters() is [.., { ParameterType: var last }] && last == typeof(CancellationToken),
-                $"{name} has no CancellationToken at its end");
+                !everyCallCanBeCancelled
+                    || method.GetParameters() is [.., { ParameterType: var last }] && last == typeof(CancellationToken),
+                $"{name} has no CancellationToken at its end"
+            );
         }
     }
 
     private void CheckGrains()
     {
-        foreach (var method in Types.Where(type => type.IsClass && typeof(IGrainBase).IsAssignableFrom(type)).SelectMany(type => type.GetMethods()))
+        foreach (
+            var method in Types
+                .Where(type => type.IsClass && typeof(IGrainBase).IsAssignableFrom(type))
+                .SelectMany(type => type.GetMethods())
+        )
         {
-            Require(!method.IsDefined(typeof(AlwaysInterleaveAttribute)), $"{method.DeclaringType!.Name}.{method.Name}: [AlwaysInterleave] belongs on the interface");
+            Require(
+                !method.IsDefined(typeof(AlwaysInterleaveAttribute)),
+                $"{method.DeclaringType!.Name}.{method.Name}: [AlwaysInterleave] belongs on the interface"
+            );
         }
     }
 
@@ -92,9 +119,13 @@ internal sealed class ContractRules(IReadOnlyList<Assembly> assemblies)
     // name would share records wherever their keys meet.
     private void CheckStates()
     {
-        foreach (var shared in States.GroupBy(state => state.Name).Where(group => group.Select(state => state.Grain).Distinct().Count() > 1))
+        foreach (
+            var shared in States.GroupBy(state => state.Name).Where(group => group.Select(state => state.Grain).Distinct().Count() > 1)
+        )
         {
-            _violations.Add($"state name '{shared.Key}' is used by {string.Join(" and ", shared.Select(state => state.Grain.Name).Distinct())}");
+            _violations.Add(
+                $"state name '{shared.Key}' is used by {string.Join(" and ", shared.Select(state => state.Grain.Name).Distinct())}"
+            );
         }
 
         foreach (var (grain, name, store, state) in States)

@@ -33,7 +33,11 @@ internal static class ContractText
         }
 
         // What tables of their own hold is no grain's state.
-        foreach (var type in assemblies.SelectMany(assembly => assembly.GetTypes()).Where(type => !type.IsGenericType && CodecRules.IsAnnotated(type) && ContractRules.AliasOf(type) is not null))
+        foreach (
+            var type in assemblies
+                .SelectMany(assembly => assembly.GetTypes())
+                .Where(type => !type.IsGenericType && CodecRules.IsAnnotated(type) && ContractRules.AliasOf(type) is not null)
+        )
         {
             codecs.Reach(type, string.Empty);
         }

@@ -2,7 +2,9 @@ using VaultGrid.Testing;
 
 namespace VaultGrid.Engine.Tests.Contracts;
 
-/// <summary>Files that freeze something. They are written anew only by <c>VAULTGRID_RECORD=name</c>, and then looked at in the diff.</summary>
+/// <summary>
+/// Files that freeze something. They are written anew only by <c>VAULTGRID_RECORD=name</c>, and then looked at in the diff.
+/// </summary>
 internal static class Recorded
 {
     /// <summary>Compares the lines with a file below <c>tests/</c>; its own comment lines (#) stay as they are.</summary>
@@ -22,6 +24,7 @@ internal static class Recorded
         var added = actual.Except(recorded).Select(line => "+ " + line);
         Assert.True(
             recorded.SequenceEqual(actual),
-            $"{file} is not what the code says (VAULTGRID_RECORD={name} records it anew):\n{string.Join('\n', missing.Concat(added))}");
+            $"{file} is not what the code says (VAULTGRID_RECORD={name} records it anew):\n{string.Join('\n', missing.Concat(added))}"
+        );
     }
 }

@@ -10,7 +10,13 @@ public sealed class ManualTimeTests
     {
         var (time, delay) = (new ManualTime(), TimeSpan.FromMilliseconds(10.5));
         var due = time.GetUtcNow() + delay;
-        var rang = Task.Delay(delay, time).ContinueWith(_ => time.GetUtcNow(), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+        var rang = Task.Delay(delay, time)
+            .ContinueWith(
+                _ => time.GetUtcNow(),
+                CancellationToken.None,
+                TaskContinuationOptions.ExecuteSynchronously,
+                TaskScheduler.Default
+            );
         time.Advance(TimeSpan.FromMinutes(1));
         Assert.InRange(await rang, due, due.AddMilliseconds(1));
     }

@@ -19,7 +19,8 @@ public sealed class Stage
 
     public Task Until(string point) => Point(point).Task.WaitAsync(Patience);
 
-    public async Task Until(string point, CancellationToken cancellationToken) => await Point(point).Task.WaitAsync(Patience, cancellationToken);
+    public async Task Until(string point, CancellationToken cancellationToken) =>
+        await Point(point).Task.WaitAsync(Patience, cancellationToken);
 
     public bool IsReached(string point) => Point(point).Task.IsCompleted;
 

@@ -5,7 +5,9 @@ using VaultGrid.Testing;
 
 namespace VaultGrid.Engine.Tests.Hosting;
 
-/// <summary>Orleans with the grains of these tests, composed as the silo composes it for its own; over SQLite files, unless told otherwise.</summary>
+/// <summary>
+/// Orleans with the grains of these tests, composed as the silo composes it for its own; over SQLite files, unless told otherwise.
+/// </summary>
 public sealed class TestSilo : IAsyncDisposable
 {
     private readonly Action<GridEngineOptions>? _change;
@@ -58,7 +60,9 @@ public sealed class TestSilo : IAsyncDisposable
             CollectionAge = TimeSpan.FromDays(1),
         };
         _change?.Invoke(options);
-        builder.AddGridEngine(options, silo => silo.AddOutgoingGrainCallFilter<OutgoingTrace>().AddIncomingGrainCallFilter<IncomingTrace>());
+        builder.AddGridEngine(options, silo =>
+            silo.AddOutgoingGrainCallFilter<OutgoingTrace>().AddIncomingGrainCallFilter<IncomingTrace>()
+        );
 
         // Only what grains ask for: membership and messaging keep the real clock.
         builder.Services.AddKeyedSingleton<TimeProvider>("Orleans.Grains", Time);

@@ -27,5 +27,6 @@ public sealed class AttachedEnclavesTests
     [InlineData("")]
     [InlineData("1/1,1/2")]
     [InlineData("1/1@2")]
-    public void What_is_no_key_of_an_enclave_is_refused(string key) => Assert.Throws<ArgumentException>(() => AttachedEnclaves.SiloName("a", [key]));
+    public void What_is_no_key_of_an_enclave_is_refused(string key) =>
+        Assert.Throws<ArgumentException>(() => AttachedEnclaves.SiloName("a", [key]));
 }

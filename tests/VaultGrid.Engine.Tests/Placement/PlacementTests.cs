@@ -34,18 +34,20 @@ public sealed class PlacementTests
         Assert.Equal("d", await WhereAsync(a, "1/3"));
     }
 
-    private static Task<TestSilo> StartAsync(string connection, string name, params string[] enclaves) => TestSilo.StartAsync(
-        options =>
-        {
-            options.Storage = new StorageOptions { Kind = "postgres", Connection = connection };
-            (options.SiloPort, options.GatewayPort) = (FreePort.Take(), 0);
-            options.AttachedGrains.Add(typeof(WhereGrain));
-            foreach (var enclave in enclaves)
+    private static Task<TestSilo> StartAsync(string connection, string name, params string[] enclaves) =>
+        TestSilo.StartAsync(
+            options =>
             {
-                options.Enclaves.Add(enclave);
-            }
-        },
-        name);
+                options.Storage = new StorageOptions { Kind = "postgres", Connection = connection };
+                (options.SiloPort, options.GatewayPort) = (FreePort.Take(), 0);
+                options.AttachedGrains.Add(typeof(WhereGrain));
+                foreach (var enclave in enclaves)
+                {
+                    options.Enclaves.Add(enclave);
+                }
+            },
+            name
+        );
 
     // A silo learns of another's enclaves some moments after it has joined; until then there is no place.
     private static async Task<string> WhereAsync(TestSilo caller, string key)

@@ -5,7 +5,8 @@ namespace VaultGrid.Engine.Tests.State;
 public sealed class AccountGrain(
     [PersistentState("account")] IPersistentState<Account> stored,
     [PersistentState("account")] IPersistentState<Account> rival,
-    Stage stage) : Grain, IAccountGrain
+    Stage stage
+) : Grain, IAccountGrain
 {
     private readonly Guid _activation = Guid.NewGuid();
     private long _opening;

@@ -39,34 +39,51 @@ public sealed class CrashTests
     [Fact(Explicit = true)]
     public async Task Child_that_writes_until_it_is_killed()
     {
-        await using var silo = await TestSilo.StartAsync(options => options.Storage.Directory = Environment.GetEnvironmentVariable(StateVariable)!);
+        await using var silo = await TestSilo.StartAsync(options =>
+            options.Storage.Directory = Environment.GetEnvironmentVariable(StateVariable)!
+        );
         await using var pipe = new NamedPipeClientStream(".", Environment.GetEnvironmentVariable(PipeVariable)!, PipeDirection.Out);
         await pipe.ConnectAsync(TestContext.Current.CancellationToken);
         await using var lines = new StreamWriter(pipe) { AutoFlush = true };
-        await Task.WhenAll(Enumerable.Range(0, Writers).Select(writer => Task.Run(async () =>
-        {
-            var grain = silo.Grains.GetGrain<IAccountGrain>($"writer {writer}");
-            while (true)
-            {
-                var balance = await grain.Add(1);
-                lock (lines)
-                {
-                    lines.WriteLine(string.Create(CultureInfo.InvariantCulture, $"writer {writer}={balance}"));
-                }
-            }
-        })));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, Writers)
+                .Select(writer =>
+                    Task.Run(async () =>
+                    {
+                        var grain = silo.Grains.GetGrain<IAccountGrain>($"writer {writer}");
+                        while (true)
+                        {
+                            var balance = await grain.Add(1);
+                            lock (lines)
+                            {
+                                lines.WriteLine(string.Create(CultureInfo.InvariantCulture, $"writer {writer}={balance}"));
+                            }
+                        }
+                    })
+                )
+        );
     }
 
     private static async Task<Dictionary<string, long>> WriteUntilKilledAsync(string state, int writes)
     {
         var name = "vg-crash-" + Guid.NewGuid().ToString("N");
         await using var pipe = new NamedPipeServerStream(name, PipeDirection.In);
-        using var child = Process.Start(new ProcessStartInfo("dotnet")
-        {
-            ArgumentList = { typeof(CrashTests).Assembly.Location, "-method", $"{typeof(CrashTests).FullName}.{nameof(Child_that_writes_until_it_is_killed)}", "-explicit", "only" },
-            Environment = { [StateVariable] = state, [PipeVariable] = name },
-            RedirectStandardOutput = true,
-        })!;
+        using var child = Process.Start(
+            new ProcessStartInfo("dotnet")
+            {
+                ArgumentList =
+                {
+                    typeof(CrashTests).Assembly.Location,
+                    "-method",
+                    $"{typeof(CrashTests).FullName}.{nameof(Child_that_writes_until_it_is_killed)}",
+                    "-explicit",
+                    "only",
+                },
+                Environment = { [StateVariable] = state, [PipeVariable] = name },
+                RedirectStandardOutput = true,
+            }
+        )!;
         using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         await pipe.WaitForConnectionAsync(patience.Token);
         using var reader = new StreamReader(pipe);

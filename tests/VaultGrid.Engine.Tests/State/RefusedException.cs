@@ -3,19 +3,13 @@ namespace VaultGrid.Engine.Tests.State;
 [GenerateSerializer, Alias("vg.test.refused.v1")]
 public sealed class RefusedException : Exception
 {
-    public RefusedException()
-    {
-    }
+    public RefusedException() { }
 
     public RefusedException(string message)
-        : base(message)
-    {
-    }
+        : base(message) { }
 
     public RefusedException(string message, Exception innerException)
-        : base(message, innerException)
-    {
-    }
+        : base(message, innerException) { }
 
     public RefusedException(string code, int status)
         : base("refused: " + code) => (Code, Status) = (code, status);

@@ -59,7 +59,12 @@ public sealed class SerializerTests
 
     private static Account Example(params string[] order)
     {
-        var account = new Account { Balance = 42, Key = [1, 2, 3], Place = new Place("vault") };
+        var account = new Account
+        {
+            Balance = 42,
+            Key = [1, 2, 3],
+            Place = new Place("vault"),
+        };
         foreach (var name in order)
         {
             account.Verdicts.Add(name, name == "a" ? new Verdict.Yes(7) : new Verdict.No("late"));

@@ -26,11 +26,16 @@ public sealed class SqliteTests : IAsyncLifetime
     [Fact]
     public async Task A_change_that_throws_is_undone_and_those_committed_with_it_are_not()
     {
-        var changes = Enumerable.Range(0, 100).Select(i => _database.WriteAsync(session =>
-        {
-            Insert(session, i);
-            return i % 10 == 3 ? throw new InvalidOperationException("no") : i;
-        })).ToArray();
+        var changes = Enumerable
+            .Range(0, 100)
+            .Select(i =>
+                _database.WriteAsync(session =>
+                {
+                    Insert(session, i);
+                    return i % 10 == 3 ? throw new InvalidOperationException("no") : i;
+                })
+            )
+            .ToArray();
         foreach (var (change, i) in changes.Select((change, i) => (change, i)))
         {
             if (i % 10 == 3)
@@ -99,16 +104,42 @@ public sealed class SqliteTests : IAsyncLifetime
         byte[]?[] bytes = [null, [], [0, 255], new byte[5000]];
         for (var i = 0; i < texts.Length; i++)
         {
-            Assert.Equal(1, await _database.WriteAsync(session => session.Change("INSERT INTO thing (id, text, bytes) VALUES (?1, ?2, ?3)", long.MaxValue - i, texts[i], bytes[i])));
+            Assert.Equal(
+                1,
+                await _database.WriteAsync(session =>
+                    session.Change("INSERT INTO thing (id, text, bytes) VALUES (?1, ?2, ?3)", long.MaxValue - i, texts[i], bytes[i])
+                )
+            );
             Assert.Equal(
                 (long.MaxValue - i, bytes[i] is null),
-                _database.Read(session => session.First("SELECT id, bytes FROM thing WHERE id = ?1", row => (row.Number(0), row.Bytes(1) is null), long.MaxValue - i)));
-            Assert.Equal(bytes[i] ?? [], _database.Read(session => session.First("SELECT bytes FROM thing WHERE id = ?1", row => new Kept(row.Bytes(0) ?? []), long.MaxValue - i))!.Value.Bytes);
-            Assert.Equal(texts[i], _database.Read(session => session.Command("SELECT text FROM thing WHERE id = $id", ("$id", long.MaxValue - i)).ExecuteScalar() as string));
+                _database.Read(session =>
+                    session.First(
+                        "SELECT id, bytes FROM thing WHERE id = ?1",
+                        row => (row.Number(0), row.Bytes(1) is null),
+                        long.MaxValue - i
+                    )
+                )
+            );
+            Assert.Equal(
+                bytes[i] ?? [],
+                _database
+                    .Read(session =>
+                        session.First("SELECT bytes FROM thing WHERE id = ?1", row => new Kept(row.Bytes(0) ?? []), long.MaxValue - i)
+                    )!
+                    .Value.Bytes
+            );
+            Assert.Equal(
+                texts[i],
+                _database.Read(session =>
+                    session.Command("SELECT text FROM thing WHERE id = $id", ("$id", long.MaxValue - i)).ExecuteScalar() as string
+                )
+            );
         }
 
         Assert.Null(_database.Read(session => session.First("SELECT id FROM thing WHERE id = ?1", row => row.Number(0), 1)));
-        await Assert.ThrowsAsync<SqliteException>(() => _database.WriteAsync(session => session.Change("INSERT INTO thing (id) VALUES (?1)", long.MaxValue)));
+        await Assert.ThrowsAsync<SqliteException>(() =>
+            _database.WriteAsync(session => session.Change("INSERT INTO thing (id) VALUES (?1)", long.MaxValue))
+        );
         Assert.Equal(1, await _database.WriteAsync(session => session.Change("DELETE FROM thing WHERE id = ?1", long.MaxValue)));
     }
 
@@ -132,24 +163,32 @@ public sealed class SqliteTests : IAsyncLifetime
         {
             for (var round = 1; round <= 3; round++)
             {
-                for (var i = 0; i < 100; i++) await _database.WriteAsync(session => Insert(session, (1000 * round) + i));
+                for (var i = 0; i < 100; i++)
+                    await _database.WriteAsync(session => Insert(session, (1000 * round) + i));
                 await _database.WriteAsync(session => session.Change($"CREATE TABLE fill{round} (bytes BLOB) STRICT"));
                 await _database.WriteAsync(session => session.Change($"INSERT INTO fill{round} (bytes) VALUES (?1)", new byte[2 << 20]));
 
-                // What a killed process would leave, between two transactions: frames, then zeros, as soon as the writer has put them there behind its commit.
+                // What a killed process would leave, between two transactions: frames, then zeros, as soon as the writer has put them there
+                // behind its commit.
                 var hasRoom = false;
                 for (var waited = 0; !hasRoom && waited < 1000; waited++)
                 {
                     await Task.Delay(10, TestContext.Current.CancellationToken);
-                    foreach (var end in (string[])["", "-wal"]) File.Copy(DatabaseFile + end, Path.Combine(copy.FullName, "a.db" + end), overwrite: true);
-                    hasRoom = !File.ReadAllBytes(Path.Combine(copy.FullName, "a.db-wal")).AsSpan(^(256 * 1024)..).ContainsAnyExcept((byte)0);
+                    foreach (var end in (string[])["", "-wal"])
+                        File.Copy(DatabaseFile + end, Path.Combine(copy.FullName, "a.db" + end), overwrite: true);
+                    hasRoom = !File.ReadAllBytes(Path.Combine(copy.FullName, "a.db-wal"))
+                        .AsSpan(^(256 * 1024)..)
+                        .ContainsAnyExcept((byte)0);
                 }
 
                 Assert.True(hasRoom, "there is no room behind the log's frames");
                 await using var crashed = SqliteDatabase.Open(Path.Combine(copy.FullName, "a.db"));
                 Assert.Equal(100L * round, crashed.Read(session => (long)session.Command("SELECT count(*) FROM item").ExecuteScalar()!));
                 await crashed.WriteAsync(session => Insert(session, 9999));
-                Assert.Equal((100L * round) + 1, crashed.Read(session => (long)session.Command("SELECT count(*) FROM item").ExecuteScalar()!));
+                Assert.Equal(
+                    (100L * round) + 1,
+                    crashed.Read(session => (long)session.Command("SELECT count(*) FROM item").ExecuteScalar()!)
+                );
             }
         }
         finally
@@ -170,11 +209,17 @@ public sealed class SqliteTests : IAsyncLifetime
 
         // The log is a ring of a lot and what comes while that goes home; if it never began anew, it would hold everything.
         Assert.InRange(new FileInfo(DatabaseFile + "-wal").Length, 1, (Megabytes - 32) << 20);
-        Assert.Equal((long)Megabytes << 20, _database.Read(session => (long)session.Command("SELECT sum(length(bytes)) FROM big").ExecuteScalar()!));
+        Assert.Equal(
+            (long)Megabytes << 20,
+            _database.Read(session => (long)session.Command("SELECT sum(length(bytes)) FROM big").ExecuteScalar()!)
+        );
         await _database.DisposeAsync();
         Assert.False(File.Exists(DatabaseFile + "-wal"));
         _database = SqliteDatabase.Open(DatabaseFile);
-        Assert.Equal((long)Megabytes << 20, _database.Read(session => (long)session.Command("SELECT sum(length(bytes)) FROM big").ExecuteScalar()!));
+        Assert.Equal(
+            (long)Megabytes << 20,
+            _database.Read(session => (long)session.Command("SELECT sum(length(bytes)) FROM big").ExecuteScalar()!)
+        );
     }
 
     [Fact]
@@ -187,7 +232,10 @@ public sealed class SqliteTests : IAsyncLifetime
             var (pages, left) = await _database.WriteAsync(session =>
             {
                 var all = session.PagesWritten;
-                SqliteException.ThrowExceptionForRC(raw.sqlite3_db_status(session.Connection.Handle!, raw.SQLITE_DBSTATUS_CACHE_WRITE, out var rest, out _, resetFlg: 0), session.Connection.Handle);
+                SqliteException.ThrowExceptionForRC(
+                    raw.sqlite3_db_status(session.Connection.Handle!, raw.SQLITE_DBSTATUS_CACHE_WRITE, out var rest, out _, resetFlg: 0),
+                    session.Connection.Handle
+                );
                 return (all, rest);
             });
 
@@ -213,7 +261,8 @@ public sealed class SqliteTests : IAsyncLifetime
 
     private readonly record struct Kept(byte[] Bytes);
 
-    private static int Insert(SqliteSession session, int id) => session.Command("INSERT INTO item (id) VALUES ($id)", ("$id", id)).ExecuteNonQuery();
+    private static int Insert(SqliteSession session, int id) =>
+        session.Command("INSERT INTO item (id) VALUES ($id)", ("$id", id)).ExecuteNonQuery();
 
     private long Count() => _database.Read(session => (long)session.Command("SELECT count(*) FROM item").ExecuteScalar()!);
 }

@@ -4,9 +4,7 @@ namespace VaultGrid.Engine.Tests.State;
 [GenerateSerializer, Immutable, Alias("vg.test.verdict.v1")]
 public abstract record Verdict
 {
-    private Verdict()
-    {
-    }
+    private Verdict() { }
 
     [GenerateSerializer, Immutable, Alias("vg.test.verdict.yes.v1")]
     public sealed record Yes([property: Id(0)] int Weight) : Verdict;

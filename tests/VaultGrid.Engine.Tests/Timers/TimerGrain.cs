@@ -11,7 +11,14 @@ public sealed class TimerGrain(Stage stage) : Grain, ITimerGrain
     public Task Start(TimeSpan due, TimeSpan period, bool interleave)
     {
         _timer = this.RegisterGrainTimer(
-            Tick, new GrainTimerCreationOptions { DueTime = due, Period = period, Interleave = interleave });
+            Tick,
+            new GrainTimerCreationOptions
+            {
+                DueTime = due,
+                Period = period,
+                Interleave = interleave,
+            }
+        );
         return Task.CompletedTask;
     }
 

@@ -6,7 +6,9 @@ using VaultGrid.Engine.Tests.Turns;
 
 namespace VaultGrid.Engine.Tests.Tracing;
 
-/// <summary>What our call filters do that those of Orleans (<c>AddActivityPropagation</c>) don't: see <see cref="VaultGrid.Grains.GrainTracing"/>.</summary>
+/// <summary>
+/// What our call filters do that those of Orleans (<c>AddActivityPropagation</c>) don't: see <see cref="VaultGrid.Grains.GrainTracing"/>.
+/// </summary>
 public sealed class GrainTraceTests(SharedSilo silo) : IDisposable
 {
     private readonly SpanLog _spans = new();
@@ -48,5 +50,6 @@ public sealed class GrainTraceTests(SharedSilo silo) : IDisposable
 
     private static Activity Caller(ActivityTraceFlags flags) => new Activity("a test") { ActivityTraceFlags = flags }.Start();
 
-    private Task<string> GoRoundAsync() => silo.Grains.GetGrain<IChainGrain>(_key).GoRound(_key + " other", allow: true, TestContext.Current.CancellationToken);
+    private Task<string> GoRoundAsync() =>
+        silo.Grains.GetGrain<IChainGrain>(_key).GoRound(_key + " other", allow: true, TestContext.Current.CancellationToken);
 }

@@ -16,7 +16,9 @@ internal sealed class SpanLog : IDisposable
         {
             ShouldListenTo = source => source.Name == GrainTracing.SourceName,
             Sample = (ref ActivityCreationOptions<ActivityContext> span) =>
-                span.Parent == default || span.Parent.TraceFlags.HasFlag(ActivityTraceFlags.Recorded) ? ActivitySamplingResult.AllDataAndRecorded : ActivitySamplingResult.None,
+                span.Parent == default || span.Parent.TraceFlags.HasFlag(ActivityTraceFlags.Recorded)
+                    ? ActivitySamplingResult.AllDataAndRecorded
+                    : ActivitySamplingResult.None,
             ActivityStopped = _ended.Enqueue,
         };
         ActivitySource.AddActivityListener(_listener);

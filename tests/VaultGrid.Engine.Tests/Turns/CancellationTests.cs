@@ -43,7 +43,8 @@ public sealed class CancellationTests(SharedSilo silo)
         await grain.Note("later");
 
         // The cancellation travels by itself and may arrive after the call has begun; that it may go on is never said.
-        if (stage.IsReached("in:" + key + "2")) await stage.Until("cancelled:" + key + "2");
+        if (stage.IsReached("in:" + key + "2"))
+            await stage.Until("cancelled:" + key + "2");
         Assert.DoesNotContain(key + "2", stage.Diary);
     }
 }

@@ -20,7 +20,8 @@ public sealed class OverloadTests
         await foreach (var tooMany in Task.WhenEach(notes))
         {
             await Assert.ThrowsAsync<LimitExceededException>(() => tooMany);
-            if (++refused == 3 * Limit) break;
+            if (++refused == 3 * Limit)
+                break;
         }
 
         silo.Stage.Reach("go:busy");

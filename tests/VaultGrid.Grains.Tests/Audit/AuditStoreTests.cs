@@ -1,6 +1,6 @@
 using VaultGrid.Crypto.Merkle;
-using VaultGrid.Grains.Audit;
 using VaultGrid.Enclave.Tests;
+using VaultGrid.Grains.Audit;
 
 namespace VaultGrid.Grains.Tests.Audit;
 
@@ -10,7 +10,10 @@ public abstract class AuditStoreTests
     private static readonly ClusterId Cluster = new(1);
     private static readonly TestGrid Grid = new(new DateTimeOffset(2029, 1, 1, 0, 0, 0, TimeSpan.Zero));
 
-    private readonly ForgedEnclaveLog[] _enclaves = [.. new[] { "1/1", "1/2" }.Select(node => new ForgedEnclaveLog(node, Grid.Clusters[0]))];
+    private readonly ForgedEnclaveLog[] _enclaves =
+    [
+        .. new[] { "1/1", "1/2" }.Select(node => new ForgedEnclaveLog(node, Grid.Clusters[0])),
+    ];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -51,9 +54,18 @@ public abstract class AuditStoreTests
             Assert.True(MerkleProof.IsConsistent(first, log.Size, proof.Start, root, proof.Path));
         }
 
-        Assert.Equal(RefusalCode.AuditUnknown, (await tree.ProveAsync(new AuditProofQuery(log.Size, null, null), Cancellation)).Refusal?.Code);
-        Assert.Equal(RefusalCode.AuditUnknown, (await tree.ProveAsync(new AuditProofQuery(null, 3, log.Size + 1), Cancellation)).Refusal?.Code);
-        Assert.Equal(RefusalCode.InputMalformed, (await tree.ProveAsync(new AuditProofQuery(null, null, null), Cancellation)).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.AuditUnknown,
+            (await tree.ProveAsync(new AuditProofQuery(log.Size, null, null), Cancellation)).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.AuditUnknown,
+            (await tree.ProveAsync(new AuditProofQuery(null, 3, log.Size + 1), Cancellation)).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            (await tree.ProveAsync(new AuditProofQuery(null, null, null), Cancellation)).Refusal?.Code
+        );
     }
 
     [Fact]
@@ -87,7 +99,8 @@ public abstract class AuditStoreTests
     {
         var store = await FilledAsync();
         var log = await store.LoadAsync(Cluster, Cancellation);
-        foreach (var enclave in _enclaves) enclave.Write(3);
+        foreach (var enclave in _enclaves)
+            enclave.Write(3);
         var (one, other) = (new AuditMerge(log), new AuditMerge(log));
         Assert.False(one.Take(_enclaves[0].Node, _enclaves[0].Part(1)));
         Assert.False(other.Take(_enclaves[1].Node, _enclaves[1].Part(1)));
@@ -107,7 +120,8 @@ public abstract class AuditStoreTests
         Assert.True(await store.AppendAsync(Cluster, merge.Append, Cancellation));
         Assert.Contains("put back to an older state", (await ChainAsync(store)).Finding, StringComparison.Ordinal);
 
-        while (_enclaves[0].Part(1).Last < 500) _enclaves[0].Write(7, "another past");
+        while (_enclaves[0].Part(1).Last < 500)
+            _enclaves[0].Write(7, "another past");
         merge = new AuditMerge(await store.LoadAsync(Cluster, Cancellation));
         Assert.False(merge.Take(_enclaves[0].Node, _enclaves[0].Part((await ChainAsync(store)).Number + 1)));
         Assert.True(await store.AppendAsync(Cluster, merge.Append, Cancellation));
@@ -120,7 +134,8 @@ public abstract class AuditStoreTests
     {
         var store = await OpenAsync();
         var enclave = _enclaves[0];
-        for (var entry = 0; entry < 100; entry++) enclave.Write(1);
+        for (var entry = 0; entry < 100; entry++)
+            enclave.Write(1);
         var merge = new AuditMerge(await store.LoadAsync(Cluster, Cancellation));
         merge.Take(enclave.Node, enclave.Part(1));
         Assert.Equal([64, 36], merge.Append.Batches.Select(batch => batch.Batch.Entries.Count));
@@ -134,7 +149,8 @@ public abstract class AuditStoreTests
     {
         var store = await OpenAsync();
         var enclave = _enclaves[0];
-        for (var entry = 0; entry < 20; entry++) enclave.Write(1);
+        for (var entry = 0; entry < 20; entry++)
+            enclave.Write(1);
         var part = enclave.Part(1);
         var batches = part.Batches.ToList();
         batches[12] = batches[12] with { Entries = batches[13].Entries };
@@ -146,7 +162,8 @@ public abstract class AuditStoreTests
         Assert.Null(await VerifyAsync(store));
     }
 
-    private async Task<AuditChainReport> ChainAsync(IAuditStore store) => (await store.LoadAsync(Cluster, Cancellation)).Chains.Single(chain => chain.Node == _enclaves[0].Node);
+    private async Task<AuditChainReport> ChainAsync(IAuditStore store) =>
+        (await store.LoadAsync(Cluster, Cancellation)).Chains.Single(chain => chain.Node == _enclaves[0].Node);
 
     // 2 × 55 batches of 7 entries: 770, so that whole tiles of 256 are among them.
     private async Task<IAuditStore> FilledAsync()
@@ -170,14 +187,16 @@ public abstract class AuditStoreTests
     private async Task<Refusal?> VerifyAsync(IAuditStore store)
     {
         var verifier = new AuditLogVerifier();
-        foreach (var enclave in _enclaves) verifier.Add(enclave.Certificate);
+        foreach (var enclave in _enclaves)
+            verifier.Add(enclave.Certificate);
         var log = await store.LoadAsync(Cluster, Cancellation);
-        for (ulong? from = 0; from is not null;)
+        for (ulong? from = 0; from is not null; )
         {
             var page = (await AuditPages.ReadAsync(store, Cluster, from.Value, 100, Cancellation)).Value;
             foreach (var entry in page.Entries)
             {
-                if (verifier.Take(entry.Position, entry.Chain, entry.Entry.Span, entry.Signature.Span).Refusal is { } refusal) return refusal;
+                if (verifier.Take(entry.Position, entry.Chain, entry.Entry.Span, entry.Signature.Span).Refusal is { } refusal)
+                    return refusal;
             }
 
             from = page.Next;

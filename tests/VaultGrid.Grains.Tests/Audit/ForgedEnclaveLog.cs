@@ -31,13 +31,26 @@ internal sealed class ForgedEnclaveLog
         AuditEntry entry = null!;
         for (var i = 0; i < entries; i++)
         {
-            entry = new AuditEntry { Node = Node, Number = ++_number, Previous = _hash, Time = Start.AddSeconds(_number), Action = "sign", Subject = subject };
+            entry = new AuditEntry
+            {
+                Node = Node,
+                Number = ++_number,
+                Previous = _hash,
+                Time = Start.AddSeconds(_number),
+                Action = "sign",
+                Subject = subject,
+            };
             written.Add(entry.ToBytes());
             _hash = AuditEntry.HashOf(written[^1].Span);
         }
 
         var head = new AuditHead(Node, _number, _hash, entry.Time, default).ToBytes();
-        _batches.Add(new AuditBatch(written, ((ECDsa)_certificate.Key).SignData(head, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence)));
+        _batches.Add(
+            new AuditBatch(
+                written,
+                ((ECDsa)_certificate.Key).SignData(head, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence)
+            )
+        );
     }
 
     /// <summary>Goes back behind a batch, as an enclave whose disk was put back.</summary>
@@ -48,6 +61,12 @@ internal sealed class ForgedEnclaveLog
         (_number, _hash) = (last.Number, Hash256.Sha256(last.ToBytes()));
     }
 
-    public AuditPart Part(ulong from) => new(
-        _certificate.Der, _number, 0, default, [.. _batches.Where(batch => AuditEntry.Parse(batch.Entries[^1].Span).Value.Number >= from)]);
+    public AuditPart Part(ulong from) =>
+        new(
+            _certificate.Der,
+            _number,
+            0,
+            default,
+            [.. _batches.Where(batch => AuditEntry.Parse(batch.Entries[^1].Span).Value.Number >= from)]
+        );
 }

@@ -11,7 +11,8 @@ public sealed class MergedLogTests
     public async Task What_a_cluster_did_is_in_one_log_that_anybody_can_verify()
     {
         await using var site = await VaultSite.StartWithKeyAsync(2);
-        for (var i = 0; i < 40; i++) (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
+        for (var i = 0; i < 40; i++)
+            (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
         var (verifier, entries, log) = await VerifiedAsync(site);
         Assert.Equal(2, log.Chains.Count);
         Assert.Equal(2, verifier.Ends);
@@ -20,7 +21,9 @@ public sealed class MergedLogTests
         Assert.Contains(entries, entry => entry.Action == "key.accept");
 
         var at = (ulong)entries.FindIndex(entry => entry.Action == "create-key");
-        var proof = (await site.Grid.ProveAuditAsync(VaultSite.Cluster, new Client.AuditProofQuery { Position = at }, VaultSite.Cancellation)).Value;
+        var proof = (
+            await site.Grid.ProveAuditAsync(VaultSite.Cluster, new Client.AuditProofQuery { Position = at }, VaultSite.Cancellation)
+        ).Value;
         var leaf = AuditLog.Leaf(entries[(int)at].Chain, entries[(int)at].ToEntry().ToBytes());
         Assert.True(MerkleProof.Includes(leaf, at, proof.Size, proof.Path, proof.Root));
 
@@ -30,7 +33,9 @@ public sealed class MergedLogTests
         (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
         var (_, later, _) = await VerifiedAsync(site);
         Assert.True(later.Count > entries.Count);
-        var grown = (await site.Grid.ProveAuditAsync(VaultSite.Cluster, new Client.AuditProofQuery { First = log.Size }, VaultSite.Cancellation)).Value;
+        var grown = (
+            await site.Grid.ProveAuditAsync(VaultSite.Cluster, new Client.AuditProofQuery { First = log.Size }, VaultSite.Cancellation)
+        ).Value;
         Assert.True(MerkleProof.IsConsistent(log.Size, grown.Size, log.Root, grown.Root, grown.Path));
     }
 
@@ -38,16 +43,28 @@ public sealed class MergedLogTests
     public async Task Enclaves_are_shown_that_the_merged_log_has_their_entries()
     {
         var shown = 0;
-        using var meters = new MeterListener { InstrumentPublished = (instrument, listener) => { if (instrument.Name == "vaultgrid.enclave.call.duration") listener.EnableMeasurementEvents(instrument); } };
-        meters.SetMeasurementEventCallback<double>((_, _, tags, _) =>
+        using var meters = new MeterListener
         {
-            var told = tags.ToArray().ToDictionary(tag => tag.Key, tag => tag.Value as string);
-            if (told["call"] == nameof(EnclaveCallKind.AuditMerged) && told["refusal"] is null) Interlocked.Increment(ref shown);
-        });
+            InstrumentPublished = (instrument, listener) =>
+            {
+                if (instrument.Name == "vaultgrid.enclave.call.duration")
+                    listener.EnableMeasurementEvents(instrument);
+            },
+        };
+        meters.SetMeasurementEventCallback<double>(
+            (_, _, tags, _) =>
+            {
+                var told = tags.ToArray().ToDictionary(tag => tag.Key, tag => tag.Value as string);
+                if (told["call"] == nameof(EnclaveCallKind.AuditMerged) && told["refusal"] is null)
+                    Interlocked.Increment(ref shown);
+            }
+        );
         meters.Start();
         await using var site = await VaultSite.StartWithKeyAsync(2);
-        for (var i = 0; i < 70; i++) (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
-        while (Volatile.Read(ref shown) < 2) _ = (await site.Grid.GetAuditLogAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value;
+        for (var i = 0; i < 70; i++)
+            (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
+        while (Volatile.Read(ref shown) < 2)
+            _ = (await site.Grid.GetAuditLogAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value;
     }
 
     private static async Task<(AuditLogVerifier Verifier, List<AuditEntryStatus> Entries, AuditLogStatus Log)> VerifiedAsync(VaultSite site)
@@ -64,16 +81,21 @@ public sealed class MergedLogTests
 
         var log = (await site.Grid.GetAuditLogAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value;
         var entries = new List<AuditEntryStatus>();
-        for (string? after = null; (ulong)entries.Count < log.Size;)
+        for (string? after = null; (ulong)entries.Count < log.Size; )
         {
-            var page = (await site.Grid.ListAuditAsync(VaultSite.Cluster, new PageQuery { After = after, Limit = 17 }, VaultSite.Cancellation)).Value;
+            var page = (
+                await site.Grid.ListAuditAsync(VaultSite.Cluster, new PageQuery { After = after, Limit = 17 }, VaultSite.Cancellation)
+            ).Value;
             foreach (var entry in page.Items.Where(entry => entry.Position < log.Size))
             {
-                Assert.Null(verifier.Take(entry.Position, entry.Chain, entry.ToEntry().ToBytes(), (entry.Signature ?? default).Span).Refusal);
+                Assert.Null(
+                    verifier.Take(entry.Position, entry.Chain, entry.ToEntry().ToBytes(), (entry.Signature ?? default).Span).Refusal
+                );
                 entries.Add(entry);
             }
 
-            if ((after = page.Next) is null) break;
+            if ((after = page.Next) is null)
+                break;
         }
 
         Assert.Null(verifier.End(log.Size, log.Root).Refusal);

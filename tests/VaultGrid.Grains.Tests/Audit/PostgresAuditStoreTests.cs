@@ -17,7 +17,6 @@ public sealed class PostgresAuditStoreTests : AuditStoreTests, IAsyncDisposable
         return new PostgresAuditStore(_source);
     }
 
-
     internal override async Task TamperAsync(string sql)
     {
 #pragma warning disable CA2100 // Constants of the tests.

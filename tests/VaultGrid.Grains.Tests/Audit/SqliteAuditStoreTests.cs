@@ -1,6 +1,6 @@
-using VaultGrid.Silo.Storage.Sqlite;
 using VaultGrid.Grains.Audit;
 using VaultGrid.Silo.Audit;
+using VaultGrid.Silo.Storage.Sqlite;
 
 namespace VaultGrid.Grains.Tests.Audit;
 
@@ -14,7 +14,8 @@ public sealed class SqliteAuditStoreTests : AuditStoreTests, IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (_store is not null) await _store.DisposeAsync();
+        if (_store is not null)
+            await _store.DisposeAsync();
         _directory.Delete(recursive: true);
     }
 

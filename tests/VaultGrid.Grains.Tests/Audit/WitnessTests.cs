@@ -1,6 +1,8 @@
 namespace VaultGrid.Grains.Tests.Audit;
 
-/// <summary>The witness rule with a silo as courier: ceremonies and restarts go as without it, and a disk that was put back is held.</summary>
+/// <summary>
+/// The witness rule with a silo as courier: ceremonies and restarts go as without it, and a disk that was put back is held.
+/// </summary>
 public sealed class WitnessTests
 {
     [Fact]

@@ -1,7 +1,7 @@
 using Npgsql;
 using VaultGrid.Grains.Trusts;
-using VaultGrid.Silo.Engine.State;
 using VaultGrid.Silo.Catalogue;
+using VaultGrid.Silo.Engine.State;
 using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Grains.Tests.Catalogue;
@@ -18,5 +18,4 @@ public sealed class PostgresTrustCatalogueTests : TrustCatalogueTests, IAsyncDis
         _source = await SharedPostgres.OpenDatabaseAsync();
         return new PostgresTrustCatalogue(_source, new GridStateSerializer(GrainAssemblies.All));
     }
-
 }

@@ -1,6 +1,6 @@
 using VaultGrid.Grains.Trusts;
-using VaultGrid.Silo.Engine.State;
 using VaultGrid.Silo.Catalogue;
+using VaultGrid.Silo.Engine.State;
 using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Grains.Tests.Catalogue;
@@ -13,13 +13,17 @@ public sealed class SqliteTrustCatalogueTests : TrustCatalogueTests, IAsyncDispo
 
     public async ValueTask DisposeAsync()
     {
-        if (_catalogue is not null) await _catalogue.DisposeAsync();
+        if (_catalogue is not null)
+            await _catalogue.DisposeAsync();
         _directory.Delete(recursive: true);
     }
 
     internal override async Task<ITrustCatalogue> OpenAsync()
     {
-        _catalogue = new SqliteTrustCatalogue(Path.Combine(_directory.FullName, "catalogue.db"), new GridStateSerializer(GrainAssemblies.All));
+        _catalogue = new SqliteTrustCatalogue(
+            Path.Combine(_directory.FullName, "catalogue.db"),
+            new GridStateSerializer(GrainAssemblies.All)
+        );
         await _catalogue.StartAsync(TestContext.Current.CancellationToken);
         return _catalogue;
     }

@@ -9,7 +9,9 @@ public sealed class CeremonyTests
     public async Task Three_bare_nodes_become_a_cluster_that_signs()
     {
         await using var site = await VaultSite.StartAsync(3);
-        Assert.All((await site.Grid.GetClusterAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value.Nodes, node => Assert.Equal("unprovisioned", node.Phase));
+        Assert.All((await site.Grid.GetClusterAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value.Nodes, node =>
+            Assert.Equal("unprovisioned", node.Phase)
+        );
 
         await site.CertifyAllAsync();
         await site.MakeMembersAsync(1, 2, 3);
@@ -44,14 +46,23 @@ public sealed class CeremonyTests
         var filed = (await site.Grid.SubmitAsync(new RequestSubmission(request.Utf8), VaultSite.Cancellation)).Value;
         Assert.Equal(("open", 0, VaultSite.Caller), (filed.State, filed.Approvals, filed.Caller));
 
-        Assert.Equal(1, (await site.Grid.ApproveAsync(request.Request.Id, site.Approve(request, 0), VaultSite.Cancellation)).Value.Approvals);
+        Assert.Equal(
+            1,
+            (await site.Grid.ApproveAsync(request.Request.Id, site.Approve(request, 0), VaultSite.Cancellation)).Value.Approvals
+        );
         Assert.Equal(RefusalCode.ApprovalQuorum, (await site.Grid.ExecuteAsync(request.Request.Id, VaultSite.Cancellation)).Code());
         var refused = (await site.Grid.GetRequestAsync(request.Request.Id, VaultSite.Cancellation)).Value;
         Assert.Equal(("open", "approval.quorum"), (refused.State, refused.Refusal!.Code));
 
         // The same administrator again is no second approval.
-        Assert.Equal(1, (await site.Grid.ApproveAsync(request.Request.Id, site.Approve(request, 0), VaultSite.Cancellation)).Value.Approvals);
-        Assert.Equal(2, (await site.Grid.ApproveAsync(request.Request.Id, site.Approve(request, 2), VaultSite.Cancellation)).Value.Approvals);
+        Assert.Equal(
+            1,
+            (await site.Grid.ApproveAsync(request.Request.Id, site.Approve(request, 0), VaultSite.Cancellation)).Value.Approvals
+        );
+        Assert.Equal(
+            2,
+            (await site.Grid.ApproveAsync(request.Request.Id, site.Approve(request, 2), VaultSite.Cancellation)).Value.Approvals
+        );
         (await site.Grid.ExecuteAsync(request.Request.Id, VaultSite.Cancellation)).EnsureDone();
     }
 
@@ -63,12 +74,22 @@ public sealed class CeremonyTests
         var other = RequestDocument.Of(site.SignRequest(2));
         await site.Grid.SubmitAsync(new RequestSubmission(request.Utf8), VaultSite.Cancellation);
 
-        Assert.Equal(RefusalCode.ApprovalInvalid, (await site.Grid.ApproveAsync(request.Request.Id, site.Approve(other, 0), VaultSite.Cancellation)).Code());
+        Assert.Equal(
+            RefusalCode.ApprovalInvalid,
+            (await site.Grid.ApproveAsync(request.Request.Id, site.Approve(other, 0), VaultSite.Cancellation)).Code()
+        );
         var stranger = site.Admins.Leaf(site.Admins.AdminCa, VaultGrid.Model.Certificates.CertificateIdentity.Admin(9));
         var word = site.Admins.Approve(request, stranger);
         Assert.Equal(
             RefusalCode.ApprovalStranger,
-            (await site.Grid.ApproveAsync(request.Request.Id, new RequestApproval(word.Certificate, word.Signature), VaultSite.Cancellation)).Code());
+            (
+                await site.Grid.ApproveAsync(
+                    request.Request.Id,
+                    new RequestApproval(word.Certificate, word.Signature),
+                    VaultSite.Cancellation
+                )
+            ).Code()
+        );
         Assert.Equal(0, (await site.Grid.GetRequestAsync(request.Request.Id, VaultSite.Cancellation)).Value.Approvals);
     }
 
@@ -81,7 +102,10 @@ public sealed class CeremonyTests
 
         var cluster = (await site.Grid.GetClusterAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value;
         Assert.All(cluster.Nodes, node => Assert.Equal(2UL, Assert.Single(node.Keys).PolicyNumber));
-        Assert.Equal(next.Hash(), (await site.Grid.GetKeyAsync(VaultSite.Cluster, VaultSite.Treasury, VaultSite.Cancellation)).Value.Policy);
+        Assert.Equal(
+            next.Hash(),
+            (await site.Grid.GetKeyAsync(VaultSite.Cluster, VaultSite.Treasury, VaultSite.Cancellation)).Value.Policy
+        );
         Assert.Equal(RefusalCode.PolicySuperseded, (await site.ExecuteAsync(site.SignRequest())).Code());
     }
 
@@ -89,11 +113,14 @@ public sealed class CeremonyTests
     public async Task An_audit_signature_needs_no_approval_and_comes_from_the_node_that_was_named()
     {
         await using var site = await VaultSite.StartWithKeyAsync(2);
-        var signature = (await site.Grid.AuditSignAsync(VaultSite.Cluster, VaultSite.Treasury, 2, new byte[] { 1, 2, 3 }, VaultSite.Cancellation)).Value;
+        var signature = (
+            await site.Grid.AuditSignAsync(VaultSite.Cluster, VaultSite.Treasury, 2, new byte[] { 1, 2, 3 }, VaultSite.Cancellation)
+        ).Value;
         Assert.Equal(2U, signature.Node.Index);
         Assert.Equal(AuditSignCall.DigestOf([1, 2, 3]), signature.Digest);
         Assert.Equal(
             RefusalCode.AuditTooLong,
-            (await site.Grid.AuditSignAsync(VaultSite.Cluster, VaultSite.Treasury, null, new byte[9], VaultSite.Cancellation)).Code());
+            (await site.Grid.AuditSignAsync(VaultSite.Cluster, VaultSite.Treasury, null, new byte[9], VaultSite.Cancellation)).Code()
+        );
     }
 }

@@ -4,7 +4,9 @@ using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Grains.Tests.Ceremonies;
 
-/// <summary>A silo process that is killed in the middle of its work: nothing that was acknowledged is lost, and what was not can be repeated.</summary>
+/// <summary>
+/// A silo process that is killed in the middle of its work: nothing that was acknowledged is lost, and what was not can be repeated.
+/// </summary>
 public sealed class CrashTests
 {
     private static readonly int Rounds = Soak.Cases(5);
@@ -15,7 +17,12 @@ public sealed class CrashTests
     [Fact]
     public async Task A_killed_silo_loses_no_acknowledged_approval_and_no_result()
     {
-        await using var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Nodes = 2 }, KeyId.Parse("treasury"), TimeProvider.System, Cancellation);
+        await using var grid = await LocalVaultGrid.BringUpAsync(
+            new LocalGridOptions { Nodes = 2 },
+            KeyId.Parse("treasury"),
+            TimeProvider.System,
+            Cancellation
+        );
         var key = (await grid.Client.GetKeyAsync(new ClusterId(1), KeyId.Parse("treasury"), Cancellation)).Value;
         var work = new Work(grid, key);
         for (var round = 0; round < Rounds; round++)
@@ -47,7 +54,8 @@ public sealed class CrashTests
 
         public async Task UntilAcknowledgedAsync(int count, CancellationToken cancellationToken)
         {
-            while (_acknowledged < count) await _answered.Reader.ReadAsync(cancellationToken);
+            while (_acknowledged < count)
+                await _answered.Reader.ReadAsync(cancellationToken);
         }
 
         /// <summary>Files, approves twice and executes, one request after the other, until the silo does not answer any more.</summary>
@@ -57,16 +65,29 @@ public sealed class CrashTests
             while (true)
             {
                 var path = DerivationPath.Parse("m/44'/60'/0'/0/0").Value;
-                var request = grid.Requests.Sign(key, path, new SigningSubject.Digest(Hash256.Sha256(Guid.CreateVersion7().ToByteArray())), "a payment");
+                var request = grid.Requests.Sign(
+                    key,
+                    path,
+                    new SigningSubject.Digest(Hash256.Sha256(Guid.CreateVersion7().ToByteArray())),
+                    "a payment"
+                );
                 var id = request.Request.Id;
                 _all[id] = (request, null);
-                if (!Note(request, await client.SubmitAsync(new RequestSubmission(request.Utf8), Cancellation))) return;
+                if (!Note(request, await client.SubmitAsync(new RequestSubmission(request.Utf8), Cancellation)))
+                    return;
                 foreach (var approval in grid.Requests.Approve(request, 2))
                 {
-                    if (!Note(request, await client.ApproveAsync(id, new RequestApproval(approval.Certificate, approval.Signature), Cancellation))) return;
+                    if (
+                        !Note(
+                            request,
+                            await client.ApproveAsync(id, new RequestApproval(approval.Certificate, approval.Signature), Cancellation)
+                        )
+                    )
+                        return;
                 }
 
-                if (!Note(request, await client.ExecuteAsync(id, Cancellation))) return;
+                if (!Note(request, await client.ExecuteAsync(id, Cancellation)))
+                    return;
             }
         }
 
@@ -75,10 +96,12 @@ public sealed class CrashTests
         {
             foreach (var (id, (_, known)) in _all)
             {
-                if (known is null) continue;
+                if (known is null)
+                    continue;
                 var now = (await grid.Client.GetRequestAsync(id, Cancellation)).Value;
                 Assert.True(now.Approvals >= known.Approvals, $"{id} had {known.Approvals} approvals and has {now.Approvals}");
-                if (known.State != "done") continue;
+                if (known.State != "done")
+                    continue;
                 Assert.Equal("done", now.State);
                 Assert.Equal(known.Signature!.Signature.ToArray(), now.Signature!.Signature.ToArray());
             }
@@ -94,10 +117,10 @@ public sealed class CrashTests
             do
             {
                 var page = (await grid.Client.ListRequestsAsync(query, Cancellation)).Value;
-                foreach (var item in page.Items) listed.Add(item.RequestId, item.State);
+                foreach (var item in page.Items)
+                    listed.Add(item.RequestId, item.State);
                 query = query with { After = page.Next };
-            }
-            while (query.After is not null);
+            } while (query.After is not null);
             Assert.All(_all.Keys, id => Assert.Equal("done", listed[id]));
         }
 

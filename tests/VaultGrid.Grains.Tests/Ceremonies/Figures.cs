@@ -28,6 +28,8 @@ public sealed class Figures(ITestOutputHelper output)
         });
         var elapsed = Stopwatch.GetElapsedTime(started).TotalSeconds;
         Array.Sort(latencies);
-        output.WriteLine($"approved sign, 2 of 3, {inFlight} in flight: {count / elapsed:F0}/s, median {latencies[count / 2]:F2} ms, 99th {latencies[count * 99 / 100]:F2} ms");
+        output.WriteLine(
+            $"approved sign, 2 of 3, {inFlight} in flight: {count / elapsed:F0}/s, median {latencies[count / 2]:F2} ms, 99th {latencies[count * 99 / 100]:F2} ms"
+        );
     }
 }

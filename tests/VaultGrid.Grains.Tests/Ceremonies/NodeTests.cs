@@ -20,7 +20,9 @@ public sealed class NodeTests
 
         await site.Enclaves[2].KillAsync();
         Assert.Equal(RefusalCode.GridUnavailable, (await site.ExecuteAsync(site.SignRequest(9))).Code());
-        Assert.All((await site.Grid.GetClusterAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value.Nodes, node => Assert.Equal("detached", node.Phase));
+        Assert.All((await site.Grid.GetClusterAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value.Nodes, node =>
+            Assert.Equal("detached", node.Phase)
+        );
     }
 
     [Fact]
@@ -55,7 +57,8 @@ public sealed class NodeTests
 
         // Nobody asks for a synchronisation: only the timer can do it. Each look is a real question to the node.
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while ((await site.Grid.GetNodeAsync(site.Enclaves[1].Node, deadline.Token)).Value.Keys.Count < 2) await Task.Delay(20, deadline.Token);
+        while ((await site.Grid.GetNodeAsync(site.Enclaves[1].Node, deadline.Token)).Value.Keys.Count < 2)
+            await Task.Delay(20, deadline.Token);
     }
 
     [Fact]
@@ -68,7 +71,13 @@ public sealed class NodeTests
         await site.Enclaves[2].StartAsync();
 
         await site.CertifyAsync(site.Enclaves[2].Node);
-        Assert.Null(Assert.Single((await site.Grid.SynchroniseAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value.Nodes, node => node.Node.Index == 3).Refusal);
+        Assert.Null(
+            Assert
+                .Single((await site.Grid.SynchroniseAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value.Nodes, node =>
+                    node.Node.Index == 3
+                )
+                .Refusal
+        );
         var node = (await site.Grid.GetNodeAsync(site.Enclaves[2].Node, VaultSite.Cancellation)).Value;
         Assert.Equal("member", node.Phase);
         Assert.NotEqual(old, node.DeviceKey);
@@ -88,7 +97,9 @@ public sealed class NodeTests
         }
 
         await site.MakeMembersAsync(1, 2);
-        var revoked = site.Admins.Clusters[0].List(2, DateTimeOffset.UtcNow.AddMinutes(-5), (devices[1].Serial, DateTimeOffset.UtcNow.AddMinutes(-5)));
+        var revoked = site
+            .Admins.Clusters[0]
+            .List(2, DateTimeOffset.UtcNow.AddMinutes(-5), (devices[1].Serial, DateTimeOffset.UtcNow.AddMinutes(-5)));
         var published = (await site.Grid.PublishAuthoritiesAsync(VaultSite.Pem(site.Admins.Bundle(revoked)), VaultSite.Cancellation)).Value;
         Assert.All(published.Nodes, node => Assert.Null(node.Refusal));
 
@@ -115,10 +126,20 @@ public sealed class NodeTests
         Assert.Equal(RefusalCode.NodeForeign, await CertifyAsync(other.Der));
         Assert.Equal("provisioned", (await site.Grid.GetNodeAsync(node, VaultSite.Cancellation)).Value.Phase);
 
-        Assert.Null((await site.Grid.CertifyNodeAsync(node, new NodeCertification(right.Der, VaultSite.Pem(site.Authorities)), VaultSite.Cancellation)).Refusal);
+        Assert.Null(
+            (
+                await site.Grid.CertifyNodeAsync(
+                    node,
+                    new NodeCertification(right.Der, VaultSite.Pem(site.Authorities)),
+                    VaultSite.Cancellation
+                )
+            ).Refusal
+        );
 
-        async Task<RefusalCode> CertifyAsync(byte[] der) => (await site.Grid.CertifyNodeAsync(
-            node, new NodeCertification(der, VaultSite.Pem(site.Authorities)), VaultSite.Cancellation)).Code();
+        async Task<RefusalCode> CertifyAsync(byte[] der) =>
+            (
+                await site.Grid.CertifyNodeAsync(node, new NodeCertification(der, VaultSite.Pem(site.Authorities)), VaultSite.Cancellation)
+            ).Code();
     }
 
     [Fact]

@@ -51,7 +51,8 @@ public sealed class RepetitionTests
         await site.StartSiloAsync();
         Assert.Equal(
             done.Signature!.S.ToArray(),
-            (await site.Grid.GetRequestAsync(done.RequestId, VaultSite.Cancellation)).EnsureDone().Signature!.S.ToArray());
+            (await site.Grid.GetRequestAsync(done.RequestId, VaultSite.Cancellation)).EnsureDone().Signature!.S.ToArray()
+        );
         Assert.Equal(2, (await site.Grid.ApproveAsync(open.Request.Id, site.Approve(open, 1), VaultSite.Cancellation)).Value.Approvals);
         (await site.Grid.ExecuteAsync(open.Request.Id, VaultSite.Cancellation)).EnsureDone();
         Assert.Equal(2, (await site.Grid.GetKeyAsync(VaultSite.Cluster, VaultSite.Treasury, VaultSite.Cancellation)).Value.Signatures);
@@ -62,11 +63,23 @@ public sealed class RepetitionTests
     {
         await using var site = await VaultSite.StartAsync(1);
         Assert.Equal(RefusalCode.ClusterUnknown, (await site.Grid.GetClusterAsync(new ClusterId(9), VaultSite.Cancellation)).Code());
-        Assert.Equal(RefusalCode.NodeUnknown, (await site.Grid.GetNodeAsync(new NodeId(VaultSite.Cluster, 9), VaultSite.Cancellation)).Code());
-        Assert.Equal(RefusalCode.KeyUnknown, (await site.Grid.GetKeyAsync(VaultSite.Cluster, VaultSite.Treasury, VaultSite.Cancellation)).Code());
+        Assert.Equal(
+            RefusalCode.NodeUnknown,
+            (await site.Grid.GetNodeAsync(new NodeId(VaultSite.Cluster, 9), VaultSite.Cancellation)).Code()
+        );
+        Assert.Equal(
+            RefusalCode.KeyUnknown,
+            (await site.Grid.GetKeyAsync(VaultSite.Cluster, VaultSite.Treasury, VaultSite.Cancellation)).Code()
+        );
         Assert.Equal(RefusalCode.RequestUnknown, (await site.Grid.ExecuteAsync(site.Admins.NextId(), VaultSite.Cancellation)).Code());
         Assert.Equal(RefusalCode.ResourceUnknown, (await site.Grid.GetAuthoritiesAsync(VaultSite.Cancellation)).Code());
-        Assert.Equal(RefusalCode.PageInvalid, (await site.Grid.ListRequestsAsync(new RequestQuery { Limit = 0 }, VaultSite.Cancellation)).Code());
-        Assert.Equal(RefusalCode.InputMalformed, (await site.Grid.ListRequestsAsync(new RequestQuery { State = "lost" }, VaultSite.Cancellation)).Code());
+        Assert.Equal(
+            RefusalCode.PageInvalid,
+            (await site.Grid.ListRequestsAsync(new RequestQuery { Limit = 0 }, VaultSite.Cancellation)).Code()
+        );
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            (await site.Grid.ListRequestsAsync(new RequestQuery { State = "lost" }, VaultSite.Cancellation)).Code()
+        );
     }
 }

@@ -7,7 +7,8 @@ namespace VaultGrid.Grains.Tests.Clusters;
 /// <summary>A change of a policy reaches every node through the silo, or the grid says which nodes lack it.</summary>
 public sealed class PolicySpreadTests
 {
-    private static readonly NodeId One = NodeId.Parse("1/1"), Two = NodeId.Parse("1/2");
+    private static readonly NodeId One = NodeId.Parse("1/1"),
+        Two = NodeId.Parse("1/2");
 
     // Nothing happens behind a test's back.
     private static readonly (string, string) NoChecks = ("VaultGrid:Grains:CheckEvery", "00:30:00");
@@ -50,7 +51,8 @@ public sealed class PolicySpreadTests
         await using var site = await StartAsync();
         await site.Enclave("1/2").KillAsync();
         var (policy, done) = (site.Policy, default(RequestStatus));
-        for (var i = 0; i < 8; i++) done = await ChangeAsync(site, site.Key, policy, policy = policy.NextWithBook());
+        for (var i = 0; i < 8; i++)
+            done = await ChangeAsync(site, site.Key, policy, policy = policy.NextWithBook());
 
         Assert.Equal([Two], done!.Behind!);
         Assert.Equal([Two], (await site.Grid.GetRequestAsync(done.RequestId, Cancellation)).Value.Behind!);
@@ -191,8 +193,9 @@ public sealed class PolicySpreadTests
 
         var request = site.SignShared(key, policy);
         Outcome<RequestStatus> signed = default;
-        await VaultSite.UntilAsync(
-            "they answer", async () => (signed = await site.ExecuteAsync(request)).Refusal?.Code.IsRetriable() != true);
+        await VaultSite.UntilAsync("they answer", async () =>
+            (signed = await site.ExecuteAsync(request)).Refusal?.Code.IsRetriable() != true
+        );
 
         Assert.Equal(RefusalCode.PolicySuperseded, signed.Refusal?.Code);
     }

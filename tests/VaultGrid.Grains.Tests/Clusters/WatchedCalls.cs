@@ -24,9 +24,13 @@ internal sealed class WatchedCalls
     private sealed class Port(WatchedCalls owner, NodeId node, IEnclavePort inner) : IEnclavePort
     {
         public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(
-            EnclaveCallKind kind, ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
+            EnclaveCallKind kind,
+            ReadOnlyMemory<byte> body,
+            CancellationToken cancellationToken
+        )
         {
-            if (owner.Refuses?.Invoke(node, kind) is { } code) return new Refusal(code, "not now");
+            if (owner.Refuses?.Invoke(node, kind) is { } code)
+                return new Refusal(code, "not now");
             var answer = await inner.CallAsync(kind, body, cancellationToken);
             owner.Passed.Enqueue((node, kind, body.Length + (answer.Is(out var said, out _) ? said.Length : 0)));
             return answer;

@@ -48,7 +48,9 @@ public sealed class CustomerTests
         await using var site = await VaultSite.StartClustersAsync(3, 1);
         Assert.Empty(await OfCustomerAsync(site, "acme"));
         foreach (var (number, customer) in new[] { (1u, "acme"), (3u, "zenith") })
-            (await site.Grid.AssignClusterAsync(new ClusterId(number), new ClusterAssignment(customer, null), Cancellation)).Value.ToString();
+            (
+                await site.Grid.AssignClusterAsync(new ClusterId(number), new ClusterAssignment(customer, null), Cancellation)
+            ).Value.ToString();
         var key = await site.DealAsync(2);
         Assert.Single(await OfCustomerAsync(site, "acme"));
         Assert.Single(await OfCustomerAsync(site, "zenith"));
@@ -57,16 +59,40 @@ public sealed class CustomerTests
         (await site.ExecuteAsync(site.SignTogether(key, 1))).EnsureDone();
         Assert.Equal(2, (await OfCustomerAsync(site, "zenith")).Count);
         foreach (var number in new[] { 1u, 2u, 3u })
-            Assert.Equal("sign", (await site.Grid.ListRequestsAsync(new RequestQuery { Cluster = new ClusterId(number) }, Cancellation)).Value.Items[0].Action);
+            Assert.Equal(
+                "sign",
+                (await site.Grid.ListRequestsAsync(new RequestQuery { Cluster = new ClusterId(number) }, Cancellation))
+                    .Value
+                    .Items[0]
+                    .Action
+            );
 
         // Another holder of the cluster sees what is filed from then on; what was before stays with whom it was.
         (await site.Grid.AssignClusterAsync(new ClusterId(3), new ClusterAssignment("nova", null), Cancellation)).Value.ToString();
         Assert.Empty(await OfCustomerAsync(site, "nova"));
         (await site.ExecuteAsync(site.SignTogether(key, 2))).EnsureDone();
-        Assert.Equal((3, 2, 1), ((await OfCustomerAsync(site, "acme")).Count, (await OfCustomerAsync(site, "zenith")).Count, (await OfCustomerAsync(site, "nova")).Count));
-        Assert.Empty((await site.Grid.ListRequestsAsync(new RequestQuery { Customer = "nova", Cluster = new ClusterId(4) }, Cancellation)).Value.Items);
-        Assert.Single((await site.Grid.ListRequestsAsync(new RequestQuery { Customer = "nova", Cluster = new ClusterId(2) }, Cancellation)).Value.Items);
-        Assert.Equal(RefusalCode.InputMalformed, (await site.Grid.ListRequestsAsync(new RequestQuery { Customer = "No Name" }, Cancellation)).Code());
+        Assert.Equal(
+            (3, 2, 1),
+            (
+                (await OfCustomerAsync(site, "acme")).Count,
+                (await OfCustomerAsync(site, "zenith")).Count,
+                (await OfCustomerAsync(site, "nova")).Count
+            )
+        );
+        Assert.Empty(
+            (await site.Grid.ListRequestsAsync(new RequestQuery { Customer = "nova", Cluster = new ClusterId(4) }, Cancellation))
+                .Value
+                .Items
+        );
+        Assert.Single(
+            (await site.Grid.ListRequestsAsync(new RequestQuery { Customer = "nova", Cluster = new ClusterId(2) }, Cancellation))
+                .Value
+                .Items
+        );
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            (await site.Grid.ListRequestsAsync(new RequestQuery { Customer = "No Name" }, Cancellation)).Code()
+        );
     }
 
     [Theory]
@@ -78,7 +104,10 @@ public sealed class CustomerTests
     public async Task A_wrong_assignment_is_refused(string? customer, int? keys)
     {
         await using var site = await VaultSite.StartAsync(1);
-        Assert.Equal(RefusalCode.InputMalformed, (await site.Grid.AssignClusterAsync(VaultSite.Cluster, new ClusterAssignment(customer, keys), Cancellation)).Code());
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            (await site.Grid.AssignClusterAsync(VaultSite.Cluster, new ClusterAssignment(customer, keys), Cancellation)).Code()
+        );
     }
 
     private static async Task<IReadOnlyList<RequestStatus>> OfCustomerAsync(VaultSite site, string customer) =>

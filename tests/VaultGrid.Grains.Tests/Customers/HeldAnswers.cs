@@ -24,7 +24,11 @@ internal sealed class HeldAnswers(IEnclaveAttachments inner) : IEnclaveAttachmen
 
     private sealed class Port(HeldAnswers owner, IEnclavePort inner) : IEnclavePort
     {
-        public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(EnclaveCallKind kind, ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
+        public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(
+            EnclaveCallKind kind,
+            ReadOnlyMemory<byte> body,
+            CancellationToken cancellationToken
+        )
         {
             var answer = await inner.CallAsync(kind, body, cancellationToken);
             if (kind == EnclaveCallKind.Status && Interlocked.Exchange(ref owner._hold, null) is { } hold)

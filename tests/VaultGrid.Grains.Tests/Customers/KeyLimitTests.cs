@@ -17,7 +17,10 @@ public sealed class KeyLimitTests
         var own = site.Admins.KeyPolicy("twin");
         _ = await site.DoAsync(site.Admins.CreateKey(own, cluster: 2), own.ToUtf8());
         async Task<Request> SpreadAsync(string name) =>
-            site.ReshareShared(await site.VersionAsync((await site.MakeSharedAsync(name, nodes[..3])).Key), nodes[..4]) with { Clusters = ClusterSet.Of(1, 2) };
+            site.ReshareShared(await site.VersionAsync((await site.MakeSharedAsync(name, nodes[..3])).Key), nodes[..4]) with
+            {
+                Clusters = ClusterSet.Of(1, 2),
+            };
         Assert.Equal(RefusalCode.KeyExists, (await site.ExecuteAsync(await SpreadAsync("twin"))).Code());
 
         var spread = await SpreadAsync("other");
@@ -32,8 +35,11 @@ public sealed class KeyLimitTests
     public async Task A_key_that_is_made_while_nodes_tell_of_theirs_counts()
     {
         HeldAnswers answers = null!;
-        await using var site = await VaultSite.StartClustersAsync(
-            1, 1, services => services.AddSingleton<IEnclaveAttachments>(provider => answers = new HeldAnswers(provider.GetRequiredService<SocketAttachments>())));
+        await using var site = await VaultSite.StartClustersAsync(1, 1, services =>
+            services.AddSingleton<IEnclaveAttachments>(provider =>
+                answers = new HeldAnswers(provider.GetRequiredService<SocketAttachments>())
+            )
+        );
         await AssignAsync(site, 1);
         var customers = site.Grains.GetGrain<ICustomersGrain>(IGridGrain.Key);
         var (made, late) = (Place(site, "made"), Place(site, "late"));

@@ -3,7 +3,9 @@ using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Grains.Tests.Domains;
 
-/// <summary>Domains through the relay: revisions follow each other, uses go beside them, and nobody does what the certificate doesn't say.</summary>
+/// <summary>
+/// Domains through the relay: revisions follow each other, uses go beside them, and nobody does what the certificate doesn't say.
+/// </summary>
 public sealed class DomainGridTests(TrustGridFixture fixture) : IClassFixture<TrustGridFixture>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -23,20 +25,29 @@ public sealed class DomainGridTests(TrustGridFixture fixture) : IClassFixture<Tr
 
             // Eight rotate the same revision: one does, the others hear that it is gone. Old revisions go on opening meanwhile.
             var rotations = Enumerable.Range(0, 8).Select(_ => domains.RotateAsync(first, newMaster: false, 0, Cancellation)).ToList();
-            var uses = Enumerable.Range(0, 16).Select(async _ =>
-            {
-                var opened = await domains.UnwrapAsync(first, header, Cancellation);
-                opened.Value.Dispose();
-            });
+            var uses = Enumerable
+                .Range(0, 16)
+                .Select(async _ =>
+                {
+                    var opened = await domains.UnwrapAsync(first, header, Cancellation);
+                    opened.Value.Dispose();
+                });
             await Task.WhenAll(uses);
             var outcomes = await Task.WhenAll(rotations);
             Assert.Equal(2UL, Assert.Single(outcomes, outcome => outcome.Refusal is null).Value.Keys.Revision);
-            Assert.All(outcomes.Where(outcome => outcome.Refusal is not null), outcome => Assert.Equal(RefusalCode.StateConflict, outcome.Refusal!.Code));
+            Assert.All(outcomes.Where(outcome => outcome.Refusal is not null), outcome =>
+                Assert.Equal(RefusalCode.StateConflict, outcome.Refusal!.Code)
+            );
 
             var second = (await domains.GetAsync(id, Cancellation)).Value;
             Assert.Equal(2UL, second.Keys.Revision);
             using var again = (await domains.UnwrapAsync(second, header, Cancellation)).Value;
-            Assert.Equal(2UL, (await fixture.Grid.Client.Trusts.ListDomainsAsync(new DomainQuery { Chain = trust.Body.Id }, Cancellation)).Value.Items.Single().Revision);
+            Assert.Equal(
+                2UL,
+                (await fixture.Grid.Client.Trusts.ListDomainsAsync(new DomainQuery { Chain = trust.Body.Id }, Cancellation))
+                    .Value.Items.Single()
+                    .Revision
+            );
         }
     }
 
@@ -56,12 +67,18 @@ public sealed class DomainGridTests(TrustGridFixture fixture) : IClassFixture<Tr
             var made = (await recorded.CreateAsync(id, MasterKeyKind.Ed25519, "", trust.Body.Id, Cancellation)).Value;
             var repeated = (await client.Trusts.CallDomainAsync(id, recorder.Last!, Cancellation)).Value;
             Assert.True(made.ToBytes().AsSpan().SequenceEqual(repeated.Domain!.Value.Span));
-            Assert.Equal(RefusalCode.StateConflict, (await domains.CreateAsync(id, MasterKeyKind.Ed25519, "", trust.Body.Id, Cancellation)).Code());
+            Assert.Equal(
+                RefusalCode.StateConflict,
+                (await domains.CreateAsync(id, MasterKeyKind.Ed25519, "", trust.Body.Id, Cancellation)).Code()
+            );
 
             // A use is answered once: its answer was for who asked first.
             Assert.Null((await recorded.SignAsync(made, 0, "message"u8.ToArray(), Cancellation)).Refusal);
             Assert.Equal(RefusalCode.CallReplayed, (await client.Trusts.CallDomainAsync(id, recorder.Last!, Cancellation)).Code());
-            Assert.Equal(RefusalCode.CallInvalid, (await client.Trusts.CallDomainAsync(LocalTrusts.NewDomain(), recorder.Last!, Cancellation)).Code());
+            Assert.Equal(
+                RefusalCode.CallInvalid,
+                (await client.Trusts.CallDomainAsync(LocalTrusts.NewDomain(), recorder.Last!, Cancellation)).Code()
+            );
         }
     }
 
@@ -92,11 +109,13 @@ public sealed class DomainGridTests(TrustGridFixture fixture) : IClassFixture<Tr
             Refuse(times: 2);
             Assert.Equal(code, (await hurried.RotateAsync(made, newMaster: false, 0, Cancellation)).Code());
 
-            void Refuse(int times) => liar.Lies[nameof(ITrustGrid.CallDomainAsync)] = () =>
-            {
-                if (--times == 0) liar.Lies.Clear();
-                return Task.FromResult<Outcome<VaultGrid.Client.DomainAnswer>>(new Refusal(code, "a second later, please"));
-            };
+            void Refuse(int times) =>
+                liar.Lies[nameof(ITrustGrid.CallDomainAsync)] = () =>
+                {
+                    if (--times == 0)
+                        liar.Lies.Clear();
+                    return Task.FromResult<Outcome<VaultGrid.Client.DomainAnswer>>(new Refusal(code, "a second later, please"));
+                };
         }
     }
 
@@ -117,11 +136,25 @@ public sealed class DomainGridTests(TrustGridFixture fixture) : IClassFixture<Tr
             var old = (await domains.SignAsync(first, 0, digest.ToArray(), Cancellation)).Value;
             var current = (await domains.SignAsync(second, 0, digest.ToArray(), Cancellation)).Value;
             Assert.Equal((1u, 2u), (old.Master, current.Master));
-            Assert.Equal(RefusalCode.StateConflict, (await client.Trusts.StoreDomainAsync(new DocumentSubmission(first.ToBytes()), Cancellation)).Code());
-            Assert.Equal(2UL, (await client.Trusts.StoreDomainAsync(new DocumentSubmission(second.ToBytes()), Cancellation)).Value.Revision);
+            Assert.Equal(
+                RefusalCode.StateConflict,
+                (await client.Trusts.StoreDomainAsync(new DocumentSubmission(first.ToBytes()), Cancellation)).Code()
+            );
+            Assert.Equal(
+                2UL,
+                (await client.Trusts.StoreDomainAsync(new DocumentSubmission(second.ToBytes()), Cancellation)).Value.Revision
+            );
             Assert.True((await client.Trusts.VerifyDomainAsync(new DocumentSubmission(first.ToBytes()), Cancellation)).Value.Counts);
-            Assert.False((await client.Trusts.VerifyDomainAsync(new DocumentSubmission((second with { Seal = first.Seal }).ToBytes()), Cancellation)).Value.Counts);
-            Assert.Equal(RefusalCode.DomainInvalid, (await domains.SignAsync(second with { Keys = first.Keys }, 0, digest.ToArray(), Cancellation)).Refusal?.Code ?? RefusalCode.DomainInvalid);
+            Assert.False(
+                (await client.Trusts.VerifyDomainAsync(new DocumentSubmission((second with { Seal = first.Seal }).ToBytes()), Cancellation))
+                    .Value
+                    .Counts
+            );
+            Assert.Equal(
+                RefusalCode.DomainInvalid,
+                (await domains.SignAsync(second with { Keys = first.Keys }, 0, digest.ToArray(), Cancellation)).Refusal?.Code
+                    ?? RefusalCode.DomainInvalid
+            );
         }
     }
 
@@ -169,7 +202,8 @@ public sealed class DomainGridTests(TrustGridFixture fixture) : IClassFixture<Tr
             }
 
             await fixture.Grid.RestartAsync(TrustGridFixture.Node(2), Cancellation);
-            for (var i = 0; i < 6; i++) Assert.Null((await domains.WrapAsync(domain, FileHeader.NewStreamPart(), fileKey, Cancellation)).Refusal);
+            for (var i = 0; i < 6; i++)
+                Assert.Null((await domains.WrapAsync(domain, FileHeader.NewStreamPart(), fileKey, Cancellation)).Refusal);
         }
     }
 
@@ -190,14 +224,19 @@ public sealed class DomainGridTests(TrustGridFixture fixture) : IClassFixture<Tr
             var deceived = new DomainClient(door, identity, new KnownAuthorities(fixture.Grid.Ceremony.Trusted()), TimeProvider.System);
 
             // Another's Domain under this id; this one with another's Trust; with a seal of another.
-            foreach (var (document, code) in new[]
-            {
-                (other, RefusalCode.DomainInvalid), (mine with { Trust = other.Trust }, RefusalCode.DomainInvalid), (mine with { Seal = other.Seal }, RefusalCode.TrustStranger),
-                (mine with { Trust = Trust.Of(mine.Trust.Body).With(mine.Trust.Seal!) }, RefusalCode.TrustQuorum),
-            })
+            foreach (
+                var (document, code) in new[]
+                {
+                    (other, RefusalCode.DomainInvalid),
+                    (mine with { Trust = other.Trust }, RefusalCode.DomainInvalid),
+                    (mine with { Seal = other.Seal }, RefusalCode.TrustStranger),
+                    (mine with { Trust = Trust.Of(mine.Trust.Body).With(mine.Trust.Seal!) }, RefusalCode.TrustQuorum),
+                }
+            )
             {
                 var status = (await client.Trusts.GetDomainAsync(ids[0], Cancellation)).Value;
-                liar.Lies[nameof(ITrustGrid.GetDomainAsync)] = () => Task.FromResult<Outcome<DomainStatus>>(status with { Document = document.ToBytes() });
+                liar.Lies[nameof(ITrustGrid.GetDomainAsync)] = () =>
+                    Task.FromResult<Outcome<DomainStatus>>(status with { Document = document.ToBytes() });
                 Assert.Equal(code, (await deceived.GetAsync(ids[0], Cancellation)).Code());
             }
 
@@ -205,7 +244,13 @@ public sealed class DomainGridTests(TrustGridFixture fixture) : IClassFixture<Tr
             using var fileKey = SecretBytes.Random(FileKeyWrap.KeyLength);
             var stranger = (await client.Trusts.GetSessionKeyAsync(TrustGridFixture.Node(2), Cancellation)).Value;
             var own = (await client.Trusts.GetSessionKeyAsync(TrustGridFixture.Node(1), Cancellation)).Value;
-            foreach (var (key, code) in new[] { (stranger, RefusalCode.TrustStranger), (own with { Signature = stranger.Signature }, RefusalCode.CallInvalid) })
+            foreach (
+                var (key, code) in new[]
+                {
+                    (stranger, RefusalCode.TrustStranger),
+                    (own with { Signature = stranger.Signature }, RefusalCode.CallInvalid),
+                }
+            )
             {
                 liar.Lies[nameof(ITrustGrid.GetSessionKeyAsync)] = () => Task.FromResult<Outcome<SessionKeyStatus>>(key);
                 liar.Lies[nameof(ITrustGrid.CallDomainAsync)] = () => throw new InvalidOperationException("a secret left");

@@ -11,7 +11,8 @@ public class RecordingProxy : DispatchProxy
 
     protected override object? Invoke(MethodInfo? targetMethod, object?[]? args)
     {
-        if (args?.OfType<DomainCall>().FirstOrDefault() is { } call) Last = call;
+        if (args?.OfType<DomainCall>().FirstOrDefault() is { } call)
+            Last = call;
         return targetMethod!.Invoke(Inner, args);
     }
 }

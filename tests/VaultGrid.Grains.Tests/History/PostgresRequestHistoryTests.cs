@@ -21,11 +21,17 @@ public sealed class PostgresRequestHistoryTests : RequestHistoryTests, IAsyncDis
         return new PostgresRequestHistory(_source, new GridStateSerializer(GrainAssemblies.All));
     }
 
-    internal override async Task FillAsync(int rows) => await RunAsync(string.Create(CultureInfo.InvariantCulture, $"""
-        INSERT INTO request_cluster SELECT 9, i + 1000 FROM generate_series(1, {rows}) i;
-        INSERT INTO request_customer SELECT 'acme', i + 1000 FROM generate_series(1, {rows}) i;
-        ANALYZE request_cluster, request_customer
-        """));
+    internal override async Task FillAsync(int rows) =>
+        await RunAsync(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"""
+                INSERT INTO request_cluster SELECT 9, i + 1000 FROM generate_series(1, {rows}) i;
+                INSERT INTO request_customer SELECT 'acme', i + 1000 FROM generate_series(1, {rows}) i;
+                ANALYZE request_cluster, request_customer
+                """
+            )
+        );
 
     // Rows that were read because no index led past them.
     internal override async Task<long> ReadWhileAsync(Func<Task> change)
@@ -39,7 +45,12 @@ public sealed class PostgresRequestHistoryTests : RequestHistoryTests, IAsyncDis
     private async Task<long> ReadAsync()
     {
         await RunAsync("SELECT pg_stat_force_next_flush()");
-        return (long)(await RunAsync("SELECT sum(seq_tup_read)::bigint FROM pg_stat_user_tables WHERE relname IN ('request_cluster', 'request_customer')"))!;
+        return (long)
+            (
+                await RunAsync(
+                    "SELECT sum(seq_tup_read)::bigint FROM pg_stat_user_tables WHERE relname IN ('request_cluster', 'request_customer')"
+                )
+            )!;
     }
 
     private async Task<object?> RunAsync(string sql)

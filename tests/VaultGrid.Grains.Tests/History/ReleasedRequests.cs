@@ -24,11 +24,25 @@ internal static class ReleasedRequests
     public static async Task StoreAsReleasedAsync(this VaultSite site, RequestId request)
     {
         var record = await site.Service<IRequestHistory>().FindAsync(request, VaultSite.Cancellation);
-        await site.Service<IServiceProvider>().GetRequiredKeyedService<IGrainStorage>(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME).WriteStateAsync(
-            "request",
-            GrainId.Create("approvalrequest", request.ToString()),
-            new GrainState<ApprovalRequestState>(new ApprovalRequestState { Report = record.Report, Approvals = record.Approvals, Tried = record.Tried }));
-        Assert.NotNull(await site.SqlAsync($"UPDATE request_history SET papers = NULL, version = {record.Report!.Changed.UtcTicks} WHERE request_id = '{request.Value}' RETURNING position"));
+        await site.Service<IServiceProvider>()
+            .GetRequiredKeyedService<IGrainStorage>(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME)
+            .WriteStateAsync(
+                "request",
+                GrainId.Create("approvalrequest", request.ToString()),
+                new GrainState<ApprovalRequestState>(
+                    new ApprovalRequestState
+                    {
+                        Report = record.Report,
+                        Approvals = record.Approvals,
+                        Tried = record.Tried,
+                    }
+                )
+            );
+        Assert.NotNull(
+            await site.SqlAsync(
+                $"UPDATE request_history SET papers = NULL, version = {record.Report!.Changed.UtcTicks} WHERE request_id = '{request.Value}' RETURNING position"
+            )
+        );
     }
 
     /// <summary>The first value of a statement in the silo's database, of whichever kind.</summary>

@@ -36,8 +36,7 @@ public abstract class RequestHistoryTests
             var page = (await history.ListAsync(new HistoryQuery(after, 500, null, null, null), Cancellation)).Value;
             seen.AddRange(page.Requests.Select(request => request.RequestId));
             after = page.Next;
-        }
-        while (after is not null);
+        } while (after is not null);
         Assert.Equal(Count, seen.Count);
         Assert.Equal(Count, seen.Distinct().Count());
 
@@ -52,7 +51,15 @@ public abstract class RequestHistoryTests
     public async Task Ids_of_the_past_of_now_and_of_the_far_future_are_found_at_once_and_after_a_restart()
     {
         var history = await OpenAsync();
-        RequestReport[] reports = [.. ((int[])[0, -1000, 1, 89, 91, 100_000, -1]).Select(days => Report(days) with { RequestId = new(Guid.CreateVersion7(DateTimeOffset.UtcNow.AddDays(days))) })];
+        RequestReport[] reports =
+        [
+            .. ((int[])[0, -1000, 1, 89, 91, 100_000, -1]).Select(days =>
+                Report(days) with
+                {
+                    RequestId = new(Guid.CreateVersion7(DateTimeOffset.UtcNow.AddDays(days))),
+                }
+            ),
+        ];
         foreach (var report in reports)
         {
             Assert.Null((await history.FindAsync(report.RequestId, Cancellation)).Report);
@@ -61,7 +68,8 @@ public abstract class RequestHistoryTests
         }
 
         history = await UpgradeAsync();
-        foreach (var report in reports) Assert.Equal(report.Hash, (await history.FindAsync(report.RequestId, Cancellation)).Report?.Hash);
+        foreach (var report in reports)
+            Assert.Equal(report.Hash, (await history.FindAsync(report.RequestId, Cancellation)).Report?.Hash);
     }
 
     [Fact]
@@ -71,7 +79,14 @@ public abstract class RequestHistoryTests
         for (var i = 0; i < 60; i++)
         {
             await PutAsync(
-                history, Report(i) with { Cluster = new ClusterId((uint)((i % 2) + 1)), State = (RequestState)(i % 3), Caller = $"caller {i % 5}" });
+                history,
+                Report(i) with
+                {
+                    Cluster = new ClusterId((uint)((i % 2) + 1)),
+                    State = (RequestState)(i % 3),
+                    Caller = $"caller {i % 5}",
+                }
+            );
         }
 
         Assert.Equal(30, await CountAsync(history, new HistoryQuery(null, 100, new ClusterId(1), null, null)));
@@ -85,17 +100,24 @@ public abstract class RequestHistoryTests
     public async Task A_request_of_several_clusters_stands_under_each_of_them_in_its_place_once()
     {
         var history = await OpenAsync();
-        for (var i = 0; i < 40; i++) await PutAsync(history, OfSeveral(i));
+        for (var i = 0; i < 40; i++)
+            await PutAsync(history, OfSeveral(i));
 
         // Written anew, as every request is whose state moves: nothing is listed twice.
         await PutAsync(history, OfSeveral(3) with { State = RequestState.Done, Changed = Start.AddSeconds(1) });
 
         Assert.Equal(Numbers(i => i % 4 is 0 or 1), await PagedAsync(history, new HistoryQuery(null, 3, new ClusterId(1), null, null)));
-        Assert.Equal(Numbers(i => i % 4 is 1 or 2 or 3), await PagedAsync(history, new HistoryQuery(null, 7, new ClusterId(2), null, null)));
+        Assert.Equal(
+            Numbers(i => i % 4 is 1 or 2 or 3),
+            await PagedAsync(history, new HistoryQuery(null, 7, new ClusterId(2), null, null))
+        );
         Assert.Equal(Numbers(i => i % 4 is 1 or 3), await PagedAsync(history, new HistoryQuery(null, 1, new ClusterId(3), null, null)));
         Assert.Equal([3], await PagedAsync(history, new HistoryQuery(null, 10, new ClusterId(3), RequestState.Done, null)));
         Assert.Empty(await PagedAsync(history, new HistoryQuery(null, 10, new ClusterId(4), null, null)));
-        Assert.Equal(Numbers(i => i % 4 is 0 or 1 or 3), await PagedAsync(history, new HistoryQuery(null, 4, null, null, null) { Among = [new ClusterId(1), new ClusterId(3)] }));
+        Assert.Equal(
+            Numbers(i => i % 4 is 0 or 1 or 3),
+            await PagedAsync(history, new HistoryQuery(null, 4, null, null, null) { Among = [new ClusterId(1), new ClusterId(3)] })
+        );
         Assert.Equal(20, (await history.ListOpenAsync(new ClusterId(1), DateTimeOffset.MaxValue, 100, Cancellation)).Count);
         Assert.Equal(19, (await history.ListOpenAsync(new ClusterId(3), DateTimeOffset.MaxValue, 100, Cancellation)).Count);
     }
@@ -104,7 +126,8 @@ public abstract class RequestHistoryTests
     public async Task Rows_of_a_program_of_before_stand_under_each_of_their_clusters_too()
     {
         var history = await OpenAsync();
-        for (var i = 0; i < 8; i++) await PutAsync(history, OfSeveral(i));
+        for (var i = 0; i < 8; i++)
+            await PutAsync(history, OfSeveral(i));
         history = await UpgradeAsync();
         Assert.Equal([7, 5, 3, 1], await PagedAsync(history, new HistoryQuery(null, 10, new ClusterId(3), null, null)));
         await PutAsync(history, OfSeveral(9));
@@ -115,12 +138,25 @@ public abstract class RequestHistoryTests
     public async Task A_customer_s_requests_are_those_that_were_so_when_they_were_filed()
     {
         var history = await OpenAsync();
-        for (var i = 0; i < 40; i++) await PutAsync(history, OfSeveral(i) with { Customers = i % 3 == 0 ? ["acme", "zenith"] : i % 3 == 1 ? ["acme"] : [] });
+        for (var i = 0; i < 40; i++)
+            await PutAsync(
+                history,
+                OfSeveral(i) with
+                {
+                    Customers =
+                        i % 3 == 0 ? ["acme", "zenith"]
+                        : i % 3 == 1 ? ["acme"]
+                        : [],
+                }
+            );
         await PutAsync(history, OfSeveral(1) with { Customers = ["acme"], State = RequestState.Done, Changed = Start.AddSeconds(1) });
 
         Assert.Equal(Numbers(i => i % 3 is 0), await PagedAsync(history, new HistoryQuery(null, 4, null, null, null, "zenith")));
         Assert.Equal(Numbers(i => i % 3 is 0 or 1), await PagedAsync(history, new HistoryQuery(null, 4, null, null, null, "acme")));
-        Assert.Equal(Numbers(i => i % 3 is 0 && i % 4 is 1 or 3), await PagedAsync(history, new HistoryQuery(null, 4, new ClusterId(3), null, null, "zenith")));
+        Assert.Equal(
+            Numbers(i => i % 3 is 0 && i % 4 is 1 or 3),
+            await PagedAsync(history, new HistoryQuery(null, 4, new ClusterId(3), null, null, "zenith"))
+        );
         Assert.Empty(await PagedAsync(history, new HistoryQuery(null, 4, null, null, null, "acme' OR '1'='1")));
     }
 
@@ -130,7 +166,13 @@ public abstract class RequestHistoryTests
         var history = await OpenAsync();
         await PutAsync(history, Report(1));
         await PutAsync(history, Report(2));
-        var done = Report(1) with { State = RequestState.Done, Changed = Start.AddSeconds(5), Request = new byte[] { 1 }, Document = new byte[] { 2 } };
+        var done = Report(1) with
+        {
+            State = RequestState.Done,
+            Changed = Start.AddSeconds(5),
+            Request = new byte[] { 1 },
+            Document = new byte[] { 2 },
+        };
         await PutAsync(history, done);
 
         var page = (await history.ListAsync(new HistoryQuery(null, 10, null, null, null), Cancellation)).Value;
@@ -148,13 +190,35 @@ public abstract class RequestHistoryTests
         for (var round = 0; round < 2; round++)
         {
             var read = await history.FindAsync(report.RequestId, Cancellation);
-            var rivals = Enumerable.Range(0, 4).Select(number => read with { Report = report, Tried = node, Approvals = read.Approvals.Add(new GivenApproval(new[] { (byte)number }, default)) });
+            var rivals = Enumerable
+                .Range(0, 4)
+                .Select(number =>
+                    read with
+                    {
+                        Report = report,
+                        Tried = node,
+                        Approvals = read.Approvals.Add(new GivenApproval(new[] { (byte)number }, default)),
+                    }
+                );
             var written = Assert.Single((await Task.WhenAll(rivals.Select(history.SaveAsync))).OfType<RequestRecord>());
-            Assert.Null(await history.SaveAsync(read with { Report = report with { State = RequestState.Done, Key = Key, Signature = Signature() } }));
+            Assert.Null(
+                await history.SaveAsync(
+                    read with
+                    {
+                        Report = report with { State = RequestState.Done, Key = Key, Signature = Signature() },
+                    }
+                )
+            );
 
             var found = await history.FindAsync(report.RequestId, Cancellation);
-            Assert.Equal((written.Version, node, 1, 2 << 20), (found.Version, found.Tried, found.Report!.Request.Length, found.Report.Document.Length));
-            Assert.Equal(written.Approvals.Select(given => given.Certificate.Span[0]), found.Approvals.Select(given => given.Certificate.Span[0]));
+            Assert.Equal(
+                (written.Version, node, 1, 2 << 20),
+                (found.Version, found.Tried, found.Report!.Request.Length, found.Report.Document.Length)
+            );
+            Assert.Equal(
+                written.Approvals.Select(given => given.Certificate.Span[0]),
+                found.Approvals.Select(given => given.Certificate.Span[0])
+            );
         }
 
         Assert.Equal(0, await history.CountSignaturesAsync(report.Cluster, Key, Cancellation));
@@ -170,7 +234,9 @@ public abstract class RequestHistoryTests
         Assert.Equal(0, await history.CountSignaturesAsync(cluster, Key, Cancellation));
         await PutAsync(history, signed);
         await PutAsync(history, signed);
-        await Task.WhenAll(Enumerable.Range(2, 99).Select(number => PutAsync(history, signed with { RequestId = Report(number).RequestId })));
+        await Task.WhenAll(
+            Enumerable.Range(2, 99).Select(number => PutAsync(history, signed with { RequestId = Report(number).RequestId }))
+        );
         Assert.Equal(100, await history.CountSignaturesAsync(cluster, Key, Cancellation));
         Assert.Equal(0, await history.CountSignaturesAsync(new ClusterId(2), Key, Cancellation));
     }
@@ -179,7 +245,15 @@ public abstract class RequestHistoryTests
     public async Task Open_requests_are_found_by_their_expiry()
     {
         var history = await OpenAsync();
-        for (var i = 0; i < 10; i++) await PutAsync(history, Report(i) with { Expires = Start.AddMinutes(10 - i), State = i == 9 ? RequestState.Done : RequestState.Open });
+        for (var i = 0; i < 10; i++)
+            await PutAsync(
+                history,
+                Report(i) with
+                {
+                    Expires = Start.AddMinutes(10 - i),
+                    State = i == 9 ? RequestState.Done : RequestState.Open,
+                }
+            );
         var late = await history.ListOpenAsync(new ClusterId(1), Start.AddMinutes(4), 10, Cancellation);
         Assert.Equal([Report(8).RequestId, Report(7).RequestId], late);
         Assert.Equal(9, (await history.ListOpenAsync(new ClusterId(1), DateTimeOffset.MaxValue, 100, Cancellation)).Count);
@@ -196,7 +270,10 @@ public abstract class RequestHistoryTests
     public async Task A_page_that_is_none_is_refused(string? after, int limit)
     {
         var history = await OpenAsync();
-        Assert.Equal(RefusalCode.PageInvalid, (await history.ListAsync(new HistoryQuery(after, limit, null, null, null), Cancellation)).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.PageInvalid,
+            (await history.ListAsync(new HistoryQuery(after, limit, null, null, null), Cancellation)).Refusal?.Code
+        );
     }
 
     [Fact]
@@ -204,14 +281,25 @@ public abstract class RequestHistoryTests
     {
         var history = await OpenAsync();
         for (var i = 0; i < 20; i++)
-            await PutAsync(history, OfSeveral(i) with { Expires = Start.AddDays(i), State = RequestState.Done, Signature = Signature(), Key = Key, Customers = ["acme"] });
+            await PutAsync(
+                history,
+                OfSeveral(i) with
+                {
+                    Expires = Start.AddDays(i),
+                    State = RequestState.Done,
+                    Signature = Signature(),
+                    Key = Key,
+                    Customers = ["acme"],
+                }
+            );
         var signed = await history.CountSignaturesAsync(new ClusterId(1), Key, Cancellation);
         Assert.Empty(await history.ListExpiredAsync(Start, 100, Cancellation));
         Assert.Equal(3, (await history.ListExpiredAsync(Start.AddDays(15), 3, Cancellation)).Count);
         var old = await history.ListExpiredAsync(Start.AddDays(15), 100, Cancellation);
         Assert.Equal(Enumerable.Range(0, 15).Select(number => Report(number).RequestId), old);
 
-        foreach (var request in old) await history.RemoveAsync(request, Cancellation);
+        foreach (var request in old)
+            await history.RemoveAsync(request, Cancellation);
         Assert.Equal([19, 18, 17, 16, 15], await PagedAsync(history, new HistoryQuery(null, 2, null, null, null)));
         Assert.Equal([19, 17, 15], await PagedAsync(history, new HistoryQuery(null, 10, new ClusterId(3), null, null)));
         Assert.Equal(signed, await history.CountSignaturesAsync(new ClusterId(1), Key, Cancellation));
@@ -231,16 +319,18 @@ public abstract class RequestHistoryTests
     private static async Task PutAsync(IRequestHistory history, RequestReport report) =>
         Assert.NotNull(await history.SaveAsync(await history.FindAsync(report.RequestId, Cancellation) with { Report = report }));
 
-    private static async Task<int> CountAsync(IRequestHistory history, HistoryQuery query) => (await history.ListAsync(query, Cancellation)).Value.Requests.Length;
+    private static async Task<int> CountAsync(IRequestHistory history, HistoryQuery query) =>
+        (await history.ListAsync(query, Cancellation)).Value.Requests.Length;
 
     // Of cluster 1, of 1, 2 and 3, of 2, and of 2 and 3.
-    private static RequestReport OfSeveral(int number) => (number % 4) switch
-    {
-        0 => Report(number),
-        1 => Report(number) with { Clusters = [new ClusterId(1), new ClusterId(2), new ClusterId(3)] },
-        2 => Report(number) with { Cluster = new ClusterId(2) },
-        _ => Report(number) with { Cluster = new ClusterId(2), Clusters = [new ClusterId(2), new ClusterId(3)] },
-    };
+    private static RequestReport OfSeveral(int number) =>
+        (number % 4) switch
+        {
+            0 => Report(number),
+            1 => Report(number) with { Clusters = [new ClusterId(1), new ClusterId(2), new ClusterId(3)] },
+            2 => Report(number) with { Cluster = new ClusterId(2) },
+            _ => Report(number) with { Cluster = new ClusterId(2), Clusters = [new ClusterId(2), new ClusterId(3)] },
+        };
 
     private static IEnumerable<int> Numbers(Func<int, bool> wanted) => Enumerable.Range(0, 40).Where(wanted).Reverse();
 
@@ -255,8 +345,7 @@ public abstract class RequestHistoryTests
             var page = (await history.ListAsync(query with { After = after }, Cancellation)).Value;
             seen.AddRange(page.Requests.Select(request => known[request.RequestId]));
             after = page.Next;
-        }
-        while (after is not null);
+        } while (after is not null);
         return seen;
     }
 

@@ -24,7 +24,10 @@ public sealed class RequestRecordTests
         await site.StoreAsReleasedAsync(signed.Id);
         await site.StoreAsReleasedAsync(open.Request.Id);
 
-        Assert.Equal(open.Utf8.ToArray(), (await site.Grid.GetRequestAsync(open.Request.Id, VaultSite.Cancellation)).Value.Request!.Value.ToArray());
+        Assert.Equal(
+            open.Utf8.ToArray(),
+            (await site.Grid.GetRequestAsync(open.Request.Id, VaultSite.Cancellation)).Value.Request!.Value.ToArray()
+        );
         Assert.Equal(RefusalCode.RequestConflict, (await site.ExecuteAsync(signed with { Purpose = "another" })).Code());
         Assert.Equal(done.Changed, (await site.ExecuteAsync(signed)).EnsureDone().Changed);
         Assert.Equal(2, (await site.Grid.ApproveAsync(open.Request.Id, site.Approve(open, 1), VaultSite.Cancellation)).Value.Approvals);
@@ -39,11 +42,16 @@ public sealed class RequestRecordTests
         var repeated = site.SignRequest();
         var (submission, approvals) = site.Approved(repeated);
         var filed = site.Grid.SubmitAsync(submission, VaultSite.Cancellation);
-        var answers = await Task.WhenAll(Enumerable.Range(0, 16).Select(_ => site.Grid.ExecuteApprovedAsync(submission, approvals, VaultSite.Cancellation)));
+        var answers = await Task.WhenAll(
+            Enumerable.Range(0, 16).Select(_ => site.Grid.ExecuteApprovedAsync(submission, approvals, VaultSite.Cancellation))
+        );
         Assert.Null((await filed).Refusal);
         Assert.Single(answers.DistinctBy(answer => answer.EnsureDone().Changed));
         _ = (await site.Grid.GetAuditLogAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value;
-        Assert.Single((await site.Grid.ListAuditAsync(VaultSite.Cluster, new PageQuery { Limit = 100 }, VaultSite.Cancellation)).Value.Items, entry => entry.Request == answers[0].Value.Hash);
+        Assert.Single(
+            (await site.Grid.ListAuditAsync(VaultSite.Cluster, new PageQuery { Limit = 100 }, VaultSite.Cancellation)).Value.Items,
+            entry => entry.Request == answers[0].Value.Hash
+        );
 
         RequestDesk[] desks = [DeskAt(site, 1), DeskAt(site, 2)];
         for (var round = 1; round <= 20; round++)
@@ -51,7 +59,10 @@ public sealed class RequestRecordTests
             var request = site.SignRequest(round);
             var command = Command(site, request);
             var racing = Task.WhenAll(desks.Select(desk => desk.ExecuteApprovedAsync(request.Id, command, VaultSite.Cancellation)));
-            if (round % 2 == 0) Assert.Null((await site.Grid.SubmitAsync(new RequestSubmission(command.Submission.Request), VaultSite.Cancellation)).Refusal);
+            if (round % 2 == 0)
+                Assert.Null(
+                    (await site.Grid.SubmitAsync(new RequestSubmission(command.Submission.Request), VaultSite.Cancellation)).Refusal
+                );
             var told = Assert.Single((await racing).Select(answer => answer.ToOutcome().Value.Changed).Distinct());
             Assert.Equal(told, (await site.Grid.GetRequestAsync(request.Id, VaultSite.Cancellation)).EnsureDone().Changed);
         }
@@ -67,9 +78,12 @@ public sealed class RequestRecordTests
             """
             CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE disk_full; END $$;
             CREATE CONSTRAINT TRIGGER at_commit AFTER INSERT ON request_history INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION fail()
-            """);
+            """
+        );
         var requests = Enumerable.Range(0, 8).Select(number => site.SignRequest(number)).ToList();
-        Assert.All(await Task.WhenAll(requests.Select(request => site.ExecuteAsync(request))), answer => Assert.Equal(RefusalCode.GridUnavailable, answer.Code()));
+        Assert.All(await Task.WhenAll(requests.Select(request => site.ExecuteAsync(request))), answer =>
+            Assert.Equal(RefusalCode.GridUnavailable, answer.Code())
+        );
         await site.SqlAsync("DROP TRIGGER at_commit ON request_history");
         Assert.All(await Task.WhenAll(requests.Select(request => site.ExecuteAsync(request))), answer => answer.EnsureDone());
         Assert.Equal(8, await SignaturesAsync(site));
@@ -85,22 +99,40 @@ public sealed class RequestRecordTests
         var policy = site.Admins.KeyPolicy() with
         {
             Algorithms = [SigningAlgorithm.EthereumTransaction],
-            Rules = PolicyRules.Create(
-                [PolicyRule.Understand("permit transfer to clients total 2.2 ETH in 1d with 1 of desk").Value],
-                [PolicyToken.TryParse("eip155:1/coin ETH 18", out var coin) ? coin : throw new FormatException()],
-                [NamedAddress.TryParse($"clients {Client}", out var client) ? client : throw new FormatException()],
-                [ApproverGroup.TryParse("desk 1 2", out var desk) ? desk : throw new FormatException()]).Value,
+            Rules = PolicyRules
+                .Create(
+                    [PolicyRule.Understand("permit transfer to clients total 2.2 ETH in 1d with 1 of desk").Value],
+                    [PolicyToken.TryParse("eip155:1/coin ETH 18", out var coin) ? coin : throw new FormatException()],
+                    [NamedAddress.TryParse($"clients {Client}", out var client) ? client : throw new FormatException()],
+                    [ApproverGroup.TryParse("desk 1 2", out var desk) ? desk : throw new FormatException()]
+                )
+                .Value,
         };
         var key = (await site.ExecuteAsync(site.Admins.CreateKey(policy), policy.ToUtf8())).EnsureDone().Key!.Value;
         var first = Pay(0);
         var (command, desks) = (Command(site, first), new[] { DeskAt(site, 1), DeskAt(site, 2) });
-        Assert.All(await Task.WhenAll(desks.Select(silo => silo.ExecuteApprovedAsync(first.Id, command, VaultSite.Cancellation))), answer => Assert.Null(answer.Refusal));
+        Assert.All(await Task.WhenAll(desks.Select(silo => silo.ExecuteApprovedAsync(first.Id, command, VaultSite.Cancellation))), answer =>
+            Assert.Null(answer.Refusal)
+        );
         (await site.ExecuteAsync(Pay(1))).EnsureDone();
 
-        SignRequest Pay(ulong nonce) => site.Admins.Sign(key, policy, new SigningSubject.EthereumTransaction(new Eip1559Transaction
-        {
-            ChainId = 1, Nonce = nonce, GasLimit = 21000, To = EthereumAddress.Parse(Client).Value, Value = (UInt256)1_000_000_000_000_000_000UL, MaxFeePerGas = 100, MaxPriorityFeePerGas = 1,
-        }.EncodeUnsigned()));
+        SignRequest Pay(ulong nonce) =>
+            site.Admins.Sign(
+                key,
+                policy,
+                new SigningSubject.EthereumTransaction(
+                    new Eip1559Transaction
+                    {
+                        ChainId = 1,
+                        Nonce = nonce,
+                        GasLimit = 21000,
+                        To = EthereumAddress.Parse(Client).Value,
+                        Value = (UInt256)1_000_000_000_000_000_000UL,
+                        MaxFeePerGas = 100,
+                        MaxPriorityFeePerGas = 1,
+                    }.EncodeUnsigned()
+                )
+            );
     }
 
     [Fact]
@@ -124,25 +156,36 @@ public sealed class RequestRecordTests
         await site.Grid.SubmitAsync(site.Approved(stuck).Submission, VaultSite.Cancellation);
         await using var session = await site.Service<NpgsqlDataSource>().OpenConnectionAsync(VaultSite.Cancellation);
         await using var transaction = await session.BeginTransactionAsync(VaultSite.Cancellation);
-        await using (var hold = new NpgsqlCommand("SELECT 1 FROM request_history FOR UPDATE", session)) await hold.ExecuteNonQueryAsync(VaultSite.Cancellation);
+        await using (var hold = new NpgsqlCommand("SELECT 1 FROM request_history FOR UPDATE", session))
+            await hold.ExecuteNonQueryAsync(VaultSite.Cancellation);
         var waiting = site.ExecuteAsync(stuck);
-        await VaultSite.UntilAsync("it waits", async () => await site.SqlAsync("SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'") is not null);
+        await VaultSite.UntilAsync("it waits", async () =>
+            await site.SqlAsync("SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'")
+                is not null
+        );
         (await site.ExecuteAsync(site.SignRequest(2))).EnsureDone();
         await transaction.RollbackAsync(VaultSite.Cancellation);
         (await waiting).EnsureDone();
     }
 
     // The desk of a silo that has one node's enclave.
-    private static RequestDesk DeskAt(VaultSite site, uint node) => ActivatorUtilities.CreateInstance<RequestDesk>(
-        site.Service<IServiceProvider>(), new HolderBook(new OneAttachment(site.Service<IEnclaveAttachments>(), node), TimeProvider.System));
+    private static RequestDesk DeskAt(VaultSite site, uint node) =>
+        ActivatorUtilities.CreateInstance<RequestDesk>(
+            site.Service<IServiceProvider>(),
+            new HolderBook(new OneAttachment(site.Service<IEnclaveAttachments>(), node), TimeProvider.System)
+        );
 
     private static ExecuteRequest Command(VaultSite site, Request request)
     {
         var (submission, approvals) = site.Approved(request);
-        return new(new SubmitRequest(submission.Request, default, VaultSite.Caller), [.. approvals.Select(given => new GivenApproval(given.Certificate, given.Signature))]);
+        return new(
+            new SubmitRequest(submission.Request, default, VaultSite.Caller),
+            [.. approvals.Select(given => new GivenApproval(given.Certificate, given.Signature))]
+        );
     }
 
-    private static async Task<long> SignaturesAsync(VaultSite site) => (await site.Grid.GetKeyAsync(VaultSite.Cluster, VaultSite.Treasury, VaultSite.Cancellation)).Value.Signatures;
+    private static async Task<long> SignaturesAsync(VaultSite site) =>
+        (await site.Grid.GetKeyAsync(VaultSite.Cluster, VaultSite.Treasury, VaultSite.Cancellation)).Value.Signatures;
 
     private sealed class OneAttachment(IEnclaveAttachments all, uint index) : IEnclaveAttachments
     {

@@ -13,7 +13,12 @@ public sealed class RetentionTests
         await using var site = await VaultSite.StartWithKeyAsync(2);
         var done = (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
         using var retention = new HistoryRetention(
-            site.Grains, site.Service<IRequestHistory>(), TimeSpan.FromDays(1), TimeProvider.System, NullLogger<HistoryRetention>.Instance);
+            site.Grains,
+            site.Service<IRequestHistory>(),
+            TimeSpan.FromDays(1),
+            TimeProvider.System,
+            NullLogger<HistoryRetention>.Instance
+        );
         Assert.Equal(0, await retention.RemoveAsync(DateTimeOffset.UtcNow, VaultSite.Cancellation));
         Assert.Null((await site.Grid.GetRequestAsync(done.RequestId, VaultSite.Cancellation)).Refusal);
 
@@ -36,10 +41,17 @@ public sealed class RetentionTests
         await using var site = await VaultSite.StartWithKeyAsync(1, onPostgres ? [VaultSite.OnPostgres] : []);
         var done = (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
         await site.StoreAsReleasedAsync(done.RequestId);
-        var states = onPostgres ? "SELECT count(*) FROM OrleansStorage WHERE GrainTypeString = 'request'" : "SELECT count(*) FROM grain_state WHERE name = 'request'";
+        var states = onPostgres
+            ? "SELECT count(*) FROM OrleansStorage WHERE GrainTypeString = 'request'"
+            : "SELECT count(*) FROM grain_state WHERE name = 'request'";
         Assert.Equal(1L, await site.SqlAsync(states));
         using var retention = new HistoryRetention(
-            site.Grains, site.Service<IRequestHistory>(), TimeSpan.FromDays(1), TimeProvider.System, NullLogger<HistoryRetention>.Instance);
+            site.Grains,
+            site.Service<IRequestHistory>(),
+            TimeSpan.FromDays(1),
+            TimeProvider.System,
+            NullLogger<HistoryRetention>.Instance
+        );
         Assert.InRange(await retention.RemoveAsync(done.Expires.AddDays(8), VaultSite.Cancellation), 1, 10);
         Assert.Equal(0L, await site.SqlAsync(states));
         Assert.Equal(0L, await site.SqlAsync("SELECT count(*) FROM request_history"));
@@ -53,8 +65,16 @@ public sealed class RetentionTests
         var sound = (await site.ExecuteAsync(site.SignRequest(1))).EnsureDone();
         await site.SqlAsync($"UPDATE request_history SET papers = x'7b' WHERE request_id = '{damaged.RequestId.Value}'");
         using var retention = new HistoryRetention(
-            site.Grains, site.Service<IRequestHistory>(), TimeSpan.FromDays(1), TimeProvider.System, NullLogger<HistoryRetention>.Instance);
+            site.Grains,
+            site.Service<IRequestHistory>(),
+            TimeSpan.FromDays(1),
+            TimeProvider.System,
+            NullLogger<HistoryRetention>.Instance
+        );
         Assert.InRange(await retention.RemoveAsync(sound.Expires.AddDays(8), VaultSite.Cancellation), 1, 10);
-        Assert.Equal(damaged.RequestId, Assert.Single((await site.Grid.ListRequestsAsync(new Client.RequestQuery(), VaultSite.Cancellation)).Value.Items).RequestId);
+        Assert.Equal(
+            damaged.RequestId,
+            Assert.Single((await site.Grid.ListRequestsAsync(new Client.RequestQuery(), VaultSite.Cancellation)).Value.Items).RequestId
+        );
     }
 }

@@ -19,7 +19,8 @@ public sealed class SqliteRequestHistoryTests : RequestHistoryTests, IAsyncDispo
 
     public async ValueTask DisposeAsync()
     {
-        if (_history is not null) await _history.DisposeAsync();
+        if (_history is not null)
+            await _history.DisposeAsync();
         _directory.Delete(recursive: true);
     }
 
@@ -50,9 +51,14 @@ public sealed class SqliteRequestHistoryTests : RequestHistoryTests, IAsyncDispo
         await using var database = SqliteDatabase.Open(File);
         foreach (var (table, owner) in ((string, string)[])[("request_cluster", "9"), ("request_customer", "'acme'")])
         {
-            await database.WriteAsync(session => session.Command(
-                $"INSERT INTO {table} WITH RECURSIVE number(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM number WHERE i < $rows) SELECT {owner}, i + 1000 FROM number",
-                ("$rows", rows)).ExecuteNonQuery());
+            await database.WriteAsync(session =>
+                session
+                    .Command(
+                        $"INSERT INTO {table} WITH RECURSIVE number(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM number WHERE i < $rows) SELECT {owner}, i + 1000 FROM number",
+                        ("$rows", rows)
+                    )
+                    .ExecuteNonQuery()
+            );
         }
     }
 
@@ -68,8 +74,11 @@ public sealed class SqliteRequestHistoryTests : RequestHistoryTests, IAsyncDispo
         await _history!.DisposeAsync();
         await using (var database = SqliteDatabase.Open(File))
         {
-            await database.WriteAsync(session => session.Command(
-                $"{ReleasedRequests.OlderTables} UPDATE schema_version SET version = 2 WHERE component = 'request_history'").ExecuteNonQuery());
+            await database.WriteAsync(session =>
+                session
+                    .Command($"{ReleasedRequests.OlderTables} UPDATE schema_version SET version = 2 WHERE component = 'request_history'")
+                    .ExecuteNonQuery()
+            );
         }
 
         return await OpenAsync();

@@ -27,7 +27,9 @@ public sealed class DeployedSettingsTests
     public void A_wrong_setting_of_a_chain_stops_the_silo_and_shows_no_URL(string key, string value, string named)
     {
         using var configuration = new ConfigurationManager();
-        configuration.AddJsonFile(Repository.PathOf("silo-config", "one-silo.json")).AddInMemoryCollection([new($"VaultGrid:Chains:{key}", value)]);
+        configuration
+            .AddJsonFile(Repository.PathOf("silo-config", "one-silo.json"))
+            .AddInMemoryCollection([new($"VaultGrid:Chains:{key}", value)]);
         var message = Assert.Throws<SiloStartException>(() => WalletComposition.ChainsOf(configuration)).Message;
         Assert.Contains(named, message, StringComparison.Ordinal);
         Assert.DoesNotContain("secret", message, StringComparison.Ordinal);
@@ -37,16 +39,20 @@ public sealed class DeployedSettingsTests
     public void What_Kubernetes_mounts_is_read_together_with_what_the_pod_adds()
     {
         // The block under `silo.json: |`, without its indentation.
-        var lines = File.ReadLines(Repository.PathOf("k8s", "cluster", "config.yaml")).SkipWhile(line => !line.Contains("silo.json: |", StringComparison.Ordinal)).Skip(1);
+        var lines = File.ReadLines(Repository.PathOf("k8s", "cluster", "config.yaml"))
+            .SkipWhile(line => !line.Contains("silo.json: |", StringComparison.Ordinal))
+            .Skip(1);
         using var configuration = new ConfigurationManager();
         configuration.AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
-        configuration.AddInMemoryCollection(new Dictionary<string, string?>
-        {
-            ["VaultGrid:Name"] = "vaultgrid-cluster-1-node-2",
-            ["VaultGrid:Membership:Address"] = "10.1.2.3",
-            ["VaultGrid:Enclaves:0:Node"] = "1/2",
-            ["VaultGrid:Enclaves:0:Socket"] = "/run/vaultgrid/enclave.sock",
-        });
+        configuration.AddInMemoryCollection(
+            new Dictionary<string, string?>
+            {
+                ["VaultGrid:Name"] = "vaultgrid-cluster-1-node-2",
+                ["VaultGrid:Membership:Address"] = "10.1.2.3",
+                ["VaultGrid:Enclaves:0:Node"] = "1/2",
+                ["VaultGrid:Enclaves:0:Socket"] = "/run/vaultgrid/enclave.sock",
+            }
+        );
         var options = SiloHost.ReadOptions(configuration);
         Assert.Equal(("postgres", 8080, "1/2"), (options.Storage.Kind, options.Health.Port, options.Enclaves[0].Node));
         Assert.NotEmpty(WalletComposition.ChainsOf(configuration));

@@ -20,7 +20,8 @@ public sealed class KeptUpTests
 
         // Lists live for seven days.
         using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        while (!up.IsCompleted && await LastsUntilAsync(grid) < DateTimeOffset.UtcNow.AddDays(8)) await Task.Delay(100, deadline.Token);
+        while (!up.IsCompleted && await LastsUntilAsync(grid) < DateTimeOffset.UtcNow.AddDays(8))
+            await Task.Delay(100, deadline.Token);
         Assert.False(up.IsCompleted, up.Exception?.InnerException?.Message);
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => up);

@@ -67,17 +67,28 @@ public sealed class PostgresMigrationTests
             Expires = DateTimeOffset.UnixEpoch,
         };
         await history.SaveAsync(new RequestRecord { Report = report });
-        await history.SaveAsync(new RequestRecord { Report = report with { RequestId = RequestId.FromRandom([.. Enumerable.Repeat((byte)1, 16)]), Clusters = [new ClusterId(1), new ClusterId(2)] } });
+        await history.SaveAsync(
+            new RequestRecord
+            {
+                Report = report with
+                {
+                    RequestId = RequestId.FromRandom([.. Enumerable.Repeat((byte)1, 16)]),
+                    Clusters = [new ClusterId(1), new ClusterId(2)],
+                },
+            }
+        );
         await using var fill = source.CreateCommand(
             """
             INSERT INTO request_history (request_id, cluster, state, caller, version, expires, report)
             SELECT gen_random_uuid(), cluster, state, caller, version, expires, report FROM request_history, generate_series(1, @more)
-            """);
+            """
+        );
         fill.CommandTimeout = 0;
         fill.Parameters.Add(new NpgsqlParameter<int>("more", (requests / 2) - 1));
         Assert.Equal(requests - 2, await fill.ExecuteNonQueryAsync(Cancellation));
         await using var place = source.CreateCommand(
-            "INSERT INTO request_cluster SELECT 2, position FROM request_history WHERE length(report) = (SELECT max(length(report)) FROM request_history) ON CONFLICT DO NOTHING");
+            "INSERT INTO request_cluster SELECT 2, position FROM request_history WHERE length(report) = (SELECT max(length(report)) FROM request_history) ON CONFLICT DO NOTHING"
+        );
         place.CommandTimeout = 0;
         await place.ExecuteNonQueryAsync(Cancellation);
     }
@@ -90,7 +101,8 @@ public sealed class PostgresMigrationTests
         await Task.WhenAll(StartAsync(first, "first"), StartAsync(second, "second"));
         foreach (var silo in (WebApplication[])[first, second])
         {
-            var page = await GrainVaultGrid.For(silo.Services.GetRequiredService<IGrainFactory>(), "vaultgrid://client/desk")
+            var page = await GrainVaultGrid
+                .For(silo.Services.GetRequiredService<IGrainFactory>(), "vaultgrid://client/desk")
                 .ListRequestsAsync(new Client.RequestQuery { Cluster = new ClusterId(2), Limit = 10 }, Cancellation);
             Assert.NotNull(page.Value.Next);
             await silo.StopAsync(Cancellation);
@@ -103,15 +115,19 @@ public sealed class PostgresMigrationTests
         }
     }
 
-    private static WebApplication Silo(string name, string connection) => SiloHost.Build(null, new Dictionary<string, string?>
-    {
-        ["VaultGrid:Name"] = name,
-        ["VaultGrid:Storage:Kind"] = "postgres",
-        ["VaultGrid:Storage:Connection"] = connection,
-        ["VaultGrid:Membership:SiloPort"] = FreePort.Take().ToString(CultureInfo.InvariantCulture),
-        ["VaultGrid:Membership:GatewayPort"] = "0",
-        ["VaultGrid:Health:Port"] = "0",
-    });
+    private static WebApplication Silo(string name, string connection) =>
+        SiloHost.Build(
+            null,
+            new Dictionary<string, string?>
+            {
+                ["VaultGrid:Name"] = name,
+                ["VaultGrid:Storage:Kind"] = "postgres",
+                ["VaultGrid:Storage:Connection"] = connection,
+                ["VaultGrid:Membership:SiloPort"] = FreePort.Take().ToString(CultureInfo.InvariantCulture),
+                ["VaultGrid:Membership:GatewayPort"] = "0",
+                ["VaultGrid:Health:Port"] = "0",
+            }
+        );
 
     private static async Task RunAsync(NpgsqlConnection connection, string sql)
     {

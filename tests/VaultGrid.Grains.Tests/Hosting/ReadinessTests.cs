@@ -76,14 +76,16 @@ public sealed class ReadinessTests
     public async Task Whoever_asks_for_clusters_that_do_not_exist_adds_one_door_to_the_metrics_and_not_one_for_each()
     {
         await using var site = await VaultSite.StartAsync(1);
-        for (var cluster = 1u; cluster <= 20; cluster++) await site.Grid.GetClusterAsync(new ClusterId(cluster), Cancellation);
+        for (var cluster = 1u; cluster <= 20; cluster++)
+            await site.Grid.GetClusterAsync(new ClusterId(cluster), Cancellation);
 
         var doors = new HashSet<string>(StringComparer.Ordinal);
         using var meters = new MeterListener
         {
             InstrumentPublished = (instrument, listener) =>
             {
-                if (instrument.Name == "vaultgrid.bridge.calls.underway") listener.EnableMeasurementEvents(instrument);
+                if (instrument.Name == "vaultgrid.bridge.calls.underway")
+                    listener.EnableMeasurementEvents(instrument);
             },
         };
         meters.SetMeasurementEventCallback<int>((_, _, tags, _) => doors.Add((string)tags[0].Value!));

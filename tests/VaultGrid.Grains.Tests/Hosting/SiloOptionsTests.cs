@@ -31,12 +31,17 @@ public sealed class SiloOptionsTests
     [Fact]
     public void A_socket_path_that_the_system_would_cut_is_refused()
     {
-        var fault = Assert.Throws<SiloStartException>(() => SiloHost.Build(null, With("VaultGrid:Enclaves:0:Socket", "/" + new string('s', 107))));
+        var fault = Assert.Throws<SiloStartException>(() =>
+            SiloHost.Build(null, With("VaultGrid:Enclaves:0:Socket", "/" + new string('s', 107)))
+        );
         Assert.Contains("107 bytes", fault.Message, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("VaultGrid:Storage:KeepRequest", "VaultGrid:Storage:KeepRequest is no setting of a silo and is ignored; VaultGrid:Storage has Kind, Directory, Connection, KeepRequests")]
+    [InlineData(
+        "VaultGrid:Storage:KeepRequest",
+        "VaultGrid:Storage:KeepRequest is no setting of a silo and is ignored; VaultGrid:Storage has Kind, Directory, Connection, KeepRequests"
+    )]
     [InlineData("VaultGrid:Enclaves:0:Sockets", "VaultGrid:Enclaves:0:Sockets is no setting")]
     [InlineData("VaultGrid:Health:Ports", "VaultGrid:Health:Ports is no setting")]
     [InlineData("VaultGrid:Membership:Cluster", "VaultGrid:Membership:Cluster is no setting")]
@@ -77,7 +82,14 @@ public sealed class SiloOptionsTests
     {
         var nowhere = Path.Combine(Path.GetTempPath(), $"no-database-{Guid.NewGuid():N}"[..20]);
         await using var silo = SiloHost.Build(
-            null, new Dictionary<string, string?> { ["VaultGrid:Name"] = "test", ["VaultGrid:Storage:Kind"] = "postgres", ["VaultGrid:Storage:Connection"] = $"Host={nowhere}" });
+            null,
+            new Dictionary<string, string?>
+            {
+                ["VaultGrid:Name"] = "test",
+                ["VaultGrid:Storage:Kind"] = "postgres",
+                ["VaultGrid:Storage:Connection"] = $"Host={nowhere}",
+            }
+        );
         var fault = await Assert.ThrowsAsync<SiloStartException>(() => silo.StartAsync(TestContext.Current.CancellationToken));
         Assert.Contains("PostgreSQL database of VaultGrid:Storage:Connection", fault.Message, StringComparison.Ordinal);
     }
@@ -101,7 +113,8 @@ public sealed class SiloOptionsTests
             ["VaultGrid:Enclaves:0:Node"] = "1/1",
             ["VaultGrid:Enclaves:0:Socket"] = "/run/vaultgrid/1-1.sock",
         };
-        if (key.StartsWith("VaultGrid:Enclaves:1", StringComparison.Ordinal)) settings["VaultGrid:Enclaves:1:Socket"] = "/run/vaultgrid/1-2.sock";
+        if (key.StartsWith("VaultGrid:Enclaves:1", StringComparison.Ordinal))
+            settings["VaultGrid:Enclaves:1:Socket"] = "/run/vaultgrid/1-2.sock";
         settings[key] = value;
         return settings;
     }
@@ -110,7 +123,9 @@ public sealed class SiloOptionsTests
 internal static class ConfigurationFiles
 {
     public static Microsoft.Extensions.Configuration.ConfigurationManager WithFile(
-        this Microsoft.Extensions.Configuration.ConfigurationManager configuration, string file)
+        this Microsoft.Extensions.Configuration.ConfigurationManager configuration,
+        string file
+    )
     {
         Microsoft.Extensions.Configuration.JsonConfigurationExtensions.AddJsonFile(configuration, file);
         return configuration;

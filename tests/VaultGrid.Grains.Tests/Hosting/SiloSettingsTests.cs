@@ -38,12 +38,18 @@ public sealed class SiloSettingsTests : IDisposable
     [InlineData($"\"Storage\": {{ \"Kind\": \"postgres\", \"Connection\": \"postgres://u:{Secret}@db/v?sslmode=require\" }}", "is a URL")]
     [InlineData($"\"Storage\": {{ \"Kind\": \"postgres\", \"Connection\": \"Password=a;{Secret}=b\" }}", "a keyword or value")]
     [InlineData($"{Storage}, \"Telemetry\": {{ \"Otlp\": {Url} }}", "VaultGrid:Telemetry:Otlp is an object with Endpoint")]
-    [InlineData($"{Storage}, \"Relay\": {{ \"Membership\": \"Password={Secret}\" }}", "VaultGrid:Relay:Membership is an object with Connection")]
+    [InlineData(
+        $"{Storage}, \"Relay\": {{ \"Membership\": \"Password={Secret}\" }}",
+        "VaultGrid:Relay:Membership is an object with Connection"
+    )]
     [InlineData($"{Storage}, \"Grains\": {{ \"CheckEvery\": {Url} }}", "is not a duration")]
     public void Mistake_in_another_section_is_named_without_its_secret(string settings, string sentence) => AssertNamed(sentence, settings);
 
     [Theory]
-    [InlineData($"\"Tokens\": {{ \"USDC\": {Bridged} }}", $"VaultGrid:Chains:a: USDC is the symbol of the built-in token {NativeUsdc} on chain 137")]
+    [InlineData(
+        $"\"Tokens\": {{ \"USDC\": {Bridged} }}",
+        $"VaultGrid:Chains:a: USDC is the symbol of the built-in token {NativeUsdc} on chain 137"
+    )]
     [InlineData($"\"Tokens\": {{ \"usdc \": {Bridged} }}", $"give {BridgedUsdc} another symbol, such as usdc.e")]
     [InlineData($"\"Tokens\": {{ \"pol\": {Bridged} }}", "the token pol has the symbol of the chain's coin")]
     [InlineData($"\"Tokens\": {{ \"X\": {Bridged}, \"x\": {Bridged} }}", "VaultGrid:Chains:a:Tokens:x:Address stands twice")]

@@ -17,12 +17,19 @@ public sealed class StoppingTests
     {
         using var errors = new Errors();
         (string, string)[] busy = [("VaultGrid:Grains:CheckEvery", "00:00:00.100"), ("VaultGrid:Grains:Sessions:Presign", "64")];
-        await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<ILoggerProvider>(errors), onPostgres ? [.. busy, VaultSite.OnPostgres] : busy);
+        await using var site = await VaultSite.StartClustersAsync(
+            2,
+            1,
+            services => services.AddSingleton<ILoggerProvider>(errors),
+            onPostgres ? [.. busy, VaultSite.OnPostgres] : busy
+        );
         var key = await site.DealAsync(2);
         for (var round = 0; round < Soak.Cases(15); round++)
         {
-            if (round > 0) await site.StartSiloAsync();
-            foreach (var cluster in key.Threshold!.Clusters) _ = (await site.Grid.SynchroniseAsync(cluster, VaultSite.Cancellation)).Value;
+            if (round > 0)
+                await site.StartSiloAsync();
+            foreach (var cluster in key.Threshold!.Clusters)
+                _ = (await site.Grid.SynchroniseAsync(cluster, VaultSite.Cancellation)).Value;
             (await site.ExecuteAsync(site.SignTogether(key, round))).EnsureDone();
             var pulling = PullAsync(site.Grains.GetGrain<IAuditLogGrain>(VaultSite.Cluster.ToString()));
             await site.StopSiloAsync();
@@ -37,11 +44,15 @@ public sealed class StoppingTests
         var gateways = new TrippedGateways();
         await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<IClusterGateways>(gateways));
         await site.DealAsync(2);
-        var (reached, stopping) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), site.Service<IHostApplicationLifetime>().ApplicationStopping);
+        var (reached, stopping) = (
+            new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously),
+            site.Service<IHostApplicationLifetime>().ApplicationStopping
+        );
         gateways.Before = async (_, _, _) =>
         {
             reached.TrySetResult();
-            await Task.Delay(Timeout.Infinite, stopping).ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(Timeout.Infinite, stopping)
+                .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
             return new Refusal(RefusalCode.EnclaveDetached, "the silo stops");
         };
         _ = (await site.Grid.StartKeyAuditAsync(VaultSite.Cluster, new KeyAuditOrder(true), VaultSite.Cancellation)).Value;
@@ -56,7 +67,8 @@ public sealed class StoppingTests
     // As the checks do, but without a pause, so that the stop finds it under way.
     private static async Task PullAsync(IAuditLogGrain log)
     {
-        while (true) await log.PullAsync(VaultSite.Cancellation);
+        while (true)
+            await log.PullAsync(VaultSite.Cancellation);
     }
 
     private sealed class Errors : ILoggerProvider, ILogger
@@ -70,13 +82,18 @@ public sealed class StoppingTests
         public IDisposable? BeginScope<TState>(TState state)
             where TState : notnull => null;
 
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter
+        )
         {
-            if (IsEnabled(logLevel)) Lines.Enqueue($"{eventId.Id}: {formatter(state, exception)} {exception?.Message}");
+            if (IsEnabled(logLevel))
+                Lines.Enqueue($"{eventId.Id}: {formatter(state, exception)} {exception?.Message}");
         }
 
-        public void Dispose()
-        {
-        }
+        public void Dispose() { }
     }
 }

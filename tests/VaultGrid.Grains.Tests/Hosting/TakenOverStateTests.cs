@@ -13,8 +13,7 @@ namespace VaultGrid.Grains.Tests.Hosting;
 public sealed class TakenOverStateTests
 {
     // As the released program made them, beside the numbered scripts.
-    private const string Tables =
-        """
+    private const string Tables = """
         CREATE TABLE vaultgrid_state (service text NOT NULL, grain text NOT NULL, name text NOT NULL, version bigint NOT NULL, payload bytea, PRIMARY KEY (service, grain, name));
         CREATE TABLE vaultgrid_reminder (
             service text NOT NULL, grain text NOT NULL, name text NOT NULL, version bigint NOT NULL, start_ticks bigint NOT NULL, period_ticks bigint NOT NULL,
@@ -39,17 +38,22 @@ public sealed class TakenOverStateTests
         // The second start finds the same, and nothing to take over.
         for (var start = 0; start < 2; start++)
         {
-            await using var silo = SiloHost.Build(null, new Dictionary<string, string?>
-            {
-                ["VaultGrid:Name"] = "test",
-                ["VaultGrid:Storage:Kind"] = "postgres",
-                ["VaultGrid:Storage:Connection"] = connection,
-                ["VaultGrid:Membership:SiloPort"] = FreePort.Take().ToString(CultureInfo.InvariantCulture),
-                ["VaultGrid:Membership:GatewayPort"] = "0",
-                ["VaultGrid:Health:Port"] = "0",
-            });
+            await using var silo = SiloHost.Build(
+                null,
+                new Dictionary<string, string?>
+                {
+                    ["VaultGrid:Name"] = "test",
+                    ["VaultGrid:Storage:Kind"] = "postgres",
+                    ["VaultGrid:Storage:Connection"] = connection,
+                    ["VaultGrid:Membership:SiloPort"] = FreePort.Take().ToString(CultureInfo.InvariantCulture),
+                    ["VaultGrid:Membership:GatewayPort"] = "0",
+                    ["VaultGrid:Health:Port"] = "0",
+                }
+            );
             await silo.StartAsync(Cancellation);
-            var found = await GrainVaultGrid.For(silo.Services.GetRequiredService<IGrainFactory>(), VaultSite.Caller).GetRequestAsync(done.RequestId, Cancellation);
+            var found = await GrainVaultGrid
+                .For(silo.Services.GetRequiredService<IGrainFactory>(), VaultSite.Caller)
+                .GetRequestAsync(done.RequestId, Cancellation);
             Assert.Equal(done.Signature!.Signature.ToArray(), found.EnsureDone().Signature!.Signature.ToArray());
             Assert.Equal(reminders, await CountAsync(source, "OrleansReminders"));
             Assert.Equal(0, await CountAsync(source, "vaultgrid_state"));
@@ -60,14 +64,29 @@ public sealed class TakenOverStateTests
     // A silo's SQLite file has the same records, under the same names.
     private static async Task<long> CopyAsync(string file, NpgsqlDataSource source)
     {
-        await using (var make = source.CreateCommand(Tables)) await make.ExecuteNonQueryAsync(Cancellation);
+        await using (var make = source.CreateCommand(Tables))
+            await make.ExecuteNonQueryAsync(Cancellation);
         await using var database = SqliteDatabase.Open(file);
         await PostgresMigrations.ApplyAsync(source, Cancellation);
         const string Columns = "request_id, cluster, state, caller, version, expires, report";
-        await CopyAsync(database, source, $"SELECT {Columns} FROM request_history", $"INSERT INTO request_history ({Columns}) VALUES ($1::uuid, $2, $3, $4, $5, $6, $7)");
-        await CopyAsync(database, source, "SELECT grain, name, version, payload FROM grain_state", "INSERT INTO vaultgrid_state VALUES ('vaultgrid', $1, $2, $3, $4)");
+        await CopyAsync(
+            database,
+            source,
+            $"SELECT {Columns} FROM request_history",
+            $"INSERT INTO request_history ({Columns}) VALUES ($1::uuid, $2, $3, $4, $5, $6, $7)"
+        );
+        await CopyAsync(
+            database,
+            source,
+            "SELECT grain, name, version, payload FROM grain_state",
+            "INSERT INTO vaultgrid_state VALUES ('vaultgrid', $1, $2, $3, $4)"
+        );
         return await CopyAsync(
-            database, source, "SELECT grain, name, version, start_ticks, period_ticks FROM reminder", "INSERT INTO vaultgrid_reminder VALUES ('vaultgrid', $1, $2, $3, $4, $5)");
+            database,
+            source,
+            "SELECT grain, name, version, start_ticks, period_ticks FROM reminder",
+            "INSERT INTO vaultgrid_reminder VALUES ('vaultgrid', $1, $2, $3, $4, $5)"
+        );
     }
 
     private static async Task<long> CopyAsync(SqliteDatabase database, NpgsqlDataSource source, string from, string to)
@@ -90,7 +109,8 @@ public sealed class TakenOverStateTests
 #pragma warning disable CA2100 // Constants of this class.
             await using var command = source.CreateCommand(to);
 #pragma warning restore CA2100
-            foreach (var value in row) command.Parameters.Add(new NpgsqlParameter { Value = value });
+            foreach (var value in row)
+                command.Parameters.Add(new NpgsqlParameter { Value = value });
             await command.ExecuteNonQueryAsync(Cancellation);
         }
 

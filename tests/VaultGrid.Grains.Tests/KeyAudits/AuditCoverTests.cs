@@ -2,7 +2,9 @@ using VaultGrid.Grains.KeyAudits;
 
 namespace VaultGrid.Grains.Tests.KeyAudits;
 
-/// <summary>Which sessions an audit runs, for every (n, t) up to (6, 4): they use every share of every node, and point at whoever fails.</summary>
+/// <summary>
+/// Which sessions an audit runs, for every (n, t) up to (6, 4): they use every share of every node, and point at whoever fails.
+/// </summary>
 public sealed class AuditCoverTests
 {
     public static TheoryData<int, int, int> Shapes
@@ -11,9 +13,9 @@ public sealed class AuditCoverTests
         {
             var shapes = new TheoryData<int, int, int>();
             for (var clusters = 2; clusters <= 6; clusters++)
-                for (var threshold = 2; threshold <= Math.Min(clusters, 4); threshold++)
-                    for (var nodes = 1; nodes <= 2; nodes++)
-                        shapes.Add(clusters, threshold, nodes);
+            for (var threshold = 2; threshold <= Math.Min(clusters, 4); threshold++)
+            for (var nodes = 1; nodes <= 2; nodes++)
+                shapes.Add(clusters, threshold, nodes);
             return shapes;
         }
     }
@@ -43,18 +45,28 @@ public sealed class AuditCoverTests
     {
         foreach (var broken in Nodes(clusters, nodes))
         {
-            foreach (var share in Enumerable.Range(0, Choose(clusters, threshold - 1)).Where(share => !Lacking(clusters, threshold, share).Contains(broken.Cluster)))
+            foreach (
+                var share in Enumerable
+                    .Range(0, Choose(clusters, threshold - 1))
+                    .Where(share => !Lacking(clusters, threshold, share).Contains(broken.Cluster))
+            )
             {
                 var cover = Cover(clusters, threshold, nodes);
                 while (cover.Next() is { } crew)
                 {
-                    if (Uses(crew, broken, Lacking(clusters, threshold, share))) cover.Failed(crew, []);
-                    else cover.Worked(crew);
+                    if (Uses(crew, broken, Lacking(clusters, threshold, share)))
+                        cover.Failed(crew, []);
+                    else
+                        cover.Worked(crew);
                 }
 
                 var (named, suspects) = cover.Named();
-                Assert.True(named.Contains(broken) || suspects.Contains(broken), $"{broken} of {clusters} clusters, threshold {threshold}, share {share}");
-                if (!named.IsEmpty) Assert.Equal([broken], named);
+                Assert.True(
+                    named.Contains(broken) || suspects.Contains(broken),
+                    $"{broken} of {clusters} clusters, threshold {threshold}, share {share}"
+                );
+                if (!named.IsEmpty)
+                    Assert.Equal([broken], named);
             }
         }
     }
@@ -66,8 +78,10 @@ public sealed class AuditCoverTests
         var liar = NodeId.Parse("2/1");
         while (cover.Next() is { } crew)
         {
-            if (crew.Contains(liar)) cover.Failed(crew, []);
-            else cover.Worked(crew);
+            if (crew.Contains(liar))
+                cover.Failed(crew, []);
+            else
+                cover.Worked(crew);
         }
 
         Assert.Equal([liar], cover.Named().Broken);
@@ -79,8 +93,10 @@ public sealed class AuditCoverTests
         var cover = Cover(3, 2, 2);
         while (cover.Next() is { } crew)
         {
-            if (crew.FirstOrDefault(node => node.ToString() == "3/2") is { Index: > 0 } silent) cover.Unreached(silent);
-            else cover.Worked(crew);
+            if (crew.FirstOrDefault(node => node.ToString() == "3/2") is { Index: > 0 } silent)
+                cover.Unreached(silent);
+            else
+                cover.Worked(crew);
         }
 
         Assert.Equal(0, cover.Uncovered);
@@ -91,17 +107,29 @@ public sealed class AuditCoverTests
         new([.. Enumerable.Range(1, clusters).Select(number => new ClusterId((uint)number))], threshold, Nodes(clusters, nodes));
 
     private static List<NodeId> Nodes(int clusters, int nodes) =>
-        [.. from cluster in Enumerable.Range(1, clusters) from node in Enumerable.Range(1, nodes) select new NodeId(new ClusterId((uint)cluster), (uint)node)];
+        [
+            .. from cluster in Enumerable.Range(1, clusters)
+            from node in Enumerable.Range(1, nodes)
+            select new NodeId(new ClusterId((uint)cluster), (uint)node),
+        ];
 
-    private static (NodeId[], NodeId[]) Sets(AuditCover cover) => cover.Named() is var (broken, suspects) ? ([.. broken], [.. suspects]) : default;
+    private static (NodeId[], NodeId[]) Sets(AuditCover cover) =>
+        cover.Named() is var (broken, suspects) ? ([.. broken], [.. suspects]) : default;
 
     // Written down a second time: the share of a set is used by the first participant that is not in it.
-    private static bool Uses(ImmutableArray<NodeId> crew, NodeId node, ClusterId[] lacking) => crew.First(each => !lacking.Contains(each.Cluster)) == node;
+    private static bool Uses(ImmutableArray<NodeId> crew, NodeId node, ClusterId[] lacking) =>
+        crew.First(each => !lacking.Contains(each.Cluster)) == node;
 
     private static ClusterId[] Lacking(int clusters, int size, int share) =>
-        [.. Enumerable.Range(0, 1 << clusters).Where(mask => System.Numerics.BitOperations.PopCount((uint)mask) == size - 1).ElementAt(share) is var set
-            ? Enumerable.Range(0, clusters).Where(place => (set >> place & 1) != 0).Select(place => new ClusterId((uint)place + 1))
-            : []];
+        [
+            .. Enumerable
+                .Range(0, 1 << clusters)
+                .Where(mask => System.Numerics.BitOperations.PopCount((uint)mask) == size - 1)
+                .ElementAt(share)
+                is var set
+                ? Enumerable.Range(0, clusters).Where(place => (set >> place & 1) != 0).Select(place => new ClusterId((uint)place + 1))
+                : [],
+        ];
 
     private static int Choose(int n, int k) => k == 0 ? 1 : Choose(n, k - 1) * (n - k + 1) / k;
 }

@@ -49,8 +49,12 @@ public sealed class KeyAuditTests
         // Another cluster's audit leaves the sessions to the first, unless it is asked for everything.
         Assert.Equal(1, Assert.Single((await AuditAsync(site, new ClusterId(2), everything: false)).Keys).Checks);
 
-        tripped.Gateways.Before = (node, kind, _) => Task.FromResult(
-            node.ToString() == "2/1" && kind == EnclaveCallKind.StepSession ? new Refusal(RefusalCode.SessionMismatch, "a share that works no more") : null);
+        tripped.Gateways.Before = (node, kind, _) =>
+            Task.FromResult(
+                node.ToString() == "2/1" && kind == EnclaveCallKind.StepSession
+                    ? new Refusal(RefusalCode.SessionMismatch, "a share that works no more")
+                    : null
+            );
         var broken = Assert.Single((await AuditAsync(site, new ClusterId(3))).Keys);
         Assert.Equal([NodeId.Parse("2/1")], broken.Broken);
         Assert.All(broken.Failures, failure => Assert.Contains(NodeId.Parse("2/1"), failure.Nodes));
@@ -61,13 +65,18 @@ public sealed class KeyAuditTests
     public async Task An_audit_keeps_the_journals_of_the_sessions_that_failed_and_no_others()
     {
         var (sessions, gateways) = (new WatchedSessions(), new TrippedGateways());
-        await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<IIncomingGrainCallFilter>(sessions).AddSingleton<IClusterGateways>(gateways));
+        await using var site = await VaultSite.StartClustersAsync(2, 1, services =>
+            services.AddSingleton<IIncomingGrainCallFilter>(sessions).AddSingleton<IClusterGateways>(gateways)
+        );
         await site.DealAsync(2);
         Assert.Empty(Assert.Single((await AuditAsync(site, VaultSite.Cluster)).Keys).Failures);
         Assert.NotEmpty(sessions.Run);
         Assert.Equal(0, await sessions.JournalsAsync(site));
 
-        gateways.Before = (_, kind, _) => Task.FromResult(kind == EnclaveCallKind.StepSession ? new Refusal(RefusalCode.SessionMismatch, "a share that works no more") : null);
+        gateways.Before = (_, kind, _) =>
+            Task.FromResult(
+                kind == EnclaveCallKind.StepSession ? new Refusal(RefusalCode.SessionMismatch, "a share that works no more") : null
+            );
         var failures = Assert.Single((await AuditAsync(site, VaultSite.Cluster)).Keys).Failures;
         Assert.NotEmpty(failures);
         Assert.Equal(failures.Count, await sessions.JournalsAsync(site));
@@ -97,7 +106,8 @@ public sealed class KeyAuditTests
         while (true)
         {
             var status = (await site.Grid.GetKeyAuditAsync(cluster, Cancellation)).Value;
-            if (status.Finished is not null) return status;
+            if (status.Finished is not null)
+                return status;
             await Task.Delay(20, Cancellation);
         }
     }

@@ -29,7 +29,8 @@ public sealed class CountedPaymentTests
         for (var price = 100UL; price < 104; price++)
         {
             // Other work moves the turn on, and the payment comes again with a higher fee.
-            for (var call = 0; call < 100; call++) _ = NodeRoute.Holding([], _ => true);
+            for (var call = 0; call < 100; call++)
+                _ = NodeRoute.Holding([], _ => true);
             Assert.Equal(first, await PayAsync(nonce: 0, 600, price));
         }
 
@@ -50,8 +51,13 @@ public sealed class CountedPaymentTests
         {
             var transaction = new Eip1559Transaction
             {
-                ChainId = 1, Nonce = nonce, To = EthereumAddress.Parse(Payee).Value, Value = milliether * Milliether,
-                GasLimit = 21_000, MaxFeePerGas = price, MaxPriorityFeePerGas = 1,
+                ChainId = 1,
+                Nonce = nonce,
+                To = EthereumAddress.Parse(Payee).Value,
+                Value = milliether * Milliether,
+                GasLimit = 21_000,
+                MaxFeePerGas = price,
+                MaxPriorityFeePerGas = 1,
             };
             var request = site.Admins.Sign(key, policy, new SigningSubject.EthereumTransaction(transaction.EncodeUnsigned()));
             return (await site.DoAsync(request)).Node!.Value;
@@ -63,7 +69,12 @@ public sealed class CountedPaymentTests
     {
         // A holder that is taken for silent would leave the payment to others, who count it too.
         await using var site = await VaultSite.StartClustersAsync(
-            1, 4, null, ("VaultGrid:Grains:SharedKeys:StepTimeout", "00:00:20"), ("VaultGrid:Grains:SharedKeys:Deadline", "00:00:25"));
+            1,
+            4,
+            null,
+            ("VaultGrid:Grains:SharedKeys:StepTimeout", "00:00:20"),
+            ("VaultGrid:Grains:SharedKeys:Deadline", "00:00:25")
+        );
         var (generate, first) = site.GenerateShared("coins", KeyKind.Taproot);
         var policy = TestGrid.Policy(first.KeyId, 2, site.Admins.Admins, null, "m/86/1/0/*/*") with
         {
@@ -74,7 +85,8 @@ public sealed class CountedPaymentTests
         var account = (await site.VersionAsync(key)).AccountRoot().Value.Derive(86, 1, 0).Value;
 
         // Each of the four holders has room for one payment of 0.02 BTC, and two of them sign together.
-        for (var time = 0; time < 3; time++) (await SpendAsync(0, 1)).EnsureDone();
+        for (var time = 0; time < 3; time++)
+            (await SpendAsync(0, 1)).EnsureDone();
         (await SpendAsync(2, 3)).EnsureDone();
         Assert.Equal(RefusalCode.PolicyRules, (await SpendAsync(4, 5)).Code());
 

@@ -23,14 +23,21 @@ public sealed class KeyDeletionTests
         // Its approvals run out before the third is there again, with its copy.
         await VaultSite.UntilAsync("it runs out", () => Task.FromResult(DateTimeOffset.UtcNow > delete.Expires));
         await site.Enclaves[2].StartAsync();
-        await VaultSite.UntilAsync("the third destroys its copy", async () => (await site.Grid.GetNodeAsync(site.Enclaves[2].Node, Cancellation)).Value is { Phase: "member", Keys.Count: 0 });
-        await VaultSite.UntilAsync("the key is none of the cluster's", async () => (await site.Grid.GetClusterAsync(VaultSite.Cluster, Cancellation)).Value.Keys == 0);
+        await VaultSite.UntilAsync("the third destroys its copy", async () =>
+            (await site.Grid.GetNodeAsync(site.Enclaves[2].Node, Cancellation)).Value is { Phase: "member", Keys.Count: 0 }
+        );
+        await VaultSite.UntilAsync("the key is none of the cluster's", async () =>
+            (await site.Grid.GetClusterAsync(VaultSite.Cluster, Cancellation)).Value.Keys == 0
+        );
         Assert.Equal(RefusalCode.KeyUnknown, (await site.Grid.GetKeyAsync(VaultSite.Cluster, VaultSite.Treasury, Cancellation)).Code());
         Assert.Equal(RefusalCode.KeyExists, (await site.ExecuteAsync(site.Admins.CreateKey(site.Policy), site.Policy.ToUtf8())).Code());
 
         // A fresh device hears of it, too: the name stays taken there.
         _ = await site.ReplaceDeviceAsync(site.Enclaves[0].Node);
-        Assert.Equal(RefusalCode.KeyExists, (await site.Grid.GetWrapKeyAsync(site.Enclaves[0].Node, VaultSite.Treasury, Cancellation)).Code());
+        Assert.Equal(
+            RefusalCode.KeyExists,
+            (await site.Grid.GetWrapKeyAsync(site.Enclaves[0].Node, VaultSite.Treasury, Cancellation)).Code()
+        );
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -39,16 +46,28 @@ public sealed class KeyDeletionTests
         await using var site = await VaultSite.StartClustersAsync(2, 1, null, Often);
         var key = await site.DealAsync(threshold: 2);
         await site.Enclave("2/1").KillAsync();
-        var delete = site.DeleteShared(key.Key, KeyPolicy.Parse(key.PolicyDocument.Span).Value, TimeSpan.FromSeconds(isExpired ? 10 : 3600)) with { Clusters = ClusterSet.Of([1u, 2u]) };
+        var delete = site.DeleteShared(
+            key.Key,
+            KeyPolicy.Parse(key.PolicyDocument.Span).Value,
+            TimeSpan.FromSeconds(isExpired ? 10 : 3600)
+        ) with
+        {
+            Clusters = ClusterSet.Of([1u, 2u]),
+        };
         Assert.Equal(RefusalCode.EnclaveDetached, (await site.ExecuteAsync(delete)).Code());
         Assert.Empty((await site.Grid.GetNodeAsync(NodeId.Parse("1/1"), Cancellation)).Value.Keys);
 
         // A silo that starts anew goes on with it, also after the approvals have run out.
-        if (isExpired) await VaultSite.UntilAsync("it runs out", () => Task.FromResult(DateTimeOffset.UtcNow > delete.Expires));
+        if (isExpired)
+            await VaultSite.UntilAsync("it runs out", () => Task.FromResult(DateTimeOffset.UtcNow > delete.Expires));
         await site.StopSiloAsync();
         await site.Enclave("2/1").StartAsync();
         await site.StartSiloAsync();
-        await VaultSite.UntilAsync("the other cluster destroys its part", async () => (await site.Grid.GetNodeAsync(NodeId.Parse("2/1"), Cancellation)).Value is { Phase: "member", Keys.Count: 0 });
-        await VaultSite.UntilAsync("the request is done", async () => (await site.Grid.GetRequestAsync(delete.Id, Cancellation)).Value.State == "done");
+        await VaultSite.UntilAsync("the other cluster destroys its part", async () =>
+            (await site.Grid.GetNodeAsync(NodeId.Parse("2/1"), Cancellation)).Value is { Phase: "member", Keys.Count: 0 }
+        );
+        await VaultSite.UntilAsync("the request is done", async () =>
+            (await site.Grid.GetRequestAsync(delete.Id, Cancellation)).Value.State == "done"
+        );
     }
 }

@@ -3,7 +3,9 @@ using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Grains.Tests.Rewraps;
 
-/// <summary>A silo that died between a Domain's state and its row in the listing, as it can where the two are written one after the other.</summary>
+/// <summary>
+/// A silo that died between a Domain's state and its row in the listing, as it can where the two are written one after the other.
+/// </summary>
 public sealed class LeftBehindTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -12,7 +14,12 @@ public sealed class LeftBehindTests
     public async Task A_row_that_stayed_behind_its_Domain_is_brought_up_to_date_by_the_next_re_wrapping()
     {
         var silo = new SiloInside();
-        await using var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Inside = silo, Nodes = 2 }, null, TimeProvider.System, Cancellation);
+        await using var grid = await LocalVaultGrid.BringUpAsync(
+            new LocalGridOptions { Inside = silo, Nodes = 2 },
+            null,
+            TimeProvider.System,
+            Cancellation
+        );
         var desk = new DomainDesk(grid);
         var first = await desk.TrustAsync(null, 1, 2);
         var domains = await desk.DomainsAsync(3, first);
@@ -54,7 +61,11 @@ public sealed class LeftBehindTests
 
     private static (long Number, long Revision, byte[] Report) Row(SqliteConnection file, DomainId domain)
     {
-        using var select = Command(file, "SELECT trust_number, revision, report FROM domain_catalogue WHERE domain = $domain", ("$domain", domain.Value.ToByteArray(bigEndian: true)));
+        using var select = Command(
+            file,
+            "SELECT trust_number, revision, report FROM domain_catalogue WHERE domain = $domain",
+            ("$domain", domain.Value.ToByteArray(bigEndian: true))
+        );
         using var row = select.ExecuteReader();
         Assert.True(row.Read());
         return (row.GetInt64(0), row.GetInt64(1), row.GetFieldValue<byte[]>(2));
@@ -63,12 +74,20 @@ public sealed class LeftBehindTests
     private static int PutBack(SqliteConnection file, DomainId domain, TrustId chain, (long Number, long Revision, byte[] Report) row)
     {
         using var update = Command(
-            file, "UPDATE domain_catalogue SET trust_number = $number, revision = $revision, report = $report WHERE domain = $domain",
-            ("$number", row.Number), ("$revision", row.Revision), ("$report", row.Report), ("$domain", domain.Value.ToByteArray(bigEndian: true)));
+            file,
+            "UPDATE domain_catalogue SET trust_number = $number, revision = $revision, report = $report WHERE domain = $domain",
+            ("$number", row.Number),
+            ("$revision", row.Revision),
+            ("$report", row.Report),
+            ("$domain", domain.Value.ToByteArray(bigEndian: true))
+        );
         Assert.Equal(1, update.ExecuteNonQuery());
         using var counts = Command(
-            file, "UPDATE domain_count SET domains = domains + CASE trust_number WHEN $number THEN 1 ELSE -1 END WHERE chain = $chain",
-            ("$number", row.Number), ("$chain", chain.Value.ToByteArray(bigEndian: true)));
+            file,
+            "UPDATE domain_count SET domains = domains + CASE trust_number WHEN $number THEN 1 ELSE -1 END WHERE chain = $chain",
+            ("$number", row.Number),
+            ("$chain", chain.Value.ToByteArray(bigEndian: true))
+        );
         return counts.ExecuteNonQuery();
     }
 
@@ -77,7 +96,8 @@ public sealed class LeftBehindTests
 #pragma warning disable CA2100 // Constants of this file.
         var command = new SqliteCommand(sql, file);
 #pragma warning restore CA2100
-        foreach (var (name, value) in parameters) command.Parameters.AddWithValue(name, value);
+        foreach (var (name, value) in parameters)
+            command.Parameters.AddWithValue(name, value);
         return command;
     }
 }

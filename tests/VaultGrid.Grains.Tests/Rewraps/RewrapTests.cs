@@ -2,7 +2,9 @@ using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Grains.Tests.Rewraps;
 
-/// <summary>A thousand Domains on their way under the next Trust, while silo and enclave are killed: all arrive, and each is readable all the while.</summary>
+/// <summary>
+/// A thousand Domains on their way under the next Trust, while silo and enclave are killed: all arrive, and each is readable all the while.
+/// </summary>
 public sealed class RewrapTests
 {
     private const int Count = 1000;
@@ -13,7 +15,12 @@ public sealed class RewrapTests
     [Fact]
     public async Task A_thousand_Domains_are_re_wrapped_through_kills_of_silo_and_enclave_and_stay_readable()
     {
-        await using var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { StepTimeout = TimeSpan.FromMinutes(3) }, null, TimeProvider.System, Cancellation);
+        await using var grid = await LocalVaultGrid.BringUpAsync(
+            new LocalGridOptions { StepTimeout = TimeSpan.FromMinutes(3) },
+            null,
+            TimeProvider.System,
+            Cancellation
+        );
         var desk = new DomainDesk(grid);
         Assert.Equal(RefusalCode.TrustUnknown, (await grid.Client.Trusts.GetRewrapAsync(desk.Chain, Cancellation)).Refusal?.Code);
         Assert.Equal(RefusalCode.TrustUnknown, (await grid.Client.Trusts.StartRewrapAsync(desk.Chain, Cancellation)).Refusal?.Code);
@@ -62,7 +69,8 @@ public sealed class RewrapTests
             while (true)
             {
                 var status = await grid.Client.Trusts.GetRewrapAsync(desk.Chain, Cancellation);
-                if (status.Is(out var now, out _) && now.Left <= most && (most > 0 || now.State == "done")) return;
+                if (status.Is(out var now, out _) && now.Left <= most && (most > 0 || now.State == "done"))
+                    return;
                 await ReadAsync();
                 Assert.True(reads < 20_000, $"{now?.State}: {now?.Left} are left: {string.Join(", ", now?.Refused ?? [])}");
             }
@@ -73,8 +81,10 @@ public sealed class RewrapTests
         {
             var (domain, header, key) = files[reads++ % files.Count];
             var opened = await desk.OpenAsync(domain, header);
-            if (opened.Is(out var bytes, out var refusal)) Assert.Equal(key, bytes);
-            else Assert.True(refusal.Code.IsRetriable(), refusal.ToString());
+            if (opened.Is(out var bytes, out var refusal))
+                Assert.Equal(key, bytes);
+            else
+                Assert.True(refusal.Code.IsRetriable(), refusal.ToString());
         }
     }
 }

@@ -6,8 +6,14 @@ namespace VaultGrid.Grains.Tests;
 /// <summary>What callers of two customers get of one grid.</summary>
 public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : IClassFixture<GuardedGridTests.Customers>
 {
-    private static readonly ClusterId Acme = new(1), Nova = new(2);
-    private static readonly string[] Public = [nameof(IVaultGrid.GetGridAsync), nameof(IVaultGrid.GetRightsAsync), nameof(IVaultGrid.GetAuthoritiesAsync)];
+    private static readonly ClusterId Acme = new(1),
+        Nova = new(2);
+    private static readonly string[] Public =
+    [
+        nameof(IVaultGrid.GetGridAsync),
+        nameof(IVaultGrid.GetRightsAsync),
+        nameof(IVaultGrid.GetAuthoritiesAsync),
+    ];
 
     private static CancellationToken Cancellation => VaultSite.Cancellation;
 
@@ -16,25 +22,43 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
     [Theory]
     [InlineData("client/stranger", "")]
     [InlineData("client/nova", "ListRequests List")]
-    [InlineData("client/see", "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode List Get GetEvidence GetCeremony GetSessionKey")]
+    [InlineData(
+        "client/see",
+        "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode List Get GetEvidence GetCeremony GetSessionKey"
+    )]
     [InlineData("client/file", "GetWrapKey Submit Approve")]
     [InlineData("client/execute", "Execute BackupKey Sign Evaluate")]
     [InlineData("relay/far", "Execute BackupKey Sign Evaluate Call Perform")]
     [InlineData("client/audit", "StartKeyAudit GetKeyAudit AuditSign GetAuditLog ListAudit ProveAudit GetAuditHead")]
     [InlineData("client/operate", "ProvisionNode CertifyNode Synchronise Backup Refresh Repair")]
     [InlineData("client/archive", "GetTrust VerifyTrust GetChain StoreDomain GetDomain GetSessionKey RetireDomain CallDomain VerifyDomain")]
-    [InlineData("operator/7", "FileTrust GetTrust ListTrusts SignTrust ApproveTrust SealTrust VerifyTrust GetChain NewHsmKey ListHsmKeys RetireHsm StartRewrap GetRewrap ListOperators RegisterOperator StoreDomain GetDomain ListDomains VerifyDomain")]
+    [InlineData(
+        "operator/7",
+        "FileTrust GetTrust ListTrusts SignTrust ApproveTrust SealTrust VerifyTrust GetChain NewHsmKey ListHsmKeys RetireHsm StartRewrap GetRewrap ListOperators RegisterOperator StoreDomain GetDomain ListDomains VerifyDomain"
+    )]
     public async Task Of_all_calls_about_one_customers_things_a_right_opens_its_own(string caller, string open)
     {
         var (grid, passed) = (Site.As(caller), new List<string>());
-        (Type Face, object Door)[] doors = [(typeof(IVaultGrid), grid), (typeof(ISharedKeyGrid), grid.SharedKeys), (typeof(IClusterDoors), grid.Doors), (typeof(ITrustGrid), grid.Trusts)];
+        (Type Face, object Door)[] doors =
+        [
+            (typeof(IVaultGrid), grid),
+            (typeof(ISharedKeyGrid), grid.SharedKeys),
+            (typeof(IClusterDoors), grid.Doors),
+            (typeof(ITrustGrid), grid.Trusts),
+        ];
         foreach (var (face, door) in doors)
         {
             // Sessions are tried where there are some.
-            foreach (var method in face.GetMethods().Where(method => !method.IsSpecialName && !Public.Contains(method.Name) && method.Name != nameof(IVaultGrid.GetSessionAsync)))
+            foreach (
+                var method in face.GetMethods()
+                    .Where(method =>
+                        !method.IsSpecialName && !Public.Contains(method.Name) && method.Name != nameof(IVaultGrid.GetSessionAsync)
+                    )
+            )
             {
                 Refusal? refusal = (await (dynamic)method.Invoke(door, [.. method.GetParameters().Select(Argument)])!).Refusal;
-                if (refusal?.Detail.StartsWith("the grid's rights don't grant", StringComparison.Ordinal) is not true) passed.Add(method.Name[..^"Async".Length]);
+                if (refusal?.Detail.StartsWith("the grid's rights don't grant", StringComparison.Ordinal) is not true)
+                    passed.Add(method.Name[..^"Async".Length]);
             }
         }
 
@@ -53,33 +77,57 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         var history = (await nova.ListRequestsAsync(new RequestQuery(), Cancellation)).Value.Items;
         Assert.Contains(history, request => request.RequestId == made.RequestId);
         Assert.All(history, request => Assert.Contains(Nova, request.Clusters ?? [request.Cluster]));
-        Assert.Equal(RefusalCode.CallerRefused, (await nova.ListRequestsAsync(new RequestQuery { Customer = "acme" }, Cancellation)).Code());
+        Assert.Equal(
+            RefusalCode.CallerRefused,
+            (await nova.ListRequestsAsync(new RequestQuery { Customer = "acme" }, Cancellation)).Code()
+        );
 
         // Naming one's own cluster makes no other's key one's own, and one's own key gives no work to another's cluster.
         Request[] foreign =
         [
-            Site.SignRequest() with { Clusters = ClusterSet.Of(1, 2) },
-            Site.SignShared(customers.Shared.Key!.Value, customers.SharedPolicy) with { Cluster = Nova },
-            Site.Admins.Sign(made.Key!.Value, own) with { Clusters = ClusterSet.Of(1, 2) },
+            Site.SignRequest() with
+            {
+                Clusters = ClusterSet.Of(1, 2),
+            },
+            Site.SignShared(customers.Shared.Key!.Value, customers.SharedPolicy) with
+            {
+                Cluster = Nova,
+            },
+            Site.Admins.Sign(made.Key!.Value, own) with
+            {
+                Clusters = ClusterSet.Of(1, 2),
+            },
         ];
-        foreach (var request in foreign) Assert.Equal(RefusalCode.CallerRefused, (await Site.ExecuteAsAsync("client/nova", request)).Code());
+        foreach (var request in foreign)
+            Assert.Equal(RefusalCode.CallerRefused, (await Site.ExecuteAsAsync("client/nova", request)).Code());
     }
 
     [Fact]
     public async Task The_desk_of_the_approving_cluster_neither_reads_nor_files_everybodys_rights()
     {
-        var change = (await Site.Grid.ListRequestsAsync(new RequestQuery(), Cancellation)).Value.Items.Single(request => request.Action == "change-rights");
+        var change = (await Site.Grid.ListRequestsAsync(new RequestQuery(), Cancellation)).Value.Items.Single(request =>
+            request.Action == "change-rights"
+        );
         Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/see").GetRequestAsync(change.RequestId, Cancellation)).Code());
         var (request, document) = await Site.NextRightsAsync();
-        Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/file").SubmitAsync(Site.Approved(request, document).Submission, Cancellation)).Code());
-        Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/file").ExecuteApprovedAsync(Site.Approved(request, document).Submission, [], Cancellation)).Code());
+        Assert.Equal(
+            RefusalCode.CallerRefused,
+            (await Site.As("client/file").SubmitAsync(Site.Approved(request, document).Submission, Cancellation)).Code()
+        );
+        Assert.Equal(
+            RefusalCode.CallerRefused,
+            (await Site.As("client/file").ExecuteApprovedAsync(Site.Approved(request, document).Submission, [], Cancellation)).Code()
+        );
         Assert.Equal(RefusalCode.CallerRefused, (await Site.ExecuteAsAsync("client/nova", request, document)).Code());
     }
 
     [Fact]
     public async Task Whoever_had_a_key_deleted_can_ask_again()
     {
-        var delete = Site.Admins.DeleteKey((await Site.Grid.GetKeyAsync(Acme, KeyId.Parse("alpha"), Cancellation)).Value.Key, Site.Admins.KeyPolicy("alpha"));
+        var delete = Site.Admins.DeleteKey(
+            (await Site.Grid.GetKeyAsync(Acme, KeyId.Parse("alpha"), Cancellation)).Value.Key,
+            Site.Admins.KeyPolicy("alpha")
+        );
         (await Site.ExecuteAsAsync("client/alpha", delete)).EnsureDone();
         (await Site.ExecuteAsAsync("client/alpha", delete)).EnsureDone();
         Assert.Equal(RefusalCode.CallerRefused, (await Site.ExecuteAsAsync("client/payouts", delete)).Code());
@@ -98,7 +146,10 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         var signed = new List<RequestId>();
         for (var n = 0; n < 5; n++)
         {
-            signed.Insert(0, (await Site.ExecuteAsAsync(n % 2 == 0 ? "client/payouts" : "client/ops", Site.SignRequest(n))).EnsureDone().RequestId);
+            signed.Insert(
+                0,
+                (await Site.ExecuteAsAsync(n % 2 == 0 ? "client/payouts" : "client/ops", Site.SignRequest(n))).EnsureDone().RequestId
+            );
             var other = Site.SignShared(customers.Shared.Key!.Value, customers.SharedPolicy);
             Assert.Equal(RefusalCode.CallerRefused, (await Site.ExecuteAsAsync("client/payouts", other)).Code());
             await Site.DoAsync(other);
@@ -114,7 +165,10 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
     {
         var signed = (await Site.ExecuteAsAsync("client/joint", Site.SignTogether(await Site.DealAsync(2, "joint")))).EnsureDone();
         Assert.Null((await Site.As("client/joint").GetSessionAsync(signed.Session!.Value, Cancellation)).Refusal);
-        Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/payouts").GetSessionAsync(signed.Session.Value, Cancellation)).Code());
+        Assert.Equal(
+            RefusalCode.CallerRefused,
+            (await Site.As("client/payouts").GetSessionAsync(signed.Session.Value, Cancellation)).Code()
+        );
     }
 
     private object? Argument(ParameterInfo parameter)
@@ -122,12 +176,22 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         var (submission, approvals) = customers.Filed;
         object[] real =
         [
-            Acme, new NodeId(Acme, 1), VaultSite.Treasury, DerivationPath.Master, Cancellation, submission, new ApprovedSubmission(submission.Request, approvals),
-            RequestDocument.Parse(submission.Request.Span).Value.Request.Id, (parameter.Name == "ceremony" ? customers.Shared.Ceremony : customers.Shared.Key)!.Value,
+            Acme,
+            new NodeId(Acme, 1),
+            VaultSite.Treasury,
+            DerivationPath.Master,
+            Cancellation,
+            submission,
+            new ApprovedSubmission(submission.Request, approvals),
+            RequestDocument.Parse(submission.Request.Span).Value.Request.Id,
+            (parameter.Name == "ceremony" ? customers.Shared.Ceremony : customers.Shared.Key)!.Value,
         ];
-        return real.FirstOrDefault(parameter.ParameterType.IsInstanceOfType) ?? (parameter.ParameterType.IsAssignableTo(typeof(PageQuery))
-            ? Activator.CreateInstance(parameter.ParameterType)
-            : typeof(Filled).GetMethod(nameof(Filled.Of))!.MakeGenericMethod(parameter.ParameterType).Invoke(null, []));
+        return real.FirstOrDefault(parameter.ParameterType.IsInstanceOfType)
+            ?? (
+                parameter.ParameterType.IsAssignableTo(typeof(PageQuery))
+                    ? Activator.CreateInstance(parameter.ParameterType)
+                    : typeof(Filled).GetMethod(nameof(Filled.Of))!.MakeGenericMethod(parameter.ParameterType).Invoke(null, [])
+            );
     }
 
     /// <summary>Acme's cluster with three keys of its own, a shared one and a request; Nova's beside it.</summary>
@@ -145,16 +209,26 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         {
             Site = await VaultSite.StartClustersAsync(2, 3);
             await Site.MakeKeyAsync();
-            foreach (var policy in (KeyPolicy[])[Site.Admins.KeyPolicy("alpha"), Site.Admins.KeyPolicy("zeta")]) await Site.DoAsync(Site.Admins.CreateKey(policy), policy.ToUtf8());
-            (var generate, SharedPolicy) = Site.GenerateShared("shared", KeyKind.Ed25519, [.. Site.Enclaves.Take(3).Select(enclave => enclave.Node)]);
+            foreach (var policy in (KeyPolicy[])[Site.Admins.KeyPolicy("alpha"), Site.Admins.KeyPolicy("zeta")])
+                await Site.DoAsync(Site.Admins.CreateKey(policy), policy.ToUtf8());
+            (var generate, SharedPolicy) = Site.GenerateShared(
+                "shared",
+                KeyKind.Ed25519,
+                [.. Site.Enclaves.Take(3).Select(enclave => enclave.Node)]
+            );
             Shared = await Site.DoAsync(generate, SharedPolicy.ToUtf8());
             Filed = Site.Approved(Site.SignRequest());
             Assert.Null((await Site.Grid.SubmitAsync(Filed.Submission, Cancellation)).Refusal);
-            await Site.ChangeRightsAsync(
-            [
-                "assign cluster 1 to acme", "assign cluster 2 to nova", "grant desk to client/nova on customer nova", "grant requester to client/payouts on key 1/treasury",
-                "grant requester to client/joint on key 2/joint", "grant execute to client/archive on domains", "grant operator to operator/* on trusts",
-                "grant execute to relay/far on cluster 1", "grant requester to client/alpha on key 1/alpha",
+            await Site.ChangeRightsAsync([
+                "assign cluster 1 to acme",
+                "assign cluster 2 to nova",
+                "grant desk to client/nova on customer nova",
+                "grant requester to client/payouts on key 1/treasury",
+                "grant requester to client/joint on key 2/joint",
+                "grant execute to client/archive on domains",
+                "grant operator to operator/* on trusts",
+                "grant execute to relay/far on cluster 1",
+                "grant requester to client/alpha on key 1/alpha",
                 .. "see file execute audit operate".Split(' ').Select(right => $"grant {right} to client/{right} on customer acme"),
             ]);
         }

@@ -12,7 +12,8 @@ public sealed class HolderStandingTests
     {
         var standing = new HolderStanding(TimeProvider.System);
         Assert.Equal(Least, standing.Patience(Least, Most));
-        for (var i = 0; i < 100; i++) standing.Took(TimeSpan.FromMilliseconds(2));
+        for (var i = 0; i < 100; i++)
+            standing.Took(TimeSpan.FromMilliseconds(2));
         Assert.Equal(Least, standing.Patience(Least, Most));
     }
 
@@ -20,9 +21,11 @@ public sealed class HolderStandingTests
     public void Where_everybody_is_slow_they_are_waited_for_longer_but_not_for_ever()
     {
         var standing = new HolderStanding(TimeProvider.System);
-        for (var i = 0; i < 100; i++) standing.Took(TimeSpan.FromMilliseconds(400));
+        for (var i = 0; i < 100; i++)
+            standing.Took(TimeSpan.FromMilliseconds(400));
         Assert.InRange(standing.Patience(Least, Most), TimeSpan.FromMilliseconds(1500), TimeSpan.FromMilliseconds(1600));
-        for (var i = 0; i < 100; i++) standing.Took(TimeSpan.FromSeconds(20));
+        for (var i = 0; i < 100; i++)
+            standing.Took(TimeSpan.FromSeconds(20));
         Assert.Equal(Most, standing.Patience(Least, Most));
     }
 
@@ -30,8 +33,10 @@ public sealed class HolderStandingTests
     public void The_load_is_forgotten_once_it_is_over()
     {
         var standing = new HolderStanding(TimeProvider.System);
-        for (var i = 0; i < 100; i++) standing.Took(TimeSpan.FromSeconds(1));
-        for (var i = 0; i < 100; i++) standing.Took(TimeSpan.FromMilliseconds(2));
+        for (var i = 0; i < 100; i++)
+            standing.Took(TimeSpan.FromSeconds(1));
+        for (var i = 0; i < 100; i++)
+            standing.Took(TimeSpan.FromMilliseconds(2));
         Assert.Equal(Least, standing.Patience(Least, Most));
     }
 }

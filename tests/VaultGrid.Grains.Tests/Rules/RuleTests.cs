@@ -21,8 +21,11 @@ public sealed class RuleTests
     {
         ImmutableArray<NodeReport> nodes =
         [
-            Report(1, NodeReport.Detached, holds: true), Report(2, NodeReport.Member, holds: false), Report(3, NodeReport.Member, holds: true),
-            Report(4, NodeReport.Certified, holds: false), Report(5, "retired", holds: true),
+            Report(1, NodeReport.Detached, holds: true),
+            Report(2, NodeReport.Member, holds: false),
+            Report(3, NodeReport.Member, holds: true),
+            Report(4, NodeReport.Certified, holds: false),
+            Report(5, "retired", holds: true),
         ];
         for (var i = 0; i < 5; i++)
             Assert.Equal([3U, 2U, 1U], NodeRoute.For(_grid.Sign(Key, _grid.AdminPolicy), nodes).Select(node => node.Index));
@@ -31,7 +34,12 @@ public sealed class RuleTests
     [Fact]
     public void Equal_nodes_take_turns()
     {
-        ImmutableArray<NodeReport> nodes = [Report(1, NodeReport.Member, true), Report(2, NodeReport.Member, true), Report(3, NodeReport.Member, true)];
+        ImmutableArray<NodeReport> nodes =
+        [
+            Report(1, NodeReport.Member, true),
+            Report(2, NodeReport.Member, true),
+            Report(3, NodeReport.Member, true),
+        ];
         var first = Enumerable.Range(0, 1000).Select(_ => NodeRoute.For(_grid.Sign(Key, _grid.AdminPolicy), nodes)[0].Index).ToHashSet();
         Assert.Equal([1U, 2U, 3U], first.Order());
     }
@@ -39,7 +47,12 @@ public sealed class RuleTests
     [Fact]
     public void Only_members_are_given_keys_and_only_those_they_lack()
     {
-        var missing = SyncPlan.KeysLacking([Report(1, NodeReport.Member, true), Report(2, NodeReport.Member, false), Report(3, NodeReport.Certified, false), Report(4, NodeReport.Detached, true)]);
+        var missing = SyncPlan.KeysLacking([
+            Report(1, NodeReport.Member, true),
+            Report(2, NodeReport.Member, false),
+            Report(3, NodeReport.Certified, false),
+            Report(4, NodeReport.Detached, true),
+        ]);
         var only = Assert.Single(missing);
         Assert.Equal((2U, "k"), (only.Joiner.Index, only.KeyId.ToString()));
         Assert.Equal([1U], only.Holders.Select(holder => holder.Index));
@@ -71,15 +84,24 @@ public sealed class RuleTests
     {
         var filed = File();
         Assert.Equal(state, RequestDecisions.Refuse(filed, new Refusal(code, "so"), Now).State);
-        Assert.Equal(state == RequestState.Refused, RequestDecisions.WhyClosed(RequestDecisions.Refuse(filed, new Refusal(code, "so"), Now)) is not null);
+        Assert.Equal(
+            state == RequestState.Refused,
+            RequestDecisions.WhyClosed(RequestDecisions.Refuse(filed, new Refusal(code, "so"), Now)) is not null
+        );
     }
 
     [Fact]
     public void A_clock_that_was_put_back_makes_no_news_look_old()
     {
         var filed = File();
-        Assert.Equal(filed.Changed, RequestDecisions.Refuse(filed, new Refusal(RefusalCode.ApprovalQuorum, "so"), filed.Changed.AddHours(-1)).Changed);
-        Assert.Equal(filed.Changed.AddTicks(1), RequestDecisions.Refuse(filed, new Refusal(RefusalCode.ApprovalQuorum, "so"), filed.Changed.AddTicks(1)).Changed);
+        Assert.Equal(
+            filed.Changed,
+            RequestDecisions.Refuse(filed, new Refusal(RefusalCode.ApprovalQuorum, "so"), filed.Changed.AddHours(-1)).Changed
+        );
+        Assert.Equal(
+            filed.Changed.AddTicks(1),
+            RequestDecisions.Refuse(filed, new Refusal(RefusalCode.ApprovalQuorum, "so"), filed.Changed.AddTicks(1)).Changed
+        );
     }
 
     [Fact]
@@ -87,13 +109,23 @@ public sealed class RuleTests
     {
         var report = new KeyReport
         {
-            KeyId = KeyId.Parse("k"), Cluster = Cluster, Kind = "bip32", Key = Key, Fingerprint = Key, Policy = Key, PolicyDocument = default, Holders = [], Created = Now, Signatures = 0,
+            KeyId = KeyId.Parse("k"),
+            Cluster = Cluster,
+            Kind = "bip32",
+            Key = Key,
+            Fingerprint = Key,
+            Policy = Key,
+            PolicyDocument = default,
+            Holders = [],
+            Created = Now,
+            Signatures = 0,
         };
         var state = new KeyState { Report = report };
         var account = new AccountReport(Key, "m/0", default);
         Assert.Single(state.With(account, Key).With(account, Key).Accounts);
         Assert.Empty(state.With(account, Hash256.Sha256([2])).Accounts);
-        for (var i = 0; i < 300; i++) state = state.With(account with { Path = $"m/{i}" }, Key);
+        for (var i = 0; i < 300; i++)
+            state = state.With(account with { Path = $"m/{i}" }, Key);
         Assert.Equal("m/44", state.Accounts[0].Path);
     }
 
@@ -115,17 +147,26 @@ public sealed class RuleTests
         var command = new SubmitRequest(document.Utf8, default, "caller");
         Assert.Equal(RefusalCode.RequestExpired, RequestDecisions.File(document, command, Now.AddHours(2)).Refusal?.Code);
         Assert.Equal(RefusalCode.RequestExpiryTooFar, RequestDecisions.File(document, command, Now.AddDays(-8)).Refusal?.Code);
-        Assert.Equal(RefusalCode.RequestMalformed, RequestDecisions.File(document, command with { Document = new byte[] { 1 } }, Now).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.RequestMalformed,
+            RequestDecisions.File(document, command with { Document = new byte[] { 1 } }, Now).Refusal?.Code
+        );
     }
 
     [Fact]
     public async Task A_door_refuses_early_when_enough_calls_are_under_way_and_opens_again()
     {
         using var services = new Microsoft.Extensions.DependencyInjection.ServiceCollection().AddMetricsProvider();
-        var admission = new BridgeAdmission(Microsoft.Extensions.Options.Options.Create(new GridGrainOptions { BridgeCalls = 2 }), services.Meters);
+        var admission = new BridgeAdmission(
+            Microsoft.Extensions.Options.Options.Create(new GridGrainOptions { BridgeCalls = 2 }),
+            services.Meters
+        );
         var hold = new TaskCompletionSource<Answer<Nothing>>();
         var held = new[] { admission.RunAsync("1", () => hold.Task), admission.RunAsync("1", () => hold.Task) };
-        Assert.Equal("grid.overloaded", (await admission.RunAsync<Nothing>("1", () => throw new InvalidOperationException())).Refusal?.Code);
+        Assert.Equal(
+            "grid.overloaded",
+            (await admission.RunAsync<Nothing>("1", () => throw new InvalidOperationException())).Refusal?.Code
+        );
         Assert.Null((await admission.RunAsync("2", () => Task.FromResult<Answer<Nothing>>(Nothing.Value))).Refusal);
 
         hold.SetResult(Nothing.Value);
@@ -139,12 +180,13 @@ public sealed class RuleTests
         return RequestDecisions.File(document, new SubmitRequest(document.Utf8, default, "caller"), Now).Value;
     }
 
-    private static NodeReport Report(uint index, string phase, bool holds) => new()
-    {
-        Node = new NodeId(Cluster, index),
-        Phase = phase,
-        AdminsNumber = 1,
-        MembershipNumber = 1,
-        Keys = holds ? [new HeldKeyReport(KeyId.Parse("k"), Key, Key, Key, 1)] : [],
-    };
+    private static NodeReport Report(uint index, string phase, bool holds) =>
+        new()
+        {
+            Node = new NodeId(Cluster, index),
+            Phase = phase,
+            AdminsNumber = 1,
+            MembershipNumber = 1,
+            Keys = holds ? [new HeldKeyReport(KeyId.Parse("k"), Key, Key, Key, 1)] : [],
+        };
 }

@@ -21,7 +21,10 @@ public sealed class SessionRuleTests
         var record = SessionRecord.Empty.Without(Node("1/1"));
         Assert.Equal("1/2 2/1", Chosen(Field(2, record, "1/1 1/2", "2/1", "3/1")));
         Assert.Equal("2/1 3/1", Chosen(Field(2, record.Without(Node("1/2")), "1/1 1/2", "2/1", "3/1")));
-        Assert.Equal(RefusalCode.GridUnavailable, Flow.Choose(Field(3, record.Without(Node("1/2")), "1/1 1/2", "2/1", "3/1")).Refusal!.Code);
+        Assert.Equal(
+            RefusalCode.GridUnavailable,
+            Flow.Choose(Field(3, record.Without(Node("1/2")), "1/1 1/2", "2/1", "3/1")).Refusal!.Code
+        );
         Assert.Equal("1/1 2/1", Chosen(Field(2, record.Forgiven(), "1/1 1/2", "2/1", "3/1")));
     }
 
@@ -35,7 +38,8 @@ public sealed class SessionRuleTests
         {
             var crew = Flow.Choose(Field(2, record, "1/1", "2/1", "3/1")).Value;
             seen.Add(string.Join(' ', crew));
-            if (!crew.Contains(Node("2/1"))) break;
+            if (!crew.Contains(Node("2/1")))
+                break;
             record = SessionJudgement.After(record, crew, [new SessionMishap(2, crew[^1], "session.aborted", "", crew)]);
         }
 
@@ -68,15 +72,28 @@ public sealed class SessionRuleTests
     {
         var one = Said("1/1", "approval.quorum");
         Assert.Null(SessionJudgement.Agreed([one]));
-        Assert.Null(SessionJudgement.Agreed([one, Said("2/1", "approval.invalid"), Said("3/1", "enclave.detached"), Said("3/2", "enclave.detached")]));
+        Assert.Null(
+            SessionJudgement.Agreed([
+                one,
+                Said("2/1", "approval.invalid"),
+                Said("3/1", "enclave.detached"),
+                Said("3/2", "enclave.detached"),
+            ])
+        );
         Assert.Equal(RefusalCode.ApprovalQuorum, SessionJudgement.Agreed([one, Said("2/1", "approval.quorum")])!.Code);
 
         // Where nobody is left to ask, what one said is worth more than that nobody is left.
         var unavailable = new Refusal(RefusalCode.GridUnavailable, "nobody is left");
         Assert.Equal(RefusalCode.ApprovalQuorum, SessionJudgement.Telling([Said("2/1", "enclave.detached"), one], unavailable).Code);
         Assert.Equal(RefusalCode.GridUnavailable, SessionJudgement.Telling([Said("2/1", "enclave.detached")], unavailable).Code);
-        Assert.Equal(RefusalCode.GridUnavailable, SessionJudgement.Telling([Said("2/1", "session.unknown"), Said("1/1", "enclave.detached")], unavailable).Code);
-        Assert.Equal(RefusalCode.KeyUnknown, SessionJudgement.Telling([Said("3/1", "key.unknown"), Said("2/1", "session.unknown")], unavailable).Code);
+        Assert.Equal(
+            RefusalCode.GridUnavailable,
+            SessionJudgement.Telling([Said("2/1", "session.unknown"), Said("1/1", "enclave.detached")], unavailable).Code
+        );
+        Assert.Equal(
+            RefusalCode.KeyUnknown,
+            SessionJudgement.Telling([Said("3/1", "key.unknown"), Said("2/1", "session.unknown")], unavailable).Code
+        );
         var aborted = new SessionMishap(2, Node("2/1"), "session.aborted", "what came does not fit", [Node("1/1"), Node("2/1")]);
         var told = SessionJudgement.Telling([aborted], unavailable);
         Assert.Equal(RefusalCode.SessionAborted, told.Code);
@@ -124,6 +141,14 @@ public sealed class SessionRuleTests
 
     private static string Chosen(SessionField field) => string.Join(' ', Flow.Choose(field).Value);
 
-    private static SessionField Field(int needed, SessionRecord record, params string[] benches) => new(
-        needed, [.. benches.Select(bench => bench.Split(' ').Select(Node).ToImmutableArray()).Select(nodes => new SessionBench(nodes[0].Cluster, nodes))], record);
+    private static SessionField Field(int needed, SessionRecord record, params string[] benches) =>
+        new(
+            needed,
+            [
+                .. benches
+                    .Select(bench => bench.Split(' ').Select(Node).ToImmutableArray())
+                    .Select(nodes => new SessionBench(nodes[0].Cluster, nodes)),
+            ],
+            record
+        );
 }

@@ -8,10 +8,10 @@ public sealed class UnderWayTests
         Task<int>? last = null;
         var (begun, held) = (0, new TaskCompletionSource<int>());
         Task<int> Share(Func<Task<int>> work) => UnderWay.Share(ref last, () =>
-        {
-            begun++;
-            return work();
-        });
+            {
+                begun++;
+                return work();
+            });
 
         // That it ends before anybody could remember it makes no difference, nor does how it ends.
         Assert.Equal(1, await Share(() => Task.FromResult(1)));

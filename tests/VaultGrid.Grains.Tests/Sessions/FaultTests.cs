@@ -2,7 +2,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Grains.Tests.Sessions;
 
-/// <summary>Enclaves that die, stall or refuse in the middle of a session: another combination signs, and the journal says who it was.</summary>
+/// <summary>
+/// Enclaves that die, stall or refuse in the middle of a session: another combination signs, and the journal says who it was.
+/// </summary>
 public sealed class FaultTests
 {
     [Fact]
@@ -12,11 +14,16 @@ public sealed class FaultTests
         var n = 0;
 
         // Whom it hits, and at which of the calls that he is to answer: opening, A and B, R back to the first, R to the last.
-        foreach (var (victim, kind, round) in new[]
-        {
-            ("1/1", EnclaveCallKind.OpenSession, 0), ("2/1", EnclaveCallKind.OpenSession, 0), ("2/1", EnclaveCallKind.StepSession, 1),
-            ("1/1", EnclaveCallKind.StepSession, 2), ("2/1", EnclaveCallKind.StepSession, 2),
-        })
+        foreach (
+            var (victim, kind, round) in new[]
+            {
+                ("1/1", EnclaveCallKind.OpenSession, 0),
+                ("2/1", EnclaveCallKind.OpenSession, 0),
+                ("2/1", EnclaveCallKind.StepSession, 1),
+                ("1/1", EnclaveCallKind.StepSession, 2),
+                ("2/1", EnclaveCallKind.StepSession, 2),
+            }
+        )
         {
             var dead = false;
             tripped.Gateways.Before = async (node, called, body) =>
@@ -85,10 +92,14 @@ public sealed class FaultTests
     public async Task A_combination_that_an_alarm_blocks_is_left_and_remembered()
     {
         await using var tripped = await TrippedSite.StartAsync();
-        tripped.Gateways.Before = (node, called, body) => Task.FromResult(
-            called == EnclaveCallKind.OpenSession && node.ToString() == "2/1" && Plan(body).Participants.Any(said => NodeOf(said) == "1/1")
-                ? new Refusal(RefusalCode.SessionAlarmed, "what 1/1 sent failed checks too often")
-                : null);
+        tripped.Gateways.Before = (node, called, body) =>
+            Task.FromResult(
+                called == EnclaveCallKind.OpenSession
+                && node.ToString() == "2/1"
+                && Plan(body).Participants.Any(said => NodeOf(said) == "1/1")
+                    ? new Refusal(RefusalCode.SessionAlarmed, "what 1/1 sent failed checks too often")
+                    : null
+            );
         var first = await tripped.SignAsync(1);
         Assert.Equal("1/1 3/1", string.Join(' ', first.Participants!));
         Assert.Equal(2, (await tripped.JournalAsync(first)).Tries.Count);
@@ -102,9 +113,16 @@ public sealed class FaultTests
     {
         await using var tripped = await TrippedSite.StartAsync();
         NodeId[] accused = [NodeId.Parse("1/1"), NodeId.Parse("2/1")];
-        tripped.Gateways.After = (node, called, answer) => called == EnclaveCallKind.StepSession && node == accused[1]
-            ? Written(new SessionAnswer([], true, new SessionFailure(SessionFailureKind.Inconsistent, 3, accused, "what came does not fit the key")))
-            : answer;
+        tripped.Gateways.After = (node, called, answer) =>
+            called == EnclaveCallKind.StepSession && node == accused[1]
+                ? Written(
+                    new SessionAnswer(
+                        [],
+                        true,
+                        new SessionFailure(SessionFailureKind.Inconsistent, 3, accused, "what came does not fit the key")
+                    )
+                )
+                : answer;
         var signed = await tripped.SignAsync(1);
         Assert.DoesNotContain(accused[1], signed.Participants!);
         var failed = (await tripped.JournalAsync(signed)).Tries[0];
@@ -113,9 +131,16 @@ public sealed class FaultTests
         Assert.Equal(accused, mishap.Culprits);
 
         // Where everybody accuses, the refusal says so, and the request can be tried again.
-        tripped.Gateways.After = (node, called, answer) => called == EnclaveCallKind.StepSession
-            ? Written(new SessionAnswer([], true, new SessionFailure(SessionFailureKind.Inconsistent, 3, [node], "what came does not fit the key")))
-            : answer;
+        tripped.Gateways.After = (node, called, answer) =>
+            called == EnclaveCallKind.StepSession
+                ? Written(
+                    new SessionAnswer(
+                        [],
+                        true,
+                        new SessionFailure(SessionFailureKind.Inconsistent, 3, [node], "what came does not fit the key")
+                    )
+                )
+                : answer;
         var request = tripped.Site.SignTogether(tripped.Key, 2);
         Assert.Equal(RefusalCode.SessionAborted, (await tripped.Site.ExecuteAsync(request)).Code());
         tripped.Gateways.After = null;
@@ -129,10 +154,12 @@ public sealed class FaultTests
         var lied = false;
         tripped.Gateways.After = (node, called, answer) =>
         {
-            if (lied || called != EnclaveCallKind.StepSession || !answer.Is(out var body, out _)) return answer;
+            if (lied || called != EnclaveCallKind.StepSession || !answer.Is(out var body, out _))
+                return answer;
             var reader = new WireReader(body.Span);
             var told = SessionAnswer.Read(ref reader);
-            if (told.Packets is not [{ Receiver: SessionPacket.Coordinator } result]) return answer;
+            if (told.Packets is not [{ Receiver: SessionPacket.Coordinator } result])
+                return answer;
             lied = true;
             var spoiled = result.Body.ToArray();
             spoiled[^100] ^= 1;
@@ -151,7 +178,11 @@ public sealed class FaultTests
         var spoiled = false;
         tripped.Gateways.Before = (node, called, body) =>
         {
-            if (!spoiled && called == EnclaveCallKind.StepSession && System.Runtime.InteropServices.MemoryMarshal.TryGetArray(body, out var bytes))
+            if (
+                !spoiled
+                && called == EnclaveCallKind.StepSession
+                && System.Runtime.InteropServices.MemoryMarshal.TryGetArray(body, out var bytes)
+            )
             {
                 spoiled = true;
                 bytes.Array![bytes.Offset + (bytes.Count / 2)] ^= 1;
@@ -175,7 +206,8 @@ public sealed class FaultTests
 
     private static int RoundOf(EnclaveCallKind kind, ReadOnlyMemory<byte> body)
     {
-        if (kind != EnclaveCallKind.StepSession) return 0;
+        if (kind != EnclaveCallKind.StepSession)
+            return 0;
         var reader = new WireReader(body.Span);
         return StepSessionCall.Read(ref reader).Round;
     }
@@ -186,5 +218,6 @@ public sealed class FaultTests
         return OpenSessionCall.Read(ref reader).Plan;
     }
 
-    private static string NodeOf(SignedStatement said) => SessionKeyStatement.Parse(said.Statement.Span, said.Signature).Value.Node.ToString();
+    private static string NodeOf(SignedStatement said) =>
+        SessionKeyStatement.Parse(said.Statement.Span, said.Signature).Value.Node.ToString();
 }

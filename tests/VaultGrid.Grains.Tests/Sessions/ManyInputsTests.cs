@@ -30,7 +30,9 @@ public sealed class ManyInputsTests
     public async Task Only_the_journal_that_the_request_names_is_kept()
     {
         var sessions = new WatchedSessions();
-        await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<IIncomingGrainCallFilter>(sessions));
+        await using var site = await VaultSite.StartClustersAsync(2, 1, services =>
+            services.AddSingleton<IIncomingGrainCallFilter>(sessions)
+        );
         var (request, psbt) = await SpendFourAsync(site);
         var done = (await site.ExecuteAsync(request, psbt)).EnsureDone();
 
@@ -42,7 +44,9 @@ public sealed class ManyInputsTests
     public async Task A_silo_that_goes_between_two_inputs_costs_no_signature()
     {
         var sessions = new WatchedSessions();
-        await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<IIncomingGrainCallFilter>(sessions));
+        await using var site = await VaultSite.StartClustersAsync(2, 1, services =>
+            services.AddSingleton<IIncomingGrainCallFilter>(sessions)
+        );
         var (request, psbt) = await SpendFourAsync(site);
         sessions.Fails = method => sessions.Run.Count == 2 && method != nameof(ISigningSessionGrain.KeepAsync);
         Assert.Equal(RefusalCode.GridUnavailable, (await site.ExecuteAsync(request, psbt)).Code());
@@ -54,11 +58,23 @@ public sealed class ManyInputsTests
 
     private static async Task<(SignRequest Request, byte[] Psbt)> SpendFourAsync(VaultSite site)
     {
-        var policy = TestGrid.Policy(KeyId.Parse("coins"), 2, site.Admins.Admins, null, Coins + "/*/*") with { Algorithms = [SigningAlgorithm.BitcoinTransaction] };
+        var policy = TestGrid.Policy(KeyId.Parse("coins"), 2, site.Admins.Admins, null, Coins + "/*/*") with
+        {
+            Algorithms = [SigningAlgorithm.BitcoinTransaction],
+        };
         var key = await site.DealAsync(2, policy: policy);
         var path = DerivationPath.Parse(Coins).Value;
-        var account = ExtendedPublicKey.Parse((await site.Grid.GetAccountAsync(new ClusterId(1), key.KeyId, path, VaultSite.Cancellation)).Value.ExtendedPublicKey).Value;
+        var account = ExtendedPublicKey
+            .Parse((await site.Grid.GetAccountAsync(new ClusterId(1), key.KeyId, path, VaultSite.Cancellation)).Value.ExtendedPublicKey)
+            .Value;
         var psbt = WatchedCoins.Spending(account, 0, 1, 2, 3);
-        return (site.SignTogether(key, path: Coins, subject: new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(psbt), account)), psbt);
+        return (
+            site.SignTogether(
+                key,
+                path: Coins,
+                subject: new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(psbt), account)
+            ),
+            psbt
+        );
     }
 }

@@ -29,20 +29,26 @@ public sealed class ObservedTests
         var killed = false;
         tripped.Gateways.Before = async (node, kind, _) =>
         {
-            if (killed || kind != EnclaveCallKind.OpenSession || node.ToString() != "2/1") return null;
+            if (killed || kind != EnclaveCallKind.OpenSession || node.ToString() != "2/1")
+                return null;
             killed = true;
             await tripped.Site.Enclave("2/1").KillAsync();
             return null;
         };
         var signed = await tripped.SignAsync(1);
-        foreach (var expected in new[]
-        {
-            "session.round protocol=threshold-ecdsa round=0 node=2/1", "session.round protocol=threshold-ecdsa round=1 node=3/1",
-            "session.round protocol=threshold-ecdsa round=2 node=1/1", "session protocol=threshold-ecdsa",
-            "vaultgrid.session.duration protocol=threshold-ecdsa prepared=False refusal=",
-            "vaultgrid.session.round.duration protocol=threshold-ecdsa round=2 refusal=",
-            "vaultgrid.session.aborts protocol=threshold-ecdsa round=0 reason=enclave.detached",
-        }) Assert.Contains(expected, said);
+        foreach (
+            var expected in new[]
+            {
+                "session.round protocol=threshold-ecdsa round=0 node=2/1",
+                "session.round protocol=threshold-ecdsa round=1 node=3/1",
+                "session.round protocol=threshold-ecdsa round=2 node=1/1",
+                "session protocol=threshold-ecdsa",
+                "vaultgrid.session.duration protocol=threshold-ecdsa prepared=False refusal=",
+                "vaultgrid.session.round.duration protocol=threshold-ecdsa round=2 refusal=",
+                "vaultgrid.session.aborts protocol=threshold-ecdsa round=0 reason=enclave.detached",
+            }
+        )
+            Assert.Contains(expected, said);
         Assert.All(said, text =>
         {
             Assert.DoesNotContain(signed.Digest.ToString()[2..], text, StringComparison.Ordinal);
@@ -53,7 +59,8 @@ public sealed class ObservedTests
 
     private static void Listen(Instrument instrument, MeterListener listener)
     {
-        if (instrument.Meter.Name == "VaultGrid.Sessions") listener.EnableMeasurementEvents(instrument);
+        if (instrument.Meter.Name == "VaultGrid.Sessions")
+            listener.EnableMeasurementEvents(instrument);
     }
 
     private static string Text(IEnumerable<KeyValuePair<string, object?>> tags) =>

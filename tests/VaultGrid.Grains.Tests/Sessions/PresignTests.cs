@@ -13,11 +13,13 @@ public sealed class PresignTests
         // Nothing is prepared while these are under way, so the pool runs dry.
         var signed = await Task.WhenAll(Enumerable.Range(1, 6).Select(tripped.SignAsync));
         var tries = new List<SessionTryStatus>();
-        foreach (var signature in signed) tries.Add(Assert.Single((await tripped.JournalAsync(signature)).Tries));
+        foreach (var signature in signed)
+            tries.Add(Assert.Single((await tripped.JournalAsync(signature)).Tries));
         Assert.True(tries.Count(one => one.Prepared) >= 3);
         Assert.Equal(tries.Count, tries.Select(one => one.Id).Distinct().Count());
         Assert.Equal(signed.Length, signed.Select(signature => Convert.ToHexString(signature.R.Span)).Distinct().Count());
-        for (var n = 1; n <= 6; n++) SignatureChecks.Verify(signed[n - 1], Hash256.Sha256(BitConverter.GetBytes(n)));
+        for (var n = 1; n <= 6; n++)
+            SignatureChecks.Verify(signed[n - 1], Hash256.Sha256(BitConverter.GetBytes(n)));
 
         // A prepared one has its preparation in its journal: opening, A and B, R; then one go, and the signature.
         var prepared = tries.First(one => one.Prepared);
@@ -28,7 +30,8 @@ public sealed class PresignTests
         var closed = 0;
         tripped.Gateways.Before = (_, called, _) =>
         {
-            if (called == EnclaveCallKind.CloseSession) Interlocked.Increment(ref closed);
+            if (called == EnclaveCallKind.CloseSession)
+                Interlocked.Increment(ref closed);
             return Task.FromResult<Refusal?>(null);
         };
         await tripped.Site.StopSiloAsync();
@@ -80,7 +83,9 @@ public sealed class PresignTests
             tripped.Gateways.Before = null;
             await tripped.Site.Enclave(victim).StartAsync();
             await tripped.Site.Grid.SynchroniseAsync(NodeId.Parse(victim).Cluster, VaultSite.Cancellation);
-            await tripped.Site.Grains.GetGrain<IPresignPoolGrain>(tripped.Key.Key.ToString()).DropAsync(NodeId.Parse("3/1"), VaultSite.Cancellation);
+            await tripped
+                .Site.Grains.GetGrain<IPresignPoolGrain>(tripped.Key.Key.ToString())
+                .DropAsync(NodeId.Parse("3/1"), VaultSite.Cancellation);
         }
     }
 }

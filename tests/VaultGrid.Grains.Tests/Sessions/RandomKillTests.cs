@@ -4,8 +4,8 @@ using System.Globalization;
 namespace VaultGrid.Grains.Tests.Sessions;
 
 /// <summary>
-/// Many sessions while enclaves are killed at random: every request ends in a signature that verifies or in a typed refusal, and by the enclaves' own record no
-/// nonce is spent twice. Sixty by default; VAULTGRID_SESSIONS says how many, VAULTGRID_SEED repeats a run.
+/// Many sessions while enclaves are killed at random: every request ends in a signature that verifies or in a typed refusal, and by the
+/// enclaves' own record no nonce is spent twice. Sixty by default; VAULTGRID_SESSIONS says how many, VAULTGRID_SEED repeats a run.
 /// </summary>
 public sealed class RandomKillTests
 {
@@ -24,7 +24,8 @@ public sealed class RandomKillTests
         tripped.Gateways.Before = async (node, called, _) =>
         {
             // One at a time, and it comes back at once: the next session may find it with an empty memory.
-            if (chance.Next(12) != 0 || !await killer.WaitAsync(0)) return null;
+            if (chance.Next(12) != 0 || !await killer.WaitAsync(0))
+                return null;
             try
             {
                 kills++;
@@ -41,11 +42,15 @@ public sealed class RandomKillTests
 
         var ended = new ConcurrentBag<(int N, Outcome<RequestStatus> Outcome)>();
         var next = 0;
-        await Task.WhenAll(Enumerable.Range(0, Callers).Select(async _ =>
-        {
-            for (var n = Interlocked.Increment(ref next); n <= sessions; n = Interlocked.Increment(ref next))
-                ended.Add((n, await tripped.Site.ExecuteAsync(tripped.Site.SignTogether(tripped.Key, n))));
-        }));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, Callers)
+                .Select(async _ =>
+                {
+                    for (var n = Interlocked.Increment(ref next); n <= sessions; n = Interlocked.Increment(ref next))
+                        ended.Add((n, await tripped.Site.ExecuteAsync(tripped.Site.SignTogether(tripped.Key, n))));
+                })
+        );
         tripped.Gateways.Before = null;
 
         // Whoever was killed last is back, and nobody is killed any more.
@@ -53,17 +58,21 @@ public sealed class RandomKillTests
 
         Assert.Equal(sessions, ended.Count);
         var signed = ended.Where(one => one.Outcome.Refusal is null).Select(one => (one.N, one.Outcome.Value.Signature!)).ToList();
-        Assert.All(ended.Where(one => one.Outcome.Refusal is not null), one => Assert.True(one.Outcome.Refusal!.Code.IsRetriable(), one.Outcome.Refusal.ToString()));
+        Assert.All(ended.Where(one => one.Outcome.Refusal is not null), one =>
+            Assert.True(one.Outcome.Refusal!.Code.IsRetriable(), one.Outcome.Refusal.ToString())
+        );
         Assert.All(signed, one => SignatureChecks.Verify(one.Item2, Hash256.Sha256(BitConverter.GetBytes(one.N))));
         Assert.Equal(signed.Count, signed.Select(one => Convert.ToHexString(one.Item2.R.Span)).Distinct().Count());
 
         // What was carried never repeats either: a nonce's point, sealed anew or not, is sent in one session alone.
         var packets = new List<Hash256>();
-        foreach (var (_, signature) in signed) packets.AddRange((await tripped.JournalAsync(signature)).Tries.SelectMany(one => one.Steps).SelectMany(step => step.Packets));
+        foreach (var (_, signature) in signed)
+            packets.AddRange((await tripped.JournalAsync(signature)).Tries.SelectMany(one => one.Steps).SelectMany(step => step.Packets));
         Assert.Equal(packets.Count, packets.Distinct().Count());
         Assert.True(signed.Count >= sessions / 2, $"only {signed.Count} of {sessions} were signed");
 
-        // By what the enclaves recorded before they used it, across every kill: no nonce was spent twice, and each signature's was spent on its request.
+        // By what the enclaves recorded before they used it, across every kill: no nonce was spent twice, and each signature's was spent on
+        // its request.
         var spent = tripped.Site.Enclaves.SelectMany(enclave => enclave.SpentNonces()).ToList();
         var byNonce = spent.ToLookup(one => one.Nonce[2..]);
         Assert.Equal(spent.Count, byNonce.Count);
@@ -112,7 +121,9 @@ public sealed class RandomKillTests
     }
 
     private static int Setting(string name, int otherwise) =>
-        int.TryParse(Environment.GetEnvironmentVariable(name), NumberStyles.Integer, CultureInfo.InvariantCulture, out var value) ? value : otherwise;
+        int.TryParse(Environment.GetEnvironmentVariable(name), NumberStyles.Integer, CultureInfo.InvariantCulture, out var value)
+            ? value
+            : otherwise;
 
     /// <summary>The same choices for the same seed, as far as the order of calls is the same.</summary>
     private sealed class SeededChance(int seed)
@@ -120,6 +131,10 @@ public sealed class RandomKillTests
         private int _drawn;
 
         public int Next(int below) =>
-            (int)(BitConverter.ToUInt32(Hash256.Sha256([.. BitConverter.GetBytes(seed), .. BitConverter.GetBytes(Interlocked.Increment(ref _drawn))]).AsSpan()) % (uint)below);
+            (int)(
+                BitConverter.ToUInt32(
+                    Hash256.Sha256([.. BitConverter.GetBytes(seed), .. BitConverter.GetBytes(Interlocked.Increment(ref _drawn))]).AsSpan()
+                ) % (uint)below
+            );
     }
 }

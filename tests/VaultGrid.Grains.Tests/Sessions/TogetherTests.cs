@@ -1,6 +1,8 @@
 namespace VaultGrid.Grains.Tests.Sessions;
 
-/// <summary>Keys that clusters hold together, through grains and real enclave processes: dealt, shown, copied, used, their policy changed.</summary>
+/// <summary>
+/// Keys that clusters hold together, through grains and real enclave processes: dealt, shown, copied, used, their policy changed.
+/// </summary>
 public sealed class TogetherTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -22,7 +24,9 @@ public sealed class TogetherTests
         }
 
         // The account that the grid shows is the one that signs.
-        var account = (await site.Grid.GetAccountAsync(new ClusterId(2), key.KeyId, DerivationPath.Parse("m/44/60/0").Value, Cancellation)).Value;
+        var account = (
+            await site.Grid.GetAccountAsync(new ClusterId(2), key.KeyId, DerivationPath.Parse("m/44/60/0").Value, Cancellation)
+        ).Value;
         var child = ExtendedPublicKey.Parse(account.ExtendedPublicKey).Value.Derive(0, 0).Value;
         var signed = await SignAsync(site, key, 1, "1/1 2/1");
         Assert.Equal(child.PublicKey.Compressed.ToArray(), signed.PublicKey.ToArray());

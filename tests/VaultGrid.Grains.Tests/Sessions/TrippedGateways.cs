@@ -19,21 +19,28 @@ internal sealed class TrippedGateways : IClusterGateways
     {
         public bool TakesHints => inner.TakesHints;
 
-        public Task<Outcome<KeyReport>> FindKeyAsync(Hash256 key, CancellationToken cancellationToken) => inner.FindKeyAsync(key, cancellationToken);
+        public Task<Outcome<KeyReport>> FindKeyAsync(Hash256 key, CancellationToken cancellationToken) =>
+            inner.FindKeyAsync(key, cancellationToken);
 
         public Task<Outcome<ImmutableArray<NodeId>>> GetHoldersAsync(Hash256 key, bool fresh, CancellationToken cancellationToken) =>
             inner.GetHoldersAsync(key, fresh, cancellationToken);
 
         public IEnclavePort Enclave(NodeId node) => new Port(owner, node, inner.Enclave(node));
 
-        public Task<Outcome<PerformedApproved>> PerformAsync(PerformApproved command, CancellationToken cancellationToken) => inner.PerformAsync(command, cancellationToken);
+        public Task<Outcome<PerformedApproved>> PerformAsync(PerformApproved command, CancellationToken cancellationToken) =>
+            inner.PerformAsync(command, cancellationToken);
     }
 
     private sealed class Port(TrippedGateways owner, NodeId node, IEnclavePort inner) : IEnclavePort
     {
-        public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(EnclaveCallKind kind, ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
+        public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(
+            EnclaveCallKind kind,
+            ReadOnlyMemory<byte> body,
+            CancellationToken cancellationToken
+        )
         {
-            if (owner.Before is { } before && await before(node, kind, body) is { } refusal) return refusal;
+            if (owner.Before is { } before && await before(node, kind, body) is { } refusal)
+                return refusal;
             var answer = await inner.CallAsync(kind, body, cancellationToken);
             return owner.After is { } after ? after(node, kind, answer) : answer;
         }

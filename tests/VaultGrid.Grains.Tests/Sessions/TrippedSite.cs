@@ -18,8 +18,11 @@ internal sealed class TrippedSite : IAsyncDisposable
     {
         var gateways = new TrippedGateways();
         var site = await VaultSite.StartClustersAsync(
-            3, 1, services => services.AddSingleton<IClusterGateways>(gateways),
-            [("VaultGrid:Grains:Sessions:Presign", presign.ToString(System.Globalization.CultureInfo.InvariantCulture)), .. settings]);
+            3,
+            1,
+            services => services.AddSingleton<IClusterGateways>(gateways),
+            [("VaultGrid:Grains:Sessions:Presign", presign.ToString(System.Globalization.CultureInfo.InvariantCulture)), .. settings]
+        );
         return new TrippedSite(site, await site.DealAsync(2), gateways);
     }
 
@@ -38,7 +41,8 @@ internal sealed class TrippedSite : IAsyncDisposable
     /// <summary>Lets nothing be opened any more, gives back what was prepared, and waits until no enclave holds a session.</summary>
     public async Task EmptyAsync()
     {
-        Gateways.Before = (_, called, _) => Task.FromResult(called == EnclaveCallKind.OpenSession ? new Refusal(RefusalCode.EnclaveBusy, "not now") : null);
+        Gateways.Before = (_, called, _) =>
+            Task.FromResult(called == EnclaveCallKind.OpenSession ? new Refusal(RefusalCode.EnclaveBusy, "not now") : null);
         var pool = Site.Grains.GetGrain<IPresignPoolGrain>(Key.Key.ToString());
         foreach (var enclave in Site.Enclaves)
         {
@@ -47,10 +51,10 @@ internal sealed class TrippedSite : IAsyncDisposable
             do
             {
                 // What was being prepared when the door was shut comes late.
-                foreach (var each in Site.Enclaves) await pool.DropAsync(each.Node, VaultSite.Cancellation);
+                foreach (var each in Site.Enclaves)
+                    await pool.DropAsync(each.Node, VaultSite.Cancellation);
                 left = (await door.AskAsync(new StatusCall(), VaultSite.Cancellation)).Value.Sessions;
-            }
-            while (left > 0);
+            } while (left > 0);
         }
 
         Gateways.Before = null;

@@ -14,9 +14,11 @@ public sealed class TwoGridsTests
     public async Task A_key_whose_clusters_are_in_two_grids_is_dealt_signs_and_is_audited_from_one_of_them()
     {
         FarSilo? far = null;
-        IVaultGrid? Remote(ClusterId cluster) => far is not null && cluster.Number > 1 ? GrainVaultGrid.For(far.Grains, "vaultgrid://relay/near") : null;
-        await using var site = await VaultSite.StartClustersAsync(
-            3, 1, services => services.AddSingleton<IClusterGateways>(new RemoteGateways(new BridgeGateways(), Remote)));
+        IVaultGrid? Remote(ClusterId cluster) =>
+            far is not null && cluster.Number > 1 ? GrainVaultGrid.For(far.Grains, "vaultgrid://relay/near") : null;
+        await using var site = await VaultSite.StartClustersAsync(3, 1, services =>
+            services.AddSingleton<IClusterGateways>(new RemoteGateways(new BridgeGateways(), Remote))
+        );
         var (request, package) = await site.PrepareDealAsync(2, "shared");
         await using var split = far = await site.SplitAsync(2, 3);
 
@@ -24,7 +26,9 @@ public sealed class TwoGridsTests
         Assert.Equal(["1"], (await site.Grid.GetGridAsync(Cancellation)).Value.Clusters.Select(line => line.Cluster.ToString()));
         (await site.ExecuteAsync(request, package)).EnsureDone();
         var key = (await site.Grid.GetKeyAsync(new ClusterId(1), request.KeyId, Cancellation)).Value;
-        var there = (await GrainVaultGrid.For(far.Grains, VaultSite.Caller).GetKeyAsync(new ClusterId(3), request.KeyId, Cancellation)).Value;
+        var there = (
+            await GrainVaultGrid.For(far.Grains, VaultSite.Caller).GetKeyAsync(new ClusterId(3), request.KeyId, Cancellation)
+        ).Value;
         Assert.Equal(key.Key, there.Key);
 
         var signed = (await site.ExecuteAsync(site.SignTogether(key, 1))).EnsureDone().Signature!;

@@ -12,13 +12,18 @@ internal sealed class WatchedSessions : IIncomingGrainCallFilter
 
     /// <summary>How many of them have a journal, in memory or stored.</summary>
     public async Task<int> JournalsAsync(VaultSite site) =>
-        (await Task.WhenAll(Run.Select(id => site.Grains.GetGrain<ISigningSessionGrain>(id).GetAsync(VaultSite.Cancellation)))).Count(journal => journal.Refusal is null);
+        (await Task.WhenAll(Run.Select(id => site.Grains.GetGrain<ISigningSessionGrain>(id).GetAsync(VaultSite.Cancellation)))).Count(
+            journal => journal.Refusal is null
+        );
 
     public Task Invoke(IIncomingGrainCallContext context)
     {
-        if (context.Grain is not ISigningSessionGrain) return context.Invoke();
-        if (Fails(context.MethodName)) throw new SiloUnavailableException("the silo stops");
-        if (context.MethodName == nameof(ISigningSessionGrain.RunAsync)) Run.Enqueue(context.TargetId.Key.ToString()!);
+        if (context.Grain is not ISigningSessionGrain)
+            return context.Invoke();
+        if (Fails(context.MethodName))
+            throw new SiloUnavailableException("the silo stops");
+        if (context.MethodName == nameof(ISigningSessionGrain.RunAsync))
+            Run.Enqueue(context.TargetId.Key.ToString()!);
         return context.Invoke();
     }
 }

@@ -3,7 +3,11 @@ namespace VaultGrid.Grains.Tests.SharedKeys;
 /// <summary>Ceremonies that members are bound by end before others begin, whoever asks, and whatever became of who asked first.</summary>
 public sealed class CeremonyTurnTests
 {
-    private static readonly (string, string)[] Impatient = [("VaultGrid:Grains:SharedKeys:CeremonyDeadline", "00:00:02"), ("VaultGrid:Grains:SharedKeys:CeremonyPatience", "00:00:00.200")];
+    private static readonly (string, string)[] Impatient =
+    [
+        ("VaultGrid:Grains:SharedKeys:CeremonyDeadline", "00:00:02"),
+        ("VaultGrid:Grains:SharedKeys:CeremonyPatience", "00:00:00.200"),
+    ];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -13,12 +17,21 @@ public sealed class CeremonyTurnTests
         var lost = new LostMessages { Loses = (_, message) => message.Kind == CeremonyMessageKind.Vote };
         await using var site = await VaultSite.StartClustersAsync(1, 4, lost.Attach, Impatient);
         var (request, policy) = site.GenerateShared("slow", KeyKind.Ed25519);
-        await VaultSite.UntilAsync("they vote", async () => (await site.ExecuteAsync(request, policy.ToUtf8())).Code() == RefusalCode.GridUnavailable);
+        await VaultSite.UntilAsync("they vote", async () =>
+            (await site.ExecuteAsync(request, policy.ToUtf8())).Code() == RefusalCode.GridUnavailable
+        );
 
         lost.Loses = null;
-        if (isSameRequest) _ = await site.DoAsync(request, policy.ToUtf8());
-        else await VaultSite.UntilAsync("the name is taken", async () => (await site.ExecuteAsync(site.GenerateShared("slow", KeyKind.Ed25519).Request, policy.ToUtf8())).Code() == RefusalCode.KeyExists);
-        var made = Assert.Single((await site.Grid.SharedKeys.ListAsync(new SharedKeyQuery { Name = policy.KeyId }, Cancellation)).Value.Items);
+        if (isSameRequest)
+            _ = await site.DoAsync(request, policy.ToUtf8());
+        else
+            await VaultSite.UntilAsync("the name is taken", async () =>
+                (await site.ExecuteAsync(site.GenerateShared("slow", KeyKind.Ed25519).Request, policy.ToUtf8())).Code()
+                == RefusalCode.KeyExists
+            );
+        var made = Assert.Single(
+            (await site.Grid.SharedKeys.ListAsync(new SharedKeyQuery { Name = policy.KeyId }, Cancellation)).Value.Items
+        );
         Assert.All(made.Holders, holder => Assert.Equal("held", holder.State));
         _ = await site.DoAsync(site.SignShared(made.Key, policy));
     }
@@ -48,7 +61,9 @@ public sealed class CeremonyTurnTests
 
         // The one that was asked for later replaces a version that isn't in force any more.
         lost.Loses = null;
-        await VaultSite.UntilAsync("the earlier one ends", async () => (await site.ExecuteAsync(site.RefreshShared(first))).Code() == RefusalCode.StateConflict);
+        await VaultSite.UntilAsync("the earlier one ends", async () =>
+            (await site.ExecuteAsync(site.RefreshShared(first))).Code() == RefusalCode.StateConflict
+        );
         var second = await site.VersionAsync(key);
         Assert.Equal(2u, second.Number);
         _ = await site.DoAsync(site.RefreshShared(second));
@@ -59,12 +74,20 @@ public sealed class CeremonyTurnTests
     public async Task Members_that_were_restarted_between_two_calls_are_brought_everything_again()
     {
         var lost = new LostMessages();
-        await using var site = await VaultSite.StartClustersAsync(1, 4, lost.Attach, Impatient[1], ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:00.500"));
+        await using var site = await VaultSite.StartClustersAsync(
+            1,
+            4,
+            lost.Attach,
+            Impatient[1],
+            ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:00.500")
+        );
         var refresh = site.RefreshShared(await site.VersionAsync((await site.MakeSharedAsync("forgetful")).Key));
 
         // As if they had forgotten the votes. Nobody has a call for who waits for votes, so none fails.
         lost.Loses = (_, message) => message.Kind == CeremonyMessageKind.Vote;
-        await VaultSite.UntilAsync("all have sealed their shares", async () => (await site.ExecuteAsync(refresh)).Refusal!.Detail.Contains("4 voting", StringComparison.Ordinal));
+        await VaultSite.UntilAsync("all have sealed their shares", async () =>
+            (await site.ExecuteAsync(refresh)).Refusal!.Detail.Contains("4 voting", StringComparison.Ordinal)
+        );
         Assert.NotNull((await site.ExecuteAsync(refresh)).Refusal);
         lost.Loses = null;
         foreach (var enclave in site.Enclaves)
@@ -79,7 +102,13 @@ public sealed class CeremonyTurnTests
     [Fact]
     public async Task A_former_holder_that_is_away_when_a_resharing_to_it_begins_takes_part_once_it_is_back()
     {
-        await using var site = await VaultSite.StartClustersAsync(1, 5, null, Impatient[1], ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:00.500"));
+        await using var site = await VaultSite.StartClustersAsync(
+            1,
+            5,
+            null,
+            Impatient[1],
+            ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:00.500")
+        );
         var (key, _) = await site.MakeSharedAsync("returning");
         _ = await site.DoAsync(site.ReshareShared(await site.VersionAsync(key), [.. Enumerable.Range(2, 4).Select(LeavingTests.Node)]));
         await site.Grains.GetGrain<ISharedKeyGrain>(key.ToString()).TendAsync(Cancellation);
@@ -96,12 +125,20 @@ public sealed class CeremonyTurnTests
     public async Task A_member_that_was_away_ends_a_refresh_although_the_silo_died_and_a_dealer_says_nothing_again()
     {
         var lost = new LostMessages();
-        await using var site = await VaultSite.StartClustersAsync(1, 4, lost.Attach, Impatient[1], ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:00.500"));
+        await using var site = await VaultSite.StartClustersAsync(
+            1,
+            4,
+            lost.Attach,
+            Impatient[1],
+            ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:00.500")
+        );
         var (key, policy) = await site.MakeSharedAsync("deserted");
         var refresh = site.RefreshShared(await site.VersionAsync(key));
         await site.Enclave("1/4").KillAsync();
         lost.Loses = (_, message) => message.Kind == CeremonyMessageKind.Vote;
-        await VaultSite.UntilAsync("three have sealed their shares", async () => (await site.ExecuteAsync(refresh)).Refusal!.Detail.Contains("3 voting", StringComparison.Ordinal));
+        await VaultSite.UntilAsync("three have sealed their shares", async () =>
+            (await site.ExecuteAsync(refresh)).Refusal!.Detail.Contains("3 voting", StringComparison.Ordinal)
+        );
 
         await site.StopSiloAsync();
         await site.Enclave("1/2").KillAsync();
@@ -116,7 +153,12 @@ public sealed class CeremonyTurnTests
     public async Task A_refresh_goes_on_after_the_silo_and_all_members_were_restarted_at_once()
     {
         var lost = new LostMessages();
-        await using var site = await VaultSite.StartClustersAsync(1, 4, lost.Attach, ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:03"));
+        await using var site = await VaultSite.StartClustersAsync(
+            1,
+            4,
+            lost.Attach,
+            ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:03")
+        );
         var (key, _) = await site.MakeSharedAsync("restart");
         lost.Loses = (_, message) => message.Kind == CeremonyMessageKind.Share;
         var refresh = site.RefreshShared(await site.VersionAsync(key));
@@ -152,10 +194,13 @@ public sealed class CeremonyTurnTests
         // Each reaches two of the four that have to deal.
         var one = RequestDocument.Of(both[0]).Utf8;
         lost.LosesOpening = (node, opening) => node.Index <= 4 && node.Index <= 2 != PublicBytes.Equal(opening.Request.Span, one.Span);
-        foreach (var begun in await Task.WhenAll(both.Select(request => site.ExecuteAsync(request)))) Assert.True(begun.Code().IsRetriable(), begun.Refusal?.ToString());
+        foreach (var begun in await Task.WhenAll(both.Select(request => site.ExecuteAsync(request))))
+            Assert.True(begun.Code().IsRetriable(), begun.Refusal?.ToString());
 
         lost.LosesOpening = null;
-        await VaultSite.UntilAsync("one of them is done", async () => (await Task.WhenAll(both.Select(request => site.ExecuteAsync(request)))).Any(outcome => outcome.Refusal is null));
+        await VaultSite.UntilAsync("one of them is done", async () =>
+            (await Task.WhenAll(both.Select(request => site.ExecuteAsync(request)))).Any(outcome => outcome.Refusal is null)
+        );
         var second = await site.VersionAsync(key);
         Assert.Equal(2u, second.Number);
         _ = await site.DoAsync(site.RefreshShared(second));
@@ -165,17 +210,30 @@ public sealed class CeremonyTurnTests
     public async Task A_refresh_and_a_resharing_never_divide_the_holders_among_each_other()
     {
         var lost = new LostMessages();
-        await using var site = await VaultSite.StartClustersAsync(1, 6, lost.Attach, [.. Impatient, ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:02")]);
+        await using var site = await VaultSite.StartClustersAsync(
+            1,
+            6,
+            lost.Attach,
+            [.. Impatient, ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:02")]
+        );
         var (key, _) = await site.MakeSharedAsync("both");
         var first = await site.VersionAsync(key);
-        Request[] both = [site.RefreshShared(first), site.ReshareShared(first, LeavingTests.Node(3), LeavingTests.Node(4), LeavingTests.Node(5), LeavingTests.Node(6))];
+        Request[] both =
+        [
+            site.RefreshShared(first),
+            site.ReshareShared(first, LeavingTests.Node(3), LeavingTests.Node(4), LeavingTests.Node(5), LeavingTests.Node(6)),
+        ];
 
         // Two of the four hear that all have their shares, and vote; the others could still deal theirs to new holders.
-        lost.Loses = (node, message) => message.Kind == CeremonyMessageKind.Vote || (message.Kind == CeremonyMessageKind.Acknowledgement && node.Index > 2);
-        foreach (var request in both) await VaultSite.UntilAsync("it goes on", async () => (await site.ExecuteAsync(request)).Code() == RefusalCode.GridUnavailable);
+        lost.Loses = (node, message) =>
+            message.Kind == CeremonyMessageKind.Vote || (message.Kind == CeremonyMessageKind.Acknowledgement && node.Index > 2);
+        foreach (var request in both)
+            await VaultSite.UntilAsync("it goes on", async () => (await site.ExecuteAsync(request)).Code() == RefusalCode.GridUnavailable);
 
         lost.Loses = null;
-        await VaultSite.UntilAsync("one of them is done", async () => (await Task.WhenAll(both.Select(request => site.ExecuteAsync(request)))).Any(outcome => outcome.Refusal is null));
+        await VaultSite.UntilAsync("one of them is done", async () =>
+            (await Task.WhenAll(both.Select(request => site.ExecuteAsync(request)))).Any(outcome => outcome.Refusal is null)
+        );
         var second = await site.VersionAsync(key);
         Assert.Equal(2u, second.Number);
         _ = await site.DoAsync(site.RefreshShared(second));
@@ -185,27 +243,38 @@ public sealed class CeremonyTurnTests
     public async Task A_refresh_is_not_given_up_while_those_are_away_who_may_have_voted_in_it()
     {
         var lost = new LostMessages();
-        await using var site = await VaultSite.StartClustersAsync(1, 6, lost.Attach, [.. Impatient, ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:02")]);
+        await using var site = await VaultSite.StartClustersAsync(
+            1,
+            6,
+            lost.Attach,
+            [.. Impatient, ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:02")]
+        );
         var (key, _) = await site.MakeSharedAsync("away");
         var first = await site.VersionAsync(key);
-        lost.Loses = (node, message) => message.Kind == CeremonyMessageKind.Vote || (message.Kind == CeremonyMessageKind.Acknowledgement && node.Index <= 2);
+        lost.Loses = (node, message) =>
+            message.Kind == CeremonyMessageKind.Vote || (message.Kind == CeremonyMessageKind.Acknowledgement && node.Index <= 2);
         var refresh = site.RefreshShared(first);
         var begun = site.ExecuteAsync(refresh);
         foreach (var index in (int[])[3, 4])
         {
-            await VaultSite.UntilAsync("it votes", async () => (await site.AskAsync(LeavingTests.Node(index), new BindingCeremonyCall(key, null))).Refusal is null);
+            await VaultSite.UntilAsync("it votes", async () =>
+                (await site.AskAsync(LeavingTests.Node(index), new BindingCeremonyCall(key, null))).Refusal is null
+            );
             await site.Enclave($"1/{index}").KillAsync();
         }
 
         Assert.Equal(RefusalCode.GridUnavailable, (await begun).Code());
-        foreach (var index in (int[])[3, 4]) await site.Enclave($"1/{index}").StartAsync();
+        foreach (var index in (int[])[3, 4])
+            await site.Enclave($"1/{index}").StartAsync();
         lost.Loses = null;
 
         // The two that are free could deal their shares in this one, and it would never end.
         var reshare = site.ReshareShared(first, LeavingTests.Node(1), LeavingTests.Node(2), LeavingTests.Node(5), LeavingTests.Node(6));
         _ = await site.ExecuteAsync(reshare);
         Request[] both = [refresh, reshare];
-        await VaultSite.UntilAsync("one of them is done", async () => (await Task.WhenAll(both.Select(request => site.ExecuteAsync(request)))).Any(outcome => outcome.Refusal is null));
+        await VaultSite.UntilAsync("one of them is done", async () =>
+            (await Task.WhenAll(both.Select(request => site.ExecuteAsync(request)))).Any(outcome => outcome.Refusal is null)
+        );
         _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
     }
 
@@ -217,7 +286,9 @@ public sealed class CeremonyTurnTests
         await site.Enclave("1/4").KillAsync();
         _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
         await site.Enclave("1/4").StartAsync();
-        var repairs = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => site.Grid.SharedKeys.RepairAsync(key, LeavingTests.Node(4), Cancellation)));
+        var repairs = await Task.WhenAll(
+            Enumerable.Range(0, 3).Select(_ => site.Grid.SharedKeys.RepairAsync(key, LeavingTests.Node(4), Cancellation))
+        );
         Assert.All(repairs, repair => Assert.Equal(("done", 0), (repair.Value.State, repair.Value.Blamed.Count)));
         Assert.True(await site.CanSignAsync(await site.VersionAsync(key), LeavingTests.Node(1), LeavingTests.Node(4)));
     }
@@ -226,15 +297,24 @@ public sealed class CeremonyTurnTests
     public async Task A_repair_comes_back_to_a_helper_that_failed_once_where_another_always_does()
     {
         var lost = new LostMessages();
-        await using var site = await VaultSite.StartClustersAsync(1, 4, lost.Attach, [.. Impatient, ("VaultGrid:Grains:SharedKeys:TendEvery", "01:00:00")]);
+        await using var site = await VaultSite.StartClustersAsync(
+            1,
+            4,
+            lost.Attach,
+            [.. Impatient, ("VaultGrid:Grains:SharedKeys:TendEvery", "01:00:00")]
+        );
         var (key, _) = await site.MakeSharedAsync("helped");
         await site.Enclave("1/4").KillAsync();
         _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
 
         byte[]? missed = null;
-        lost.LosesOpening = (node, opening) => node.Index == 1 || (node.Index == 3 && PublicBytes.Equal(missed ??= opening.Plan.ToArray(), opening.Plan.Span));
+        lost.LosesOpening = (node, opening) =>
+            node.Index == 1 || (node.Index == 3 && PublicBytes.Equal(missed ??= opening.Plan.ToArray(), opening.Plan.Span));
         await site.Enclave("1/4").StartAsync();
-        await VaultSite.UntilAsync("it is repaired", async () => (await site.Grid.SharedKeys.RepairAsync(key, LeavingTests.Node(4), Cancellation)).Is(out var repair, out _) && repair.State == "done");
+        await VaultSite.UntilAsync("it is repaired", async () =>
+            (await site.Grid.SharedKeys.RepairAsync(key, LeavingTests.Node(4), Cancellation)).Is(out var repair, out _)
+            && repair.State == "done"
+        );
         Assert.True(await site.CanSignAsync(await site.VersionAsync(key), LeavingTests.Node(1), LeavingTests.Node(4)));
     }
 
@@ -243,10 +323,12 @@ public sealed class CeremonyTurnTests
     {
         await using var site = await VaultSite.StartClustersAsync(1, 4, null, ("VaultGrid:Grains:SharedKeys:TendEvery", "00:00:00.100"));
         var keys = new List<Hash256>();
-        for (var i = 0; i < 4; i++) keys.Add((await site.MakeSharedAsync($"key-{i}")).Key);
+        for (var i = 0; i < 4; i++)
+            keys.Add((await site.MakeSharedAsync($"key-{i}")).Key);
         var devices = await site.ReplaceDeviceAsync(LeavingTests.Node(2));
         var replaced = await Task.WhenAll(keys.Select(key => site.ExecuteAsync(site.ReplaceShared(key, LeavingTests.Node(2), devices))));
         Assert.All(replaced, outcome => outcome.EnsureDone());
-        foreach (var key in keys) Assert.True(await site.CanSignAsync(await site.VersionAsync(key), LeavingTests.Node(2), LeavingTests.Node(3)));
+        foreach (var key in keys)
+            Assert.True(await site.CanSignAsync(await site.VersionAsync(key), LeavingTests.Node(2), LeavingTests.Node(3)));
     }
 }

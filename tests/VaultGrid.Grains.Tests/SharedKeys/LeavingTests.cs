@@ -19,11 +19,19 @@ public sealed class LeavingTests
         // One of them is away while it happens.
         await site.Enclave("1/1").KillAsync();
         _ = await site.DoAsync(site.ReshareShared(first, Node(3), Node(4), Node(5), Node(6)));
-        if (isDeleted) _ = await site.DoAsync(site.DeleteShared(key, policy));
+        if (isDeleted)
+            _ = await site.DoAsync(site.DeleteShared(key, policy));
         await site.Enclave("1/1").StartAsync();
 
-        await VaultSite.UntilAsync("their shares are destroyed", async () => await StateAsync(site, key, 1) != ShareState.Held && await StateAsync(site, key, 2) != ShareState.Held);
-        if (isDeleted) await VaultSite.UntilAsync("all have deleted the key", async () => (await Task.WhenAll(Enumerable.Range(1, 6).Select(index => StateAsync(site, key, index)))).All(state => state == ShareState.Deleted));
+        await VaultSite.UntilAsync("their shares are destroyed", async () =>
+            await StateAsync(site, key, 1) != ShareState.Held && await StateAsync(site, key, 2) != ShareState.Held
+        );
+        if (isDeleted)
+            await VaultSite.UntilAsync("all have deleted the key", async () =>
+                (await Task.WhenAll(Enumerable.Range(1, 6).Select(index => StateAsync(site, key, index)))).All(state =>
+                    state == ShareState.Deleted
+                )
+            );
 
         // What is on their disks is what they start with.
         foreach (var node in leaving)
@@ -34,21 +42,29 @@ public sealed class LeavingTests
         }
 
         Assert.False(await site.CanSignAsync(first, leaving));
-        if (!isDeleted) Assert.True(await site.CanSignAsync(await site.VersionAsync(key), Node(3), Node(6)));
+        if (!isDeleted)
+            Assert.True(await site.CanSignAsync(await site.VersionAsync(key), Node(3), Node(6)));
     }
 
     [Fact]
     public async Task A_store_that_is_put_back_keeps_no_share_of_a_key_that_was_deleted_or_went_to_others()
     {
         await using var site = await VaultSite.StartClustersAsync(1, 5, null, Often, ("VaultGrid:Grains:CheckEvery", "00:00:00.200"));
-        var ((deleted, policy), (moved, _), enclave) = (await site.MakeSharedAsync("deleted"), await site.MakeSharedAsync("moved"), site.Enclave("1/1"));
+        var ((deleted, policy), (moved, _), enclave) = (
+            await site.MakeSharedAsync("deleted"),
+            await site.MakeSharedAsync("moved"),
+            site.Enclave("1/1")
+        );
         var first = await site.VersionAsync(moved);
         await enclave.KillAsync();
         var old = enclave.Copy();
         await enclave.StartAsync();
         _ = await site.DoAsync(site.DeleteShared(deleted, policy));
         _ = await site.DoAsync(site.ReshareShared(first, Node(2), Node(3), Node(4), Node(5)));
-        Assert.Equal(RefusalCode.StateConflict, (await site.ExecuteAsync(site.ReshareShared(first, Node(1), Node(3), Node(4), Node(5)))).Code());
+        Assert.Equal(
+            RefusalCode.StateConflict,
+            (await site.ExecuteAsync(site.ReshareShared(first, Node(1), Node(3), Node(4), Node(5)))).Code()
+        );
         await VaultSite.UntilAsync("its shares are destroyed", HoldsNoneAsync);
 
         await enclave.KillAsync();
@@ -59,7 +75,8 @@ public sealed class LeavingTests
         await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
         await VaultSite.UntilAsync("they are destroyed again", HoldsNoneAsync);
 
-        async Task<bool> HoldsNoneAsync() => await StateAsync(site, deleted, 1) == ShareState.Deleted && await StateAsync(site, moved, 1) == ShareState.Released;
+        async Task<bool> HoldsNoneAsync() =>
+            await StateAsync(site, deleted, 1) == ShareState.Deleted && await StateAsync(site, moved, 1) == ShareState.Released;
     }
 
     [Fact]
@@ -85,16 +102,29 @@ public sealed class LeavingTests
     public async Task Nodes_that_a_resharing_was_dealt_to_delete_the_key_too_where_it_had_not_ended()
     {
         var lost = new LostMessages();
-        await using var site = await VaultSite.StartClustersAsync(1, 6, lost.Attach, Often, ("VaultGrid:Grains:SharedKeys:CeremonyDeadline", "00:00:02"), ("VaultGrid:Grains:SharedKeys:CeremonyPatience", "00:00:00.200"));
+        await using var site = await VaultSite.StartClustersAsync(
+            1,
+            6,
+            lost.Attach,
+            Often,
+            ("VaultGrid:Grains:SharedKeys:CeremonyDeadline", "00:00:02"),
+            ("VaultGrid:Grains:SharedKeys:CeremonyPatience", "00:00:00.200")
+        );
         var (key, policy) = await site.MakeSharedAsync("dealt");
         var first = await site.VersionAsync(key);
         lost.Loses = (_, message) => message.Kind == CeremonyMessageKind.Vote;
         var reshare = site.ReshareShared(first, Node(3), Node(4), Node(5), Node(6));
         await VaultSite.UntilAsync("they vote", async () =>
-            (await site.ExecuteAsync(reshare)).Code() == RefusalCode.GridUnavailable && (await site.AskAsync(Node(6), new BindingCeremonyCall(key, null))).Refusal is null);
+            (await site.ExecuteAsync(reshare)).Code() == RefusalCode.GridUnavailable
+            && (await site.AskAsync(Node(6), new BindingCeremonyCall(key, null))).Refusal is null
+        );
 
         _ = await site.DoAsync(site.DeleteShared(key, policy));
-        await VaultSite.UntilAsync("all have deleted the key", async () => (await Task.WhenAll(Enumerable.Range(1, 6).Select(index => StateAsync(site, key, index)))).All(state => state == ShareState.Deleted));
+        await VaultSite.UntilAsync("all have deleted the key", async () =>
+            (await Task.WhenAll(Enumerable.Range(1, 6).Select(index => StateAsync(site, key, index)))).All(state =>
+                state == ShareState.Deleted
+            )
+        );
         Assert.Equal(RefusalCode.SessionUnknown, (await site.AskAsync(Node(6), new BindingCeremonyCall(key, null))).Code());
     }
 
@@ -119,7 +149,8 @@ public sealed class LeavingTests
             var ceremony = (await site.Grid.SharedKeys.GetCeremonyAsync(refreshed.Ceremony!.Value, Cancellation)).Value;
             return ceremony.Members.All(member => member.Stage == "done");
         });
-        foreach (var node in (int[])[1, 2, 3]) Assert.True(await site.CanSignAsync(version, Node(node), Node(4)));
+        foreach (var node in (int[])[1, 2, 3])
+            Assert.True(await site.CanSignAsync(version, Node(node), Node(4)));
     }
 
     [Fact]
@@ -128,7 +159,8 @@ public sealed class LeavingTests
         await using var site = await VaultSite.StartClustersAsync(1, 6, null, ("VaultGrid:Grains:SharedKeys:TendEvery", "01:00:00"));
         var (key, _) = await site.MakeSharedAsync("back");
         _ = await site.DoAsync(site.ReshareShared(await site.VersionAsync(key), Node(3), Node(4), Node(5), Node(6)));
-        for (var i = 0; i < 2; i++) _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
+        for (var i = 0; i < 2; i++)
+            _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
         _ = await site.DoAsync(site.ReshareShared(await site.VersionAsync(key), Node(1), Node(2), Node(3), Node(4)));
         var version = await site.VersionAsync(key);
         Assert.Equal(5u, version.Number);
@@ -139,13 +171,22 @@ public sealed class LeavingTests
 
     // Null where it knows nothing of the key, or does not answer.
     private static async Task<ShareState?> StateAsync(VaultSite site, Hash256 key, int index) =>
-        (await site.AskAsync(Node(index), new DescribeShareCall(key))).Is(out var said, out _) ? ShareStatement.Parse(said.Statement.Span).Value.State : null;
+        (await site.AskAsync(Node(index), new DescribeShareCall(key))).Is(out var said, out _)
+            ? ShareStatement.Parse(said.Statement.Span).Value.State
+            : null;
 
     // Another request that runs out at the same time says when it has.
     private static async Task ExpiredAsync(VaultSite site, Request request)
     {
-        var clock = RequestDocument.Of(site.SignShared(Hash256.Sha256([1]), site.SharedPolicy("clock") with { Algorithms = [SigningAlgorithm.Ed25519] }) with { Expires = request.Expires });
+        var clock = RequestDocument.Of(
+            site.SignShared(Hash256.Sha256([1]), site.SharedPolicy("clock") with { Algorithms = [SigningAlgorithm.Ed25519] }) with
+            {
+                Expires = request.Expires,
+            }
+        );
         Assert.Null((await site.Grid.SubmitAsync(new RequestSubmission(clock.Utf8), Cancellation)).Refusal);
-        await VaultSite.UntilAsync("the request runs out", async () => (await site.Grid.GetRequestAsync(clock.Request.Id, Cancellation)).Value.State == "expired");
+        await VaultSite.UntilAsync("the request runs out", async () =>
+            (await site.Grid.GetRequestAsync(clock.Request.Id, Cancellation)).Value.State == "expired"
+        );
     }
 }

@@ -5,7 +5,9 @@ using VaultGrid.Silo.Attachment;
 
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
-/// <summary>The silo's real attachments, which lose calls, or messages of ceremonies in them, on their way to enclaves while a test says so.</summary>
+/// <summary>
+/// The silo's real attachments, which lose calls, or messages of ceremonies in them, on their way to enclaves while a test says so.
+/// </summary>
 internal sealed class LostMessages
 {
     /// <summary>Which messages get lost, by the node that they are for.</summary>
@@ -31,12 +33,26 @@ internal sealed class LostMessages
 
     private sealed class Port(LostMessages owner, NodeId node, IEnclavePort inner) : IEnclavePort
     {
-        public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(EnclaveCallKind kind, ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
+        public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(
+            EnclaveCallKind kind,
+            ReadOnlyMemory<byte> body,
+            CancellationToken cancellationToken
+        )
         {
-            if (owner.Holds is { } holds) await holds(node, kind).WaitAsync(cancellationToken);
-            if (kind == EnclaveCallKind.OpenCeremony && owner.LosesOpening is { } isLost && isLost(node, Opening(body))) return new Refusal(RefusalCode.EnclaveDetached, "the call was lost");
-            var answer = await inner.CallAsync(kind, kind == EnclaveCallKind.StepCeremony && owner.Loses is { } loses ? Without(body, loses) : body, cancellationToken);
-            return owner.LosesEnds && kind is EnclaveCallKind.OpenCeremony or EnclaveCallKind.StepCeremony && answer.Is(out var said, out _) && IsEnd(said)
+            if (owner.Holds is { } holds)
+                await holds(node, kind).WaitAsync(cancellationToken);
+            if (kind == EnclaveCallKind.OpenCeremony && owner.LosesOpening is { } isLost && isLost(node, Opening(body)))
+                return new Refusal(RefusalCode.EnclaveDetached, "the call was lost");
+            var answer = await inner.CallAsync(
+                kind,
+                kind == EnclaveCallKind.StepCeremony && owner.Loses is { } loses ? Without(body, loses) : body,
+                cancellationToken
+            );
+            return
+                owner.LosesEnds
+                && kind is EnclaveCallKind.OpenCeremony or EnclaveCallKind.StepCeremony
+                && answer.Is(out var said, out _)
+                && IsEnd(said)
                 ? new Refusal(RefusalCode.EnclaveDetached, "the answer was lost")
                 : answer;
         }

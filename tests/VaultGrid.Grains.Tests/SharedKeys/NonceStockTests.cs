@@ -28,6 +28,11 @@ public sealed class NonceStockTests
         Assert.Equal(0, stock.Count);
     }
 
-    private static PreparedCrew Crew(params string[] nodes) => new(
-        new SessionPlan("frost", 1, default, default, 1, SessionPurpose.Presign, default, []), [.. nodes.Select(NodeId.Parse)], [], DateTimeOffset.MaxValue);
+    private static PreparedCrew Crew(params string[] nodes) =>
+        new(
+            new SessionPlan("frost", 1, default, default, 1, SessionPurpose.Presign, default, []),
+            [.. nodes.Select(NodeId.Parse)],
+            [],
+            DateTimeOffset.MaxValue
+        );
 }

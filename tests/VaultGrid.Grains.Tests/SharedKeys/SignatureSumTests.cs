@@ -6,7 +6,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
-/// <summary>Signatures that the coordinator puts together of what signers say: whatever doesn't fit gives none, and an enclave is asked then.</summary>
+/// <summary>
+/// Signatures that the coordinator puts together of what signers say: whatever doesn't fit gives none, and an enclave is asked then.
+/// </summary>
 public sealed class SignatureSumTests
 {
     private static readonly byte[] Text = "of several"u8.ToArray();
@@ -47,12 +49,23 @@ public sealed class SignatureSumTests
 
         var (version, _) = Shares();
         var first = Packet(2, 0, Body(1, one.Bytes, r, key));
-        var sum = SignatureSum.Schnorr(Message(algorithm), version, [Packet(1, 0, [1]), Packet(1, 1, [2]), first, Packet(2, 1, Body(2, other.Bytes, r, key))])!;
+        var sum = SignatureSum.Schnorr(
+            Message(algorithm),
+            version,
+            [Packet(1, 0, [1]), Packet(1, 1, [2]), first, Packet(2, 1, Body(2, other.Bytes, r, key))]
+        )!;
         Assert.Equal([.. r, .. (one + other).Bytes], sum.Signature.ToArray());
         Assert.Equal(key, sum.PublicKey.ToArray());
 
         byte[] above = [.. Enumerable.Repeat((byte)0xff, 32)];
-        byte[][] bad = [Body(2, other.Bytes, [.. r[..^1], (byte)(r[^1] ^ 1)], key), Body(2, other.Bytes, r, [.. key, 0]), Body(2, above, r, key), [.. Body(2, other.Bytes, r, key), 0], []];
+        byte[][] bad =
+        [
+            Body(2, other.Bytes, [.. r[..^1], (byte)(r[^1] ^ 1)], key),
+            Body(2, other.Bytes, r, [.. key, 0]),
+            Body(2, above, r, key),
+            [.. Body(2, other.Bytes, r, key), 0],
+            [],
+        ];
         Assert.All(bad, body => Assert.Null(SignatureSum.Schnorr(Message(algorithm), version, [first, Packet(2, 1, body)])));
         Assert.Null(SignatureSum.Schnorr(Message(algorithm), version, [first]));
     }
@@ -61,7 +74,8 @@ public sealed class SignatureSumTests
 
     private static SigningWish Wish => new(default, default, Message(SigningAlgorithm.Bls), DerivationPath.Master, []);
 
-    private static SigningSubject.Message Message(SigningAlgorithm algorithm) => new(algorithm, Text, algorithm == SigningAlgorithm.Taproot ? TaprootTweak.None : null);
+    private static SigningSubject.Message Message(SigningAlgorithm algorithm) =>
+        new(algorithm, Text, algorithm == SigningAlgorithm.Taproot ? TaprootTweak.None : null);
 
     // 2-of-4: f(x) = a + b·x, the holders' parts f(i)·H(message).
     private static (KeyVersion Version, Func<byte, byte[]> Part) Shares()
@@ -79,7 +93,20 @@ public sealed class SignatureSumTests
     // message ‖ signature, each behind its length; message = header ‖ round ‖ sender ‖ receiver ‖ hash ‖ body.
     private static SessionPacket Packet(byte round, byte sender, byte[] body)
     {
-        var message = new WireWriter().Bytes("header"u8).U8(round).U8(sender).U8(SessionPacket.Coordinator).Hash(default).Bytes(body).ToArray();
-        return new SessionPacket(default, round, sender, SessionPacket.Coordinator, new WireWriter().Bytes(message).Bytes("signature"u8).ToArray());
+        var message = new WireWriter()
+            .Bytes("header"u8)
+            .U8(round)
+            .U8(sender)
+            .U8(SessionPacket.Coordinator)
+            .Hash(default)
+            .Bytes(body)
+            .ToArray();
+        return new SessionPacket(
+            default,
+            round,
+            sender,
+            SessionPacket.Coordinator,
+            new WireWriter().Bytes(message).Bytes("signature"u8).ToArray()
+        );
     }
 }

@@ -22,7 +22,8 @@ public sealed class SigningRecordTests
     public void Holders_that_miss_their_shares_keep_no_others_from_being_asked()
     {
         var record = new SigningRecord(faulty: 1);
-        foreach (var node in (int[])[1, 2]) record.Take(new TryMishap(LeavingTests.Node(node), new Refusal(RefusalCode.StateConflict, "no share")));
+        foreach (var node in (int[])[1, 2])
+            record.Take(new TryMishap(LeavingTests.Node(node), new Refusal(RefusalCode.StateConflict, "no share")));
         Assert.Null(record.Agreed);
     }
 }

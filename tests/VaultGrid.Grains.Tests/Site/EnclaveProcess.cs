@@ -25,7 +25,9 @@ internal sealed class EnclaveProcess : IAsyncDisposable
     /// <summary>Whether its steps and starts wait for witnesses.</summary>
     public bool Witnesses { get; init; }
 
-    /// <summary>Whether it keeps a record of the nonces that it spends: the product's enclave, started by a program that only tests have.</summary>
+    /// <summary>
+    /// Whether it keeps a record of the nonces that it spends: the product's enclave, started by a program that only tests have.
+    /// </summary>
     public bool RecordsNonces { get; init; }
 
     private string Nonces => _directory + ".nonces";
@@ -36,18 +38,27 @@ internal sealed class EnclaveProcess : IAsyncDisposable
     /// <summary>Forgets everything: the next start is a new machine under the old name.</summary>
     public void Fresh()
     {
-        if (Directory.Exists(_directory)) Directory.Delete(_directory, recursive: true);
+        if (Directory.Exists(_directory))
+            Directory.Delete(_directory, recursive: true);
         Directory.CreateDirectory(_directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        using var key = new FileStream(Path.Combine(_directory, "key"), new FileStreamOptions
-        {
-            Mode = FileMode.CreateNew, Access = FileAccess.Write, UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-        });
+        using var key = new FileStream(
+            Path.Combine(_directory, "key"),
+            new FileStreamOptions
+            {
+                Mode = FileMode.CreateNew,
+                Access = FileAccess.Write,
+                UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+            }
+        );
         key.Write(RandomNumberGenerator.GetBytes(32));
     }
 
     /// <summary>Its store as it is on disk now.</summary>
-    public IReadOnlyDictionary<string, byte[]> Copy() => Directory.GetFiles(Path.Combine(_directory, "store"), "*", SearchOption.AllDirectories)
-        .Where(file => Path.GetFileName(file) != "lock").ToDictionary(file => file, File.ReadAllBytes);
+    public IReadOnlyDictionary<string, byte[]> Copy() =>
+        Directory
+            .GetFiles(Path.Combine(_directory, "store"), "*", SearchOption.AllDirectories)
+            .Where(file => Path.GetFileName(file) != "lock")
+            .ToDictionary(file => file, File.ReadAllBytes);
 
     /// <summary>Puts an older store back; it must not run.</summary>
     public void PutBack(IReadOnlyDictionary<string, byte[]> store)
@@ -63,14 +74,28 @@ internal sealed class EnclaveProcess : IAsyncDisposable
     public async Task StartAsync()
     {
         var start = new ProcessStartInfo(
-            RecordsNonces ? Programs.PathOf("VaultGrid.WitnessedEnclave", "vaultgrid-witnessed-enclave") : LocalProgram.Find(LocalProgram.Enclave),
-            [.. RecordsNonces ? [Nonces] : (string[])[], "run", "--store", Path.Combine(_directory, "store"), "--socket", Socket, "--sealing-key-file", Path.Combine(_directory, "key"), .. Witnesses ? (string[])[] : ["--without-witnesses"]])
+            RecordsNonces
+                ? Programs.PathOf("VaultGrid.WitnessedEnclave", "vaultgrid-witnessed-enclave")
+                : LocalProgram.Find(LocalProgram.Enclave),
+            [
+                .. RecordsNonces ? [Nonces] : (string[])[],
+                "run",
+                "--store",
+                Path.Combine(_directory, "store"),
+                "--socket",
+                Socket,
+                "--sealing-key-file",
+                Path.Combine(_directory, "key"),
+                .. Witnesses ? (string[])[] : ["--without-witnesses"],
+            ]
+        )
         {
             RedirectStandardOutput = true,
         };
         _process = Process.Start(start)!;
         var line = await _process.StandardOutput.ReadLineAsync();
-        if (line != "ready") throw new InvalidOperationException($"The enclave of {Node} said '{line}' instead of being ready.");
+        if (line != "ready")
+            throw new InvalidOperationException($"The enclave of {Node} said '{line}' instead of being ready.");
     }
 
     /// <summary>kill -STOP: it is there, and does not answer.</summary>
@@ -91,6 +116,7 @@ internal sealed class EnclaveProcess : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (_process is not null) await KillAsync();
+        if (_process is not null)
+            await KillAsync();
     }
 }

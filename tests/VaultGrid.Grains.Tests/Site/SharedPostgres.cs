@@ -14,7 +14,9 @@ public sealed class SharedPostgres : IAsyncDisposable
     private static int s_databases;
 
     internal static async Task<string> CreateDatabaseAsync() =>
-        await (await Server.Value).CreateDatabaseAsync(string.Create(CultureInfo.InvariantCulture, $"grains_{Interlocked.Increment(ref s_databases)}"));
+        await (await Server.Value).CreateDatabaseAsync(
+            string.Create(CultureInfo.InvariantCulture, $"grains_{Interlocked.Increment(ref s_databases)}")
+        );
 
     /// <summary>A new database with everything that silos want in it.</summary>
     internal static async Task<NpgsqlDataSource> OpenDatabaseAsync()
@@ -26,6 +28,7 @@ public sealed class SharedPostgres : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (Server.IsValueCreated) await (await Server.Value).DisposeAsync();
+        if (Server.IsValueCreated)
+            await (await Server.Value).DisposeAsync();
     }
 }

@@ -9,7 +9,13 @@ namespace VaultGrid.Grains.Tests;
 /// <param name="Approval">What it was spent on; null where the session was still being prepared.</param>
 internal sealed record SpentNonce(Hash256 Session, int Place, string Nonce, Hash256? Approval)
 {
-    public static SpentNonce Parse(string line) => line.Split(' ') is [var session, var place, var nonce, var approval]
-        ? new SpentNonce(Hash256.Parse(session), int.Parse(place, CultureInfo.InvariantCulture), nonce, approval == "-" ? null : Hash256.Parse(approval))
-        : throw new FormatException($"'{line}' is no line of a record of nonces.");
+    public static SpentNonce Parse(string line) =>
+        line.Split(' ') is [var session, var place, var nonce, var approval]
+            ? new SpentNonce(
+                Hash256.Parse(session),
+                int.Parse(place, CultureInfo.InvariantCulture),
+                nonce,
+                approval == "-" ? null : Hash256.Parse(approval)
+            )
+            : throw new FormatException($"'{line}' is no line of a record of nonces.");
 }

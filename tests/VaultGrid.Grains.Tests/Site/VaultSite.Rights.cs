@@ -18,12 +18,21 @@ internal sealed partial class VaultSite
     public async Task<(ChangeRightsRequest Request, byte[] Document)> NextRightsAsync(params string[] lines)
     {
         var inForce = (await As("client/ops").GetRightsAsync(Cancellation)).Value;
-        if (!lines.Any(line => line.StartsWith("administrators", StringComparison.Ordinal))) lines = [.. lines, $"administrators of cluster {inForce.Cluster}"];
-        var next = GridRights.Create(inForce.Number + 1, lines.Append("grant all to client/ops on grid").Select(line => RightsLine.Understand(line).Value)).Value;
+        if (!lines.Any(line => line.StartsWith("administrators", StringComparison.Ordinal)))
+            lines = [.. lines, $"administrators of cluster {inForce.Cluster}"];
+        var next = GridRights
+            .Create(inForce.Number + 1, lines.Append("grant all to client/ops on grid").Select(line => RightsLine.Understand(line).Value))
+            .Value;
         var request = new ChangeRightsRequest
         {
-            Rights = next.Hash(), Replaces = inForce.Rights, Id = Admins.NextId(), Cluster = inForce.Cluster!.Value, Policy = Admins.AdminPolicy.Hash(), Revocations = 1,
-            Expires = Admins.In(TimeSpan.FromHours(1)), Purpose = "other rights",
+            Rights = next.Hash(),
+            Replaces = inForce.Rights,
+            Id = Admins.NextId(),
+            Cluster = inForce.Cluster!.Value,
+            Policy = Admins.AdminPolicy.Hash(),
+            Revocations = 1,
+            Expires = Admins.In(TimeSpan.FromHours(1)),
+            Purpose = "other rights",
         };
         return (request, next.ToUtf8());
     }
@@ -46,8 +55,10 @@ internal sealed partial class VaultSite
     public async Task RestartSiloAsync(bool isLost = false, params (string Key, string Value)[] settings)
     {
         await StopSiloAsync();
-        if (isLost) Directory.Delete(Path.Combine(_directory.FullName, "silo"), recursive: true);
-        foreach (var (key, value) in settings) _settings[key] = value;
+        if (isLost)
+            Directory.Delete(Path.Combine(_directory.FullName, "silo"), recursive: true);
+        foreach (var (key, value) in settings)
+            _settings[key] = value;
         await StartSiloAsync();
     }
 }

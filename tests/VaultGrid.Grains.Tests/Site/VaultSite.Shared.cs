@@ -11,15 +11,28 @@ internal sealed partial class VaultSite
     /// <summary>A request that nodes generate a key, four of them where it isn't said which, and the key's first policy.</summary>
     public (GenerateKeyRequest Request, KeyPolicy Policy) GenerateShared(string name, KeyKind kind, params NodeId[] holders)
     {
-        if (holders.Length == 0) holders = [.. Enclaves.Select(enclave => enclave.Node).Take(4)];
-        var policy = TestGrid.Policy(KeyId.Parse(name), 2, Admins.Admins, null, "m", "m/0/*") with { Algorithms = [kind.Algorithm()!.Value] };
+        if (holders.Length == 0)
+            holders = [.. Enclaves.Select(enclave => enclave.Node).Take(4)];
+        var policy = TestGrid.Policy(KeyId.Parse(name), 2, Admins.Admins, null, "m", "m/0/*") with
+        {
+            Algorithms = [kind.Algorithm()!.Value],
+        };
         return (
             new GenerateKeyRequest
             {
-                KeyId = policy.KeyId, Kind = kind, Holders = HolderSet.Of(holders, 1).Value, FirstPolicy = policy.Hash(), Id = Admins.NextId(), Cluster = holders[0].Cluster,
-                Policy = Admins.AdminPolicy.Hash(), Revocations = 1, Expires = Admins.In(TimeSpan.FromHours(1)), Purpose = "a key that nobody has",
+                KeyId = policy.KeyId,
+                Kind = kind,
+                Holders = HolderSet.Of(holders, 1).Value,
+                FirstPolicy = policy.Hash(),
+                Id = Admins.NextId(),
+                Cluster = holders[0].Cluster,
+                Policy = Admins.AdminPolicy.Hash(),
+                Revocations = 1,
+                Expires = Admins.In(TimeSpan.FromHours(1)),
+                Purpose = "a key that nobody has",
             },
-            policy);
+            policy
+        );
     }
 
     /// <summary>A request for a signature with such a key.</summary>
@@ -43,27 +56,52 @@ internal sealed partial class VaultSite
 
     /// <summary>The version in force, as the grid knows it.</summary>
     public async Task<KeyVersion> VersionAsync(Hash256 key) =>
-        EnclaveDocuments.Certified((await Grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetEvidenceAsync(Cancellation)).Value!.Certified.Span).Value.Version;
+        EnclaveDocuments
+            .Certified((await Grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetEvidenceAsync(Cancellation)).Value!.Certified.Span)
+            .Value.Version;
 
     /// <summary>A request for new shares.</summary>
-    public RefreshKeyRequest RefreshShared(KeyVersion current) => new()
-    {
-        Key = current.Key, Replaces = current.Hash(), Id = Admins.NextId(), Cluster = Cluster, Policy = Admins.AdminPolicy.Hash(), Revocations = 1, Expires = Admins.In(TimeSpan.FromHours(1)), Purpose = "new shares",
-    };
+    public RefreshKeyRequest RefreshShared(KeyVersion current) =>
+        new()
+        {
+            Key = current.Key,
+            Replaces = current.Hash(),
+            Id = Admins.NextId(),
+            Cluster = Cluster,
+            Policy = Admins.AdminPolicy.Hash(),
+            Revocations = 1,
+            Expires = Admins.In(TimeSpan.FromHours(1)),
+            Purpose = "new shares",
+        };
 
     /// <summary>A request for other holders.</summary>
-    public ReshareKeyRequest ReshareShared(KeyVersion current, params NodeId[] holders) => new()
-    {
-        Key = current.Key, Holders = HolderSet.Of(holders, 1).Value, Replaces = current.Hash(), Id = Admins.NextId(), Cluster = Cluster, Policy = Admins.AdminPolicy.Hash(), Revocations = 1,
-        Expires = Admins.In(TimeSpan.FromHours(1)), Purpose = "other holders",
-    };
+    public ReshareKeyRequest ReshareShared(KeyVersion current, params NodeId[] holders) =>
+        new()
+        {
+            Key = current.Key,
+            Holders = HolderSet.Of(holders, 1).Value,
+            Replaces = current.Hash(),
+            Id = Admins.NextId(),
+            Cluster = Cluster,
+            Policy = Admins.AdminPolicy.Hash(),
+            Revocations = 1,
+            Expires = Admins.In(TimeSpan.FromHours(1)),
+            Purpose = "other holders",
+        };
 
     /// <summary>A request to delete a key.</summary>
-    public DeleteKeyRequest DeleteShared(Hash256 key, KeyPolicy policy, TimeSpan? life = null) => new()
-    {
-        Key = key, Replaces = policy.Hash(), Id = Admins.NextId(), Cluster = Cluster, Policy = Admins.AdminPolicy.Hash(), Revocations = 1,
-        Expires = DateTimeOffset.FromUnixTimeSeconds((DateTimeOffset.UtcNow + (life ?? TimeSpan.FromHours(1))).ToUnixTimeSeconds()), Purpose = "not needed any more",
-    };
+    public DeleteKeyRequest DeleteShared(Hash256 key, KeyPolicy policy, TimeSpan? life = null) =>
+        new()
+        {
+            Key = key,
+            Replaces = policy.Hash(),
+            Id = Admins.NextId(),
+            Cluster = Cluster,
+            Policy = Admins.AdminPolicy.Hash(),
+            Revocations = 1,
+            Expires = DateTimeOffset.FromUnixTimeSeconds((DateTimeOffset.UtcNow + (life ?? TimeSpan.FromHours(1))).ToUnixTimeSeconds()),
+            Purpose = "not needed any more",
+        };
 
     /// <summary>Makes a node a new machine under its old name, certified and a member, and answers its old and new D keys.</summary>
     public async Task<(Hash256 Old, Hash256 Fresh)> ReplaceDeviceAsync(NodeId node)
@@ -79,11 +117,20 @@ internal sealed partial class VaultSite
     }
 
     /// <summary>A request that a holder's fresh device takes the place of the lost one.</summary>
-    public RepairShareRequest ReplaceShared(Hash256 key, NodeId node, (Hash256 Old, Hash256 Fresh) devices, TimeSpan? life = null) => new()
-    {
-        Key = key, Node = node, Device = devices.Fresh, Replaces = devices.Old, Id = Admins.NextId(), Cluster = Cluster, Policy = Admins.AdminPolicy.Hash(), Revocations = 1,
-        Expires = DateTimeOffset.FromUnixTimeSeconds((DateTimeOffset.UtcNow + (life ?? TimeSpan.FromHours(1))).ToUnixTimeSeconds()), Purpose = "its disk died",
-    };
+    public RepairShareRequest ReplaceShared(Hash256 key, NodeId node, (Hash256 Old, Hash256 Fresh) devices, TimeSpan? life = null) =>
+        new()
+        {
+            Key = key,
+            Node = node,
+            Device = devices.Fresh,
+            Replaces = devices.Old,
+            Id = Admins.NextId(),
+            Cluster = Cluster,
+            Policy = Admins.AdminPolicy.Hash(),
+            Revocations = 1,
+            Expires = DateTimeOffset.FromUnixTimeSeconds((DateTimeOffset.UtcNow + (life ?? TimeSpan.FromHours(1))).ToUnixTimeSeconds()),
+            Purpose = "its disk died",
+        };
 
     /// <summary>Asks an enclave itself.</summary>
     public Task<Outcome<T>> AskAsync<T>(NodeId node, EnclaveCall<T> call)
@@ -93,8 +140,18 @@ internal sealed partial class VaultSite
     public async Task<bool> CanSignAsync(KeyVersion version, params NodeId[] signers)
     {
         var desk = _silo!.Services.GetRequiredService<SharedKeyDesk>();
-        foreach (var signer in signers) desk.Keys.Forget(signer);
-        var planned = await SigningTry.PlanAsync(desk, Grains, version, "frost", [.. signers], SessionPurpose.Presign, default, Cancellation);
+        foreach (var signer in signers)
+            desk.Keys.Forget(signer);
+        var planned = await SigningTry.PlanAsync(
+            desk,
+            Grains,
+            version,
+            "frost",
+            [.. signers],
+            SessionPurpose.Presign,
+            default,
+            Cancellation
+        );
         return planned.Try is { } one && (await one.OpenAsync(default, [], Cancellation)).Mishaps.IsEmpty;
     }
 
@@ -104,6 +161,7 @@ internal sealed partial class VaultSite
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         deadline.CancelAfter(TimeSpan.FromSeconds(40));
         using var pace = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
-        while (!await isSo() && await pace.WaitForNextTickAsync(Cancellation)) Assert.False(deadline.IsCancellationRequested, $"not in time: {what}");
+        while (!await isSo() && await pace.WaitForNextTickAsync(Cancellation))
+            Assert.False(deadline.IsCancellationRequested, $"not in time: {what}");
     }
 }

@@ -28,7 +28,9 @@ internal sealed partial class VaultSite
         var silo = SiloHost.Build(null, settings, _order.Attach);
         await silo.StartAsync(Cancellation);
         var grains = silo.Services.GetRequiredService<IGrainFactory>();
-        await grains.GetGrain<IGridGrain>(IGridGrain.Key).AttachAsync(new AttachSilo("far", [.. far.Select(attached => attached.Node)]), Cancellation);
+        await grains
+            .GetGrain<IGridGrain>(IGridGrain.Key)
+            .AttachAsync(new AttachSilo("far", [.. far.Select(attached => attached.Node)]), Cancellation);
         await StartSiloAsync();
         return new FarSilo(silo, grains);
     }
@@ -43,7 +45,8 @@ internal sealed class FarSilo(WebApplication silo, IGrainFactory grains) : IAsyn
 
     public async ValueTask DisposeAsync()
     {
-        if (_stopped) return;
+        if (_stopped)
+            return;
         _stopped = true;
         await silo.StopAsync(CancellationToken.None);
         await silo.DisposeAsync();

@@ -13,13 +13,26 @@ internal sealed partial class VaultSite
 
     /// <summary>Starts clusters of so many nodes and goes through the ceremony up to members; no key is made.</summary>
     public static async Task<VaultSite> StartClustersAsync(
-        int clusters, int nodes, Action<IServiceCollection>? configure = null, params (string Key, string Value)[] settings)
+        int clusters,
+        int nodes,
+        Action<IServiceCollection>? configure = null,
+        params (string Key, string Value)[] settings
+    )
     {
         var directory = Directory.CreateTempSubdirectory("vgs-");
-        var enclaves = (from cluster in Enumerable.Range(1, clusters)
-                        from node in Enumerable.Range(1, nodes)
-                        select new EnclaveProcess(directory.FullName, new NodeId(new ClusterId((uint)cluster), (uint)node)) { RecordsNonces = settings.Contains(RecordsNonces) }).ToImmutableArray();
-        var site = new VaultSite(directory, enclaves, settings.Where(setting => setting != RecordsNonces).ToDictionary(pair => pair.Key, pair => (string?)pair.Value))
+        var enclaves = (
+            from cluster in Enumerable.Range(1, clusters)
+            from node in Enumerable.Range(1, nodes)
+            select new EnclaveProcess(directory.FullName, new NodeId(new ClusterId((uint)cluster), (uint)node))
+            {
+                RecordsNonces = settings.Contains(RecordsNonces),
+            }
+        ).ToImmutableArray();
+        var site = new VaultSite(
+            directory,
+            enclaves,
+            settings.Where(setting => setting != RecordsNonces).ToDictionary(pair => pair.Key, pair => (string?)pair.Value)
+        )
         {
             Admins = new TestGrid(DateTimeOffset.UtcNow.AddDays(-1), clusters: clusters),
             Configure = configure,
@@ -58,15 +71,44 @@ internal sealed partial class VaultSite
         foreach (var node in Enclaves.Select(enclave => enclave.Node).Where(node => node.Index == 1))
         {
             var told = (await Grid.GetWrapKeyAsync(node, policy.KeyId, Cancellation)).Value;
-            recipients.Add(VerifiedWrapKey.Verify(new SignedStatement(told.Statement, told.Certificate, told.Signature), policy.KeyId, trusted, DateTimeOffset.UtcNow).Value);
+            recipients.Add(
+                VerifiedWrapKey
+                    .Verify(
+                        new SignedStatement(told.Statement, told.Certificate, told.Signature),
+                        policy.KeyId,
+                        trusted,
+                        DateTimeOffset.UtcNow
+                    )
+                    .Value
+            );
         }
 
-        var dealt = DealCeremony.Deal(new DealOrder { FirstPolicy = policy, Threshold = threshold, Recipients = recipients }, Random, null, Cancellation).Value;
+        var dealt = DealCeremony
+            .Deal(
+                new DealOrder
+                {
+                    FirstPolicy = policy,
+                    Threshold = threshold,
+                    Recipients = recipients,
+                },
+                Random,
+                null,
+                Cancellation
+            )
+            .Value;
         var request = new DealKeyRequest
         {
-            KeyId = policy.KeyId, Kind = KeyKind.ThresholdEcdsa, Manifest = dealt.Manifest, FirstPolicy = policy.Hash(), Id = Admins.NextId(),
-            Cluster = recipients[0].Statement.Node.Cluster, Clusters = ClusterSet.Of(recipients.Select(recipient => recipient.Statement.Node.Cluster.Number)),
-            Policy = Admins.AdminPolicy.Hash(), Revocations = 1, Expires = Admins.In(TimeSpan.FromHours(1)), Purpose = "a key of several clusters",
+            KeyId = policy.KeyId,
+            Kind = KeyKind.ThresholdEcdsa,
+            Manifest = dealt.Manifest,
+            FirstPolicy = policy.Hash(),
+            Id = Admins.NextId(),
+            Cluster = recipients[0].Statement.Node.Cluster,
+            Clusters = ClusterSet.Of(recipients.Select(recipient => recipient.Statement.Node.Cluster.Number)),
+            Policy = Admins.AdminPolicy.Hash(),
+            Revocations = 1,
+            Expires = Admins.In(TimeSpan.FromHours(1)),
+            Purpose = "a key of several clusters",
         };
         return (request, dealt.Package.ToBytes());
     }
@@ -76,6 +118,14 @@ internal sealed partial class VaultSite
 
     /// <summary>A request for one signature with a key of several clusters.</summary>
     public SignRequest SignTogether(KeyStatus key, int n = 0, string path = "m/44/60/0/0/0", SigningSubject? subject = null) =>
-        Admins.Sign(key.Key, KeyPolicy.Parse(key.PolicyDocument.Span).Value, subject ?? new SigningSubject.Digest(Hash256.Sha256(BitConverter.GetBytes(n))), path)
-            with { Cluster = key.Threshold!.Clusters[0], Clusters = ClusterSet.Of(key.Threshold.Clusters.Select(cluster => cluster.Number)) };
+        Admins.Sign(
+            key.Key,
+            KeyPolicy.Parse(key.PolicyDocument.Span).Value,
+            subject ?? new SigningSubject.Digest(Hash256.Sha256(BitConverter.GetBytes(n))),
+            path
+        ) with
+        {
+            Cluster = key.Threshold!.Clusters[0],
+            Clusters = ClusterSet.Of(key.Threshold.Clusters.Select(cluster => cluster.Number)),
+        };
 }

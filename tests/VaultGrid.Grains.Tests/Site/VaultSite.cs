@@ -9,7 +9,9 @@ using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Grains.Tests;
 
-/// <summary>A cluster on this machine: enclaves in processes of their own, a silo in this one, and the administrators with their CAs.</summary>
+/// <summary>
+/// A cluster on this machine: enclaves in processes of their own, a silo in this one, and the administrators with their CAs.
+/// </summary>
 internal sealed partial class VaultSite : IAsyncDisposable
 {
     public const string Caller = "vaultgrid://client/desk";
@@ -70,8 +72,18 @@ internal sealed partial class VaultSite : IAsyncDisposable
     public static async Task<VaultSite> StartAsync(int nodes, params (string Key, string Value)[] settings)
     {
         var directory = Directory.CreateTempSubdirectory("vgs-");
-        var enclaves = Enumerable.Range(1, nodes).Select(index => new EnclaveProcess(directory.FullName, new NodeId(Cluster, (uint)index)) { Witnesses = settings.Contains(Witnessed) }).ToImmutableArray();
-        var site = new VaultSite(directory, enclaves, settings.Where(setting => setting != Witnessed).ToDictionary(pair => pair.Key, pair => (string?)pair.Value));
+        var enclaves = Enumerable
+            .Range(1, nodes)
+            .Select(index => new EnclaveProcess(directory.FullName, new NodeId(Cluster, (uint)index))
+            {
+                Witnesses = settings.Contains(Witnessed),
+            })
+            .ToImmutableArray();
+        var site = new VaultSite(
+            directory,
+            enclaves,
+            settings.Where(setting => setting != Witnessed).ToDictionary(pair => pair.Key, pair => (string?)pair.Value)
+        );
         await OrDisposeAsync(site, async () =>
         {
             await Task.WhenAll(enclaves.Select(enclave => enclave.StartAsync()));
@@ -109,10 +121,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
 
     public async Task StartSiloAsync()
     {
-        var settings = new Dictionary<string, string?>(_settings)
-        {
-            ["VaultGrid:Name"] = "test",
-        };
+        var settings = new Dictionary<string, string?>(_settings) { ["VaultGrid:Name"] = "test" };
         await ChooseStoreAsync(settings);
 
         // Checks happen when a test asks for them, unless it says otherwise.
@@ -127,8 +136,9 @@ internal sealed partial class VaultSite : IAsyncDisposable
 
         _silo = SiloHost.Build(null, settings, _order.Attach + Configure);
         await _silo.StartAsync(Cancellation);
-        await Grains.GetGrain<IGridGrain>(IGridGrain.Key).AttachAsync(
-            new AttachSilo("test", [.. _attached.Select(attached => attached.Node)]), Cancellation);
+        await Grains
+            .GetGrain<IGridGrain>(IGridGrain.Key)
+            .AttachAsync(new AttachSilo("test", [.. _attached.Select(attached => attached.Node)]), Cancellation);
     }
 
     /// <summary>Why the silo says that it isn't ready; null where it is.</summary>
@@ -153,11 +163,17 @@ internal sealed partial class VaultSite : IAsyncDisposable
     public async Task<NodeStatus> CertifyAsync(NodeId node, byte[]? bundle = null)
     {
         var request = (await ProvisionAsync(node)).Value;
-        return (await Grid.CertifyNodeAsync(node, new NodeCertification(Admins.Device(request.Request.Span).Der, Pem(bundle ?? Authorities)), Cancellation)).Value;
+        return (
+            await Grid.CertifyNodeAsync(
+                node,
+                new NodeCertification(Admins.Device(request.Request.Span).Der, Pem(bundle ?? Authorities)),
+                Cancellation
+            )
+        ).Value;
     }
 
-    public Task<Outcome<CertificateRequest>> ProvisionAsync(NodeId node) => Grid.ProvisionNodeAsync(
-        node, new NodeProvisioning("p256", Admins.Root.Der, [Admins.AdminPolicy.ToUtf8()]), Cancellation);
+    public Task<Outcome<CertificateRequest>> ProvisionAsync(NodeId node) =>
+        Grid.ProvisionNodeAsync(node, new NodeProvisioning("p256", Admins.Root.Der, [Admins.AdminPolicy.ToUtf8()]), Cancellation);
 
     public async Task MakeMembersAsync(params uint[] nodes)
     {
@@ -188,7 +204,8 @@ internal sealed partial class VaultSite : IAsyncDisposable
         var call = Admins.Approved(request);
         return (
             new RequestSubmission(call.Request, document),
-            [.. call.Approvals.Select(approval => new RequestApproval(approval.Certificate, approval.Signature))]);
+            [.. call.Approvals.Select(approval => new RequestApproval(approval.Certificate, approval.Signature))]
+        );
     }
 
     public RequestApproval Approve(RequestDocument request, int admin)
@@ -218,8 +235,10 @@ internal sealed partial class VaultSite : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (_silo is not null) await StopSiloAsync();
-        foreach (var enclave in Enclaves) await enclave.DisposeAsync();
+        if (_silo is not null)
+            await StopSiloAsync();
+        foreach (var enclave in Enclaves)
+            await enclave.DisposeAsync();
         _directory.Delete(recursive: true);
         _order.Verify();
     }

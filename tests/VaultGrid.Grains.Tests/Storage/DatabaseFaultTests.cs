@@ -11,8 +11,14 @@ public sealed class DatabaseFaultTests
     {
         await using var site = await VaultSite.StartAsync(1, VaultSite.OnPostgres);
         await using var relay = new ServiceCollection().AddSerializer().BuildServiceProvider();
-        var (silo, starting) = (site.Service<Serializer>(), new PostgresException("the database system is starting up", "FATAL", "FATAL", "57P03"));
-        foreach (var thrown in (Exception[])[starting, new NpgsqlException("broken", new IOException()), new OrleansException("of storage", starting)])
+        var (silo, starting) = (
+            site.Service<Serializer>(),
+            new PostgresException("the database system is starting up", "FATAL", "FATAL", "57P03")
+        );
+        foreach (
+            var thrown in (Exception[])
+                [starting, new NpgsqlException("broken", new IOException()), new OrleansException("of storage", starting)]
+        )
         {
             // From a request's silo to the bridge's, and on.
             var passed = silo.SerializeToArray(silo.Deserialize<Exception>(silo.SerializeToArray(thrown)));

@@ -7,7 +7,11 @@ public sealed class GroupedTests
     [Theory]
     [InlineData(600, 0, new[] { 1, 512, 88 })]
     [InlineData(5, 3 << 20, new[] { 1, 2, 2, 1 })]
-    public async Task Who_comes_during_a_trip_is_in_the_next_as_far_as_it_has_room_and_hears_nothing_of_that_one_s_failure(int callers, int bytes, int[] groups)
+    public async Task Who_comes_during_a_trip_is_in_the_next_as_far_as_it_has_room_and_hears_nothing_of_that_one_s_failure(
+        int callers,
+        int bytes,
+        int[] groups
+    )
     {
         var (sizes, begun, first) = (new List<int>(), new TaskCompletionSource(), new TaskCompletionSource<int[]>());
         var grouped = new Grouped<int, int>(new Testing.ManualTime(), asked =>

@@ -17,27 +17,51 @@ public sealed class RefusedWriteTests
         var news = site.Admins.Bundle([site.Admins.Root.List(2, site.Admins.Start.AddHours(1))]);
         (string Record, Func<Task> Command, Func<Task<bool>> IsKnown)[] commands =
         [
-            ("grid", () => Grid().AttachAsync(new AttachSilo("other", [new NodeId(other, 1)]), Cancellation), async () => (await Grid().GetNodesAsync(Cancellation)).Of(other).Length == 1),
-            ("authorities", () => Authorities().LearnAsync(new AuthoritiesBundle(news), Cancellation), async () => PublicBytes.Equal((await Authorities().GetAsync(Cancellation)).Value!.Bundle.Span, learned.Span)),
-            ("customers", () => Customers().AssignAsync(new AssignedCluster(other, "fund", 3), Cancellation), async () => (await Customers().FindAsync(other, Cancellation)).MaxKeys == 3),
-            ("shared-keys", () => Keys().AddAsync(entry, Cancellation), async () => (await Keys().ListAsync(null, entry.KeyId, 1, Cancellation)).Keys.Contains(entry)),
-            ("cluster", () => Cluster().LearnAdminsAsync(new PolicyNews(policy.ToUtf8()), Cancellation), async () => (await Cluster().GetAdminsAsync(policy.Hash(), Cancellation)).Value is not null),
+            (
+                "grid",
+                () => Grid().AttachAsync(new AttachSilo("other", [new NodeId(other, 1)]), Cancellation),
+                async () => (await Grid().GetNodesAsync(Cancellation)).Of(other).Length == 1
+            ),
+            (
+                "authorities",
+                () => Authorities().LearnAsync(new AuthoritiesBundle(news), Cancellation),
+                async () => PublicBytes.Equal((await Authorities().GetAsync(Cancellation)).Value!.Bundle.Span, learned.Span)
+            ),
+            (
+                "customers",
+                () => Customers().AssignAsync(new AssignedCluster(other, "fund", 3), Cancellation),
+                async () => (await Customers().FindAsync(other, Cancellation)).MaxKeys == 3
+            ),
+            (
+                "shared-keys",
+                () => Keys().AddAsync(entry, Cancellation),
+                async () => (await Keys().ListAsync(null, entry.KeyId, 1, Cancellation)).Keys.Contains(entry)
+            ),
+            (
+                "cluster",
+                () => Cluster().LearnAdminsAsync(new PolicyNews(policy.ToUtf8()), Cancellation),
+                async () => (await Cluster().GetAdminsAsync(policy.Hash(), Cancellation)).Value is not null
+            ),
         ];
 
         foreach (var (record, command, isKnown) in commands)
         {
-            if (record != "authorities") Assert.False(await isKnown(), record);
+            if (record != "authorities")
+                Assert.False(await isKnown(), record);
             storage.RefuseWrites(record);
             Assert.True(await Record.ExceptionAsync(command) is not null, $"{record}: acknowledged, and not stored");
             Assert.True(storage.Heal() > 0, record);
-            if (record != "authorities") Assert.False(await isKnown(), $"{record}: told before it was stored");
+            if (record != "authorities")
+                Assert.False(await isKnown(), $"{record}: told before it was stored");
             await command();
-            if (record == "authorities") learned = (await Authorities().GetAsync(Cancellation)).Value!.Bundle;
+            if (record == "authorities")
+                learned = (await Authorities().GetAsync(Cancellation)).Value!.Bundle;
         }
 
         await site.StopSiloAsync();
         await site.StartSiloAsync();
-        foreach (var (record, _, isKnown) in commands) Assert.True(await isKnown(), record);
+        foreach (var (record, _, isKnown) in commands)
+            Assert.True(await isKnown(), record);
 
         IGridGrain Grid() => site.Grains.GetGrain<IGridGrain>(IGridGrain.Key);
         IAuthoritiesGrain Authorities() => site.Grains.GetGrain<IAuthoritiesGrain>(IGridGrain.Key);
@@ -69,10 +93,14 @@ public sealed class RefusedWriteTests
     {
         await using var site = await VaultSite.StartClustersAsync(1, 4);
         var list = site.Grains.GetGrain<ISharedKeyListGrain>(IGridGrain.Key);
-        foreach (var name in (string[])["a", "b", "z"]) await list.AddAsync(new SharedKeyEntry(KeyId.Parse(name), Hash256.Sha256([(byte)name[0]])), Cancellation);
+        foreach (var name in (string[])["a", "b", "z"])
+            await list.AddAsync(new SharedKeyEntry(KeyId.Parse(name), Hash256.Sha256([(byte)name[0]])), Cancellation);
         var (request, policy) = site.GenerateShared("desk", KeyKind.Ed25519);
         var made = (await site.ExecuteAsync(request, policy.ToUtf8())).EnsureDone();
-        Assert.Equal(made.Key, Assert.Single((await site.Grid.SharedKeys.ListAsync(new SharedKeyQuery { Limit = 1 }, Cancellation)).Value.Items).Key);
+        Assert.Equal(
+            made.Key,
+            Assert.Single((await site.Grid.SharedKeys.ListAsync(new SharedKeyQuery { Limit = 1 }, Cancellation)).Value.Items).Key
+        );
         Assert.Equal(made.Key, Assert.Single((await site.Grid.SharedKeys.ListAsync(new SharedKeyQuery(), Cancellation)).Value.Items).Key);
     }
 
@@ -89,7 +117,9 @@ public sealed class RefusedWriteTests
         storage.Heal();
 
         // A call may still join a check that began before; a failure that was kept would never end.
-        await VaultSite.UntilAsync("it asks again", async () => await Record.ExceptionAsync(() => cluster.GetNodesAsync(Cancellation)) is null);
+        await VaultSite.UntilAsync("it asks again", async () =>
+            await Record.ExceptionAsync(() => cluster.GetNodesAsync(Cancellation)) is null
+        );
         Assert.Equal(NodeReport.Member, Assert.Single((await cluster.GetNodesAsync(Cancellation)).Nodes).Phase);
 
         // An audit whose end could not be written down doesn't count as running for ever.
@@ -97,7 +127,8 @@ public sealed class RefusedWriteTests
         storage.RefuseWrites("key-audit");
         var begun = await audit.StartAsync(new StartKeyAudit("first", Everything: false), Cancellation);
         Assert.Equal("first", begun.By);
-        while ((await audit.StartAsync(new StartKeyAudit("second", Everything: false), Cancellation)).By == "first") await Task.Delay(20, Cancellation);
+        while ((await audit.StartAsync(new StartKeyAudit("second", Everything: false), Cancellation)).By == "first")
+            await Task.Delay(20, Cancellation);
         Assert.True(storage.Heal() > 0);
     }
 }

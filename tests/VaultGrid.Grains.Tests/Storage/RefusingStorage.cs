@@ -15,7 +15,9 @@ internal sealed class RefusingStorage
     {
         var real = services.Single(service => service.ServiceType == typeof(IGrainStorage) && service.IsKeyedService);
         services.Remove(real);
-        services.AddKeyedSingleton<IGrainStorage>(real.ServiceKey, (provider, key) => new Door(this, (IGrainStorage)real.KeyedImplementationFactory!(provider, key)));
+        services.AddKeyedSingleton<IGrainStorage>(real.ServiceKey, (provider, key) =>
+            new Door(this, (IGrainStorage)real.KeyedImplementationFactory!(provider, key))
+        );
     }
 
     /// <summary>From now on writes of records of this name are refused.</summary>
@@ -34,7 +36,8 @@ internal sealed class RefusingStorage
 
     private void Check(string name, string? broken)
     {
-        if (name != broken) return;
+        if (name != broken)
+            return;
         Interlocked.Increment(ref _refused);
         throw new IOException("the disk is broken, or full");
     }
@@ -53,6 +56,7 @@ internal sealed class RefusingStorage
             return real.WriteStateAsync(stateName, grainId, grainState);
         }
 
-        public Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) => real.ClearStateAsync(stateName, grainId, grainState);
+        public Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
+            real.ClearStateAsync(stateName, grainId, grainState);
     }
 }

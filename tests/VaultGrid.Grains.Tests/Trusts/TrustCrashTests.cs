@@ -24,10 +24,16 @@ public sealed class TrustCrashTests(TrustCrashTests.WithSiloProcess fixture) : I
             for (var round = 0; round < Rounds; round++)
             {
                 // Two successors race, and a rotation with them; the kill falls wherever they happen to be.
-                TrustBody[] rivals = [await fixture.NextAsync(newest, Cancellation, 1, 2, 3), await fixture.NextAsync(newest, Cancellation, 1, 2)];
-                foreach (var rival in rivals) await fixture.Grid.Trusts.FileAsync(rival, fixture.Operators.Take(3), Cancellation);
+                TrustBody[] rivals =
+                [
+                    await fixture.NextAsync(newest, Cancellation, 1, 2, 3),
+                    await fixture.NextAsync(newest, Cancellation, 1, 2),
+                ];
+                foreach (var rival in rivals)
+                    await fixture.Grid.Trusts.FileAsync(rival, fixture.Operators.Take(3), Cancellation);
                 var running = rivals.Select(rival => SealAsync(rival.Hash)).Append(RotateAsync(domains, id)).ToList();
-                if (round % 2 == 0) await Task.WhenAny(running);
+                if (round % 2 == 0)
+                    await Task.WhenAny(running);
                 await fixture.Grid.Silo.KillAsync();
                 await Task.WhenAll(running);
                 await fixture.Grid.StartSiloAsync(Cancellation);
@@ -56,7 +62,8 @@ public sealed class TrustCrashTests(TrustCrashTests.WithSiloProcess fixture) : I
 
     private static async Task RotateAsync(DomainClient domains, DomainId id)
     {
-        if ((await domains.GetAsync(id, Cancellation)).Is(out var domain, out _)) _ = await domains.RotateAsync(domain, newMaster: false, 0, Cancellation);
+        if ((await domains.GetAsync(id, Cancellation)).Is(out var domain, out _))
+            _ = await domains.RotateAsync(domain, newMaster: false, 0, Cancellation);
     }
 
     // Asked again, exactly one is or becomes the successor, and every enclave knows that one and no other.
@@ -64,7 +71,8 @@ public sealed class TrustCrashTests(TrustCrashTests.WithSiloProcess fixture) : I
     {
         var trusts = fixture.Grid.Client.Trusts;
         var outcomes = new List<Outcome<TrustStatus>>();
-        foreach (var rival in rivals) outcomes.Add(await trusts.SealTrustAsync(rival.Hash, new TrustSealing(), Cancellation));
+        foreach (var rival in rivals)
+            outcomes.Add(await trusts.SealTrustAsync(rival.Hash, new TrustSealing(), Cancellation));
         var signed = Assert.Single(outcomes, outcome => outcome.Refusal is null).Value;
         Assert.Equal(RefusalCode.StateConflict, Assert.Single(outcomes, outcome => outcome.Refusal is not null).Refusal!.Code);
         var chain = (await trusts.GetChainAsync(before.Body.Id, Cancellation)).Value;

@@ -25,15 +25,21 @@ public class TrustGridFixture : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
-        foreach (var each in Operators) each.Dispose();
-        if (_grid is not null) await _grid.DisposeAsync();
+        foreach (var each in Operators)
+            each.Dispose();
+        if (_grid is not null)
+            await _grid.DisposeAsync();
     }
 
     /// <summary>A new chain whose first Trust names these nodes and all operators, quorum three.</summary>
     public async Task<Trust> BeginAsync(CancellationToken cancellationToken, params uint[] nodes)
     {
         var chain = LocalTrusts.NewChain();
-        return await Grid.Trusts.MakeAsync(LocalTrusts.Write(null, chain, await HsmsAsync(chain, nodes, cancellationToken), Operators, 3), Operators.Take(3), cancellationToken);
+        return await Grid.Trusts.MakeAsync(
+            LocalTrusts.Write(null, chain, await HsmsAsync(chain, nodes, cancellationToken), Operators, 3),
+            Operators.Take(3),
+            cancellationToken
+        );
     }
 
     /// <summary>An unsigned successor with other nodes.</summary>
@@ -55,7 +61,8 @@ public class TrustGridFixture : IAsyncLifetime
     private async Task<List<TrustHsm>> HsmsAsync(TrustId chain, uint[] nodes, CancellationToken cancellationToken)
     {
         var hsms = new List<TrustHsm>();
-        foreach (var node in nodes) hsms.Add(await Grid.Trusts.HsmAsync(chain, Node(node), cancellationToken));
+        foreach (var node in nodes)
+            hsms.Add(await Grid.Trusts.HsmAsync(chain, Node(node), cancellationToken));
         return hsms;
     }
 }

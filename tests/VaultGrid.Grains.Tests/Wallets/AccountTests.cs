@@ -15,29 +15,55 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
     public async Task An_address_has_one_account_and_a_name_one_address()
     {
         var account = await Site.OpenAsync();
-        var same = new AccountOpening { Name = account.Name, Chain = "eip155:31337", Cluster = VaultSite.Cluster, KeyId = VaultSite.Treasury, Path = account.Status.Path };
+        var same = new AccountOpening
+        {
+            Name = account.Name,
+            Chain = "eip155:31337",
+            Cluster = VaultSite.Cluster,
+            KeyId = VaultSite.Treasury,
+            Path = account.Status.Path,
+        };
         (AccountOpening, RefusalCode?)[] openings =
         [
-            (same, null), (same with { Name = "twin" }, RefusalCode.WalletConflict), (same with { Path = null }, RefusalCode.WalletConflict), (same with { Chain = "eip155:1" }, RefusalCode.ChainUnknown),
-            (same with { Path = "m/44'/60'/0'" }, RefusalCode.PolicyPath), (same with { KeyId = KeyId.Parse("none") }, RefusalCode.KeyUnknown), (same with { OwnKey = Acme }, RefusalCode.InputMalformed),
+            (same, null),
+            (same with { Name = "twin" }, RefusalCode.WalletConflict),
+            (same with { Path = null }, RefusalCode.WalletConflict),
+            (same with { Chain = "eip155:1" }, RefusalCode.ChainUnknown),
+            (same with { Path = "m/44'/60'/0'" }, RefusalCode.PolicyPath),
+            (same with { KeyId = KeyId.Parse("none") }, RefusalCode.KeyUnknown),
+            (same with { OwnKey = Acme }, RefusalCode.InputMalformed),
         ];
-        foreach (var (opening, code) in openings) Assert.Equal((opening, code), (opening, (await Site.Wallet.OpenAccountAsync(opening, Cancellation)).Refusal?.Code));
+        foreach (var (opening, code) in openings)
+            Assert.Equal((opening, code), (opening, (await Site.Wallet.OpenAccountAsync(opening, Cancellation)).Refusal?.Code));
     }
 
     [Fact]
     public async Task Only_the_approved_book_is_paid_and_a_new_policy_drops_what_waits()
     {
         var token = Site.Usdc.Contract.ToString()!;
-        var rules = PolicyRules.Create([PolicyRule.Understand("permit transfer to book").Value], [], [new("book", Acme), new("acme", Acme), new("book", token)], []).Value;
+        var rules = PolicyRules
+            .Create(
+                [PolicyRule.Understand("permit transfer to book").Value],
+                [],
+                [new("book", Acme), new("acme", Acme), new("book", token)],
+                []
+            )
+            .Value;
         var policy = Site.Policy("booked", rules: rules);
         var key = await Site.MakeKeyAsync(policy);
         var account = await Site.OpenAsync(opening => opening with { KeyId = policy.KeyId });
-        Assert.Contains((await Site.Wallet.GetAddressBookAsync(account.Name, Cancellation)).Value.Items, entry => entry is { Name: "acme", Address: Acme });
+        Assert.Contains((await Site.Wallet.GetAddressBookAsync(account.Name, Cancellation)).Value.Items, entry =>
+            entry is { Name: "acme", Address: Acme }
+        );
 
         var poisoned = account.Order("poisoned") with { To = "0x529084000000000000000000000000000e169ee7" };
         Assert.Contains(Acme, (await account.TryAsync(poisoned)).Refusal!.Detail, StringComparison.Ordinal);
         Assert.Equal(RefusalCode.PolicyRules, (await account.TryAsync(poisoned with { Unlisted = true })).Code());
-        var throughToken = account.Order("through", "0") with { To = token, Data = Erc20.Transfer(EthereumAddress.Parse(account.Payee).Value, 0) };
+        var throughToken = account.Order("through", "0") with
+        {
+            To = token,
+            Data = Erc20.Transfer(EthereumAddress.Parse(account.Payee).Value, 0),
+        };
         Assert.Equal(RefusalCode.WalletPayee, (await account.TryAsync(throughToken)).Code());
         Assert.Equal(Acme, (await account.PayAsync(account.Order("named") with { To = "acme" }, Final)).To);
 
@@ -53,24 +79,60 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
     {
         var account = await Site.OpenAsync();
         var payment = await account.PayAsync(account.Order("seen"), Final);
-        await Site.Site.ChangeRightsAsync("grant see to client/see on cluster 1", "grant file to client/file on cluster 1", "grant file,execute to client/pay on key 1/treasury", "grant all to client/nova on cluster 2", "grant all to client/next on key 1/other");
-        Assert.Equal("ListChains ListAccounts GetAccount GetBalances GetAddressBook Preview GetPayment FindPayment ListPayments", await OpenToAsync("client/see"));
+        await Site.Site.ChangeRightsAsync(
+            "grant see to client/see on cluster 1",
+            "grant file to client/file on cluster 1",
+            "grant file,execute to client/pay on key 1/treasury",
+            "grant all to client/nova on cluster 2",
+            "grant all to client/next on key 1/other"
+        );
+        Assert.Equal(
+            "ListChains ListAccounts GetAccount GetBalances GetAddressBook Preview GetPayment FindPayment ListPayments",
+            await OpenToAsync("client/see")
+        );
         Assert.Equal("OpenAccount", await OpenToAsync("client/file"));
         Assert.Equal("OpenAccount Send SubmitSigned SpeedUp Cancel RepairAccount", await OpenToAsync("client/pay"));
-        Assert.Equal(("ListChains", "ListChains", ""), (await OpenToAsync("client/nova"), await OpenToAsync("client/next"), await OpenToAsync("client/stranger")));
+        Assert.Equal(
+            ("ListChains", "ListChains", ""),
+            (await OpenToAsync("client/nova"), await OpenToAsync("client/next"), await OpenToAsync("client/stranger"))
+        );
         var nova = Site.Site.As("client/nova").Wallet;
-        Assert.Equal((await nova.GetAccountAsync("none", Cancellation)).Refusal, (await nova.GetAccountAsync(account.Name, Cancellation)).Refusal);
+        Assert.Equal(
+            (await nova.GetAccountAsync("none", Cancellation)).Refusal,
+            (await nova.GetAccountAsync(account.Name, Cancellation)).Refusal
+        );
 
         async Task<string> OpenToAsync(string caller)
         {
             var (wallet, passed) = (Site.Site.As(caller).Wallet, new List<string>());
             var all = new PageQuery { Limit = PageQuery.LimitMax };
-            object[] values = [payment.RequestId!, all, account.Order("seen"), new ReplacementOrder(), Filled.Of<SignedPayment>(), Cancellation, account.Name, Filled.Of<AccountOpening>() with { Cluster = VaultSite.Cluster, KeyId = VaultSite.Treasury }];
+            object[] values =
+            [
+                payment.RequestId!,
+                all,
+                account.Order("seen"),
+                new ReplacementOrder(),
+                Filled.Of<SignedPayment>(),
+                Cancellation,
+                account.Name,
+                Filled.Of<AccountOpening>() with
+                {
+                    Cluster = VaultSite.Cluster,
+                    KeyId = VaultSite.Treasury,
+                },
+            ];
             foreach (var method in typeof(IWallet).GetMethods())
             {
-                var outcome = await (dynamic)method.Invoke(wallet, [.. method.GetParameters().Select(parameter => values.Single(parameter.ParameterType.IsInstanceOfType))])!;
-                var isOpen = outcome is Outcome<Page<WalletAccountStatus>> listed ? listed.Value.Items.Any(seen => seen.Name == account.Name) : ((Refusal?)outcome.Refusal)?.Code != RefusalCode.CallerRefused;
-                if (isOpen) passed.Add(method.Name[..^"Async".Length]);
+                var outcome = await (dynamic)
+                    method.Invoke(
+                        wallet,
+                        [.. method.GetParameters().Select(parameter => values.Single(parameter.ParameterType.IsInstanceOfType))]
+                    )!;
+                var isOpen = outcome is Outcome<Page<WalletAccountStatus>> listed
+                    ? listed.Value.Items.Any(seen => seen.Name == account.Name)
+                    : ((Refusal?)outcome.Refusal)?.Code != RefusalCode.CallerRefused;
+                if (isOpen)
+                    passed.Add(method.Name[..^"Async".Length]);
             }
 
             return string.Join(' ', passed);
@@ -92,6 +154,9 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
         var (newer, older) = (names.Zip(parser.ReadFields()!).ToDictionary(), names.Zip(parser.ReadFields()!).ToDictionary());
         Assert.Equal(("1", "0", "0"), (newer["amount"], newer["paid"], newer["fee"]));
         Assert.Equal(("'007", "1.5", paid.Fee, "'=SUM(A1),\"x\";' @cmd"), (older["id"], older["paid"], older["fee"], older["purpose"]));
-        Assert.Equal(1, (await Site.Wallet.WriteStatementAsync(account.Name, TextWriter.Null, paid.Ordered, dropped.Ordered, Cancellation)).Value);
+        Assert.Equal(
+            1,
+            (await Site.Wallet.WriteStatementAsync(account.Name, TextWriter.Null, paid.Ordered, dropped.Ordered, Cancellation)).Value
+        );
     }
 }

@@ -16,7 +16,9 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
         var namesake = await Site.Chain.DeployTokenAsync("USDC", 18);
         var token = new PolicyToken("eip155:31337", namesake.Contract.ToString()!, "USDC", 18);
         var policy = Site.Policy(
-            "clashing", rules: PolicyRules.Create([PolicyRule.Understand("permit transfer").Value], [token], [], []).Value);
+            "clashing",
+            rules: PolicyRules.Create([PolicyRule.Understand("permit transfer").Value], [token], [], []).Value
+        );
         await Site.MakeKeyAsync(policy);
         var account = await Site.OpenAsync(opening => opening with { KeyId = policy.KeyId });
         await Site.Chain.MintAsync(namesake, account.Address, 5 * EtherAmount.WeiPerEther);
@@ -57,15 +59,20 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
     public async Task A_token_whose_balance_reverts_hides_no_other_asset()
     {
         var account = await Site.OpenAsync();
-        Site.Node.On("eth_call", call => (string?)call.Parameters[0]!["to"] == Site.Usdc.Contract.ToString()
-            ? call.FailAsync(3, "execution reverted: paused")
-            : call.PassAsync());
+        Site.Node.On("eth_call", call =>
+            (string?)call.Parameters[0]!["to"] == Site.Usdc.Contract.ToString()
+                ? call.FailAsync(3, "execution reverted: paused")
+                : call.PassAsync()
+        );
 
         var balances = await account.BalancesAsync();
         Assert.Equal([("ETH", "10"), ("USDC", AssetBalance.Unknown)], balances.Select(balance => (balance.Asset, balance.Amount)));
         Assert.NotNull(balances[1].Problem);
         Assert.Contains(
-            "USDC", (await account.TryAsync(account.Order("token") with { Asset = "USDC" })).Refusal!.Detail, StringComparison.Ordinal);
+            "USDC",
+            (await account.TryAsync(account.Order("token") with { Asset = "USDC" })).Refusal!.Detail,
+            StringComparison.Ordinal
+        );
         await account.PayAsync(account.Order("coin"), Final);
     }
 
@@ -78,8 +85,10 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
         Assert.Equal((account.Payee, "0.5"), (built.To, built.Amount));
         Assert.Contains("ENS", (await account.TryAsync(pasted with { To = "acme.eth" })).Refusal!.Detail, StringComparison.Ordinal);
         Assert.Contains(
-            "URI", (await account.TryAsync(pasted with { To = $"ethereum:{account.Payee}?value=1" })).Refusal!.Detail,
-            StringComparison.Ordinal);
+            "URI",
+            (await account.TryAsync(pasted with { To = $"ethereum:{account.Payee}?value=1" })).Refusal!.Detail,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -91,14 +100,21 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
         {
             await Site.Chain.MintAsync(token, account.Address, 9_000_000);
             await account.PayAsync(
-                account.Order(id, "0") with { To = token.Contract.ToString()!, Data = Erc20.Transfer(payee, 1_500_000) }, Final);
+                account.Order(id, "0") with
+                {
+                    To = token.Contract.ToString()!,
+                    Data = Erc20.Transfer(payee, 1_500_000),
+                },
+                Final
+            );
         }
 
         await account.PayAsync(account.Order("plain", "2") with { Asset = "USDC" }, Final);
         var paid = (await account.StatementAsync()).Where(line => line["paid"] != "0").ToList();
         Assert.Equal(
             [("plain", "USDC", "2"), ("unknown", $"'{unknown.Contract}", "1500000"), ("known", "USDC", "1.5")],
-            paid.Select(line => (line["id"], line["asset"], line["paid"])));
+            paid.Select(line => (line["id"], line["asset"], line["paid"]))
+        );
         Assert.All(paid, line => Assert.Equal(account.Payee, line["to"]));
         Assert.Equal(("0", Site.Usdc.Contract.ToString()), (paid[2]["fee"], paid[2]["contract"]));
     }

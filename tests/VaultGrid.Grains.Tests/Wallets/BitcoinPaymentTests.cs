@@ -15,7 +15,10 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         var account = await OpenAsync(opening => opening, coins: 2);
         var ordered = await Task.WhenAll(account.SendAsync("paid", "0.25"), account.SendAsync("cancelled", "0.5"));
         Assert.Equal(RefusalCode.ChainFunds, (await account.TryAsync(account.Order("third", "0.1"))).Code());
-        Assert.Equal(RefusalCode.WalletPayee, (await account.TryAsync(account.Order("main") with { To = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4" })).Code());
+        Assert.Equal(
+            RefusalCode.WalletPayee,
+            (await account.TryAsync(account.Order("main") with { To = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4" })).Code()
+        );
         Assert.Equal(("2", "0"), (await account.BalancesAsync()).Select(balance => (balance.Amount, balance.Available)).Single());
         foreach (var payment in ordered.Reverse())
         {
@@ -30,7 +33,9 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal(0.25m, await ReceivedAsync(account));
 
         await account.PayAsync(account.Order("rest", PaymentOrder.All), Final);
-        var fees = (await Site.Wallet.ListPaymentsAsync(account.Name, new PageQuery(), Cancellation)).Value.Items.Sum(payment => decimal.Parse(payment.Fee!, System.Globalization.CultureInfo.InvariantCulture));
+        var fees = (await Site.Wallet.ListPaymentsAsync(account.Name, new PageQuery(), Cancellation)).Value.Items.Sum(payment =>
+            decimal.Parse(payment.Fee!, System.Globalization.CultureInfo.InvariantCulture)
+        );
         Assert.Equal((2 - fees, "0"), (await ReceivedAsync(account), (await account.BalancesAsync())[0].Amount));
     }
 
@@ -38,7 +43,14 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
     public async Task A_key_that_four_nodes_share_pays_through_a_node_that_is_down_and_a_lost_block()
     {
         var policy = Site.Policy("frost", mark: "") with { Algorithms = [SigningAlgorithm.BitcoinTransaction] };
-        await Site.Site.DoAsync(Site.Site.GenerateShared("frost", KeyKind.Taproot).Request with { FirstPolicy = policy.Hash(), Clusters = ClusterSet.Of(1, 2) }, policy.ToUtf8());
+        await Site.Site.DoAsync(
+            Site.Site.GenerateShared("frost", KeyKind.Taproot).Request with
+            {
+                FirstPolicy = policy.Hash(),
+                Clusters = ClusterSet.Of(1, 2),
+            },
+            policy.ToUtf8()
+        );
         var account = await OpenAsync(opening => opening with { KeyId = policy.KeyId }, coins: 1);
         var payment = await account.SendAsync("shared", "0.25");
         Site.BitcoinNode.IsDown = true;
@@ -102,14 +114,28 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
     public async Task A_users_own_key_signs_the_PSBT_and_coins_that_it_spends_elsewhere_make_a_payment_unknown()
     {
         using var own = new TestWallet(7, coin: 1);
-        var account = await OpenAsync(opening => opening with { KeyId = null, OwnKey = own.Account.Key.ToString(), Path = "m/84'/1'/0'" }, coins: 1);
-        var pathless = new AccountOpening { Name = account.Name, Chain = "bitcoin:regtest", OwnKey = own.Account.Key.ToString() };
+        var account = await OpenAsync(
+            opening => opening with { KeyId = null, OwnKey = own.Account.Key.ToString(), Path = "m/84'/1'/0'" },
+            coins: 1
+        );
+        var pathless = new AccountOpening
+        {
+            Name = account.Name,
+            Chain = "bitcoin:regtest",
+            OwnKey = own.Account.Key.ToString(),
+        };
         Assert.Equal(RefusalCode.InputMalformed, (await Site.Wallet.OpenAccountAsync(pathless, Cancellation)).Refusal?.Code);
         var other = await PreviewAsync();
         var payment = await account.SendAsync("own", "0.25");
         var whole = SignPsbt(payment).ToTransaction().Value;
-        var forged = new BitcoinTransaction { Inputs = other.Inputs, Outputs = whole.Outputs, LockTime = whole.LockTime };
-        foreach (var wrong in new[] { other.ToBytes(), forged.ToBytes(), payment.Unsigned!.Value.ToArray() }) Assert.Equal(RefusalCode.WalletSignature, (await account.SubmitAsync("own", wrong)).Code());
+        var forged = new BitcoinTransaction
+        {
+            Inputs = other.Inputs,
+            Outputs = whole.Outputs,
+            LockTime = whole.LockTime,
+        };
+        foreach (var wrong in new[] { other.ToBytes(), forged.ToBytes(), payment.Unsigned!.Value.ToArray() })
+            Assert.Equal(RefusalCode.WalletSignature, (await account.SubmitAsync("own", wrong)).Code());
 
         // Its signer sends it past the wallet.
         await Site.Bitcoin.CallAsync("", "sendrawtransaction", Convert.ToHexString(whole.ToBytes()));
@@ -126,9 +152,15 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         await account.CancelAsync("displaced", new() { GiveUp = true });
         Assert.Equal(0.35m, await ReceivedAsync(account));
 
-        async Task<BitcoinTransaction> PreviewAsync() => SignPsbt((await Site.Wallet.PreviewAsync(account.Name, account.Order("other", "0.1"), Cancellation)).Value).ToTransaction().Value;
+        async Task<BitcoinTransaction> PreviewAsync() =>
+            SignPsbt((await Site.Wallet.PreviewAsync(account.Name, account.Order("other", "0.1"), Cancellation)).Value)
+                .ToTransaction()
+                .Value;
 
-        Psbt SignPsbt(PaymentStatus unsigned) => Psbt.Parse(unsigned.Unsigned!.Value.Span).Then(psbt => psbt.WithSignatures(PsbtReading.Of(psbt, own.Account).Value.Parts.Select(own.Sign))).Value;
+        Psbt SignPsbt(PaymentStatus unsigned) =>
+            Psbt.Parse(unsigned.Unsigned!.Value.Span)
+                .Then(psbt => psbt.WithSignatures(PsbtReading.Of(psbt, own.Account).Value.Parts.Select(own.Sign)))
+                .Value;
     }
 
     [Fact]
@@ -141,10 +173,22 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal(0U, FingerprintOf(await account.SendAsync("anonymous", "0.25")));
 
         var descriptor = OutputDescriptor.Of(
-            own.Account.Type, BitcoinNetwork.Regtest, own.Fingerprint, own.Account.Path, own.Account.Key, 0);
+            own.Account.Type,
+            BitcoinNetwork.Regtest,
+            own.Fingerprint,
+            own.Account.Path,
+            own.Account.Key,
+            0
+        );
         foreach (var key in new[] { descriptor, vpub })
         {
-            var again = new AccountOpening { Name = account.Name, Chain = "bitcoin:regtest", Cluster = VaultSite.Cluster, OwnKey = key };
+            var again = new AccountOpening
+            {
+                Name = account.Name,
+                Chain = "bitcoin:regtest",
+                Cluster = VaultSite.Cluster,
+                OwnKey = key,
+            };
             Assert.Null((await Site.Wallet.OpenAccountAsync(again, Cancellation)).Refusal);
         }
 
@@ -191,7 +235,8 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         await PayAndStillListItsCoinAsync(account, "january");
         Site.BitcoinNode.Lie("getblockcount", _ => height);
         Site.BitcoinNode.On("getblockhash", call =>
-            (long)call.Parameters[0]! > height ? call.FailAsync(-8, "Block height out of range") : call.PassAsync());
+            (long)call.Parameters[0]! > height ? call.FailAsync(-8, "Block height out of range") : call.PassAsync()
+        );
 
         var refusal = (await account.TryAsync(account.Order("february", "0.25"))).Refusal;
         Assert.Contains("wallet repair", refusal?.Detail, StringComparison.Ordinal);
@@ -215,7 +260,9 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
     {
         using var own = new TestWallet(9, coin: 1);
         var account = await OpenAsync(
-            opening => opening with { KeyId = null, OwnKey = own.Account.Key.ToString(), Path = "m/84'/1'/0'" }, coins: 1);
+            opening => opening with { KeyId = null, OwnKey = own.Account.Key.ToString(), Path = "m/84'/1'/0'" },
+            coins: 1
+        );
         var rival = Sign((await Site.Wallet.PreviewAsync(account.Name, account.Order("rival", "0.1"), Cancellation)).Value);
         await account.SubmitAsync("displaced", Sign(await account.SendAsync("displaced", "0.25")));
         await account.UntilAsync("displaced", Sent);
@@ -246,10 +293,22 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
     {
         Site.Bitcoin.Need();
         var account = await Site.OpenAsync(opening => change(opening with { Chain = "bitcoin:regtest", Path = null }));
-        await Site.Faucet.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, [.. Enumerable.Repeat(BitcoinAmount.SatoshiPerBitcoin, coins)]);
+        await Site.Faucet.FundAsync(
+            BitcoinAddress.Parse(account.Status.Address).Value.Script,
+            [.. Enumerable.Repeat(BitcoinAmount.SatoshiPerBitcoin, coins)]
+        );
         return account;
     }
 
     private async Task<decimal> ReceivedAsync(TestAccount account) =>
-        (await Site.Bitcoin.CallAsync("", "scantxoutset", "start", new JsonArray($"raw({Convert.ToHexString(BitcoinAddress.Parse(account.Payee).Value.Script.Bytes.Span)})"))).GetProperty("total_amount").GetDecimal();
+        (
+            await Site.Bitcoin.CallAsync(
+                "",
+                "scantxoutset",
+                "start",
+                new JsonArray($"raw({Convert.ToHexString(BitcoinAddress.Parse(account.Payee).Value.Script.Bytes.Span)})")
+            )
+        )
+            .GetProperty("total_amount")
+            .GetDecimal();
 }

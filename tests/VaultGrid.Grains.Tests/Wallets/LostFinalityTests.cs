@@ -140,7 +140,8 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
         using var listener = new MeterListener();
         listener.InstrumentPublished = (instrument, _) =>
         {
-            if (instrument.Name == "vaultgrid.wallet.alarms") listener.EnableMeasurementEvents(instrument);
+            if (instrument.Name == "vaultgrid.wallet.alarms")
+                listener.EnableMeasurementEvents(instrument);
         };
         listener.SetMeasurementEventCallback<int>((_, count, _, _) => most = Math.Max(most, count));
         listener.Start();
@@ -158,5 +159,6 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
 
     private async Task LoseAsync(PaymentStatus payment) =>
         await Site.Chain.ReorganiseAsync(
-            (int)((long)(await Site.Chain.Client.HeightAsync(Cancellation)).Value - payment.Block!.Number + 1));
+            (int)((long)(await Site.Chain.Client.HeightAsync(Cancellation)).Value - payment.Block!.Number + 1)
+        );
 }

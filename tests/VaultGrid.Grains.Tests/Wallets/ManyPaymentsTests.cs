@@ -4,10 +4,14 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>One account under load: over REST, on two silos with PostgreSQL, each in a process of its own. A soak makes 1,000 payments and kills both silos halfway.</summary>
+/// <summary>
+/// One account under load: over REST, on two silos with PostgreSQL, each in a process of its own. A soak makes 1,000 payments and kills
+/// both silos halfway.
+/// </summary>
 public sealed class ManyPaymentsTests
 {
-    private const int Callers = 16, KilledAt = 500;
+    private const int Callers = 16,
+        KilledAt = 500;
     private const string Payee = "0x52908400098527886E0F7030069857D2E4169EE7";
 
     private static readonly int Payments = Soak.Cases(1000);
@@ -20,7 +24,12 @@ public sealed class ManyPaymentsTests
         var token = patience.Token;
         var options = new LocalGridOptions
         {
-            Nodes = 1, Silos = 2, Database = await SharedPostgres.CreateDatabaseAsync(), OneCallerForMany = true, Chain = new(), StepTimeout = TimeSpan.FromMinutes(3),
+            Nodes = 1,
+            Silos = 2,
+            Database = await SharedPostgres.CreateDatabaseAsync(),
+            OneCallerForMany = true,
+            Chain = new(),
+            StepTimeout = TimeSpan.FromMinutes(3),
         };
         await using var grid = await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, token);
         var (chain, wallet) = (grid.Chain!, grid.Client.Wallet);
@@ -31,17 +40,29 @@ public sealed class ManyPaymentsTests
         await chain.AutomineAsync(false, token);
 
         // Payment n is of n wei: a double and a loss can't make up for each other unseen.
-        await Parallel.ForAsync(1, Payments + 1, new ParallelOptions { MaxDegreeOfParallelism = Callers, CancellationToken = token }, async (n, _) =>
-        {
-            if (n % 100 == 0) await chain.MineAsync(3, token);
-            if (n == KilledAt) await RestartAsync(grid, token);
-            var order = new PaymentOrder { Id = $"payout-{n}", To = Payee, Amount = EtherAmount.ToEther((ulong)n) };
-            while ((await payer.PayAsync(order, token)).Refusal is { } refusal)
+        await Parallel.ForAsync(
+            1,
+            Payments + 1,
+            new ParallelOptions { MaxDegreeOfParallelism = Callers, CancellationToken = token },
+            async (n, _) =>
             {
-                Assert.True(refusal.Code.IsRetriable(), refusal.ToString());
-                await Task.Delay(500, token);
+                if (n % 100 == 0)
+                    await chain.MineAsync(3, token);
+                if (n == KilledAt)
+                    await RestartAsync(grid, token);
+                var order = new PaymentOrder
+                {
+                    Id = $"payout-{n}",
+                    To = Payee,
+                    Amount = EtherAmount.ToEther((ulong)n),
+                };
+                while ((await payer.PayAsync(order, token)).Refusal is { } refusal)
+                {
+                    Assert.True(refusal.Code.IsRetriable(), refusal.ToString());
+                    await Task.Delay(500, token);
+                }
             }
-        });
+        );
 
         await chain.CallAsync("evm_setIntervalMining", 1);
         var newest = (await wallet.ListPaymentsAsync(account.Name, new PageQuery { Limit = 1 }, token)).Value.Items[0];
@@ -50,26 +71,62 @@ public sealed class ManyPaymentsTests
         var older = (await wallet.ListPaymentsAsync(account.Name, new PageQuery { Limit = Payments / 2, After = newer.Next }, token)).Value;
         List<PaymentStatus> all = [.. newer.Items, .. older.Items];
         Assert.Null(older.Next);
-        foreach (var payment in all) Assert.Equal(PaymentStates.Final, (await wallet.WaitAsync(payment, PaymentStates.Final, null, token)).Value.State);
+        foreach (var payment in all)
+            Assert.Equal(PaymentStates.Final, (await wallet.WaitAsync(payment, PaymentStates.Final, null, token)).Value.State);
         Assert.Equal(Enumerable.Range(0, Payments), all.Select(payment => (int)payment.Nonce!).Order());
-        Assert.Equal((ulong)Payments, (await chain.Client.NonceAsync(EthereumAddress.Parse(account.Address).Value, cancellationToken: token)).Value);
-        Assert.Equal((UInt256)(ulong)(Payments * (Payments + 1) / 2), (await chain.Client.BalanceAsync(EthereumAddress.Parse(Payee).Value, cancellationToken: token)).Value);
+        Assert.Equal(
+            (ulong)Payments,
+            (await chain.Client.NonceAsync(EthereumAddress.Parse(account.Address).Value, cancellationToken: token)).Value
+        );
+        Assert.Equal(
+            (UInt256)(ulong)(Payments * (Payments + 1) / 2),
+            (await chain.Client.BalanceAsync(EthereumAddress.Parse(Payee).Value, cancellationToken: token)).Value
+        );
 
         // What the enclave refuses holds up nobody, and burns no id.
-        var large = new PaymentOrder { Id = "large", To = Payee, Amount = "2" };
+        var large = new PaymentOrder
+        {
+            Id = "large",
+            To = Payee,
+            Amount = "2",
+        };
         Assert.Equal(RefusalCode.PolicyRules, (await payer.PayAsync(large, token)).Code());
         Assert.Equal(Payments, (await payer.PayAsync(large with { Amount = "1.0" }, token)).Value.Nonce);
 
         // The caller's own check reads a token's contract and an amount as the silo does.
-        var byContract = large with { Id = "gold", Amount = ".50", Asset = $"0x{gold.Contract!.Value.ToString()[2..].ToUpperInvariant()}" };
+        var byContract = large with
+        {
+            Id = "gold",
+            Amount = ".50",
+            Asset = $"0x{gold.Contract!.Value.ToString()[2..].ToUpperInvariant()}",
+        };
         Assert.NotNull((await payer.PayAsync(byContract, token)).Value.Hash);
 
         // A silo that builds something else than it says gets no signature.
         var built = (await wallet.PreviewAsync(account.Name, large with { Amount = "1" }, token)).Value;
         PaymentStatus[] lies =
         [
-            built with { Amount = "0.1" }, built with { To = account.Address }, built with { FeeCeiling = "0.0000000000001" }, built with { Asset = "USDC", Coin = "USDC" },
-            built with { Transactions = [new(Cancels: true, "0")] },
+            built with
+            {
+                Amount = "0.1",
+            },
+            built with
+            {
+                To = account.Address,
+            },
+            built with
+            {
+                FeeCeiling = "0.0000000000001",
+            },
+            built with
+            {
+                Asset = "USDC",
+                Coin = "USDC",
+            },
+            built with
+            {
+                Transactions = [new(Cancels: true, "0")],
+            },
         ];
         foreach (var said in lies)
             Assert.StartsWith("the wallet built another", (await payer.SignAsync(said, token)).Refusal!.Detail, StringComparison.Ordinal);

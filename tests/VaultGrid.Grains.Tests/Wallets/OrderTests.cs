@@ -14,14 +14,30 @@ public sealed class OrderTests(WalletSite site) : WalletTests(site)
         var first = (await account.TryAsync(order)).Value;
 
         PaymentOrder[] same = [order with { Amount = "0.50" }, order with { To = order.To.ToLowerInvariant(), Asset = "eth" }];
-        foreach (var again in same) Assert.Equal(first.RequestId, (await account.TryAsync(again)).Value.RequestId);
+        foreach (var again in same)
+            Assert.Equal(first.RequestId, (await account.TryAsync(again)).Value.RequestId);
 
         PaymentOrder[] others =
         [
-            order with { Amount = "0.51" }, order with { Asset = "USDC" }, order with { Data = new byte[4] },
-            order with { To = account.Status.Address },
+            order with
+            {
+                Amount = "0.51",
+            },
+            order with
+            {
+                Asset = "USDC",
+            },
+            order with
+            {
+                Data = new byte[4],
+            },
+            order with
+            {
+                To = account.Status.Address,
+            },
         ];
-        foreach (var other in others) Assert.Equal(RefusalCode.WalletConflict, (await account.TryAsync(other)).Refusal?.Code);
+        foreach (var other in others)
+            Assert.Equal(RefusalCode.WalletConflict, (await account.TryAsync(other)).Refusal?.Code);
     }
 
     [Fact]

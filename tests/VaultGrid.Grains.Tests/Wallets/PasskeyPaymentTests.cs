@@ -17,15 +17,27 @@ public sealed class PasskeyPaymentTests(WalletSite site) : WalletTests(site)
     public async Task Passkeys_wait_for_an_own_key_and_once_one_is_revoked_a_cancellation_is_approved_anew()
     {
         var (grid, people) = (Site.Site.Grid, Site.Site.Admins);
-        ForgedCertificate[] passkeys = [people.Leaf(people.AdminCa, CertificateIdentity.Admin(1)), people.Leaf(people.AdminCa, CertificateIdentity.Admin(2))];
-        var policy = Site.Policy("touched") with { Passkeys = new PasskeyRules([], Beside: 1, IsDeviceBound: false).For(passkeys.Select(passkey => new Passkey(PolicyAdmin.Of(passkey.Parsed), Origin))) };
+        ForgedCertificate[] passkeys =
+        [
+            people.Leaf(people.AdminCa, CertificateIdentity.Admin(1)),
+            people.Leaf(people.AdminCa, CertificateIdentity.Admin(2)),
+        ];
+        var policy = Site.Policy("touched") with
+        {
+            Passkeys = new PasskeyRules([], Beside: 1, IsDeviceBound: false).For(
+                passkeys.Select(passkey => new Passkey(PolicyAdmin.Of(passkey.Parsed), Origin))
+            ),
+        };
         await Site.MakeKeyAsync(policy);
         var account = await Site.OpenAsync(opening => opening with { KeyId = policy.KeyId });
         await Site.Chain.AutomineAsync(false);
 
         var payment = await account.SendAsync("touched");
-        var request = RequestDocument.Parse((await grid.GetRequestAsync(payment.RequestId!.Value, Cancellation)).Value.Request!.Value.Span).Value;
-        foreach (var passkey in passkeys) Assert.Null((await grid.ApproveAsync(request.Request.Id, Touch(passkey, request), Cancellation)).Refusal);
+        var request = RequestDocument
+            .Parse((await grid.GetRequestAsync(payment.RequestId!.Value, Cancellation)).Value.Request!.Value.Span)
+            .Value;
+        foreach (var passkey in passkeys)
+            Assert.Null((await grid.ApproveAsync(request.Request.Id, Touch(passkey, request), Cancellation)).Refusal);
         Assert.Contains("own keys", (await account.SendAsync("touched")).Detail, StringComparison.Ordinal);
         Assert.Null((await grid.GetRequestAsync(request.Request.Id, Cancellation)).Value.Refusal);
         Assert.Equal(RefusalCode.ApprovalQuorum, (await grid.ExecuteAsync(request.Request.Id, Cancellation)).Code());
@@ -34,7 +46,14 @@ public sealed class PasskeyPaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal(payment.RequestId, (await account.SpeedUpAsync("touched")).Value.RequestId);
 
         var lost = DateTimeOffset.UtcNow.AddMinutes(-5);
-        Assert.Null((await grid.PublishAuthoritiesAsync(VaultSite.Pem(people.Bundle(people.AdminCa.List(2, lost, (passkeys[1].Serial, lost)))), Cancellation)).Refusal);
+        Assert.Null(
+            (
+                await grid.PublishAuthoritiesAsync(
+                    VaultSite.Pem(people.Bundle(people.AdminCa.List(2, lost, (passkeys[1].Serial, lost)))),
+                    Cancellation
+                )
+            ).Refusal
+        );
         var cancellation = (await account.CancelAsync("touched")).Value;
         Assert.NotEqual(payment.RequestId, cancellation.RequestId);
         await account.ApproveAsync(cancellation);
@@ -45,9 +64,18 @@ public sealed class PasskeyPaymentTests(WalletSite site) : WalletTests(site)
     private static RequestApproval Touch(ForgedCertificate passkey, RequestDocument request)
     {
         const byte PresentAndVerified = 0x05;
-        var client = Encoding.UTF8.GetBytes($$"""{"type":"webauthn.get","challenge":"{{Base64Url.EncodeToString(ApprovalStatement.For(request.Hash))}}","origin":"{{Origin}}"}""");
+        var client = Encoding.UTF8.GetBytes(
+            $$"""{"type":"webauthn.get","challenge":"{{Base64Url.EncodeToString(ApprovalStatement.For(request.Hash))}}","origin":"{{Origin}}"}"""
+        );
         byte[] data = [.. SHA256.HashData("vault.example"u8), PresentAndVerified, 0, 0, 0, 0];
-        var signature = ((ECDsa)passkey.Key).SignData([.. data, .. SHA256.HashData(client)], HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
-        return new RequestApproval(passkey.Der, new WireWriter().Fixed("VaultGrid/v1/webauthn\0"u8).Bytes(data).Bytes(client).Bytes(signature).ToArray());
+        var signature = ((ECDsa)passkey.Key).SignData(
+            [.. data, .. SHA256.HashData(client)],
+            HashAlgorithmName.SHA256,
+            DSASignatureFormat.Rfc3279DerSequence
+        );
+        return new RequestApproval(
+            passkey.Der,
+            new WireWriter().Fixed("VaultGrid/v1/webauthn\0"u8).Bytes(data).Bytes(client).Bytes(signature).ToArray()
+        );
     }
 }

@@ -79,7 +79,8 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         Site.Node.Lie("eth_feeHistory", history =>
         {
             var fees = history!["baseFeePerGas"]!.AsArray();
-            for (var block = 0; block < fees.Count; block++) fees[block] = "0x9184e72a000";
+            for (var block = 0; block < fees.Count; block++)
+                fees[block] = "0x9184e72a000";
             return history;
         });
         Assert.Equal(RefusalCode.ChainFee, (await account.TryAsync(account.Order("dear"))).Code());
@@ -125,7 +126,12 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         Assert.Equal(RefusalCode.ChainUnavailable, (await account.CancelAsync("past", new() { FreeId = true })).Code());
 
         var (twin, ledger) = await TwinAsync(account);
-        await ledger.ChangeAsync("past", payment => payment with { Versions = [payment.Versions[0] with { Expires = DateTimeOffset.UnixEpoch }] });
+        await ledger.ChangeAsync("past", payment =>
+            payment with
+            {
+                Versions = [payment.Versions[0] with { Expires = DateTimeOffset.UnixEpoch }],
+            }
+        );
         await twin.WakeAsync("past", Cancellation);
         Site.Node.IsDown = false;
         await twin.WakeAsync("past", Cancellation);
@@ -158,7 +164,9 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
 
         Site.Tables.IsDown = true;
         await account.ApproveAsync(payment);
-        await VaultSite.UntilAsync("it is signed", async () => (await Site.Site.Grid.GetRequestAsync(payment.RequestId!.Value, Cancellation)).Value.State == "done");
+        await VaultSite.UntilAsync("it is signed", async () =>
+            (await Site.Site.Grid.GetRequestAsync(payment.RequestId!.Value, Cancellation)).Value.State == "done"
+        );
         Assert.Equal(RefusalCode.GridUnavailable, (await account.TryAsync(account.Order("flaky"))).Code());
         Assert.Equal(0, Site.Node.CountOf("eth_sendRawTransaction"));
 
@@ -180,17 +188,27 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
 
         var payments = (await Site.Wallet.ListPaymentsAsync(account.Name, new PageQuery(), Cancellation)).Value.Items;
         Assert.Equal([8, 7, 6, 5, 4, 3, 2, 1, 0], payments.Select(payment => (int)payment.Nonce!));
-        foreach (var payment in payments) await account.ApproveAsync(payment);
+        foreach (var payment in payments)
+            await account.ApproveAsync(payment);
         await account.UntilAsync(payments[0].Id, Final);
         Assert.Equal("9", await account.ReceivedAsync());
 
-        async Task AtTwinAsync(string id) => Assert.Null((await twin.OrderAsync(new OrderPayment(id, account.Payee, "1", VaultSite.Caller), Cancellation)).Refusal);
+        async Task AtTwinAsync(string id) =>
+            Assert.Null((await twin.OrderAsync(new OrderPayment(id, account.Payee, "1", VaultSite.Caller), Cancellation)).Refusal);
     }
 
     private async Task<(AccountDesk Desk, AccountLedger Ledger)> TwinAsync(TestAccount account)
     {
         var (silo, store) = (Site.Site, Site.Site.Service<IWalletStore>());
         var ledger = new AccountLedger(store, (await store.FindAccountAsync(account.Name, Cancellation))!, TimeProvider.System);
-        return (new AccountDesk(silo.Service<WalletChains>().Find("local").Value, ledger, silo.Service<RequestDesk>(), silo.Service<AuthoritiesView>()), ledger);
+        return (
+            new AccountDesk(
+                silo.Service<WalletChains>().Find("local").Value,
+                ledger,
+                silo.Service<RequestDesk>(),
+                silo.Service<AuthoritiesView>()
+            ),
+            ledger
+        );
     }
 }

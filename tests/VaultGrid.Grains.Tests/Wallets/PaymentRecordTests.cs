@@ -7,15 +7,37 @@ namespace VaultGrid.Grains.Tests.Wallets;
 /// <summary>What a payment records of receipts and of policies, without a chain.</summary>
 public sealed class PaymentRecordTests
 {
-    private static readonly EthereumAddress Account = Address(1), Payee = Address(2), Token = Address(3), Keeper = Address(4);
+    private static readonly EthereumAddress Account = Address(1),
+        Payee = Address(2),
+        Token = Address(3),
+        Keeper = Address(4);
     private static readonly Hash256 Transfer = Abi.Topic("Transfer(address,address,uint256)");
     private static readonly AssetUnit Ether = new("ETH", 18, null);
 
     private static readonly Payment Call = new()
     {
-        Account = "a", Id = "p", Number = 1, Order = null, Chain = "eip155:1", To = Token.ToString(), Amount = 0, Asset = Ether,
-        Coin = Ether, Purpose = "p", Caller = "c", Ordered = DateTimeOffset.UnixEpoch,
-        Versions = [new() { Transaction = new byte[1], MaxFee = 1, FeeCeiling = 4, Expires = DateTimeOffset.UnixEpoch }],
+        Account = "a",
+        Id = "p",
+        Number = 1,
+        Order = null,
+        Chain = "eip155:1",
+        To = Token.ToString(),
+        Amount = 0,
+        Asset = Ether,
+        Coin = Ether,
+        Purpose = "p",
+        Caller = "c",
+        Ordered = DateTimeOffset.UnixEpoch,
+        Versions =
+        [
+            new()
+            {
+                Transaction = new byte[1],
+                MaxFee = 1,
+                FeeCeiling = 4,
+                Expires = DateTimeOffset.UnixEpoch,
+            },
+        ],
     };
 
     [Fact]
@@ -32,9 +54,12 @@ public sealed class PaymentRecordTests
     {
         EventLog[] logs =
         [
-            Log([Transfer, Abi.Word(Account), Abi.Word(Payee)], 1), Log([Transfer, Abi.Word(Keeper), Abi.Word(Account)], 7),
-            Log([Transfer, Abi.Word(Account), Abi.Word(Payee)], 2), Log([Transfer, Abi.Word(Keeper), Abi.Word(Payee)], 9),
-            Log([Transfer, Abi.Word(Account), Abi.Word(Account)], 9), Log([Transfer, Abi.Word(Account), Abi.Word(Keeper)], 0),
+            Log([Transfer, Abi.Word(Account), Abi.Word(Payee)], 1),
+            Log([Transfer, Abi.Word(Keeper), Abi.Word(Account)], 7),
+            Log([Transfer, Abi.Word(Account), Abi.Word(Payee)], 2),
+            Log([Transfer, Abi.Word(Keeper), Abi.Word(Payee)], 9),
+            Log([Transfer, Abi.Word(Account), Abi.Word(Account)], 9),
+            Log([Transfer, Abi.Word(Account), Abi.Word(Keeper)], 0),
         ];
         Assert.Equal([$"3 to {Payee}", $"7 from {Keeper}"], MovesOf(Call, isPaid: true, logs));
     }
@@ -45,7 +70,16 @@ public sealed class PaymentRecordTests
         Hash256[] parties = [Abi.Word(Keeper), Abi.Word(Account), Abi.Word(Payee)];
         var single = Log([Abi.Topic("TransferSingle(address,address,address,uint256,uint256)"), .. parties], 77, 5);
         var batch = Log(
-            [Abi.Topic("TransferBatch(address,address,address,uint256[],uint256[])"), .. parties], 64, 160, 2, 77, 78, 2, 10, 20);
+            [Abi.Topic("TransferBatch(address,address,address,uint256[],uint256[])"), .. parties],
+            64,
+            160,
+            2,
+            77,
+            78,
+            2,
+            10,
+            20
+        );
         Assert.Equal([$"1 to {Payee}"], MovesOf(Call, isPaid: true, Log([Transfer, Abi.Word(Account), Abi.Word(Payee), Abi.Word(77UL)])));
         Assert.Equal([$"5 to {Payee}"], MovesOf(Call, isPaid: true, single));
         Assert.Equal([$"30 to {Payee}"], MovesOf(Call, isPaid: true, batch));
@@ -70,6 +104,7 @@ public sealed class PaymentRecordTests
         new(Token, topics, words.SelectMany(word => Abi.Word(word).AsSpan().ToArray()).ToArray(), 1, default, default, 0);
 
     private static IEnumerable<string> MovesOf(Payment payment, bool isPaid, params EventLog[] logs) =>
-        ReceiptMoves.Of(new Receipt(default, 1, default, true, default, 0, null, logs), Account, payment, isPaid)
+        ReceiptMoves
+            .Of(new Receipt(default, 1, default, true, default, 0, null, logs), Account, payment, isPaid)
             .Select(move => $"{move.Amount} {(move.IsIncoming ? "from" : "to")} {move.Party}");
 }

@@ -18,11 +18,18 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
 
         var paid = await account.UntilAsync("rent", Final);
         var receipt = (await Site.Chain.Client.StatusAsync(Hash256.Parse(paid.Hash!))).Value.Receipt!;
-        Assert.Equal((new PaymentBlock((long)receipt.BlockNumber, receipt.BlockHash.ToString()), EtherAmount.ToEther(receipt.Fee)), (paid.Block, paid.Fee));
+        Assert.Equal(
+            (new PaymentBlock((long)receipt.BlockNumber, receipt.BlockHash.ToString()), EtherAmount.ToEther(receipt.Fee)),
+            (paid.Block, paid.Fee)
+        );
         Assert.Equal(paid.Hash, (await account.SendAsync("rent", "6")).Hash);
         Assert.Equal(paid.Hash, (await Site.Wallet.FindPaymentAsync(payment.RequestId!.Value, Cancellation)).Value.Hash);
         Assert.Equal(RefusalCode.WalletConflict, (await account.TryAsync(account.Order("rent", "2"))).Code());
-        Assert.Contains($"6 ETH to {account.Payee}", (await account.TryAsync(account.Order("rent", "6.1"))).Refusal!.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            $"6 ETH to {account.Payee}",
+            (await account.TryAsync(account.Order("rent", "6.1"))).Refusal!.Detail,
+            StringComparison.Ordinal
+        );
         Assert.Equal(paid.Hash, (await account.SendAsync("rent", "6.0")).Hash);
         Assert.Equal(RefusalCode.WalletConflict, (await account.CancelAsync("rent")).Code());
         Assert.Equal("6", await account.ReceivedAsync());
@@ -36,13 +43,21 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
         await account.SendAsync("first", "6");
         (PaymentOrder, RefusalCode)[] refused =
         [
-            (good with { Amount = "6" }, RefusalCode.ChainFunds), (good with { Amount = "1,5" }, RefusalCode.InputMalformed), (good with { Amount = "-1" }, RefusalCode.InputMalformed),
-            (good with { Amount = "0.0000001", Asset = "USDC" }, RefusalCode.InputMalformed), (good with { Asset = "DOGE" }, RefusalCode.ChainUnknown),
-            (good with { To = good.To[..^1] }, RefusalCode.WalletPayee), (good with { Purpose = "a\u202eb" }, RefusalCode.InputMalformed), (good with { Id = "a b" }, RefusalCode.InputMalformed),
-            (good with { FeeCeiling = "0.000000001" }, RefusalCode.ChainFee), (good with { Expires = DateTimeOffset.UtcNow.AddDays(8) }, RefusalCode.RequestExpiryTooFar),
-            (good with { To = Site.Usdc.Contract.ToString()!, Data = new byte[4] }, RefusalCode.ChainReverted), (good with { Amount = PaymentOrder.All }, RefusalCode.WalletConflict),
+            (good with { Amount = "6" }, RefusalCode.ChainFunds),
+            (good with { Amount = "1,5" }, RefusalCode.InputMalformed),
+            (good with { Amount = "-1" }, RefusalCode.InputMalformed),
+            (good with { Amount = "0.0000001", Asset = "USDC" }, RefusalCode.InputMalformed),
+            (good with { Asset = "DOGE" }, RefusalCode.ChainUnknown),
+            (good with { To = good.To[..^1] }, RefusalCode.WalletPayee),
+            (good with { Purpose = "a\u202eb" }, RefusalCode.InputMalformed),
+            (good with { Id = "a b" }, RefusalCode.InputMalformed),
+            (good with { FeeCeiling = "0.000000001" }, RefusalCode.ChainFee),
+            (good with { Expires = DateTimeOffset.UtcNow.AddDays(8) }, RefusalCode.RequestExpiryTooFar),
+            (good with { To = Site.Usdc.Contract.ToString()!, Data = new byte[4] }, RefusalCode.ChainReverted),
+            (good with { Amount = PaymentOrder.All }, RefusalCode.WalletConflict),
         ];
-        foreach (var (order, code) in refused) Assert.Equal((order, code), (order, (await account.TryAsync(order)).Code()));
+        foreach (var (order, code) in refused)
+            Assert.Equal((order, code), (order, (await account.TryAsync(order)).Code()));
         Assert.StartsWith("3.99", (await account.BalancesAsync())[0].Available, StringComparison.Ordinal);
         Assert.Equal(1, (await account.TryAsync(good)).Value.Nonce);
 
@@ -89,7 +104,9 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
     public async Task What_nobody_approves_in_time_is_dropped()
     {
         var account = await Site.OpenAsync();
-        await VaultSite.UntilAsync("an order that arrives in time", async () => (await account.TryAsync(account.Order("late") with { Expires = DateTimeOffset.UtcNow.AddSeconds(1.5) })).Refusal is null);
+        await VaultSite.UntilAsync("an order that arrives in time", async () =>
+            (await account.TryAsync(account.Order("late") with { Expires = DateTimeOffset.UtcNow.AddSeconds(1.5) })).Refusal is null
+        );
         Assert.Contains("expired", (await account.UntilAsync("late", Dropped)).Detail, StringComparison.Ordinal);
         Assert.Equal("10", (await account.BalancesAsync())[0].Available);
     }
@@ -126,7 +143,8 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
         var account = await Site.OpenAsync();
         await Site.Chain.AutomineAsync(false);
         var sent = await account.PayAsync(account.Order("wrong"), Sent);
-        if (end == Final) Site.Node.Fail("eth_sendRawTransaction", -32000, "replacement transaction underpriced");
+        if (end == Final)
+            Site.Node.Fail("eth_sendRawTransaction", -32000, "replacement transaction underpriced");
         Assert.NotEqual(sent.Hash, (await account.CancelAsync("wrong")).Value.Hash);
         Assert.Equal(2, (await account.CancelAsync("wrong")).Value.Transactions.Count);
         Assert.Equal(end == Final, (await account.UntilAsync("wrong", end)).Hash == sent.Hash);
@@ -166,11 +184,13 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
     [Fact]
     public async Task A_users_own_key_signs_what_the_wallet_built_and_nothing_else_is_taken()
     {
-        using PrivateKey key = PrivateKey.Generate(), other = PrivateKey.Generate();
+        using PrivateKey key = PrivateKey.Generate(),
+            other = PrivateKey.Generate();
         var account = await OpenOwnAsync(key);
         var more = (await Site.Wallet.PreviewAsync(account.Name, account.Order("own", "2"), Cancellation)).Value;
         var payment = await account.SendAsync("own");
-        foreach (var wrong in new[] { Sign(other, payment), Sign(key, more), payment.Unsigned!.Value.ToArray(), [] }) Assert.Equal(RefusalCode.WalletSignature, (await account.SubmitAsync("own", wrong)).Code());
+        foreach (var wrong in new[] { Sign(other, payment), Sign(key, more), payment.Unsigned!.Value.ToArray(), [] })
+            Assert.Equal(RefusalCode.WalletSignature, (await account.SubmitAsync("own", wrong)).Code());
 
         await Site.Chain.AutomineAsync(false);
         var first = (await account.SubmitAsync("own", Sign(key, payment))).Value;

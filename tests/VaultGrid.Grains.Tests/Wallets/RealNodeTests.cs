@@ -46,7 +46,8 @@ public sealed class RealNodeTests(WalletSite site) : WalletTests(site)
     {
         var account = await Site.OpenAsync();
         Site.Node.On(Block, call =>
-            call.Parameters[0]!.ToString() == "finalized" ? call.FailAsync(-32000, "finalized block not found") : call.PassAsync());
+            call.Parameters[0]!.ToString() == "finalized" ? call.FailAsync(-32000, "finalized block not found") : call.PassAsync()
+        );
 
         await account.PayAsync(account.Order("unfinal"), Included);
         await account.UntilItSaysAsync("unfinal", "Confirmations");
@@ -60,7 +61,8 @@ public sealed class RealNodeTests(WalletSite site) : WalletTests(site)
         var account = await Site.OpenAsync();
         var token = Site.Usdc.Contract.ToString();
         Site.Node.On("eth_call", call =>
-            call.Parameters[0]!["to"]!.ToString() == token ? call.FailAsync(3, "execution reverted") : call.PassAsync());
+            call.Parameters[0]!["to"]!.ToString() == token ? call.FailAsync(3, "execution reverted") : call.PassAsync()
+        );
 
         var balances = await account.BalancesAsync();
         Assert.Equal("10", balances[0].Amount);

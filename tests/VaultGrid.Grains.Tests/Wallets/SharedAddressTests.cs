@@ -34,9 +34,11 @@ public sealed class SharedAddressTests(WalletSite site) : WalletTests(site)
         var one = await OpenOwnAsync(key);
         var two = await OpenBesideAsync(one);
         var (first, second) = (Sign(key, await one.SendAsync("first")), Sign(key, await two.SendAsync("second")));
-        Site.Node.On("eth_sendRawTransaction", call => (string?)call.Parameters[0] == $"0x{Convert.ToHexStringLower(first)}"
-            ? call.FailAsync(-32000, "transaction underpriced")
-            : call.PassAsync());
+        Site.Node.On("eth_sendRawTransaction", call =>
+            (string?)call.Parameters[0] == $"0x{Convert.ToHexStringLower(first)}"
+                ? call.FailAsync(-32000, "transaction underpriced")
+                : call.PassAsync()
+        );
         await one.SubmitAsync("first", first);
         await two.SubmitAsync("second", second);
 
@@ -75,7 +77,8 @@ public sealed class SharedAddressTests(WalletSite site) : WalletTests(site)
         var first = await one.SendAsync("invoice");
         var second = (await wallet.SendAsync(two.Name, one.Order("invoice", amount), Cancellation)).Value;
 
-        if (state == Signed) Site.Node.Fail("eth_sendRawTransaction", -32000, "txpool is full");
+        if (state == Signed)
+            Site.Node.Fail("eth_sendRawTransaction", -32000, "txpool is full");
         var signed = Sign(key, first);
         await one.SubmitAsync("invoice", signed);
         await one.UntilAsync("invoice", state);
@@ -103,7 +106,8 @@ public sealed class SharedAddressTests(WalletSite site) : WalletTests(site)
         var stored = (await store.FindPaymentAsync(one.Name, "invoice", Cancellation))!;
         var twin = stored with { Account = two.Name, State = PaymentState.Sent };
         Assert.True(
-            await store.CommitAsync((await store.FindAccountAsync(two.Name, Cancellation))! with { Version = 1, Payments = 1 }, [twin]));
+            await store.CommitAsync((await store.FindAccountAsync(two.Name, Cancellation))! with { Version = 1, Payments = 1 }, [twin])
+        );
         await Site.Site.Grains.GetGrain<IWalletAccountGrain>(two.Name).WakeAsync(null, Cancellation);
 
         await one.UntilAsync("invoice", Final);

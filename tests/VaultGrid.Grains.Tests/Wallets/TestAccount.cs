@@ -17,13 +17,20 @@ internal sealed class TestAccount(WalletSite site, WalletAccountStatus status)
 
     public EthereumAddress Address => EthereumAddress.Parse(status.Address).Value;
 
-    public string Payee { get; } = status.ExtendedPublicKey is null
-        ? new EthereumAddress(RandomNumberGenerator.GetBytes(EthereumAddress.Size)).ToString()
-        : BitcoinAddress.Of(LockingScript.P2wsh(RandomNumberGenerator.GetBytes(8)), BitcoinNetwork.Regtest)!.ToString();
+    public string Payee { get; } =
+        status.ExtendedPublicKey is null
+            ? new EthereumAddress(RandomNumberGenerator.GetBytes(EthereumAddress.Size)).ToString()
+            : BitcoinAddress.Of(LockingScript.P2wsh(RandomNumberGenerator.GetBytes(8)), BitcoinNetwork.Regtest)!.ToString();
 
     private static CancellationToken Cancellation => VaultSite.Cancellation;
 
-    public PaymentOrder Order(string id, string amount = "1") => new() { Id = id, To = Payee, Amount = amount };
+    public PaymentOrder Order(string id, string amount = "1") =>
+        new()
+        {
+            Id = id,
+            To = Payee,
+            Amount = amount,
+        };
 
     public Task<Outcome<PaymentStatus>> TryAsync(PaymentOrder order) => site.Wallet.SendAsync(Name, order, Cancellation);
 
@@ -31,11 +38,14 @@ internal sealed class TestAccount(WalletSite site, WalletAccountStatus status)
 
     public async Task<PaymentStatus> GetAsync(string id) => (await site.Wallet.GetPaymentAsync(Name, id, Cancellation)).Value;
 
-    public Task<Outcome<PaymentStatus>> SpeedUpAsync(string id, ReplacementOrder? order = null) => site.Wallet.SpeedUpAsync(Name, id, order ?? new(), Cancellation);
+    public Task<Outcome<PaymentStatus>> SpeedUpAsync(string id, ReplacementOrder? order = null) =>
+        site.Wallet.SpeedUpAsync(Name, id, order ?? new(), Cancellation);
 
-    public Task<Outcome<PaymentStatus>> CancelAsync(string id, ReplacementOrder? order = null) => site.Wallet.CancelAsync(Name, id, order ?? new(), Cancellation);
+    public Task<Outcome<PaymentStatus>> CancelAsync(string id, ReplacementOrder? order = null) =>
+        site.Wallet.CancelAsync(Name, id, order ?? new(), Cancellation);
 
-    public Task<Outcome<PaymentStatus>> SubmitAsync(string id, byte[] signed) => site.Wallet.SubmitSignedAsync(Name, id, new SignedPayment(signed), Cancellation);
+    public Task<Outcome<PaymentStatus>> SubmitAsync(string id, byte[] signed) =>
+        site.Wallet.SubmitSignedAsync(Name, id, new SignedPayment(signed), Cancellation);
 
     public async Task<IReadOnlyList<AssetBalance>> BalancesAsync() => (await site.Wallet.GetBalancesAsync(Name, Cancellation)).Value.Items;
 
@@ -50,7 +60,8 @@ internal sealed class TestAccount(WalletSite site, WalletAccountStatus status)
         Assert.Null((await site.Wallet.WriteStatementAsync(Name, csv, since, before, Cancellation)).Refusal);
         using var parser = new Microsoft.VisualBasic.FileIO.TextFieldParser(new StringReader(csv.ToString())) { Delimiters = [","] };
         var (names, lines) = (parser.ReadFields()!, new List<Dictionary<string, string>>());
-        while (parser.ReadFields() is { } cells) lines.Add(names.Zip(cells).ToDictionary());
+        while (parser.ReadFields() is { } cells)
+            lines.Add(names.Zip(cells).ToDictionary());
         return lines;
     }
 
@@ -59,7 +70,8 @@ internal sealed class TestAccount(WalletSite site, WalletAccountStatus status)
     {
         var answer = await site.Site.Grid.GetRequestAsync(payment.RequestId!.Value, Cancellation);
         var request = RequestDocument.Parse(answer.Value.Request!.Value.Span).Value;
-        foreach (var admin in admins.Length == 0 ? [0, 1] : admins) answer = await site.Site.Grid.ApproveAsync(request.Request.Id, site.Site.Approve(request, admin), Cancellation);
+        foreach (var admin in admins.Length == 0 ? [0, 1] : admins)
+            answer = await site.Site.Grid.ApproveAsync(request.Request.Id, site.Site.Approve(request, admin), Cancellation);
         return answer;
     }
 
@@ -72,9 +84,14 @@ internal sealed class TestAccount(WalletSite site, WalletAccountStatus status)
 
     /// <summary>Waits for a state. For one that takes a final block, blocks are mined meanwhile.</summary>
     public Task<PaymentStatus> UntilAsync(string id, string state) =>
-        UntilAsync(id, payment => payment.State == state, mines: state is PaymentStates.Final or PaymentStates.Cancelled or PaymentStates.Reverted or PaymentStates.Unknown);
+        UntilAsync(
+            id,
+            payment => payment.State == state,
+            mines: state is PaymentStates.Final or PaymentStates.Cancelled or PaymentStates.Reverted or PaymentStates.Unknown
+        );
 
-    public Task<PaymentStatus> UntilItSaysAsync(string id, string words) => UntilAsync(id, payment => payment.Detail?.Contains(words, StringComparison.Ordinal) is true);
+    public Task<PaymentStatus> UntilItSaysAsync(string id, string words) =>
+        UntilAsync(id, payment => payment.Detail?.Contains(words, StringComparison.Ordinal) is true);
 
     public async Task<PaymentStatus> UntilAsync(string id, Func<PaymentStatus, bool> isSo, bool mines = false)
     {
@@ -82,9 +99,18 @@ internal sealed class TestAccount(WalletSite site, WalletAccountStatus status)
         for (var look = 0; ; look++)
         {
             var payment = await GetAsync(id);
-            if (isSo(payment)) return payment;
-            Assert.False(PaymentStates.IsEnd(payment.State) || Stopwatch.GetElapsedTime(started) > Patience, $"{id} is {payment.State}: {payment.Detail}");
-            if (mines && (mined != payment.State || look % 50 == 0)) await (status.ExtendedPublicKey is null ? site.Chain.MineAsync(3) : site.Bitcoin.MineAsync(2, LockingScript.P2wsh([0x51]).Bytes));
+            if (isSo(payment))
+                return payment;
+            Assert.False(
+                PaymentStates.IsEnd(payment.State) || Stopwatch.GetElapsedTime(started) > Patience,
+                $"{id} is {payment.State}: {payment.Detail}"
+            );
+            if (mines && (mined != payment.State || look % 50 == 0))
+                await (
+                    status.ExtendedPublicKey is null
+                        ? site.Chain.MineAsync(3)
+                        : site.Bitcoin.MineAsync(2, LockingScript.P2wsh([0x51]).Bytes)
+                );
             mined = payment.State;
             await Task.Delay(20, Cancellation);
         }

@@ -15,7 +15,8 @@ public sealed class WaitingTests(WalletSite site) : WalletTests(site)
     {
         var account = await Site.OpenAsync();
         Site.Node.On("eth_getBlockByNumber", call =>
-            (string?)call.Parameters[0] == "finalized" ? call.FailAsync(-32000, "finalized block not found") : call.PassAsync());
+            (string?)call.Parameters[0] == "finalized" ? call.FailAsync(-32000, "finalized block not found") : call.PassAsync()
+        );
         await account.PayAsync(account.Order("young"), Included);
         await account.UntilItSaysAsync("young", "Confirmations");
         Site.Node.Reset();
@@ -40,8 +41,9 @@ public sealed class WaitingTests(WalletSite site) : WalletTests(site)
     {
         using var key = PrivateKey.Generate();
         var account = await OpenOwnAsync(key);
-        Site.Node.On(
-            Count, call => (string?)call.Parameters[1] == "latest" ? call.PassAsync() : call.FailAsync(-32000, "missing trie node"));
+        Site.Node.On(Count, call =>
+            (string?)call.Parameters[1] == "latest" ? call.PassAsync() : call.FailAsync(-32000, "missing trie node")
+        );
         Site.Node.Fail("eth_sendRawTransaction", -32000, "txpool is full");
         var elsewhere = Sign(key, (await Site.Wallet.PreviewAsync(account.Name, account.Order("elsewhere", "2"), Cancellation)).Value);
         await account.SubmitAsync("displaced", Sign(key, await account.SendAsync("displaced")));
@@ -82,8 +84,10 @@ public sealed class WaitingTests(WalletSite site) : WalletTests(site)
         var account = await Site.OpenAsync();
         var fee = (await Site.Wallet.PreviewAsync(account.Name, account.Order("dear"), Cancellation)).Value.Transactions[0].MaxFee;
         Assert.Contains(
-            "room to cancel", (await account.TryAsync(account.Order("dear") with { FeeCeiling = fee })).Refusal!.Detail,
-            StringComparison.Ordinal);
+            "room to cancel",
+            (await account.TryAsync(account.Order("dear") with { FeeCeiling = fee })).Refusal!.Detail,
+            StringComparison.Ordinal
+        );
 
         await Site.Chain.AutomineAsync(false);
         await account.PayAsync(account.Order("dear"), Sent);
@@ -115,8 +119,13 @@ public sealed class WaitingTests(WalletSite site) : WalletTests(site)
         await account.PayAsync(account.Order("stranded"), Final);
         var store = Site.Site.Service<IWalletStore>();
         var moved = (await store.FindAccountAsync(account.Name, Cancellation))! with { Name = "removed", Chain = "eip155:5" };
-        var sent = (await store.FindPaymentAsync(account.Name, "stranded", Cancellation))!
-            with { Account = moved.Name, Chain = moved.Chain, State = PaymentState.Sent, Receipt = null };
+        var sent = (await store.FindPaymentAsync(account.Name, "stranded", Cancellation))! with
+        {
+            Account = moved.Name,
+            Chain = moved.Chain,
+            State = PaymentState.Sent,
+            Receipt = null,
+        };
         await store.AddAsync(moved, "eip155:5 removed");
         Assert.True(await store.CommitAsync(moved with { Version = 1 }, [sent]));
 
@@ -146,7 +155,8 @@ public sealed class WaitingTests(WalletSite site) : WalletTests(site)
         var (unapproved, unfinal) = (await Site.OpenAsync(), await Site.OpenAsync());
         var (asked, final) = (0, (await Site.Chain.CallAsync("eth_getBlockByNumber", "finalized", false)).GetRawText());
         Site.Node.On("eth_getBlockByNumber", call =>
-            (string?)call.Parameters[0] == "finalized" ? call.AnswerAsync(JsonNode.Parse(final)) : call.PassAsync());
+            (string?)call.Parameters[0] == "finalized" ? call.AnswerAsync(JsonNode.Parse(final)) : call.PassAsync()
+        );
         await unapproved.SendAsync("people");
         await unfinal.PayAsync(unfinal.Order("finality"), Included);
         await LetBlocksComeAsync(2);

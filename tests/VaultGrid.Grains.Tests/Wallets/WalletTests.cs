@@ -25,5 +25,6 @@ public abstract class WalletTests(WalletSite site) : IAsyncLifetime
         return transaction.EncodeSigned(key.Sign(transaction.SigningHash.ToArray()));
     }
 
-    private protected Task<TestAccount> OpenOwnAsync(PrivateKey key) => site.OpenAsync(opening => opening with { KeyId = null, OwnKey = EthereumAddress.Of(key.PublicKey).ToString() });
+    private protected Task<TestAccount> OpenOwnAsync(PrivateKey key) =>
+        site.OpenAsync(opening => opening with { KeyId = null, OwnKey = EthereumAddress.Of(key.PublicKey).ToString() });
 }

@@ -46,7 +46,16 @@ public sealed class ApprovalCheckTests
     [Fact]
     public void A_quorum_counts_in_any_order_and_is_answered_in_order_of_identity()
     {
-        foreach (var order in (int[][])[[0, 1], [1, 0], [2, 0], [0, 1, 2], [2, 1, 0]])
+        foreach (
+            var order in (int[][])
+                [
+                    [0, 1],
+                    [1, 0],
+                    [2, 0],
+                    [0, 1, 2],
+                    [2, 1, 0],
+                ]
+        )
         {
             var counted = Check([.. order.Select(at => Approve(Admins[at]))]).Value;
             Assert.Equal(order.Order().Select(at => PolicyAdmin.Of(Admins[at].Parsed)), counted);
@@ -64,25 +73,34 @@ public sealed class ApprovalCheckTests
     {
         var outcome = Check([.. Admins.Take(approvals).Select(admin => Approve(admin))], Policy() with { Quorum = quorum });
         Assert.Equal(enough ? null : RefusalCode.ApprovalQuorum, outcome.Refusal?.Code);
-        if (enough) Assert.Equal(approvals, outcome.Value.Length);
-        else Assert.Contains($"asks for {quorum} of 3 administrators; {approvals} approved", outcome.Refusal!.Detail, StringComparison.Ordinal);
+        if (enough)
+            Assert.Equal(approvals, outcome.Value.Length);
+        else
+            Assert.Contains(
+                $"asks for {quorum} of 3 administrators; {approvals} approved",
+                outcome.Refusal!.Detail,
+                StringComparison.Ordinal
+            );
     }
 
     [Fact]
     public void One_approval_that_does_not_count_refuses_the_whole_set_wherever_it_stands()
     {
         Approval[] enough = [Approve(Admins[0]), Approve(Admins[1])];
-        foreach (var (bad, code) in ((Approval, RefusalCode)[])
-        [
-            (Approve(Stranger), RefusalCode.ApprovalStranger),
-            (Approve(Admins[0]), RefusalCode.ApprovalDuplicate),
-            (Approve(Admins[2], Another), RefusalCode.ApprovalInvalid),
-            (new Approval(Admins[2].Der, default), RefusalCode.ApprovalInvalid),
-            (new Approval(Admins[2].Der, Approve(Admins[1]).Signature), RefusalCode.ApprovalInvalid),
-            (new Approval(new byte[] { 1, 2, 3 }, default), RoleCertificate.Parse([1, 2, 3]).Refusal!.Code),
-        ])
+        foreach (
+            var (bad, code) in ((Approval, RefusalCode)[])
+                [
+                    (Approve(Stranger), RefusalCode.ApprovalStranger),
+                    (Approve(Admins[0]), RefusalCode.ApprovalDuplicate),
+                    (Approve(Admins[2], Another), RefusalCode.ApprovalInvalid),
+                    (new Approval(Admins[2].Der, default), RefusalCode.ApprovalInvalid),
+                    (new Approval(Admins[2].Der, Approve(Admins[1]).Signature), RefusalCode.ApprovalInvalid),
+                    (new Approval(new byte[] { 1, 2, 3 }, default), RoleCertificate.Parse([1, 2, 3]).Refusal!.Code),
+                ]
+        )
         {
-            for (var place = 0; place <= enough.Length; place++) Assert.Equal(code, Check([.. enough[..place], bad, .. enough[place..]]).Refusal?.Code);
+            for (var place = 0; place <= enough.Length; place++)
+                Assert.Equal(code, Check([.. enough[..place], bad, .. enough[place..]]).Refusal?.Code);
         }
     }
 
@@ -91,7 +109,10 @@ public sealed class ApprovalCheckTests
     {
         var renewed = Admin(1);
         Assert.Equal(RefusalCode.ApprovalStranger, Check([Approve(renewed), Approve(Admins[1])]).Refusal?.Code);
-        var renamed = new ForgedCertificate(CertificateIdentity.Admin(9), ForgedGrid.Shared.AdminCa, ForgedGrid.Start) { Key = Admins[0].Key };
+        var renamed = new ForgedCertificate(CertificateIdentity.Admin(9), ForgedGrid.Shared.AdminCa, ForgedGrid.Start)
+        {
+            Key = Admins[0].Key,
+        };
         Assert.Equal(RefusalCode.ApprovalStranger, Check([Approve(renamed), Approve(Admins[1])]).Refusal?.Code);
     }
 
@@ -99,7 +120,10 @@ public sealed class ApprovalCheckTests
     public void One_person_with_two_names_or_two_certificates_counts_once()
     {
         // A policy that lists a key twice can't be read, but this check stands by itself.
-        var renamed = new ForgedCertificate(CertificateIdentity.Admin(9), ForgedGrid.Shared.AdminCa, ForgedGrid.Start) { Key = Admins[0].Key };
+        var renamed = new ForgedCertificate(CertificateIdentity.Admin(9), ForgedGrid.Shared.AdminCa, ForgedGrid.Start)
+        {
+            Key = Admins[0].Key,
+        };
         var lenient = Policy() with { Admins = [.. Policy().Admins, PolicyAdmin.Of(renamed.Parsed)] };
         Assert.Equal(RefusalCode.ApprovalDuplicate, Check([Approve(Admins[0]), Approve(renamed)], lenient).Refusal?.Code);
 
@@ -107,7 +131,10 @@ public sealed class ApprovalCheckTests
         var doubled = Policy() with { Admins = [.. Policy().Admins, PolicyAdmin.Of(twin.Parsed)] };
         Assert.Equal(RefusalCode.ApprovalDuplicate, Check([Approve(Admins[0]), Approve(twin)], doubled).Refusal?.Code);
 
-        var reissued = new ForgedCertificate(CertificateIdentity.Admin(1), ForgedGrid.Shared.AdminCa, ForgedGrid.Start) { Key = Admins[0].Key };
+        var reissued = new ForgedCertificate(CertificateIdentity.Admin(1), ForgedGrid.Shared.AdminCa, ForgedGrid.Start)
+        {
+            Key = Admins[0].Key,
+        };
         Assert.Equal(RefusalCode.ApprovalDuplicate, Check([Approve(Admins[0]), Approve(reissued)]).Refusal?.Code);
     }
 
@@ -115,8 +142,9 @@ public sealed class ApprovalCheckTests
     public void A_certificate_that_does_not_count_is_refused_with_its_own_reason_before_anything_else()
     {
         var why = new Refusal(RefusalCode.CertificateRevoked, "revoked");
-        var outcome = ApprovalCheck.Check(
-            Request, [Approve(Stranger)], Policy(), new CertificateCache(), certificate => certificate.Identity.Uri == Stranger.Parsed.Identity.Uri ? why : certificate);
+        var outcome = ApprovalCheck.Check(Request, [Approve(Stranger)], Policy(), new CertificateCache(), certificate =>
+            certificate.Identity.Uri == Stranger.Parsed.Identity.Uri ? why : certificate
+        );
         Assert.Same(why, outcome.Refusal);
     }
 
@@ -124,29 +152,49 @@ public sealed class ApprovalCheckTests
     public void More_approvals_than_a_policy_can_list_are_not_even_looked_at()
     {
         var verified = 0;
-        Outcome<ImmutableArray<PolicyAdmin>> With(int approvals) => ApprovalCheck.Check(
-            Request, [.. Enumerable.Repeat(Approve(Admins[0]), approvals)], Policy(), new CertificateCache(), certificate =>
-            {
-                verified++;
-                return certificate;
-            });
+        Outcome<ImmutableArray<PolicyAdmin>> With(int approvals) =>
+            ApprovalCheck.Check(
+                Request,
+                [.. Enumerable.Repeat(Approve(Admins[0]), approvals)],
+                Policy(),
+                new CertificateCache(),
+                certificate =>
+                {
+                    verified++;
+                    return certificate;
+                }
+            );
 
         Assert.Equal(RefusalCode.ApprovalMalformed, With(Approval.Limit + 1).Refusal?.Code);
         Assert.Equal(0, verified);
         Assert.Equal(RefusalCode.ApprovalDuplicate, With(Approval.Limit).Refusal?.Code);
     }
 
-    private static ForgedCertificate Admin(uint number) => new(CertificateIdentity.Admin(number), ForgedGrid.Shared.AdminCa, ForgedGrid.Start);
+    private static ForgedCertificate Admin(uint number) =>
+        new(CertificateIdentity.Admin(number), ForgedGrid.Shared.AdminCa, ForgedGrid.Start);
 
-    private static Approval Approve(ForgedCertificate admin, RequestDocument? request = null) => new(
-        admin.Der, ((ECDsa)admin.Key).SignData(ApprovalStatement.For((request ?? Request).Hash), HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence));
+    private static Approval Approve(ForgedCertificate admin, RequestDocument? request = null) =>
+        new(
+            admin.Der,
+            ((ECDsa)admin.Key).SignData(
+                ApprovalStatement.For((request ?? Request).Hash),
+                HashAlgorithmName.SHA256,
+                DSASignatureFormat.Rfc3279DerSequence
+            )
+        );
 
     private static Outcome<ImmutableArray<PolicyAdmin>> Check(IReadOnlyList<Approval> approvals, KeyPolicy? policy = null) =>
         ApprovalCheck.Check(Request, approvals, policy ?? Policy(), new CertificateCache(), certificate => certificate);
 
-    private static KeyPolicy Policy() => new()
-    {
-        KeyId = KeyId.Parse("treasury"), Number = 1, Predecessor = null, Quorum = 2, Admins = [.. Admins.Select(admin => PolicyAdmin.Of(admin.Parsed))],
-        Algorithms = [SigningAlgorithm.EcdsaSecp256k1], Paths = [],
-    };
+    private static KeyPolicy Policy() =>
+        new()
+        {
+            KeyId = KeyId.Parse("treasury"),
+            Number = 1,
+            Predecessor = null,
+            Quorum = 2,
+            Admins = [.. Admins.Select(admin => PolicyAdmin.Of(admin.Parsed))],
+            Algorithms = [SigningAlgorithm.EcdsaSecp256k1],
+            Paths = [],
+        };
 }

@@ -8,18 +8,29 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Model.Tests.Approvals;
 
-/// <summary>A WebAuthn approval counts as the policy says and in no other way. What a real browser makes is tested in tests/browser.</summary>
+/// <summary>
+/// A WebAuthn approval counts as the policy says and in no other way. What a real browser makes is tested in tests/browser.
+/// </summary>
 public sealed class PasskeyTests
 {
     private const string Origin = "https://vault.example:8443";
-    private const byte Verified = 0x05, Synced = 0x1d;
+    private const byte Verified = 0x05,
+        Synced = 0x1d;
 
     private static readonly RequestDocument Request = RequestDocument.Of(RequestSamples.All["sign-digest"]);
     private static readonly ForgedCertificate[] Own = [Admin(1), Admin(2), Admin(3)];
-    private static readonly ForgedCertificate First = Admin(1), Spare = Admin(1), Second = Admin(2);
+    private static readonly ForgedCertificate First = Admin(1),
+        Spare = Admin(1),
+        Second = Admin(2);
 
     private static readonly string Frozen = $$"""
-        {"admins":["vaultgrid://admin/1 0x{{new string('a', 64)}}"],"algorithms":[],"keyId":"treasury","number":"1","passkeyKind":"device-bound","passkeys":["vaultgrid://admin/1 0x{{new string('b', 64)}} {{Origin}}"],"passkeysBeside":"0","paths":[],"permissions":[],"predecessor":"none","quorum":"1","refresh":"none","v":4}
+        {"admins":["vaultgrid://admin/1 0x{{new string(
+            'a',
+            64
+        )}}"],"algorithms":[],"keyId":"treasury","number":"1","passkeyKind":"device-bound","passkeys":["vaultgrid://admin/1 0x{{new string(
+            'b',
+            64
+        )}} {{Origin}}"],"passkeysBeside":"0","paths":[],"permissions":[],"predecessor":"none","quorum":"1","refresh":"none","v":4}
         """;
 
     [Fact]
@@ -57,7 +68,13 @@ public sealed class PasskeyTests
     {
         foreach (var request in RequestSamples.All.Values.Select(RequestDocument.Of))
         {
-            var outcome = ApprovalCheck.Count(request, [Touch(First, ClientData(request))], Policy(beside: 0), new CertificateCache(), certificate => certificate);
+            var outcome = ApprovalCheck.Count(
+                request,
+                [Touch(First, ClientData(request))],
+                Policy(beside: 0),
+                new CertificateCache(),
+                certificate => certificate
+            );
             Assert.Equal(request.Request is SignRequest ? null : RefusalCode.ApprovalStranger, outcome.Refusal?.Code);
         }
     }
@@ -80,7 +97,10 @@ public sealed class PasskeyTests
     [InlineData("webauthn.get", "webauthn.get\\ud800", false)]
     [InlineData("}", "", false)]
     public void Client_data_names_this_request_and_this_site(string usual, string other, bool counts) =>
-        Assert.Equal(counts ? null : RefusalCode.ApprovalInvalid, With(Touch(First, ClientData(Request).Replace(usual, other, StringComparison.Ordinal))));
+        Assert.Equal(
+            counts ? null : RefusalCode.ApprovalInvalid,
+            With(Touch(First, ClientData(Request).Replace(usual, other, StringComparison.Ordinal)))
+        );
 
     [Fact]
     public void The_device_verified_its_user_for_this_host_and_is_of_the_kind_that_is_asked_for()
@@ -111,16 +131,20 @@ public sealed class PasskeyTests
 
         Assert.True(Counts(whole));
         Assert.False(Counts([.. whole, 0]));
-        for (var at = 0; at < whole.Length; at++) Assert.False(Counts(whole[..at]) || Counts([.. whole[..at], (byte)(whole[at] ^ 1), .. whole[(at + 1)..]]), $"byte {at}");
+        for (var at = 0; at < whole.Length; at++)
+            Assert.False(Counts(whole[..at]) || Counts([.. whole[..at], (byte)(whole[at] ^ 1), .. whole[(at + 1)..]]), $"byte {at}");
     }
 
     [Fact]
-    public void The_bytes_of_a_policy_with_passkeys_are_frozen() => Assert.Equal(Frozen, Encoding.UTF8.GetString(KeyPolicy.Parse(Encoding.UTF8.GetBytes(Frozen)).Value.ToUtf8()));
+    public void The_bytes_of_a_policy_with_passkeys_are_frozen() =>
+        Assert.Equal(Frozen, Encoding.UTF8.GetString(KeyPolicy.Parse(Encoding.UTF8.GetBytes(Frozen)).Value.ToUtf8()));
 
     [Fact]
     public void A_policy_with_passkeys_keeps_its_rules()
     {
-        var ruled = Frozen.Replace("{", "{\"addresses\":[],", StringComparison.Ordinal).Replace("\"keyId", "\"groups\":[],\"keyId", StringComparison.Ordinal)
+        var ruled = Frozen
+            .Replace("{", "{\"addresses\":[],", StringComparison.Ordinal)
+            .Replace("\"keyId", "\"groups\":[],\"keyId", StringComparison.Ordinal)
             .Replace("\"v\"", "\"rules\":[\"permit transfer\"],\"tokens\":[],\"v\"", StringComparison.Ordinal);
         Assert.Equal(ruled, Encoding.UTF8.GetString(KeyPolicy.Parse(Encoding.UTF8.GetBytes(ruled)).Value.ToUtf8()));
     }
@@ -137,11 +161,16 @@ public sealed class PasskeyTests
     [InlineData("8443", "443")]
     [InlineData("8443", "8443/")]
     public void A_policy_whose_passkeys_do_not_fit_is_refused(string written, string other) =>
-        Assert.Equal(RefusalCode.PolicyMalformed, KeyPolicy.Parse(Encoding.UTF8.GetBytes(Frozen.Replace(written, other, StringComparison.Ordinal))).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.PolicyMalformed,
+            KeyPolicy.Parse(Encoding.UTF8.GetBytes(Frozen.Replace(written, other, StringComparison.Ordinal))).Refusal?.Code
+        );
 
-    private static ForgedCertificate Admin(uint number) => new(CertificateIdentity.Admin(number), ForgedGrid.Shared.AdminCa, ForgedGrid.Start);
+    private static ForgedCertificate Admin(uint number) =>
+        new(CertificateIdentity.Admin(number), ForgedGrid.Shared.AdminCa, ForgedGrid.Start);
 
-    private static byte[] Signed(ForgedCertificate by, byte[] data) => ((ECDsa)by.Key).SignData(data, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
+    private static byte[] Signed(ForgedCertificate by, byte[] data) =>
+        ((ECDsa)by.Key).SignData(data, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
 
     private static Approval Sign(ForgedCertificate admin) => new(admin.Der, Signed(admin, ApprovalStatement.For(Request.Hash)));
 
@@ -149,22 +178,44 @@ public sealed class PasskeyTests
         $$"""{"type":"webauthn.get","challenge":"{{Base64Url.EncodeToString(ApprovalStatement.For(request.Hash))}}","origin":"{{Origin}}","crossOrigin":false}""";
 
     private static Approval Touch(
-        ForgedCertificate passkey, string? clientData = null, byte flags = Verified, string host = "vault.example",
-        byte[]? extensions = null)
+        ForgedCertificate passkey,
+        string? clientData = null,
+        byte flags = Verified,
+        string host = "vault.example",
+        byte[]? extensions = null
+    )
     {
         var client = Encoding.UTF8.GetBytes(clientData ?? ClientData(Request));
         byte[] data = [.. SHA256.HashData(Encoding.ASCII.GetBytes(host)), flags, 0, 0, 0, 1, .. extensions ?? []];
-        return new Approval(passkey.Der, new WireWriter().Fixed("VaultGrid/v1/webauthn\0"u8).Bytes(data).Bytes(client).Bytes(Signed(passkey, [.. data, .. SHA256.HashData(client)])).ToArray());
+        return new Approval(
+            passkey.Der,
+            new WireWriter()
+                .Fixed("VaultGrid/v1/webauthn\0"u8)
+                .Bytes(data)
+                .Bytes(client)
+                .Bytes(Signed(passkey, [.. data, .. SHA256.HashData(client)]))
+                .ToArray()
+        );
     }
 
-    private static RefusalCode? With(Approval approval, KeyPolicy? policy = null) => Check(policy ?? Policy(), approval, Sign(Own[2])).Refusal?.Code;
+    private static RefusalCode? With(Approval approval, KeyPolicy? policy = null) =>
+        Check(policy ?? Policy(), approval, Sign(Own[2])).Refusal?.Code;
 
     private static Outcome<ImmutableArray<PolicyAdmin>> Check(KeyPolicy policy, params Approval[] approvals) =>
         ApprovalCheck.Check(Request, approvals, KeyPolicy.Parse(policy.ToUtf8()).Value, new CertificateCache(), certificate => certificate);
 
-    private static KeyPolicy Policy(int beside = 1, bool isDeviceBound = false) => new()
-    {
-        KeyId = KeyId.Parse("treasury"), Number = 1, Predecessor = null, Quorum = 2, Admins = [.. Own.Select(admin => PolicyAdmin.Of(admin.Parsed))], Algorithms = [], Paths = [],
-        Passkeys = new PasskeyRules([], beside, isDeviceBound).For(new[] { First, Spare, Second }.Select(passkey => new Passkey(PolicyAdmin.Of(passkey.Parsed), Origin))),
-    };
+    private static KeyPolicy Policy(int beside = 1, bool isDeviceBound = false) =>
+        new()
+        {
+            KeyId = KeyId.Parse("treasury"),
+            Number = 1,
+            Predecessor = null,
+            Quorum = 2,
+            Admins = [.. Own.Select(admin => PolicyAdmin.Of(admin.Parsed))],
+            Algorithms = [],
+            Paths = [],
+            Passkeys = new PasskeyRules([], beside, isDeviceBound).For(
+                new[] { First, Spare, Second }.Select(passkey => new Passkey(PolicyAdmin.Of(passkey.Parsed), Origin))
+            ),
+        };
 }

@@ -21,7 +21,14 @@ public sealed class AuditChainTests
         var before = AuditChain.Genesis(_device.Parsed.Key);
         for (var i = 0; i < _entries.Length; i++)
         {
-            _entries[i] = new AuditEntry { Node = Node, Number = (ulong)i + 1, Previous = before, Time = Start.AddSeconds(i / 2), Action = "sign" };
+            _entries[i] = new AuditEntry
+            {
+                Node = Node,
+                Number = (ulong)i + 1,
+                Previous = before,
+                Time = Start.AddSeconds(i / 2),
+                Action = "sign",
+            };
             before = AuditEntry.HashOf(_entries[i].ToBytes());
         }
     }
@@ -30,7 +37,8 @@ public sealed class AuditChainTests
     public void Entries_follow_each_other_from_the_first()
     {
         var chain = Chain();
-        foreach (var entry in _entries) Assert.Equal(entry, chain.Follow(entry.ToBytes()).Value);
+        foreach (var entry in _entries)
+            Assert.Equal(entry, chain.Follow(entry.ToBytes()).Value);
         Assert.Equal((4ul, AuditEntry.HashOf(_entries[3].ToBytes()), 0ul), (chain.Number, chain.Hash, chain.Signed));
         Assert.Null(chain.Cover(Signed(new AuditHead(Node, 4, chain.Hash, _entries[3].Time, default).ToBytes())).Refusal);
         Assert.Equal(4ul, chain.Signed);
@@ -64,7 +72,31 @@ public sealed class AuditChainTests
     {
         var chain = Chain(2);
         var good = new AuditHead(Node, 2, chain.Hash, _entries[1].Time, default);
-        foreach (var head in new[] { good with { Number = 1 }, good with { Hash = Hash256.Sha256([1]) }, good with { Time = Start.AddSeconds(1) }, good with { Nonce = Nonce }, good with { Node = NodeId.Parse("1/3") } })
+        foreach (
+            var head in new[]
+            {
+                good with
+                {
+                    Number = 1,
+                },
+                good with
+                {
+                    Hash = Hash256.Sha256([1]),
+                },
+                good with
+                {
+                    Time = Start.AddSeconds(1),
+                },
+                good with
+                {
+                    Nonce = Nonce,
+                },
+                good with
+                {
+                    Node = NodeId.Parse("1/3"),
+                },
+            }
+        )
         {
             var refusal = chain.Cover(Signed(head.ToBytes())).Refusal;
             Assert.Equal((RefusalCode.AuditTampered, 0ul), (refusal?.Code, chain.Signed));
@@ -83,11 +115,26 @@ public sealed class AuditChainTests
         Assert.Equal(RefusalCode.AuditTampered, End(head with { Nonce = new byte[AuditHead.ShortestNonce + 1] }).Refusal?.Code);
         Assert.Equal(RefusalCode.AuditTampered, End(head with { Node = NodeId.Parse("1/3") }).Refusal?.Code);
         Assert.Equal(RefusalCode.AuditTampered, End(head with { Hash = Hash256.Sha256([1]) }).Refusal?.Code);
-        Assert.Equal(RefusalCode.AuditTampered, chain.End(head.ToBytes(), Signed((head with { Number = 3 }).ToBytes()), Nonce).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.AuditTampered,
+            chain.End(head.ToBytes(), Signed((head with { Number = 3 }).ToBytes()), Nonce).Refusal?.Code
+        );
         Assert.Equal(RefusalCode.AuditTampered, chain.End([1], Signed([1]), Nonce).Refusal?.Code);
 
-        Assert.Equal((RefusalCode.AuditTruncated, true), (End(head with { Number = 1 }).Refusal?.Code, End(head with { Number = 1 }).Refusal!.Detail.Contains("put back", StringComparison.Ordinal)));
-        Assert.Equal((RefusalCode.AuditTruncated, true), (End(head with { Number = 5 }).Refusal?.Code, End(head with { Number = 5 }).Refusal!.Detail.Contains("entries 3 to 5", StringComparison.Ordinal)));
+        Assert.Equal(
+            (RefusalCode.AuditTruncated, true),
+            (
+                End(head with { Number = 1 }).Refusal?.Code,
+                End(head with { Number = 1 }).Refusal!.Detail.Contains("put back", StringComparison.Ordinal)
+            )
+        );
+        Assert.Equal(
+            (RefusalCode.AuditTruncated, true),
+            (
+                End(head with { Number = 5 }).Refusal?.Code,
+                End(head with { Number = 5 }).Refusal!.Detail.Contains("entries 3 to 5", StringComparison.Ordinal)
+            )
+        );
 
         Outcome<Done> End(AuditHead said) => chain.End(said.ToBytes(), Signed(said.ToBytes()), Nonce);
     }
@@ -121,9 +168,11 @@ public sealed class AuditChainTests
     private AuditChain Chain(int entries = 0)
     {
         var chain = AuditChain.After(Node, _device.Parsed.Key, 0, AuditChain.Genesis(_device.Parsed.Key));
-        foreach (var entry in _entries.Take(entries)) Assert.Null(chain.Follow(entry.ToBytes()).Refusal);
+        foreach (var entry in _entries.Take(entries))
+            Assert.Null(chain.Follow(entry.ToBytes()).Refusal);
         return chain;
     }
 
-    private byte[] Signed(byte[] statement) => ((ECDsa)_device.Key).SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
+    private byte[] Signed(byte[] statement) =>
+        ((ECDsa)_device.Key).SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
 }

@@ -20,15 +20,19 @@ public sealed class AuditLogMemoryTests
             // Made and forgotten, as a reader of a file would.
             foreach (var row in log.Batch(batch % 2, 100, keep: false))
             {
-                if (!verifier.Take(row.Position, row.Chain, row.Entry, row.Signature).Is(out _, out var refusal)) Assert.Fail(refusal.Detail);
+                if (!verifier.Take(row.Position, row.Chain, row.Entry, row.Signature).Is(out _, out var refusal))
+                    Assert.Fail(refusal.Detail);
             }
 
-            if (batch == count / 500) early = GC.GetTotalMemory(forceFullCollection: true);
+            if (batch == count / 500)
+                early = GC.GetTotalMemory(forceFullCollection: true);
         }
 
         Assert.Null(verifier.End((ulong)count, log.Tree.Root).Refusal);
         var grown = GC.GetTotalMemory(forceFullCollection: true) - early;
-        TestContext.Current.SendDiagnosticMessage($"{count} entries made and verified in {started.Elapsed.TotalSeconds:0.0} s, {grown} bytes more at the end than after a fifth");
+        TestContext.Current.SendDiagnosticMessage(
+            $"{count} entries made and verified in {started.Elapsed.TotalSeconds:0.0} s, {grown} bytes more at the end than after a fifth"
+        );
         Assert.True(grown < 4_000_000, $"{grown} bytes more at the end than after a fifth");
     }
 }

@@ -64,7 +64,9 @@ public sealed class AuditLogVerifierTests
     {
         var log = new MergedLog(batches: 60, perBatch: 5);
         var rows = log.Rows.ToList();
-        var at = rows.FindIndex(150, row => row.Signature.Length > 0 && row.Position + 1 < (ulong)rows.Count && rows[(int)row.Position + 1].Chain != row.Chain);
+        var at = rows.FindIndex(150, row =>
+            row.Signature.Length > 0 && row.Position + 1 < (ulong)rows.Count && rows[(int)row.Position + 1].Chain != row.Chain
+        );
         (rows[at], rows[at + 1]) = (rows[at + 1], rows[at]);
         var refusal = log.Verify(Renumbered(rows));
         Assert.Equal(RefusalCode.AuditTampered, refusal?.Code);
@@ -115,5 +117,6 @@ public sealed class AuditLogVerifierTests
         Assert.Contains(place, refusal!.Detail, StringComparison.Ordinal);
     }
 
-    private static List<MergedLogRow> Renumbered(List<MergedLogRow> rows) => [.. rows.Select((row, at) => row with { Position = (ulong)at })];
+    private static List<MergedLogRow> Renumbered(List<MergedLogRow> rows) =>
+        [.. rows.Select((row, at) => row with { Position = (ulong)at })];
 }

@@ -23,8 +23,14 @@ public sealed class AuditPropertyTests
         from seconds in Gen.Choose(0, 100)
         select new AuditEntry
         {
-            Node = Node, Number = 1, Previous = default, Time = DateTimeOffset.UnixEpoch.AddSeconds(seconds), Action = action, Outcome = outcome,
-            Approvals = [.. approvals.Take(Approval.Limit).Select(approval => Hash256.Sha256([(byte)approval]))], Subject = subject,
+            Node = Node,
+            Number = 1,
+            Previous = default,
+            Time = DateTimeOffset.UnixEpoch.AddSeconds(seconds),
+            Action = action,
+            Outcome = outcome,
+            Approvals = [.. approvals.Take(Approval.Limit).Select(approval => Hash256.Sha256([(byte)approval]))],
+            Subject = subject,
         };
 
     private static readonly Gen<List<byte[]>> Log = Entry.ListOf().Where(entries => entries.Count > 0).Select(Chained);
@@ -34,32 +40,36 @@ public sealed class AuditPropertyTests
 
     [Fact]
     public void What_was_dropped_doubled_moved_or_changed_is_noticed() =>
-        Log.Zip(Gen.Choose(0, 4).Zip(Gen.Choose(0, int.MaxValue)), (log, change) => (Log: log, Kind: change.Item1, At: change.Item2)).Holds(made =>
-        {
-            var (end, at) = (EndOf(made.Log), made.At % made.Log.Count);
-            List<byte[]> changed = [.. made.Log];
-            switch (made.Kind)
-            {
-                case 0:
-                    changed.RemoveAt(at);
-                    break;
-                case 1:
-                    changed.Insert(at, made.Log[at]);
-                    break;
-                case 2 when made.Log.Count > 1:
-                    changed.Reverse(Math.Min(at, made.Log.Count - 2), 2);
-                    break;
-                case 3:
-                    changed.RemoveRange(at, changed.Count - at);
-                    break;
-                default:
-                    changed[at] = [.. made.Log[at]];
-                    changed[at][made.At % changed[at].Length] ^= 1;
-                    break;
-            }
+        Log.Zip(Gen.Choose(0, 4).Zip(Gen.Choose(0, int.MaxValue)), (log, change) => (Log: log, Kind: change.Item1, At: change.Item2))
+            .Holds(
+                made =>
+                {
+                    var (end, at) = (EndOf(made.Log), made.At % made.Log.Count);
+                    List<byte[]> changed = [.. made.Log];
+                    switch (made.Kind)
+                    {
+                        case 0:
+                            changed.RemoveAt(at);
+                            break;
+                        case 1:
+                            changed.Insert(at, made.Log[at]);
+                            break;
+                        case 2 when made.Log.Count > 1:
+                            changed.Reverse(Math.Min(at, made.Log.Count - 2), 2);
+                            break;
+                        case 3:
+                            changed.RemoveRange(at, changed.Count - at);
+                            break;
+                        default:
+                            changed[at] = [.. made.Log[at]];
+                            changed[at][made.At % changed[at].Length] ^= 1;
+                            break;
+                    }
 
-            Assert.NotNull(Follow(changed, end).Refusal);
-        }, tries: 400);
+                    Assert.NotNull(Follow(changed, end).Refusal);
+                },
+                tries: 400
+            );
 
     private static List<byte[]> Chained(IEnumerable<AuditEntry> entries)
     {
@@ -74,16 +84,22 @@ public sealed class AuditPropertyTests
         return log;
     }
 
-    private static AuditHead EndOf(List<byte[]> log) => new(Node, (ulong)log.Count, AuditEntry.HashOf(log[^1]), DateTimeOffset.UnixEpoch, Nonce);
+    private static AuditHead EndOf(List<byte[]> log) =>
+        new(Node, (ulong)log.Count, AuditEntry.HashOf(log[^1]), DateTimeOffset.UnixEpoch, Nonce);
 
     private static Outcome<Done> Follow(List<byte[]> log, AuditHead end)
     {
         var chain = AuditChain.After(Node, Device.Parsed.Key, 0, AuditChain.Genesis(Device.Parsed.Key));
         foreach (var entry in log)
         {
-            if (!chain.Follow(entry).Is(out _, out var refusal)) return refusal;
+            if (!chain.Follow(entry).Is(out _, out var refusal))
+                return refusal;
         }
 
-        return chain.End(end.ToBytes(), ((ECDsa)Device.Key).SignData(end.ToBytes(), HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence), Nonce);
+        return chain.End(
+            end.ToBytes(),
+            ((ECDsa)Device.Key).SignData(end.ToBytes(), HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence),
+            Nonce
+        );
     }
 }

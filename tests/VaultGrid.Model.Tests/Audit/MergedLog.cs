@@ -19,9 +19,17 @@ internal sealed class MergedLog
     public MergedLog(int batches, int perBatch)
     {
         var grid = new ForgedGrid();
-        _nodes = [.. new[] { "1/1", "1/2" }.Select(id => new ForgedCertificate(CertificateIdentity.Device(NodeId.Parse(id)), grid.ClusterOne, Start.AddDays(-1)))];
+        _nodes =
+        [
+            .. new[] { "1/1", "1/2" }.Select(id => new ForgedCertificate(
+                CertificateIdentity.Device(NodeId.Parse(id)),
+                grid.ClusterOne,
+                Start.AddDays(-1)
+            )),
+        ];
         _ends = [.. _nodes.Select(node => (0ul, AuditChain.Genesis(node.Parsed.Key)))];
-        for (var batch = 0; batch < batches; batch++) Rows.AddRange(Batch(batch % 2, perBatch, keep: true));
+        for (var batch = 0; batch < batches; batch++)
+            Rows.AddRange(Batch(batch % 2, perBatch, keep: true));
     }
 
     public List<MergedLogRow> Rows { get; } = [];
@@ -38,8 +46,12 @@ internal sealed class MergedLog
             var checkpoint = i == 0 && keep && Tree.Size % AuditLog.CheckpointStep < (ulong)count && Tree.Size >= AuditLog.CheckpointStep;
             var entry = new AuditEntry
             {
-                Node = NodeId.Parse(node == 0 ? "1/1" : "1/2"), Number = ++number, Previous = hash, Time = Start.AddSeconds(number),
-                Action = checkpoint ? AuditActions.Checkpoint : "sign", Subject = checkpoint ? _noted : "a-b",
+                Node = NodeId.Parse(node == 0 ? "1/1" : "1/2"),
+                Number = ++number,
+                Previous = hash,
+                Time = Start.AddSeconds(number),
+                Action = checkpoint ? AuditActions.Checkpoint : "sign",
+                Subject = checkpoint ? _noted : "a-b",
             };
             var bytes = entry.ToBytes();
             hash = AuditEntry.HashOf(bytes);
@@ -50,7 +62,8 @@ internal sealed class MergedLog
         foreach (var row in rows)
         {
             Tree.Append(AuditLog.Leaf(row.Chain, row.Entry));
-            if (Tree.Size % AuditLog.CheckpointStep == 0) _noted = $"{Tree.Size} {Tree.Root}";
+            if (Tree.Size % AuditLog.CheckpointStep == 0)
+                _noted = $"{Tree.Size} {Tree.Root}";
         }
 
         _ends[node] = (number, hash);
@@ -60,14 +73,21 @@ internal sealed class MergedLog
     public AuditLogVerifier Verifier()
     {
         var verifier = new AuditLogVerifier();
-        foreach (var node in _nodes) Assert.Null(verifier.Add(node.Parsed).Refusal);
+        foreach (var node in _nodes)
+            Assert.Null(verifier.Add(node.Parsed).Refusal);
         return verifier;
     }
 
     public (byte[] Statement, byte[] Signature, byte[] Nonce) Head(int node)
     {
         var nonce = RandomNumberGenerator.GetBytes(32);
-        var statement = new AuditHead(NodeId.Parse(node == 0 ? "1/1" : "1/2"), _ends[node].Number, _ends[node].Hash, Start, nonce).ToBytes();
+        var statement = new AuditHead(
+            NodeId.Parse(node == 0 ? "1/1" : "1/2"),
+            _ends[node].Number,
+            _ends[node].Hash,
+            Start,
+            nonce
+        ).ToBytes();
         return (statement, Sign(node, statement), nonce);
     }
 
@@ -81,7 +101,8 @@ internal sealed class MergedLog
     {
         foreach (var row in rows)
         {
-            if (verifier.Take(row.Position, row.Chain, row.Entry, row.Signature).Refusal is { } refusal) return refusal;
+            if (verifier.Take(row.Position, row.Chain, row.Entry, row.Signature).Refusal is { } refusal)
+                return refusal;
         }
 
         return null;
@@ -93,7 +114,8 @@ internal sealed class MergedLog
         return Feed(verifier, rows) ?? verifier.End((ulong)Rows.Count, Tree.Root).Refusal;
     }
 
-    private byte[] Sign(int node, byte[] statement) => ((ECDsa)_nodes[node].Key).SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
+    private byte[] Sign(int node, byte[] statement) =>
+        ((ECDsa)_nodes[node].Key).SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
 }
 
 /// <summary>An entry of it: where it stands, whose chain it is of, and the signature of its batch's end.</summary>

@@ -42,18 +42,41 @@ public sealed class CallParameterTests
     [Fact]
     public void A_subject_that_rules_can_judge_reads_back_and_no_other_stands_there()
     {
-        var account = ExtendedPublicKey.Parse("xpub661MyMwAqRbcFtXgS5sYJABqqG9YLmC4Q1Rdap9gSE8NqtwybGhePY2gZ29ESFjqJoCu1Rupje8YtGqsefD265TMg7usUDFdp6W1EGMcet8").Value;
-        foreach (var document in new SigningSubject.Document[] { new(SigningAlgorithm.EthereumTransaction, Hash256.Sha256([1])), new(SigningAlgorithm.EthereumTypedData, Hash256.Sha256([2])), new(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256([3]), account) })
+        var account = ExtendedPublicKey
+            .Parse("xpub661MyMwAqRbcFtXgS5sYJABqqG9YLmC4Q1Rdap9gSE8NqtwybGhePY2gZ29ESFjqJoCu1Rupje8YtGqsefD265TMg7usUDFdp6W1EGMcet8")
+            .Value;
+        foreach (
+            var document in new SigningSubject.Document[]
+            {
+                new(SigningAlgorithm.EthereumTransaction, Hash256.Sha256([1])),
+                new(SigningAlgorithm.EthereumTypedData, Hash256.Sha256([2])),
+                new(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256([3]), account),
+            }
+        )
         {
             var subject = new SubjectParameters(document, DerivationPath.Parse("m/7").Value);
             var bytes = subject.ToBytes();
             Assert.True(SubjectParameters.Is(bytes));
             Assert.Equal(subject, SubjectParameters.Parse(bytes).Value);
-            foreach (var wrong in new[] { [1, .. bytes.AsSpan(1)], [.. bytes, 0], bytes[..^1], Subject("schnorr", "m/7", 0), Subject("ecdsa-secp256k1", "m/7", 0), Subject("ethereum-message", "7", 0), Subject("ethereum-message", "m/7", 78), Subject("bitcoin-message", "m/7", 0), Subject("bitcoin-message", "m/7", 78) })
+            foreach (
+                var wrong in new[]
+                {
+                    [1, .. bytes.AsSpan(1)],
+                    [.. bytes, 0],
+                    bytes[..^1],
+                    Subject("schnorr", "m/7", 0),
+                    Subject("ecdsa-secp256k1", "m/7", 0),
+                    Subject("ethereum-message", "7", 0),
+                    Subject("ethereum-message", "m/7", 78),
+                    Subject("bitcoin-message", "m/7", 0),
+                    Subject("bitcoin-message", "m/7", 78),
+                }
+            )
                 Assert.Equal(RefusalCode.CallMalformed, SubjectParameters.Parse(wrong).Refusal?.Code);
         }
 
-        static byte[] Subject(string algorithm, string path, int account) => new WireWriter().U8(2).Text(algorithm).Text(path).Hash(default).Bytes(new byte[account]).ToArray();
+        static byte[] Subject(string algorithm, string path, int account) =>
+            new WireWriter().U8(2).Text(algorithm).Text(path).Hash(default).Bytes(new byte[account]).ToArray();
     }
 
     [Fact]
@@ -63,7 +86,10 @@ public sealed class CallParameterTests
         var read = CallBody.Parse(call.ToBytes()).Value;
         Assert.Equal((2u, "2,5"), (read.Cluster.Number, string.Join(',', read.Clusters!.All.Select(cluster => cluster.Number))));
         Assert.Equal([false, true, false, false, true], Enumerable.Range(1, 5).Select(number => read.IsFor(new ClusterId((uint)number))));
-        Assert.Equal([false, true], Enumerable.Range(1, 2).Select(number => (Call() with { Cluster = new ClusterId(2) }).IsFor(new ClusterId((uint)number))));
+        Assert.Equal(
+            [false, true],
+            Enumerable.Range(1, 2).Select(number => (Call() with { Cluster = new ClusterId(2) }).IsFor(new ClusterId((uint)number)))
+        );
     }
 
     [Theory]
@@ -71,7 +97,8 @@ public sealed class CallParameterTests
     [InlineData("Sign")]
     [InlineData("key sign")]
     [InlineData("é")]
-    public void An_action_is_made_of_few_letters(string action) => Assert.Equal(RefusalCode.CallMalformed, CallBody.Parse((Call() with { Action = action }).ToBytes()).Refusal?.Code);
+    public void An_action_is_made_of_few_letters(string action) =>
+        Assert.Equal(RefusalCode.CallMalformed, CallBody.Parse((Call() with { Action = action }).ToBytes()).Refusal?.Code);
 
     [Fact]
     public void A_call_on_a_key_is_for_that_key_by_whom_its_policy_permits()
@@ -81,7 +108,10 @@ public sealed class CallParameterTests
         var call = Call() with { Action = SignParameters.Action, Target = new CallTarget.Key(key) };
         Assert.Null(KeyCallRules.Check(call, caller, key, policy).Refusal);
         Assert.Equal(RefusalCode.CallDenied, KeyCallRules.Check(call, caller, Hash256.Of("test", [2]), policy).Refusal?.Code);
-        Assert.Equal(RefusalCode.CallDenied, KeyCallRules.Check(call with { Action = KeyCallRules.Decrypt }, caller, key, policy).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.CallDenied,
+            KeyCallRules.Check(call with { Action = KeyCallRules.Decrypt }, caller, key, policy).Refusal?.Code
+        );
         Assert.Equal(RefusalCode.CallDenied, KeyCallRules.Check(call with { Action = "domain-sign" }, caller, key, policy).Refusal?.Code);
         Assert.Equal(RefusalCode.CallDenied, KeyCallRules.Check(Call(), caller, key, policy).Refusal?.Code);
     }
@@ -110,11 +140,17 @@ public sealed class CallParameterTests
     public void A_session_key_is_of_its_hour_give_or_take_what_clocks_differ(int seconds, RefusalCode? expected) =>
         Assert.Equal(expected, Offered(Offer("1/1"), now: Now.AddSeconds(seconds)).Refusal?.Code);
 
-    private static CallBody Call() => new()
-    {
-        Action = "domain-encrypt", Target = new CallTarget.OfDomain(new DomainId(Guid.Empty)), Cluster = new ClusterId(1), Parameters = CallBody.HashOf("x"u8),
-        Expires = Now, Nonce = new byte[CallBody.NonceLength], AnswerKey = Point,
-    };
+    private static CallBody Call() =>
+        new()
+        {
+            Action = "domain-encrypt",
+            Target = new CallTarget.OfDomain(new DomainId(Guid.Empty)),
+            Cluster = new ClusterId(1),
+            Parameters = CallBody.HashOf("x"u8),
+            Expires = Now,
+            Nonce = new byte[CallBody.NonceLength],
+            AnswerKey = Point,
+        };
 
     private static byte[] Written(byte version, string algorithm, string path, string tweak) =>
         new WireWriter().U8(version).Text(algorithm).Text(path).Text(tweak).Bytes([1, 2]).ToArray();
@@ -122,7 +158,14 @@ public sealed class CallParameterTests
     private static byte[] Offer(string node, string tag = "VaultGrid/v1/session-key\0")
     {
         var numbers = node.Split('/');
-        return new WireWriter().Fixed(System.Text.Encoding.ASCII.GetBytes(tag)).U32(uint.Parse(numbers[0], null)).U32(uint.Parse(numbers[1], null)).Fixed(Point).Time(Now).Time(Now.AddHours(1)).ToArray();
+        return new WireWriter()
+            .Fixed(System.Text.Encoding.ASCII.GetBytes(tag))
+            .U32(uint.Parse(numbers[0], null))
+            .U32(uint.Parse(numbers[1], null))
+            .Fixed(Point)
+            .Time(Now)
+            .Time(Now.AddHours(1))
+            .ToArray();
     }
 
     private static Outcome<SessionKeyOffer> Offered(byte[] statement, int hsm = 0, int? signer = null, DateTimeOffset? now = null) =>

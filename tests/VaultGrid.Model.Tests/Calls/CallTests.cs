@@ -12,7 +12,9 @@ public sealed class CallTests
     private static readonly ForgedGrid Grid = ForgedGrid.Shared;
     private static readonly DateTimeOffset Now = ForgedGrid.Now;
     private static readonly DomainId Domain = new(new Guid("00010203-0405-0607-0809-0a0b0c0d0e0f"));
-    private static readonly ForgedCertificate Client = WithClaims(new DomainClaim(Domain, DomainOperations.Encrypt | DomainOperations.Sign));
+    private static readonly ForgedCertificate Client = WithClaims(
+        new DomainClaim(Domain, DomainOperations.Encrypt | DomainOperations.Sign)
+    );
     private static readonly byte[] Parameters = "parameters"u8.ToArray();
     private static readonly P256PublicKey AnswerKey = P256AgreementKey.Generate().PublicKey;
 
@@ -49,14 +51,18 @@ public sealed class CallTests
     [Fact]
     public void Only_clients_call()
     {
-        foreach (var other in new[] { Grid.Admin, Grid.Operator, Grid.Relay, Grid.Device }) Refused(RefusalCode.CertificateRole, Signed(Body(), other));
+        foreach (var other in new[] { Grid.Admin, Grid.Operator, Grid.Relay, Grid.Device })
+            Refused(RefusalCode.CertificateRole, Signed(Body(), other));
     }
 
     [Fact]
     public void A_revoked_client_is_refused()
     {
         var list = Grid.RelayCa.List(2, Now, (Client.Serial, Now));
-        Assert.Equal(RefusalCode.CertificateRevoked, Admit(Signed(Body()), Grid.Trusted.TryAdd(ForgedGrid.Lists(list), Now).Value).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.CertificateRevoked,
+            Admit(Signed(Body()), Grid.Trusted.TryAdd(ForgedGrid.Lists(list), Now).Value).Refusal?.Code
+        );
     }
 
     [Theory]
@@ -109,14 +115,17 @@ public sealed class CallTests
     }
 
     [Fact]
-    public void One_nonce_of_two_callers_is_two_calls() => Assert.NotEqual(
-        ReplayWindow.NameOf(Client.Parsed.Key, new byte[16]), ReplayWindow.NameOf(Grid.Client.Parsed.Key, new byte[16]));
+    public void One_nonce_of_two_callers_is_two_calls() =>
+        Assert.NotEqual(ReplayWindow.NameOf(Client.Parsed.Key, new byte[16]), ReplayWindow.NameOf(Grid.Client.Parsed.Key, new byte[16]));
 
     [Fact]
     public void Claims_stand_in_one_form_and_only_in_a_clients_certificate()
     {
         var claims = ClientClaims.Of([new(Domain, DomainOperations.Decrypt), new(new DomainId(Guid.Empty), DomainOperations.All)]).Value;
-        Assert.Equal("3030301604100000000000000000000000000000000003020" + "3f83016041000010203040506070809" + "0a0b0c0d0e0f03020520", Convert.ToHexStringLower(claims.ToDer()));
+        Assert.Equal(
+            "3030301604100000000000000000000000000000000003020" + "3f83016041000010203040506070809" + "0a0b0c0d0e0f03020520",
+            Convert.ToHexStringLower(claims.ToDer())
+        );
         Assert.Equal(claims.All, WithClaims([.. claims.All]).Parsed.Claims.All);
 
         var operatorWithClaims = ForgedGrid.Under(Grid.OperatorCa, CertificateIdentity.Operator(7));
@@ -124,7 +133,10 @@ public sealed class CallTests
         Assert.Equal(RefusalCode.CertificateRole, RoleCertificate.Parse(operatorWithClaims.Der).Refusal?.Code);
 
         Assert.Equal(RefusalCode.InputMalformed, ClientClaims.Of([new(Domain, DomainOperations.None)]).Refusal?.Code);
-        Assert.Equal(RefusalCode.InputMalformed, ClientClaims.Of([new(Domain, DomainOperations.Sign), new(Domain, DomainOperations.Sign)]).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            ClientClaims.Of([new(Domain, DomainOperations.Sign), new(Domain, DomainOperations.Sign)]).Refusal?.Code
+        );
         Assert.Equal(RefusalCode.InputTooLarge, ClientClaims.Of(Many(ClientClaims.Limit + 1)).Refusal?.Code);
         Assert.Equal(ClientClaims.Limit, WithClaims([.. Many(ClientClaims.Limit)]).Parsed.Claims.All.Count());
     }
@@ -141,8 +153,10 @@ public sealed class CallTests
             bytes[random.Next(bytes.Length)] = (byte)random.Next(256);
             var certificate = ForgedGrid.Under(Grid.RelayCa, CertificateIdentity.Client("c").Value);
             certificate.More.Add((VaultGridOid.ClientClaims, false, bytes));
-            if (RoleCertificate.Parse(certificate.Der).Is(out var parsed, out var refusal)) Assert.Equal(bytes, parsed.Claims.ToDer());
-            else Assert.Equal(RefusalCode.CertificateMalformed, refusal.Code);
+            if (RoleCertificate.Parse(certificate.Der).Is(out var parsed, out var refusal))
+                Assert.Equal(bytes, parsed.Claims.ToDer());
+            else
+                Assert.Equal(RefusalCode.CertificateMalformed, refusal.Code);
         }
     }
 
@@ -155,14 +169,19 @@ public sealed class CallTests
         for (var round = 0; round < 20_000; round++)
         {
             var bytes = random.Next(4) == 0 ? good[..random.Next(good.Length)] : good.ToArray();
-            if (bytes.Length > 0) bytes[random.Next(bytes.Length)] = (byte)random.Next(256);
-            if (CallBody.Parse(bytes).Is(out var body, out var refusal)) Assert.Equal(bytes, body.ToBytes());
-            else Assert.Equal(RefusalCode.CallMalformed, refusal.Code);
+            if (bytes.Length > 0)
+                bytes[random.Next(bytes.Length)] = (byte)random.Next(256);
+            if (CallBody.Parse(bytes).Is(out var body, out var refusal))
+                Assert.Equal(bytes, body.ToBytes());
+            else
+                Assert.Equal(RefusalCode.CallMalformed, refusal.Code);
         }
     }
 
-    private static IEnumerable<DomainClaim> Many(int count) => Enumerable.Range(0, count).Select(
-        i => new DomainClaim(DomainId.FromRandom(SHA256.HashData([(byte)i]).AsSpan(0, 16)), DomainOperations.Encrypt));
+    private static IEnumerable<DomainClaim> Many(int count) =>
+        Enumerable
+            .Range(0, count)
+            .Select(i => new DomainClaim(DomainId.FromRandom(SHA256.HashData([(byte)i]).AsSpan(0, 16)), DomainOperations.Encrypt));
 
     private static ForgedCertificate WithClaims(params DomainClaim[] claims)
     {
@@ -171,17 +190,32 @@ public sealed class CallTests
         return client;
     }
 
-    private static CallBody Body() => new()
-    {
-        Action = "domain-encrypt", Target = new CallTarget.OfDomain(Domain), Cluster = new ClusterId(1), Parameters = CallBody.HashOf(Parameters),
-        Expires = Now.AddMinutes(2), Nonce = new byte[CallBody.NonceLength], AnswerKey = AnswerKey.Bytes.ToArray(),
-    };
+    private static CallBody Body() =>
+        new()
+        {
+            Action = "domain-encrypt",
+            Target = new CallTarget.OfDomain(Domain),
+            Cluster = new ClusterId(1),
+            Parameters = CallBody.HashOf(Parameters),
+            Expires = Now.AddMinutes(2),
+            Nonce = new byte[CallBody.NonceLength],
+            AnswerKey = AnswerKey.Bytes.ToArray(),
+        };
 
     private static SignedCall Signed(CallBody body, ForgedCertificate? caller = null) =>
         new(body.ToBytes(), (caller ?? Client).Der, TrustGrid.Sign(caller ?? Client, CallBody.Statement(body.ToBytes())));
 
-    private Outcome<AdmittedCall> Admit(SignedCall call, TrustedAuthorities? authorities = null) => CallCheck.Admit(
-        call, Parameters, new ClusterId(1), Now, authorities ?? Grid.Trusted, new CertificateCache(), DomainCallRules.Check, _window);
+    private Outcome<AdmittedCall> Admit(SignedCall call, TrustedAuthorities? authorities = null) =>
+        CallCheck.Admit(
+            call,
+            Parameters,
+            new ClusterId(1),
+            Now,
+            authorities ?? Grid.Trusted,
+            new CertificateCache(),
+            DomainCallRules.Check,
+            _window
+        );
 
     private void Refused(RefusalCode expected, SignedCall call) => Assert.Equal(expected, Admit(call).Refusal?.Code);
 }

@@ -13,9 +13,18 @@ public class CertificateKeyTests
         var statement = "VaultGrid/v1/test\0statement"u8.ToArray();
         var (ecKey, rsaKey) = (Key(ec), Key(rsa));
 
-        Assert.True(ecKey.VerifiesStatement(statement, ec.SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence)));
-        Assert.False(ecKey.VerifiesStatement(statement, ec.SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.IeeeP1363FixedFieldConcatenation)));
-        Assert.False(ecKey.VerifiesStatement(statement, ec.SignData(statement, HashAlgorithmName.SHA384, DSASignatureFormat.Rfc3279DerSequence)));
+        Assert.True(
+            ecKey.VerifiesStatement(statement, ec.SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence))
+        );
+        Assert.False(
+            ecKey.VerifiesStatement(
+                statement,
+                ec.SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.IeeeP1363FixedFieldConcatenation)
+            )
+        );
+        Assert.False(
+            ecKey.VerifiesStatement(statement, ec.SignData(statement, HashAlgorithmName.SHA384, DSASignatureFormat.Rfc3279DerSequence))
+        );
         Assert.True(rsaKey.VerifiesStatement(statement, rsa.SignData(statement, HashAlgorithmName.SHA256, RSASignaturePadding.Pss)));
         Assert.False(rsaKey.VerifiesStatement(statement, rsa.SignData(statement, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1)));
         Assert.False(ecKey.VerifiesStatement(statement, []));

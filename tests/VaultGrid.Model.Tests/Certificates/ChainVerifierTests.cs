@@ -110,8 +110,10 @@ public class ChainVerifierTests
         {
             var lists = Grid.Authorities.Where(ca => ca != missing).Select(ca => ca.List(1, ForgedGrid.Start)).ToArray();
             var trusted = Grid.Pinned.TryAdd(ForgedGrid.Bundle(Grid.Authorities, lists), ForgedGrid.Now).Value;
-            Assert.Equal(RefusalCode.RevocationsMissing,
-                ChainVerifier.Verify(Grid.Device.Parsed, CertificateRole.Device, trusted, ForgedGrid.Now).Refusal?.Code);
+            Assert.Equal(
+                RefusalCode.RevocationsMissing,
+                ChainVerifier.Verify(Grid.Device.Parsed, CertificateRole.Device, trusted, ForgedGrid.Now).Refusal?.Code
+            );
         }
     }
 
@@ -123,7 +125,10 @@ public class ChainVerifierTests
             var time = ForgedGrid.Start.AddDays(8);
             var fresh = Grid.Authorities.Where(ca => ca != overdue).Select(ca => ca.List(2, time)).ToArray();
             var trusted = Grid.Trusted.TryAdd(ForgedGrid.Lists(fresh), time).Value;
-            Assert.Equal(RefusalCode.RevocationsOverdue, ChainVerifier.Verify(Grid.Device.Parsed, CertificateRole.Device, trusted, time).Refusal?.Code);
+            Assert.Equal(
+                RefusalCode.RevocationsOverdue,
+                ChainVerifier.Verify(Grid.Device.Parsed, CertificateRole.Device, trusted, time).Refusal?.Code
+            );
             Assert.Null(ChainVerifier.Verify(Grid.Device.Parsed, CertificateRole.Device, trusted, time, OverdueLists.Tolerated).Refusal);
             Assert.Null(ChainVerifier.VerifyAsOf(Grid.Device.Parsed, CertificateRole.Device, trusted, time).Refusal);
         }
@@ -133,12 +138,20 @@ public class ChainVerifierTests
     public void A_revoked_certificate_or_CA_counts_no_more_but_its_past_stands()
     {
         var since = ForgedGrid.Start.AddDays(2);
-        foreach (var (issuer, revoked) in new[] { (Grid.ClusterOne, Grid.Device), (Grid.DeviceCa, Grid.ClusterOne), (Grid.Root, Grid.DeviceCa) })
+        foreach (
+            var (issuer, revoked) in new[] { (Grid.ClusterOne, Grid.Device), (Grid.DeviceCa, Grid.ClusterOne), (Grid.Root, Grid.DeviceCa) }
+        )
         {
             var trusted = Grid.Trusted.TryAdd(ForgedGrid.Lists(issuer.List(2, since, (revoked.Serial, since))), ForgedGrid.Now).Value;
             var device = Grid.Device.Parsed;
-            Assert.Equal(RefusalCode.CertificateRevoked, ChainVerifier.Verify(device, CertificateRole.Device, trusted, ForgedGrid.Now).Refusal?.Code);
-            Assert.Equal(RefusalCode.CertificateRevoked, ChainVerifier.VerifyAsOf(device, CertificateRole.Device, trusted, since).Refusal?.Code);
+            Assert.Equal(
+                RefusalCode.CertificateRevoked,
+                ChainVerifier.Verify(device, CertificateRole.Device, trusted, ForgedGrid.Now).Refusal?.Code
+            );
+            Assert.Equal(
+                RefusalCode.CertificateRevoked,
+                ChainVerifier.VerifyAsOf(device, CertificateRole.Device, trusted, since).Refusal?.Code
+            );
             Assert.Null(ChainVerifier.VerifyAsOf(device, CertificateRole.Device, trusted, since.AddSeconds(-1)).Refusal);
         }
     }
@@ -147,8 +160,10 @@ public class ChainVerifierTests
     public void A_record_made_before_a_certificate_was_valid_is_refused_and_one_of_an_expired_certificate_stands()
     {
         var admin = Grid.Admin.Parsed;
-        Assert.Equal(RefusalCode.CertificateExpired,
-            ChainVerifier.VerifyAsOf(admin, CertificateRole.Admin, Grid.Trusted, admin.NotBefore.AddDays(-1)).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.CertificateExpired,
+            ChainVerifier.VerifyAsOf(admin, CertificateRole.Admin, Grid.Trusted, admin.NotBefore.AddDays(-1)).Refusal?.Code
+        );
         Assert.Null(ChainVerifier.VerifyAsOf(admin, CertificateRole.Admin, Grid.Trusted, admin.NotAfter).Refusal);
     }
 

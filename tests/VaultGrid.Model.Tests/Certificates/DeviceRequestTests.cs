@@ -32,7 +32,11 @@ public class DeviceRequestTests
         using var p384 = ECDsa.Create(ECCurve.NamedCurves.nistP384);
         Assert.Equal(RefusalCode.CertificateWeak, CertificateKey.Parse(p384.ExportSubjectPublicKeyInfo()).Refusal?.Code);
         using var ordinary = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var made = new System.Security.Cryptography.X509Certificates.CertificateRequest("CN=x", p384, HashAlgorithmName.SHA256).CreateSigningRequest();
+        var made = new System.Security.Cryptography.X509Certificates.CertificateRequest(
+            "CN=x",
+            p384,
+            HashAlgorithmName.SHA256
+        ).CreateSigningRequest();
         Assert.NotNull(DeviceRequest.Parse(made).Refusal);
     }
 
@@ -48,7 +52,8 @@ public class DeviceRequestTests
             Assert.True(DeviceRequest.Parse(flipped).Refusal is not null, $"bit {bit} may be flipped");
         }
 
-        for (var length = 0; length < der.Length; length++) Assert.NotNull(DeviceRequest.Parse(der.AsSpan(0, length)).Refusal);
+        for (var length = 0; length < der.Length; length++)
+            Assert.NotNull(DeviceRequest.Parse(der.AsSpan(0, length)).Refusal);
     }
 
     private static byte[] Make(ECDsa key, ECDsa? signer = null)

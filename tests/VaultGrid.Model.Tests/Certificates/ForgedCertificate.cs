@@ -85,9 +85,11 @@ internal sealed class ForgedCertificate
         {
             writer.WriteEncodedValue(signed);
             WriteAlgorithm(writer, key);
-            writer.WriteBitString(key is ECDsa ec
-                ? ec.SignData(signed, Hash, DSASignatureFormat.Rfc3279DerSequence)
-                : ((RSA)key).SignData(signed, Hash, RSASignaturePadding.Pkcs1));
+            writer.WriteBitString(
+                key is ECDsa ec
+                    ? ec.SignData(signed, Hash, DSASignatureFormat.Rfc3279DerSequence)
+                    : ((RSA)key).SignData(signed, Hash, RSASignaturePadding.Pkcs1)
+            );
         }
 
         return writer.Encode();
@@ -98,7 +100,8 @@ internal sealed class ForgedCertificate
         using (writer.PushSequence())
         {
             writer.WriteObjectIdentifier(SignatureOid ?? (key is RSA ? "1.2.840.113549.1.1.11" : EcdsaWithSha256));
-            if (key is RSA) writer.WriteNull();
+            if (key is RSA)
+                writer.WriteNull();
         }
     }
 
@@ -116,7 +119,8 @@ internal sealed class ForgedCertificate
     public static byte[] AuthorityKeyId(byte[] id)
     {
         var writer = new AsnWriter(AsnEncodingRules.DER);
-        using (writer.PushSequence()) writer.WriteOctetString(id, new Asn1Tag(TagClass.ContextSpecific, 0));
+        using (writer.PushSequence())
+            writer.WriteOctetString(id, new Asn1Tag(TagClass.ContextSpecific, 0));
         return writer.Encode();
     }
 
@@ -125,7 +129,8 @@ internal sealed class ForgedCertificate
         var writer = new AsnWriter(AsnEncodingRules.DER);
         using (writer.PushSequence())
         {
-            using (writer.PushSequence(new Asn1Tag(TagClass.ContextSpecific, 0))) writer.WriteInteger(2);
+            using (writer.PushSequence(new Asn1Tag(TagClass.ContextSpecific, 0)))
+                writer.WriteInteger(2);
             writer.WriteInteger(Serial);
             WriteAlgorithm(writer, SigningKey ?? Issuer.Key);
             WriteName(writer, Issuer.Name);
@@ -138,7 +143,8 @@ internal sealed class ForgedCertificate
             WriteName(writer, Name);
             writer.WriteEncodedValue(Spki);
             using (writer.PushSequence(new Asn1Tag(TagClass.ContextSpecific, 3)))
-            using (writer.PushSequence()) WriteExtensions(writer);
+            using (writer.PushSequence())
+                WriteExtensions(writer);
         }
 
         return SignedBy(writer.Encode());
@@ -152,8 +158,10 @@ internal sealed class ForgedCertificate
         WriteExtension(writer, "2.5.29.19", true, BasicConstraints);
         WriteExtension(writer, "2.5.29.15", true, KeyUsage);
         WriteExtension(writer, "2.5.29.17", false, Names());
-        if (ExtendedKeyUsage is not null) WriteExtension(writer, "2.5.29.37", false, ExtendedKeyUsage);
-        foreach (var (oid, critical, value) in More) WriteExtension(writer, oid, critical, value);
+        if (ExtendedKeyUsage is not null)
+            WriteExtension(writer, "2.5.29.37", false, ExtendedKeyUsage);
+        foreach (var (oid, critical, value) in More)
+            WriteExtension(writer, oid, critical, value);
     }
 
     private byte[] Names()
@@ -161,8 +169,10 @@ internal sealed class ForgedCertificate
         var writer = new AsnWriter(AsnEncodingRules.DER);
         using (writer.PushSequence())
         {
-            foreach (var uri in Uris) writer.WriteCharacterString(UniversalTagNumber.IA5String, uri, new Asn1Tag(TagClass.ContextSpecific, 6));
-            foreach (var name in DnsNames) writer.WriteCharacterString(UniversalTagNumber.IA5String, name, new Asn1Tag(TagClass.ContextSpecific, 2));
+            foreach (var uri in Uris)
+                writer.WriteCharacterString(UniversalTagNumber.IA5String, uri, new Asn1Tag(TagClass.ContextSpecific, 6));
+            foreach (var name in DnsNames)
+                writer.WriteCharacterString(UniversalTagNumber.IA5String, name, new Asn1Tag(TagClass.ContextSpecific, 2));
         }
 
         return writer.Encode();
@@ -170,8 +180,10 @@ internal sealed class ForgedCertificate
 
     public static void WriteTime(AsnWriter writer, DateTimeOffset time)
     {
-        if (time.Year <= 2049) writer.WriteUtcTime(time);
-        else writer.WriteGeneralizedTime(time, omitFractionalSeconds: true);
+        if (time.Year <= 2049)
+            writer.WriteUtcTime(time);
+        else
+            writer.WriteGeneralizedTime(time, omitFractionalSeconds: true);
     }
 
     public static byte[] OctetString(byte[] value)
@@ -186,7 +198,8 @@ internal sealed class ForgedCertificate
         using (writer.PushSequence())
         {
             writer.WriteObjectIdentifier(oid);
-            if (critical) writer.WriteBoolean(true);
+            if (critical)
+                writer.WriteBoolean(true);
             writer.WriteOctetString(value);
         }
     }

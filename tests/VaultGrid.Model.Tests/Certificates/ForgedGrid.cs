@@ -64,9 +64,8 @@ internal sealed class ForgedGrid
 
     public static ForgedCertificate Under(ForgedCertificate issuer, CertificateIdentity identity) => new(identity, issuer, Start);
 
-    public static AuthorityBundle Bundle(IEnumerable<ForgedCertificate> authorities, params byte[][] lists) => new(
-        [.. authorities.Select(ca => new ReadOnlyMemory<byte>(ca.Der))],
-        [.. lists.Select(list => new ReadOnlyMemory<byte>(list))]);
+    public static AuthorityBundle Bundle(IEnumerable<ForgedCertificate> authorities, params byte[][] lists) =>
+        new([.. authorities.Select(ca => new ReadOnlyMemory<byte>(ca.Der))], [.. lists.Select(list => new ReadOnlyMemory<byte>(list))]);
 
     public static AuthorityBundle Lists(params byte[][] lists) => Bundle([], lists);
 }

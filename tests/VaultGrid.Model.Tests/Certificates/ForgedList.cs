@@ -12,7 +12,8 @@ internal static class ForgedList
         DateTimeOffset nextUpdate,
         IReadOnlyList<(byte[] Serial, DateTimeOffset Date)> revoked,
         Action<AsnWriter>? moreExtensions = null,
-        Action<AsnWriter>? entryExtensions = null)
+        Action<AsnWriter>? entryExtensions = null
+    )
     {
         var writer = new AsnWriter(AsnEncodingRules.DER);
         using (writer.PushSequence())
@@ -26,7 +27,8 @@ internal static class ForgedList
             {
                 using (writer.PushSequence())
                 {
-                    foreach (var (serial, date) in revoked) WriteEntry(writer, serial, date, entryExtensions);
+                    foreach (var (serial, date) in revoked)
+                        WriteEntry(writer, serial, date, entryExtensions);
                 }
             }
 
@@ -48,8 +50,10 @@ internal static class ForgedList
         {
             writer.WriteInteger(serial);
             ForgedCertificate.WriteTime(writer, date);
-            if (extensions is null) return;
-            using (writer.PushSequence()) extensions(writer);
+            if (extensions is null)
+                return;
+            using (writer.PushSequence())
+                extensions(writer);
         }
     }
 

@@ -4,7 +4,9 @@ using VaultGrid.Testing;
 
 namespace VaultGrid.Model.Tests.Certificates;
 
-/// <summary>Certificates and lists that OpenSSL made from the profile (tests/vectors/certificates), and what a sealed store keeps of them.</summary>
+/// <summary>
+/// Certificates and lists that OpenSSL made from the profile (tests/vectors/certificates), and what a sealed store keeps of them.
+/// </summary>
 public class FrozenFormatTests
 {
     private static readonly AuthorityBundle Bundle = AuthorityBundle.ParsePem(Vector("authorities.pem")).Value;
@@ -16,7 +18,10 @@ public class FrozenFormatTests
         var trusted = Trusted();
         var time = Admin.NotBefore.AddDays(1);
         Assert.Equal("vaultgrid://admin/1", ChainVerifier.Verify(Admin, CertificateRole.Admin, trusted, time).Value.Identity.Uri);
-        Assert.Equal(RefusalCode.RevocationsOverdue, ChainVerifier.Verify(Admin, CertificateRole.Admin, trusted, time.AddDays(8)).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.RevocationsOverdue,
+            ChainVerifier.Verify(Admin, CertificateRole.Admin, trusted, time.AddDays(8)).Refusal?.Code
+        );
         Assert.Equal(1ul, trusted.ListNumber(CertificateRole.AdminCa, null, time));
     }
 
@@ -36,9 +41,11 @@ public class FrozenFormatTests
         Assert.Equal(oid, RoleProfile.PolicyOid(role, cluster is { } number ? new ClusterId(number) : null));
 
     [Fact]
-    public void Roles_keep_their_numbers() => Assert.Equal(
-        "root=1 admin-ca=2 operator-ca=3 relay-ca=4 device-ca=5 cluster-ca=6 admin=7 operator=8 relay=9 client=10 device=11",
-        string.Join(' ', Enum.GetValues<CertificateRole>().Select(role => $"{role.Name()}={(int)role}")));
+    public void Roles_keep_their_numbers() =>
+        Assert.Equal(
+            "root=1 admin-ca=2 operator-ca=3 relay-ca=4 device-ca=5 cluster-ca=6 admin=7 operator=8 relay=9 client=10 device=11",
+            string.Join(' ', Enum.GetValues<CertificateRole>().Select(role => $"{role.Name()}={(int)role}"))
+        );
 
     private static TrustedAuthorities Trusted() =>
         TrustedAuthorities.Pin(Bundle.Certificates[0].Span).Value.TryAdd(Bundle, Admin.NotBefore).Value;

@@ -7,7 +7,8 @@ internal static class PolicyWriter
     public static byte[] Write(string oid)
     {
         var writer = new AsnWriter(AsnEncodingRules.DER);
-        using (writer.PushSequence()) writer.WriteObjectIdentifier(oid);
+        using (writer.PushSequence())
+            writer.WriteObjectIdentifier(oid);
         return writer.Encode();
     }
 }

@@ -24,9 +24,21 @@ public class RevocationListTests
         Refused(Write(number: 0));
         Refused(Write(nextUpdate: Start));
         Refused(Write(revoked: [([0x42], Start.AddSeconds(1))]));
-        Refused(ForgedList.Write(Grid.AdminCa, 1, Start, Start.AddDays(7), [], more => ForgedCertificate.WriteExtension(more, "2.5.29.20", false, ForgedList.Integer(2))));
-        Refused(ForgedList.Write(Grid.AdminCa, 1, Start, Start.AddDays(7), [], more => ForgedCertificate.WriteExtension(more, "2.5.29.27", true, ForgedList.Integer(1))));
-        Refused(ForgedList.Write(Grid.AdminCa, 1, Start, Start.AddDays(7), [], more => ForgedCertificate.WriteExtension(more, "2.5.29.28", false, [0x30, 0])));
+        Refused(
+            ForgedList.Write(Grid.AdminCa, 1, Start, Start.AddDays(7), [], more =>
+                ForgedCertificate.WriteExtension(more, "2.5.29.20", false, ForgedList.Integer(2))
+            )
+        );
+        Refused(
+            ForgedList.Write(Grid.AdminCa, 1, Start, Start.AddDays(7), [], more =>
+                ForgedCertificate.WriteExtension(more, "2.5.29.27", true, ForgedList.Integer(1))
+            )
+        );
+        Refused(
+            ForgedList.Write(Grid.AdminCa, 1, Start, Start.AddDays(7), [], more =>
+                ForgedCertificate.WriteExtension(more, "2.5.29.28", false, [0x30, 0])
+            )
+        );
     }
 
     [Theory]
@@ -37,15 +49,20 @@ public class RevocationListTests
     [InlineData(8, false)]
     public void A_revocation_is_final(byte reason, bool accepted)
     {
-        var list = ForgedList.Write(Grid.AdminCa, 1, Start, Start.AddDays(7), One,
-            entryExtensions: entry => ForgedCertificate.WriteExtension(entry, "2.5.29.21", false, [0x0A, 1, reason]));
+        var list = ForgedList.Write(Grid.AdminCa, 1, Start, Start.AddDays(7), One, entryExtensions: entry =>
+            ForgedCertificate.WriteExtension(entry, "2.5.29.21", false, [0x0A, 1, reason])
+        );
         Assert.Equal(accepted ? null : RefusalCode.RevocationsMalformed, RevocationList.Parse(list).Refusal?.Code);
     }
 
     [Fact]
     public void A_list_signed_with_SHA1_or_over_the_size_limit_is_refused()
     {
-        var weak = new ForgedCertificate(Grid.AdminCa.Identity, Grid.Root, Start) { SignatureOid = "1.2.840.10045.4.1", Hash = HashAlgorithmName.SHA1 };
+        var weak = new ForgedCertificate(Grid.AdminCa.Identity, Grid.Root, Start)
+        {
+            SignatureOid = "1.2.840.10045.4.1",
+            Hash = HashAlgorithmName.SHA1,
+        };
         Refused(weak.List(1, Start));
         Refused(new byte[RevocationList.MaximumBytes + 1]);
     }
@@ -66,11 +83,15 @@ public class RevocationListTests
     public void Every_truncation_is_refused()
     {
         var der = Grid.AdminCa.List(2, Start, One);
-        for (var length = 0; length < der.Length; length++) Refused(der[..length]);
+        for (var length = 0; length < der.Length; length++)
+            Refused(der[..length]);
     }
 
-    private static byte[] Write(ulong number = 1, DateTimeOffset? nextUpdate = null, (byte[] Serial, DateTimeOffset Date)[]? revoked = null) =>
-        ForgedList.Write(Grid.AdminCa, number, Start, nextUpdate ?? Start.AddDays(7), revoked ?? []);
+    private static byte[] Write(
+        ulong number = 1,
+        DateTimeOffset? nextUpdate = null,
+        (byte[] Serial, DateTimeOffset Date)[]? revoked = null
+    ) => ForgedList.Write(Grid.AdminCa, number, Start, nextUpdate ?? Start.AddDays(7), revoked ?? []);
 
     private static void Refused(byte[] der) => Assert.Equal(RefusalCode.RevocationsMalformed, RevocationList.Parse(der).Refusal?.Code);
 }

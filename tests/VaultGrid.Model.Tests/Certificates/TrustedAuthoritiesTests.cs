@@ -51,7 +51,9 @@ public class TrustedAuthoritiesTests
     {
         var listed = Grid.Trusted.TryAdd(ForgedGrid.Lists(Grid.AdminCa.List(2, Start.AddDays(2), (Revoked, Start))), ForgedGrid.Now).Value;
         var since = Start.AddDays(1);
-        var revoked = listed.TryAdd(ForgedGrid.Lists(Grid.Root.List(2, Start.AddDays(3), (Grid.AdminCa.Serial, since))), ForgedGrid.Now).Value;
+        var revoked = listed
+            .TryAdd(ForgedGrid.Lists(Grid.Root.List(2, Start.AddDays(3), (Grid.AdminCa.Serial, since))), ForgedGrid.Now)
+            .Value;
         Assert.Equal(revoked.ToBytes(), TrustedAuthorities.Restore(revoked.ToBytes()).Value.ToBytes());
     }
 
@@ -100,13 +102,15 @@ public class TrustedAuthoritiesTests
     {
         var day = Start.AddDays(1);
         var held = Grid.Trusted.TryAdd(ForgedGrid.Lists(Grid.AdminCa.List(2, day, (Revoked, Start))), ForgedGrid.Now).Value;
-        foreach (var list in new[]
-        {
-            Grid.AdminCa.List(3, day),
-            Grid.AdminCa.List(3, day, (Revoked, day)),
-            Grid.AdminCa.List(2, day, (Revoked, Start), ([0x44], Start)),
-            Grid.AdminCa.List(3, day.AddHours(-1), (Revoked, Start)),
-        })
+        foreach (
+            var list in new[]
+            {
+                Grid.AdminCa.List(3, day),
+                Grid.AdminCa.List(3, day, (Revoked, day)),
+                Grid.AdminCa.List(2, day, (Revoked, Start), ([0x44], Start)),
+                Grid.AdminCa.List(3, day.AddHours(-1), (Revoked, Start)),
+            }
+        )
         {
             Assert.Equal(RefusalCode.RevocationsStale, held.TryAdd(ForgedGrid.Lists(list), ForgedGrid.Now).Refusal?.Code);
         }
@@ -120,7 +124,10 @@ public class TrustedAuthoritiesTests
         var held = Grid.Trusted.TryAdd(ForgedGrid.Lists(Grid.AdminCa.List(2, Start, (Revoked, Start))), ForgedGrid.Now).Value;
         var life = CertificateRole.Admin.LongestValidity();
         var farAhead = Start.AddYears(9);
-        Assert.Equal(RefusalCode.RevocationsStale, held.TryAdd(ForgedGrid.Lists(Grid.AdminCa.List(3, Start + life)), farAhead).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.RevocationsStale,
+            held.TryAdd(ForgedGrid.Lists(Grid.AdminCa.List(3, Start + life)), farAhead).Refusal?.Code
+        );
         Assert.Null(held.TryAdd(ForgedGrid.Lists(Grid.AdminCa.List(3, Start + life + TimeSpan.FromSeconds(1))), Start).Refusal);
     }
 
@@ -136,7 +143,10 @@ public class TrustedAuthoritiesTests
         Assert.Equal(second.Parsed, succeeded.InForce(CertificateRole.AdminCa, null, ForgedGrid.Now));
 
         var old = Grid.Admin.Parsed;
-        Assert.Equal(RefusalCode.CertificateRevoked, ChainVerifier.Verify(old, CertificateRole.Admin, succeeded, ForgedGrid.Now).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.CertificateRevoked,
+            ChainVerifier.Verify(old, CertificateRole.Admin, succeeded, ForgedGrid.Now).Refusal?.Code
+        );
         Assert.Null(ChainVerifier.VerifyAsOf(old, CertificateRole.Admin, succeeded, Start.AddHours(5)).Refusal);
     }
 
@@ -145,11 +155,24 @@ public class TrustedAuthoritiesTests
     {
         var day = Start.AddDays(1);
         var second = ForgedGrid.Under(Grid.Root, Grid.AdminCa.Identity);
-        var whole = Grid.Trusted.TryAdd(ForgedGrid.Bundle([second], second.List(1, day), Grid.Root.List(2, day, (Grid.AdminCa.Serial, day))), ForgedGrid.Now).Value;
+        var whole = Grid
+            .Trusted.TryAdd(
+                ForgedGrid.Bundle([second], second.List(1, day), Grid.Root.List(2, day, (Grid.AdminCa.Serial, day))),
+                ForgedGrid.Now
+            )
+            .Value;
         foreach (var bytes in new[] { 1, 2000, 1 << 20 })
         {
             var parts = whole.ToBundles(bytes);
-            Assert.Equal(bytes switch { 1 => 8, 1 << 20 => 1, _ => parts.Count }, parts.Count);
+            Assert.Equal(
+                bytes switch
+                {
+                    1 => 8,
+                    1 << 20 => 1,
+                    _ => parts.Count,
+                },
+                parts.Count
+            );
             var joined = parts.Aggregate(Grid.Pinned, (known, part) => known.TryAdd(part, ForgedGrid.Now).Value);
             Assert.Equal(whole.ToBytes(), joined.ToBytes());
         }
@@ -171,7 +194,8 @@ public class TrustedAuthoritiesTests
         var revoked = Grid.Trusted.TryAdd(ForgedGrid.Lists(revocation), ForgedGrid.Now).Value;
         Assert.Equal(since, revoked.HighestSignedTime);
 
-        // Under the revoked CA: another CA, and the list of one that was there before. Whether the revocation is known already, or comes along.
+        // Under the revoked CA: another CA, and the list of one that was there before. Whether the revocation is known already, or comes
+        // along.
         var rogue = new ForgedCertificate(CertificateIdentity.ClusterAuthority(new ClusterId(77)), Grid.DeviceCa, Start.AddYears(8));
         var later = Grid.ClusterOne.List(2, Start.AddYears(8));
         Assert.Equal(since, revoked.TryAdd(ForgedGrid.Bundle([rogue]), ForgedGrid.Now).Value.HighestSignedTime);
@@ -179,7 +203,13 @@ public class TrustedAuthoritiesTests
         Assert.Equal(since, Grid.Trusted.TryAdd(ForgedGrid.Bundle([rogue], revocation, later), ForgedGrid.Now).Value.HighestSignedTime);
 
         // One that has expired; the same word from before its end counts.
-        Assert.Equal(Start, Grid.Trusted.TryAdd(ForgedGrid.Lists(Grid.RelayCa.List(2, Grid.RelayCa.NotAfter.AddDays(1))), ForgedGrid.Now).Value.HighestSignedTime);
+        Assert.Equal(
+            Start,
+            Grid.Trusted.TryAdd(
+                ForgedGrid.Lists(Grid.RelayCa.List(2, Grid.RelayCa.NotAfter.AddDays(1))),
+                ForgedGrid.Now
+            ).Value.HighestSignedTime
+        );
         var last = Grid.RelayCa.NotAfter.AddDays(-1);
         Assert.Equal(last, Grid.Trusted.TryAdd(ForgedGrid.Lists(Grid.RelayCa.List(2, last)), ForgedGrid.Now).Value.HighestSignedTime);
     }
@@ -218,7 +248,10 @@ public class TrustedAuthoritiesTests
         Assert.Equal(RefusalCode.InputMalformed, AuthorityBundle.ParsePem(pem.Remove(at, 30)).Refusal?.Code);
         Assert.Equal(RefusalCode.InputMalformed, AuthorityBundle.ParsePem(pem.Insert(at - 10, "!")).Refusal?.Code);
         Assert.Equal(RefusalCode.InputMalformed, AuthorityBundle.ParsePem("").Refusal?.Code);
-        Assert.Equal(RefusalCode.InputMalformed, AuthorityBundle.ParsePem(pem + "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n").Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            AuthorityBundle.ParsePem(pem + "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n").Refusal?.Code
+        );
     }
 
     [Fact]
@@ -226,8 +259,19 @@ public class TrustedAuthoritiesTests
     {
         // Minutes, where each is looked for an end.
         var watch = Stopwatch.StartNew();
-        foreach (var line in new[] { "-----BEGIN CERTIFICATE-----\n", "-----BEGIN ", "-----BEGIN CERTIFICATE-----\n-----END X-----\n", "-----END CERTIFICATE-----\n" })
-            Assert.Equal(RefusalCode.InputMalformed, AuthorityBundle.ParsePem(string.Concat(Enumerable.Repeat(line, (8 << 20) / line.Length))).Refusal?.Code);
+        foreach (
+            var line in new[]
+            {
+                "-----BEGIN CERTIFICATE-----\n",
+                "-----BEGIN ",
+                "-----BEGIN CERTIFICATE-----\n-----END X-----\n",
+                "-----END CERTIFICATE-----\n",
+            }
+        )
+            Assert.Equal(
+                RefusalCode.InputMalformed,
+                AuthorityBundle.ParsePem(string.Concat(Enumerable.Repeat(line, (8 << 20) / line.Length))).Refusal?.Code
+            );
         Assert.True(watch.Elapsed < TimeSpan.FromSeconds(30), $"{watch.Elapsed}");
     }
 

@@ -6,8 +6,11 @@ namespace VaultGrid.Model.Tests;
 public sealed class MembershipRecordTests
 {
     [Fact]
-    public void The_encoding_is_stable() => Assert.Equal(
-        """{"cluster":"1","nodes":["1","2","3"],"number":"1","predecessor":"none","r":"2","v":1,"w":"1"}""", Encoding.UTF8.GetString(Record(1, 2, 3).ToUtf8()));
+    public void The_encoding_is_stable() =>
+        Assert.Equal(
+            """{"cluster":"1","nodes":["1","2","3"],"number":"1","predecessor":"none","r":"2","v":1,"w":"1"}""",
+            Encoding.UTF8.GetString(Record(1, 2, 3).ToUtf8())
+        );
 
     [Theory]
     [InlineData(1, 0, 0)]
@@ -23,17 +26,18 @@ public sealed class MembershipRecordTests
 
     public static TheoryData<string> FaultNames => [.. Faults.Keys];
 
-    private static Dictionary<string, Func<MembershipRecord, MembershipRecord>> Faults => new()
-    {
-        ["no nodes"] = record => record with { Nodes = [] },
-        ["nodes out of order"] = record => record with { Nodes = [2, 1, 3] },
-        ["a node twice"] = record => record with { Nodes = [1, 1, 2] },
-        ["too few witnesses"] = record => record with { ReadWitnesses = 1 },
-        ["more witnesses than others"] = record => record with { WriteWitnesses = 3 },
-        ["no write witness"] = record => record with { WriteWitnesses = 0 },
-        ["first with a predecessor"] = record => record with { Predecessor = Hash256.Of("test", []) },
-        ["second without one"] = record => record with { Number = 2 },
-    };
+    private static Dictionary<string, Func<MembershipRecord, MembershipRecord>> Faults =>
+        new()
+        {
+            ["no nodes"] = record => record with { Nodes = [] },
+            ["nodes out of order"] = record => record with { Nodes = [2, 1, 3] },
+            ["a node twice"] = record => record with { Nodes = [1, 1, 2] },
+            ["too few witnesses"] = record => record with { ReadWitnesses = 1 },
+            ["more witnesses than others"] = record => record with { WriteWitnesses = 3 },
+            ["no write witness"] = record => record with { WriteWitnesses = 0 },
+            ["first with a predecessor"] = record => record with { Predecessor = Hash256.Of("test", []) },
+            ["second without one"] = record => record with { Number = 2 },
+        };
 
     [Theory, MemberData(nameof(FaultNames))]
     public void A_record_that_guards_nothing_is_refused(string fault) =>
@@ -42,6 +46,14 @@ public sealed class MembershipRecordTests
     private static MembershipRecord Record(params uint[] nodes)
     {
         var (write, read) = MembershipRecord.Witnesses(nodes.Length);
-        return new() { Cluster = new(1), Number = 1, Predecessor = null, Nodes = [.. nodes], WriteWitnesses = write, ReadWitnesses = read };
+        return new()
+        {
+            Cluster = new(1),
+            Number = 1,
+            Predecessor = null,
+            Nodes = [.. nodes],
+            WriteWitnesses = write,
+            ReadWitnesses = read,
+        };
     }
 }

@@ -27,7 +27,9 @@ public sealed class DomainTests
     public void RSA_wrap_keys_serve_beside_P256()
     {
         using var rsa = WrapKey.Generate(WrapKeyKind.Rsa3072);
-        var body = TrustBody.Create(null, TrustGrid.Id, [Grid.Hsm(0), TrustGrid.Hsm(Grid.Hsms[1], rsa.Public)], Grid.Operators.Select(o => o.Parsed), 3).Value;
+        var body = TrustBody
+            .Create(null, TrustGrid.Id, [Grid.Hsm(0), TrustGrid.Hsm(Grid.Hsms[1], rsa.Public)], Grid.Operators.Select(o => o.Parsed), 3)
+            .Value;
         var keys = DomainVault.Create(new DomainId(Guid.Empty), body.Hash, body, MasterKeyKind.Aes256, "");
         using var one = DomainVault.Open(keys, 1, Grid.WrapKeys[0], 0).Value;
         using var other = DomainVault.Open(keys, 1, rsa, 1).Value;
@@ -65,7 +67,10 @@ public sealed class DomainTests
         Assert.Null(DomainRules.CheckSuccession(next, last).Refusal);
         Assert.Equal(RefusalCode.DomainUse, DomainVault.Open(last, 1, Grid.WrapKeys[0], 0).Refusal?.Code);
         Assert.Equal(RefusalCode.DomainInvalid, DomainRules.CheckSuccession(keys, last).Refusal?.Code);
-        Assert.Equal(RefusalCode.DomainInvalid, DomainRules.CheckSuccession(next, Grid.NewKeys(Chain, MasterKeyKind.Ed25519)).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.DomainInvalid,
+            DomainRules.CheckSuccession(next, Grid.NewKeys(Chain, MasterKeyKind.Ed25519)).Refusal?.Code
+        );
     }
 
     [Fact]
@@ -78,14 +83,16 @@ public sealed class DomainTests
         Assert.Equal(RefusalCode.DomainInvalid, (first with { Trust = Longer.Newest }).Check(Grid.Grid.Trusted).Refusal?.Code);
 
         // Even where an HSM seals it: what is inside doesn't open.
-        foreach (var mixed in new[]
-        {
-            DomainKeys.Create(one.Terms, two.Masters, one.Tokens).Value,
-            DomainKeys.Create(one.Terms, one.Masters, two.Tokens).Value,
-            DomainKeys.Create(one.Terms with { Revision = 2 }, one.Masters, one.Tokens).Value,
-            DomainKeys.Create(one.Terms with { Id = two.Id }, one.Masters, one.Tokens).Value,
-            DomainKeys.Create(one.Terms with { Id = two.Id }, one.Masters, two.Tokens).Value,
-        })
+        foreach (
+            var mixed in new[]
+            {
+                DomainKeys.Create(one.Terms, two.Masters, one.Tokens).Value,
+                DomainKeys.Create(one.Terms, one.Masters, two.Tokens).Value,
+                DomainKeys.Create(one.Terms with { Revision = 2 }, one.Masters, one.Tokens).Value,
+                DomainKeys.Create(one.Terms with { Id = two.Id }, one.Masters, one.Tokens).Value,
+                DomainKeys.Create(one.Terms with { Id = two.Id }, one.Masters, two.Tokens).Value,
+            }
+        )
         {
             Assert.Null(Grid.SealedDomain(First, mixed).Check(Grid.Grid.Trusted).Refusal);
             Assert.Equal(RefusalCode.DomainInvalid, DomainVault.Open(mixed, 1, Grid.WrapKeys[0], 0).Refusal?.Code);
@@ -98,8 +105,13 @@ public sealed class DomainTests
         var keys = Grid.NewKeys(Chain);
         var reordered = DomainKeys.Create(keys.Terms, keys.Masters, [keys.Tokens[1], keys.Tokens[0], keys.Tokens[2]]).Value;
         Assert.Equal(RefusalCode.DomainForeign, Grid.SealedDomain(First, reordered).Check(Grid.Grid.Trusted).Refusal?.Code);
-        var swapped = DomainKeys.Create(
-            keys.Terms, keys.Masters, [keys.Tokens[0] with { Bytes = keys.Tokens[1].Bytes }, keys.Tokens[1] with { Bytes = keys.Tokens[0].Bytes }, keys.Tokens[2]]).Value;
+        var swapped = DomainKeys
+            .Create(
+                keys.Terms,
+                keys.Masters,
+                [keys.Tokens[0] with { Bytes = keys.Tokens[1].Bytes }, keys.Tokens[1] with { Bytes = keys.Tokens[0].Bytes }, keys.Tokens[2]]
+            )
+            .Value;
         Assert.Null(Grid.SealedDomain(First, swapped).Check(Grid.Grid.Trusted).Refusal);
         Assert.Equal(RefusalCode.DomainInvalid, DomainVault.Open(swapped, 1, Grid.WrapKeys[0], 0).Refusal?.Code);
         Assert.Equal(RefusalCode.DomainInvalid, DomainVault.Open(swapped, 1, Grid.WrapKeys[1], 1).Refusal?.Code);
@@ -111,7 +123,14 @@ public sealed class DomainTests
     {
         var keys = Grid.NewKeys(Chain);
         var foreign = new DomainToken(Grid.WrapKeys[3].Public.Hash, keys.Tokens[0].Bytes);
-        foreach (var tokens in new DomainToken[][] { [.. keys.Tokens, foreign], [keys.Tokens[0], keys.Tokens[1], foreign], [keys.Tokens[0], keys.Tokens[1]] })
+        foreach (
+            var tokens in new DomainToken[][]
+            {
+                [.. keys.Tokens, foreign],
+                [keys.Tokens[0], keys.Tokens[1], foreign],
+                [keys.Tokens[0], keys.Tokens[1]],
+            }
+        )
         {
             var changed = DomainKeys.Create(keys.Terms, keys.Masters, tokens).Value;
             Assert.Equal(RefusalCode.DomainForeign, Grid.SealedDomain(First, changed).Check(Grid.Grid.Trusted).Refusal?.Code);
@@ -142,12 +161,18 @@ public sealed class DomainTests
         var domain = Grid.SealedDomain(Longer.Newest, keys);
         Assert.Equal(RefusalCode.TrustUnknown, DomainRules.CheckUse(domain, Chain, Grid.Self(0)).Refusal?.Code);
 
-        var rival = Grid.Sealed(Grid.SignedBy(Trust.Of(Grid.Body(First.Body, [0, 2], [0, 1, 2, 3, 4], 3)), 2, 3, 4), time: TrustGrid.Now.AddHours(1));
+        var rival = Grid.Sealed(
+            Grid.SignedBy(Trust.Of(Grid.Body(First.Body, [0, 2], [0, 1, 2, 3, 4], 3)), 2, 3, 4),
+            time: TrustGrid.Now.AddHours(1)
+        );
         var forked = Longer.With(rival, Grid.Verifier).Value;
         Assert.Equal(RefusalCode.TrustForked, DomainRules.CheckUse(domain, forked, Grid.Self(0)).Refusal?.Code);
 
         var elsewhere = DomainKeys.Create(keys.Terms with { First = Hash256.Of("test", "x"u8) }, keys.Masters, keys.Tokens).Value;
-        Assert.Equal(RefusalCode.TrustChain, DomainRules.CheckUse(Grid.SealedDomain(Longer.Newest, elsewhere), Longer, Grid.Self(0)).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.TrustChain,
+            DomainRules.CheckUse(Grid.SealedDomain(Longer.Newest, elsewhere), Longer, Grid.Self(0)).Refusal?.Code
+        );
     }
 
     private static string Opened(DomainKeys keys, int hsm, uint version = 1, int? index = null)

@@ -8,8 +8,8 @@ using VaultGrid.Testing;
 namespace VaultGrid.Model.Tests.Domains;
 
 /// <summary>
-/// Documents and a file that were written once (tests/vectors/domains) still read, count and open. tests/independent/domains.mjs reads the same with no code of
-/// VaultGrid. The keys in them guard nothing.
+/// Documents and a file that were written once (tests/vectors/domains) still read, count and open. tests/independent/domains.mjs reads the
+/// same with no code of VaultGrid. The keys in them guard nothing.
 /// </summary>
 public sealed class FrozenDomainTests
 {
@@ -51,7 +51,9 @@ public sealed class FrozenDomainTests
         var grid = TrustGrid.Shared;
         var first = grid.First();
         var chain = TrustChain.Verify([first, grid.Second(first)], first.Hash, grid.Verifier).Value;
-        var keys = DomainVault.Rotate(grid.NewKeys(TrustChain.Resume(first, first.Hash)), grid.WrapKeys[0], 0, chain.Newest.Body, newMaster: false).Value;
+        var keys = DomainVault
+            .Rotate(grid.NewKeys(TrustChain.Resume(first, first.Hash)), grid.WrapKeys[0], 0, chain.Newest.Body, newMaster: false)
+            .Value;
         using var master = DomainVault.Open(keys, 1, grid.WrapKeys[0], 0).Value;
         using var wrapKey = grid.WrapKeys[0].Export();
 
@@ -69,23 +71,30 @@ public sealed class FrozenDomainTests
         await using (var output = File.Create(Path.Combine(Folder, "file.vault")))
             await FileEncryption.EncryptAsync(fileKey, header, new MemoryStream(plaintext), output);
 
-        File.WriteAllText(Path.Combine(Folder, "vector.json"), JsonSerializer.Serialize(
-            new Dictionary<string, string>
-            {
-                ["what"] = "throwaway keys; written by FrozenDomainTests of VaultGrid.Model.Tests, read by tests/independent/domains.mjs",
-                ["authorities"] = Hex.Encode(grid.Grid.Trusted.ToBytes()),
-                ["first"] = first.Hash.ToString(),
-                ["newest"] = chain.Newest.Hash.ToString(),
-                ["wrapKey"] = Hex.Encode(Copy(wrapKey)),
-                ["masterKey"] = Hex.Encode(Copy(master.Secret)),
-                ["plaintext"] = new Hash256(SHA256.HashData(plaintext)).ToString(),
-            },
-            Indented));
+        File.WriteAllText(
+            Path.Combine(Folder, "vector.json"),
+            JsonSerializer.Serialize(
+                new Dictionary<string, string>
+                {
+                    ["what"] =
+                        "throwaway keys; written by FrozenDomainTests of VaultGrid.Model.Tests, read by tests/independent/domains.mjs",
+                    ["authorities"] = Hex.Encode(grid.Grid.Trusted.ToBytes()),
+                    ["first"] = first.Hash.ToString(),
+                    ["newest"] = chain.Newest.Hash.ToString(),
+                    ["wrapKey"] = Hex.Encode(Copy(wrapKey)),
+                    ["masterKey"] = Hex.Encode(Copy(master.Secret)),
+                    ["plaintext"] = new Hash256(SHA256.HashData(plaintext)).ToString(),
+                },
+                Indented
+            )
+        );
     }
 
-    private static byte[] Document(string kind, string name) => DocumentFile.Read(kind, File.ReadAllBytes(Path.Combine(Folder, name + ".json"))).Value;
+    private static byte[] Document(string kind, string name) =>
+        DocumentFile.Read(kind, File.ReadAllBytes(Path.Combine(Folder, name + ".json"))).Value;
 
-    private static void Write(string kind, string name, byte[] document) => File.WriteAllBytes(Path.Combine(Folder, name + ".json"), DocumentFile.Write(kind, document));
+    private static void Write(string kind, string name, byte[] document) =>
+        File.WriteAllBytes(Path.Combine(Folder, name + ".json"), DocumentFile.Write(kind, document));
 
     private static byte[] Bytes(JsonElement vector, string name) => Hex.Decode(vector.GetProperty(name).GetString()!);
 

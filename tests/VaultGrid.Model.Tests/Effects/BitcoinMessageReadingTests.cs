@@ -21,7 +21,10 @@ public sealed class BitcoinMessageReadingTests
         var path = DerivationPath.Parse($"{wallet.Account.Path}/0/3").Value;
         var reading = BitcoinMessageReading.Of(Text, wallet.Account, path, format).Value;
         var effect = Assert.Single(reading.Effects);
-        Assert.Equal((EffectKind.Message, $"says as the owner of {wallet.Address(0, 3)}: I have this address.\\n2026"), (effect.Kind, effect.Text));
+        Assert.Equal(
+            (EffectKind.Message, $"says as the owner of {wallet.Address(0, 3)}: I have this address.\\n2026"),
+            (effect.Kind, effect.Text)
+        );
 
         var message = BitcoinMessageReading.Message(Text, wallet.Account, path).Value;
         var signature = message.Finish(format, wallet.Sign(Assert.Single(reading.Parts))).Value;
@@ -59,6 +62,9 @@ public sealed class BitcoinMessageReadingTests
     public void A_format_that_an_address_does_not_have_is_refused(BitcoinAccountType type, BitcoinMessageFormat format)
     {
         using var wallet = new TestWallet(1, type);
-        Assert.Equal(RefusalCode.InputUnsupported, BitcoinMessageReading.Of("a", wallet.Account, DerivationPath.Parse($"{wallet.Account.Path}/0/0").Value, format).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.InputUnsupported,
+            BitcoinMessageReading.Of("a", wallet.Account, DerivationPath.Parse($"{wallet.Account.Path}/0/0").Value, format).Refusal?.Code
+        );
     }
 }

@@ -18,7 +18,8 @@ public sealed class CarriedCallTests
 
         Assert.Equal(
             [(Safe, "0x6a761202"), (MultiSend, "0x8d80ff0a"), (Usdc, "0xac9650d8")],
-            effects[0].Via.Select(frame => (frame.Contract, frame.Function!)));
+            effects[0].Via.Select(frame => (frame.Contract, frame.Function!))
+        );
         Assert.Equal(data[4..], effects[0].Via[0].Arguments.ToArray());
         Assert.Equal([Safe, MultiSend], effects[1].Via.Select(frame => frame.Contract));
     }

@@ -37,8 +37,13 @@ public sealed class DescribedTextTests
         var effect = Assert.Single(Read(Bank, data).Effects);
         Assert.Equal(
             $"calls {Supply} of {Unknown}, which Bank describes as \"Lend\": asset: {Usdc}; Amount: 0.000005 USDC ({Usdc}); Interest: variable (2); Due: 1970-01-01T00:00:00Z; parts.[].payer: {Bob}",
-            effect.Text);
-        Assert.Contains($"Amount: All (0.000255 USDC ({Usdc}))", Read(Bank, CallData.Of(Supply, Usdc, 255, 2, Array.Empty<object>())).Effects[0].Text, StringComparison.Ordinal);
+            effect.Text
+        );
+        Assert.Contains(
+            $"Amount: All (0.000255 USDC ({Usdc}))",
+            Read(Bank, CallData.Of(Supply, Usdc, 255, 2, Array.Empty<object>())).Effects[0].Text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -51,7 +56,11 @@ public sealed class DescribedTextTests
         Assert.Equal(bare.Arguments.ToArray(), named.Arguments.ToArray());
 
         // A token's payment stays one, whatever the token's owner calls it.
-        var token = Bank.Replace("supply(address asset, uint256 amount, uint8 rate, (uint256 due, address payer)[] parts)", "transfer(address to, uint256 amount)", StringComparison.Ordinal);
+        var token = Bank.Replace(
+            "supply(address asset, uint256 amount, uint8 rate, (uint256 due, address payer)[] parts)",
+            "transfer(address to, uint256 amount)",
+            StringComparison.Ordinal
+        );
         Assert.StartsWith("pays 5 smallest units", Read(token, Payment(5)).Effects[0].Text, StringComparison.Ordinal);
     }
 
@@ -59,10 +68,24 @@ public sealed class DescribedTextTests
     public void Other_contracts_and_other_bytes_are_not_described()
     {
         var data = CallData.Of(Supply, Usdc, 5, 2, Array.Empty<object>());
-        Assert.Contains("nobody can say", Read(Bank.Replace(Unknown, Alice, StringComparison.Ordinal), data).Effects[0].Text, StringComparison.Ordinal);
-        Assert.Contains("nobody can say", Read(Bank.Replace("\"chainId\": 1,", "\"chainId\": 10,", StringComparison.Ordinal), data).Effects[0].Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "nobody can say",
+            Read(Bank.Replace(Unknown, Alice, StringComparison.Ordinal), data).Effects[0].Text,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "nobody can say",
+            Read(Bank.Replace("\"chainId\": 1,", "\"chainId\": 10,", StringComparison.Ordinal), data).Effects[0].Text,
+            StringComparison.Ordinal
+        );
         Assert.Contains("nobody can say", Read(Bank, [.. data, 0]).Effects[0].Text, StringComparison.Ordinal);
-        Assert.Contains("nobody can say", Read(Bank, CallData.Of(Supply, Usdc, 5, 2, Enumerable.Repeat((object)new CallData.Struct(0, Bob), 30).ToArray())).Effects[0].Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "nobody can say",
+            Read(Bank, CallData.Of(Supply, Usdc, 5, 2, Enumerable.Repeat((object)new CallData.Struct(0, Bob), 30).ToArray()))
+                .Effects[0]
+                .Text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -75,17 +98,33 @@ public sealed class DescribedTextTests
               "display": { "formats": { "{{Type}}": { "intent": { "Trade": "Sell" }, "fields": [{ "path": "amount", "label": "For", "format": "unit", "params": { "base": "%", "decimals": 2 } }] } } }
             }
             """;
-        SigningReading Of(string name) => TypedDataReading.Of(
-            TypedData.Parse(Encoding.UTF8.GetBytes($$$"""
-                {"types":{"Order":[{"name":"memo","type":"string"},{"name":"amount","type":"uint256"}]},"primaryType":"Order",
-                 "domain":{"name":"{{{name}}}","chainId":1,"verifyingContract":"{{{Unknown}}}"},"message":{"memo":"a\"; For: 0","amount":250}}
-                """)).Value,
-            Account,
-            TokenBook.BuiltIn.With(ContractDescriptor.Parse(Encoding.UTF8.GetBytes(file)).Value));
-        Assert.EndsWith("describes as \"Trade: Sell\": memo: \"a\\\"; For: 0\"; For: 2.5 %", Of("Desk").Effects[0].Text, StringComparison.Ordinal);
+        SigningReading Of(string name) =>
+            TypedDataReading.Of(
+                TypedData
+                    .Parse(
+                        Encoding.UTF8.GetBytes(
+                            $$$"""
+                            {"types":{"Order":[{"name":"memo","type":"string"},{"name":"amount","type":"uint256"}]},"primaryType":"Order",
+                             "domain":{"name":"{{{name}}}","chainId":1,"verifyingContract":"{{{Unknown}}}"},"message":{"memo":"a\"; For: 0","amount":250}}
+                            """
+                        )
+                    )
+                    .Value,
+                Account,
+                TokenBook.BuiltIn.With(ContractDescriptor.Parse(Encoding.UTF8.GetBytes(file)).Value)
+            );
+        Assert.EndsWith(
+            "describes as \"Trade: Sell\": memo: \"a\\\"; For: 0\"; For: 2.5 %",
+            Of("Desk").Effects[0].Text,
+            StringComparison.Ordinal
+        );
         Assert.Contains("nobody can say", Of("Dusk").Effects[0].Text, StringComparison.Ordinal);
     }
 
     private static SigningReading Read(string file, byte[] data) =>
-        EthereumReading.Of(Transaction(Unknown, data), Account, TokenBook.BuiltIn.With(ContractDescriptor.Parse(Encoding.UTF8.GetBytes(file)).Value));
+        EthereumReading.Of(
+            Transaction(Unknown, data),
+            Account,
+            TokenBook.BuiltIn.With(ContractDescriptor.Parse(Encoding.UTF8.GetBytes(file)).Value)
+        );
 }

@@ -43,7 +43,10 @@ public sealed class EthereumReadingTests
         var data = Payment(5_250_000);
         var effect = Assert.Single(Read(Usdc, data).Effects);
         Assert.Equal($"pays 5.25 USDC ({Usdc}) to {Bob}", effect.Text);
-        Assert.Equal((Usdc, Usdc, Bob, null, "0xa9059cbb"), (effect.Asset, effect.Contract, effect.Beneficiary, effect.Source, effect.Function));
+        Assert.Equal(
+            (Usdc, Usdc, Bob, null, "0xa9059cbb"),
+            (effect.Asset, effect.Contract, effect.Beneficiary, effect.Source, effect.Function)
+        );
         Assert.Equal(5_250_000ul, effect.Amount!.Value);
         Assert.Equal(data[4..], effect.Arguments.ToArray());
         Assert.Equal($"pays 5250000 smallest units of the token {Unknown} to {Bob}", Assert.Single(Read(Unknown, data).Effects).Text);
@@ -75,8 +78,14 @@ public sealed class EthereumReadingTests
     public void Coins_that_come_with_a_call_are_an_effect_of_their_own()
     {
         Assert.Equal([EffectKind.Transfer, EffectKind.Call], Read(Unknown, [1, 2, 3, 4], 5).Effects.Select(effect => effect.Kind));
-        Assert.Equal($"wraps 0.000000000000000005 ETH in WETH ({Weth})", Assert.Single(Read(Weth, CallData.Of("deposit()"), 5).Effects).Text);
-        Assert.Equal([EffectKind.Transfer, EffectKind.Call], Read(Unknown, CallData.Of("deposit()"), 5).Effects.Select(effect => effect.Kind));
+        Assert.Equal(
+            $"wraps 0.000000000000000005 ETH in WETH ({Weth})",
+            Assert.Single(Read(Weth, CallData.Of("deposit()"), 5).Effects).Text
+        );
+        Assert.Equal(
+            [EffectKind.Transfer, EffectKind.Call],
+            Read(Unknown, CallData.Of("deposit()"), 5).Effects.Select(effect => effect.Kind)
+        );
     }
 
     [Fact]
@@ -84,14 +93,29 @@ public sealed class EthereumReadingTests
     {
         var effect = Assert.Single(Read(Safe, Executes(Usdc, Payment(1_000_000))).Effects);
         Assert.Equal((Safe, Bob, Usdc, Usdc), (effect.Source, effect.Beneficiary, effect.Asset, effect.Contract));
-        Assert.Equal($"pays 1 USDC ({Usdc}) of {Safe} to {Bob}", Assert.Single(Read(Safe, Executes(Usdc, CallData.Of("transferFrom(address,address,uint256)", Safe, Bob, 1_000_000))).Effects).Text);
-        Assert.Equal($"pays 0.000000000000000003 ETH of {Safe} to {Bob}", Assert.Single(Read(Safe, Executes(Bob, [], value: 3)).Effects).Text);
+        Assert.Equal(
+            $"pays 1 USDC ({Usdc}) of {Safe} to {Bob}",
+            Assert
+                .Single(Read(Safe, Executes(Usdc, CallData.Of("transferFrom(address,address,uint256)", Safe, Bob, 1_000_000))).Effects)
+                .Text
+        );
+        Assert.Equal(
+            $"pays 0.000000000000000003 ETH of {Safe} to {Bob}",
+            Assert.Single(Read(Safe, Executes(Bob, [], value: 3)).Effects).Text
+        );
     }
 
     [Fact]
     public void A_batch_of_a_safe_is_unpacked_whole()
     {
-        var batch = CallData.Of("multiSend(bytes)", CallData.Batch((0, Usdc, 0, Payment(1)), (0, Bob, 2, []), (0, Safe, 0, CallData.Of("addOwnerWithThreshold(address,uint256)", Bob, 1))));
+        var batch = CallData.Of(
+            "multiSend(bytes)",
+            CallData.Batch(
+                (0, Usdc, 0, Payment(1)),
+                (0, Bob, 2, []),
+                (0, Safe, 0, CallData.Of("addOwnerWithThreshold(address,uint256)", Bob, 1))
+            )
+        );
         var effects = Read(Safe, Executes(CallOnly, batch, operation: 1)).Effects;
         Assert.Equal([EffectKind.Transfer, EffectKind.Transfer, EffectKind.Ownership], effects.Select(effect => effect.Kind));
         Assert.All(effects, effect => Assert.Equal((Safe, Bob), (effect.Source, effect.Beneficiary)));
@@ -101,7 +125,10 @@ public sealed class EthereumReadingTests
     public void The_zero_address_means_the_safe_itself_only_since_version_1_5()
     {
         var batch = CallData.Of("multiSend(bytes)", CallData.Batch((0, Nobody, 0, CallData.Of("changeThreshold(uint256)", 1))));
-        Assert.Equal(Safe, Assert.Single(Read(Safe, Executes("0xA83c336B20401Af773B6219BA5027174338D1836", batch, operation: 1)).Effects).Contract);
+        Assert.Equal(
+            Safe,
+            Assert.Single(Read(Safe, Executes("0xA83c336B20401Af773B6219BA5027174338D1836", batch, operation: 1)).Effects).Contract
+        );
         Assert.Equal(Nobody, Assert.Single(Read(Safe, Executes(CallOnly, batch, operation: 1)).Effects).Contract);
     }
 
@@ -109,7 +136,10 @@ public sealed class EthereumReadingTests
     public void Code_that_runs_with_an_accounts_power_is_a_delegation()
     {
         var alone = Read(Safe, Executes(Unknown, Payment(1), operation: 1));
-        Assert.Equal((EffectKind.Delegation, Unknown, Safe), (alone.Effects[0].Kind, alone.Effects[0].Beneficiary, alone.Effects[0].Source));
+        Assert.Equal(
+            (EffectKind.Delegation, Unknown, Safe),
+            (alone.Effects[0].Kind, alone.Effects[0].Beneficiary, alone.Effects[0].Source)
+        );
         Assert.StartsWith("DELEGATECALL", alone.Warnings[0], StringComparison.Ordinal);
 
         // Inside of a batch, and a batch that isn't whole, it is no other.
@@ -139,12 +169,21 @@ public sealed class EthereumReadingTests
 
         var transaction = new Eip7702Transaction
         {
-            ChainId = 1, Nonce = 7, To = EthereumAddress.Parse(Bob).Value, Value = 1, GasLimit = 200_000, MaxFeePerGas = 30_000_000_000, MaxPriorityFeePerGas = 1,
+            ChainId = 1,
+            Nonce = 7,
+            To = EthereumAddress.Parse(Bob).Value,
+            Value = 1,
+            GasLimit = 200_000,
+            MaxFeePerGas = 30_000_000_000,
+            MaxPriorityFeePerGas = 1,
             Authorizations = [Sign(0, Unknown), Sign(1, Nobody)],
         };
         var effects = EthereumReading.Of(transaction, Account, TokenBook.BuiltIn).Effects;
         Assert.Equal([EffectKind.Delegation, EffectKind.Revocation, EffectKind.Transfer], effects.Select(effect => effect.Kind));
-        Assert.Equal(("eip155:*", Unknown, EthereumAddress.Of(key.PublicKey).ToString()), (effects[0].Chain, effects[0].Beneficiary, effects[0].Source));
+        Assert.Equal(
+            ("eip155:*", Unknown, EthereumAddress.Of(key.PublicKey).ToString()),
+            (effects[0].Chain, effects[0].Beneficiary, effects[0].Source)
+        );
     }
 
     [Fact]
@@ -158,7 +197,14 @@ public sealed class EthereumReadingTests
     [Fact]
     public void Without_a_chain_it_can_happen_again_on_every_chain()
     {
-        var transaction = new LegacyTransaction { Nonce = 7, GasPrice = 30_000_000_000, GasLimit = 21_000, To = EthereumAddress.Parse(Bob).Value, Value = 1_000_000_000_000_000_000 };
+        var transaction = new LegacyTransaction
+        {
+            Nonce = 7,
+            GasPrice = 30_000_000_000,
+            GasLimit = 21_000,
+            To = EthereumAddress.Parse(Bob).Value,
+            Value = 1_000_000_000_000_000_000,
+        };
         var reading = EthereumReading.Of(transaction, Account, TokenBook.BuiltIn);
         Assert.Equal("eip155:*", reading.Chain);
         Assert.Empty(reading.Spends);

@@ -28,15 +28,51 @@ internal static class EthereumSamples
         ("095ea7b3", "approve(address,uint256)", Usdc, [Bob, 5], EffectKind.Allowance),
         ("39509351", "increaseAllowance(address,uint256)", Usdc, [Bob, 5], EffectKind.Allowance),
         ("a457c2d7", "decreaseAllowance(address,uint256)", Usdc, [Bob, 5], EffectKind.Revocation),
-        ("d505accf", "permit(address,address,uint256,uint256,uint8,bytes32,bytes32)", Usdc, [Alice, Bob, 5, 9, 27, SomeHash, SomeHash], EffectKind.Allowance),
-        ("8fcbaf0c", "permit(address,address,uint256,uint256,bool,uint8,bytes32,bytes32)", Usdc, [Alice, Bob, 0, 0, true, 27, SomeHash, SomeHash], EffectKind.Allowance),
-        ("e3ee160e", "transferWithAuthorization(address,address,uint256,uint256,uint256,bytes32,uint8,bytes32,bytes32)", Usdc, [Alice, Bob, 5, 0, 9, SomeHash, 27, SomeHash, SomeHash], EffectKind.Transfer),
-        ("ef55bec6", "receiveWithAuthorization(address,address,uint256,uint256,uint256,bytes32,uint8,bytes32,bytes32)", Usdc, [Alice, Bob, 5, 0, 9, SomeHash, 27, SomeHash, SomeHash], EffectKind.Transfer),
+        (
+            "d505accf",
+            "permit(address,address,uint256,uint256,uint8,bytes32,bytes32)",
+            Usdc,
+            [Alice, Bob, 5, 9, 27, SomeHash, SomeHash],
+            EffectKind.Allowance
+        ),
+        (
+            "8fcbaf0c",
+            "permit(address,address,uint256,uint256,bool,uint8,bytes32,bytes32)",
+            Usdc,
+            [Alice, Bob, 0, 0, true, 27, SomeHash, SomeHash],
+            EffectKind.Allowance
+        ),
+        (
+            "e3ee160e",
+            "transferWithAuthorization(address,address,uint256,uint256,uint256,bytes32,uint8,bytes32,bytes32)",
+            Usdc,
+            [Alice, Bob, 5, 0, 9, SomeHash, 27, SomeHash, SomeHash],
+            EffectKind.Transfer
+        ),
+        (
+            "ef55bec6",
+            "receiveWithAuthorization(address,address,uint256,uint256,uint256,bytes32,uint8,bytes32,bytes32)",
+            Usdc,
+            [Alice, Bob, 5, 0, 9, SomeHash, 27, SomeHash, SomeHash],
+            EffectKind.Transfer
+        ),
         ("a22cb465", "setApprovalForAll(address,bool)", Unknown, [Bob, true], EffectKind.Allowance),
         ("42842e0e", "safeTransferFrom(address,address,uint256)", Unknown, [Alice, Bob, 5], EffectKind.Transfer),
         ("b88d4fde", "safeTransferFrom(address,address,uint256,bytes)", Unknown, [Alice, Bob, 5, Array.Empty<byte>()], EffectKind.Transfer),
-        ("f242432a", "safeTransferFrom(address,address,uint256,uint256,bytes)", Unknown, [Alice, Bob, 5, 2, Array.Empty<byte>()], EffectKind.Transfer),
-        ("2eb2c2d6", "safeBatchTransferFrom(address,address,uint256[],uint256[],bytes)", Unknown, [Alice, Bob, new object[] { 5 }, new object[] { 2 }, Array.Empty<byte>()], EffectKind.Transfer),
+        (
+            "f242432a",
+            "safeTransferFrom(address,address,uint256,uint256,bytes)",
+            Unknown,
+            [Alice, Bob, 5, 2, Array.Empty<byte>()],
+            EffectKind.Transfer
+        ),
+        (
+            "2eb2c2d6",
+            "safeBatchTransferFrom(address,address,uint256[],uint256[],bytes)",
+            Unknown,
+            [Alice, Bob, new object[] { 5 }, new object[] { 2 }, Array.Empty<byte>()],
+            EffectKind.Transfer
+        ),
         ("2e1a7d4d", "withdraw(uint256)", Weth, [5], EffectKind.Transfer),
         ("6e553f65", "deposit(uint256,address)", Unknown, [5, Bob], EffectKind.Call),
         ("b460af94", "withdraw(uint256,address,address)", Unknown, [5, Bob, Alice], EffectKind.Transfer),
@@ -44,10 +80,21 @@ internal static class EthereumSamples
         ("ac9650d8", "multicall(bytes[])", Usdc, [new object[] { Payment(5) }], EffectKind.Transfer),
         ("5ae401dc", "multicall(uint256,bytes[])", Usdc, [9, new object[] { Payment(5) }], EffectKind.Transfer),
         ("87517c45", "approve(address,address,uint160,uint48)", Permit2, [Usdc, Bob, 5, 9], EffectKind.Allowance),
-        ("2b67b570", "permit(address,((address,uint160,uint48,uint48),address,uint256),bytes)", Permit2,
-            [Alice, new CallData.Struct(new CallData.Struct(Usdc, 5, 9, 0), Bob, 9), new byte[65]], EffectKind.Allowance),
+        (
+            "2b67b570",
+            "permit(address,((address,uint160,uint48,uint48),address,uint256),bytes)",
+            Permit2,
+            [Alice, new CallData.Struct(new CallData.Struct(Usdc, 5, 9, 0), Bob, 9), new byte[65]],
+            EffectKind.Allowance
+        ),
         ("36c78516", "transferFrom(address,address,uint160,address)", Permit2, [Alice, Bob, 5, Usdc], EffectKind.Transfer),
-        ("6a761202", "execTransaction(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,bytes)", Safe, Execute(Usdc, Payment(5)), EffectKind.Transfer),
+        (
+            "6a761202",
+            "execTransaction(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,bytes)",
+            Safe,
+            Execute(Usdc, Payment(5)),
+            EffectKind.Transfer
+        ),
         ("8d80ff0a", "multiSend(bytes)", CallOnly, [CallData.Batch((0, Usdc, 0, Payment(5)))], EffectKind.Transfer),
         ("d4d9bdcd", "approveHash(bytes32)", Safe, [SomeHash], EffectKind.Call),
         ("610b5925", "enableModule(address)", Safe, [Bob], EffectKind.Ownership),
@@ -72,13 +119,24 @@ internal static class EthereumSamples
 
     /// <summary>A call of a Safe's transaction.</summary>
     public static byte[] Executes(string to, byte[] data, int operation = 0, int value = 0, int gasPrice = 0) =>
-        CallData.Of("execTransaction(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,bytes)", Execute(to, data, operation, value, gasPrice));
+        CallData.Of(
+            "execTransaction(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,bytes)",
+            Execute(to, data, operation, value, gasPrice)
+        );
 
-    public static Eip1559Transaction Transaction(string? to, byte[] data, ulong value = 0, ulong chain = 1, ulong gas = 500_000) => new()
-    {
-        ChainId = chain, Nonce = 7, To = to is null ? null : EthereumAddress.Parse(to).Value, Value = value, Data = data, GasLimit = gas,
-        MaxFeePerGas = 30_000_000_000, MaxPriorityFeePerGas = 1_000_000_000,
-    };
+    public static Eip1559Transaction Transaction(string? to, byte[] data, ulong value = 0, ulong chain = 1, ulong gas = 500_000) =>
+        new()
+        {
+            ChainId = chain,
+            Nonce = 7,
+            To = to is null ? null : EthereumAddress.Parse(to).Value,
+            Value = value,
+            Data = data,
+            GasLimit = gas,
+            MaxFeePerGas = 30_000_000_000,
+            MaxPriorityFeePerGas = 1_000_000_000,
+        };
 
-    public static SigningReading Read(string? to, byte[] data, ulong value = 0, ulong chain = 1) => EthereumReading.Of(Transaction(to, data, value, chain), Account, TokenBook.BuiltIn);
+    public static SigningReading Read(string? to, byte[] data, ulong value = 0, ulong chain = 1) =>
+        EthereumReading.Of(Transaction(to, data, value, chain), Account, TokenBook.BuiltIn);
 }

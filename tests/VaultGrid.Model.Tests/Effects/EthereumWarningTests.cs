@@ -23,9 +23,25 @@ public sealed class EthereumWarningTests
     [Fact]
     public void Exchanged_fields_and_units_are_told()
     {
-        var exchanged = new Eip155Transaction { ChainId = 1, Nonce = 0, GasPrice = 21_000, GasLimit = 30_000_000_000, To = EthereumAddress.Parse(Bob).Value, Value = Ether };
+        var exchanged = new Eip155Transaction
+        {
+            ChainId = 1,
+            Nonce = 0,
+            GasPrice = 21_000,
+            GasLimit = 30_000_000_000,
+            To = EthereumAddress.Parse(Bob).Value,
+            Value = Ether,
+        };
         AssertWarns("look exchanged", exchanged);
-        var gwei = new Eip155Transaction { ChainId = 1, Nonce = 0, GasPrice = 30, GasLimit = 21_000, To = EthereumAddress.Parse(Bob).Value, Value = Ether };
+        var gwei = new Eip155Transaction
+        {
+            ChainId = 1,
+            Nonce = 0,
+            GasPrice = 30,
+            GasLimit = 21_000,
+            To = EthereumAddress.Parse(Bob).Value,
+            Value = Ether,
+        };
         AssertWarns("if gwei are meant", gwei);
         AssertWarns("less than a gwei", Transaction(Bob, [], 1, gas: 21_000));
     }
@@ -51,19 +67,31 @@ public sealed class EthereumWarningTests
     [Fact]
     public void More_blobs_than_a_block_takes_are_told()
     {
-        Eip4844Transaction With(int blobs) => new()
-        {
-            ChainId = 1, Nonce = 0, To = EthereumAddress.Parse(Bob).Value, Value = Ether, GasLimit = 21_000, MaxFeePerGas = 30_000_000_000, MaxPriorityFeePerGas = 1, MaxFeePerBlobGas = 1,
-            BlobVersionedHashes = [.. Enumerable.Repeat(new VaultGrid.Crypto.Hash256([1, .. new byte[31]]), blobs)],
-        };
+        Eip4844Transaction With(int blobs) =>
+            new()
+            {
+                ChainId = 1,
+                Nonce = 0,
+                To = EthereumAddress.Parse(Bob).Value,
+                Value = Ether,
+                GasLimit = 21_000,
+                MaxFeePerGas = 30_000_000_000,
+                MaxPriorityFeePerGas = 1,
+                MaxFeePerBlobGas = 1,
+                BlobVersionedHashes = [.. Enumerable.Repeat(new VaultGrid.Crypto.Hash256([1, .. new byte[31]]), blobs)],
+            };
         AssertWarns("more than 6 blobs", With(7));
         AssertQuiet("blobs", With(6));
         Assert.Equal(630_000_000_000_000ul + (6 * 131_072), EthereumReading.Of(With(6), Account, TokenBook.BuiltIn).Fee);
     }
 
     private static void AssertWarns(string what, EthereumTransaction transaction) =>
-        Assert.Contains(EthereumReading.Of(transaction, Account, TokenBook.BuiltIn).Warnings, warning => warning.Contains(what, StringComparison.Ordinal));
+        Assert.Contains(EthereumReading.Of(transaction, Account, TokenBook.BuiltIn).Warnings, warning =>
+            warning.Contains(what, StringComparison.Ordinal)
+        );
 
     private static void AssertQuiet(string what, EthereumTransaction transaction) =>
-        Assert.DoesNotContain(EthereumReading.Of(transaction, Account, TokenBook.BuiltIn).Warnings, warning => warning.Contains(what, StringComparison.Ordinal));
+        Assert.DoesNotContain(EthereumReading.Of(transaction, Account, TokenBook.BuiltIn).Warnings, warning =>
+            warning.Contains(what, StringComparison.Ordinal)
+        );
 }

@@ -26,7 +26,8 @@ public sealed class LookalikeTests
     {
         var warnings = Lookalikes.Of(Treasury.Reading(Treasury.Pay(1, payee), Treasury.Pay(2, payee)), Known).ToList();
         Assert.Equal(isTold ? 1 : 0, warnings.Count);
-        if (isTold) Assert.Contains("'clients'", warnings[0], StringComparison.Ordinal);
+        if (isTold)
+            Assert.Contains("'clients'", warnings[0], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -38,7 +39,11 @@ public sealed class LookalikeTests
         Assert.Equal(rules.Descriptors, KeyPolicy.Parse(policy.ToUtf8()).Value.Rules!.Descriptors);
         Assert.Equal(2, rules.Descriptors.Length);
         var text = System.Text.Encoding.UTF8.GetString(policy.ToUtf8());
-        var exchanged = text.Replace($"{rules.Descriptors[0]}\",\"{rules.Descriptors[1]}", $"{rules.Descriptors[1]}\",\"{rules.Descriptors[0]}", StringComparison.Ordinal);
+        var exchanged = text.Replace(
+            $"{rules.Descriptors[0]}\",\"{rules.Descriptors[1]}",
+            $"{rules.Descriptors[1]}\",\"{rules.Descriptors[0]}",
+            StringComparison.Ordinal
+        );
         Assert.NotEqual(text, exchanged);
         Assert.Equal(RefusalCode.PolicyMalformed, KeyPolicy.Parse(System.Text.Encoding.UTF8.GetBytes(exchanged)).Refusal?.Code);
     }

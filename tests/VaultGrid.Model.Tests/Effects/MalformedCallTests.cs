@@ -7,7 +7,9 @@ using static VaultGrid.Model.Tests.Effects.EthereumSamples;
 
 namespace VaultGrid.Model.Tests.Effects;
 
-/// <summary>Calls that contracts may read in one way and people in another: they are never told as something that can be permitted by its effect.</summary>
+/// <summary>
+/// Calls that contracts may read in one way and people in another: they are never told as something that can be permitted by its effect.
+/// </summary>
 public sealed class MalformedCallTests
 {
     [Fact]
@@ -51,7 +53,9 @@ public sealed class MalformedCallTests
     [Fact]
     public void Functions_of_permit2_and_safe_batches_mean_nothing_elsewhere()
     {
-        foreach (var (_, signature, contract, arguments, _) in Functions.Where(function => function.Contract is Permit2 or CallOnly or Weth))
+        foreach (
+            var (_, signature, contract, arguments, _) in Functions.Where(function => function.Contract is Permit2 or CallOnly or Weth)
+        )
             AssertUnread(Unknown, CallData.Of(signature, arguments), signature, $"{contract} alone");
     }
 
@@ -59,7 +63,8 @@ public sealed class MalformedCallTests
     public void Calls_inside_of_calls_are_read_to_a_depth_and_a_number()
     {
         var nested = Payment(5);
-        for (var depth = 0; depth < 40; depth++) nested = CallData.Of("multicall(bytes[])", [new object[] { nested }]);
+        for (var depth = 0; depth < 40; depth++)
+            nested = CallData.Of("multicall(bytes[])", [new object[] { nested }]);
         Assert.Contains("inside of more than", Assert.Single(Read(Usdc, nested).Effects).Text, StringComparison.Ordinal);
 
         var many = Read(Usdc, CallData.Of("multicall(bytes[])", [Enumerable.Repeat((object)Payment(5), 1000).ToArray()])).Effects;
@@ -79,7 +84,8 @@ public sealed class MalformedCallTests
             for (var round = 0; round < 200; round++)
             {
                 var data = round % 4 == 0 ? [.. good[..4], .. Bytes(random, random.Next(600))] : (byte[])good.Clone();
-                for (var changes = random.Next(4); changes > 0; changes--) data[random.Next(4, data.Length)] = (byte)random.Next(round % 2 == 0 ? 256 : 3);
+                for (var changes = random.Next(4); changes > 0; changes--)
+                    data[random.Next(4, data.Length)] = (byte)random.Next(round % 2 == 0 ? 256 : 3);
                 var reading = Read(contract, data);
                 Assert.True(reading.Effects.Length is > 0 and <= 200, $"{seed}: {Hex.Encode(data)}");
                 Assert.All(reading.Effects, effect => Assert.DoesNotContain(effect.Text, c => c is < ' ' or > '~'));
@@ -100,7 +106,12 @@ public sealed class MalformedCallTests
     private static void AssertUnread(string contract, byte[] data, params string[] what)
     {
         var effect = Assert.Single(Read(contract, data).Effects);
-        Assert.True(effect.Kind == EffectKind.Call && effect.Text.Contains("nobody can say", StringComparison.Ordinal) | effect.Text.Contains("isn't known to do there", StringComparison.Ordinal), $"{string.Join(", ", what)}: {effect.Text}");
+        Assert.True(
+            effect.Kind == EffectKind.Call
+                && effect.Text.Contains("nobody can say", StringComparison.Ordinal)
+                    | effect.Text.Contains("isn't known to do there", StringComparison.Ordinal),
+            $"{string.Join(", ", what)}: {effect.Text}"
+        );
         Assert.Equal((null, UInt256.Zero), (effect.Asset, effect.Amount!.Value));
     }
 }

@@ -15,7 +15,11 @@ public sealed class MultisigTests : IDisposable
     public void Enough_signatures_in_any_order_or_copy_make_the_transaction()
     {
         var psbt = Draft().Return(_wallet, 4, 990_000).Build();
-        var copies = _wallet.Signers.Skip(1).Reverse().Select(signer => psbt.WithSignatures(Read(psbt, signer).Parts.Select(signer.Sign)).Value).ToList();
+        var copies = _wallet
+            .Signers.Skip(1)
+            .Reverse()
+            .Select(signer => psbt.WithSignatures(Read(psbt, signer).Parts.Select(signer.Sign)).Value)
+            .ToList();
         Assert.Contains("isn't signed yet", copies[0].ToTransaction().Refusal?.Detail, StringComparison.Ordinal);
         var whole = copies[0].Joined(copies[1]).Value.ToTransaction().Value;
         Assert.Equal(psbt.Transaction.Id, whole.Id);
@@ -31,9 +35,15 @@ public sealed class MultisigTests : IDisposable
 
         // The same keys, but one of them would be enough; another key in the place of one.
         var loose = MultisigWallet.Create(1, _wallet.Wallet.Keys, isTest: false).Value;
-        var foreign = MultisigWallet.Create(2, [.. _wallet.Wallet.Keys.Take(2), new Cosigner("00000000", _payee.Account.Key)], isTest: false).Value;
+        var foreign = MultisigWallet
+            .Create(2, [.. _wallet.Wallet.Keys.Take(2), new Cosigner("00000000", _payee.Account.Key)], isTest: false)
+            .Value;
         foreach (var other in (MultisigWallet[])[loose, foreign])
-            Assert.Contains("said to return", PsbtReading.Of(Draft().Return(_wallet, 4, 990_000, other).Build(), _wallet.Account(signer)).Refusal?.Detail, StringComparison.Ordinal);
+            Assert.Contains(
+                "said to return",
+                PsbtReading.Of(Draft().Return(_wallet, 4, 990_000, other).Build(), _wallet.Account(signer)).Refusal?.Detail,
+                StringComparison.Ordinal
+            );
     }
 
     [Fact]
@@ -41,10 +51,23 @@ public sealed class MultisigTests : IDisposable
     {
         var text = _wallet.Wallet.ToString();
         Assert.Equal(text, MultisigWallet.Parse(text).Value.ToString());
-        foreach (var changed in (string[])[text.Replace("multi(2", "multi(1", StringComparison.Ordinal), text.Replace("48h", "48'", StringComparison.Ordinal), text[..^9], text + "x", _wallet.Wallet.Of(0), text.Replace("wsh(", "sh(", StringComparison.Ordinal)])
+        foreach (
+            var changed in (string[])
+                [
+                    text.Replace("multi(2", "multi(1", StringComparison.Ordinal),
+                    text.Replace("48h", "48'", StringComparison.Ordinal),
+                    text[..^9],
+                    text + "x",
+                    _wallet.Wallet.Of(0),
+                    text.Replace("wsh(", "sh(", StringComparison.Ordinal),
+                ]
+        )
             Assert.Equal(RefusalCode.InputMalformed, MultisigWallet.Parse(changed).Refusal?.Code);
         Assert.Equal(RefusalCode.InputMalformed, BitcoinAccount.Of(_payee.Account.Path, _payee.Account.Key, _wallet.Wallet).Refusal?.Code);
-        Assert.Equal(RefusalCode.InputMalformed, BitcoinAccount.Of(_payee.Account.Path, _payee.Account.Key, BitcoinAccountType.P2wsh, BitcoinNetwork.Mainnet).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            BitcoinAccount.Of(_payee.Account.Path, _payee.Account.Key, BitcoinAccountType.P2wsh, BitcoinNetwork.Mainnet).Refusal?.Code
+        );
     }
 
     public void Dispose()

@@ -25,7 +25,10 @@ public sealed class PersonalMessageReadingTests
     public void A_text_is_a_message_that_moves_nothing()
     {
         var reading = Read("I own this,\nand that.");
-        Assert.Equal((EffectKind.Message, "says as the owner of the account: I own this,\\nand that."), (reading.Effects[0].Kind, reading.Effects[0].Text));
+        Assert.Equal(
+            (EffectKind.Message, "says as the owner of the account: I own this,\\nand that."),
+            (reading.Effects[0].Kind, reading.Effects[0].Text)
+        );
         Assert.Equal(PersonalMessage.Digest("I own this,\nand that."u8), reading.Parts[0].Digest);
         Assert.Empty(reading.Warnings);
     }
@@ -47,7 +50,8 @@ public sealed class PersonalMessageReadingTests
     [Fact]
     public void Bytes_that_are_no_plain_text_are_unknown()
     {
-        foreach (var message in new[] { "\u202Etxt", "\0", "a\u200Bb", "\u001B[2J" }) Assert.Equal(EffectKind.Call, Read(message).Effects[0].Kind);
+        foreach (var message in new[] { "\u202Etxt", "\0", "a\u200Bb", "\u001B[2J" })
+            Assert.Equal(EffectKind.Call, Read(message).Effects[0].Kind);
         Assert.Equal(EffectKind.Call, PersonalMessageReading.Of([0xC3], Account).Effects[0].Kind);
     }
 
@@ -56,11 +60,22 @@ public sealed class PersonalMessageReadingTests
     {
         var reading = Read(SignIn);
         var effect = Assert.Single(reading.Effects);
-        Assert.Equal((EffectKind.Message, "app.example.com", "eip155:1", Alice), (effect.Kind, effect.Beneficiary, effect.Chain, effect.Source));
+        Assert.Equal(
+            (EffectKind.Message, "app.example.com", "eip155:1", Alice),
+            (effect.Kind, effect.Beneficiary, effect.Chain, effect.Source)
+        );
         Assert.Equal($"signs in to app.example.com as {Alice}, until 2026-10-01T16:25:24Z, and says: Open the treasury.", effect.Text);
         Assert.Empty(reading.Warnings);
-        Assert.Contains("posing", Assert.Single(Read(SignIn.Replace("https://app", "https://bank", StringComparison.Ordinal)).Warnings), StringComparison.Ordinal);
-        Assert.Contains("no end", Assert.Single(Read(SignIn[..SignIn.IndexOf("\nExp", StringComparison.Ordinal)]).Warnings), StringComparison.Ordinal);
+        Assert.Contains(
+            "posing",
+            Assert.Single(Read(SignIn.Replace("https://app", "https://bank", StringComparison.Ordinal)).Warnings),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "no end",
+            Assert.Single(Read(SignIn[..SignIn.IndexOf("\nExp", StringComparison.Ordinal)]).Warnings),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]

@@ -6,7 +6,9 @@ using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Model.Tests.Effects;
 
-/// <summary>Random PSBTs that @scure/btc-signer made (tests/vectors/bitcoin-live.mjs): the signed transactions are, byte for byte, its own.</summary>
+/// <summary>
+/// Random PSBTs that @scure/btc-signer made (tests/vectors/bitcoin-live.mjs): the signed transactions are, byte for byte, its own.
+/// </summary>
 public sealed class PsbtDifferentialTests
 {
     private const int Cases = 100;
@@ -15,8 +17,15 @@ public sealed class PsbtDifferentialTests
     [Fact]
     public async Task Another_library_reads_pays_and_signs_the_same()
     {
-        var label = Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } given ? given : Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
-        var cases = await OtherLibrary.AskAsync("bitcoin-live.mjs", "@scure/btc-signer", [.. Enumerable.Range(0, Cases).Select(place => $"{label}/{place}")], TestContext.Current.CancellationToken);
+        var label = Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } given
+            ? given
+            : Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
+        var cases = await OtherLibrary.AskAsync(
+            "bitcoin-live.mjs",
+            "@scure/btc-signer",
+            [.. Enumerable.Range(0, Cases).Select(place => $"{label}/{place}")],
+            TestContext.Current.CancellationToken
+        );
         foreach (var (place, theirs) in cases.Index())
         {
             string Text(string name) => theirs.GetProperty(name).GetString()!;
@@ -30,8 +39,16 @@ public sealed class PsbtDifferentialTests
             Assert.Equal((Text("id"), theirs.GetProperty("weight").GetInt32()), (transaction.Id.ToString(), transaction.Weight));
 
             Assert.Equal(Text("fee"), reading.Fee.ToString());
-            var payments = theirs.GetProperty("payments").EnumerateArray().Select(payment => (payment.GetProperty("address").GetString(), payment.GetProperty("amount").GetString()));
-            Assert.Equal(payments, reading.Effects.Where(effect => effect.Beneficiary != "self").Select(effect => (effect.Beneficiary, effect.Amount?.ToString())));
+            var payments = theirs
+                .GetProperty("payments")
+                .EnumerateArray()
+                .Select(payment => (payment.GetProperty("address").GetString(), payment.GetProperty("amount").GetString()));
+            Assert.Equal(
+                payments,
+                reading
+                    .Effects.Where(effect => effect.Beneficiary != "self")
+                    .Select(effect => (effect.Beneficiary, effect.Amount?.ToString()))
+            );
         }
     }
 }

@@ -17,7 +17,14 @@ internal sealed class PsbtDraft
     public uint Sequence { get; init; } = 0xFFFF_FFFD;
 
     /// <summary>Adds an input of a wallet with all that signers ask for.</summary>
-    public PsbtDraft Spend(TestWallet wallet, uint index, ulong amount, bool proven = true, bool relative = false, Action<List<(byte[] Key, byte[] Value)>>? change = null)
+    public PsbtDraft Spend(
+        TestWallet wallet,
+        uint index,
+        ulong amount,
+        bool proven = true,
+        bool relative = false,
+        Action<List<(byte[] Key, byte[] Value)>>? change = null
+    )
     {
         var script = wallet.Script(0, index);
         var previous = new BitcoinTransaction
@@ -30,13 +37,23 @@ internal sealed class PsbtDraft
 
     /// <summary>Adds an input that spends an output which is there already.</summary>
     public PsbtDraft Spend(
-        TestWallet wallet, uint index, Outpoint output, ulong amount, BitcoinTransaction? previous = null, bool relative = false, Action<List<(byte[] Key, byte[] Value)>>? change = null)
+        TestWallet wallet,
+        uint index,
+        Outpoint output,
+        ulong amount,
+        BitcoinTransaction? previous = null,
+        bool relative = false,
+        Action<List<(byte[] Key, byte[] Value)>>? change = null
+    )
     {
         var (key, script) = (wallet.Key(0, index), wallet.Script(0, index));
         var fields = new List<(byte[] Key, byte[] Value)> { Origin(wallet, key, 0, index, relative, 0x06, 0x16) };
-        if (previous is not null) fields.Add(([0x00], previous.ToBytes()));
-        if (wallet.Account.Type != BitcoinAccountType.P2pkh) fields.Add(([0x01], [.. Number(amount), (byte)script.Bytes.Length, .. script.Bytes.Span]));
-        if (wallet.Account.Type == BitcoinAccountType.P2shP2wpkh) fields.Add(([0x04], LockingScript.P2wpkh(key).Bytes.ToArray()));
+        if (previous is not null)
+            fields.Add(([0x00], previous.ToBytes()));
+        if (wallet.Account.Type != BitcoinAccountType.P2pkh)
+            fields.Add(([0x01], [.. Number(amount), (byte)script.Bytes.Length, .. script.Bytes.Span]));
+        if (wallet.Account.Type == BitcoinAccountType.P2shP2wpkh)
+            fields.Add(([0x04], LockingScript.P2wpkh(key).Bytes.ToArray()));
         change?.Invoke(fields);
         _inputs.Add((new TransactionInput(output, Sequence), fields));
         return this;
@@ -48,11 +65,19 @@ internal sealed class PsbtDraft
         var code = wallet.Wallet.ScriptAt(0, index).Value.ToArray();
         var previous = new BitcoinTransaction
         {
-            Inputs = [new TransactionInput(new Outpoint(new TransactionId(Hash256.Sha256([(byte)_inputs.Count])), 0))], Outputs = [new TransactionOutput(amount, LockingScript.P2wsh(code).Bytes)],
+            Inputs = [new TransactionInput(new Outpoint(new TransactionId(Hash256.Sha256([(byte)_inputs.Count])), 0))],
+            Outputs = [new TransactionOutput(amount, LockingScript.P2wsh(code).Bytes)],
         };
-        _inputs.Add((
-            new TransactionInput(new Outpoint(previous.Id, 0)),
-            [([0x00], previous.ToBytes()), ([0x05], code), .. wallet.Signers.Select(signer => Origin(signer, signer.Key(0, index), 0, index, relative: false, 0x06, 0x16))]));
+        _inputs.Add(
+            (
+                new TransactionInput(new Outpoint(previous.Id, 0)),
+                [
+                    ([0x00], previous.ToBytes()),
+                    ([0x05], code),
+                    .. wallet.Signers.Select(signer => Origin(signer, signer.Key(0, index), 0, index, relative: false, 0x06, 0x16)),
+                ]
+            )
+        );
         return this;
     }
 
@@ -60,7 +85,12 @@ internal sealed class PsbtDraft
     public PsbtDraft Return(SharedWallet wallet, uint index, ulong amount, MultisigWallet? really = null)
     {
         var script = LockingScript.P2wsh((really ?? wallet.Wallet).ScriptAt(1, index).Value.Span);
-        _outputs.Add((new TransactionOutput(amount, script.Bytes), [.. wallet.Signers.Select(signer => Origin(signer, signer.Key(1, index), 1, index, relative: false, 0x02, 0x07))]));
+        _outputs.Add(
+            (
+                new TransactionOutput(amount, script.Bytes),
+                [.. wallet.Signers.Select(signer => Origin(signer, signer.Key(1, index), 1, index, relative: false, 0x02, 0x07))]
+            )
+        );
         return this;
     }
 
@@ -83,7 +113,15 @@ internal sealed class PsbtDraft
     }
 
     /// <summary>Adds an output that is said to return to a wallet.</summary>
-    public PsbtDraft Return(TestWallet wallet, uint branch, uint index, ulong amount, LockingScript? really = null, PublicKey? key = null, uint? fingerprint = null)
+    public PsbtDraft Return(
+        TestWallet wallet,
+        uint branch,
+        uint index,
+        ulong amount,
+        LockingScript? really = null,
+        PublicKey? key = null,
+        uint? fingerprint = null
+    )
     {
         var origin = Origin(wallet, key ?? wallet.Key(branch, index), branch, index, relative: false, 0x02, 0x07, fingerprint);
         _outputs.Add((new TransactionOutput(amount, (really ?? wallet.Script(branch, index)).Bytes), [origin]));
@@ -108,12 +146,23 @@ internal sealed class PsbtDraft
         }
         else
         {
-            Write(bytes, [([0x02], [2, 0, 0, 0]), ([0x04], [(byte)_inputs.Count]), ([0x05], [(byte)_outputs.Count]), ([0xFB], [2, 0, 0, 0])]);
+            Write(
+                bytes,
+                [([0x02], [2, 0, 0, 0]), ([0x04], [(byte)_inputs.Count]), ([0x05], [(byte)_outputs.Count]), ([0xFB], [2, 0, 0, 0])]
+            );
         }
 
         foreach (var (spends, fields) in _inputs)
         {
-            List<(byte[], byte[])> own = version == 0 ? [] : [([0x0E], spends.Spends.Transaction.Hash.ToArray()), ([0x0F], Number(spends.Spends.Index)), ([0x10], Number(spends.Sequence))];
+            List<(byte[], byte[])> own =
+                version == 0
+                    ? []
+                    :
+                    [
+                        ([0x0E], spends.Spends.Transaction.Hash.ToArray()),
+                        ([0x0F], Number(spends.Spends.Index)),
+                        ([0x10], Number(spends.Sequence)),
+                    ];
             Write(bytes, [.. fields, .. own]);
         }
 
@@ -126,13 +175,24 @@ internal sealed class PsbtDraft
         return [.. bytes];
     }
 
-    private static (byte[] Key, byte[] Value) Origin(TestWallet wallet, PublicKey key, uint branch, uint index, bool relative, byte type, byte taprootType, uint? fingerprint = null)
+    private static (byte[] Key, byte[] Value) Origin(
+        TestWallet wallet,
+        PublicKey key,
+        uint branch,
+        uint index,
+        bool relative,
+        byte type,
+        byte taprootType,
+        uint? fingerprint = null
+    )
     {
         uint[] steps = relative ? [branch, index] : [.. wallet.Account.Path.Steps, branch, index];
         var top = new byte[4];
         BinaryPrimitives.WriteUInt32BigEndian(top, fingerprint ?? (relative ? wallet.Account.Key.Fingerprint : wallet.Fingerprint));
         byte[] value = [.. top, .. steps.SelectMany(Number)];
-        return wallet.Account.Type == BitcoinAccountType.P2tr ? ([taprootType, .. key.ToXOnly().Bytes], [0, .. value]) : ([type, .. key.Compressed], value);
+        return wallet.Account.Type == BitcoinAccountType.P2tr
+            ? ([taprootType, .. key.ToXOnly().Bytes], [0, .. value])
+            : ([type, .. key.Compressed], value);
     }
 
     private static void Write(List<byte> bytes, List<(byte[] Key, byte[] Value)> fields)

@@ -6,10 +6,16 @@ namespace VaultGrid.Model.Tests.Effects;
 /// <summary>A Bitcoin fee bump shrinks change and keeps all else. A cancellation returns everything to where the wallet finds it.</summary>
 public sealed class PsbtReplacementTests : IDisposable
 {
-    private const ulong Coin = 1_000_000, Paid = 700_000, Change = 599_000, Less = 590_000, Ceiling = 600_000;
-    private const uint LockTime = 950_000, ChangeIndex = 30;
+    private const ulong Coin = 1_000_000,
+        Paid = 700_000,
+        Change = 599_000,
+        Less = 590_000,
+        Ceiling = 600_000;
+    private const uint LockTime = 950_000,
+        ChangeIndex = 30;
 
-    private readonly TestWallet _ours = new(1), _theirs = new(2);
+    private readonly TestWallet _ours = new(1),
+        _theirs = new(2);
 
     private LockingScript Alice => _theirs.Script(0, 0);
 
@@ -56,8 +62,10 @@ public sealed class PsbtReplacementTests : IDisposable
         };
 
         var refusal = Check(Payments(Inputs()).Return(_ours, 1, ChangeIndex, Change), next);
-        if (fault is null) Assert.Null(refusal);
-        else Assert.Contains(fault, refusal, StringComparison.Ordinal);
+        if (fault is null)
+            Assert.Null(refusal);
+        else
+            Assert.Contains(fault, refusal, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -71,9 +79,12 @@ public sealed class PsbtReplacementTests : IDisposable
     public void A_replacement_cannot_sign_an_input_that_approvers_took_for_somebody_elses()
     {
         // Both coins lie at one address, so the paths that sign are the same.
-        PsbtDraft Naming(int named) => Bump(new PsbtDraft()
-            .Spend(_ours, 0, Coin, change: fields => fields.RemoveRange(0, named == 0 ? 0 : 1))
-            .Spend(_ours, 0, Coin, change: fields => fields.RemoveRange(0, named == 1 ? 0 : 1)));
+        PsbtDraft Naming(int named) =>
+            Bump(
+                new PsbtDraft()
+                    .Spend(_ours, 0, Coin, change: fields => fields.RemoveRange(0, named == 0 ? 0 : 1))
+                    .Spend(_ours, 0, Coin, change: fields => fields.RemoveRange(0, named == 1 ? 0 : 1))
+            );
         Assert.Null(Check(Naming(0), Naming(0)));
         Assert.Contains("sign an input", Check(Naming(0), Naming(1)), StringComparison.Ordinal);
     }

@@ -10,7 +10,12 @@ internal sealed class SharedWallet : IDisposable
     public SharedWallet(int needed, byte count, uint coin = 0)
     {
         var path = DerivationPath.Parse($"m/48'/{coin}'/0'/2'").Value;
-        Signers = [.. Enumerable.Range(1, count).Select(seed => new TestWallet([.. Enumerable.Repeat((byte)(100 + seed), 32)], path, BitcoinAccountType.P2wpkh))];
+        Signers =
+        [
+            .. Enumerable
+                .Range(1, count)
+                .Select(seed => new TestWallet([.. Enumerable.Repeat((byte)(100 + seed), 32)], path, BitcoinAccountType.P2wpkh)),
+        ];
         var keys = Signers.Select(signer => new Cosigner($"{signer.Fingerprint:x8}/48h/{coin}h/0h/2h", signer.Account.Key));
         Wallet = MultisigWallet.Create(needed, keys, isTest: coin == 1).Value;
     }
@@ -23,6 +28,7 @@ internal sealed class SharedWallet : IDisposable
 
     public void Dispose()
     {
-        foreach (var signer in Signers) signer.Dispose();
+        foreach (var signer in Signers)
+            signer.Dispose();
     }
 }

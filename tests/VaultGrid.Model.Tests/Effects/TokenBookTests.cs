@@ -11,7 +11,8 @@ public sealed class TokenBookTests
     public void Each_token_is_written_as_it_is_read_with_its_checksum()
     {
         Assert.NotEmpty(TokenBook.BuiltIn.All);
-        foreach (var token in TokenBook.BuiltIn.All) Assert.Equal(token.ToString(), Token.Parse(token.ToString()).Value.ToString());
+        foreach (var token in TokenBook.BuiltIn.All)
+            Assert.Equal(token.ToString(), Token.Parse(token.ToString()).Value.ToString());
     }
 
     [Fact]
@@ -22,7 +23,11 @@ public sealed class TokenBookTests
         var book = TokenBook.BuiltIn.With(token);
         Assert.Equal(token, book.Find(1, token.Address));
         Assert.Null(book.Find(10, token.Address));
-        var reading = EthereumReading.Of(EthereumSamples.Transaction(token.Address.ToString(), EthereumSamples.Payment(5)), EthereumSamples.Account, book);
+        var reading = EthereumReading.Of(
+            EthereumSamples.Transaction(token.Address.ToString(), EthereumSamples.Payment(5)),
+            EthereumSamples.Account,
+            book
+        );
         Assert.StartsWith("pays 0.000000000000000005 LINK", reading.Effects[0].Text, StringComparison.Ordinal);
     }
 

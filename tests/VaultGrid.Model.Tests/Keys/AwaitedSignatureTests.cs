@@ -33,8 +33,16 @@ public sealed class AwaitedSignatureTests
     {
         using var material = SecretBytes.Random(32);
         using var key = BlsSecretKey.Generate(material);
-        byte[][] none = [[], new byte[48], [0xc0, .. new byte[47]], RandomNumberGenerator.GetBytes(47)];
-        Assert.All(none, bytes => Assert.False(new AwaitedSignature(SigningAlgorithm.Bls, bytes, Message).Accepts(key.Sign(Message).Compressed)));
+        byte[][] none =
+        [
+            [],
+            new byte[48],
+            [0xc0, .. new byte[47]],
+            RandomNumberGenerator.GetBytes(47),
+        ];
+        Assert.All(none, bytes =>
+            Assert.False(new AwaitedSignature(SigningAlgorithm.Bls, bytes, Message).Accepts(key.Sign(Message).Compressed))
+        );
     }
 
     [Fact]

@@ -3,7 +3,9 @@ using FsCheck.Fluent;
 
 namespace VaultGrid.Model.Tests.Properties;
 
-/// <summary>Checks a property with made-up values; a failure prints the smallest that it found, and the seed that VAULTGRID_SEED brings back.</summary>
+/// <summary>
+/// Checks a property with made-up values; a failure prints the smallest that it found, and the seed that VAULTGRID_SEED brings back.
+/// </summary>
 internal static class PropertyCheck
 {
     public static void Holds<T>(this Gen<T> values, Action<T> property, int tries = 200)
@@ -12,7 +14,8 @@ internal static class PropertyCheck
         var replay = ((ulong)random.NextInt64(), ((ulong)random.NextInt64() << 1) | 1);
         try
         {
-            Prop.ForAll(values.ToArbitrary(), property).Check(Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithMaxTest(tries).WithReplay(replay.Item1, replay.Item2));
+            Prop.ForAll(values.ToArbitrary(), property)
+                .Check(Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithMaxTest(tries).WithReplay(replay.Item1, replay.Item2));
         }
         catch (Exception failure)
         {

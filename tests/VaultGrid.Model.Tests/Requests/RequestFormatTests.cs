@@ -35,7 +35,8 @@ public sealed class RequestFormatTests
         {
             var document = System.Text.Encoding.UTF8.GetBytes($"{{{string.Join(',', members)}}}");
             var watch = System.Diagnostics.Stopwatch.StartNew();
-            for (var i = 0; i < 100; i++) Assert.NotNull(RequestDocument.Parse(document).Refusal);
+            for (var i = 0; i < 100; i++)
+                Assert.NotNull(RequestDocument.Parse(document).Refusal);
             return watch.Elapsed;
         }
     }
@@ -52,7 +53,11 @@ public sealed class RequestFormatTests
     [InlineData("cluster 0", "[\"1\",\"3\"]", "[\"0\",\"3\"]")]
     [InlineData("beside a single cluster", "\"clusters\"", "\"cluster\":\"1\",\"clusters\"")]
     public void Clusters_are_listed_in_one_way(string what, string from, string to) =>
-        Refused(RefusalCode.RequestMalformed, RequestSamples.Json(RequestSamples.All["sign-several-clusters"]).Replace(from, to, StringComparison.Ordinal), what);
+        Refused(
+            RefusalCode.RequestMalformed,
+            RequestSamples.Json(RequestSamples.All["sign-several-clusters"]).Replace(from, to, StringComparison.Ordinal),
+            what
+        );
 
     [Theory]
     [InlineData("create-key", "\"kind\":\"bip32\"", "\"kind\":\"threshold-ecdsa\"")]
@@ -70,10 +75,26 @@ public sealed class RequestFormatTests
     [InlineData("sign-taproot-key", "\"tweak\":\"key\"", "\"tweak\":\"keys\"")]
     [InlineData("sign-schnorr", "\"revocations\"", "\"tweak\":\"none\",\"revocations\"")]
     [InlineData("change-admins", "\"cluster\":\"1\"", "\"clusters\":[\"1\",\"2\"]")]
-    [InlineData("create-key", "\"replaces\":\"none\"", "\"replaces\":\"0x1111111111111111111111111111111111111111111111111111111111111111\"")]
-    [InlineData("create-key-dealt", "\"replaces\":\"none\"", "\"replaces\":\"0x1111111111111111111111111111111111111111111111111111111111111111\"")]
-    [InlineData("create-key-generated", "\"replaces\":\"none\"", "\"replaces\":\"0x1111111111111111111111111111111111111111111111111111111111111111\"")]
-    [InlineData("restore-key", "\"replaces\":\"none\"", "\"replaces\":\"0x1111111111111111111111111111111111111111111111111111111111111111\"")]
+    [InlineData(
+        "create-key",
+        "\"replaces\":\"none\"",
+        "\"replaces\":\"0x1111111111111111111111111111111111111111111111111111111111111111\""
+    )]
+    [InlineData(
+        "create-key-dealt",
+        "\"replaces\":\"none\"",
+        "\"replaces\":\"0x1111111111111111111111111111111111111111111111111111111111111111\""
+    )]
+    [InlineData(
+        "create-key-generated",
+        "\"replaces\":\"none\"",
+        "\"replaces\":\"0x1111111111111111111111111111111111111111111111111111111111111111\""
+    )]
+    [InlineData(
+        "restore-key",
+        "\"replaces\":\"none\"",
+        "\"replaces\":\"0x1111111111111111111111111111111111111111111111111111111111111111\""
+    )]
     [InlineData("retire-node", "\"node\":\"3\"", "\"node\":\"0\"")]
     [InlineData("retire-node", "\"node\":\"3\"", "\"node\":\"4294967296\"")]
     [InlineData("retire-node", "\"node\":\"3\"", "\"node\":\"1x\"")]
@@ -82,7 +103,11 @@ public sealed class RequestFormatTests
     [InlineData("alarm-clear", "\"nodes\":[\"2/1\",\"3/2\"]", "\"nodes\":[\"2/1\",\"2/1\"]")]
     [InlineData("alarm-clear", "\"nodes\":[\"2/1\",\"3/2\"]", "\"nodes\":[\"2/2\",\"2/1\"]")]
     public void A_member_of_another_kind_of_request_is_refused(string name, string from, string to) =>
-        Refused(RefusalCode.RequestMalformed, RequestSamples.Json(RequestSamples.All[name]).Replace(from, to, StringComparison.Ordinal), name);
+        Refused(
+            RefusalCode.RequestMalformed,
+            RequestSamples.Json(RequestSamples.All[name]).Replace(from, to, StringComparison.Ordinal),
+            name
+        );
 
     [Theory]
     [InlineData("a space", " {0}")]
@@ -131,8 +156,10 @@ public sealed class RequestFormatTests
         var sample = RequestSamples.Json(RequestSamples.All[name]);
         for (var (at, inText) = (0, false); at <= sample.Length; at++)
         {
-            if (!inText) Refused(RefusalCode.RequestMalformed, sample.Insert(at, " "), $"a space at {at}");
-            if (at < sample.Length && sample[at] == '"' && (at == 0 || sample[at - 1] != '\\')) inText = !inText;
+            if (!inText)
+                Refused(RefusalCode.RequestMalformed, sample.Insert(at, " "), $"a space at {at}");
+            if (at < sample.Length && sample[at] == '"' && (at == 0 || sample[at - 1] != '\\'))
+                inText = !inText;
         }
     }
 
@@ -192,8 +219,10 @@ public sealed class RequestFormatTests
         for (var round = 0; round < 20_000; round++)
         {
             var mutated = sample.ToArray();
-            for (var flips = random.Next(1, 4); flips > 0; flips--) mutated[random.Next(mutated.Length)] = (byte)random.Next(256);
-            if (!RequestDocument.Parse(mutated).Is(out var document, out _)) continue;
+            for (var flips = random.Next(1, 4); flips > 0; flips--)
+                mutated[random.Next(mutated.Length)] = (byte)random.Next(256);
+            if (!RequestDocument.Parse(mutated).Is(out var document, out _))
+                continue;
             Assert.Equal(mutated, document.Utf8.ToArray());
             Assert.Equal(mutated, RequestDocument.Of(document.Request).Utf8.ToArray());
         }

@@ -14,7 +14,8 @@ public sealed class RequestIdTests
     [Fact]
     public void Ids_of_later_times_sort_after_those_of_earlier_ones()
     {
-        byte[] high = [.. Enumerable.Repeat((byte)0xff, 16)], low = new byte[16];
+        byte[] high = [.. Enumerable.Repeat((byte)0xff, 16)],
+            low = new byte[16];
         var earlier = RequestId.At(DateTimeOffset.UnixEpoch.AddDays(20_000), high);
         var later = RequestId.At(DateTimeOffset.UnixEpoch.AddDays(20_000).AddMilliseconds(1), low);
         Assert.True(string.CompareOrdinal(earlier.ToString(), later.ToString()) < 0);

@@ -15,7 +15,13 @@ public sealed class GridRightsTests
     [Fact]
     public void Lines_as_people_write_them_make_the_frozen_document()
     {
-        var rights = Create([.. Least, .. Least, " Grant\tsee, Desk  to vaultgrid://client/desk on Customer ACME", "authority ca/cluster/4", "assign cluster 2 to acme max-keys 100"]).Value;
+        var rights = Create([
+            .. Least,
+            .. Least,
+            " Grant\tsee, Desk  to vaultgrid://client/desk on Customer ACME",
+            "authority ca/cluster/4",
+            "assign cluster 2 to acme max-keys 100",
+        ]).Value;
         Assert.Equal(Frozen, Encoding.UTF8.GetString(rights.ToUtf8()));
         Assert.Equal(rights.Hash(), GridRights.Parse(rights.ToUtf8()).Value.Hash());
     }
@@ -28,7 +34,10 @@ public sealed class GridRightsTests
     [InlineData("\"authority ca/cluster/4\"", "\"authority ca/cluster/4\",\"authority ca/cluster/4\"")]
     [InlineData("\"authority ca/cluster/4\"", "\"authority ca/cluster/5\",\"authority ca/cluster/4\"")]
     public void A_document_has_one_spelling(string written, string other) =>
-        Assert.Equal(RefusalCode.InputMalformed, GridRights.Parse(Encoding.UTF8.GetBytes(Frozen.Replace(written, other, StringComparison.Ordinal))).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            GridRights.Parse(Encoding.UTF8.GetBytes(Frozen.Replace(written, other, StringComparison.Ordinal))).Refusal?.Code
+        );
 
     [Theory]
     [InlineData("allow see to client/a on grid", "begins with grant")]
@@ -47,10 +56,21 @@ public sealed class GridRightsTests
     [Fact]
     public void Lines_that_contradict_each_other_or_would_stop_the_grid_make_no_document()
     {
-        Assert.Contains("assigned twice", Create([.. Least, "assign cluster 2 to acme", "assign cluster 2 to nova"]).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "assigned twice",
+            Create([.. Least, "assign cluster 2 to acme", "assign cluster 2 to nova"]).Refusal?.Detail,
+            StringComparison.Ordinal
+        );
         Assert.Contains("one line says", Create([.. Least, "administrators of cluster 2"]).Refusal?.Detail, StringComparison.Ordinal);
-        Assert.Contains("revocation lists", Create([Least[0], "grant all to relay/* on grid", "grant all to client/ops on cluster 1"]).Refusal?.Detail, StringComparison.Ordinal);
-        Assert.Equal(RefusalCode.InputTooLarge, Create([.. Least, .. Enumerable.Range(1, 2000).Select(n => $"grant desk to client/c{n} on cluster {n}")]).Refusal?.Code);
+        Assert.Contains(
+            "revocation lists",
+            Create([Least[0], "grant all to relay/* on grid", "grant all to client/ops on cluster 1"]).Refusal?.Detail,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            RefusalCode.InputTooLarge,
+            Create([.. Least, .. Enumerable.Range(1, 2000).Select(n => $"grant desk to client/c{n} on cluster {n}")]).Refusal?.Code
+        );
     }
 
     [Theory]
@@ -75,11 +95,16 @@ public sealed class GridRightsTests
     [Fact]
     public void A_relay_passes_on_no_more_than_it_has()
     {
-        var rights = Create([.. Least, "grant desk to relay/branch on cluster 2"]).Value.For(Identity("client/ops"), Identity("relay/branch"));
+        var rights = Create([.. Least, "grant desk to relay/branch on cluster 2"])
+            .Value.For(Identity("client/ops"), Identity("relay/branch"));
         Assert.Equal([new ClusterId(2)], rights.Clusters);
         Assert.Null(rights.Check(Right.See, Scope("cluster 2")));
         Assert.EndsWith("see to relay/branch on cluster 1", rights.Check(Right.See, Scope("cluster 1"))?.Detail, StringComparison.Ordinal);
-        Assert.EndsWith("file to client/ops on cluster 2", rights.Check(Right.See | Right.File, Scope("cluster 2"))?.Detail, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "file to client/ops on cluster 2",
+            rights.Check(Right.See | Right.File, Scope("cluster 2"))?.Detail,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -92,9 +117,11 @@ public sealed class GridRightsTests
         Assert.EndsWith("see to relay/* on grid", behind.Check(Right.See, RightsScope.Grid)?.Detail, StringComparison.Ordinal);
     }
 
-    private static Outcome<GridRights> Create(string[] lines) => GridRights.Create(3, lines.Select(line => RightsLine.Understand(line).Value));
+    private static Outcome<GridRights> Create(string[] lines) =>
+        GridRights.Create(3, lines.Select(line => RightsLine.Understand(line).Value));
 
     private static CertificateIdentity Identity(string name) => CertificateIdentity.Parse(CertificateIdentity.Scheme + name).Value;
 
-    private static RightsScope Scope(string text) => ((RightsLine.Grant)RightsLine.Understand($"grant see to client/x on {text}").Value).Scope;
+    private static RightsScope Scope(string text) =>
+        ((RightsLine.Grant)RightsLine.Understand($"grant see to client/x on {text}").Value).Scope;
 }

@@ -43,7 +43,11 @@ public sealed class BootstrapTests
     {
         var bootstrap = Grid.Bootstrap();
         var body = Grid.Body(bootstrap.Body, [0, 1, 2], [0, 1, 2, 3, 4], 3);
-        Refused(RefusalCode.TrustBootstrap, Grid.Sealed(Grid.SignedBy(Trust.Of(body), 0, 1, 2), time: TrustGrid.Now.AddHours(1)), bootstrap);
+        Refused(
+            RefusalCode.TrustBootstrap,
+            Grid.Sealed(Grid.SignedBy(Trust.Of(body), 0, 1, 2), time: TrustGrid.Now.AddHours(1)),
+            bootstrap
+        );
         var approved = Trust.Of(body).With(Grid.Approval(body.Hash, bootstrap.Hash, 1, 0, 1));
         Refused(RefusalCode.TrustQuorum, Grid.Sealed(Grid.SignedBy(approved, 0, 1), time: TrustGrid.Now.AddHours(1)), bootstrap);
     }
@@ -62,12 +66,16 @@ public sealed class BootstrapTests
     {
         var trust = Trust.Of(Grid.Body(null, [0, 1, 2], [], 0));
         Refused(RefusalCode.RequestCluster, Grid.Sealed(trust.With(Grid.Approval(trust.Hash, null, 2, 0, 1))), null);
-        Refused(RefusalCode.RequestExpired, Grid.Sealed(trust.With(Grid.Approval(trust.Hash, null, 1, 0, 1)), time: TrustGrid.Now.AddDays(3)), null);
+        Refused(
+            RefusalCode.RequestExpired,
+            Grid.Sealed(trust.With(Grid.Approval(trust.Hash, null, 1, 0, 1)), time: TrustGrid.Now.AddDays(3)),
+            null
+        );
     }
 
     [Fact]
-    public void A_chain_begins_with_a_Bootstrap_Trust_or_never_has_one() => Assert.Equal(
-        RefusalCode.TrustBootstrap, TrustBody.Create(Grid.First().Body, TrustGrid.Id, [Grid.Hsm(0)], [], 0).Refusal?.Code);
+    public void A_chain_begins_with_a_Bootstrap_Trust_or_never_has_one() =>
+        Assert.Equal(RefusalCode.TrustBootstrap, TrustBody.Create(Grid.First().Body, TrustGrid.Id, [Grid.Hsm(0)], [], 0).Refusal?.Code);
 
     [Fact]
     public void Under_one_root_there_is_one_Bootstrap_Trust()
@@ -83,10 +91,17 @@ public sealed class BootstrapTests
     public void It_serves_the_operators_own_signing_keys_alone()
     {
         var chain = TrustChain.Begin(Grid.Bootstrap(), Grid.Bootstrap().Hash, Grid.Verifier).Value;
-        Assert.Null(DomainRules.CheckCreate(Grid.NewKeys(chain, MasterKeyKind.EcdsaP256, "vaultgrid://operator/1"), chain, Grid.Self(0)).Refusal);
-        Assert.Equal(RefusalCode.TrustBootstrap, DomainRules.CheckCreate(Grid.NewKeys(chain, MasterKeyKind.EcdsaP256), chain, Grid.Self(0)).Refusal?.Code);
-        Assert.Equal(RefusalCode.TrustBootstrap, DomainRules.CheckCreate(
-            Grid.NewKeys(chain, MasterKeyKind.Aes256, "vaultgrid://operator/1"), chain, Grid.Self(0)).Refusal?.Code);
+        Assert.Null(
+            DomainRules.CheckCreate(Grid.NewKeys(chain, MasterKeyKind.EcdsaP256, "vaultgrid://operator/1"), chain, Grid.Self(0)).Refusal
+        );
+        Assert.Equal(
+            RefusalCode.TrustBootstrap,
+            DomainRules.CheckCreate(Grid.NewKeys(chain, MasterKeyKind.EcdsaP256), chain, Grid.Self(0)).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.TrustBootstrap,
+            DomainRules.CheckCreate(Grid.NewKeys(chain, MasterKeyKind.Aes256, "vaultgrid://operator/1"), chain, Grid.Self(0)).Refusal?.Code
+        );
     }
 
     [Fact]

@@ -11,8 +11,10 @@ public sealed class DocumentFormTests
     private static readonly CertificateCache Certificates = new();
     private static readonly Trust Sample = Grid.Second(Grid.First());
     private static readonly Trust Bootstrap = Grid.Bootstrap();
-    private static readonly Domain OfDomain = Grid.SealedDomain(Bootstrap, Grid.NewKeys(
-        TrustChain.Begin(Bootstrap, Bootstrap.Hash, Grid.Verifier).Value, MasterKeyKind.EcdsaP256, "vaultgrid://operator/1"));
+    private static readonly Domain OfDomain = Grid.SealedDomain(
+        Bootstrap,
+        Grid.NewKeys(TrustChain.Begin(Bootstrap, Bootstrap.Hash, Grid.Verifier).Value, MasterKeyKind.EcdsaP256, "vaultgrid://operator/1")
+    );
 
     public static TheoryData<string> Names => ["trust", "bootstrap", "domain", "keys", "retirement"];
 
@@ -27,7 +29,8 @@ public sealed class DocumentFormTests
     public void Every_truncation_and_anything_behind_is_refused(string name)
     {
         var (good, again) = Document(name);
-        for (var length = 0; length < good.Length; length += 1 + (length / 50)) Assert.NotNull(again(good[..length]).Refusal);
+        for (var length = 0; length < good.Length; length += 1 + (length / 50))
+            Assert.NotNull(again(good[..length]).Refusal);
         Assert.NotNull(again([.. good, 0]).Refusal);
     }
 
@@ -40,7 +43,8 @@ public sealed class DocumentFormTests
         for (var round = 0; round < 3_000; round++)
         {
             var bytes = good.ToArray();
-            for (var flips = random.Next(1, 4); flips > 0; flips--) bytes[random.Next(bytes.Length)] = (byte)random.Next(256);
+            for (var flips = random.Next(1, 4); flips > 0; flips--)
+                bytes[random.Next(bytes.Length)] = (byte)random.Next(256);
             if (random.Next(3) == 0)
             {
                 var at = random.Next(bytes.Length);
@@ -48,18 +52,21 @@ public sealed class DocumentFormTests
                 bytes = random.Next(2) == 0 ? [.. bytes[..at], .. bytes[(at + length)..]] : [.. bytes[..(at + length)], .. bytes[at..]];
             }
 
-            if (again(bytes).Is(out var written, out _)) Assert.Equal(bytes, written);
+            if (again(bytes).Is(out var written, out _))
+                Assert.Equal(bytes, written);
         }
     }
 
     [Fact]
     public void A_hundred_HSMs_fit()
     {
-        var hsms = Enumerable.Range(1, 100).Select(i =>
-        {
-            using var wrapKey = WrapKey.Generate(WrapKeyKind.P256);
-            return TrustGrid.Hsm(TrustGrid.Device(Grid.Grid.ClusterOne, $"1/{i}"), wrapKey.Public);
-        });
+        var hsms = Enumerable
+            .Range(1, 100)
+            .Select(i =>
+            {
+                using var wrapKey = WrapKey.Generate(WrapKeyKind.P256);
+                return TrustGrid.Hsm(TrustGrid.Device(Grid.Grid.ClusterOne, $"1/{i}"), wrapKey.Public);
+            });
         var body = TrustBody.Create(null, TrustGrid.Id, hsms, Grid.Operators.Select(o => o.Parsed), 3).Value;
         var trust = Trust.Parse(Grid.SignedBy(Trust.Of(body), 0, 1, 2).ToBytes(), Certificates).Value;
         Assert.Equal(100, trust.Body.Hsms.Length);
@@ -75,16 +82,22 @@ public sealed class DocumentFormTests
         Assert.Equal("abcd"u8.ToArray(), DocumentFile.Read("trust", [.. file, (byte)'\n']).Value);
         Assert.Equal(RefusalCode.InputMalformed, DocumentFile.Read("domain", file).Refusal?.Code);
         foreach (var other in new[] { "YWJjZA=", "YWJjZB==", "YWJj ZA==", "YWJjZA==\\n", "YWJ-ZA==", "YW==JjZA" })
-            Assert.Equal(RefusalCode.InputMalformed, DocumentFile.Read("trust", Encoding.ASCII.GetBytes($$"""{"document":"{{other}}","kind":"trust","v":1}""")).Refusal?.Code);
+            Assert.Equal(
+                RefusalCode.InputMalformed,
+                DocumentFile.Read("trust", Encoding.ASCII.GetBytes($$"""{"document":"{{other}}","kind":"trust","v":1}""")).Refusal?.Code
+            );
         Assert.Equal(RefusalCode.InputMalformed, DocumentFile.Read("trust", []).Refusal?.Code);
     }
 
-    private static (byte[] Good, Func<byte[], Outcome<byte[]>> Again) Document(string name) => name switch
-    {
-        "trust" => (Sample.ToBytes(), bytes => Trust.Parse(bytes, Certificates).Then<byte[]>(trust => trust.ToBytes())),
-        "bootstrap" => (Bootstrap.ToBytes(), bytes => Trust.Parse(bytes, Certificates).Then<byte[]>(trust => trust.ToBytes())),
-        "domain" => (OfDomain.ToBytes(), bytes => Domain.Parse(bytes, Certificates).Then<byte[]>(domain => domain.ToBytes())),
-        "keys" => (OfDomain.Keys.Bytes.ToArray(), bytes => DomainKeys.Parse(bytes).Then<byte[]>(keys => keys.Bytes.ToArray())),
-        _ => (RetirementTests.Of(Grid, Bootstrap, 1).ToBytes(), bytes => Retirement.Parse(bytes, Certificates).Then<byte[]>(retirement => retirement.ToBytes())),
-    };
+    private static (byte[] Good, Func<byte[], Outcome<byte[]>> Again) Document(string name) =>
+        name switch
+        {
+            "trust" => (Sample.ToBytes(), bytes => Trust.Parse(bytes, Certificates).Then<byte[]>(trust => trust.ToBytes())),
+            "bootstrap" => (Bootstrap.ToBytes(), bytes => Trust.Parse(bytes, Certificates).Then<byte[]>(trust => trust.ToBytes())),
+            "domain" => (OfDomain.ToBytes(), bytes => Domain.Parse(bytes, Certificates).Then<byte[]>(domain => domain.ToBytes())),
+            "keys" => (OfDomain.Keys.Bytes.ToArray(), bytes => DomainKeys.Parse(bytes).Then<byte[]>(keys => keys.Bytes.ToArray())),
+            _ => (RetirementTests.Of(Grid, Bootstrap, 1).ToBytes(), bytes =>
+                Retirement.Parse(bytes, Certificates).Then<byte[]>(retirement => retirement.ToBytes())
+            ),
+        };
 }

@@ -23,15 +23,24 @@ public sealed class HsmKeyTests
         var other = TrustId.FromRandom([.. Enumerable.Range(1, 16).Select(i => (byte)i)]);
         Assert.Equal(RefusalCode.TrustSignature, Check(new HsmKey(other, _grid.Hsm(0))));
         Assert.Equal(RefusalCode.TrustSignature, Check(new HsmKey(TrustGrid.Id, _grid.Hsm(0) with { WrapKey = _grid.WrapKeys[1].Public })));
-        Assert.Equal(RefusalCode.CertificateRole, Check(new HsmKey(TrustGrid.Id, TrustGrid.Hsm(_grid.Operators[0], _grid.WrapKeys[0].Public))));
-        Assert.Equal(RefusalCode.CertificateExpired, new HsmKey(TrustGrid.Id, _grid.Hsm(0)).Check(_grid.Grid.Trusted, TrustGrid.Now.AddYears(20)).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.CertificateRole,
+            Check(new HsmKey(TrustGrid.Id, TrustGrid.Hsm(_grid.Operators[0], _grid.WrapKeys[0].Public)))
+        );
+        Assert.Equal(
+            RefusalCode.CertificateExpired,
+            new HsmKey(TrustGrid.Id, _grid.Hsm(0)).Check(_grid.Grid.Trusted, TrustGrid.Now.AddYears(20)).Refusal?.Code
+        );
     }
 
     [Fact]
     public void Another_version_and_what_is_left_over_are_malformed()
     {
         var bytes = new HsmKey(TrustGrid.Id, _grid.Hsm(0)).ToBytes();
-        Assert.Equal(RefusalCode.TrustMalformed, HsmKey.Parse([(byte)(HsmKey.Version + 1), .. bytes.Skip(1)], new CertificateCache()).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.TrustMalformed,
+            HsmKey.Parse([(byte)(HsmKey.Version + 1), .. bytes.Skip(1)], new CertificateCache()).Refusal?.Code
+        );
         Assert.Equal(RefusalCode.TrustMalformed, HsmKey.Parse([.. bytes, 0], new CertificateCache()).Refusal?.Code);
         Assert.Equal(RefusalCode.TrustMalformed, HsmKey.Parse(bytes.AsSpan(0, bytes.Length - 1), new CertificateCache()).Refusal?.Code);
     }
@@ -48,6 +57,9 @@ public sealed class HsmKeyTests
     public void Ids_have_one_spelling(string? text, bool isOne)
     {
         Assert.Equal((isOne, isOne), (TrustId.TryParse(text, out var trust), DomainId.TryParse(text, out var domain)));
-        Assert.Equal((isOne ? text : default(TrustId).ToString(), isOne ? text : default(DomainId).ToString()), (trust.ToString(), domain.ToString()));
+        Assert.Equal(
+            (isOne ? text : default(TrustId).ToString(), isOne ? text : default(DomainId).ToString()),
+            (trust.ToString(), domain.ToString())
+        );
     }
 }

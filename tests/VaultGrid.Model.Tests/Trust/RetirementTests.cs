@@ -21,8 +21,14 @@ public sealed class RetirementTests
         var retirement = Of(Grid, first, 2);
         var again = Retirement.Parse(retirement.ToBytes(), new CertificateCache()).Value;
         Assert.Null(again.Check(first, Grid.Grid.Trusted).Refusal);
-        Assert.Equal(RefusalCode.TrustSignature, (again with { Trust = Hash256.Of("test", "other"u8) }).Check(first, Grid.Grid.Trusted).Refusal?.Code);
-        Assert.Equal(RefusalCode.TrustStranger, (again with { WrapKey = Grid.WrapKeys[0].Public.Hash }).Check(first, Grid.Grid.Trusted).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.TrustSignature,
+            (again with { Trust = Hash256.Of("test", "other"u8) }).Check(first, Grid.Grid.Trusted).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.TrustStranger,
+            (again with { WrapKey = Grid.WrapKeys[0].Public.Hash }).Check(first, Grid.Grid.Trusted).Refusal?.Code
+        );
         Assert.Equal(RefusalCode.TrustStranger, again.Check(Grid.Second(first), Grid.Grid.Trusted).Refusal?.Code);
         var another = Of(Grid, first, 1).Seal;
         Assert.Equal(RefusalCode.TrustStranger, (again with { Seal = another }).Check(first, Grid.Grid.Trusted).Refusal?.Code);

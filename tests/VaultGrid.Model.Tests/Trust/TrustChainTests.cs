@@ -33,7 +33,10 @@ public sealed class TrustChainTests
         var first = Grid.First();
         var (one, other) = (Grid.Second(first), Rival(first));
         var chain = TrustChain.Verify([first, one], first.Hash, Grid.Verifier).Value;
-        var third = Grid.Sealed(Grid.SignedBy(Trust.Of(Grid.Body(one.Body, [0, 1], [0, 1, 2, 3, 4], 3)), 0, 1, 2), time: TrustGrid.Now.AddHours(2));
+        var third = Grid.Sealed(
+            Grid.SignedBy(Trust.Of(Grid.Body(one.Body, [0, 1], [0, 1, 2, 3, 4], 3)), 0, 1, 2),
+            time: TrustGrid.Now.AddHours(2)
+        );
         chain = chain.With(third, Grid.Verifier).Value;
 
         var forked = chain.With(other, Grid.Verifier).Value;
@@ -54,7 +57,8 @@ public sealed class TrustChainTests
         foreach (var order in new[] { new[] { one, other }, [other, one] })
         {
             var chain = TrustChain.Begin(first, first.Hash, Grid.Verifier).Value;
-            foreach (var trust in order) chain = chain.With(trust, Grid.Verifier).Value;
+            foreach (var trust in order)
+                chain = chain.With(trust, Grid.Verifier).Value;
             Assert.NotNull(chain.Fork);
             Assert.Equal(first.Hash, chain.Newest.Hash);
         }
@@ -65,11 +69,17 @@ public sealed class TrustChainTests
     {
         var first = Grid.First();
         var chain = TrustChain.Verify([first, Grid.Second(first)], first.Hash, Grid.Verifier).Value;
-        var forged = Grid.Sealed(Grid.SignedBy(Trust.Of(Grid.Body(first.Body, [0], [0, 1, 2, 3, 4], 3)), 0, 1), time: TrustGrid.Now.AddHours(1));
+        var forged = Grid.Sealed(
+            Grid.SignedBy(Trust.Of(Grid.Body(first.Body, [0], [0, 1, 2, 3, 4], 3)), 0, 1),
+            time: TrustGrid.Now.AddHours(1)
+        );
         Assert.Equal(RefusalCode.TrustQuorum, chain.With(forged, Grid.Verifier).Refusal?.Code);
         Assert.Null(chain.Fork);
         var elsewhere = Grid.Body(null, [0], [0, 1, 2, 3, 4], 3, TrustId.FromRandom(new byte[16]));
-        Assert.Equal(RefusalCode.TrustChain, chain.With(Grid.Sealed(Grid.SignedBy(Trust.Of(elsewhere), 0, 1, 2)), Grid.Verifier).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.TrustChain,
+            chain.With(Grid.Sealed(Grid.SignedBy(Trust.Of(elsewhere), 0, 1, 2)), Grid.Verifier).Refusal?.Code
+        );
     }
 
     private static Trust Rival(Trust first) =>

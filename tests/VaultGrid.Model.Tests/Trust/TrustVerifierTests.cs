@@ -19,8 +19,7 @@ public sealed class TrustVerifierTests
     }
 
     [Fact]
-    public void A_quorum_short_by_one_is_refused() =>
-        Refused(RefusalCode.TrustQuorum, Grid.Sealed(Grid.SignedBy(Draft(), 0, 1)), null);
+    public void A_quorum_short_by_one_is_refused() => Refused(RefusalCode.TrustQuorum, Grid.Sealed(Grid.SignedBy(Draft(), 0, 1)), null);
 
     [Fact]
     public void The_predecessors_quorum_is_needed_too()
@@ -28,7 +27,15 @@ public sealed class TrustVerifierTests
         // Two of the old operators and two newcomers: enough for the new Trust, one short for the old.
         var first = Grid.First();
         var (six, seven) = (Grid.Operator(6), Grid.Operator(7));
-        var body = TrustBody.Create(first.Body, TrustGrid.Id, [Grid.Hsm(0), Grid.Hsm(1)], [Grid.Operators[0].Parsed, Grid.Operators[1].Parsed, six.Parsed, seven.Parsed], 3).Value;
+        var body = TrustBody
+            .Create(
+                first.Body,
+                TrustGrid.Id,
+                [Grid.Hsm(0), Grid.Hsm(1)],
+                [Grid.Operators[0].Parsed, Grid.Operators[1].Parsed, six.Parsed, seven.Parsed],
+                3
+            )
+            .Value;
         var trust = Grid.SignedBy(Trust.Of(body), 0, 1);
         trust = trust.With(TrustGrid.Signed(six, body.Hash)).Value.With(TrustGrid.Signed(seven, body.Hash)).Value;
         Refused(RefusalCode.TrustQuorum, Grid.Sealed(trust), first);
@@ -68,8 +75,12 @@ public sealed class TrustVerifierTests
     {
         var twin = Grid.Operator(9);
         twin.Key = Grid.Operators[0].Key;
-        Assert.Equal(RefusalCode.TrustDuplicate, TrustBody.Create(
-            null, TrustGrid.Id, [Grid.Hsm(0)], [Grid.Operators[0].Parsed, twin.Parsed, Grid.Operators[1].Parsed], 2).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.TrustDuplicate,
+            TrustBody
+                .Create(null, TrustGrid.Id, [Grid.Hsm(0)], [Grid.Operators[0].Parsed, twin.Parsed, Grid.Operators[1].Parsed], 2)
+                .Refusal?.Code
+        );
         Assert.Equal(RefusalCode.TrustDuplicate, Grid.SignedBy(Draft(), 0, 1).With(TrustGrid.Signed(twin, Draft().Hash)).Refusal?.Code);
     }
 
@@ -93,11 +104,19 @@ public sealed class TrustVerifierTests
 
     [Fact]
     public void A_strangers_signature_refuses_all() =>
-        Refused(RefusalCode.TrustStranger, Grid.Sealed(Grid.SignedBy(Draft(), 0, 1, 2).With(TrustGrid.Signed(Grid.Operator(9), Draft().Hash)).Value), null);
+        Refused(
+            RefusalCode.TrustStranger,
+            Grid.Sealed(Grid.SignedBy(Draft(), 0, 1, 2).With(TrustGrid.Signed(Grid.Operator(9), Draft().Hash)).Value),
+            null
+        );
 
     [Fact]
     public void An_operators_name_with_another_key_is_a_stranger() =>
-        Refused(RefusalCode.TrustStranger, Grid.Sealed(Grid.SignedBy(Draft(), 0, 1).With(TrustGrid.Signed(Grid.Operator(3), Draft().Hash)).Value), null);
+        Refused(
+            RefusalCode.TrustStranger,
+            Grid.Sealed(Grid.SignedBy(Draft(), 0, 1).With(TrustGrid.Signed(Grid.Operator(3), Draft().Hash)).Value),
+            null
+        );
 
     [Fact]
     public void An_operator_who_was_revoked_before_the_seal_does_not_count()
@@ -107,8 +126,14 @@ public sealed class TrustVerifierTests
         var verifier = Grid.VerifierOf(authorities);
         var signed = Grid.SignedBy(Draft(), 0, 1, 2);
         Assert.Null(verifier.Check(Grid.Sealed(signed, time: TrustGrid.Now), null).Refusal);
-        Assert.Equal(RefusalCode.CertificateRevoked, verifier.Check(Grid.Sealed(signed, time: TrustGrid.Now.AddHours(1)), null).Refusal?.Code);
-        Assert.Equal(RefusalCode.CertificateRevoked, verifier.CheckBeforeSeal(signed, null, Grid.Hsms[0].Parsed, TrustGrid.Now.AddHours(3), []).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.CertificateRevoked,
+            verifier.Check(Grid.Sealed(signed, time: TrustGrid.Now.AddHours(1)), null).Refusal?.Code
+        );
+        Assert.Equal(
+            RefusalCode.CertificateRevoked,
+            verifier.CheckBeforeSeal(signed, null, Grid.Hsms[0].Parsed, TrustGrid.Now.AddHours(3), []).Refusal?.Code
+        );
     }
 
     [Fact]
@@ -116,7 +141,9 @@ public sealed class TrustVerifierTests
     {
         using var false1 = WrapKey.Generate(WrapKeyKind.P256);
         var genuine = Grid.Hsm(1);
-        var body = TrustBody.Create(null, TrustGrid.Id, [Grid.Hsm(0), genuine with { WrapKey = false1.Public }], Grid.Operators.Select(o => o.Parsed), 3).Value;
+        var body = TrustBody
+            .Create(null, TrustGrid.Id, [Grid.Hsm(0), genuine with { WrapKey = false1.Public }], Grid.Operators.Select(o => o.Parsed), 3)
+            .Value;
         Refused(RefusalCode.TrustSignature, Grid.Sealed(Grid.SignedBy(Trust.Of(body), 0, 1, 2, 3, 4)), null);
     }
 
@@ -124,7 +151,9 @@ public sealed class TrustVerifierTests
     public void A_wrap_key_of_another_chain_is_refused()
     {
         var elsewhere = TrustId.FromRandom(new byte[16]);
-        var body = TrustBody.Create(null, TrustGrid.Id, [Grid.Hsm(0), Grid.Hsm(1, elsewhere)], Grid.Operators.Select(o => o.Parsed), 3).Value;
+        var body = TrustBody
+            .Create(null, TrustGrid.Id, [Grid.Hsm(0), Grid.Hsm(1, elsewhere)], Grid.Operators.Select(o => o.Parsed), 3)
+            .Value;
         Refused(RefusalCode.TrustSignature, Grid.Sealed(Grid.SignedBy(Trust.Of(body), 0, 1, 2)), null);
     }
 
@@ -146,7 +175,10 @@ public sealed class TrustVerifierTests
         var second = Grid.Second(first);
         Refused(RefusalCode.TrustStranger, Grid.Sealed(second, 3, TrustGrid.Now.AddHours(1)), first);
         Refused(RefusalCode.TrustStranger, Grid.Sealed(second, 2, TrustGrid.Now.AddHours(1)), first);
-        Assert.Equal(RefusalCode.TrustStranger, Grid.Verifier.CheckBeforeSeal(second, first, Grid.Hsms[2].Parsed, TrustGrid.Now.AddHours(1), []).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.TrustStranger,
+            Grid.Verifier.CheckBeforeSeal(second, first, Grid.Hsms[2].Parsed, TrustGrid.Now.AddHours(1), []).Refusal?.Code
+        );
     }
 
     [Fact]
@@ -165,8 +197,16 @@ public sealed class TrustVerifierTests
     {
         var first = Grid.First();
         var retirement = RetirementTests.Of(Grid, first, hsm: 1);
-        Assert.Equal(RefusalCode.TrustRetired, Grid.Verifier.CheckBeforeSeal(
-            Grid.Second(first), first, Grid.Hsms[0].Parsed, TrustGrid.Now.AddHours(1), [retirement]).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.TrustRetired,
+            Grid.Verifier.CheckBeforeSeal(
+                Grid.Second(first),
+                first,
+                Grid.Hsms[0].Parsed,
+                TrustGrid.Now.AddHours(1),
+                [retirement]
+            ).Refusal?.Code
+        );
     }
 
     [Theory]

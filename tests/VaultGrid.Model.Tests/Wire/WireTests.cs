@@ -8,7 +8,15 @@ public sealed class WireTests
     public void What_was_written_reads_back_the_same()
     {
         var time = new DateTimeOffset(2026, 1, 31, 12, 0, 0, TimeSpan.Zero);
-        var bytes = new WireWriter().U8(1).U32(2).U64(3).Time(time).Bytes([4, 5]).Text("grün").List<byte>([6, 7], (to, item) => to.U8(item)).ToArray();
+        var bytes = new WireWriter()
+            .U8(1)
+            .U32(2)
+            .U64(3)
+            .Time(time)
+            .Bytes([4, 5])
+            .Text("grün")
+            .List<byte>([6, 7], (to, item) => to.U8(item))
+            .ToArray();
 
         var reader = new WireReader(bytes);
         Assert.Equal((1, 2u, 3ul, time), (reader.U8(), reader.U32(), reader.U64(), reader.Time()));
@@ -19,8 +27,8 @@ public sealed class WireTests
     }
 
     [Fact]
-    public void Integers_are_big_endian_and_lengths_have_32_bits() => Assert.Equal(
-        [0, 0, 0, 2, 0, 0, 0, 1, 9], new WireWriter().U32(2).Bytes([9]).ToArray());
+    public void Integers_are_big_endian_and_lengths_have_32_bits() =>
+        Assert.Equal([0, 0, 0, 2, 0, 0, 0, 1, 9], new WireWriter().U32(2).Bytes([9]).ToArray());
 
     [Fact]
     public void Every_truncation_is_refused()

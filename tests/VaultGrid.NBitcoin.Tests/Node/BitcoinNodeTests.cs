@@ -7,7 +7,9 @@ using VaultGrid.Testing;
 
 namespace VaultGrid.NBitcoin.Tests;
 
-/// <summary>The last proof: a node's wallet watches an account by its descriptors and makes PSBTs; the node mines what was signed.</summary>
+/// <summary>
+/// The last proof: a node's wallet watches an account by its descriptors and makes PSBTs; the node mines what was signed.
+/// </summary>
 public sealed class BitcoinNodeTests(RegtestNode node) : IClassFixture<RegtestNode>
 {
     private const ulong Coin = BitcoinAmount.SatoshiPerBitcoin;
@@ -35,15 +37,29 @@ public sealed class BitcoinNodeTests(RegtestNode node) : IClassFixture<RegtestNo
         // So much that all three rewards are needed, and some of it returns. (Rewards shrink every 150 blocks.)
         await node.MineAsync(3, wallet.Script(0, 0).Bytes);
         await node.MineAsync(Maturity, payee.Script(0, 1).Bytes);
-        var amount = Math.Round((await node.CallAsync(name, "getbalances")).GetProperty("watchonly").GetProperty("trusted").GetDecimal() * 0.9m, 8);
+        var amount = Math.Round(
+            (await node.CallAsync(name, "getbalances")).GetProperty("watchonly").GetProperty("trusted").GetDecimal() * 0.9m,
+            8
+        );
         var to = (await node.CallAsync("", "deriveaddresses", Text(payee, 0), new JsonArray(0, 0)))[0].GetString()!;
-        var made = await node.CallAsync(name, "walletcreatefundedpsbt", new JsonArray(), new JsonArray(new JsonObject { [to] = amount }), 0, new JsonObject { ["includeWatching"] = true, ["change_type"] = addresses }, true);
+        var made = await node.CallAsync(
+            name,
+            "walletcreatefundedpsbt",
+            new JsonArray(),
+            new JsonArray(new JsonObject { [to] = amount }),
+            0,
+            new JsonObject { ["includeWatching"] = true, ["change_type"] = addresses },
+            true
+        );
 
         var psbt = Psbt.Open(System.Text.Encoding.ASCII.GetBytes(made.GetProperty("psbt").GetString()!)).Value;
         var reading = PsbtReading.Of(psbt, wallet.Account.On(BitcoinNetwork.Regtest)).Value;
         Assert.Equal(3, reading.Parts.Length);
         var effect = Assert.Single(reading.Effects);
-        Assert.Equal(((ulong)(amount * Coin), BitcoinAccountType.P2wpkh.AddressOf(payee.Key(0, 0), BitcoinNetwork.Regtest).ToString()), (Satoshi(effect.Amount!.Value), effect.Beneficiary));
+        Assert.Equal(
+            ((ulong)(amount * Coin), BitcoinAccountType.P2wpkh.AddressOf(payee.Key(0, 0), BitcoinNetwork.Regtest).ToString()),
+            (Satoshi(effect.Amount!.Value), effect.Beneficiary)
+        );
         Assert.Equal((ulong)(made.GetProperty("fee").GetDecimal() * Coin), Satoshi(reading.Fee));
         await MinedAsync(psbt.WithSignatures(reading.Parts.Select(wallet.Sign)).Value.ToTransaction().Value);
     }
@@ -54,14 +70,26 @@ public sealed class BitcoinNodeTests(RegtestNode node) : IClassFixture<RegtestNo
         node.Need();
         using var wallet = new SharedWallet(2, 3, coin: 1);
         await node.CallAsync("", "createwallet", "shared", true, true);
-        var imported = await node.CallAsync("shared", "importmulti", new JsonArray(Watched(wallet.Wallet.Of(0), 0), Watched(wallet.Wallet.Of(1), 1)));
+        var imported = await node.CallAsync(
+            "shared",
+            "importmulti",
+            new JsonArray(Watched(wallet.Wallet.Of(0), 0), Watched(wallet.Wallet.Of(1), 1))
+        );
         Assert.All(imported.EnumerateArray(), result => Assert.True(result.GetProperty("success").GetBoolean(), result.ToString()));
         var script = LockingScript.P2wsh(wallet.Wallet.ScriptAt(0, 3).Value.Span);
         await node.MineAsync(1, script.Bytes);
         await node.MineAsync(Maturity, wallet.Signers[0].Script(0, 0).Bytes);
         var to = (await node.CallAsync("", "deriveaddresses", wallet.Wallet.Of(0), new JsonArray(0, 0)))[0].GetString()!;
         var change = (await node.CallAsync("", "deriveaddresses", wallet.Wallet.Of(1), new JsonArray(0, 0)))[0].GetString()!;
-        var made = await node.CallAsync("shared", "walletcreatefundedpsbt", new JsonArray(), new JsonArray(new JsonObject { [to] = 0.01m }), 0, new JsonObject { ["includeWatching"] = true, ["changeAddress"] = change }, true);
+        var made = await node.CallAsync(
+            "shared",
+            "walletcreatefundedpsbt",
+            new JsonArray(),
+            new JsonArray(new JsonObject { [to] = 0.01m }),
+            0,
+            new JsonObject { ["includeWatching"] = true, ["changeAddress"] = change },
+            true
+        );
 
         var psbt = Psbt.Open(System.Text.Encoding.ASCII.GetBytes(made.GetProperty("psbt").GetString()!)).Value;
         foreach (var signer in wallet.Signers.Take(2))
@@ -98,14 +126,27 @@ public sealed class BitcoinNodeTests(RegtestNode node) : IClassFixture<RegtestNo
     private static ulong Satoshi(UInt256 amount) => amount.TryToUInt64(out var satoshi) ? satoshi : ulong.MaxValue;
 
     private static string Text(TestWallet wallet, uint branch) =>
-        OutputDescriptor.Of(wallet.Account.Type, BitcoinNetwork.Regtest, wallet.Fingerprint, wallet.Account.Path, wallet.Account.Key, branch);
+        OutputDescriptor.Of(
+            wallet.Account.Type,
+            BitcoinNetwork.Regtest,
+            wallet.Fingerprint,
+            wallet.Account.Path,
+            wallet.Account.Key,
+            branch
+        );
 
     private static JsonObject Descriptor(TestWallet wallet, uint branch) => Watched(Text(wallet, branch), branch);
 
-    private static JsonObject Watched(string descriptor, uint branch) => new()
-    {
-        ["desc"] = descriptor, ["timestamp"] = "now", ["range"] = new JsonArray(0, 20), ["watchonly"] = true, ["keypool"] = !descriptor.Contains("multi", StringComparison.Ordinal), ["internal"] = branch == 1,
-    };
+    private static JsonObject Watched(string descriptor, uint branch) =>
+        new()
+        {
+            ["desc"] = descriptor,
+            ["timestamp"] = "now",
+            ["range"] = new JsonArray(0, 20),
+            ["watchonly"] = true,
+            ["keypool"] = !descriptor.Contains("multi", StringComparison.Ordinal),
+            ["internal"] = branch == 1,
+        };
 
     private async Task MinedAsync(BitcoinTransaction transaction)
     {

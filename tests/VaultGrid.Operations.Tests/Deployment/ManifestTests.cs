@@ -14,9 +14,15 @@ public sealed class ManifestTests
     public async Task A_member_that_no_schema_knows_and_a_wrong_type_are_found()
     {
         var folder = Directory.CreateTempSubdirectory("vg-k8s-").FullName;
-        foreach (var file in Directory.GetFiles(Repository.PathOf("k8s", "cluster"))) File.Copy(file, Path.Combine(folder, Path.GetFileName(file)));
+        foreach (var file in Directory.GetFiles(Repository.PathOf("k8s", "cluster")))
+            File.Copy(file, Path.Combine(folder, Path.GetFileName(file)));
         var nodes = Path.Combine(folder, "nodes.yaml");
-        await File.WriteAllTextAsync(nodes, (await File.ReadAllTextAsync(nodes)).Replace("runAsNonRoot:", "runAsNotRoot:", StringComparison.Ordinal).Replace("replicas: 3", "replicas: three", StringComparison.Ordinal));
+        await File.WriteAllTextAsync(
+            nodes,
+            (await File.ReadAllTextAsync(nodes))
+                .Replace("runAsNonRoot:", "runAsNotRoot:", StringComparison.Ordinal)
+                .Replace("replicas: 3", "replicas: three", StringComparison.Ordinal)
+        );
         var (_, problems) = await Manifests.RenderAsync(folder);
         Assert.Contains("runAsNotRoot is no member of V1PodSecurityContext", problems, StringComparison.Ordinal);
         Assert.Contains("replicas must be integer", problems, StringComparison.Ordinal);
@@ -26,7 +32,8 @@ public sealed class ManifestTests
     [Theory, MemberData(nameof(Overlays))]
     public async Task It_is_what_kustomize_makes_of_it(string overlay)
     {
-        if (!Tool.Has("kubectl")) Assert.Skip("kubectl is not there to compare with");
+        if (!Tool.Has("kubectl"))
+            Assert.Skip("kubectl is not there to compare with");
         var (code, output, error) = await Tool.RunAsync("kubectl", ["kustomize", Repository.PathOf("k8s", "overlays", overlay)]);
         Assert.True(code == 0, error);
         var theirs = await Manifests.ParseAsync(output);
@@ -56,8 +63,13 @@ public sealed class ManifestTests
         var objects = await Manifests.OverlayAsync(overlay);
         foreach (var workload in objects.Where(item => Kind(item) is "StatefulSet" or "Deployment"))
         {
-            var named = Pods(workload).SelectMany(pod => pod["volumes"]!.AsArray()).Select(volume => (string?)volume!["configMap"]?["name"]).Single(name => name is not null);
-            var map = objects.Single(item => Kind(item) == "ConfigMap" && Namespace(item) == Namespace(workload) && (string?)item["metadata"]!["name"] == named);
+            var named = Pods(workload)
+                .SelectMany(pod => pod["volumes"]!.AsArray())
+                .Select(volume => (string?)volume!["configMap"]?["name"])
+                .Single(name => name is not null);
+            var map = objects.Single(item =>
+                Kind(item) == "ConfigMap" && Namespace(item) == Namespace(workload) && (string?)item["metadata"]!["name"] == named
+            );
             var settings = JsonNode.Parse((string)Assert.Single(map["data"]!.AsObject()).Value!)!.ToJsonString();
             Assert.Contains("Passfile=/run/secrets/database/pgpass", settings, StringComparison.Ordinal);
             Assert.DoesNotContain("Password=", settings, StringComparison.OrdinalIgnoreCase);
@@ -68,7 +80,9 @@ public sealed class ManifestTests
     public async Task No_pod_has_a_privilege_a_token_or_a_writable_root(string overlay)
     {
         var objects = await Manifests.OverlayAsync(overlay);
-        Assert.All(objects.Where(item => Kind(item) == "ServiceAccount"), account => Assert.False((bool)account["automountServiceAccountToken"]!));
+        Assert.All(objects.Where(item => Kind(item) == "ServiceAccount"), account =>
+            Assert.False((bool)account["automountServiceAccountToken"]!)
+        );
         foreach (var pod in objects.SelectMany(Pods))
         {
             Assert.False((bool)pod["automountServiceAccountToken"]!);
@@ -113,7 +127,10 @@ public sealed class ManifestTests
         Assert.Equal(3, pods.Count);
         Assert.All(pods, pod =>
         {
-            Assert.Equal("vaultgrid/enclave.json", (string?)Container(pod, "enclave")["securityContext"]!["seccompProfile"]!["localhostProfile"]);
+            Assert.Equal(
+                "vaultgrid/enclave.json",
+                (string?)Container(pod, "enclave")["securityContext"]!["seccompProfile"]!["localhostProfile"]
+            );
             var apart = pod["affinity"]!["podAntiAffinity"]!["requiredDuringSchedulingIgnoredDuringExecution"]![0]!;
             Assert.Equal("kubernetes.io/hostname", (string?)apart["topologyKey"]);
         });
@@ -126,9 +143,14 @@ public sealed class ManifestTests
         var objects = await Manifests.OverlayAsync(overlay);
         foreach (var workload in objects.Where(item => Kind(item) is "StatefulSet" or "Deployment"))
         {
-            Assert.All(workload["spec"]!["template"]!["spec"]!["containers"]!.AsArray(), container => Assert.NotNull(container!["startupProbe"]));
-            Assert.Contains(objects, item => Kind(item) == "PodDisruptionBudget" && Namespace(item) == Namespace(workload)
-                && JsonNode.DeepEquals(item["spec"]!["selector"], workload["spec"]!["selector"]));
+            Assert.All(workload["spec"]!["template"]!["spec"]!["containers"]!.AsArray(), container =>
+                Assert.NotNull(container!["startupProbe"])
+            );
+            Assert.Contains(objects, item =>
+                Kind(item) == "PodDisruptionBudget"
+                && Namespace(item) == Namespace(workload)
+                && JsonNode.DeepEquals(item["spec"]!["selector"], workload["spec"]!["selector"])
+            );
         }
     }
 
@@ -143,5 +165,6 @@ public sealed class ManifestTests
 
     private static JsonNode Container(JsonNode pod, string name) => Containers(pod).Single(container => (string?)container["name"] == name);
 
-    private static IEnumerable<string> Mounts(JsonNode container) => container["volumeMounts"]!.AsArray().Select(mount => (string)mount!["name"]!);
+    private static IEnumerable<string> Mounts(JsonNode container) =>
+        container["volumeMounts"]!.AsArray().Select(mount => (string)mount!["name"]!);
 }

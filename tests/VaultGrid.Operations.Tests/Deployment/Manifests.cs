@@ -7,7 +7,9 @@ namespace VaultGrid.Operations.Tests.Deployment;
 internal static class Manifests
 {
     private static readonly string Folder = Repository.PathOf("tests", "kubernetes");
-    private static readonly ConcurrentDictionary<string, Task<(int Code, string Output, string Error)>> Checked = new(StringComparer.Ordinal);
+    private static readonly ConcurrentDictionary<string, Task<(int Code, string Output, string Error)>> Checked = new(
+        StringComparer.Ordinal
+    );
 
     /// <summary>Renders and checks a folder; what doesn't fit is in the second part.</summary>
     public static async Task<(IReadOnlyList<JsonObject> Objects, string Problems)> RenderAsync(string path)
@@ -28,7 +30,8 @@ internal static class Manifests
     {
         var file = Path.GetTempFileName();
         await File.WriteAllTextAsync(file, text);
-        const string Script = "import fs from 'node:fs'; import {parseAllDocuments} from 'yaml'; console.log(JSON.stringify(parseAllDocuments(fs.readFileSync(process.argv[1],'utf8')).map(d=>d.toJS())))";
+        const string Script =
+            "import fs from 'node:fs'; import {parseAllDocuments} from 'yaml'; console.log(JSON.stringify(parseAllDocuments(fs.readFileSync(process.argv[1],'utf8')).map(d=>d.toJS())))";
         var (code, output, error) = await Tool.RunAsync("node", ["--input-type=module", "-e", Script, file], Folder);
         File.Delete(file);
         Assert.True(code == 0, error);

@@ -5,7 +5,13 @@ namespace VaultGrid.Operations.Tests.Deployment;
 /// <summary>Who may reach whom: callers relays, relays the silos' gateway, silos each other; nobody else anything.</summary>
 public sealed class NetworkPolicyTests
 {
-    private const int Rest = 8443, SiloPort = 11111, Gateway = 30000, Metrics = 9464, Database = 5432, Collector = 4318, Names = 53;
+    private const int Rest = 8443,
+        SiloPort = 11111,
+        Gateway = 30000,
+        Metrics = 9464,
+        Database = 5432,
+        Collector = 4318,
+        Names = 53;
 
     [Theory]
     [InlineData("development")]
@@ -13,12 +19,18 @@ public sealed class NetworkPolicyTests
     public async Task Every_namespace_denies_everything_that_it_does_not_allow(string overlay)
     {
         var objects = await Manifests.OverlayAsync(overlay);
-        foreach (var name in objects.Where(item => ManifestTests.Kind(item) == "Namespace").Select(item => (string)item["metadata"]!["name"]!))
+        foreach (
+            var name in objects.Where(item => ManifestTests.Kind(item) == "Namespace").Select(item => (string)item["metadata"]!["name"]!)
+        )
         {
-            Assert.Contains(objects, item => ManifestTests.Kind(item) == "NetworkPolicy" && ManifestTests.Namespace(item) == name
+            Assert.Contains(objects, item =>
+                ManifestTests.Kind(item) == "NetworkPolicy"
+                && ManifestTests.Namespace(item) == name
                 && item["spec"]!["podSelector"]!.AsObject().Count == 0
                 && item["spec"]!["policyTypes"]!.AsArray().Count == 2
-                && item["spec"]!["ingress"] is null && item["spec"]!["egress"] is null);
+                && item["spec"]!["ingress"] is null
+                && item["spec"]!["egress"] is null
+            );
         }
     }
 
@@ -33,9 +45,26 @@ public sealed class NetworkPolicyTests
         Assert.Equal(policies.Count, silos.Count + relays.Count + policies.Count(item => (string?)item["metadata"]!["name"] == "nothing"));
 
         (string, int)[] intoSilos = [("silo", SiloPort), ("silo", Gateway), ("relay", Gateway), ("monitoring", Metrics)];
-        (string, int)[] outOfSilos = [("silo", SiloPort), ("silo", Gateway), ("database", Database), ("chains", 8545), ("chains", 8332), ("monitoring", Collector), ("names", Names), ("names", Names)];
+        (string, int)[] outOfSilos =
+        [
+            ("silo", SiloPort),
+            ("silo", Gateway),
+            ("database", Database),
+            ("chains", 8545),
+            ("chains", 8332),
+            ("monitoring", Collector),
+            ("names", Names),
+            ("names", Names),
+        ];
         (string, int)[] intoRelays = [("anybody", Rest), ("monitoring", Metrics)];
-        (string, int)[] outOfRelays = [("silo", Gateway), ("database", Database), ("monitoring", Collector), ("names", Names), ("names", Names)];
+        (string, int)[] outOfRelays =
+        [
+            ("silo", Gateway),
+            ("database", Database),
+            ("monitoring", Collector),
+            ("names", Names),
+            ("names", Names),
+        ];
         Assert.All(silos, policy => Assert.Equal(intoSilos.Order(), Allowed(policy, "ingress", "from").Order()));
         Assert.All(silos, policy => Assert.Equal(outOfSilos.Order(), Allowed(policy, "egress", "to").Order()));
         Assert.All(relays, policy => Assert.Equal(intoRelays.Order(), Allowed(policy, "ingress", "from").Order()));

@@ -5,11 +5,17 @@ namespace VaultGrid.Operations.Tests.Deployment;
 /// <summary>Runs a tool to its end.</summary>
 internal static class Tool
 {
-    public static async Task<(int Code, string Output, string Error)> RunAsync(string program, IEnumerable<string> arguments, string? folder = null)
+    public static async Task<(int Code, string Output, string Error)> RunAsync(
+        string program,
+        IEnumerable<string> arguments,
+        string? folder = null
+    )
     {
         var start = new ProcessStartInfo(program, arguments)
         {
-            WorkingDirectory = folder ?? Environment.CurrentDirectory, RedirectStandardOutput = true, RedirectStandardError = true,
+            WorkingDirectory = folder ?? Environment.CurrentDirectory,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
         };
         using var process = Process.Start(start) ?? throw new InvalidOperationException($"{program} could not be started");
         var output = process.StandardOutput.ReadToEndAsync();

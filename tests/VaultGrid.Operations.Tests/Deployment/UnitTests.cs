@@ -4,7 +4,8 @@ namespace VaultGrid.Operations.Tests.Deployment;
 public sealed class UnitTests : IDisposable
 {
     // Tenths: what `systemd-analyze security` calls safe is below 2, and .NET's compiler costs a few tenths.
-    private const string MostExposed = "10", MostExposedOfOthers = "20";
+    private const string MostExposed = "10",
+        MostExposedOfOthers = "20";
 
     private readonly string _folder = Directory.CreateTempSubdirectory("vg-units-").FullName;
 
@@ -22,12 +23,19 @@ public sealed class UnitTests : IDisposable
     [InlineData("vaultgrid-relay.service", MostExposedOfOthers)]
     public async Task Systemd_understands_each_setting_and_calls_it_safe(string unit, string threshold)
     {
-        if (!Tool.Has("systemd-analyze")) Assert.Skip("systemd-analyze is not there");
+        if (!Tool.Has("systemd-analyze"))
+            Assert.Skip("systemd-analyze is not there");
         var (_, _, error) = await Tool.RunAsync("systemd-analyze", ["verify", "--man=no", $"./{unit}"], _folder);
-        var complaints = error.Split('\n').Where(line => line.Contains(unit, StringComparison.Ordinal) && !line.Contains("is not executable", StringComparison.Ordinal));
+        var complaints = error
+            .Split('\n')
+            .Where(line => line.Contains(unit, StringComparison.Ordinal) && !line.Contains("is not executable", StringComparison.Ordinal));
         Assert.Empty(complaints);
 
-        var (code, output, _) = await Tool.RunAsync("systemd-analyze", ["security", "--offline=true", $"--threshold={threshold}", $"./{unit}"], _folder);
+        var (code, output, _) = await Tool.RunAsync(
+            "systemd-analyze",
+            ["security", "--offline=true", $"--threshold={threshold}", $"./{unit}"],
+            _folder
+        );
         Assert.True(code == 0, output);
     }
 
@@ -37,10 +45,20 @@ public sealed class UnitTests : IDisposable
         var unit = File.ReadAllLines(Path.Combine(_folder, "vaultgrid-enclave@1-2.service"));
         string[] wanted =
         [
-            "NoNewPrivileges=yes", "PrivateNetwork=yes", "RestrictAddressFamilies=AF_UNIX", "ProtectSystem=strict", "ProtectHome=yes", "CapabilityBoundingSet=",
-            "RestrictNamespaces=yes", "LimitCORE=0", "SystemCallArchitectures=native", "StateDirectoryMode=0700",
+            "NoNewPrivileges=yes",
+            "PrivateNetwork=yes",
+            "RestrictAddressFamilies=AF_UNIX",
+            "ProtectSystem=strict",
+            "ProtectHome=yes",
+            "CapabilityBoundingSet=",
+            "RestrictNamespaces=yes",
+            "LimitCORE=0",
+            "SystemCallArchitectures=native",
+            "StateDirectoryMode=0700",
         ];
         Assert.All(wanted, setting => Assert.Contains(setting, unit));
-        Assert.DoesNotContain(unit, line => line.StartsWith("Environment=", StringComparison.Ordinal) || line.StartsWith("ReadWritePaths=", StringComparison.Ordinal));
+        Assert.DoesNotContain(unit, line =>
+            line.StartsWith("Environment=", StringComparison.Ordinal) || line.StartsWith("ReadWritePaths=", StringComparison.Ordinal)
+        );
     }
 }

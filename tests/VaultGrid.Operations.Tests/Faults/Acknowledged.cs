@@ -25,7 +25,8 @@ internal sealed class Acknowledged
     public void Said(RequestDocument request, byte[]? document, RequestStatus status)
     {
         Requests[request.Request.Id] = (request, document, status);
-        if (status.State == "done" && request.Request is CreateKeyRequest create) Keys[create.KeyId] = status.Key!.Value;
+        if (status.State == "done" && request.Request is CreateKeyRequest create)
+            Keys[create.KeyId] = status.Key!.Value;
         if (status.State == "done" && request.Request is ChangePolicyRequest)
         {
             var policy = KeyPolicy.Parse(document).Value;
@@ -39,6 +40,7 @@ internal sealed class Acknowledged
     /// <summary>Waits until so many answers have come since the beginning.</summary>
     public async Task UntilAsync(int count, CancellationToken cancellationToken)
     {
-        while (_count < count) await _news.Reader.ReadAsync(cancellationToken);
+        while (_count < count)
+            await _news.Reader.ReadAsync(cancellationToken);
     }
 }

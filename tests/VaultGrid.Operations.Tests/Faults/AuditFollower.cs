@@ -3,8 +3,8 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Operations.Tests.Faults;
 
 /// <summary>
-/// Follows every enclave's audit log from where it was left, each entry against its chain and the D key's signatures: an entry that was seen once and is gone or
-/// another one after a fault breaks the chain.
+/// Follows every enclave's audit log from where it was left, each entry against its chain and the D key's signatures: an entry that was
+/// seen once and is gone or another one after a fault breaks the chain.
 /// </summary>
 internal sealed class AuditFollower(LocalVaultGrid grid)
 {
@@ -21,18 +21,20 @@ internal sealed class AuditFollower(LocalVaultGrid grid)
         foreach (var node in grid.Nodes)
         {
             await using var enclave = new EnclaveConnection(node.Socket);
-            while (await ReadOnAsync(node.Id, enclave, cancellationToken))
-            {
-            }
+            while (await ReadOnAsync(node.Id, enclave, cancellationToken)) { }
         }
     }
 
     private async Task<bool> ReadOnAsync(NodeId node, EnclaveConnection enclave, CancellationToken cancellationToken)
     {
-        var part = (await enclave.AskAsync(new AuditEntriesCall(_chains.GetValueOrDefault(node)?.Number + 1 ?? 1), cancellationToken)).Value;
-        var chain = _chains.GetValueOrDefault(node) ?? (_chains[node] = new AuditChain(node, RoleCertificate.Parse(part.Certificate.Span).Value.Key));
+        var part = (
+            await enclave.AskAsync(new AuditEntriesCall(_chains.GetValueOrDefault(node)?.Number + 1 ?? 1), cancellationToken)
+        ).Value;
+        var chain = _chains.GetValueOrDefault(node)
+            ?? (_chains[node] = new AuditChain(node, RoleCertificate.Parse(part.Certificate.Span).Value.Key));
         Assert.True(part.Last >= chain.Number, $"node {node} had {chain.Number} audit entries and has {part.Last}");
-        if (part.Last == chain.Number) return false;
+        if (part.Last == chain.Number)
+            return false;
         foreach (var batch in part.Batches)
         {
             var entries = batch.Follow(chain);

@@ -7,8 +7,8 @@ using VaultGrid.Testing.Postgres;
 namespace VaultGrid.Operations.Tests.Faults;
 
 /// <summary>
-/// Refreshes and resharings without a pause, one holder lying, while enclaves, silos and the database are killed at moments that nobody chose. `make chaos ROUNDS=500` does it for long;
-/// VAULTGRID_CHAOS_SEED repeats a run's order of faults.
+/// Refreshes and resharings without a pause, one holder lying, while enclaves, silos and the database are killed at moments that nobody
+/// chose. `make chaos ROUNDS=500` does it for long; VAULTGRID_CHAOS_SEED repeats a run's order of faults.
 /// </summary>
 public sealed class CeremonyChaosTests(ITestOutputHelper output)
 {
@@ -18,21 +18,38 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
     // Four times as long as these ceremonies wait before they go on without a member.
     private const int LongestOutageMilliseconds = 800;
 
-    // Shuffled and dealt round by round, so that an ordinary run meets each kind. Enclaves have the shares, and are back in a moment; a silo takes seconds.
+    // Shuffled and dealt round by round, so that an ordinary run meets each kind. Enclaves have the shares, and are back in a moment; a
+    // silo takes seconds.
     private static readonly Fault[] Faults =
-        [.. Enumerable.Repeat(Fault.Enclave, 10), .. Enumerable.Repeat(Fault.TwoEnclaves, 6), Fault.Silo, Fault.Silos, Fault.Database, Fault.Everything];
+    [
+        .. Enumerable.Repeat(Fault.Enclave, 10),
+        .. Enumerable.Repeat(Fault.TwoEnclaves, 6),
+        Fault.Silo,
+        Fault.Silos,
+        Fault.Database,
+        Fault.Everything,
+    ];
 
     private static readonly NodeId Liar = NodeId.Parse("1/2");
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
 
-    private enum Fault { Enclave, TwoEnclaves, Silo, Silos, Database, Everything }
+    private enum Fault
+    {
+        Enclave,
+        TwoEnclaves,
+        Silo,
+        Silos,
+        Database,
+        Everything,
+    }
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Whatever_is_killed_while_shares_are_made_anew_every_key_signs_and_every_holder_holds()
     {
-        if (PostgresServer.Programs is null) Assert.Skip("PostgreSQL is not installed");
+        if (PostgresServer.Programs is null)
+            Assert.Skip("PostgreSQL is not installed");
         var rounds = Setting("VAULTGRID_CHAOS_ROUNDS") ?? UsualRounds;
         var seed = Setting("VAULTGRID_CHAOS_SEED") ?? Environment.TickCount;
         output.WriteLine($"seed {seed}, {rounds} rounds");
@@ -41,7 +58,11 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
         await using var database = await PostgresServer.StartAsync(safe: true);
         var options = new LocalGridOptions
         {
-            Nodes = 5, Silos = 2, Database = await database.CreateDatabaseAsync("grid"), StepTimeout = TimeSpan.FromMinutes(2), Between = (node, socket) => node == Liar ? socket + ".d" : socket,
+            Nodes = 5,
+            Silos = 2,
+            Database = await database.CreateDatabaseAsync("grid"),
+            StepTimeout = TimeSpan.FromMinutes(2),
+            Between = (node, socket) => node == Liar ? socket + ".d" : socket,
             Settings = new Dictionary<string, string> { ["VaultGrid:Grains:SharedKeys:CeremonyPatience"] = "00:00:00.200" },
         };
         await using var grid = LocalVaultGrid.Prepare(options, TimeProvider.System);
@@ -59,26 +80,35 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
         var (faults, started) = (Faults.ToArray(), Stopwatch.GetTimestamp());
         for (var round = 0; round < rounds; round++)
         {
-            if (round % faults.Length == 0) random.Shuffle(faults);
+            if (round % faults.Length == 0)
+                random.Shuffle(faults);
             RequestDocument[] requests = [.. keys.Select(key => Next(grid, key, random))];
             var running = requests.Select(request => ExecuteAsync(grid, request)).ToList();
-            for (var questions = random.Next(MostQuestionsBeforeAFault); questions > 0; questions--) _ = await grid.Client.SharedKeys.GetCeremonyAsync(requests[0].Hash, Token);
+            for (var questions = random.Next(MostQuestionsBeforeAFault); questions > 0; questions--)
+                _ = await grid.Client.SharedKeys.GetCeremonyAsync(requests[0].Hash, Token);
             var kind = faults[round % faults.Length];
             await KillAsync(grid, database, kind, random.Next(grid.Nodes.Count), random.Next(grid.Silos.Count));
             await Task.WhenAny(Task.WhenAll(running), Task.Delay(random.Next(LongestOutageMilliseconds), Token));
 
-            if (kind is Fault.Database or Fault.Everything) await database.StartAgainAsync();
+            if (kind is Fault.Database or Fault.Everything)
+                await database.StartAgainAsync();
             await Task.WhenAll(grid.Nodes.Select(node => grid.RestartAsync(node.Id, Token)));
             await grid.StartSiloAsync(Token);
             await Task.WhenAll(running);
             for (var i = 0; i < keys.Length; i++)
             {
-                await UntilAsync($"round {round}: {requests[i].Request.Purpose}", async () => (await ExecuteAsync(grid, requests[i])).Refusal);
+                await UntilAsync($"round {round}: {requests[i].Request.Purpose}", async () =>
+                    (await ExecuteAsync(grid, requests[i])).Refusal
+                );
                 Outcome<VerifiedKey> next = default;
-                await UntilAsync($"round {round}: its version", async () => (next = await grid.SharedKeys.Caller.VerifyAsync(keys[i].Key, Token)).Refusal);
+                await UntilAsync($"round {round}: its version", async () =>
+                    (next = await grid.SharedKeys.Caller.VerifyAsync(keys[i].Key, Token)).Refusal
+                );
                 keys[i] = next.Value;
                 Assert.Equal((uint)round + 2, keys[i].Certified.Version.Number);
-                await UntilAsync($"round {round}: a signature", async () => (await grid.SharedKeys.TrySignAsync(keys[i], "in between"u8.ToArray(), Token)).Refusal);
+                await UntilAsync($"round {round}: a signature", async () =>
+                    (await grid.SharedKeys.TrySignAsync(keys[i], "in between"u8.ToArray(), Token)).Refusal
+                );
             }
 
             output.WriteLine($"round {round}, {kind}: {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s");
@@ -92,7 +122,12 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
             await UntilAsync($"all holders of {key.Birth.KeyId}", async () =>
             {
                 var holders = (await grid.SharedKeys.StatusAsync(key.Key, Token)).Holders;
-                return holders.All(holder => holder.State == "held") ? null : new Refusal(RefusalCode.GridUnavailable, string.Join(", ", holders.Select(holder => $"{holder.Node} {holder.State}")));
+                return holders.All(holder => holder.State == "held")
+                    ? null
+                    : new Refusal(
+                        RefusalCode.GridUnavailable,
+                        string.Join(", ", holders.Select(holder => $"{holder.Node} {holder.State}"))
+                    );
             });
             var silent = key.Certified.Version.Holders.Select(holder => holder.Node).ToHashSet();
             await UntilAsync($"signatures of all holders of {key.Birth.KeyId}", async () =>
@@ -106,7 +141,9 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
     }
 
     private static int? Setting(string name) =>
-        int.TryParse(Environment.GetEnvironmentVariable(name), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) ? value : null;
+        int.TryParse(Environment.GetEnvironmentVariable(name), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value)
+            ? value
+            : null;
 
     // New shares for the same holders, or for four of the five.
     private static RequestDocument Next(LocalVaultGrid grid, VerifiedKey key, Random random)
@@ -116,20 +153,32 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
 #pragma warning restore CA5394
         return without >= grid.Nodes.Count
             ? grid.SharedKeys.RefreshRequest(key)
-            : grid.SharedKeys.ReshareRequest(key, HolderSet.Of(grid.Nodes.Where((_, place) => place != without).Select(node => node.Id), 1).Value);
+            : grid.SharedKeys.ReshareRequest(
+                key,
+                HolderSet.Of(grid.Nodes.Where((_, place) => place != without).Select(node => node.Id), 1).Value
+            );
     }
 
-    private static Task<Outcome<RequestStatus>> ExecuteAsync(LocalVaultGrid grid, RequestDocument request) => grid.Requests.ExecuteAsync(request, null, grid.Requests.Approve(request, 2), Token);
+    private static Task<Outcome<RequestStatus>> ExecuteAsync(LocalVaultGrid grid, RequestDocument request) =>
+        grid.Requests.ExecuteAsync(request, null, grid.Requests.Approve(request, 2), Token);
 
-    private static Task KillAsync(LocalVaultGrid grid, PostgresServer database, Fault kind, int node, int silo) => kind switch
-    {
-        Fault.Enclave => grid.Nodes[node].Process.KillAsync(),
-        Fault.TwoEnclaves => Task.WhenAll(grid.Nodes[node].Process.KillAsync(), grid.Nodes[(node + 1) % grid.Nodes.Count].Process.KillAsync()),
-        Fault.Silo => grid.Silos[silo].KillAsync(),
-        Fault.Silos => Task.WhenAll(grid.Silos.Select(each => each.KillAsync())),
-        Fault.Database => database.CrashAsync(),
-        _ => Task.WhenAll([database.CrashAsync(), .. grid.Silos.Select(each => each.KillAsync()), .. grid.Nodes.Select(each => each.Process.KillAsync())]),
-    };
+    private static Task KillAsync(LocalVaultGrid grid, PostgresServer database, Fault kind, int node, int silo) =>
+        kind switch
+        {
+            Fault.Enclave => grid.Nodes[node].Process.KillAsync(),
+            Fault.TwoEnclaves => Task.WhenAll(
+                grid.Nodes[node].Process.KillAsync(),
+                grid.Nodes[(node + 1) % grid.Nodes.Count].Process.KillAsync()
+            ),
+            Fault.Silo => grid.Silos[silo].KillAsync(),
+            Fault.Silos => Task.WhenAll(grid.Silos.Select(each => each.KillAsync())),
+            Fault.Database => database.CrashAsync(),
+            _ => Task.WhenAll([
+                database.CrashAsync(),
+                .. grid.Silos.Select(each => each.KillAsync()),
+                .. grid.Nodes.Select(each => each.Process.KillAsync()),
+            ]),
+        };
 
     // What may pass is asked for again; anything else is a loss.
     private static async Task UntilAsync(string what, Func<Task<Refusal?>> isMissing)

@@ -4,8 +4,8 @@ using System.Globalization;
 namespace VaultGrid.Operations.Tests.Faults;
 
 /// <summary>
-/// kill -9 of an enclave, of the silo, of several, of everything, at moments that nobody chose, under load. `make chaos ROUNDS=500` does it for long;
-/// VAULTGRID_CHAOS_SEED repeats a run's order of faults.
+/// kill -9 of an enclave, of the silo, of several, of everything, at moments that nobody chose, under load. `make chaos ROUNDS=500` does it
+/// for long; VAULTGRID_CHAOS_SEED repeats a run's order of faults.
 /// </summary>
 public sealed class ChaosTests(ITestOutputHelper output)
 {
@@ -25,7 +25,12 @@ public sealed class ChaosTests(ITestOutputHelper output)
         output.WriteLine($"seed {seed}, {rounds} rounds");
 #pragma warning disable CA5394 // reproducible faults, not a secret
         var random = new Random(seed);
-        await using var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions(), KeyId.Parse("treasury"), TimeProvider.System, Token);
+        await using var grid = await LocalVaultGrid.BringUpAsync(
+            new LocalGridOptions(),
+            KeyId.Parse("treasury"),
+            TimeProvider.System,
+            Token
+        );
         var ledger = KeyId.Parse("ledger");
         _ = await grid.CreateKeyAsync(Cluster, grid.DefaultPolicy(ledger), Token);
         var treasury = (await grid.Client.GetKeyAsync(Cluster, KeyId.Parse("treasury"), Token)).Value;
@@ -37,7 +42,8 @@ public sealed class ChaosTests(ITestOutputHelper output)
         var (kinds, kills, started) = (Enumerable.Range(0, Kinds).ToArray(), 0, Stopwatch.GetTimestamp());
         for (var round = 0; round < rounds; round++)
         {
-            if (round % Kinds == 0) random.Shuffle(kinds);
+            if (round % Kinds == 0)
+                random.Shuffle(kinds);
             var victims = Victims(grid, kinds[round % Kinds], random.Next(grid.Nodes.Count));
             var before = acknowledged.Count;
             using var stop = new CancellationTokenSource();
@@ -52,28 +58,34 @@ public sealed class ChaosTests(ITestOutputHelper output)
             await running;
 
             await Task.WhenAll(grid.Nodes.Select(node => grid.RestartAsync(node.Id, Token)));
-            if (victims.Contains(grid.Silo)) await grid.StartSiloAsync(Token);
+            if (victims.Contains(grid.Silo))
+                await grid.StartSiloAsync(Token);
             await CheckAsync(grid, acknowledged, audit, isChecked);
             await load.RepeatAsync();
         }
 #pragma warning restore CA5394
 
         await CheckAsync(grid, acknowledged, audit, []);
-        output.WriteLine($"{kills} kills in {Stopwatch.GetElapsedTime(started).TotalSeconds:0} s: {acknowledged.Requests.Count} requests, {acknowledged.Keys.Count} keys, policy {acknowledged.Policies.GetValueOrDefault(ledger)}, {audit.Entries} audit entries; none lost");
+        output.WriteLine(
+            $"{kills} kills in {Stopwatch.GetElapsedTime(started).TotalSeconds:0} s: {acknowledged.Requests.Count} requests, {acknowledged.Keys.Count} keys, policy {acknowledged.Policies.GetValueOrDefault(ledger)}, {audit.Entries} audit entries; none lost"
+        );
         Assert.True(acknowledged.Requests.Count >= rounds, "the load did nothing");
     }
 
     private static int? Setting(string name) =>
-        int.TryParse(Environment.GetEnvironmentVariable(name), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) ? value : null;
+        int.TryParse(Environment.GetEnvironmentVariable(name), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value)
+            ? value
+            : null;
 
-    private static List<LocalProcess> Victims(LocalVaultGrid grid, int kind, int node) => kind switch
-    {
-        0 or 1 => [grid.Nodes[node].Process],
-        2 => [grid.Silo],
-        3 => [grid.Silo, grid.Nodes[node].Process],
-        4 => [.. grid.Nodes.Select(each => each.Process)],
-        _ => [grid.Silo, .. grid.Nodes.Select(each => each.Process)],
-    };
+    private static List<LocalProcess> Victims(LocalVaultGrid grid, int kind, int node) =>
+        kind switch
+        {
+            0 or 1 => [grid.Nodes[node].Process],
+            2 => [grid.Silo],
+            3 => [grid.Silo, grid.Nodes[node].Process],
+            4 => [.. grid.Nodes.Select(each => each.Process)],
+            _ => [grid.Silo, .. grid.Nodes.Select(each => each.Process)],
+        };
 
     // What was seen done after a fault is not asked for again after each of the next ones, but once more at the end.
     private static async Task CheckAsync(LocalVaultGrid grid, Acknowledged acknowledged, AuditFollower audit, HashSet<RequestId> isChecked)
@@ -82,14 +94,18 @@ public sealed class ChaosTests(ITestOutputHelper output)
         await audit.ReadOnAsync(Token);
         foreach (var (id, (request, _, known)) in acknowledged.Requests)
         {
-            if (known is null || isChecked.Contains(id)) continue;
-            if (known.State == "done") isChecked.Add(id);
+            if (known is null || isChecked.Contains(id))
+                continue;
+            if (known.State == "done")
+                isChecked.Add(id);
             var now = (await grid.Client.GetRequestAsync(id, Token)).Value;
             Assert.True(now.Approvals >= known.Approvals, $"{id} had {known.Approvals} approvals and has {now.Approvals}");
-            if (known.State != "done") continue;
+            if (known.State != "done")
+                continue;
             Assert.Equal("done", now.State);
             Assert.True(audit.Done.Contains(request.Hash), $"no enclave's audit log knows of {id}, which was acknowledged");
-            if (known.Signature is { } signature) Assert.Equal(signature.Signature.ToArray(), now.Signature!.Signature.ToArray());
+            if (known.Signature is { } signature)
+                Assert.Equal(signature.Signature.ToArray(), now.Signature!.Signature.ToArray());
         }
 
         foreach (var (key, hash) in acknowledged.Keys)

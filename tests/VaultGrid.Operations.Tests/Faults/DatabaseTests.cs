@@ -12,7 +12,8 @@ public sealed class DatabaseTests
     [Fact]
     public async Task Callers_are_told_to_come_back_and_the_silo_goes_on_when_the_database_does()
     {
-        if (PostgresServer.Programs is null) Assert.Skip("PostgreSQL is not installed");
+        if (PostgresServer.Programs is null)
+            Assert.Skip("PostgreSQL is not installed");
         await using var database = await PostgresServer.StartAsync(safe: true);
         var options = new LocalGridOptions { Nodes = 2, Database = await database.CreateDatabaseAsync("grid") };
         await using var grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, Token);
@@ -24,9 +25,17 @@ public sealed class DatabaseTests
         var audit = (await grid.Client.StartKeyAuditAsync(Cluster, new KeyAuditOrder(true), Token)).Value;
         await database.CrashAsync();
         var lost = await SignAsync(grid, key, retries: 0);
-        Assert.True(lost.Outcome.Refusal?.Code.IsRetriable(), lost.Outcome.Refusal?.ToString() ?? "it was stored nowhere, and yet answered");
+        Assert.True(
+            lost.Outcome.Refusal?.Code.IsRetriable(),
+            lost.Outcome.Refusal?.ToString() ?? "it was stored nowhere, and yet answered"
+        );
         Assert.Contains("database", lost.Outcome.Refusal!.Detail, StringComparison.Ordinal);
-        using (var client = grid.NewClient(retries: 0)) Assert.Contains("database", (await client.GetSessionAsync(before.Request.Hash, Token)).Refusal!.Detail, StringComparison.Ordinal);
+        using (var client = grid.NewClient(retries: 0))
+            Assert.Contains(
+                "database",
+                (await client.GetSessionAsync(before.Request.Hash, Token)).Refusal!.Detail,
+                StringComparison.Ordinal
+            );
         Assert.True(grid.Silo.IsRunning);
 
         await database.StartAgainAsync();
@@ -45,17 +54,29 @@ public sealed class DatabaseTests
         {
             // Starting gives the audit that runs, where one does: the lost one must not be running for ever.
             var begun = await grid.Client.StartKeyAuditAsync(Cluster, new KeyAuditOrder(true), patience.Token);
-            if (begun.Refusal is null && begun.Value.Started != lost) return begun.Value;
+            if (begun.Refusal is null && begun.Value.Started != lost)
+                return begun.Value;
             await Task.Delay(TimeSpan.FromMilliseconds(100), patience.Token);
         }
     }
 
-    private static async Task<(RequestDocument Request, Outcome<RequestStatus> Outcome)> SignAsync(LocalVaultGrid grid, KeyStatus key, int retries = 2)
+    private static async Task<(RequestDocument Request, Outcome<RequestStatus> Outcome)> SignAsync(
+        LocalVaultGrid grid,
+        KeyStatus key,
+        int retries = 2
+    )
     {
         using var client = grid.NewClient(retries);
         var request = grid.Requests.Sign(
-            key, DerivationPath.Parse("m/84'/0'/0'/0/0").Value, new SigningSubject.Digest(Hash256.Sha256(Guid.CreateVersion7().ToByteArray())), "a payment");
-        var approvals = grid.Requests.Approve(request, 2).Select(approval => new RequestApproval(approval.Certificate, approval.Signature)).ToList();
+            key,
+            DerivationPath.Parse("m/84'/0'/0'/0/0").Value,
+            new SigningSubject.Digest(Hash256.Sha256(Guid.CreateVersion7().ToByteArray())),
+            "a payment"
+        );
+        var approvals = grid
+            .Requests.Approve(request, 2)
+            .Select(approval => new RequestApproval(approval.Certificate, approval.Signature))
+            .ToList();
         return (request, await client.ExecuteApprovedAsync(new RequestSubmission(request.Utf8), approvals, Token));
     }
 }

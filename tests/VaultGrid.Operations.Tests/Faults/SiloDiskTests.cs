@@ -17,7 +17,10 @@ public sealed class SiloDiskTests
         // A small file system of its own: what fills it harms nobody else.
         var state = Path.Combine(grid.Directory, "silo", "state");
         Directory.CreateDirectory(state, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        if (!Environment.IsPrivilegedProcess || (await Tool.RunAsync("mount", ["-t", "tmpfs", "-o", "size=16m,mode=0700", "tmpfs", state])).Code != 0)
+        if (
+            !Environment.IsPrivilegedProcess
+            || (await Tool.RunAsync("mount", ["-t", "tmpfs", "-o", "size=16m,mode=0700", "tmpfs", state])).Code != 0
+        )
             Assert.Skip("needs root and the right to mount a small tmpfs");
         try
         {
@@ -59,8 +62,12 @@ public sealed class SiloDiskTests
 
         // What is already there for the write-ahead log may take some requests more.
         var told = await SignAsync();
-        for (var more = 0; told.Outcome.Refusal is null && more < 10_000; more++) told = await SignAsync();
-        Assert.True(told.Outcome.Refusal?.Code.IsRetriable(), told.Outcome.Refusal?.ToString() ?? "it was stored nowhere, and yet answered");
+        for (var more = 0; told.Outcome.Refusal is null && more < 10_000; more++)
+            told = await SignAsync();
+        Assert.True(
+            told.Outcome.Refusal?.Code.IsRetriable(),
+            told.Outcome.Refusal?.ToString() ?? "it was stored nowhere, and yet answered"
+        );
         Assert.True(grid.Silo.IsRunning);
 
         File.Delete(ballast);
@@ -71,8 +78,15 @@ public sealed class SiloDiskTests
         async Task<(RequestDocument Request, Outcome<RequestStatus> Outcome)> SignAsync()
         {
             var request = grid.Requests.Sign(
-                key, DerivationPath.Parse("m/84'/0'/0'/0/0").Value, new SigningSubject.Digest(Hash256.Sha256(Guid.CreateVersion7().ToByteArray())), "a payment");
-            var approvals = grid.Requests.Approve(request, 2).Select(approval => new RequestApproval(approval.Certificate, approval.Signature)).ToList();
+                key,
+                DerivationPath.Parse("m/84'/0'/0'/0/0").Value,
+                new SigningSubject.Digest(Hash256.Sha256(Guid.CreateVersion7().ToByteArray())),
+                "a payment"
+            );
+            var approvals = grid
+                .Requests.Approve(request, 2)
+                .Select(approval => new RequestApproval(approval.Certificate, approval.Signature))
+                .ToList();
             return (request, await client.ExecuteApprovedAsync(new RequestSubmission(request.Utf8), approvals, Token));
         }
     }

@@ -11,9 +11,19 @@ public sealed class SiloProcessTests
     [Fact]
     public async Task A_silo_takes_the_time_that_its_last_call_needs_to_stop()
     {
-        await using var grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Nodes = 1 }, KeyId.Parse("treasury"), TimeProvider.System, Token);
+        await using var grid = await LocalVaultGrid.BringUpAsync(
+            new LocalGridOptions { Nodes = 1 },
+            KeyId.Parse("treasury"),
+            TimeProvider.System,
+            Token
+        );
         var key = (await grid.Client.GetKeyAsync(new ClusterId(1), KeyId.Parse("treasury"), Token)).Value;
-        var request = grid.Requests.Sign(key, DerivationPath.Parse("m/84'/0'/0'/0/0").Value, new SigningSubject.Digest(Hash256.Sha256("x"u8)), "the last");
+        var request = grid.Requests.Sign(
+            key,
+            DerivationPath.Parse("m/84'/0'/0'/0/0").Value,
+            new SigningSubject.Digest(Hash256.Sha256("x"u8)),
+            "the last"
+        );
         var enclave = grid.Nodes[0].Process;
         enclave.Signal("STOP");
         var signing = grid.Requests.ExecuteAsync(request, null, grid.Requests.Approve(request, 2), Token);
@@ -30,8 +40,14 @@ public sealed class SiloProcessTests
     [Fact]
     public async Task A_setting_that_can_not_be_read_is_named_in_one_line()
     {
-        var options = new LocalGridOptions { Nodes = 1, Settings = new Dictionary<string, string> { ["VaultGrid:Grains:CheckEvery"] = "banana" } };
-        var failed = await Assert.ThrowsAsync<LocalGridException>(() => LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, Token));
+        var options = new LocalGridOptions
+        {
+            Nodes = 1,
+            Settings = new Dictionary<string, string> { ["VaultGrid:Grains:CheckEvery"] = "banana" },
+        };
+        var failed = await Assert.ThrowsAsync<LocalGridException>(() =>
+            LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, Token)
+        );
         Assert.Matches("^silo [^\n]*VaultGrid:Grains:CheckEvery[^\n]*$", failed.Message);
     }
 }

@@ -5,8 +5,8 @@ using VaultGrid.Operations.Tests.Faults;
 namespace VaultGrid.Operations.Tests.Silos;
 
 /// <summary>
-/// Silos that are killed, added and replaced under load: three over PostgreSQL, each with one node's enclave. VAULTGRID_NEXT names the build output of another version,
-/// which silos and relay then become (eng/silos).
+/// Silos that are killed, added and replaced under load: three over PostgreSQL, each with one node's enclave. VAULTGRID_NEXT names the
+/// build output of another version, which silos and relay then become (eng/silos).
 /// </summary>
 public sealed class SiloTests(ITestOutputHelper output)
 {
@@ -24,10 +24,15 @@ public sealed class SiloTests(ITestOutputHelper output)
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     // An ordinary run has one silo killed and one replaced; `make silos` has each.
-    private static int Disturbed => Environment.GetEnvironmentVariable(NextVariable) is null && Environment.GetEnvironmentVariable(AnswersVariable) is null ? 1 : int.MaxValue;
+    private static int Disturbed =>
+        Environment.GetEnvironmentVariable(NextVariable) is null && Environment.GetEnvironmentVariable(AnswersVariable) is null
+            ? 1
+            : int.MaxValue;
 
-    private static int Answers => int.TryParse(
-        Environment.GetEnvironmentVariable(AnswersVariable), NumberStyles.None, CultureInfo.InvariantCulture, out var answers) ? answers : UsualAnswers;
+    private static int Answers =>
+        int.TryParse(Environment.GetEnvironmentVariable(AnswersVariable), NumberStyles.None, CultureInfo.InvariantCulture, out var answers)
+            ? answers
+            : UsualAnswers;
 
     [Fact]
     public async Task Silos_are_killed_added_replaced_and_hang_under_load_and_nothing_acknowledged_is_lost()
@@ -55,7 +60,9 @@ public sealed class SiloTests(ITestOutputHelper output)
     [Fact]
     public async Task More_silos_than_there_can_be_are_refused_in_one_sentence()
     {
-        var refused = Assert.Throws<LocalGridException>(() => LocalVaultGrid.Prepare(new LocalGridOptions { Silos = 10 }, TimeProvider.System));
+        var refused = Assert.Throws<LocalGridException>(() =>
+            LocalVaultGrid.Prepare(new LocalGridOptions { Silos = 10 }, TimeProvider.System)
+        );
         Assert.Contains("1 to 9 silos", refused.Message, StringComparison.Ordinal);
         await using var grid = LocalVaultGrid.Prepare(new LocalGridOptions(), TimeProvider.System);
         await Assert.ThrowsAsync<LocalGridException>(() => grid.AddSiloAsync(Token));
@@ -108,7 +115,8 @@ public sealed class SiloTests(ITestOutputHelper output)
     private static async Task ReplaceAsync(LocalProcess process, string program, string? next)
     {
         Assert.True(await process.StopAsync(Grace), $"{process.Name} did not stop within {Grace.TotalSeconds} s:\n{process.Tail()}");
-        if (next is not null) process.Become(LocalProgram.In(next, program));
+        if (next is not null)
+            process.Become(LocalProgram.In(next, program));
     }
 
     // What was answered is there, the same, and in an enclave's audit log.
@@ -137,7 +145,8 @@ public sealed class SiloTests(ITestOutputHelper output)
             var outcome = await client.GetNodeAsync(node, Token);
             Assert.True(outcome.Refusal?.Code.IsRetriable() ?? true, $"node {node}: {outcome.Refusal}");
             last = outcome.Is(out var status, out var refusal) ? status.Phase : refusal.Code.Name();
-            if (last == phase) return;
+            if (last == phase)
+                return;
             await Task.Delay(TimeSpan.FromMilliseconds(250), Token);
         }
 

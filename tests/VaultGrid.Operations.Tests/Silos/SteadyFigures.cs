@@ -11,11 +11,23 @@ namespace VaultGrid.Operations.Tests.Silos;
 /// <param name="Silence">The longest time without any answer to anybody.</param>
 /// <param name="Slowest">The longest that one caller waited for one signature, all attempts together.</param>
 internal sealed record SteadyFigures(
-    string Event, TimeSpan Elapsed, int Answers, int Repeated, IReadOnlyDictionary<string, int> Refused, TimeSpan Silence, TimeSpan Slowest)
+    string Event,
+    TimeSpan Elapsed,
+    int Answers,
+    int Repeated,
+    IReadOnlyDictionary<string, int> Refused,
+    TimeSpan Silence,
+    TimeSpan Slowest
+)
 {
-    public override string ToString() => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{Event}: {Answers} signatures in {Elapsed.TotalSeconds:0.0} s, nobody served for {Silence.TotalSeconds:0.00} s, slowest {Slowest.TotalSeconds:0.00} s, {Repeated} repeated; refused attempts: {Codes}");
+    public override string ToString() =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Event}: {Answers} signatures in {Elapsed.TotalSeconds:0.0} s, nobody served for {Silence.TotalSeconds:0.00} s, slowest {Slowest.TotalSeconds:0.00} s, {Repeated} repeated; refused attempts: {Codes}"
+        );
 
-    private string Codes => Refused.Count == 0 ? "none" : string.Join(", ", Refused.OrderBy(each => each.Key, StringComparer.Ordinal).Select(each => $"{each.Value} {each.Key}"));
+    private string Codes =>
+        Refused.Count == 0
+            ? "none"
+            : string.Join(", ", Refused.OrderBy(each => each.Key, StringComparer.Ordinal).Select(each => $"{each.Value} {each.Key}"));
 }

@@ -4,8 +4,8 @@ using System.Diagnostics;
 namespace VaultGrid.Operations.Tests.Silos;
 
 /// <summary>
-/// Callers who sign all the time. What is refused in a way that is worth another attempt they ask again, with the same bytes, until it is done; any
-/// other refusal ends the test.
+/// Callers who sign all the time. What is refused in a way that is worth another attempt they ask again, with the same bytes, until it is
+/// done; any other refusal ends the test.
 /// </summary>
 internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers)
 {
@@ -28,11 +28,12 @@ internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers
     public ConcurrentDictionary<RequestId, (Hash256 Request, byte[] Signature)> Acknowledged { get; } = new();
 
     /// <summary>Runs every caller until the token says so; nobody knows what became of the last one.</summary>
-    public Task RunAsync(CancellationToken stop) => Task.WhenAll(Enumerable.Range(0, callers).Select(caller => Task.Run(() => CallAsync(caller, stop), CancellationToken.None)));
+    public Task RunAsync(CancellationToken stop) =>
+        Task.WhenAll(Enumerable.Range(0, callers).Select(caller => Task.Run(() => CallAsync(caller, stop), CancellationToken.None)));
 
     /// <summary>
-    /// Waits until every caller was given a signature that it asked for from now on, and so many were given to all of them; then tells what was seen since the
-    /// figures before.
+    /// Waits until every caller was given a signature that it asked for from now on, and so many were given to all of them; then tells what
+    /// was seen since the figures before.
     /// </summary>
     public async Task<SteadyFigures> ServedAsync(string what, int answers, Task running, CancellationToken cancellationToken)
     {
@@ -43,12 +44,14 @@ internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers
             lock (_gate)
             {
                 _isCounting = Acknowledged.Count - first < answers;
-                if (_served.Min() >= from && !_isCounting) return Take(what);
+                if (_served.Min() >= from && !_isCounting)
+                    return Take(what);
                 news = _news.Task;
             }
 
             // A caller that met a refusal which must not be is heard at once.
-            if (await Task.WhenAny(news, running).WaitAsync(Patience, cancellationToken) == running) await running;
+            if (await Task.WhenAny(news, running).WaitAsync(Patience, cancellationToken) == running)
+                await running;
         }
     }
 
@@ -57,11 +60,20 @@ internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers
         using var client = grid.NewClient(retries: 0);
         while (!stop.IsCancellationRequested)
         {
-            // Without a pause while answers are counted, and so up to each fault; in between that would only take the processors from silos that start.
-            if (!_isCounting) await Task.Delay(2 * Pause, CancellationToken.None);
+            // Without a pause while answers are counted, and so up to each fault; in between that would only take the processors from silos
+            // that start.
+            if (!_isCounting)
+                await Task.Delay(2 * Pause, CancellationToken.None);
             var request = grid.Requests.Sign(
-                key, DerivationPath.Parse("m/84'/0'/0'/0/0").Value, new SigningSubject.Digest(Hash256.Sha256(Guid.CreateVersion7().ToByteArray())), "a payment");
-            var approvals = grid.Requests.Approve(request, 2).Select(approval => new RequestApproval(approval.Certificate, approval.Signature)).ToList();
+                key,
+                DerivationPath.Parse("m/84'/0'/0'/0/0").Value,
+                new SigningSubject.Digest(Hash256.Sha256(Guid.CreateVersion7().ToByteArray())),
+                "a payment"
+            );
+            var approvals = grid
+                .Requests.Approve(request, 2)
+                .Select(approval => new RequestApproval(approval.Certificate, approval.Signature))
+                .ToList();
             var begun = Stopwatch.GetTimestamp();
             for (var attempt = 1; ; attempt++)
             {
@@ -73,9 +85,13 @@ internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers
                     break;
                 }
 
-                Assert.True(refusal is { } told && told.Code.IsRetriable(), $"a caller was told {refusal?.ToString() ?? status?.State}, at attempt {attempt}");
+                Assert.True(
+                    refusal is { } told && told.Code.IsRetriable(),
+                    $"a caller was told {refusal?.ToString() ?? status?.State}, at attempt {attempt}"
+                );
                 Refused(refusal!.Code.Name());
-                if (stop.IsCancellationRequested) return;
+                if (stop.IsCancellationRequested)
+                    return;
                 await Task.Delay(Pause, CancellationToken.None);
             }
         }
@@ -88,7 +104,8 @@ internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers
             var now = Stopwatch.GetTimestamp();
             _served[caller] = begun;
             _answers++;
-            if (attempts > 1) _repeated++;
+            if (attempts > 1)
+                _repeated++;
             _silence = Longest(_silence, _last, now);
             _slowest = Longest(_slowest, begun, now);
             _last = now;
@@ -99,12 +116,21 @@ internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers
 
     private void Refused(string code)
     {
-        lock (_gate) _refused[code] = _refused.GetValueOrDefault(code) + 1;
+        lock (_gate)
+            _refused[code] = _refused.GetValueOrDefault(code) + 1;
     }
 
     private SteadyFigures Take(string what)
     {
-        var figures = new SteadyFigures(what, Stopwatch.GetElapsedTime(_began), _answers, _repeated, new Dictionary<string, int>(_refused), _silence, _slowest);
+        var figures = new SteadyFigures(
+            what,
+            Stopwatch.GetElapsedTime(_began),
+            _answers,
+            _repeated,
+            new Dictionary<string, int>(_refused),
+            _silence,
+            _slowest
+        );
         (_began, _answers, _repeated, _silence, _slowest) = (Stopwatch.GetTimestamp(), 0, 0, TimeSpan.Zero, TimeSpan.Zero);
         _refused.Clear();
         return figures;

@@ -28,19 +28,32 @@ internal sealed class Collector : IAsyncDisposable
     {
         get
         {
-            lock (_spans) return [.. _bodies];
+            lock (_spans)
+                return [.. _bodies];
         }
     }
 
     /// <summary>Waits until the spans of a trace hold what is looked for.</summary>
-    public Task<IReadOnlyList<Span>> TraceAsync(string trace, Func<IReadOnlyList<Span>, bool> isWhole, CancellationToken cancellationToken) => UntilAsync(
-        () => [.. _spans.Where(span => span.Trace == trace)], isWhole,
-        spans => $"the trace is not whole; it has: {string.Join(", ", spans.Select(span => $"{span.Service}: {span.Name}"))}", cancellationToken);
+    public Task<IReadOnlyList<Span>> TraceAsync(
+        string trace,
+        Func<IReadOnlyList<Span>, bool> isWhole,
+        CancellationToken cancellationToken
+    ) =>
+        UntilAsync(
+            () => [.. _spans.Where(span => span.Trace == trace)],
+            isWhole,
+            spans => $"the trace is not whole; it has: {string.Join(", ", spans.Select(span => $"{span.Service}: {span.Name}"))}",
+            cancellationToken
+        );
 
     /// <summary>Waits until a service has told all these metrics.</summary>
-    public Task MetricsAsync(string service, IReadOnlyCollection<string> names, CancellationToken cancellationToken) => UntilAsync<string>(
-        () => [.. names.Where(name => !_metrics.Contains((service, name)))], missing => missing.Count == 0,
-        missing => $"{service} tells nothing of {string.Join(", ", missing)}", cancellationToken);
+    public Task MetricsAsync(string service, IReadOnlyCollection<string> names, CancellationToken cancellationToken) =>
+        UntilAsync<string>(
+            () => [.. names.Where(name => !_metrics.Contains((service, name)))],
+            missing => missing.Count == 0,
+            missing => $"{service} tells nothing of {string.Join(", ", missing)}",
+            cancellationToken
+        );
 
     public async ValueTask DisposeAsync()
     {
@@ -52,7 +65,11 @@ internal sealed class Collector : IAsyncDisposable
     }
 
     private async Task<IReadOnlyList<T>> UntilAsync<T>(
-        Func<IReadOnlyList<T>> look, Func<IReadOnlyList<T>, bool> isEnough, Func<IReadOnlyList<T>, string> complaint, CancellationToken cancellationToken)
+        Func<IReadOnlyList<T>> look,
+        Func<IReadOnlyList<T>, bool> isEnough,
+        Func<IReadOnlyList<T>, string> complaint,
+        CancellationToken cancellationToken
+    )
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         patience.CancelAfter(TimeSpan.FromSeconds(60));
@@ -63,7 +80,8 @@ internal sealed class Collector : IAsyncDisposable
             lock (_spans)
             {
                 found = look();
-                if (isEnough(found)) return found;
+                if (isEnough(found))
+                    return found;
                 next = _news.Task;
             }
 
@@ -103,8 +121,10 @@ internal sealed class Collector : IAsyncDisposable
         lock (_spans)
         {
             _bodies.Add(body);
-            if (path == "/v1/traces") _spans.AddRange(OtlpReader.Spans(body));
-            if (path == "/v1/metrics") _metrics.UnionWith(OtlpReader.Metrics(body));
+            if (path == "/v1/traces")
+                _spans.AddRange(OtlpReader.Spans(body));
+            if (path == "/v1/metrics")
+                _metrics.UnionWith(OtlpReader.Metrics(body));
             _news.TrySetResult();
             _news = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         }

@@ -14,10 +14,17 @@ public sealed partial class MetricsTests(WatchedGrid watched)
     public async Task Every_metric_that_the_dashboard_names_exists()
     {
         var there = Names(await FetchAsync());
-        using var dashboard = JsonDocument.Parse(await File.ReadAllBytesAsync(Repository.PathOf("silo-config", "grafana", "vaultgrid.json"), Token));
-        var expressions = dashboard.RootElement.GetProperty("panels").EnumerateArray()
-            .SelectMany(panel => panel.GetProperty("targets").EnumerateArray().Select(target => target.GetProperty("expr").GetString()!)).ToList();
-        var named = expressions.SelectMany(expression => Metric().Matches(expression).Select(match => match.Value)).ToHashSet(StringComparer.Ordinal);
+        using var dashboard = JsonDocument.Parse(
+            await File.ReadAllBytesAsync(Repository.PathOf("silo-config", "grafana", "vaultgrid.json"), Token)
+        );
+        var expressions = dashboard
+            .RootElement.GetProperty("panels")
+            .EnumerateArray()
+            .SelectMany(panel => panel.GetProperty("targets").EnumerateArray().Select(target => target.GetProperty("expr").GetString()!))
+            .ToList();
+        var named = expressions
+            .SelectMany(expression => Metric().Matches(expression).Select(match => match.Value))
+            .ToHashSet(StringComparer.Ordinal);
         Assert.True(named.Count >= 18, $"the dashboard names only {string.Join(", ", named)}");
         Assert.Empty(named.Except(there));
     }
@@ -35,12 +42,17 @@ public sealed partial class MetricsTests(WatchedGrid watched)
     [Fact]
     public async Task Every_metric_that_was_ever_told_exists()
     {
-        var released = await File.ReadAllLinesAsync(Repository.PathOf("tests", "VaultGrid.Operations.Tests", "Telemetry", "released-metrics.txt"), Token);
+        var released = await File.ReadAllLinesAsync(
+            Repository.PathOf("tests", "VaultGrid.Operations.Tests", "Telemetry", "released-metrics.txt"),
+            Token
+        );
 
         // A connection's duration is told once it has ended.
-        using (var caller = watched.Grid.NewClient(retries: 0)) Assert.Null((await caller.GetGridAsync(Token)).Refusal);
+        using (var caller = watched.Grid.NewClient(retries: 0))
+            Assert.Null((await caller.GetGridAsync(Token)).Refusal);
         HashSet<string> told = [];
-        for (var fetch = 0; fetch < 200 && !told.IsSupersetOf(released); fetch++) told = Names(await FetchAsync());
+        for (var fetch = 0; fetch < 200 && !told.IsSupersetOf(released); fetch++)
+            told = Names(await FetchAsync());
         Assert.Empty(released.Except(told));
     }
 
@@ -61,7 +73,13 @@ public sealed partial class MetricsTests(WatchedGrid watched)
     [Fact]
     public async Task Histograms_count_up_to_their_last_bucket()
     {
-        var lines = (await FetchAsync()).Split('\n').Where(line => line.StartsWith("vaultgrid_enclave_call_duration_seconds", StringComparison.Ordinal) && line.Contains("call=\"Status\"", StringComparison.Ordinal)).ToList();
+        var lines = (await FetchAsync())
+            .Split('\n')
+            .Where(line =>
+                line.StartsWith("vaultgrid_enclave_call_duration_seconds", StringComparison.Ordinal)
+                && line.Contains("call=\"Status\"", StringComparison.Ordinal)
+            )
+            .ToList();
         var buckets = lines.Where(line => line.Contains("_bucket", StringComparison.Ordinal)).Select(Value).ToList();
         Assert.Equal(buckets.Order(), buckets);
         Assert.Contains("le=\"+Inf\"", lines.Last(line => line.Contains("_bucket", StringComparison.Ordinal)), StringComparison.Ordinal);
@@ -77,9 +95,12 @@ public sealed partial class MetricsTests(WatchedGrid watched)
     }
 
     // The labels come in the exporter's order, and there may be more of them.
-    private static void AssertCounted(string text, string metric, params string[] labels) => Assert.Contains(
-        text.Split('\n'),
-        line => line.StartsWith(metric + "{", StringComparison.Ordinal) && labels.All(label => line.Contains(label, StringComparison.Ordinal)) && Value(line) > 0);
+    private static void AssertCounted(string text, string metric, params string[] labels) =>
+        Assert.Contains(text.Split('\n'), line =>
+            line.StartsWith(metric + "{", StringComparison.Ordinal)
+            && labels.All(label => line.Contains(label, StringComparison.Ordinal))
+            && Value(line) > 0
+        );
 
     private static double Value(string line) => double.Parse(line.Split(' ')[^1], System.Globalization.CultureInfo.InvariantCulture);
 

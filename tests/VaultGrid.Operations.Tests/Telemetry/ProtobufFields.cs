@@ -5,10 +5,12 @@ namespace VaultGrid.Operations.Tests.Telemetry;
 /// <summary>The fields of one protocol-buffers message (its encoding specification): enough to read what an exporter sent.</summary>
 internal static class ProtobufFields
 {
-    /// <summary>Every field with its number: the bytes of a length-delimited one, of others their value as eight bytes, little-endian.</summary>
+    /// <summary>
+    /// Every field with its number: the bytes of a length-delimited one, of others their value as eight bytes, little-endian.
+    /// </summary>
     public static IEnumerable<(int Number, ReadOnlyMemory<byte> Value)> Of(ReadOnlyMemory<byte> message)
     {
-        for (var at = 0; at < message.Length;)
+        for (var at = 0; at < message.Length; )
         {
             var tag = Varint(message.Span, ref at);
             var length = (tag & 7) switch
@@ -39,7 +41,8 @@ internal static class ProtobufFields
         {
             var next = from[at++];
             value |= (ulong)(next & 0x7f) << shift;
-            if (next < 0x80) return value;
+            if (next < 0x80)
+                return value;
         }
     }
 }

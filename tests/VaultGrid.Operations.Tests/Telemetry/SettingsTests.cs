@@ -16,10 +16,18 @@ public sealed class SettingsTests
     public async Task It_is_told_in_one_sentence(string setting, string sentence)
     {
         var folder = Directory.CreateTempSubdirectory("vg-settings-");
-        var (code, _, error) = await Tool.RunAsync(LocalProgram.Find(LocalProgram.Silo),
-        [
-            "run", "--set", "VaultGrid:Storage:Kind=sqlite", "--set", $"VaultGrid:Storage:Directory={folder.FullName}", "--set", $"VaultGrid:Telemetry:{setting}",
-        ]);
+        var (code, _, error) = await Tool.RunAsync(
+            LocalProgram.Find(LocalProgram.Silo),
+            [
+                "run",
+                "--set",
+                "VaultGrid:Storage:Kind=sqlite",
+                "--set",
+                $"VaultGrid:Storage:Directory={folder.FullName}",
+                "--set",
+                $"VaultGrid:Telemetry:{setting}",
+            ]
+        );
         Assert.Equal(1, code);
         Assert.StartsWith("vaultgrid-silo: error: ", error, StringComparison.Ordinal);
         Assert.Contains(sentence, error, StringComparison.Ordinal);

@@ -7,7 +7,9 @@ public sealed class SharedWatchedGrid : ICollectionFixture<WatchedGrid>;
 /// <summary>A grid whose silo and relay, each a program of its own, meet in a PostgreSQL.</summary>
 public sealed class WatchedPrograms() : WatchedGrid(new LocalGridOptions { Postgres = true });
 
-/// <summary>A grid of processes that tells everything to a collector and to whoever fetches its metrics; it has signed once and refused once.</summary>
+/// <summary>
+/// A grid of processes that tells everything to a collector and to whoever fetches its metrics; it has signed once and refused once.
+/// </summary>
 public class WatchedGrid : IAsyncLifetime
 {
     public const string Name = "watched grid";
@@ -16,9 +18,7 @@ public class WatchedGrid : IAsyncLifetime
 
     /// <summary>With the relay in the silo.</summary>
     public WatchedGrid()
-        : this(new LocalGridOptions())
-    {
-    }
+        : this(new LocalGridOptions()) { }
 
     protected WatchedGrid(LocalGridOptions options) => _options = options;
 
@@ -32,7 +32,12 @@ public class WatchedGrid : IAsyncLifetime
     {
         Metrics = new Uri($"http://127.0.0.1:{FreePort.Take()}/metrics");
         var options = _options with { Nodes = 2, Collector = Collector.Address, MetricsPort = Metrics.Port };
-        Grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, TestContext.Current.CancellationToken);
+        Grid = await LocalVaultGrid.BringUpAsync(
+            options,
+            KeyId.Parse("treasury"),
+            TimeProvider.System,
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal("done", (await SignAsync(2)).Value.State);
         Assert.Equal(RefusalCode.ApprovalQuorum, (await SignAsync(1)).Refusal?.Code);
     }
@@ -40,7 +45,8 @@ public class WatchedGrid : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
-        if (Grid is not null) await Grid.DisposeAsync();
+        if (Grid is not null)
+            await Grid.DisposeAsync();
         await Collector.DisposeAsync();
     }
 

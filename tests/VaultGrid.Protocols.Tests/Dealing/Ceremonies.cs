@@ -6,9 +6,18 @@ namespace VaultGrid.Protocols.Tests.Dealing;
 internal static class Ceremonies
 {
     public static PrimeGroup Group(string name) =>
-        new[] { PrimeGroup.Secp256k1, PrimeGroup.Ed25519, PrimeGroup.Ristretto255, PrimeGroup.Bls12381G1 }.Single(group => group.Name == name);
+        new[] { PrimeGroup.Secp256k1, PrimeGroup.Ed25519, PrimeGroup.Ristretto255, PrimeGroup.Bls12381G1 }.Single(group =>
+            group.Name == name
+        );
 
-    public static CeremonyRun Generate(PrimeGroup group, int n, int f, Random random, Dictionary<PartyIndex, Cheat>? cheats = null, bool restart = false)
+    public static CeremonyRun Generate(
+        PrimeGroup group,
+        int n,
+        int f,
+        Random random,
+        Dictionary<PartyIndex, Cheat>? cheats = null,
+        bool restart = false
+    )
     {
         var keys = new DeviceKeys(n, f);
         var ceremony = DealingCeremony.Generate(group, Tagged.Hash("test-session", [(byte)random.Next(256)]), keys.Roster);
@@ -41,7 +50,8 @@ internal static class Ceremonies
         foreach (var subset in new[] { shares.Take(signers), shares.TakeLast(signers), shares.Skip(shares.Count / 3).Take(signers) })
         {
             var chosen = subset.ToDictionary();
-            if (chosen.Count < signers) continue;
+            if (chosen.Count < signers)
+                continue;
             Assert.Equal(key.PublicKey, Secret(chosen).TimesGenerator());
         }
     }
@@ -50,7 +60,8 @@ internal static class Ceremonies
     {
         var group = shares.Values.First().Key.Group;
         var sum = group.DecodeSecret(SecretBytes.Take(group.Zero.Bytes.ToArray())).Value;
-        foreach (var (index, share) in shares) sum = sum.Add(share.Secret.Multiply(Lagrange.Coefficient(group, [.. shares.Keys], index)));
+        foreach (var (index, share) in shares)
+            sum = sum.Add(share.Secret.Multiply(Lagrange.Coefficient(group, [.. shares.Keys], index)));
         return sum;
     }
 }

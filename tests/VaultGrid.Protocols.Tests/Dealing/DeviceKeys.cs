@@ -18,7 +18,8 @@ internal sealed class DeviceKeys : IStatementVerifier
 
     public IStatementSigner Of(PartyIndex party) => new Signer(_keys[party]);
 
-    public bool Verify(PartyIndex signer, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) => _keys[signer].PublicKey.Verify(statement, signature);
+    public bool Verify(PartyIndex signer, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>
+        _keys[signer].PublicKey.Verify(statement, signature);
 
     private sealed class Signer(P256SigningKey key) : IStatementSigner
     {

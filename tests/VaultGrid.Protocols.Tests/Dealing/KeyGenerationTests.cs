@@ -12,8 +12,8 @@ public sealed class KeyGenerationTests
         {
             var data = new TheoryData<int, int, Cheat>();
             foreach (var (n, f) in Grid)
-                foreach (var cheat in Enum.GetValues<Cheat>().Except([Cheat.WrongConstant, Cheat.TwoDealings]))
-                    data.Add(n, f, cheat);
+            foreach (var cheat in Enum.GetValues<Cheat>().Except([Cheat.WrongConstant, Cheat.TwoDealings]))
+                data.Add(n, f, cheat);
             return data;
         }
     }
@@ -39,8 +39,12 @@ public sealed class KeyGenerationTests
         var cheaters = Enumerable.Range(1, n).OrderBy(_ => random.Next()).Take(f).ToDictionary(i => new PartyIndex(i), _ => cheat);
         var run = Ceremonies.Generate(PrimeGroup.Secp256k1, n, f, random, cheaters).Run();
 
-        Assert.True(run.Culprits.All(cheaters.ContainsKey), $"an honest party was named: {string.Join(',', run.Culprits)} of {string.Join(',', cheaters.Keys)}, {seed}");
-        if (ThresholdParameters.Of(n, f).Value.SurvivesFaults) Assert.True(run.Aborted is null, $"{run.Aborted} {seed}");
+        Assert.True(
+            run.Culprits.All(cheaters.ContainsKey),
+            $"an honest party was named: {string.Join(',', run.Culprits)} of {string.Join(',', cheaters.Keys)}, {seed}"
+        );
+        if (ThresholdParameters.Of(n, f).Value.SurvivesFaults)
+            Assert.True(run.Aborted is null, $"{run.Aborted} {seed}");
         if (run.Aborted is not null)
         {
             Assert.True(run.Culprits.Count > 0, $"an abort named nobody, {seed}");
@@ -49,9 +53,20 @@ public sealed class KeyGenerationTests
         }
         var honest = run.Shares.Where(pair => !cheaters.ContainsKey(pair.Key)).ToDictionary();
         Ceremonies.AssertOneKey(honest, n - f, seed);
-        if (cheat is Cheat.TwoCommits or Cheat.DealsAnotherPolynomial or Cheat.RaisesTheDegree or Cheat.LowersTheDegree or Cheat.RogueKey or Cheat.DealsGarbage
-            or Cheat.BadShareAndBadOpening)
-            Assert.True(run.Culprits.SequenceEqual(cheaters.Keys.Order()), $"not all cheaters were named: {string.Join(',', run.Culprits)}, {seed}");
+        if (
+            cheat
+            is Cheat.TwoCommits
+                or Cheat.DealsAnotherPolynomial
+                or Cheat.RaisesTheDegree
+                or Cheat.LowersTheDegree
+                or Cheat.RogueKey
+                or Cheat.DealsGarbage
+                or Cheat.BadShareAndBadOpening
+        )
+            Assert.True(
+                run.Culprits.SequenceEqual(cheaters.Keys.Order()),
+                $"not all cheaters were named: {string.Join(',', run.Culprits)}, {seed}"
+            );
     }
 
     [Theory]
@@ -88,7 +103,10 @@ public sealed class KeyGenerationTests
     {
         var run = Ceremonies.Generate(PrimeGroup.Secp256k1, 3, 1, Seeded.New(out _)).Run();
         var key = run.Shares.Values.First().Key;
-        Assert.Equal(new Hash256(System.Security.Cryptography.SHA256.HashData([.. "VaultGrid/v1/chain-code"u8, .. key.Transcript.AsSpan()])), key.ChainCode);
+        Assert.Equal(
+            new Hash256(System.Security.Cryptography.SHA256.HashData([.. "VaultGrid/v1/chain-code"u8, .. key.Transcript.AsSpan()])),
+            key.ChainCode
+        );
     }
 
     [Fact]
@@ -108,7 +126,8 @@ public sealed class KeyGenerationTests
     [InlineData(3, 0)]
     [InlineData(65, 1)]
     [InlineData(int.MaxValue, int.MaxValue)]
-    public void Parameters_out_of_range_are_refused(int n, int f) => Assert.Equal(RefusalCode.InputUnsupported, ThresholdParameters.Of(n, f).Refusal!.Code);
+    public void Parameters_out_of_range_are_refused(int n, int f) =>
+        Assert.Equal(RefusalCode.InputUnsupported, ThresholdParameters.Of(n, f).Refusal!.Code);
 
     [Theory]
     [InlineData(0)]

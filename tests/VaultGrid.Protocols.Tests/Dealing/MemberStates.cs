@@ -3,8 +3,9 @@ using System.Security.Cryptography;
 namespace VaultGrid.Protocols.Tests.Dealing;
 
 /// <summary>
-/// All states that one member of a refresh comes to. What it does in a state is found out once, by a real member that is brought there again; from then on it is looked up, so that every
-/// order in which four members can act costs no more than the few hundred things that each of them can do.
+/// All states that one member of a refresh comes to. What it does in a state is found out once, by a real member that is brought there
+/// again; from then on it is looked up, so that every order in which four members can act costs no more than the few hundred things that
+/// each of them can do.
 /// </summary>
 internal sealed class MemberStates
 {
@@ -26,7 +27,15 @@ internal sealed class MemberStates
     /// <param name="begun">Its state when it had dealt.</param>
     /// <param name="log">Everything that anybody ever said, in any order of events; grows.</param>
     /// <param name="shareOf">This member's share of a dealer.</param>
-    public MemberStates(DealingCeremony ceremony, PartyIndex me, KeyShare old, IStatementSigner signer, SavedState begun, List<Said> log, Func<PartyIndex, SecretBytes> shareOf)
+    public MemberStates(
+        DealingCeremony ceremony,
+        PartyIndex me,
+        KeyShare old,
+        IStatementSigner signer,
+        SavedState begun,
+        List<Said> log,
+        Func<PartyIndex, SecretBytes> shareOf
+    )
     {
         (_ceremony, _me, _old, _signer, _begun, _log, _shareOf) = (ceremony, me, old, signer, begun, log, shareOf);
         using var member = Begin();
@@ -41,7 +50,8 @@ internal sealed class MemberStates
     /// <returns>The state that it is in then.</returns>
     public int Step(int state, Input input)
     {
-        if (_steps.TryGetValue((state, input), out var known)) return known;
+        if (_steps.TryGetValue((state, input), out var known))
+            return known;
         var from = _states[state];
         var member = Rebuild(from);
         Apply(ref member, input);
@@ -56,7 +66,8 @@ internal sealed class MemberStates
     private int NumberOf(DealingOutput output)
     {
         var at = _log.FindIndex(said => said.From == _me && said.Kind == output.Kind && PublicBytes.Equal(said.Body, output.Body));
-        if (at >= 0) return at;
+        if (at >= 0)
+            return at;
         _log.Add(new Said(_me, output.Kind, output.Body));
         Assert.True(_log.Count <= 64, "a bit for each message is too few");
         return _log.Count - 1;
@@ -67,9 +78,11 @@ internal sealed class MemberStates
     private DealingMember Rebuild(State state)
     {
         var inputs = new Stack<Input>();
-        for (var at = state; at.From is { } before; at = before) inputs.Push(at.By!.Value);
+        for (var at = state; at.From is { } before; at = before)
+            inputs.Push(at.By!.Value);
         var member = Begin();
-        foreach (var input in inputs) Apply(ref member, input);
+        foreach (var input in inputs)
+            Apply(ref member, input);
         return member;
     }
 
@@ -85,10 +98,12 @@ internal sealed class MemberStates
 
         for (var message = 0; message < _log.Count; message++)
         {
-            if ((input.Messages >> message & 1) == 1) member.Receive(_log[message].From, _log[message].Kind, _log[message].Body);
+            if ((input.Messages >> message & 1) == 1)
+                member.Receive(_log[message].From, _log[message].Kind, _log[message].Body);
         }
 
-        foreach (var dealer in _ceremony.Dealers.Parameters.Indices.Where(dealer => (input.Shares >> dealer.Value & 1) == 1)) member.ReceiveShare(dealer, _shareOf(dealer));
+        foreach (var dealer in _ceremony.Dealers.Parameters.Indices.Where(dealer => (input.Shares >> dealer.Value & 1) == 1))
+            member.ReceiveShare(dealer, _shareOf(dealer));
         member.Advance(input.Proposal);
         member.Kept();
     }
@@ -99,7 +114,8 @@ internal sealed class MemberStates
         var version = member.Result?.Key.Transcript;
         var said = member.Said.Aggregate(0UL, (all, output) => all | (1UL << NumberOf(output)));
         var name = $"{origin}|{heard}|{shares}|{said}|{version}";
-        if (_names.TryGetValue(name, out var known)) return known;
+        if (_names.TryGetValue(name, out var known))
+            return known;
         _states.Add(new State(from, by, origin, heard, shares, said, member.HasAcknowledged, version));
         return _names[name] = _states.Count - 1;
     }
@@ -116,15 +132,29 @@ internal sealed class MemberStates
     /// <summary>What a member is brought at once.</summary>
     /// <param name="Messages">By their numbers in the log, a bit for each.</param>
     /// <param name="Shares">The dealers whose shares come, a bit for each.</param>
-    /// <param name="Dealers">The dealers that are proposed, a bit for each; 0 where it is only told to go on, null where nothing is proposed.</param>
+    /// <param name="Dealers">
+    /// The dealers that are proposed, a bit for each; 0 where it is only told to go on, null where nothing is proposed.
+    /// </param>
     /// <param name="IsRestart">True where it is brought nothing, but restarted.</param>
     internal readonly record struct Input(ulong Messages, int Shares, int? Dealers, bool IsRestart = false)
     {
-        public DealingProposal? Proposal => Dealers is { } dealers
-            ? new DealingProposal.Version([.. Enumerable.Range(1, 30).Where(dealer => (dealers >> dealer & 1) == 1).Select(dealer => new PartyIndex(dealer))])
-            : null;
+        public DealingProposal? Proposal =>
+            Dealers is { } dealers
+                ? new DealingProposal.Version([
+                    .. Enumerable.Range(1, 30).Where(dealer => (dealers >> dealer & 1) == 1).Select(dealer => new PartyIndex(dealer)),
+                ])
+                : null;
     }
 
     /// <summary>One state, and the shortest way to it that was found.</summary>
-    internal sealed record State(State? From, Input? By, string Base, ulong Heard, int Shares, ulong Said, bool HasAcknowledged, Hash256? Version);
+    internal sealed record State(
+        State? From,
+        Input? By,
+        string Base,
+        ulong Heard,
+        int Shares,
+        ulong Said,
+        bool HasAcknowledged,
+        Hash256? Version
+    );
 }

@@ -2,10 +2,14 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Protocols.Tests.Dealing;
 
-/// <summary>Signatures that are worth nothing and cost nothing, the same for the same statement: for tests that ask what a protocol does, not whether it can be forged.</summary>
+/// <summary>
+/// Signatures that are worth nothing and cost nothing, the same for the same statement: for tests that ask what a protocol does, not
+/// whether it can be forged.
+/// </summary>
 internal sealed class NamedKeys : IStatementVerifier
 {
-    public bool Verify(PartyIndex signer, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) => PublicBytes.Equal(Sign(signer, statement), signature);
+    public bool Verify(PartyIndex signer, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>
+        PublicBytes.Equal(Sign(signer, statement), signature);
 
     public IStatementSigner Of(PartyIndex party) => new Signer(party);
 

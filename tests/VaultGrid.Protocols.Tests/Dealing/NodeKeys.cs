@@ -7,7 +7,8 @@ internal sealed class NodeKeys(int count)
 
     public IStatementSigner Of(int node) => new Signer(_keys[node]);
 
-    public Roster Roster(IReadOnlyList<int> nodes, int faulty) => new(ThresholdParameters.Of(nodes.Count, faulty).Value, new Places([.. nodes.Select(node => _keys[node])]));
+    public Roster Roster(IReadOnlyList<int> nodes, int faulty) =>
+        new(ThresholdParameters.Of(nodes.Count, faulty).Value, new Places([.. nodes.Select(node => _keys[node])]));
 
     private sealed class Signer(P256SigningKey key) : IStatementSigner
     {
@@ -16,6 +17,7 @@ internal sealed class NodeKeys(int count)
 
     private sealed class Places(P256SigningKey[] keys) : IStatementVerifier
     {
-        public bool Verify(PartyIndex signer, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) => keys[signer.Value - 1].PublicKey.Verify(statement, signature);
+        public bool Verify(PartyIndex signer, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>
+            keys[signer.Value - 1].PublicKey.Verify(statement, signature);
     }
 }

@@ -43,25 +43,33 @@ public sealed class OneVoteTests
     public void Acknowledgements_that_are_brought_again_and_again_leave_room_for_later_ones()
     {
         PartyIndex[] three = [new(1), new(2), new(3)];
-        var members = three.ToDictionary(party => party, party => DealingMember.Start(_ceremony, party, party, _old[party], _keys.Of(party)));
+        var members = three.ToDictionary(
+            party => party,
+            party => DealingMember.Start(_ceremony, party, party, _old[party], _keys.Of(party))
+        );
         var pairs = three.SelectMany(from => three.Where(to => to != from), (from, to) => (From: from, To: to)).ToList();
         void Bring(DealingProposal proposal)
         {
             foreach (var (from, to) in pairs)
             {
-                foreach (var said in members[from].Said) members[to].Receive(from, said.Kind, said.Body);
+                foreach (var said in members[from].Said)
+                    members[to].Receive(from, said.Kind, said.Body);
             }
 
-            foreach (var member in members.Values) member.Advance(proposal);
+            foreach (var member in members.Values)
+                member.Advance(proposal);
         }
 
         // Each holds its own share alone for a long while.
-        for (var again = 0; again < 8; again++) Bring(new DealingProposal.Acknowledge());
-        foreach (var (from, to) in pairs) members[to].ReceiveShare(from, members[from].ShareFor(to));
+        for (var again = 0; again < 8; again++)
+            Bring(new DealingProposal.Acknowledge());
+        foreach (var (from, to) in pairs)
+            members[to].ReceiveShare(from, members[from].ShareFor(to));
         Bring(new DealingProposal.Acknowledge());
         Bring(new DealingProposal.Version(three));
         Assert.All(members.Values, member => Assert.NotNull(member.Result));
-        foreach (var member in members.Values) member.Dispose();
+        foreach (var member in members.Values)
+            member.Dispose();
     }
 
     [Fact]
@@ -82,9 +90,25 @@ public sealed class OneVoteTests
                 Assert.NotNull(receivers[party].Close(transcripts[1 - shown], _keys.Of(party)).Fault);
             }
             foreach (var at in (int[])[0, 1])
-                votes[at].Add(Vote.Sign(DealingCeremony.TranscriptKind, _ceremony.Binding, new(4), transcripts[at].Hash(_ceremony), _keys.Of(new(4))));
+                votes[at]
+                    .Add(
+                        Vote.Sign(
+                            DealingCeremony.TranscriptKind,
+                            _ceremony.Binding,
+                            new(4),
+                            transcripts[at].Hash(_ceremony),
+                            _keys.Of(new(4))
+                        )
+                    );
             var certified = (int[])[0, 1];
-            Assert.True(certified.Count(at => TranscriptCertificate.Result(_ceremony, null, transcripts[at], QuorumCertificate.Of(transcripts[at].Hash(_ceremony), votes[at])).Fault is null) <= 1);
+            Assert.True(
+                certified.Count(at =>
+                    TranscriptCertificate
+                        .Result(_ceremony, null, transcripts[at], QuorumCertificate.Of(transcripts[at].Hash(_ceremony), votes[at]))
+                        .Fault
+                        is null
+                ) <= 1
+            );
         }
     }
 
@@ -97,9 +121,13 @@ public sealed class OneVoteTests
         foreach (var (index, receiver) in receivers)
         {
             var (first, second) = index.Value <= 2 ? (one, two) : (two, one);
-            var answer = Assert.IsType<DealingAnswer.Acknowledged>(receiver.Receive(first.Dealing, first.ShareFor(index), _keys.Of(index)).Value);
+            var answer = Assert.IsType<DealingAnswer.Acknowledged>(
+                receiver.Receive(first.Dealing, first.ShareFor(index), _keys.Of(index)).Value
+            );
             votes[first == one ? 0 : 1].Add(answer.Vote);
-            var fault = Assert.IsType<ProtocolFault.Equivocated>(receiver.Receive(second.Dealing, second.ShareFor(index), _keys.Of(index)).Fault);
+            var fault = Assert.IsType<ProtocolFault.Equivocated>(
+                receiver.Receive(second.Dealing, second.ShareFor(index), _keys.Of(index)).Fault
+            );
             Assert.Equal([new PartyIndex(4)], fault.Culprits);
             Assert.NotNull(DealingEvidence.OfTwo(_ceremony, fault.First, fault.Second));
         }
@@ -139,20 +167,56 @@ public sealed class OneVoteTests
         using var receiver = Receivers()[new(1)];
         using var saved = dealer.Save();
         using var polynomial = SecretPolynomial.Random(PrimeGroup.Secp256k1, 1);
-        foreach (var held in new object[] { dealer, receiver, saved, polynomial, _old[new(1)], CommittedDealer.Start(DealingCeremony.Generate(PrimeGroup.Secp256k1, default, _keys.Roster), new(1), _keys.Of(new(1))) })
+        foreach (
+            var held in new object[]
+            {
+                dealer,
+                receiver,
+                saved,
+                polynomial,
+                _old[new(1)],
+                CommittedDealer.Start(DealingCeremony.Generate(PrimeGroup.Secp256k1, default, _keys.Roster), new(1), _keys.Of(new(1))),
+            }
+        )
             Assert.Equal($"{held.GetType().Name}(redacted)", held.ToString());
     }
 
-    private Dictionary<PartyIndex, RevealedDealer> Dealers() => _keys.Indices.ToDictionary(i => i, i => RevealedDealer.Refresh(_ceremony, i, _keys.Of(i)));
+    private Dictionary<PartyIndex, RevealedDealer> Dealers() =>
+        _keys.Indices.ToDictionary(i => i, i => RevealedDealer.Refresh(_ceremony, i, _keys.Of(i)));
 
-    private Dictionary<PartyIndex, DealingReceiver> Receivers() => _keys.Indices.ToDictionary(i => i, i => new DealingReceiver(_ceremony, i, previous: _old[i]));
+    private Dictionary<PartyIndex, DealingReceiver> Receivers() =>
+        _keys.Indices.ToDictionary(i => i, i => new DealingReceiver(_ceremony, i, previous: _old[i]));
 
-    private Dictionary<PartyIndex, List<Vote>> Exchange(Dictionary<PartyIndex, RevealedDealer> dealers, Dictionary<PartyIndex, DealingReceiver> receivers) =>
-        dealers.ToDictionary(d => d.Key, d => receivers
-            .Select(r => Assert.IsType<DealingAnswer.Acknowledged>(r.Value.Receive(d.Value.Dealing, d.Value.ShareFor(r.Key), _keys.Of(r.Key)).Value).Vote).ToList());
+    private Dictionary<PartyIndex, List<Vote>> Exchange(
+        Dictionary<PartyIndex, RevealedDealer> dealers,
+        Dictionary<PartyIndex, DealingReceiver> receivers
+    ) =>
+        dealers.ToDictionary(
+            d => d.Key,
+            d =>
+                receivers
+                    .Select(r =>
+                        Assert
+                            .IsType<DealingAnswer.Acknowledged>(
+                                r.Value.Receive(d.Value.Dealing, d.Value.ShareFor(r.Key), _keys.Of(r.Key)).Value
+                            )
+                            .Vote
+                    )
+                    .ToList()
+        );
 
-    private DealingTranscript Transcript(Dictionary<PartyIndex, RevealedDealer> dealers, Dictionary<PartyIndex, List<Vote>> acks, int count) =>
-        DealingTranscript.Of(dealers.Take(count).Select(d => (d.Value.Dealing, QuorumCertificate.Of(DealingBody.Digest(_ceremony, d.Key, d.Value.Dealing.Body.Span), acks[d.Key]))));
+    private DealingTranscript Transcript(
+        Dictionary<PartyIndex, RevealedDealer> dealers,
+        Dictionary<PartyIndex, List<Vote>> acks,
+        int count
+    ) =>
+        DealingTranscript.Of(
+            dealers
+                .Take(count)
+                .Select(d =>
+                    (d.Value.Dealing, QuorumCertificate.Of(DealingBody.Digest(_ceremony, d.Key, d.Value.Dealing.Body.Span), acks[d.Key]))
+                )
+        );
 
     private static RefusalCode Refused<T>(StepResult<T> result)
         where T : notnull => Assert.IsType<ProtocolFault.Refused>(result.Fault).Refusal.Code;

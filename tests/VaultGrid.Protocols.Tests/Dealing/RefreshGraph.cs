@@ -5,8 +5,9 @@ using VaultGrid.Model;
 namespace VaultGrid.Protocols.Tests.Dealing;
 
 /// <summary>
-/// Everything that can become of a refresh among four honest members and an honest carrier: calls are answered in any order and as late as they like, some shares come late, members restart, one may
-/// fall silent for good, and whenever it is quiet the carrier proposes whom to go on without. The members are real (<see cref="MemberStates"/>).
+/// Everything that can become of a refresh among four honest members and an honest carrier: calls are answered in any order and as late as
+/// they like, some shares come late, members restart, one may fall silent for good, and whenever it is quiet the carrier proposes whom to
+/// go on without. The members are real (<see cref="MemberStates"/>).
 /// </summary>
 internal sealed class RefreshGraph : IDisposable
 {
@@ -24,11 +25,27 @@ internal sealed class RefreshGraph : IDisposable
     public RefreshGraph()
     {
         byte[] places = [0, 1, 2, 3];
-        _plan = new CeremonyPlan(default, CeremonyKind.Refresh, default, default, default, [.. places.Select(place => new KeyHolder(NodeId.Parse($"1/{place + 1}"), default))], places, places, 1);
+        _plan = new CeremonyPlan(
+            default,
+            CeremonyKind.Refresh,
+            default,
+            default,
+            default,
+            [.. places.Select(place => new KeyHolder(NodeId.Parse($"1/{place + 1}"), default))],
+            places,
+            places,
+            1
+        );
         var keys = new NamedKeys();
         var (ceremony, old, dealers) = Begin(keys);
-        foreach (var (from, dealer) in dealers) _log.AddRange(dealer.Said.Select(said => new MemberStates.Said(from, said.Kind, said.Body)));
-        _members = [.. _parameters.Indices.Select(i => new MemberStates(ceremony, i, old[i], keys.Of(i), Kept(dealers[i].Save()), _log, dealer => dealers[dealer].ShareFor(i)))];
+        foreach (var (from, dealer) in dealers)
+            _log.AddRange(dealer.Said.Select(said => new MemberStates.Said(from, said.Kind, said.Body)));
+        _members =
+        [
+            .. _parameters.Indices.Select(i => new MemberStates(ceremony, i, old[i], keys.Of(i), Kept(dealers[i].Save()), _log, dealer =>
+                dealers[dealer].ShareFor(i)
+            )),
+        ];
     }
 
     /// <summary>How many states the whole comes to.</summary>
@@ -42,10 +59,20 @@ internal sealed class RefreshGraph : IDisposable
     /// <returns>False where there were more states than that.</returns>
     public bool Explore(IEnumerable<(int Dealer, int Receiver)> late, int restarts, bool mayDie, int limit)
     {
-        Add(new World { Late = late.Aggregate(0, (bits, share) => bits | Bit(share.Dealer, share.Receiver)), Restarts = restarts, Dead = mayDie ? World.NobodyYet : World.Nobody }, -1, new Event(-1, "all have dealt"));
+        Add(
+            new World
+            {
+                Late = late.Aggregate(0, (bits, share) => bits | Bit(share.Dealer, share.Receiver)),
+                Restarts = restarts,
+                Dead = mayDie ? World.NobodyYet : World.Nobody,
+            },
+            -1,
+            new Event(-1, "all have dealt")
+        );
         for (var at = 0; at < _worlds.Count; at++)
         {
-            if (_worlds.Count > limit) return false;
+            if (_worlds.Count > limit)
+                return false;
             var world = _worlds[at].World;
             _next.Add(IsCertified(world) ? [] : [.. Events(world).Select(next => Add(next.World, at, next.Event)).Distinct()]);
         }
@@ -53,22 +80,27 @@ internal sealed class RefreshGraph : IDisposable
         return true;
     }
 
-    /// <summary>The way to the first state from which no order of events leads to a version that a quorum has voted for; null where there is none.</summary>
+    /// <summary>
+    /// The way to the first state from which no order of events leads to a version that a quorum has voted for; null where there is none.
+    /// </summary>
     public string? DeadEnd()
     {
         var before = new List<int>[_worlds.Count];
         for (var at = 0; at < _next.Count; at++)
         {
-            foreach (var next in _next[at]) (before[next] ??= []).Add(at);
+            foreach (var next in _next[at])
+                (before[next] ??= []).Add(at);
         }
 
         var ends = new bool[_worlds.Count];
         var open = new Stack<int>(Enumerable.Range(0, _worlds.Count).Where(at => IsCertified(_worlds[at].World)));
         while (open.TryPop(out var at))
         {
-            if (ends[at]) continue;
+            if (ends[at])
+                continue;
             ends[at] = true;
-            foreach (var earlier in before[at] ?? []) open.Push(earlier);
+            foreach (var earlier in before[at] ?? [])
+                open.Push(earlier);
         }
 
         var dead = Array.IndexOf(ends, false);
@@ -77,13 +109,17 @@ internal sealed class RefreshGraph : IDisposable
 
     public void Dispose()
     {
-        foreach (var secret in _secrets) secret.Dispose();
+        foreach (var secret in _secrets)
+            secret.Dispose();
     }
 
     private static int Bit(int dealer, int receiver) => 1 << (((dealer - 1) * N) + receiver - 1);
 
-    // In a group of 13 what is made of random numbers is often nothing, which has no encoding: drawn again until no version that can come out has a zero in it.
-    private (DealingCeremony Ceremony, IReadOnlyDictionary<PartyIndex, KeyShare> Old, Dictionary<PartyIndex, DealingMember> Dealers) Begin(NamedKeys keys)
+    // In a group of 13 what is made of random numbers is often nothing, which has no encoding: drawn again until no version that can come
+    // out has a zero in it.
+    private (DealingCeremony Ceremony, IReadOnlyDictionary<PartyIndex, KeyShare> Old, Dictionary<PartyIndex, DealingMember> Dealers) Begin(
+        NamedKeys keys
+    )
     {
         while (true)
         {
@@ -94,11 +130,10 @@ internal sealed class RefreshGraph : IDisposable
                 var ceremony = DealingCeremony.Refresh(old[new(1)].Key, Tagged.Hash("test", [1]), new Roster(_parameters, keys));
                 var dealers = _parameters.Indices.ToDictionary(i => i, i => DealingMember.Start(ceremony, i, i, old[i], keys.Of(i)));
                 _secrets.AddRange(dealers.Values);
-                if (IsUsable(old, dealers)) return (ceremony, old, dealers);
+                if (IsUsable(old, dealers))
+                    return (ceremony, old, dealers);
             }
-            catch (InvalidOperationException)
-            {
-            }
+            catch (InvalidOperationException) { }
         }
     }
 
@@ -119,8 +154,15 @@ internal sealed class RefreshGraph : IDisposable
         PartyIndex[] all = [.. dealers.Keys];
         for (var chosen = 0; chosen < 1 << N; chosen++)
         {
-            int[] values = [.. all.Select(at => (Old(at) + all.Where(dealer => (chosen >> (dealer.Value - 1) & 1) == 1).Sum(dealer => Dealt(dealer, at))) % ToyGroup.Order)];
-            if (values.Contains(0) || values[0] == values[1]) return false;
+            int[] values =
+            [
+                .. all.Select(at =>
+                    (Old(at) + all.Where(dealer => (chosen >> (dealer.Value - 1) & 1) == 1).Sum(dealer => Dealt(dealer, at)))
+                    % ToyGroup.Order
+                ),
+            ];
+            if (values.Contains(0) || values[0] == values[1])
+                return false;
         }
 
         return true;
@@ -134,7 +176,8 @@ internal sealed class RefreshGraph : IDisposable
 
     private int Add(World world, int from, Event what)
     {
-        if (_known.TryGetValue(world, out var known)) return known;
+        if (_known.TryGetValue(world, out var known))
+            return known;
         _worlds.Add((world, from, what));
         return _known[world] = _worlds.Count - 1;
     }
@@ -145,16 +188,23 @@ internal sealed class RefreshGraph : IDisposable
     private MemberStates.State ShownOf(World world, int member) => _members[member][world.Shown(member)];
 
     private bool IsCertified(World world) =>
-        Enumerable.Range(0, N).Select(i => StateOf(world, i).Version).Where(version => version is not null).GroupBy(version => version).Any(same => same.Count() >= _parameters.CertificateQuorum);
+        Enumerable
+            .Range(0, N)
+            .Select(i => StateOf(world, i).Version)
+            .Where(version => version is not null)
+            .GroupBy(version => version)
+            .Any(same => same.Count() >= _parameters.CertificateQuorum);
 
     private MemberStates.Input? Waiting(World world, int member)
     {
         var (state, said, shares) = (StateOf(world, member), 0UL, 0);
         for (var other = 0; other < N; other++)
         {
-            if (other == member) continue;
+            if (other == member)
+                continue;
             said |= ShownOf(world, other).Said;
-            if ((world.Late & Bit(other + 1, member + 1)) == 0) shares |= 2 << other;
+            if ((world.Late & Bit(other + 1, member + 1)) == 0)
+                shares |= 2 << other;
         }
 
         (said, shares) = (said & ~state.Heard, shares & ~state.Shares);
@@ -166,10 +216,14 @@ internal sealed class RefreshGraph : IDisposable
         var isQuiet = true;
         for (var i = 0; i < N; i++)
         {
-            if (i == world.Dead) continue;
+            if (i == world.Dead)
+                continue;
             if (world.State(i) != world.Shown(i))
             {
-                yield return (world.With(i, world.State(i), world.State(i)), new Event(i, "answers", StateOf(world, i).Said & ~ShownOf(world, i).Said));
+                yield return (
+                    world.With(i, world.State(i), world.State(i)),
+                    new Event(i, "answers", StateOf(world, i).Said & ~ShownOf(world, i).Said)
+                );
             }
             else if (Waiting(world, i) is var waiting && (waiting is not null || world.Proposal(i) is not null))
             {
@@ -179,7 +233,10 @@ internal sealed class RefreshGraph : IDisposable
 
                 // Of what the carrier hears nothing new it needs no answer.
                 var isSilent = _members[i][next].Said == StateOf(world, i).Said && _members[i][next].Version == StateOf(world, i).Version;
-                yield return (world.With(i, next, isSilent ? next : world.Shown(i)).Propose(i, null), new Event(i, "is brought", input.Messages, input.Shares, input.Dealers));
+                yield return (
+                    world.With(i, next, isSilent ? next : world.Shown(i)).Propose(i, null),
+                    new Event(i, "is brought", input.Messages, input.Shares, input.Dealers)
+                );
             }
 
             if (world.Restarts > 0)
@@ -188,16 +245,25 @@ internal sealed class RefreshGraph : IDisposable
                 yield return (world.With(i, next, next) with { Restarts = world.Restarts - 1 }, new Event(i, "restarts"));
             }
 
-            if (world.Dead == World.NobodyYet) yield return (world with { Dead = i }, new Event(i, "falls silent"));
+            if (world.Dead == World.NobodyYet)
+                yield return (world with { Dead = i }, new Event(i, "falls silent"));
         }
 
         for (var bit = 1; bit <= world.Late; bit <<= 1)
         {
-            if ((world.Late & bit) != 0) yield return (world with { Late = world.Late & ~bit }, new Event(System.Numerics.BitOperations.TrailingZeroCount(bit) % N, "will get a late share"));
+            if ((world.Late & bit) != 0)
+                yield return (
+                    world with
+                    {
+                        Late = world.Late & ~bit,
+                    },
+                    new Event(System.Numerics.BitOperations.TrailingZeroCount(bit) % N, "will get a late share")
+                );
         }
 
         // Everybody has been brought everything, but for those that don't answer.
-        if (isQuiet) yield return (Propose(world), new Event(-1, "it is quiet"));
+        if (isQuiet)
+            yield return (Propose(world), new Event(-1, "it is quiet"));
     }
 
     // As the grid's courier: what one may have voted for, whether it has answered or not, stays what is proposed to all.
@@ -209,8 +275,13 @@ internal sealed class RefreshGraph : IDisposable
             var acknowledged = new Dictionary<byte, IReadOnlySet<byte>>();
             for (var i = 0; i < N; i++)
             {
-                var held = Messages(ShownOf(world, i).Said).Where(said => said.Kind == DealingOutputKind.Acknowledgement).SelectMany(said => Acknowledgement.Parse(said.Body).Value.Held).Select(held => (byte)(held.Dealer.Value - 1)).ToHashSet();
-                if (held.Count > 0) acknowledged[(byte)i] = held;
+                var held = Messages(ShownOf(world, i).Said)
+                    .Where(said => said.Kind == DealingOutputKind.Acknowledgement)
+                    .SelectMany(said => Acknowledgement.Parse(said.Body).Value.Held)
+                    .Select(held => (byte)(held.Dealer.Value - 1))
+                    .ToHashSet();
+                if (held.Count > 0)
+                    acknowledged[(byte)i] = held;
             }
 
             chosen = DealerChoice.Of(_plan, acknowledged, _parameters.Signers, 0).Sum(place => 1 << (place + 1));
@@ -219,7 +290,8 @@ internal sealed class RefreshGraph : IDisposable
         world = world with { Chosen = chosen };
         for (var i = 0; i < N; i++)
         {
-            if (i != world.Dead && ShownOf(world, i).Version is null) world = world.Propose(i, ShownOf(world, i).HasAcknowledged ? chosen : 0);
+            if (i != world.Dead && ShownOf(world, i).Version is null)
+                world = world.Propose(i, ShownOf(world, i).HasAcknowledged ? chosen : 0);
         }
 
         return world;
@@ -229,16 +301,20 @@ internal sealed class RefreshGraph : IDisposable
 
     private string Describe(Event what)
     {
-        var messages = Messages(what.Messages).Select(said => said.Kind == DealingOutputKind.Acknowledgement
-            ? $"acknowledgement{said.From}({string.Concat(Acknowledgement.Parse(said.Body).Value.Held.Select(held => held.Dealer))})"
-            : $"{said.Kind.ToString().ToLowerInvariant()}{said.From}");
+        var messages = Messages(what.Messages)
+            .Select(said =>
+                said.Kind == DealingOutputKind.Acknowledgement
+                    ? $"acknowledgement{said.From}({string.Concat(Acknowledgement.Parse(said.Body).Value.Held.Select(held => held.Dealer))})"
+                    : $"{said.Kind.ToString().ToLowerInvariant()}{said.From}"
+            );
         return $"{(what.Member < 0 ? "" : $"{what.Member + 1} ")}{what.Name} {string.Join(' ', messages)}{(what.Shares > 0 ? $" shares {what.Shares >> 1:b4}" : "")}{(what.Dealers is { } dealers ? $" proposed {dealers >> 1:b4}" : "")}";
     }
 
     private string WayTo(int world)
     {
         var way = new Stack<string>();
-        for (var at = world; at >= 0; at = _worlds[at].From) way.Push(Describe(_worlds[at].Event));
+        for (var at = world; at >= 0; at = _worlds[at].From)
+            way.Push(Describe(_worlds[at].Event));
         var votes = Enumerable.Range(0, N).Select(i => $"{i + 1}: {StateOf(_worlds[world].World, i).Version?.ToString()[..8] ?? "-"}");
         return $"{string.Join("\n", way)}\nvotes {string.Join(", ", votes)}";
     }
@@ -248,9 +324,12 @@ internal sealed class RefreshGraph : IDisposable
     /// <summary>One state of the whole, in as few bytes as it takes.</summary>
     private readonly record struct World
     {
-        public const int Nobody = 8, NobodyYet = 9;
+        public const int Nobody = 8,
+            NobodyYet = 9;
 
-        private const int StateBits = 16, ProposalBits = 6, NoProposal = 0;
+        private const int StateBits = 16,
+            ProposalBits = 6,
+            NoProposal = 0;
 
         private ulong States { get; init; }
 
@@ -276,13 +355,25 @@ internal sealed class RefreshGraph : IDisposable
         public int Shown(int member) => (int)(Answered >> (member * StateBits) & 0xffff);
 
         /// <summary>What a member will be proposed with its next call.</summary>
-        public int? Proposal(int member) => (Proposals >> (member * ProposalBits) & 0x3f) is var dealers and not NoProposal ? (dealers - 1) << 1 : null;
+        public int? Proposal(int member) =>
+            (Proposals >> (member * ProposalBits) & 0x3f) is var dealers and not NoProposal ? (dealers - 1) << 1 : null;
 
-        public World With(int member, int state, int shown) => this with { States = Put(States, member, state), Answered = Put(Answered, member, shown) };
+        public World With(int member, int state, int shown) =>
+            this with
+            {
+                States = Put(States, member, state),
+                Answered = Put(Answered, member, shown),
+            };
 
         public World Propose(int member, int? dealers) =>
-            this with { Proposals = (Proposals & ~(0x3f << (member * ProposalBits))) | ((dealers is { } some ? (some >> 1) + 1 : NoProposal) << (member * ProposalBits)) };
+            this with
+            {
+                Proposals =
+                    (Proposals & ~(0x3f << (member * ProposalBits)))
+                    | ((dealers is { } some ? (some >> 1) + 1 : NoProposal) << (member * ProposalBits)),
+            };
 
-        private static ulong Put(ulong all, int member, int state) => (all & ~(0xffffUL << (member * StateBits))) | ((ulong)state << (member * StateBits));
+        private static ulong Put(ulong all, int member, int state) =>
+            (all & ~(0xffffUL << (member * StateBits))) | ((ulong)state << (member * StateBits));
     }
 }

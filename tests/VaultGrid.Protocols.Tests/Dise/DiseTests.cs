@@ -42,8 +42,14 @@ public sealed class DiseTests
         var input = encryption.Combiner.Input;
         var wrongInput = DiseInput.Of(Alice, Tagged.Hash("test", [])).Value;
 
-        Assert.Equal(new ProtocolFault.Cheated(new(2), ProtocolCheck.Evaluation), encryption.Combiner.Add(DiseEvaluation.Of(others[new(2)], input)).Fault);
-        Assert.Equal(new ProtocolFault.Cheated(new(3), ProtocolCheck.Evaluation), encryption.Combiner.Add(DiseEvaluation.Of(shares[new(3)], wrongInput)).Fault);
+        Assert.Equal(
+            new ProtocolFault.Cheated(new(2), ProtocolCheck.Evaluation),
+            encryption.Combiner.Add(DiseEvaluation.Of(others[new(2)], input)).Fault
+        );
+        Assert.Equal(
+            new ProtocolFault.Cheated(new(3), ProtocolCheck.Evaluation),
+            encryption.Combiner.Add(DiseEvaluation.Of(shares[new(3)], wrongInput)).Fault
+        );
         Assert.Equal([new(1), new(4)], encryption.Finish().Fault!.Culprits);
 
         // Each byte of a good one matters.
@@ -51,7 +57,8 @@ public sealed class DiseTests
         {
             using var good = DiseEvaluation.Of(shares[new(1)], input).ToSecret();
             good.Span[at] ^= 1;
-            if (DiseEvaluation.From(good.Clone()).Is(out var changed, out _)) Assert.NotNull(encryption.Combiner.Add(changed).Fault);
+            if (DiseEvaluation.From(good.Clone()).Is(out var changed, out _))
+                Assert.NotNull(encryption.Combiner.Add(changed).Fault);
         }
         Assert.Null(encryption.Combiner.Add(DiseEvaluation.Of(shares[new(1)], input)).Fault);
         Assert.Equal([new PartyIndex(4)], encryption.Finish().Fault!.Culprits);
@@ -68,10 +75,12 @@ public sealed class DiseTests
         {
             var changed = bytes.ToArray();
             changed[at] ^= 1;
-            if (!DiseCiphertext.Parse(changed).Is(out var ciphertext, out _)) continue;
+            if (!DiseCiphertext.Parse(changed).Is(out var ciphertext, out _))
+                continue;
             Assert.NotNull(Decrypt(shares, shares.Values.Take(2), ciphertext).Fault);
         }
-        for (var cut = 0; cut < bytes.Length; cut++) Assert.NotNull(DiseCiphertext.Parse(bytes.AsSpan(0, cut)).Refusal);
+        for (var cut = 0; cut < bytes.Length; cut++)
+            Assert.NotNull(DiseCiphertext.Parse(bytes.AsSpan(0, cut)).Refusal);
     }
 
     [Fact]
@@ -80,12 +89,16 @@ public sealed class DiseTests
         var shares = Ceremonies.Shares(PrimeGroup.Ristretto255, 4, 1);
         var ciphertext = Encrypt(shares, shares.Values.Take(2), [1]);
         var combiner = new DiseCombiner(shares[new(1)].Key, ciphertext.Input);
-        foreach (var share in shares.Values.Take(2)) combiner.Add(DiseEvaluation.Of(share, ciphertext.Input));
+        foreach (var share in shares.Values.Take(2))
+            combiner.Add(DiseEvaluation.Of(share, ciphertext.Input));
         using var key = combiner.DeriveKey().Value;
         foreach (var content in new byte[][] { [.. new byte[32], 9], new byte[31], [] })
         {
             var forged = new DiseCiphertext(ciphertext.Input, Aes256Gcm.Seal(key, content, ciphertext.Input.ToBytes()));
-            Assert.Equal(RefusalCode.InputMalformed, Assert.IsType<ProtocolFault.Refused>(Decrypt(shares, shares.Values.Take(2), forged).Fault).Refusal.Code);
+            Assert.Equal(
+                RefusalCode.InputMalformed,
+                Assert.IsType<ProtocolFault.Refused>(Decrypt(shares, shares.Values.Take(2), forged).Fault).Refusal.Code
+            );
         }
     }
 
@@ -113,22 +126,35 @@ public sealed class DiseTests
         Assert.NotEqual(DiseInput.Of([1, 2], hash).Value.ToElement(), DiseInput.Of([1], hash).Value.ToElement());
         Assert.NotNull(DiseEvaluation.From(SecretBytes.Take(new byte[97])).Refusal);
         Assert.NotNull(DiseEvaluation.From(SecretBytes.Take(new byte[96])).Refusal);
-        Assert.Equal("DiseEvaluation(redacted)", DiseEvaluation.Of(Ceremonies.Shares(PrimeGroup.Ristretto255, 4, 1)[new(1)], DiseInput.Of([1], hash).Value).ToString());
+        Assert.Equal(
+            "DiseEvaluation(redacted)",
+            DiseEvaluation.Of(Ceremonies.Shares(PrimeGroup.Ristretto255, 4, 1)[new(1)], DiseInput.Of([1], hash).Value).ToString()
+        );
     }
 
     private static DiseCiphertext Encrypt(IReadOnlyDictionary<PartyIndex, KeyShare> shares, IEnumerable<KeyShare> holders, byte[] message)
     {
         using var secret = SecretBytes.Take([.. message]);
         using var encryption = DiseEncryption.Start(shares.Values.First().Key, Alice, secret).Value;
-        foreach (var holder in holders) Assert.Null(encryption.Combiner.Add(DiseEvaluation.Of(holder, DiseInput.Parse(encryption.Combiner.Input.ToBytes()).Value)).Fault);
+        foreach (var holder in holders)
+            Assert.Null(
+                encryption.Combiner.Add(DiseEvaluation.Of(holder, DiseInput.Parse(encryption.Combiner.Input.ToBytes()).Value)).Fault
+            );
         return DiseCiphertext.Parse(encryption.Finish().Value.ToBytes()).Value;
     }
 
-    private static StepResult<byte[]> Decrypt(IReadOnlyDictionary<PartyIndex, KeyShare> shares, IEnumerable<KeyShare> holders, DiseCiphertext ciphertext)
+    private static StepResult<byte[]> Decrypt(
+        IReadOnlyDictionary<PartyIndex, KeyShare> shares,
+        IEnumerable<KeyShare> holders,
+        DiseCiphertext ciphertext
+    )
     {
         using var decryption = new DiseDecryption(shares.Values.First().Key, ciphertext);
-        foreach (var holder in holders) Assert.Null(decryption.Combiner.Add(DiseEvaluation.Of(holder, ciphertext.Input)).Fault);
-        if (!decryption.Finish().Is(out var opened, out var fault)) return fault;
-        using (opened) return opened.Span.ToArray();
+        foreach (var holder in holders)
+            Assert.Null(decryption.Combiner.Add(DiseEvaluation.Of(holder, ciphertext.Input)).Fault);
+        if (!decryption.Finish().Is(out var opened, out var fault))
+            return fault;
+        using (opened)
+            return opened.Span.ToArray();
     }
 }

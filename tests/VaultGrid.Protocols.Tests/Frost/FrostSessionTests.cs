@@ -68,10 +68,32 @@ public sealed class FrostSessionTests
     {
         using var pool = new NoncePool(FrostSuite.Taproot, _shares[new(2)]);
         var approved = new ApprovedMessage(Request, "digest"u8, DerivationPath.Parse("m").Value);
-        Assert.Equal(RefusalCode.StateConflict, FrostProtocol.Open(pool, _shares[new(1)].Key, _ => Key, Header(7), 0, _holders, approved).Refusal!.Code);
-        Assert.Equal(RefusalCode.RequestConflict, FrostProtocol.Open(pool, _shares[new(1)].Key, _ => Key, Header(1), 0, _holders, new(Tagged.Hash("other", []), "digest"u8, DerivationPath.Parse("m").Value)).Refusal!.Code);
-        Assert.Equal(RefusalCode.InputMalformed, FrostProtocol.Open(pool, _shares[new(1)].Key, _ => Key, Header(1), 0, [new(2), new(2)], approved).Refusal!.Code);
-        Assert.Equal(RefusalCode.InputMalformed, FrostProtocol.Open(pool, _shares[new(1)].Key, _ => Key, Header(1), 0, [new(2), new(5)], approved).Refusal!.Code);
+        Assert.Equal(
+            RefusalCode.StateConflict,
+            FrostProtocol.Open(pool, _shares[new(1)].Key, _ => Key, Header(7), 0, _holders, approved).Refusal!.Code
+        );
+        Assert.Equal(
+            RefusalCode.RequestConflict,
+            FrostProtocol
+                .Open(
+                    pool,
+                    _shares[new(1)].Key,
+                    _ => Key,
+                    Header(1),
+                    0,
+                    _holders,
+                    new(Tagged.Hash("other", []), "digest"u8, DerivationPath.Parse("m").Value)
+                )
+                .Refusal!.Code
+        );
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            FrostProtocol.Open(pool, _shares[new(1)].Key, _ => Key, Header(1), 0, [new(2), new(2)], approved).Refusal!.Code
+        );
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            FrostProtocol.Open(pool, _shares[new(1)].Key, _ => Key, Header(1), 0, [new(2), new(5)], approved).Refusal!.Code
+        );
         Assert.Equal(0, pool.Count);
     }
 
@@ -79,10 +101,21 @@ public sealed class FrostSessionTests
     public void A_prepared_session_signs_one_request_in_one_round()
     {
         var header = new SessionHeader(
-            FrostProtocol.Name, FrostProtocol.Version, Tagged.Hash("test-session", []), Tagged.Hash("test-key", []), 1, new SessionSubject.Presign(),
-            [new(1, 2, Tagged.Hash("k", [2])), new(1, 4, Tagged.Hash("k", [4]))]);
+            FrostProtocol.Name,
+            FrostProtocol.Version,
+            Tagged.Hash("test-session", []),
+            Tagged.Hash("test-key", []),
+            1,
+            new SessionSubject.Presign(),
+            [new(1, 2, Tagged.Hash("k", [2])), new(1, 4, Tagged.Hash("k", [4]))]
+        );
         var pools = _holders.Select(holder => new NoncePool(FrostSuite.Taproot, _shares[holder])).ToArray();
-        var runs = pools.Select((pool, place) => new SessionRun(FrostProtocol.Open(pool, _shares[new(1)].Key, _ => Key, header, place, _holders, null).Value)).ToArray();
+        var runs = pools
+            .Select(
+                (pool, place) =>
+                    new SessionRun(FrostProtocol.Open(pool, _shares[new(1)].Key, _ => Key, header, place, _holders, null).Value)
+            )
+            .ToArray();
         var approved = new ApprovedMessage(Request, "digest"u8, DerivationPath.Parse("m").Value);
         var share = runs[0].Receive(new SessionInput(1, [runs[1].Opening.Single()], approved, _random));
         Assert.Null(share.Fault);
@@ -99,11 +132,23 @@ public sealed class FrostSessionTests
     {
         var pools = _holders.Select(holder => new NoncePool(FrostSuite.Taproot, _shares[holder])).ToArray();
         var approved = new ApprovedMessage(Request, "digest"u8, DerivationPath.Parse("m").Value);
-        var runs = pools.Select((pool, place) => new SessionRun(FrostProtocol.Open(pool, _shares[new(1)].Key, _ => Key, Header(1), place, _holders, approved).Value)).ToArray();
+        var runs = pools
+            .Select(
+                (pool, place) =>
+                    new SessionRun(FrostProtocol.Open(pool, _shares[new(1)].Key, _ => Key, Header(1), place, _holders, approved).Value)
+            )
+            .ToArray();
         return (runs[0], runs[1], pools);
     }
 
-    private static SessionHeader Header(uint version) => new(
-        FrostProtocol.Name, FrostProtocol.Version, Tagged.Hash("test-session", []), Tagged.Hash("test-key", []), version, new SessionSubject.Request(Request),
-        [new(1, 2, Tagged.Hash("k", [2])), new(1, 4, Tagged.Hash("k", [4]))]);
+    private static SessionHeader Header(uint version) =>
+        new(
+            FrostProtocol.Name,
+            FrostProtocol.Version,
+            Tagged.Hash("test-session", []),
+            Tagged.Hash("test-key", []),
+            version,
+            new SessionSubject.Request(Request),
+            [new(1, 2, Tagged.Hash("k", [2])), new(1, 4, Tagged.Hash("k", [4]))]
+        );
 }

@@ -15,9 +15,14 @@ public sealed class Rfc9591VectorTests
         var (root, inputs) = (document.RootElement, document.RootElement.GetProperty("inputs"));
         var suite = name == "schnorr" ? FrostSuite.Secp256k1 : FrostSuite.Ed25519;
         var config = root.GetProperty("config");
-        int n = int.Parse(config.GetProperty("MAX_PARTICIPANTS").GetString()!, null), t = int.Parse(config.GetProperty("MIN_PARTICIPANTS").GetString()!, null);
+        int n = int.Parse(config.GetProperty("MAX_PARTICIPANTS").GetString()!, null),
+            t = int.Parse(config.GetProperty("MIN_PARTICIPANTS").GetString()!, null);
 
-        byte[] coefficients = [.. Bytes(inputs, "group_secret_key"), .. inputs.GetProperty("share_polynomial_coefficients").EnumerateArray().SelectMany(c => Convert.FromHexString(c.GetString()!))];
+        byte[] coefficients =
+        [
+            .. Bytes(inputs, "group_secret_key"),
+            .. inputs.GetProperty("share_polynomial_coefficients").EnumerateArray().SelectMany(c => Convert.FromHexString(c.GetString()!)),
+        ];
         using var polynomial = SecretPolynomial.FromSecret(suite.Group, t - 1, SecretBytes.Take(coefficients)).Value;
         var shares = Dealing.Ceremonies.Shares(polynomial, n, t - 1);
         foreach (var expected in inputs.GetProperty("participant_shares").EnumerateArray())
@@ -28,7 +33,11 @@ public sealed class Rfc9591VectorTests
         var nonces = new Dictionary<PartyIndex, SigningNonces>();
         foreach (var one in root.GetProperty("round_one_outputs").GetProperty("outputs").EnumerateArray())
         {
-            var made = SigningNonces.Generate(suite, shares[Party(one)], (byte[])[.. Bytes(one, "hiding_nonce_randomness"), .. Bytes(one, "binding_nonce_randomness")]);
+            var made = SigningNonces.Generate(
+                suite,
+                shares[Party(one)],
+                (byte[])[.. Bytes(one, "hiding_nonce_randomness"), .. Bytes(one, "binding_nonce_randomness")]
+            );
             Assert.Equal(Bytes(one, "hiding_nonce"), made.Hiding.Reveal().Bytes);
             Assert.Equal(Bytes(one, "binding_nonce"), made.Binding.Reveal().Bytes);
             Assert.Equal(Bytes(one, "hiding_nonce_commitment"), made.Commitment.Hiding.Bytes);

@@ -23,9 +23,9 @@ public sealed class SigningCoordinatorTests
         {
             var data = new TheoryData<int, int, Manner, bool>();
             foreach (var (n, f) in new[] { (4, 1), (7, 2), (3, 1), (5, 2) })
-                foreach (var manner in Enum.GetValues<Manner>())
-                    foreach (var pooled in new[] { false, true })
-                        data.Add(n, f, manner, pooled);
+            foreach (var manner in Enum.GetValues<Manner>())
+            foreach (var pooled in new[] { false, true })
+                data.Add(n, f, manner, pooled);
             return data;
         }
     }
@@ -40,14 +40,21 @@ public sealed class SigningCoordinatorTests
             var key = SigningKey.Of(FrostSuite.Taproot, shares.Values.First().Key);
             var others = Enumerable.Range(1, n).OrderBy(_ => random.Next()).Take(n - f - 1).Select(i => new PartyIndex(i)).ToHashSet();
 
-            var (signature, coordinator, sessions) = Run(key, shares, party => others.Contains(party) ? manner : Manner.Honest, offersNext, random);
+            var (signature, coordinator, sessions) = Run(
+                key,
+                shares,
+                party => others.Contains(party) ? manner : Manner.Honest,
+                offersNext,
+                random
+            );
 
             Assert.True(signature is not null, $"no signature, {seed}");
             Assert.True(FrostSuite.Taproot.Verify(key.PublicKey, "message"u8, signature));
             Assert.True(sessions <= n - f, $"{sessions} sessions, {seed}");
             var blamed = coordinator.Faults.SelectMany(fault => fault.Culprits).ToHashSet();
             Assert.True(blamed.IsSubsetOf(others), $"an honest party was blamed, {seed}");
-            if (manner is not Manner.BadShare) Assert.Empty(blamed);
+            if (manner is not Manner.BadShare)
+                Assert.Empty(blamed);
         }
     }
 
@@ -56,7 +63,13 @@ public sealed class SigningCoordinatorTests
     {
         var shares = Ceremonies.Shares(PrimeGroup.Secp256k1, 3, 1);
         var key = SigningKey.Of(FrostSuite.Taproot, shares.Values.First().Key);
-        var (signature, coordinator, _) = Run(key, shares, party => party.Value <= 2 ? Manner.BadShare : Manner.Honest, true, Seeded.New(out _));
+        var (signature, coordinator, _) = Run(
+            key,
+            shares,
+            party => party.Value <= 2 ? Manner.BadShare : Manner.Honest,
+            true,
+            Seeded.New(out _)
+        );
         Assert.Null(signature);
         Assert.Equal([new PartyIndex(1), new PartyIndex(2)], coordinator.Faults.SelectMany(fault => fault.Culprits).Order());
     }
@@ -70,7 +83,12 @@ public sealed class SigningCoordinatorTests
     }
 
     private static (byte[]? Signature, SigningCoordinator Coordinator, int Sessions) Run(
-        SigningKey key, IReadOnlyDictionary<PartyIndex, KeyShare> shares, Func<PartyIndex, Manner> mannerOf, bool offersNext, Random random)
+        SigningKey key,
+        IReadOnlyDictionary<PartyIndex, KeyShare> shares,
+        Func<PartyIndex, Manner> mannerOf,
+        bool offersNext,
+        Random random
+    )
     {
         var pools = shares.ToDictionary(pair => pair.Key, pair => new NoncePool(key.Suite, pair.Value));
         var coordinator = new SigningCoordinator(key, "message"u8);
@@ -84,7 +102,8 @@ public sealed class SigningCoordinatorTests
             var at = random.Next(events.Count);
             var next = events[at];
             events.RemoveAt(at);
-            if (random.Next(6) == 0) events.Add(next); // delivered twice
+            if (random.Next(6) == 0)
+                events.Add(next); // delivered twice
             Do(next());
         }
         return (signature, coordinator, sessions);
@@ -100,7 +119,8 @@ public sealed class SigningCoordinatorTests
                         break;
                     case SigningAction.AskForShare late when mannerOf(late.Party) is Manner.SilentAfterCommitment or Manner.SilentThenLate:
                         events.Add(() => coordinator.TimedOut(late.Party));
-                        if (mannerOf(late.Party) == Manner.SilentThenLate) events.Add(() => Signed(late));
+                        if (mannerOf(late.Party) == Manner.SilentThenLate)
+                            events.Add(() => Signed(late));
                         break;
                     case SigningAction.AskForCommitment(var party):
                         var commitment = pools[party].Prepare().Value;
@@ -109,7 +129,9 @@ public sealed class SigningCoordinatorTests
                     case SigningAction.AskForShare ask:
                         sessions = Math.Max(sessions, ask.Session + 1);
                         if (mannerOf(ask.Party) == Manner.Refuses)
-                            events.Add(() => coordinator.Failed(ask.Party, new ProtocolFault.Refused(new Refusal(RefusalCode.CallerRefused, "not here"))));
+                            events.Add(() =>
+                                coordinator.Failed(ask.Party, new ProtocolFault.Refused(new Refusal(RefusalCode.CallerRefused, "not here")))
+                            );
                         else
                             events.Add(() => Signed(ask));
                         break;
@@ -127,8 +149,10 @@ public sealed class SigningCoordinatorTests
 
         IReadOnlyList<SigningAction> Signed(SigningAction.AskForShare ask)
         {
-            if (!pools[ask.Party].Sign(key, ask.Package).Is(out var share, out _)) return []; // the same message again: the nonce is gone
-            if (mannerOf(ask.Party) == Manner.BadShare) share = share with { Z = share.Z + share.Z };
+            if (!pools[ask.Party].Sign(key, ask.Package).Is(out var share, out _))
+                return []; // the same message again: the nonce is gone
+            if (mannerOf(ask.Party) == Manner.BadShare)
+                share = share with { Z = share.Z + share.Z };
             return coordinator.Signed(ask.Session, share, offersNext ? pools[ask.Party].Prepare().Value : null);
         }
     }

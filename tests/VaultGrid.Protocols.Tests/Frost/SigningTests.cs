@@ -25,8 +25,10 @@ public sealed class SigningTests
                 var signature = Sign(key, shares.Values.TakeLast(count), message);
                 Assert.True(suite.Verify(key.PublicKey, message, signature));
                 Assert.False(suite.Verify(key.PublicKey, [.. message, 0], signature));
-                if (suite == FrostSuite.Ed25519) Assert.True(Ed25519.Verify(key.Encoded, message, signature));
-                if (suite == FrostSuite.Taproot) Assert.True(XOnlyPublicKey.Parse(key.Encoded).Value.Verify(message, signature));
+                if (suite == FrostSuite.Ed25519)
+                    Assert.True(Ed25519.Verify(key.Encoded, message, signature));
+                if (suite == FrostSuite.Taproot)
+                    Assert.True(XOnlyPublicKey.Parse(key.Encoded).Value.Verify(message, signature));
             }
         }
     }
@@ -53,7 +55,9 @@ public sealed class SigningTests
             var internalKey = XOnlyPublicKey.Parse(child.Encoded).Value;
             Assert.Equal(TaprootOutput.Of(internalKey).Key.Bytes, child.TaprootOutput().Value.Encoded);
             Assert.Equal(TaprootOutput.Of(internalKey, root).Key.Bytes, child.TaprootOutput(root).Value.Encoded);
-            parities.Add((shared.PublicKey.Bytes[0], SigningKey.Of(FrostSuite.Secp256k1, shared).Derive(86, (uint)i).Value.PublicKey.Bytes[0]));
+            parities.Add(
+                (shared.PublicKey.Bytes[0], SigningKey.Of(FrostSuite.Secp256k1, shared).Derive(86, (uint)i).Value.PublicKey.Bytes[0])
+            );
         }
         Assert.True(parities.Count > 1);
     }
@@ -73,7 +77,8 @@ public sealed class SigningTests
             Assert.Equal(expected.ToXOnly().Bytes, SigningKey.Of(FrostSuite.Taproot, shared).Derive(path).Value.Encoded);
 
             var stepwise = SigningKey.Of(FrostSuite.Taproot, shared);
-            foreach (var step in path) stepwise = stepwise.Derive(step).Value;
+            foreach (var step in path)
+                stepwise = stepwise.Derive(step).Value;
             Assert.Equal(expected.ToXOnly().Bytes, stepwise.Encoded);
             Assert.True(FrostSuite.Secp256k1.Verify(key.PublicKey, [9], Sign(key, shares.Values.Take(2), [9])));
         }
@@ -118,7 +123,10 @@ public sealed class SigningTests
         Assert.Equal(0, one.Count);
 
         // Nobody signs with commitments that it did not make.
-        Assert.Equal(RefusalCode.StateConflict, Refused(one.Sign(key, SigningPackage.Of([1], [both[0] with { Party = new(2) }, two.Prepare().Value with { Party = new(1) }]))));
+        Assert.Equal(
+            RefusalCode.StateConflict,
+            Refused(one.Sign(key, SigningPackage.Of([1], [both[0] with { Party = new(2) }, two.Prepare().Value with { Party = new(1) }])))
+        );
     }
 
     [Fact]
@@ -161,9 +169,12 @@ public sealed class SigningTests
         Assert.NotNull(SigningSession.Of(key, SigningPackage.Of([1], [c[0]])).Refusal);
         Assert.NotNull(SigningSession.Of(key, SigningPackage.Of([1], [c[0], c[0]])).Refusal);
         Assert.NotNull(SigningSession.Of(key, SigningPackage.Of([1], [c[0], c[1] with { Party = new(5) }])).Refusal);
-        Assert.NotNull(SigningSession.Of(key, SigningPackage.Of([1], [c[0], c[1] with { Hiding = PrimeGroup.Secp256k1.Identity }])).Refusal);
+        Assert.NotNull(
+            SigningSession.Of(key, SigningPackage.Of([1], [c[0], c[1] with { Hiding = PrimeGroup.Secp256k1.Identity }])).Refusal
+        );
         var bytes = SigningPackage.Of([1], [c[0], c[1]]).ToBytes();
-        for (var cut = 0; cut < bytes.Length; cut++) Assert.NotNull(SigningPackage.Parse(PrimeGroup.Secp256k1, bytes.AsSpan(0, cut)).Refusal);
+        for (var cut = 0; cut < bytes.Length; cut++)
+            Assert.NotNull(SigningPackage.Parse(PrimeGroup.Secp256k1, bytes.AsSpan(0, cut)).Refusal);
         Assert.NotNull(SigningPackage.Parse(PrimeGroup.Secp256k1, [.. bytes, 0]).Refusal);
         bytes[6] = 0; // the first signer's index
         Assert.NotNull(SigningPackage.Parse(PrimeGroup.Secp256k1, bytes).Refusal);
@@ -175,7 +186,11 @@ public sealed class SigningTests
         using var nonces = SigningNonces.Generate(FrostSuite.Secp256k1, Ceremonies.Shares(PrimeGroup.Secp256k1, 3, 1)[new(1)]);
         Assert.Equal("SigningNonces(redacted)", nonces.ToString());
         foreach (var type in new[] { typeof(SigningNonces), typeof(NoncePool) })
-            Assert.DoesNotContain(type.GetMethods(), m => m.Name.Contains("Save", StringComparison.Ordinal) || m.ReturnType == typeof(SecretBytes) || m.ReturnType == typeof(SavedState));
+            Assert.DoesNotContain(type.GetMethods(), m =>
+                m.Name.Contains("Save", StringComparison.Ordinal)
+                || m.ReturnType == typeof(SecretBytes)
+                || m.ReturnType == typeof(SavedState)
+            );
     }
 
     internal static byte[] Sign(SigningKey key, IEnumerable<KeyShare> signers, byte[] message)
@@ -195,7 +210,8 @@ public sealed class SigningTests
         var check = System.Security.Cryptography.SHA256.HashData(System.Security.Cryptography.SHA256.HashData(payload))[..4];
         var number = new System.Numerics.BigInteger((byte[])[.. payload, .. check], isUnsigned: true, isBigEndian: true);
         var text = "";
-        for (; number > 0; number /= 58) text = Alphabet[(int)(number % 58)] + text;
+        for (; number > 0; number /= 58)
+            text = Alphabet[(int)(number % 58)] + text;
         return text;
     }
 }

@@ -1,6 +1,9 @@
 namespace VaultGrid.Protocols.Tests.Refresh;
 
-/// <summary>Two ceremonies for one version at once, explored to the end: no more than one version is certified, and from every state the key gets a next one.</summary>
+/// <summary>
+/// Two ceremonies for one version at once, explored to the end: no more than one version is certified, and from every state the key gets a
+/// next one.
+/// </summary>
 public sealed class ExploredHoldersTests
 {
     // Parties, f of them lie, and whether each of the two is a resharing. Seconds; with VAULTGRID_LONG five parties, and minutes.
@@ -21,7 +24,12 @@ public sealed class ExploredHoldersTests
     }
 
     [Theory, MemberData(nameof(Cases))]
-    public void Whatever_a_coordinator_does_the_holders_are_never_divided_for_good(int parties, bool hasLiar, bool isFirstReshare, bool isSecondReshare)
+    public void Whatever_a_coordinator_does_the_holders_are_never_divided_for_good(
+        int parties,
+        bool hasLiar,
+        bool isFirstReshare,
+        bool isSecondReshare
+    )
     {
         var graph = new HolderGraph(parties, 1, hasLiar, isFirstReshare, isSecondReshare);
         var wrong = graph.Explore(crashes: 1);

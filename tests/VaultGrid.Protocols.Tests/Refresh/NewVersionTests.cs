@@ -11,8 +11,19 @@ public sealed class NewVersionTests
 {
     private static readonly Cheat[] Applicable =
     [
-        Cheat.SilentFromTheStart, Cheat.SilentAfterDealing, Cheat.RaisesTheDegree, Cheat.LowersTheDegree, Cheat.WrongConstant, Cheat.DealsGarbage, Cheat.BadShareToOne,
-        Cheat.BadShareToAll, Cheat.BadShareAndBadOpening, Cheat.BadShareAndNoOpening, Cheat.FalseComplaints, Cheat.VotesForNonsense, Cheat.TwoDealings,
+        Cheat.SilentFromTheStart,
+        Cheat.SilentAfterDealing,
+        Cheat.RaisesTheDegree,
+        Cheat.LowersTheDegree,
+        Cheat.WrongConstant,
+        Cheat.DealsGarbage,
+        Cheat.BadShareToOne,
+        Cheat.BadShareToAll,
+        Cheat.BadShareAndBadOpening,
+        Cheat.BadShareAndNoOpening,
+        Cheat.FalseComplaints,
+        Cheat.VotesForNonsense,
+        Cheat.TwoDealings,
     ];
 
     public static TheoryData<int, int, Cheat?> Refreshes
@@ -21,8 +32,8 @@ public sealed class NewVersionTests
         {
             var data = new TheoryData<int, int, Cheat?>();
             foreach (var (n, f) in new[] { (4, 1), (7, 2), (3, 1), (5, 2) })
-                foreach (var cheat in Applicable.Where(c => c != Cheat.WrongConstant).Cast<Cheat?>().Append(null))
-                    data.Add(n, f, cheat);
+            foreach (var cheat in Applicable.Where(c => c != Cheat.WrongConstant).Cast<Cheat?>().Append(null))
+                data.Add(n, f, cheat);
             return data;
         }
     }
@@ -33,8 +44,8 @@ public sealed class NewVersionTests
         {
             var data = new TheoryData<int, int, int, int, Cheat?>();
             foreach (var (n, f, n2, f2) in new[] { (4, 1, 7, 2), (7, 2, 4, 1), (3, 1, 5, 2), (5, 2, 5, 2), (4, 1, 4, 1) })
-                foreach (var cheat in Applicable.Except([Cheat.FalseComplaints, Cheat.VotesForNonsense]).Cast<Cheat?>().Append(null))
-                    data.Add(n, f, n2, f2, cheat);
+            foreach (var cheat in Applicable.Except([Cheat.FalseComplaints, Cheat.VotesForNonsense]).Cast<Cheat?>().Append(null))
+                data.Add(n, f, n2, f2, cheat);
             return data;
         }
     }
@@ -45,7 +56,8 @@ public sealed class NewVersionTests
         var random = Seeded.New(out var seed);
         var old = Ceremonies.Shares(PrimeGroup.Secp256k1, n, f);
         var (run, _, cheaters) = Refresh(old, n, f, cheat, random);
-        if (!Judge(run, cheaters, ThresholdParameters.Of(n, f).Value.SurvivesFaults, seed)) return;
+        if (!Judge(run, cheaters, ThresholdParameters.Of(n, f).Value.SurvivesFaults, seed))
+            return;
 
         var honest = run.Shares.Where(pair => !cheaters.ContainsKey(pair.Key)).ToDictionary();
         Ceremonies.AssertOneKey(honest, n - cheaters.Count, seed);
@@ -54,7 +66,8 @@ public sealed class NewVersionTests
 
         // f + 1 shares of mixed versions are not the key's.
         Dictionary<PartyIndex, KeyShare> mixed = [];
-        foreach (var (index, share) in honest.Take(f)) mixed.Add(index, share);
+        foreach (var (index, share) in honest.Take(f))
+            mixed.Add(index, share);
         mixed.Add(old.Keys.First(i => !mixed.ContainsKey(i)), old[old.Keys.First(i => !mixed.ContainsKey(i))]);
         Assert.NotEqual(old.Values.First().Key.PublicKey, Ceremonies.Secret(mixed).TimesGenerator());
     }
@@ -67,10 +80,16 @@ public sealed class NewVersionTests
         var (from, to) = (new DeviceKeys(n, f), new DeviceKeys(n2, f2));
         var cheaters = Cheaters(n, f, cheat, random);
         var ceremony = DealingCeremony.Reshare(old.Values.First().Key, Tagged.Hash("test", [3]), from.Roster, to.Roster);
-        var run = new CeremonyRun(ceremony, from, to, random) { Cheats = cheaters, Old = old, RestartAlways = random.Next(2) == 0 }.Run();
+        var run = new CeremonyRun(ceremony, from, to, random)
+        {
+            Cheats = cheaters,
+            Old = old,
+            RestartAlways = random.Next(2) == 0,
+        }.Run();
 
         // A resharing takes the dealings of a quorum of the old holders, or two of one version could come out; the new set is honest here.
-        if (!Judge(run, cheaters, ThresholdParameters.Of(n, f).Value.SurvivesFaults, seed)) return;
+        if (!Judge(run, cheaters, ThresholdParameters.Of(n, f).Value.SurvivesFaults, seed))
+            return;
         Ceremonies.AssertOneKey(run.Shares, n2, seed);
         AssertSuccessor(old.Values.First().Key, run.Shares.Values.First().Key);
         var key = SigningKey.Of(FrostSuite.Taproot, run.Shares.Values.First().Key);
@@ -92,27 +111,49 @@ public sealed class NewVersionTests
         Assert.False(CommitCertificate.Counts(ceremony, old.Values.First().Key, statements[0]));
         Assert.True(CommitCertificate.Holds(ceremony, key, run.Certificate!, QuorumCertificate.Of(key.Transcript, statements.Take(5))));
         Assert.False(CommitCertificate.Holds(ceremony, key, run.Certificate!, QuorumCertificate.Of(key.Transcript, statements.Take(4))));
-        Assert.False(CommitCertificate.Holds(ceremony, key, run.Certificate!, QuorumCertificate.Of(key.Transcript, run.Certificate!.Votes)));
+        Assert.False(
+            CommitCertificate.Holds(ceremony, key, run.Certificate!, QuorumCertificate.Of(key.Transcript, run.Certificate!.Votes))
+        );
     }
 
     private static (CeremonyRun Run, DeviceKeys Keys, Dictionary<PartyIndex, Cheat> Cheaters) Refresh(
-        IReadOnlyDictionary<PartyIndex, KeyShare> old, int n, int f, Cheat? cheat, Random random)
+        IReadOnlyDictionary<PartyIndex, KeyShare> old,
+        int n,
+        int f,
+        Cheat? cheat,
+        Random random
+    )
     {
         var keys = new DeviceKeys(n, f);
         var cheaters = Cheaters(n, f, cheat, random);
         var ceremony = DealingCeremony.Refresh(old.Values.First().Key, Tagged.Hash("test", [2]), keys.Roster);
-        return (new CeremonyRun(ceremony, keys, keys, random) { Cheats = cheaters, Old = old, RestartAlways = random.Next(2) == 0 }.Run(), keys, cheaters);
+        return (
+            new CeremonyRun(ceremony, keys, keys, random)
+            {
+                Cheats = cheaters,
+                Old = old,
+                RestartAlways = random.Next(2) == 0,
+            }.Run(),
+            keys,
+            cheaters
+        );
     }
 
-    private static Dictionary<PartyIndex, Cheat> Cheaters(int n, int f, Cheat? cheat, Random random) => cheat is { } script
-        ? Enumerable.Range(1, n).OrderBy(_ => random.Next()).Take(f).ToDictionary(i => new PartyIndex(i), _ => script)
-        : [];
+    private static Dictionary<PartyIndex, Cheat> Cheaters(int n, int f, Cheat? cheat, Random random) =>
+        cheat is { } script
+            ? Enumerable.Range(1, n).OrderBy(_ => random.Next()).Take(f).ToDictionary(i => new PartyIndex(i), _ => script)
+            : [];
 
     private static bool Judge(CeremonyRun run, Dictionary<PartyIndex, Cheat> cheaters, bool survives, string seed)
     {
-        Assert.True(run.Culprits.All(cheaters.ContainsKey), $"an honest party was named: {string.Join(',', run.Culprits)} of {string.Join(',', cheaters.Keys)}, {seed}");
-        if (survives) Assert.True(run.Aborted is null, $"{run.Aborted} {seed}");
-        if (run.Aborted is not null) Assert.True(run.Culprits.Count > 0, $"an abort named nobody, {seed}");
+        Assert.True(
+            run.Culprits.All(cheaters.ContainsKey),
+            $"an honest party was named: {string.Join(',', run.Culprits)} of {string.Join(',', cheaters.Keys)}, {seed}"
+        );
+        if (survives)
+            Assert.True(run.Aborted is null, $"{run.Aborted} {seed}");
+        if (run.Aborted is not null)
+            Assert.True(run.Culprits.Count > 0, $"an abort named nobody, {seed}");
         return run.Aborted is null;
     }
 

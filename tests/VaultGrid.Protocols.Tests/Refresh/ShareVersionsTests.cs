@@ -7,7 +7,8 @@ namespace VaultGrid.Protocols.Tests.Refresh;
 /// <summary>The switch from one version to the next, with crashes between any two steps of any node, in every order.</summary>
 public sealed class ShareVersionsTests
 {
-    private const int N = 4, F = 1;
+    private const int N = 4,
+        F = 1;
 
     private static readonly SharedKey Old = Ceremonies.Shares(PrimeGroup.Secp256k1, N, F).Values.First().Key;
 
@@ -18,18 +19,22 @@ public sealed class ShareVersionsTests
     private static ShareVersions Start => new() { InForce = 1, HoldsInForce = true };
 
     /// <summary>
-    /// A node does at most: seal the new share, learn the commit certificate (which exists once 2f + 1 have sealed), destroy the old share; it may stop for ever after any
-    /// of them. Walks every reachable state of four nodes, and in each looks for the one version that f + 1 nodes can sign with.
+    /// A node does at most: seal the new share, learn the commit certificate (which exists once 2f + 1 have sealed), destroy the old share;
+    /// it may stop for ever after any of them. Walks every reachable state of four nodes, and in each looks for the one version that f + 1
+    /// nodes can sign with.
     /// </summary>
     [Fact]
     public void In_every_order_of_every_step_exactly_one_version_is_usable()
     {
         var seen = new HashSet<(int, int, int, int)>();
-        var waiting = new Stack<int[]>([[0, 0, 0, 0]]);
+        var waiting = new Stack<int[]>([
+            [0, 0, 0, 0],
+        ]);
         var switched = 0;
         while (waiting.TryPop(out var state))
         {
-            if (!seen.Add((state[0], state[1], state[2], state[3]))) continue;
+            if (!seen.Add((state[0], state[1], state[2], state[3])))
+                continue;
             var nodes = state.Select(At).ToArray();
             var committed = state.Count(step => step >= 1) >= (2 * F) + 1;
 
@@ -39,12 +44,15 @@ public sealed class ShareVersionsTests
 
             // What may sign at a node is one version; the new one signs only once it is committed, and then can do so everywhere.
             Assert.All(nodes, node => Assert.False(node.MaySign(1) && node.MaySign(2)));
-            if (!committed) Assert.All(nodes, node => Assert.False(node.MaySign(2)));
-            if (committed) switched++;
+            if (!committed)
+                Assert.All(nodes, node => Assert.False(node.MaySign(2)));
+            if (committed)
+                switched++;
 
             for (var i = 0; i < N; i++)
             {
-                if (state[i] == 3 || (state[i] == 1 && !committed)) continue;
+                if (state[i] == 3 || (state[i] == 1 && !committed))
+                    continue;
                 var next = state.ToArray();
                 next[i]++;
                 waiting.Push(next);
@@ -99,11 +107,12 @@ public sealed class ShareVersionsTests
         Assert.Equal(RefusalCode.StateConflict, second.Sealed(Next).Refusal!.Code);
     }
 
-    private static ShareVersions At(int step) => step switch
-    {
-        0 => Start,
-        1 => Start.Sealed(Next).Value,
-        2 => Start.Sealed(Next).Value.Committed(Next).Value,
-        _ => Start.Sealed(Next).Value.Committed(Next).Value.Destroyed(),
-    };
+    private static ShareVersions At(int step) =>
+        step switch
+        {
+            0 => Start,
+            1 => Start.Sealed(Next).Value,
+            2 => Start.Sealed(Next).Value.Committed(Next).Value,
+            _ => Start.Sealed(Next).Value.Committed(Next).Value.Destroyed(),
+        };
 }

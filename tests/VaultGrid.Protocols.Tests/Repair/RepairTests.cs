@@ -34,7 +34,13 @@ public sealed class RepairTests
         var session = RepairSession.Of(shares[new(1)].Key, new(1), [new(2), new(3)], Header).Value;
         var lie = RepairSession.Of(others[new(1)].Key, new(1), [new(2), new(3)], Header).Value;
         using var liar = RepairHelper.Start(lie, others[new(2)], keys.Of(new(2)));
-        var message = SignedMessage.Sign(RepairSession.MessageKind, session.Binding, new(2), liar.Commitments.Body.ToArray(), keys.Of(new(2)));
+        var message = SignedMessage.Sign(
+            RepairSession.MessageKind,
+            session.Binding,
+            new(2),
+            liar.Commitments.Body.ToArray(),
+            keys.Of(new(2))
+        );
         using var receiver = new RepairReceiver(session);
         Assert.Equal(new ProtocolFault.Cheated(new(2), ProtocolCheck.RepairPart), receiver.Receive(message, keys).Fault);
         Assert.NotNull(receiver.Receive(liar.Commitments, keys).Fault);
@@ -48,8 +54,14 @@ public sealed class RepairTests
         var session = RepairSession.Of(shares[new(1)].Key, new(1), [new(2), new(4)], Header).Value;
         using var two = RepairHelper.Start(session, shares[new(2)], keys.Of(new(2)));
         using var four = RepairHelper.Start(session, shares[new(4)], keys.Of(new(4)));
-        Assert.Equal(new ProtocolFault.Cheated(new(4), ProtocolCheck.RepairPart), two.Receive(four.Commitments, four.PartFor(new(4)), keys).Fault);
-        Assert.Equal(new ProtocolFault.Cheated(new(4), ProtocolCheck.Encoding), two.Receive(four.Commitments, SecretBytes.Take(new byte[31]), keys).Fault);
+        Assert.Equal(
+            new ProtocolFault.Cheated(new(4), ProtocolCheck.RepairPart),
+            two.Receive(four.Commitments, four.PartFor(new(4)), keys).Fault
+        );
+        Assert.Equal(
+            new ProtocolFault.Cheated(new(4), ProtocolCheck.Encoding),
+            two.Receive(four.Commitments, SecretBytes.Take(new byte[31]), keys).Fault
+        );
         Assert.Equal([new PartyIndex(4)], two.Sum().Fault!.Culprits);
         Assert.Null(two.Receive(four.Commitments, four.PartFor(new(2)), keys).Fault);
 
@@ -57,7 +69,10 @@ public sealed class RepairTests
         Assert.Equal([new PartyIndex(2), new PartyIndex(4)], receiver.Receive(new PartyIndex(2), two.Sum().Value).Fault!.Culprits);
         Assert.Null(receiver.Receive(two.Commitments, keys).Fault);
         Assert.Null(receiver.Receive(four.Commitments, keys).Fault);
-        Assert.Equal(new ProtocolFault.Cheated(new(4), ProtocolCheck.RepairPart), receiver.Receive(new PartyIndex(4), two.Sum().Value).Fault);
+        Assert.Equal(
+            new ProtocolFault.Cheated(new(4), ProtocolCheck.RepairPart),
+            receiver.Receive(new PartyIndex(4), two.Sum().Value).Fault
+        );
         Assert.Null(receiver.Receive(new PartyIndex(2), two.Sum().Value).Fault);
         Assert.Equal([new PartyIndex(4)], receiver.Finish().Fault!.Culprits);
     }
@@ -70,7 +85,12 @@ public sealed class RepairTests
     [InlineData(new[] { 2, 2 })]
     [InlineData(new[] { 2, 9 })]
     public void Helpers_are_f_plus_1_other_holders(int[] helpers) =>
-        Assert.Equal(RefusalCode.InputMalformed, RepairSession.Of(Ceremonies.Shares(PrimeGroup.Secp256k1, 4, 1)[new(1)].Key, new(1), [.. helpers.Select(h => new PartyIndex(h))], Header).Refusal!.Code);
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            RepairSession
+                .Of(Ceremonies.Shares(PrimeGroup.Secp256k1, 4, 1)[new(1)].Key, new(1), [.. helpers.Select(h => new PartyIndex(h))], Header)
+                .Refusal!.Code
+        );
 
     private static StepResult<KeyShare> Run(RepairSession session, IReadOnlyDictionary<PartyIndex, KeyShare> shares, DeviceKeys keys)
     {
@@ -80,9 +100,11 @@ public sealed class RepairTests
         {
             Assert.Null(receiver.Receive(helper.Commitments, keys).Fault);
             foreach (var (to, other) in helpers)
-                if (from != to) Assert.Null(other.Receive(helper.Commitments, helper.PartFor(to), keys).Fault);
+                if (from != to)
+                    Assert.Null(other.Receive(helper.Commitments, helper.PartFor(to), keys).Fault);
         }
-        foreach (var (index, helper) in helpers) Assert.Null(receiver.Receive(index, helper.Sum().Value).Fault);
+        foreach (var (index, helper) in helpers)
+            Assert.Null(receiver.Receive(index, helper.Sum().Value).Fault);
         return receiver.Finish();
     }
 }

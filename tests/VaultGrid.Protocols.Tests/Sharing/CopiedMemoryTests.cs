@@ -6,7 +6,10 @@ using VaultGrid.Protocols.Tests.Dealing;
 
 namespace VaultGrid.Protocols.Tests.Sharing;
 
-/// <summary>A host copies an enclave's memory, and both copies go on with the same generator: what hides a secret in one of them hides nothing in the other, so it has to differ.</summary>
+/// <summary>
+/// A host copies an enclave's memory, and both copies go on with the same generator: what hides a secret in one of them hides nothing in
+/// the other, so it has to differ.
+/// </summary>
 public sealed class CopiedMemoryTests
 {
     [Fact]
@@ -21,7 +24,10 @@ public sealed class CopiedMemoryTests
             using var random = new SameAgain();
             using var evaluation = DiseEvaluation.Of(share, DiseInput.Of("client:alice"u8, Tagged.Hash("test", [message])).Value, random);
             using var bytes = evaluation.ToSecret();
-            var (c, z) = (PrimeGroup.Ristretto255.DecodeScalar(bytes.Span[33..65]).Value, PrimeGroup.Ristretto255.DecodeScalar(bytes.Span[65..]).Value);
+            var (c, z) = (
+                PrimeGroup.Ristretto255.DecodeScalar(bytes.Span[33..65]).Value,
+                PrimeGroup.Ristretto255.DecodeScalar(bytes.Span[65..]).Value
+            );
             return PrimeGroup.Ristretto255.CombineVarTime(z, share.Key.PublicShare(share.Index), -c);
         }
     }
@@ -35,7 +41,9 @@ public sealed class CopiedMemoryTests
         GroupElement Nonce(byte ceremony)
         {
             using var random = new SameAgain();
-            return PossessionProof.Make(Tagged.Hash("test", [ceremony]), new(1), polynomial.Constant, polynomial.Commit().Constant, random).R;
+            return PossessionProof
+                .Make(Tagged.Hash("test", [ceremony]), new(1), polynomial.Constant, polynomial.Commit().Constant, random)
+                .R;
         }
     }
 

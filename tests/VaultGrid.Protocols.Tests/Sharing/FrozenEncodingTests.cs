@@ -6,17 +6,23 @@ using VaultGrid.Protocols.Tests.Dealing;
 
 namespace VaultGrid.Protocols.Tests.Sharing;
 
-/// <summary>What is stored, signed or sent has these bytes for ever: a change here breaks stored shares, or nodes of two releases.</summary>
+/// <summary>
+/// What is stored, signed or sent has these bytes for ever: a change here breaks stored shares, or nodes of two releases.
+/// </summary>
 public sealed class FrozenEncodingTests
 {
-    private static readonly SecretPolynomial Polynomial =
-        SecretPolynomial.FromSecret(PrimeGroup.Secp256k1, 1, SecretBytes.Take([.. new byte[31], 5, .. new byte[31], 7])).Value;
+    private static readonly SecretPolynomial Polynomial = SecretPolynomial
+        .FromSecret(PrimeGroup.Secp256k1, 1, SecretBytes.Take([.. new byte[31], 5, .. new byte[31], 7]))
+        .Value;
 
     private static readonly SharedKey Key = Ceremonies.Shares(Polynomial, 4, 1).Values.First().Key;
 
     private static readonly SignedMessage Message = new(new(3), [1, 2], [9]);
 
-    private static readonly QuorumCertificate Certificate = QuorumCertificate.Of(Tagged.Hash("frozen", []), [new(new(2), [8]), new(new(1), [7])]);
+    private static readonly QuorumCertificate Certificate = QuorumCertificate.Of(
+        Tagged.Hash("frozen", []),
+        [new(new(2), [8]), new(new(1), [7])]
+    );
 
     private static readonly NonceCommitment Commitment = new(new(2), Polynomial.Commit().Elements[0], Polynomial.Commit().Elements[1]);
 
@@ -31,7 +37,10 @@ public sealed class FrozenEncodingTests
         Is("0xe25604f0e56ee83dc07084142e04b603", Commitment.ToBytes());
         Is("0x31e94aa945b4cda4d3c1fe7bf9bf2964", SigningPackage.Of("m"u8, [Commitment]).ToBytes());
         Is("0xdf3a30d1a49b12b1b8f4e0271251b7fb", new SignatureShare(new(2), PrimeGroup.Secp256k1.Scalar(6)).ToBytes());
-        Is("0xcf500176bb7525cbc6480628d01883ef", new SigningPart(new SignatureShare(new(2), PrimeGroup.Secp256k1.Scalar(6)), new byte[33], new byte[32]).ToBytes());
+        Is(
+            "0xcf500176bb7525cbc6480628d01883ef",
+            new SigningPart(new SignatureShare(new(2), PrimeGroup.Secp256k1.Scalar(6)), new byte[33], new byte[32]).ToBytes()
+        );
         Is("0xd815983dde3674f6345f461a72ff3ee5", DiseInput.Of("j"u8, Tagged.Hash("frozen", [])).Value.ToBytes());
     }
 
@@ -46,9 +55,14 @@ public sealed class FrozenEncodingTests
         var child = SigningKey.Of(FrostSuite.Taproot, Key).Derive(1, 2).Value;
         Is("0x3c1ea413d58299ea9bc244253d516704", child.Encoded);
         Is("0xe516e83543c212a44a4f337862ead4e8", child.TaprootOutput().Value.Encoded);
-        var shares = Ceremonies.Shares(SecretPolynomial.FromSecret(PrimeGroup.Ed25519, 1, SecretBytes.Take([5, .. new byte[31], 7, .. new byte[31]])).Value, 4, 1);
+        var shares = Ceremonies.Shares(
+            SecretPolynomial.FromSecret(PrimeGroup.Ed25519, 1, SecretBytes.Take([5, .. new byte[31], 7, .. new byte[31]])).Value,
+            4,
+            1
+        );
         Is("0x103b63160b53c429cc476f48922cf189", SigningKey.Of(FrostSuite.Ed25519, shares[new(1)].Key).Derive(1, 2).Value.Encoded);
     }
 
-    private static void Is(string expected, ReadOnlySpan<byte> bytes) => Assert.Equal(expected, Hex.Encode(SHA256.HashData(bytes).AsSpan(0, 16)));
+    private static void Is(string expected, ReadOnlySpan<byte> bytes) =>
+        Assert.Equal(expected, Hex.Encode(SHA256.HashData(bytes).AsSpan(0, 16)));
 }

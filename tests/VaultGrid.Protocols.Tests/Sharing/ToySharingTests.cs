@@ -18,7 +18,8 @@ public sealed class ToySharingTests
             foreach (var (constant, polynomial) in Polynomials(2))
             {
                 var view = (Value(polynomial.Evaluate(new(i))), Value(polynomial.Evaluate(new(j))));
-                if (!secrets.TryGetValue(view, out var possible)) secrets.Add(view, possible = []);
+                if (!secrets.TryGetValue(view, out var possible))
+                    secrets.Add(view, possible = []);
                 Assert.True(possible.Add(constant), "two polynomials of one secret gave one view: the count is uneven");
             }
             Assert.Equal(13 * 13, secrets.Count);
@@ -41,7 +42,14 @@ public sealed class ToySharingTests
                     var (la, lb) = (Lagrange.Coefficient(Group, [a, b], a, at), Lagrange.Coefficient(Group, [a, b], b, at));
                     using var value = shares[a].Multiply(la).Add(shares[b].Multiply(lb));
                     Assert.Equal(at == 0 ? constant : Value(polynomial.Evaluate(new(at))), value.Reveal().Bytes[^1]);
-                    Assert.Equal(value.TimesGenerator(), Lagrange.Interpolate(Group, new Dictionary<PartyIndex, GroupElement> { [a] = shares[a].TimesGenerator(), [b] = shares[b].TimesGenerator() }, at));
+                    Assert.Equal(
+                        value.TimesGenerator(),
+                        Lagrange.Interpolate(
+                            Group,
+                            new Dictionary<PartyIndex, GroupElement> { [a] = shares[a].TimesGenerator(), [b] = shares[b].TimesGenerator() },
+                            at
+                        )
+                    );
                 }
             }
         }
@@ -67,7 +75,8 @@ public sealed class ToySharingTests
                 using var zero = SecretPolynomial.FromSecret(Group, 1, Encode([0, slope])).Value;
                 using var one = polynomial.Evaluate(new(1)).Add(zero.Evaluate(new(1)));
                 using var two = polynomial.Evaluate(new(2)).Add(zero.Evaluate(new(2)));
-                using var secret = one.Multiply(Lagrange.Coefficient(Group, [new(1), new(2)], new(1))).Add(two.Multiply(Lagrange.Coefficient(Group, [new(1), new(2)], new(2))));
+                using var secret = one.Multiply(Lagrange.Coefficient(Group, [new(1), new(2)], new(1)))
+                    .Add(two.Multiply(Lagrange.Coefficient(Group, [new(1), new(2)], new(2))));
                 Assert.Equal(constant, Value(secret));
             }
         }
@@ -86,18 +95,21 @@ public sealed class ToySharingTests
         for (var number = 0; number < count; number++)
         {
             var coefficients = new byte[degree + 1];
-            for (var (k, rest) = (0, number); k <= degree; k++, rest /= 13) coefficients[k] = (byte)(rest % 13);
+            for (var (k, rest) = (0, number); k <= degree; k++, rest /= 13)
+                coefficients[k] = (byte)(rest % 13);
             using var polynomial = SecretPolynomial.FromSecret(Group, degree, Encode(coefficients)).Value;
             yield return (coefficients[0], polynomial);
         }
     }
 
-    private static SecretBytes Encode(byte[] coefficients) => SecretBytes.Take([.. coefficients.SelectMany(c => (byte[])[.. new byte[31], c])]);
+    private static SecretBytes Encode(byte[] coefficients) =>
+        SecretBytes.Take([.. coefficients.SelectMany(c => (byte[])[.. new byte[31], c])]);
 
     private static SecretScalar Secret(byte value) => Group.DecodeSecret(Encode([value])).Value;
 
     private static byte Value(SecretScalar scalar)
     {
-        using (scalar) return scalar.Reveal().Bytes[^1];
+        using (scalar)
+            return scalar.Reveal().Bytes[^1];
     }
 }

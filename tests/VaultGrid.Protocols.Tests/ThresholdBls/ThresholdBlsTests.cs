@@ -21,7 +21,8 @@ public sealed class ThresholdBlsTests
         foreach (var signers in new[] { shares.Values.Take(f + 1), shares.Values.TakeLast(f + 1), shares.Values })
         {
             var combiner = new BlsCombiner(shares.Values.First().Key, message);
-            foreach (var share in signers) Assert.True(combiner.Add(PartialBlsSignature.Parse(BlsSigner.Sign(share, message).ToBytes()).Value));
+            foreach (var share in signers)
+                Assert.True(combiner.Add(PartialBlsSignature.Parse(BlsSigner.Sign(share, message).ToBytes()).Value));
             var signature = combiner.Combine().Value;
             Assert.Equal(whole.Sign("message"u8), signature);
             Assert.True(BlsCombiner.PublicKey(shares.Values.First().Key).Verify("message"u8, signature));
@@ -71,12 +72,15 @@ public sealed class ThresholdBlsTests
         var shares = Ceremonies.Shares(PrimeGroup.Bls12381G1, 4, 1);
         var key = BlsCombiner.PublicKey(shares.Values.First().Key);
         var messages = Enumerable.Range(0, 5).Select(i => new BlsMessagePoint([(byte)i])).ToArray();
-        var signatures = messages.Select(message =>
-        {
-            var combiner = new BlsCombiner(shares.Values.First().Key, message);
-            foreach (var share in shares.Values.Take(2)) combiner.Add(BlsSigner.Sign(share, message));
-            return combiner.Combine().Value;
-        }).ToArray();
+        var signatures = messages
+            .Select(message =>
+            {
+                var combiner = new BlsCombiner(shares.Values.First().Key, message);
+                foreach (var share in shares.Values.Take(2))
+                    combiner.Add(BlsSigner.Sign(share, message));
+                return combiner.Combine().Value;
+            })
+            .ToArray();
         var aggregate = BlsAggregate.Aggregate(signatures);
         Assert.True(BlsAggregate.Verify([.. messages.Select(message => (key, message))], aggregate));
         Assert.False(BlsAggregate.Verify([.. messages.Skip(1).Select(message => (key, message))], aggregate));
@@ -87,7 +91,8 @@ public sealed class ThresholdBlsTests
     {
         Assert.Equal(RefusalCode.InputMalformed, PartialBlsSignature.Parse(new byte[97]).Refusal!.Code);
         var part = BlsSigner.Sign(Ceremonies.Shares(PrimeGroup.Bls12381G1, 4, 1)[new(1)], new BlsMessagePoint([1])).ToBytes();
-        for (var cut = 0; cut < part.Length; cut++) Assert.NotNull(PartialBlsSignature.Parse(part.AsSpan(0, cut)).Refusal);
+        for (var cut = 0; cut < part.Length; cut++)
+            Assert.NotNull(PartialBlsSignature.Parse(part.AsSpan(0, cut)).Refusal);
         part[0] = 0;
         Assert.NotNull(PartialBlsSignature.Parse(part).Refusal);
     }

@@ -9,26 +9,37 @@ namespace VaultGrid.Protocols.Tests.ThresholdEcdsa;
 /// <summary>One participant cheats in one message; everybody else, and the coordinator, is honest.</summary>
 public sealed class CheatingTests
 {
-    private static readonly BigInteger Order = new(Convert.FromHexString("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141"), true, true);
+    private static readonly BigInteger Order = new(
+        Convert.FromHexString("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141"),
+        true,
+        true
+    );
 
-    public static TheoryData<string, string, int, bool> Misplaced => Cases("other session", "other subject", "swapped participants", "wrong round", "wrong receiver", "truncated", "extended", "empty");
+    public static TheoryData<string, string, int, bool> Misplaced =>
+        Cases("other session", "other subject", "swapped participants", "wrong round", "wrong receiver", "truncated", "extended", "empty");
 
     [Theory]
     [MemberData(nameof(Misplaced))]
     public void A_message_that_does_not_belong_names_its_sender(string how, string which, int threshold, bool prepared)
     {
         var (network, original) = Run(threshold, prepared, which, (net, m) => how switch
-        {
-            "other session" => Copy(m, header: With(net.Header, session: new Hash256(RandomNumberGenerator.GetBytes(32)))),
-            "other subject" => Copy(m, header: With(net.Header, subject: new SessionSubject.Request(Hash256.Sha256([7])))),
-            "swapped participants" => Copy(m, header: With(net.Header, participants: [.. net.Header.Participants.Select((p, i) => i == m.Sender ? p : p with { Node = 9 })])),
-            "wrong round" => new RoundMessage(m.Header, (byte)(m.Round + 7), m.Sender, m.Receiver, m.Answers, m.Body),
-            "wrong receiver" => new RoundMessage(m.Header, m.Round, m.Sender, m.Sender, m.Answers, m.Body),
-            "truncated" => Copy(m, m.Body[..^1]),
-            "extended" => Copy(m, [.. m.Body, 0]),
-            "empty" => Copy(m, []),
-            _ => throw new ArgumentOutOfRangeException(nameof(how)),
-        });
+            {
+                "other session" => Copy(m, header: With(net.Header, session: new Hash256(RandomNumberGenerator.GetBytes(32)))),
+                "other subject" => Copy(m, header: With(net.Header, subject: new SessionSubject.Request(Hash256.Sha256([7])))),
+                "swapped participants" => Copy(
+                    m,
+                    header: With(
+                        net.Header,
+                        participants: [.. net.Header.Participants.Select((p, i) => i == m.Sender ? p : p with { Node = 9 })]
+                    )
+                ),
+                "wrong round" => new RoundMessage(m.Header, (byte)(m.Round + 7), m.Sender, m.Receiver, m.Answers, m.Body),
+                "wrong receiver" => new RoundMessage(m.Header, m.Round, m.Sender, m.Sender, m.Answers, m.Body),
+                "truncated" => Copy(m, m.Body[..^1]),
+                "extended" => Copy(m, [.. m.Body, 0]),
+                "empty" => Copy(m, []),
+                _ => throw new ArgumentOutOfRangeException(nameof(how)),
+            });
         AssertBlamed(network, original, how is "truncated" or "extended" or "empty");
     }
 
@@ -38,8 +49,8 @@ public sealed class CheatingTests
         {
             var data = new TheoryData<string, string, int, bool>();
             foreach (var how in (string[])["A zero", "B zero", "A is N", "B shares a factor", "A is N²", "B too large"])
-                foreach (var threshold in (int[])[2, 3])
-                    data.Add(how, how[0] == 'A' || threshold == 2 ? "first AB" : "last AB", threshold, false);
+            foreach (var threshold in (int[])[2, 3])
+                data.Add(how, how[0] == 'A' || threshold == 2 ? "first AB" : "last AB", threshold, false);
             return data;
         }
     }
@@ -73,11 +84,15 @@ public sealed class CheatingTests
         {
             var data = new TheoryData<string, string, int, bool>();
             foreach (var threshold in (int[])[2, 3])
-                foreach (var how in (string[])["A of another", "B of another", "both of others", "A of 0", "B of 0", "A of q", "A too large", "B too large"])
-                {
-                    data.Add(how, "first AB", threshold, false);
-                    if (threshold == 3) data.Add(how, "last AB", threshold, true);
-                }
+            foreach (
+                var how in (string[])
+                    ["A of another", "B of another", "both of others", "A of 0", "B of 0", "A of q", "A too large", "B too large"]
+            )
+            {
+                data.Add(how, "first AB", threshold, false);
+                if (threshold == 3)
+                    data.Add(how, "last AB", threshold, true);
+            }
             return data;
         }
     }
@@ -115,10 +130,10 @@ public sealed class CheatingTests
         {
             var data = new TheoryData<string, string, int, bool>();
             foreach (var threshold in (int[])[2, 3])
-                foreach (var prepared in (bool[])[false, true])
-                    foreach (var how in (string[])["infinity", "off the curve", "uncompressed tag"])
-                        foreach (var which in (string[])["R of last", "R of first"])
-                            data.Add(how, which, threshold, prepared);
+            foreach (var prepared in (bool[])[false, true])
+            foreach (var how in (string[])["infinity", "off the curve", "uncompressed tag"])
+            foreach (var which in (string[])["R of last", "R of first"])
+                data.Add(how, which, threshold, prepared);
             return data;
         }
     }
@@ -127,13 +142,19 @@ public sealed class CheatingTests
     [MemberData(nameof(BadPoints))]
     public void Infinity_and_points_off_the_curve_name_their_sender(string how, string which, int threshold, bool prepared)
     {
-        var (network, original) = Run(threshold, prepared, which, (_, m) => Copy(m, [.. m.Body[..^33], .. how switch
-        {
-            "infinity" => new byte[33],
-            "off the curve" => OffTheCurve(),
-            "uncompressed tag" => [4, .. m.Body[^32..]],
-            _ => throw new ArgumentOutOfRangeException(nameof(how)),
-        }]));
+        var (network, original) = Run(threshold, prepared, which, (_, m) => Copy(
+                m,
+                [
+                    .. m.Body[..^33],
+                    .. how switch
+                    {
+                        "infinity" => new byte[33],
+                        "off the curve" => OffTheCurve(),
+                        "uncompressed tag" => [4, .. m.Body[^32..]],
+                        _ => throw new ArgumentOutOfRangeException(nameof(how)),
+                    },
+                ]
+            ));
         AssertBlamed(network, original, malformed: true);
     }
 
@@ -157,7 +178,9 @@ public sealed class CheatingTests
     {
         foreach (var w in (BigInteger[])[1, 2, BigInteger.Pow(2, 200)])
         {
-            var (network, _) = Run(2, false, "first AB", (_, m) => Copy(m, [.. m.Body[..512], .. Encrypt(Decrypt(m.Body[512..]) + (Order * w))]));
+            var (network, _) = Run(2, false, "first AB", (_, m) =>
+                Copy(m, [.. m.Body[..512], .. Encrypt(Decrypt(m.Body[512..]) + (Order * w))])
+            );
             AssertAccused(network);
             Assert.Equal((byte)EcdsaCheck.KeyRange, Assert.IsType<SessionFault.Inconsistent>(network.Fault).Check);
         }
@@ -168,21 +191,22 @@ public sealed class CheatingTests
     {
         var (signed, refused) = (0, 0);
         foreach (var w in (BigInteger[])[1, 1, 1, 1, 2, 3, BigInteger.Pow(2, 20), BigInteger.Pow(2, 260), BigInteger.Pow(2, 300)])
-            foreach (var which in (string[])["first AB", "last AB"])
+        foreach (var which in (string[])["first AB", "last AB"])
+        {
+            var key = DealtKeys.Of(4, 3);
+            var approved = SigningNetwork.Approve();
+            using var network = new SigningNetwork(key, [2, 4, 1], approved);
+            network.Replace = m =>
+                Is(which, network, m) ? Copy(m, [.. m.Body[..512], .. Encrypt(Decrypt(m.Body[512..]) + (Order * w))]) : m;
+            if (network.Sign() is { } signature)
             {
-                var key = DealtKeys.Of(4, 3);
-                var approved = SigningNetwork.Approve();
-                using var network = new SigningNetwork(key, [2, 4, 1], approved);
-                network.Replace = m => Is(which, network, m) ? Copy(m, [.. m.Body[..512], .. Encrypt(Decrypt(m.Body[512..]) + (Order * w))]) : m;
-                if (network.Sign() is { } signature)
-                {
-                    SigningTests.AssertValid(key, approved, signature);
-                    signed++;
-                    continue;
-                }
-                Assert.Equal((byte)EcdsaCheck.KeyRange, Assert.IsType<SessionFault.Inconsistent>(network.Fault).Check);
-                refused++;
+                SigningTests.AssertValid(key, approved, signature);
+                signed++;
+                continue;
             }
+            Assert.Equal((byte)EcdsaCheck.KeyRange, Assert.IsType<SessionFault.Inconsistent>(network.Fault).Check);
+            refused++;
+        }
         Assert.True(signed > 0 && refused > 0, $"{signed} signed, {refused} refused");
     }
 
@@ -192,7 +216,8 @@ public sealed class CheatingTests
         var key = DealtKeys.Of(3, 2);
         var approved = SigningNetwork.Approve();
         using var network = new SigningNetwork(key, [1, 3], approved);
-        network.Replace = m => Is("first AB", network, m) ? Copy(m, [.. m.Body[..512], .. Encrypt(Decrypt(m.Body[512..]) + FirstPrime())]) : m;
+        network.Replace = m =>
+            Is("first AB", network, m) ? Copy(m, [.. m.Body[..512], .. Encrypt(Decrypt(m.Body[512..]) + FirstPrime())]) : m;
         SigningTests.AssertValid(key, approved, network.Sign()!);
     }
 
@@ -201,14 +226,20 @@ public sealed class CheatingTests
         var data = new TheoryData<string, string, int, bool>();
         foreach (var how in hows)
         {
-            foreach (var which in (string[])["first AB", "R of last", "R of first"]) data.Add(how, which, 2, false);
-            foreach (var which in (string[])["last AB", "R of middle", "R of first", "go of middle"]) data.Add(how, which, 3, true);
+            foreach (var which in (string[])["first AB", "R of last", "R of first"])
+                data.Add(how, which, 2, false);
+            foreach (var which in (string[])["last AB", "R of middle", "R of first", "go of middle"])
+                data.Add(how, which, 3, true);
         }
         return data;
     }
 
     private static (SigningNetwork Network, RoundMessage Original) Run(
-        int threshold, bool prepared, string which, Func<SigningNetwork, RoundMessage, RoundMessage> cheat)
+        int threshold,
+        bool prepared,
+        string which,
+        Func<SigningNetwork, RoundMessage, RoundMessage> cheat
+    )
     {
         var key = threshold == 2 ? DealtKeys.Of(3, 2) : DealtKeys.Of(4, 3);
         uint[] clusters = threshold == 2 ? [1, 3] : [2, 4, 1];
@@ -216,7 +247,8 @@ public sealed class CheatingTests
         RoundMessage? original = null;
         network.Replace = m =>
         {
-            if (!Is(which, network, m)) return m;
+            if (!Is(which, network, m))
+                return m;
             original = m;
             return cheat(network, m);
         };
@@ -230,16 +262,17 @@ public sealed class CheatingTests
         return (network, original);
     }
 
-    private static bool Is(string which, SigningNetwork network, RoundMessage m) => which switch
-    {
-        "first AB" => m is { Round: EcdsaRound.Ciphertexts, Sender: 0 },
-        "last AB" => m.Round == EcdsaRound.Ciphertexts && m.Sender == network.Last - 1,
-        "R of last" => m.Round == EcdsaRound.NoncePoint && m.Sender == network.Last,
-        "R of middle" => m is { Round: EcdsaRound.NoncePoint, Sender: 1 },
-        "R of first" => m is { Round: EcdsaRound.NoncePoint or EcdsaRound.Go, Sender: 0 },
-        "go of middle" => m is { Round: EcdsaRound.Go, Sender: 1 },
-        _ => throw new ArgumentOutOfRangeException(nameof(which)),
-    };
+    private static bool Is(string which, SigningNetwork network, RoundMessage m) =>
+        which switch
+        {
+            "first AB" => m is { Round: EcdsaRound.Ciphertexts, Sender: 0 },
+            "last AB" => m.Round == EcdsaRound.Ciphertexts && m.Sender == network.Last - 1,
+            "R of last" => m.Round == EcdsaRound.NoncePoint && m.Sender == network.Last,
+            "R of middle" => m is { Round: EcdsaRound.NoncePoint, Sender: 1 },
+            "R of first" => m is { Round: EcdsaRound.NoncePoint or EcdsaRound.Go, Sender: 0 },
+            "go of middle" => m is { Round: EcdsaRound.Go, Sender: 1 },
+            _ => throw new ArgumentOutOfRangeException(nameof(which)),
+        };
 
     private static void AssertBlamed(SigningNetwork network, RoundMessage original, bool malformed)
     {
@@ -257,20 +290,34 @@ public sealed class CheatingTests
         Assert.Equal(network.Header.Participants, fault.Culprits);
     }
 
-    private static RoundMessage Copy(RoundMessage m, ReadOnlySpan<byte> body) => new(m.Header, m.Round, m.Sender, m.Receiver, m.Answers, body);
+    private static RoundMessage Copy(RoundMessage m, ReadOnlySpan<byte> body) =>
+        new(m.Header, m.Round, m.Sender, m.Receiver, m.Answers, body);
 
     private static RoundMessage Copy(RoundMessage m, SessionHeader header) => new(header, m.Round, m.Sender, m.Receiver, m.Answers, m.Body);
 
     private static SessionHeader With(
-        SessionHeader h, Hash256? session = null, SessionSubject? subject = null, IReadOnlyList<Participant>? participants = null) =>
-        new(h.Protocol, h.ProtocolVersion, session ?? h.Session, h.Key, h.ShareVersion, subject ?? h.Subject, participants ?? h.Participants);
+        SessionHeader h,
+        Hash256? session = null,
+        SessionSubject? subject = null,
+        IReadOnlyList<Participant>? participants = null
+    ) =>
+        new(
+            h.Protocol,
+            h.ProtocolVersion,
+            session ?? h.Session,
+            h.Key,
+            h.ShareVersion,
+            subject ?? h.Subject,
+            participants ?? h.Participants
+        );
 
     private static byte[] OffTheCurve()
     {
         while (true)
         {
             byte[] point = [2, .. RandomNumberGenerator.GetBytes(32)];
-            if (PublicKey.Parse(point).Refusal is not null) return point;
+            if (PublicKey.Parse(point).Refusal is not null)
+                return point;
         }
     }
 

@@ -7,8 +7,9 @@ namespace VaultGrid.Protocols.Tests.ThresholdEcdsa;
 public sealed class ChildKeysTests
 {
     // BIP-32, test vector 2, m: another implementation's extended public key.
-    private static readonly ExtendedPublicKey Root = ExtendedPublicKey.Parse(
-        "xpub661MyMwAqRbcFW31YEwpkMuc5THy2PSt5bDMsktWQcFF8syAmRUapSCGu8ED9W6oDMSgv6Zz8idoc4a6mr8BDzTJY47LJhkJ8UB7WEGuduB").Value;
+    private static readonly ExtendedPublicKey Root = ExtendedPublicKey
+        .Parse("xpub661MyMwAqRbcFW31YEwpkMuc5THy2PSt5bDMsktWQcFF8syAmRUapSCGu8ED9W6oDMSgv6Zz8idoc4a6mr8BDzTJY47LJhkJ8UB7WEGuduB")
+        .Value;
 
     private static readonly PrimeGroup Group = PrimeGroup.Secp256k1;
     private static readonly GroupElement X = Group.Decode(Root.PublicKey.Compressed).Value;
@@ -17,7 +18,9 @@ public sealed class ChildKeysTests
     public void Every_account_is_that_of_the_extended_key_and_the_root_moved_by_its_tweak()
     {
         var keys = new ChildKeys(Root);
-        var paths = Enumerable.Range(0, 600).Select(n => DerivationPath.Parse($"m/44/{n % 300}/0/{n}").Value)
+        var paths = Enumerable
+            .Range(0, 600)
+            .Select(n => DerivationPath.Parse($"m/44/{n % 300}/0/{n}").Value)
             .Concat([DerivationPath.Master, DerivationPath.Parse("m/7").Value, DerivationPath.Parse("m/44/0/0/0").Value]);
         foreach (var path in paths)
         {

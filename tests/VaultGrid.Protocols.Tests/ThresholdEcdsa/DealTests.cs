@@ -15,7 +15,9 @@ public sealed class DealTests
         using var seed = SecretBytes.Random(32);
         using var root = ExtendedPrivateKey.FromSeed(seed).Value;
         var known = root.ToPublic();
-        using var deal = Dealer.Shard(DealtKeys.Table(clusters, threshold), DealtKeys.Paillier, root.PrivateKey, known.ChainCode, Random).Value;
+        using var deal = Dealer
+            .Shard(DealtKeys.Table(clusters, threshold), DealtKeys.Paillier, root.PrivateKey, known.ChainCode, Random)
+            .Value;
         Assert.Equal(known, deal.Statement.ExtendedPublicKey);
         Assert.Equal(known.ToString(), deal.Statement.ExtendedPublicKey.ToString());
 
@@ -40,9 +42,11 @@ public sealed class DealTests
         {
             var changed = (byte[])bytes.Clone();
             changed[i] ^= (byte)(1 << (i % 8));
-            if (DealStatement.Parse(changed).Is(out var other, out _)) Assert.True(other.Verify().Refusal is not null, $"byte {i}");
+            if (DealStatement.Parse(changed).Is(out var other, out _))
+                Assert.True(other.Verify().Refusal is not null, $"byte {i}");
         }
-        for (var length = 0; length < bytes.Length; length += 7) Assert.NotNull(DealStatement.Parse(bytes.AsSpan(0, length)).Refusal);
+        for (var length = 0; length < bytes.Length; length += 7)
+            Assert.NotNull(DealStatement.Parse(bytes.AsSpan(0, length)).Refusal);
         Assert.NotNull(DealStatement.Parse([.. bytes, 0]).Refusal);
     }
 
@@ -87,8 +91,12 @@ public sealed class DealTests
         Assert.NotNull(Import(1, first, primes, PaillierModulusSize.Bits3072));
         Assert.Null(Import(1, first, primes));
 
-        Refusal? Import(uint cluster, SecretBytes shares, SecretBytes p, PaillierModulusSize minimum = PaillierModulusSize.UnsafeBits2048) =>
-            ThresholdShare.Import(deal.Statement, cluster, shares, p, minimum, Random).Refusal;
+        Refusal? Import(
+            uint cluster,
+            SecretBytes shares,
+            SecretBytes p,
+            PaillierModulusSize minimum = PaillierModulusSize.UnsafeBits2048
+        ) => ThresholdShare.Import(deal.Statement, cluster, shares, p, minimum, Random).Refusal;
     }
 
     [Fact]

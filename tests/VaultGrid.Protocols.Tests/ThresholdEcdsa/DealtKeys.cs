@@ -9,7 +9,9 @@ internal static class DealtKeys
 {
     public static RandomNumberGenerator Random { get; } = RandomNumberGenerator.Create();
 
-    private static readonly Lazy<PaillierPrivateKey> Drawn = new(() => PaillierPrivateKey.Generate(Random, PaillierModulusSize.UnsafeBits2048));
+    private static readonly Lazy<PaillierPrivateKey> Drawn = new(() =>
+        PaillierPrivateKey.Generate(Random, PaillierModulusSize.UnsafeBits2048)
+    );
     private static readonly ConcurrentDictionary<(int Clusters, int Threshold), Lazy<IReadOnlyList<ThresholdShare>>> Keys = new();
 
     public static PaillierPrivateKey Paillier => Drawn.Value;
@@ -24,11 +26,14 @@ internal static class DealtKeys
     public static IReadOnlyList<ThresholdShare> Import(Deal deal)
     {
         using var primes = Paillier.Export();
-        return [.. deal.Shares.Select(set =>
-        {
-            using var shares = set.Export();
-            return ThresholdShare.Import(deal.Statement, set.Cluster, shares, primes, PaillierModulusSize.UnsafeBits2048, Random).Value;
-        })];
+        return
+        [
+            .. deal.Shares.Select(set =>
+            {
+                using var shares = set.Export();
+                return ThresholdShare.Import(deal.Statement, set.Cluster, shares, primes, PaillierModulusSize.UnsafeBits2048, Random).Value;
+            }),
+        ];
     }
 
     private static IReadOnlyList<ThresholdShare> Draw(int clusters, int threshold)

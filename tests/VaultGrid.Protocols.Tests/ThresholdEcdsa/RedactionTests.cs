@@ -26,10 +26,15 @@ public sealed class RedactionTests
     [Fact]
     public void Secrets_are_held_to_be_taken_once_by_the_states_of_a_session()
     {
-        var states = typeof(SessionRun).Assembly.GetTypes()
-            .Where(t => t.IsAssignableTo(typeof(ISessionParty)) && t.IsClass && t.Namespace == typeof(Dealer).Namespace).ToArray();
+        var states = typeof(SessionRun)
+            .Assembly.GetTypes()
+            .Where(t => t.IsAssignableTo(typeof(ISessionParty)) && t.IsClass && t.Namespace == typeof(Dealer).Namespace)
+            .ToArray();
         Assert.NotEmpty(states);
         foreach (var field in states.SelectMany(t => t.GetFields(BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.Public)))
-            Assert.False(field.FieldType == typeof(SecretScalar) || field.FieldType == typeof(LastSecrets), $"{field.DeclaringType}.{field.Name}");
+            Assert.False(
+                field.FieldType == typeof(SecretScalar) || field.FieldType == typeof(LastSecrets),
+                $"{field.DeclaringType}.{field.Name}"
+            );
     }
 }

@@ -11,8 +11,8 @@ public sealed class ShareTableTests
         {
             var sizes = new TheoryData<int, int>();
             for (var clusters = 2; clusters <= 10; clusters++)
-                for (var threshold = 2; threshold <= clusters; threshold++)
-                    sizes.Add(clusters, threshold);
+            for (var threshold = 2; threshold <= clusters; threshold++)
+                sizes.Add(clusters, threshold);
             return sizes;
         }
     }
@@ -29,7 +29,8 @@ public sealed class ShareTableTests
             Assert.Equal(members.Length >= threshold, held == table.ShareCount);
 
             // t − 1 clusters miss exactly the share of their own set.
-            if (members.Length != threshold - 1) continue;
+            if (members.Length != threshold - 1)
+                continue;
             Assert.Equal(table.ShareCount - 1, held);
             var missing = Enumerable.Range(0, table.ShareCount).Single(share => members.All(m => !table.Holds(m, share)));
             Assert.Equal(members, table.Lacking(missing));
@@ -42,7 +43,10 @@ public sealed class ShareTableTests
     {
         var table = DealtKeys.Table(clusters, threshold);
         Assert.Equal(Binomial(clusters, threshold - 1), table.ShareCount);
-        var sets = Enumerable.Range(0, table.ShareCount).Select(share => string.Concat(table.Lacking(share).Select(c => (char)('a' + c)))).ToArray();
+        var sets = Enumerable
+            .Range(0, table.ShareCount)
+            .Select(share => string.Concat(table.Lacking(share).Select(c => (char)('a' + c))))
+            .ToArray();
         Assert.Equal(sets.Order(StringComparer.Ordinal).Distinct(), sets);
     }
 
@@ -51,7 +55,11 @@ public sealed class ShareTableTests
     public void A_combination_gives_every_share_once_to_the_first_who_holds_it(int clusters, int threshold)
     {
         var table = DealtKeys.Table(clusters, threshold);
-        uint[][] orders = [[.. table.Clusters.Take(threshold)], [.. table.Clusters.Reverse().Take(threshold)]];
+        uint[][] orders =
+        [
+            [.. table.Clusters.Take(threshold)],
+            [.. table.Clusters.Reverse().Take(threshold)],
+        ];
         foreach (var order in orders)
         {
             var combination = table.Combination(order).Value;
@@ -70,7 +78,14 @@ public sealed class ShareTableTests
     {
         // T₁ = {x₂, x₃}, T₂ = {x₁, x₃}, T₃ = {x₁, x₂}; clusters 1 and 3: {2, 3} and {1}.
         var table = DealtKeys.Table(3, 2);
-        Assert.Equal([[1, 2], [0, 2], [0, 1]], table.Clusters.Select(c => table.HeldBy(c).ToArray()));
+        Assert.Equal(
+            [
+                [1, 2],
+                [0, 2],
+                [0, 1],
+            ],
+            table.Clusters.Select(c => table.HeldBy(c).ToArray())
+        );
         var combination = table.Combination([1, 3]).Value;
         Assert.Equal([1, 2], combination[0]);
         Assert.Equal([0], combination[1]);
@@ -81,18 +96,37 @@ public sealed class ShareTableTests
     {
         Refusal?[] refusals =
         [
-            ShareTable.Of([1, 2, 3], 1).Refusal, ShareTable.Of([1, 2, 3], 4).Refusal, ShareTable.Of([1], 2).Refusal, ShareTable.Of([], 2).Refusal,
-            ShareTable.Of([2, 1], 2).Refusal, ShareTable.Of([1, 1], 2).Refusal, ShareTable.Of([0, 1], 2).Refusal,
+            ShareTable.Of([1, 2, 3], 1).Refusal,
+            ShareTable.Of([1, 2, 3], 4).Refusal,
+            ShareTable.Of([1], 2).Refusal,
+            ShareTable.Of([], 2).Refusal,
+            ShareTable.Of([2, 1], 2).Refusal,
+            ShareTable.Of([1, 1], 2).Refusal,
+            ShareTable.Of([0, 1], 2).Refusal,
             ShareTable.Of([.. Enumerable.Range(1, 17).Select(c => (uint)c)], 2).Refusal,
         ];
         Assert.All(refusals, refusal => Assert.Equal(RefusalCode.InputUnsupported, refusal?.Code));
-        Assert.Contains("462 shares", ShareTable.Of([.. Enumerable.Range(1, 11).Select(c => (uint)c)], 6).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "462 shares",
+            ShareTable.Of([.. Enumerable.Range(1, 11).Select(c => (uint)c)], 6).Refusal?.Detail,
+            StringComparison.Ordinal
+        );
 
         var table = DealtKeys.Table(3, 2);
-        uint[][] strange = [[1], [1, 1], [1, 4], [1, 2, 3], []];
+        uint[][] strange =
+        [
+            [1],
+            [1, 1],
+            [1, 4],
+            [1, 2, 3],
+            [],
+        ];
         Assert.All(strange, clusters => Assert.NotNull(table.Combination(clusters).Refusal));
     }
 
     private static int Binomial(int n, int k) =>
-        (int)(Enumerable.Range(n - k + 1, k).Aggregate(BigInteger.One, (a, b) => a * b) / Enumerable.Range(1, k).Aggregate(BigInteger.One, (a, b) => a * b));
+        (int)(
+            Enumerable.Range(n - k + 1, k).Aggregate(BigInteger.One, (a, b) => a * b)
+            / Enumerable.Range(1, k).Aggregate(BigInteger.One, (a, b) => a * b)
+        );
 }

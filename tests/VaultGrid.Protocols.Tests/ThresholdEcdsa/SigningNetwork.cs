@@ -12,7 +12,13 @@ internal sealed class SigningNetwork : IDisposable
     // What a cheater's own state believes to have sent, by the hash of what it sent instead.
     private readonly Dictionary<Hash256, Hash256> _believed = [];
 
-    public SigningNetwork(IReadOnlyList<ThresholdShare> key, IReadOnlyList<uint> clusters, ApprovedMessage approved, bool prepared = false, SessionHeader? header = null)
+    public SigningNetwork(
+        IReadOnlyList<ThresholdShare> key,
+        IReadOnlyList<uint> clusters,
+        ApprovedMessage approved,
+        bool prepared = false,
+        SessionHeader? header = null
+    )
     {
         Approved = approved;
         Header = header ?? NewHeader(clusters, prepared ? new SessionSubject.Presign() : new SessionSubject.Request(approved.Approval));
@@ -36,17 +42,29 @@ internal sealed class SigningNetwork : IDisposable
     public SessionFault? Fault { get; private set; }
 
     public static ApprovedMessage Approve(string path = "m", byte[]? digest = null) =>
-        new(new Hash256(RandomNumberGenerator.GetBytes(32)), digest ?? RandomNumberGenerator.GetBytes(32), DerivationPath.Parse(path).Value);
+        new(
+            new Hash256(RandomNumberGenerator.GetBytes(32)),
+            digest ?? RandomNumberGenerator.GetBytes(32),
+            DerivationPath.Parse(path).Value
+        );
 
-    public static SessionHeader NewHeader(IReadOnlyList<uint> clusters, SessionSubject subject) => new(
-        ThresholdEcdsaProtocol.Name, ThresholdEcdsaProtocol.Version, new Hash256(RandomNumberGenerator.GetBytes(32)), Hash256.Sha256([1]), 1, subject,
-        [.. clusters.Select(cluster => new Participant(cluster, 1, Hash256.Sha256([(byte)cluster])))]);
+    public static SessionHeader NewHeader(IReadOnlyList<uint> clusters, SessionSubject subject) =>
+        new(
+            ThresholdEcdsaProtocol.Name,
+            ThresholdEcdsaProtocol.Version,
+            new Hash256(RandomNumberGenerator.GetBytes(32)),
+            Hash256.Sha256([1]),
+            1,
+            subject,
+            [.. clusters.Select(cluster => new Participant(cluster, 1, Hash256.Sha256([(byte)cluster])))]
+        );
 
     /// <summary>Runs to the signature, or to the fault of the first participant that aborts.</summary>
     public EcdsaSignature? Sign()
     {
         var toCoordinator = Deliver(Runs[0].Opening);
-        if (Fault is null && toCoordinator is { Round: EcdsaRound.Ready }) toCoordinator = Go();
+        if (Fault is null && toCoordinator is { Round: EcdsaRound.Ready })
+            toCoordinator = Go();
         return toCoordinator is null ? null : EcdsaResult.Read(toCoordinator).Value;
     }
 
@@ -59,7 +77,8 @@ internal sealed class SigningNetwork : IDisposable
         for (var place = Last - 1; place >= 0; place--)
         {
             var (send, fault) = Runs[place].Receive(new SessionInput(EcdsaRound.Go, [], approved ?? Approved, DealtKeys.Random));
-            if (Failed(fault)) return null;
+            if (Failed(fault))
+                return null;
             goes.AddRange(send.Select(Carry));
         }
         return Finish(goes, approved);
@@ -74,13 +93,21 @@ internal sealed class SigningNetwork : IDisposable
     public (IReadOnlyList<RoundMessage> Send, SessionFault? Fault) Receive(int place, RoundMessage message) =>
         Runs[place].Receive(SessionInput.Of(message, DealtKeys.Random));
 
-    public RoundMessage Message(byte round, int sender, int receiver, Hash256 answers, ReadOnlySpan<byte> body, SessionHeader? header = null) =>
-        new(header ?? Header, round, (byte)sender, (byte)receiver, answers, body);
+    public RoundMessage Message(
+        byte round,
+        int sender,
+        int receiver,
+        Hash256 answers,
+        ReadOnlySpan<byte> body,
+        SessionHeader? header = null
+    ) => new(header ?? Header, round, (byte)sender, (byte)receiver, answers, body);
 
     public void Dispose()
     {
-        foreach (var run in Runs) run.Dispose();
-        foreach (var pool in _pools) pool.Dispose();
+        foreach (var run in Runs)
+            run.Dispose();
+        foreach (var pool in _pools)
+            pool.Dispose();
     }
 
     private RoundMessage? Deliver(IReadOnlyList<RoundMessage> first)
@@ -88,14 +115,18 @@ internal sealed class SigningNetwork : IDisposable
         var waiting = new Queue<RoundMessage>(first.Select(Carry));
         while (waiting.TryDequeue(out var message))
         {
-            if (message.Receiver == RoundMessage.Coordinator) return message;
+            if (message.Receiver == RoundMessage.Coordinator)
+                return message;
             var believed = _believed.TryGetValue(message.Answers, out var original)
                 ? new RoundMessage(message.Header, message.Round, message.Sender, message.Receiver, original, message.Body)
                 : message;
-            if (believed.Hash != message.Hash) _believed[believed.Hash] = message.Hash;
+            if (believed.Hash != message.Hash)
+                _believed[believed.Hash] = message.Hash;
             var (send, fault) = Receive(message.Receiver, believed);
-            if (Failed(fault)) return null;
-            foreach (var answer in send) waiting.Enqueue(Carry(answer));
+            if (Failed(fault))
+                return null;
+            foreach (var answer in send)
+                waiting.Enqueue(Carry(answer));
         }
         return null;
     }
@@ -104,7 +135,8 @@ internal sealed class SigningNetwork : IDisposable
     {
         // Over the wire and back: what arrives is what was encoded.
         var sent = RoundMessage.Parse((Replace?.Invoke(message) ?? message).Bytes).Value;
-        if (sent.Hash != message.Hash) _believed[sent.Hash] = message.Hash;
+        if (sent.Hash != message.Hash)
+            _believed[sent.Hash] = message.Hash;
         Log.Add(sent);
         return sent;
     }

@@ -15,8 +15,8 @@ public sealed class SigningTests
         {
             var sizes = new TheoryData<int, int>();
             for (var clusters = 2; clusters <= 6; clusters++)
-                for (var threshold = 2; threshold <= Math.Min(4, clusters); threshold++)
-                    sizes.Add(clusters, threshold);
+            for (var threshold = 2; threshold <= Math.Min(4, clusters); threshold++)
+                sizes.Add(clusters, threshold);
             return sizes;
         }
     }
@@ -29,7 +29,12 @@ public sealed class SigningTests
         foreach (var (participants, round) in Combinations(clusters, threshold).Select((c, i) => (c, i)))
         {
             var path = round % 3 == 0 ? "m" : $"m/{round}/{RandomNumberGenerator.GetInt32(int.MaxValue)}";
-            var approved = SigningNetwork.Approve(path, round == 1 ? new byte[32] : round == 2 ? [.. Enumerable.Repeat((byte)0xff, 32)] : null);
+            var approved = SigningNetwork.Approve(
+                path,
+                round == 1 ? new byte[32]
+                    : round == 2 ? [.. Enumerable.Repeat((byte)0xff, 32)]
+                    : null
+            );
             using var network = new SigningNetwork(key, participants, approved, prepared: round % 2 == 1);
             var signature = network.Sign();
             Assert.True(signature is not null, $"{string.Join(' ', participants)}: {network.Fault}");
@@ -53,7 +58,8 @@ public sealed class SigningTests
     [Fact]
     public void Every_signature_has_a_nonce_of_its_own_even_from_one_presignature_in_two_copies_of_memory()
     {
-        // Two enclaves restored from one snapshot would hold the same secrets: δ differs all the same, so nothing follows from two signatures.
+        // Two enclaves restored from one snapshot would hold the same secrets: δ differs all the same, so nothing follows from two
+        // signatures.
         var key = DealtKeys.Of(3, 2);
         var digest = RandomNumberGenerator.GetBytes(32);
         var nonces = new HashSet<string>();
@@ -90,11 +96,13 @@ public sealed class SigningTests
     private static List<uint[]> Combinations(int clusters, int threshold)
     {
         var all = Ordered([], clusters, threshold).ToList();
-        if (all.Count <= MostCombinations) return all;
+        if (all.Count <= MostCombinations)
+            return all;
         return [all[^1], .. RandomNumberGenerator.GetItems<uint[]>([.. all], 12)];
     }
 
-    private static IEnumerable<uint[]> Ordered(uint[] begun, int clusters, int threshold) => begun.Length == threshold
-        ? [begun]
-        : Enumerable.Range(1, clusters).Select(c => (uint)c).Except(begun).SelectMany(c => Ordered([.. begun, c], clusters, threshold));
+    private static IEnumerable<uint[]> Ordered(uint[] begun, int clusters, int threshold) =>
+        begun.Length == threshold
+            ? [begun]
+            : Enumerable.Range(1, clusters).Select(c => (uint)c).Except(begun).SelectMany(c => Ordered([.. begun, c], clusters, threshold));
 }

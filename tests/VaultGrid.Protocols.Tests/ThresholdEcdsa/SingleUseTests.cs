@@ -95,14 +95,18 @@ public sealed class SingleUseTests
         network.Prepare();
         other.Prepare();
         var (first, second) = (Go(network, 0), Go(network, 1));
-        Assert.Null(network.Finish(how switch
-        {
-            "none" => [],
-            "twice the same" => [first, first],
-            "one is missing" => [first],
-            "one of another session" => [first, Go(other, 1)],
-            _ => throw new ArgumentOutOfRangeException(nameof(how)),
-        }));
+        Assert.Null(
+            network.Finish(
+                how switch
+                {
+                    "none" => [],
+                    "twice the same" => [first, first],
+                    "one is missing" => [first],
+                    "one of another session" => [first, Go(other, 1)],
+                    _ => throw new ArgumentOutOfRangeException(nameof(how)),
+                }
+            )
+        );
         Assert.True(network.Runs[2].HasEnded);
         Assert.Null(network.Finish([first, second]));
     }
@@ -121,7 +125,8 @@ public sealed class SingleUseTests
     {
         using var network = new SigningNetwork(Key, [1, 3], SigningNetwork.Approve());
         var answer = Assert.Single(network.Receive(1, network.Runs[0].Opening[0]).Send);
-        foreach (var run in network.Runs) run.Dispose();
+        foreach (var run in network.Runs)
+            run.Dispose();
         Assert.All(network.Runs, run => Assert.True(run.HasEnded));
         Assert.NotNull(network.Receive(0, answer).Fault);
     }
@@ -136,7 +141,9 @@ public sealed class SingleUseTests
             Assert.False(party.IsPublic, party.Name);
             Assert.DoesNotContain(typeof(ICloneable), party.GetInterfaces());
             Assert.Empty(party.GetProperties());
-            Assert.DoesNotContain(party.GetCustomAttributes(false), a => a.GetType().Name is "SerializableAttribute" or "GenerateSerializerAttribute");
+            Assert.DoesNotContain(party.GetCustomAttributes(false), a =>
+                a.GetType().Name is "SerializableAttribute" or "GenerateSerializerAttribute"
+            );
         }
         Assert.EndsWith("(redacted)", network.Runs[1].ToString(), StringComparison.Ordinal);
     }

@@ -31,18 +31,27 @@ internal sealed class ChannelSite : IAsyncDisposable
         var inner = await TestRelay.StartAsync(authorities, name: "inner");
         var channel = new RelayChannel
         {
-            Directory = Path.Combine(folder, "channel"), Peer = "vaultgrid://relay/hand", Patience = patience ?? TimeSpan.FromSeconds(20),
+            Directory = Path.Combine(folder, "channel"),
+            Peer = "vaultgrid://relay/hand",
+            Patience = patience ?? TimeSpan.FromSeconds(20),
         };
-        var outer = await TestRelay.StartAsync(authorities, options => options.AuthorityRefresh = TimeSpan.FromHours(1), name: "outer", channel: channel);
+        var outer = await TestRelay.StartAsync(
+            authorities,
+            options => options.AuthorityRefresh = TimeSpan.FromHours(1),
+            name: "outer",
+            channel: channel
+        );
         var site = new ChannelSite(authorities, outer, inner, authorities.Relay("hand").Open(), folder);
         await site.PassRefreshAsync();
         return site;
     }
 
-    // A relay asks for newer lists when it starts, through the channel like everything, and again every second until it has them: out of the way of what is tested.
+    // A relay asks for newer lists when it starts, through the channel like everything, and again every second until it has them: out of
+    // the way of what is tested.
     private async Task PassRefreshAsync()
     {
-        while (Channel.Requests.Count == 0) await Task.Delay(1, TestContext.Current.CancellationToken);
+        while (Channel.Requests.Count == 0)
+            await Task.Delay(1, TestContext.Current.CancellationToken);
         while (Channel.Requests.Count > 0)
         {
             await Server.ServeAsync(TestContext.Current.CancellationToken);
@@ -53,10 +62,15 @@ internal sealed class ChannelSite : IAsyncDisposable
     }
 
     /// <summary>A server at another directory, as where files are carried between two.</summary>
-    public ChannelServer Serve(ChannelDirectory channel, string memory = "answered", params string[] peers) => new(
-        channel, new AnsweredMessages(Path.Combine(_folder, memory), Authorities.Time),
-        new ChannelServerOptions { Address = Inner.Address, Peers = peers.Length > 0 ? peers : ["vaultgrid://relay/outer"] },
-        _innerIdentity, Authorities.Known(), Authorities.Time);
+    public ChannelServer Serve(ChannelDirectory channel, string memory = "answered", params string[] peers) =>
+        new(
+            channel,
+            new AnsweredMessages(Path.Combine(_folder, memory), Authorities.Time),
+            new ChannelServerOptions { Address = Inner.Address, Peers = peers.Length > 0 ? peers : ["vaultgrid://relay/outer"] },
+            _innerIdentity,
+            Authorities.Known(),
+            Authorities.Time
+        );
 
     /// <summary>Serves until a call has ended.</summary>
     public async Task<T> WhileServingAsync<T>(Func<Task<T>> call)

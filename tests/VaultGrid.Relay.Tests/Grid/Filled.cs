@@ -13,12 +13,19 @@ internal static class Filled
     private static object Make(Type type, bool sparse)
     {
         var inner = Nullable.GetUnderlyingType(type);
-        if (inner is not null) return Make(inner, sparse);
-        if (Plain(type) is { } plain) return plain;
-        if (type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IReadOnlyList<>)) return List(type.GetGenericArguments()[0], sparse);
+        if (inner is not null)
+            return Make(inner, sparse);
+        if (Plain(type) is { } plain)
+            return plain;
+        if (type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IReadOnlyList<>))
+            return List(type.GetGenericArguments()[0], sparse);
 
         var constructor = type.GetConstructors().OrderByDescending(each => each.GetParameters().Length).First();
-        var made = constructor.Invoke([.. constructor.GetParameters().Select(parameter => Member(parameter.ParameterType, new NullabilityInfoContext().Create(parameter), sparse))]);
+        var made = constructor.Invoke([
+            .. constructor
+                .GetParameters()
+                .Select(parameter => Member(parameter.ParameterType, new NullabilityInfoContext().Create(parameter), sparse)),
+        ]);
         foreach (var property in type.GetProperties().Where(property => property.SetMethod is not null))
             property.SetValue(made, Member(property.PropertyType, new NullabilityInfoContext().Create(property), sparse));
         return made;

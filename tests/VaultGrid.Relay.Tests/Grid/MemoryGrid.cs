@@ -23,15 +23,25 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
 
     public IVaultGrid For(Caller caller) => new Seen(this, caller);
 
-    private async Task<Outcome<T>> ReplyAsync<T>(Caller caller, object?[] arguments, CancellationToken cancellationToken, [CallerMemberName] string method = "")
+    private async Task<Outcome<T>> ReplyAsync<T>(
+        Caller caller,
+        object?[] arguments,
+        CancellationToken cancellationToken,
+        [CallerMemberName] string method = ""
+    )
         where T : notnull
     {
         var call = new GridCall(caller, method, arguments);
         var isRefresh = caller.Identity.Role == CertificateRole.Relay && method == nameof(IVaultGrid.GetAuthoritiesAsync);
-        if (!isRefresh) Calls.Enqueue(call);
-        if (await Before(call, cancellationToken) is { } refusal) return refusal;
-        if (Prepared.FirstOrDefault(answer => answer is T) is T prepared) return prepared;
-        return typeof(T) == typeof(AuthorityFile) ? (T)(object)new AuthorityFile(Authorities) : Sparse ? Filled.Sparse<T>() : Filled.Of<T>();
+        if (!isRefresh)
+            Calls.Enqueue(call);
+        if (await Before(call, cancellationToken) is { } refusal)
+            return refusal;
+        if (Prepared.FirstOrDefault(answer => answer is T) is T prepared)
+            return prepared;
+        return typeof(T) == typeof(AuthorityFile) ? (T)(object)new AuthorityFile(Authorities)
+            : Sparse ? Filled.Sparse<T>()
+            : Filled.Of<T>();
     }
 
     private sealed class SeenTrusts(MemoryGrid grid, Caller caller) : MemoryTrustGrid
@@ -44,9 +54,11 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
     {
         public ITrustGrid Trusts => new SeenTrusts(grid, caller);
 
-        public Task<Outcome<GridStatus>> GetGridAsync(CancellationToken cancellationToken) => grid.ReplyAsync<GridStatus>(caller, [], cancellationToken);
+        public Task<Outcome<GridStatus>> GetGridAsync(CancellationToken cancellationToken) =>
+            grid.ReplyAsync<GridStatus>(caller, [], cancellationToken);
 
-        public Task<Outcome<RightsStatus>> GetRightsAsync(CancellationToken cancellationToken) => grid.ReplyAsync<RightsStatus>(caller, [], cancellationToken);
+        public Task<Outcome<RightsStatus>> GetRightsAsync(CancellationToken cancellationToken) =>
+            grid.ReplyAsync<RightsStatus>(caller, [], cancellationToken);
 
         public Task<Outcome<ClusterStatus>> GetClusterAsync(ClusterId cluster, CancellationToken cancellationToken) =>
             grid.ReplyAsync<ClusterStatus>(caller, [cluster], cancellationToken);
@@ -54,11 +66,17 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<NodeStatus>> GetNodeAsync(NodeId node, CancellationToken cancellationToken) =>
             grid.ReplyAsync<NodeStatus>(caller, [node], cancellationToken);
 
-        public Task<Outcome<CertificateRequest>> ProvisionNodeAsync(NodeId node, NodeProvisioning provisioning, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<CertificateRequest>(caller, [node, provisioning], cancellationToken);
+        public Task<Outcome<CertificateRequest>> ProvisionNodeAsync(
+            NodeId node,
+            NodeProvisioning provisioning,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<CertificateRequest>(caller, [node, provisioning], cancellationToken);
 
-        public Task<Outcome<NodeStatus>> CertifyNodeAsync(NodeId node, NodeCertification certification, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<NodeStatus>(caller, [node, certification], cancellationToken);
+        public Task<Outcome<NodeStatus>> CertifyNodeAsync(
+            NodeId node,
+            NodeCertification certification,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<NodeStatus>(caller, [node, certification], cancellationToken);
 
         public Task<Outcome<DeviceStatement>> GetWrapKeyAsync(NodeId node, KeyId key, CancellationToken cancellationToken) =>
             grid.ReplyAsync<DeviceStatement>(caller, [node, key], cancellationToken);
@@ -72,15 +90,20 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<RequestStatus>> SubmitAsync(RequestSubmission submission, CancellationToken cancellationToken) =>
             grid.ReplyAsync<RequestStatus>(caller, [submission], cancellationToken);
 
-        public Task<Outcome<RequestStatus>> ApproveAsync(RequestId request, RequestApproval approval, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<RequestStatus>(caller, [request, approval], cancellationToken);
+        public Task<Outcome<RequestStatus>> ApproveAsync(
+            RequestId request,
+            RequestApproval approval,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<RequestStatus>(caller, [request, approval], cancellationToken);
 
         public Task<Outcome<RequestStatus>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
             grid.ReplyAsync<RequestStatus>(caller, [request], cancellationToken);
 
         public Task<Outcome<RequestStatus>> ExecuteApprovedAsync(
-            RequestSubmission submission, IReadOnlyList<RequestApproval> approvals, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<RequestStatus>(caller, [submission, approvals], cancellationToken);
+            RequestSubmission submission,
+            IReadOnlyList<RequestApproval> approvals,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<RequestStatus>(caller, [submission, approvals], cancellationToken);
 
         public Task<Outcome<RequestStatus>> GetRequestAsync(RequestId request, CancellationToken cancellationToken) =>
             grid.ReplyAsync<RequestStatus>(caller, [request], cancellationToken);
@@ -94,8 +117,12 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<KeyStatus>> GetKeyAsync(ClusterId cluster, KeyId key, CancellationToken cancellationToken) =>
             grid.ReplyAsync<KeyStatus>(caller, [cluster, key], cancellationToken);
 
-        public Task<Outcome<AccountStatus>> GetAccountAsync(ClusterId cluster, KeyId key, DerivationPath path, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<AccountStatus>(caller, [cluster, key, path], cancellationToken);
+        public Task<Outcome<AccountStatus>> GetAccountAsync(
+            ClusterId cluster,
+            KeyId key,
+            DerivationPath path,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<AccountStatus>(caller, [cluster, key, path], cancellationToken);
 
         public Task<Outcome<SyncReport>> SynchroniseAsync(ClusterId cluster, CancellationToken cancellationToken) =>
             grid.ReplyAsync<SyncReport>(caller, [cluster], cancellationToken);
@@ -103,39 +130,64 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<SessionStatus>> GetSessionAsync(Hash256 session, CancellationToken cancellationToken) =>
             grid.ReplyAsync<SessionStatus>(caller, [session], cancellationToken);
 
-        public Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(DeviceRegistration registration, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<DeviceRegistrationStatus>(caller, [registration], cancellationToken);
+        public Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(
+            DeviceRegistration registration,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<DeviceRegistrationStatus>(caller, [registration], cancellationToken);
 
-        public Task<Outcome<ClusterAssignment>> AssignClusterAsync(ClusterId cluster, ClusterAssignment assignment, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<ClusterAssignment>(caller, [cluster, assignment], cancellationToken);
+        public Task<Outcome<ClusterAssignment>> AssignClusterAsync(
+            ClusterId cluster,
+            ClusterAssignment assignment,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<ClusterAssignment>(caller, [cluster, assignment], cancellationToken);
 
-        public Task<Outcome<KeyAuditStatus>> StartKeyAuditAsync(ClusterId cluster, KeyAuditOrder order, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<KeyAuditStatus>(caller, [cluster, order], cancellationToken);
+        public Task<Outcome<KeyAuditStatus>> StartKeyAuditAsync(
+            ClusterId cluster,
+            KeyAuditOrder order,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<KeyAuditStatus>(caller, [cluster, order], cancellationToken);
 
         public Task<Outcome<KeyAuditStatus>> GetKeyAuditAsync(ClusterId cluster, CancellationToken cancellationToken) =>
             grid.ReplyAsync<KeyAuditStatus>(caller, [cluster], cancellationToken);
 
         public Task<Outcome<SignatureStatus>> AuditSignAsync(
-            ClusterId cluster, KeyId key, uint? node, ReadOnlyMemory<byte> message, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<SignatureStatus>(caller, [cluster, key, node, message], cancellationToken);
+            ClusterId cluster,
+            KeyId key,
+            uint? node,
+            ReadOnlyMemory<byte> message,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<SignatureStatus>(caller, [cluster, key, node, message], cancellationToken);
 
-        public Task<Outcome<DeviceStatement>> BackupKeyAsync(ClusterId cluster, KeyId key, ApprovedSubmission backup, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<DeviceStatement>(caller, [cluster, key, backup], cancellationToken);
+        public Task<Outcome<DeviceStatement>> BackupKeyAsync(
+            ClusterId cluster,
+            KeyId key,
+            ApprovedSubmission backup,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<DeviceStatement>(caller, [cluster, key, backup], cancellationToken);
 
         public Task<Outcome<AuditLogStatus>> GetAuditLogAsync(ClusterId cluster, CancellationToken cancellationToken) =>
             grid.ReplyAsync<AuditLogStatus>(caller, [cluster], cancellationToken);
 
-        public Task<Outcome<Page<AuditEntryStatus>>> ListAuditAsync(ClusterId cluster, PageQuery page, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<Page<AuditEntryStatus>>(caller, [cluster, page], cancellationToken);
+        public Task<Outcome<Page<AuditEntryStatus>>> ListAuditAsync(
+            ClusterId cluster,
+            PageQuery page,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<Page<AuditEntryStatus>>(caller, [cluster, page], cancellationToken);
 
         public Task<Outcome<AuditProof>> ProveAuditAsync(ClusterId cluster, AuditProofQuery query, CancellationToken cancellationToken) =>
             grid.ReplyAsync<AuditProof>(caller, [cluster, query], cancellationToken);
 
-        public Task<Outcome<DeviceStatement>> GetAuditHeadAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<DeviceStatement>(caller, [node, nonce], cancellationToken);
+        public Task<Outcome<DeviceStatement>> GetAuditHeadAsync(
+            NodeId node,
+            ReadOnlyMemory<byte> nonce,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<DeviceStatement>(caller, [node, nonce], cancellationToken);
 
-        public Task<Outcome<DeviceStatement>> AttestNodeAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<DeviceStatement>(caller, [node, nonce], cancellationToken);
+        public Task<Outcome<DeviceStatement>> AttestNodeAsync(
+            NodeId node,
+            ReadOnlyMemory<byte> nonce,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<DeviceStatement>(caller, [node, nonce], cancellationToken);
 
         public IWallet Wallet => new SeenWallet(grid, caller);
 
@@ -149,8 +201,12 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<KeyStatus>> FindKeyAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken) =>
             grid.ReplyAsync<KeyStatus>(caller, [cluster, key], cancellationToken);
 
-        public Task<Outcome<ServingNodes>> GetHoldersAsync(ClusterId cluster, Hash256 key, bool fresh, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<ServingNodes>(caller, [cluster, key, fresh], cancellationToken);
+        public Task<Outcome<ServingNodes>> GetHoldersAsync(
+            ClusterId cluster,
+            Hash256 key,
+            bool fresh,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<ServingNodes>(caller, [cluster, key, fresh], cancellationToken);
 
         public Task<Outcome<SessionCallAnswer>> CallAsync(NodeId node, SessionCall call, CancellationToken cancellationToken) =>
             grid.ReplyAsync<SessionCallAnswer>(caller, [node, call], cancellationToken);
@@ -194,14 +250,26 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<Page<PaymentStatus>>> ListPaymentsAsync(string account, PageQuery page, CancellationToken cancellationToken) =>
             grid.ReplyAsync<Page<PaymentStatus>>(caller, [account, page], cancellationToken);
 
-        public Task<Outcome<PaymentStatus>> SubmitSignedAsync(string account, string payment, SignedPayment signature, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<PaymentStatus>(caller, [account, payment, signature], cancellationToken);
+        public Task<Outcome<PaymentStatus>> SubmitSignedAsync(
+            string account,
+            string payment,
+            SignedPayment signature,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<PaymentStatus>(caller, [account, payment, signature], cancellationToken);
 
-        public Task<Outcome<PaymentStatus>> SpeedUpAsync(string account, string payment, ReplacementOrder order, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<PaymentStatus>(caller, [account, payment, order], cancellationToken);
+        public Task<Outcome<PaymentStatus>> SpeedUpAsync(
+            string account,
+            string payment,
+            ReplacementOrder order,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<PaymentStatus>(caller, [account, payment, order], cancellationToken);
 
-        public Task<Outcome<PaymentStatus>> CancelAsync(string account, string payment, ReplacementOrder order, CancellationToken cancellationToken) =>
-            grid.ReplyAsync<PaymentStatus>(caller, [account, payment, order], cancellationToken);
+        public Task<Outcome<PaymentStatus>> CancelAsync(
+            string account,
+            string payment,
+            ReplacementOrder order,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<PaymentStatus>(caller, [account, payment, order], cancellationToken);
 
         public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
             grid.ReplyAsync<WalletAccountStatus>(caller, [account], cancellationToken);
@@ -212,7 +280,8 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<Page<SharedKeyStatus>>> ListAsync(SharedKeyQuery query, CancellationToken cancellationToken) =>
             grid.ReplyAsync<Page<SharedKeyStatus>>(caller, [query], cancellationToken);
 
-        public Task<Outcome<SharedKeyStatus>> GetAsync(Hash256 key, CancellationToken cancellationToken) => grid.ReplyAsync<SharedKeyStatus>(caller, [key], cancellationToken);
+        public Task<Outcome<SharedKeyStatus>> GetAsync(Hash256 key, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<SharedKeyStatus>(caller, [key], cancellationToken);
 
         public Task<Outcome<SharedKeyEvidence>> GetEvidenceAsync(Hash256 key, CancellationToken cancellationToken) =>
             grid.ReplyAsync<SharedKeyEvidence>(caller, [key], cancellationToken);
@@ -226,7 +295,8 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<KeyBackup>> BackupAsync(Hash256 key, BackupOrder order, CancellationToken cancellationToken) =>
             grid.ReplyAsync<KeyBackup>(caller, [key, order], cancellationToken);
 
-        public Task<Outcome<CeremonyStatus>> RefreshAsync(Hash256 key, CancellationToken cancellationToken) => grid.ReplyAsync<CeremonyStatus>(caller, [key], cancellationToken);
+        public Task<Outcome<CeremonyStatus>> RefreshAsync(Hash256 key, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<CeremonyStatus>(caller, [key], cancellationToken);
 
         public Task<Outcome<CeremonyStatus>> RepairAsync(Hash256 key, NodeId holder, CancellationToken cancellationToken) =>
             grid.ReplyAsync<CeremonyStatus>(caller, [key, holder], cancellationToken);

@@ -6,7 +6,8 @@ internal abstract class MemoryTrustGrid : ITrustGrid
     public Task<Outcome<TrustStatus>> FileTrustAsync(TrustSubmission submission, CancellationToken cancellationToken) =>
         ReplyAsync<TrustStatus>(nameof(FileTrustAsync), cancellationToken, submission);
 
-    public Task<Outcome<TrustStatus>> GetTrustAsync(Hash256 trust, CancellationToken cancellationToken) => ReplyAsync<TrustStatus>(nameof(GetTrustAsync), cancellationToken, trust);
+    public Task<Outcome<TrustStatus>> GetTrustAsync(Hash256 trust, CancellationToken cancellationToken) =>
+        ReplyAsync<TrustStatus>(nameof(GetTrustAsync), cancellationToken, trust);
 
     public Task<Outcome<Page<TrustStatus>>> ListTrustsAsync(TrustQuery query, CancellationToken cancellationToken) =>
         ReplyAsync<Page<TrustStatus>>(nameof(ListTrustsAsync), cancellationToken, query);
@@ -23,7 +24,8 @@ internal abstract class MemoryTrustGrid : ITrustGrid
     public Task<Outcome<DocumentVerdict>> VerifyTrustAsync(DocumentSubmission trust, CancellationToken cancellationToken) =>
         ReplyAsync<DocumentVerdict>(nameof(VerifyTrustAsync), cancellationToken, trust);
 
-    public Task<Outcome<ChainStatus>> GetChainAsync(TrustId chain, CancellationToken cancellationToken) => ReplyAsync<ChainStatus>(nameof(GetChainAsync), cancellationToken, chain);
+    public Task<Outcome<ChainStatus>> GetChainAsync(TrustId chain, CancellationToken cancellationToken) =>
+        ReplyAsync<ChainStatus>(nameof(GetChainAsync), cancellationToken, chain);
 
     public Task<Outcome<HsmKeyStatus>> NewHsmKeyAsync(TrustId chain, HsmKeyRequest request, CancellationToken cancellationToken) =>
         ReplyAsync<HsmKeyStatus>(nameof(NewHsmKeyAsync), cancellationToken, chain, request);
@@ -34,9 +36,11 @@ internal abstract class MemoryTrustGrid : ITrustGrid
     public Task<Outcome<HsmRetirement>> RetireHsmAsync(TrustId chain, NodeId node, CancellationToken cancellationToken) =>
         ReplyAsync<HsmRetirement>(nameof(RetireHsmAsync), cancellationToken, chain, node);
 
-    public Task<Outcome<RewrapStatus>> StartRewrapAsync(TrustId chain, CancellationToken cancellationToken) => ReplyAsync<RewrapStatus>(nameof(StartRewrapAsync), cancellationToken, chain);
+    public Task<Outcome<RewrapStatus>> StartRewrapAsync(TrustId chain, CancellationToken cancellationToken) =>
+        ReplyAsync<RewrapStatus>(nameof(StartRewrapAsync), cancellationToken, chain);
 
-    public Task<Outcome<RewrapStatus>> GetRewrapAsync(TrustId chain, CancellationToken cancellationToken) => ReplyAsync<RewrapStatus>(nameof(GetRewrapAsync), cancellationToken, chain);
+    public Task<Outcome<RewrapStatus>> GetRewrapAsync(TrustId chain, CancellationToken cancellationToken) =>
+        ReplyAsync<RewrapStatus>(nameof(GetRewrapAsync), cancellationToken, chain);
 
     public Task<Outcome<Page<OperatorStatus>>> ListOperatorsAsync(PageQuery page, CancellationToken cancellationToken) =>
         ReplyAsync<Page<OperatorStatus>>(nameof(ListOperatorsAsync), cancellationToken, page);
@@ -47,7 +51,8 @@ internal abstract class MemoryTrustGrid : ITrustGrid
     public Task<Outcome<DomainStatus>> StoreDomainAsync(DocumentSubmission domain, CancellationToken cancellationToken) =>
         ReplyAsync<DomainStatus>(nameof(StoreDomainAsync), cancellationToken, domain);
 
-    public Task<Outcome<DomainStatus>> GetDomainAsync(DomainId domain, CancellationToken cancellationToken) => ReplyAsync<DomainStatus>(nameof(GetDomainAsync), cancellationToken, domain);
+    public Task<Outcome<DomainStatus>> GetDomainAsync(DomainId domain, CancellationToken cancellationToken) =>
+        ReplyAsync<DomainStatus>(nameof(GetDomainAsync), cancellationToken, domain);
 
     public Task<Outcome<Page<DomainStatus>>> ListDomainsAsync(DomainQuery query, CancellationToken cancellationToken) =>
         ReplyAsync<Page<DomainStatus>>(nameof(ListDomainsAsync), cancellationToken, query);

@@ -14,16 +14,21 @@ internal static class Same
             return;
         }
 
-        if (expected is ReadOnlyMemory<byte> bytes) Xunit.Assert.Equal(Hex.Encode(bytes.Span), Hex.Encode(((ReadOnlyMemory<byte>)actual).Span));
-        else if (expected is string or DerivationPath || expected.GetType().IsValueType) Xunit.Assert.True(expected.Equals(actual), $"{where}: expected {expected}, got {actual}");
-        else if (expected is IEnumerable list) AssertList([.. list.Cast<object?>()], [.. ((IEnumerable)actual).Cast<object?>()], where);
-        else AssertMembers(expected, actual, where);
+        if (expected is ReadOnlyMemory<byte> bytes)
+            Xunit.Assert.Equal(Hex.Encode(bytes.Span), Hex.Encode(((ReadOnlyMemory<byte>)actual).Span));
+        else if (expected is string or DerivationPath || expected.GetType().IsValueType)
+            Xunit.Assert.True(expected.Equals(actual), $"{where}: expected {expected}, got {actual}");
+        else if (expected is IEnumerable list)
+            AssertList([.. list.Cast<object?>()], [.. ((IEnumerable)actual).Cast<object?>()], where);
+        else
+            AssertMembers(expected, actual, where);
     }
 
     private static void AssertList(object?[] expected, object?[] actual, string where)
     {
         Xunit.Assert.Equal(expected.Length, actual.Length);
-        for (var i = 0; i < expected.Length; i++) Assert(expected[i], actual[i], $"{where}[{i}]");
+        for (var i = 0; i < expected.Length; i++)
+            Assert(expected[i], actual[i], $"{where}[{i}]");
     }
 
     private static void AssertMembers(object expected, object actual, string where)

@@ -41,8 +41,11 @@ internal sealed class TestAuthorities : IDisposable
 
     public IssuedFiles Client(string name) => Issue(CertificateIdentity.Client(name).Value, ServerNames.None);
 
-    public IssuedFiles Relay(string name, params string[] hosts) => Issue(
-        CertificateIdentity.Relay(name).Value, new ServerNames(hosts.Length == 0 ? ["localhost"] : [.. hosts], hosts.Length == 0 ? [IPAddress.Loopback] : []));
+    public IssuedFiles Relay(string name, params string[] hosts) =>
+        Issue(
+            CertificateIdentity.Relay(name).Value,
+            new ServerNames(hosts.Length == 0 ? ["localhost"] : [.. hosts], hosts.Length == 0 ? [IPAddress.Loopback] : [])
+        );
 
     public IssuedFiles Admin(uint number) => Issue(CertificateIdentity.Admin(number), ServerNames.None);
 
@@ -79,5 +82,8 @@ internal sealed class TestAuthorities : IDisposable
 /// <summary>A certificate and where its chain and key lie.</summary>
 internal sealed record IssuedFiles(RoleCertificate Certificate, string ChainFile, string KeyFile)
 {
-    public TlsIdentity Open() => TlsIdentity.FromPem(File.ReadAllText(ChainFile), File.ReadAllText(KeyFile), Encoding.UTF8.GetBytes(TestAuthorities.Passphrase)).Value;
+    public TlsIdentity Open() =>
+        TlsIdentity
+            .FromPem(File.ReadAllText(ChainFile), File.ReadAllText(KeyFile), Encoding.UTF8.GetBytes(TestAuthorities.Passphrase))
+            .Value;
 }

@@ -13,7 +13,8 @@ internal sealed class TestRelay : IAsyncDisposable
     private readonly WebApplication _app;
     private readonly List<IDisposable> _owned = [];
 
-    private TestRelay(WebApplication app, TestAuthorities authorities, MemoryGrid grid) => (_app, Authorities, Grid) = (app, authorities, grid);
+    private TestRelay(WebApplication app, TestAuthorities authorities, MemoryGrid grid) =>
+        (_app, Authorities, Grid) = (app, authorities, grid);
 
     public TestAuthorities Authorities { get; }
 
@@ -25,7 +26,13 @@ internal sealed class TestRelay : IAsyncDisposable
 
     public Uri HealthAddress => new(Bound("http"));
 
-    public static async Task<TestRelay> StartAsync(TestAuthorities authorities, Action<RelayOptions>? configure = null, Uri? upstream = null, string name = "relay-1", RelayChannel? channel = null)
+    public static async Task<TestRelay> StartAsync(
+        TestAuthorities authorities,
+        Action<RelayOptions>? configure = null,
+        Uri? upstream = null,
+        string name = "relay-1",
+        RelayChannel? channel = null
+    )
     {
         var grid = new MemoryGrid(authorities.BundlePem);
         var issued = authorities.Relay(name);
@@ -36,24 +43,42 @@ internal sealed class TestRelay : IAsyncDisposable
         builder.AddVaultGridRelay(options =>
         {
             (options.Port, options.HealthPort) = (0, null);
-            (options.CertificateFile, options.KeyFile, options.PassphraseFile) = (issued.ChainFile, issued.KeyFile, authorities.PassphraseFile);
+            (options.CertificateFile, options.KeyFile, options.PassphraseFile) = (
+                issued.ChainFile,
+                issued.KeyFile,
+                authorities.PassphraseFile
+            );
             (options.RootFile, options.AuthoritiesFile) = (authorities.RootFile, authorities.AuthoritiesFile);
             (options.Upstream, options.Channel) = (upstream, channel);
             configure?.Invoke(options);
         });
-        if (channel is not null) builder.Services.AddSingleton<IVaultGridProvider, ChannelRelay>();
-        else if (upstream is null) builder.Services.AddSingleton<IVaultGridProvider>(grid);
-        else builder.Services.AddSingleton<IVaultGridProvider, UpstreamRelay>();
+        if (channel is not null)
+            builder.Services.AddSingleton<IVaultGridProvider, ChannelRelay>();
+        else if (upstream is null)
+            builder.Services.AddSingleton<IVaultGridProvider>(grid);
+        else
+            builder.Services.AddSingleton<IVaultGridProvider, UpstreamRelay>();
 
         var app = builder.Build().UseVaultGridRelay();
         await app.StartAsync();
         return new TestRelay(app, authorities, grid);
     }
 
-    public VaultGridClient Connect(IssuedFiles issued, int retries = 0, KnownAuthorities? known = null, TimeProvider? time = null, Uri? address = null)
+    public VaultGridClient Connect(
+        IssuedFiles issued,
+        int retries = 0,
+        KnownAuthorities? known = null,
+        TimeProvider? time = null,
+        Uri? address = null
+    )
     {
         var identity = issued.Open();
-        var options = new VaultGridClientOptions { Address = address ?? Address, Retries = retries, RetryDelay = TimeSpan.FromMilliseconds(5) };
+        var options = new VaultGridClientOptions
+        {
+            Address = address ?? Address,
+            Retries = retries,
+            RetryDelay = TimeSpan.FromMilliseconds(5),
+        };
         var client = VaultGridClient.Create(options, identity, known ?? Authorities.Known(), time ?? TimeProvider.System).Value;
         _owned.AddRange([client, identity]);
         return client;
@@ -89,7 +114,8 @@ internal sealed class TestRelay : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var owned in _owned) owned.Dispose();
+        foreach (var owned in _owned)
+            owned.Dispose();
 
         // A relay that is its own caller would be waited for until it gives up.
         using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(2));
@@ -97,6 +123,10 @@ internal sealed class TestRelay : IAsyncDisposable
         await _app.DisposeAsync();
     }
 
-    private string Bound(string scheme) => _app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses
-        .First(address => address.StartsWith(scheme + "://", StringComparison.Ordinal)).Replace(IPAddress.Any.ToString(), "127.0.0.1", StringComparison.Ordinal);
+    private string Bound(string scheme) =>
+        _app
+            .Services.GetRequiredService<IServer>()
+            .Features.Get<IServerAddressesFeature>()!
+            .Addresses.First(address => address.StartsWith(scheme + "://", StringComparison.Ordinal))
+            .Replace(IPAddress.Any.ToString(), "127.0.0.1", StringComparison.Ordinal);
 }

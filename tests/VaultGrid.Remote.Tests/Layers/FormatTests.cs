@@ -12,25 +12,49 @@ public sealed class FormatTests
     private static readonly NodeCard Alps = new("alps", Somebody, new LamportPublicKey(default, 8), Somebody, true);
 
     internal static UserCommand[] Commands =>
-    [
-        new UserCommand.ListKeys(), new UserCommand.Derive("k", FirstAccount), new UserCommand.ShowRules("k"), new UserCommand.Sign("k", Payment(0)), new UserCommand.Sign("k", Sighash(1)),
-        new UserCommand.CreateKey("k"), new UserCommand.GenerateKey("s", SigningAlgorithm.Taproot, 2, [Somebody]), new UserCommand.DestroyKey("s"),
-        new UserCommand.ChangeRules("k", RulesOf("mine 1", "permit transfer with 1 of mine")), new UserCommand.ChangeDevices(Devices),
-    ];
+        [
+            new UserCommand.ListKeys(),
+            new UserCommand.Derive("k", FirstAccount),
+            new UserCommand.ShowRules("k"),
+            new UserCommand.Sign("k", Payment(0)),
+            new UserCommand.Sign("k", Sighash(1)),
+            new UserCommand.CreateKey("k"),
+            new UserCommand.GenerateKey("s", SigningAlgorithm.Taproot, 2, [Somebody]),
+            new UserCommand.DestroyKey("s"),
+            new UserCommand.ChangeRules("k", RulesOf("mine 1", "permit transfer with 1 of mine")),
+            new UserCommand.ChangeDevices(Devices),
+        ];
 
     [Fact]
     public void Messages_keep_their_bytes_and_no_damage_to_them_throws()
     {
         var (random, all) = (Seeded.New(out var seed), new List<byte>());
         var (target, envelope) = (new Target(Somebody.Id, Somebody.Id, 3), new Envelope(new(1, 2), Somebody, new byte[32], [1, 2]));
-        var delivery = new Delivery(default, [new(new(1, 2), [3], new Meter(1, 2, true))], 1, new NonceBatch(1, default, When, new byte[32], new byte[64], [1]));
+        var delivery = new Delivery(
+            default,
+            [new(new(1, 2), [3], new Meter(1, 2, true))],
+            1,
+            new NonceBatch(1, default, When, new byte[32], new byte[64], [1])
+        );
 
-        Check([.. Commands.Select(command => new Order("laptop", Workbench.Approved(new Instruction([target], When, command), Party(1)), [7]))]);
+        Check([
+            .. Commands.Select(command => new Order("laptop", Workbench.Approved(new Instruction([target], When, command), Party(1)), [7])),
+        ]);
         Check<PlatformCall>(
-            new PlatformCall.Enrol(new Invitation(new PlatformCard("north", Somebody, "localhost:7450"), "customer", When, default, new byte[64])),
-            new PlatformCall.ListNodes(), new PlatformCall.TakeNonce(default), new PlatformCall.GetBatch(default, 1), new PlatformCall.Submit(default, envelope),
-            new PlatformCall.Collect(default, default), new PlatformCall.Admit(default, true), new PlatformCall.Record("eip155:1", [1]), new PlatformCall.GetStatement(When),
-            new PlatformCall.Deliver(delivery, "ill"), new PlatformCall.Fetch());
+            new PlatformCall.Enrol(
+                new Invitation(new PlatformCard("north", Somebody, "localhost:7450"), "customer", When, default, new byte[64])
+            ),
+            new PlatformCall.ListNodes(),
+            new PlatformCall.TakeNonce(default),
+            new PlatformCall.GetBatch(default, 1),
+            new PlatformCall.Submit(default, envelope),
+            new PlatformCall.Collect(default, default),
+            new PlatformCall.Admit(default, true),
+            new PlatformCall.Record("eip155:1", [1]),
+            new PlatformCall.GetStatement(When),
+            new PlatformCall.Deliver(delivery, "ill"),
+            new PlatformCall.Fetch()
+        );
         Check<Card>(Alps);
         Check(new Several<Parcel>([new(default, true, [envelope])]));
         Check(new CycleResult("ill", 7, [delivery]));
@@ -55,8 +79,12 @@ public sealed class FormatTests
                 Assert.Equal(bytes, Wired.Parse<T>(bytes).Value.ToBytes());
                 for (var at = 0; at < bytes.Length; at++)
                 {
-                    foreach (var damaged in (byte[][])[bytes[..at], Flipped(bytes, at), [.. bytes[..at], (byte)random.Next(256), .. bytes[(at + 1)..]]])
-                        if (Record.Exception(() => Wired.Parse<T>(damaged)) is { } thrown) Assert.Fail($"{seed}: {Hex.Encode(damaged)}: {thrown}");
+                    foreach (
+                        var damaged in (byte[][])
+                            [bytes[..at], Flipped(bytes, at), [.. bytes[..at], (byte)random.Next(256), .. bytes[(at + 1)..]]]
+                    )
+                        if (Record.Exception(() => Wired.Parse<T>(damaged)) is { } thrown)
+                            Assert.Fail($"{seed}: {Hex.Encode(damaged)}: {thrown}");
                 }
             }
         }
@@ -82,8 +110,16 @@ public sealed class FormatTests
 
         Assert.Equal(Alps, OwnFiles.ReadCard<NodeCard>(file).Then(pins.Add).Then(pins.Add).Value);
         Refused(RefusalCode.StateConflict, pins.Add(Alps with { Lamport = new LamportPublicKey(Somebody.Id, 8) }));
-        Assert.Contains("the node 'alps'", Refused(RefusalCode.InputMalformed, OwnFiles.ReadCard<PlatformCard>(file)), StringComparison.Ordinal);
-        Assert.Contains("damaged", Refused(RefusalCode.InputMalformed, Card.FromText<Card>(Alps.ToText().Replace("AAAA", "AAAB", StringComparison.Ordinal))), StringComparison.Ordinal);
+        Assert.Contains(
+            "the node 'alps'",
+            Refused(RefusalCode.InputMalformed, OwnFiles.ReadCard<PlatformCard>(file)),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "damaged",
+            Refused(RefusalCode.InputMalformed, Card.FromText<Card>(Alps.ToText().Replace("AAAA", "AAAB", StringComparison.Ordinal))),
+            StringComparison.Ordinal
+        );
         Refused(RefusalCode.InputMalformed, Card.FromText<Card>((Alps with { Name = "../alps" }).ToText()));
         folder.Delete(recursive: true);
     }

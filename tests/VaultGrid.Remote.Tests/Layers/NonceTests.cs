@@ -33,13 +33,35 @@ public sealed class NonceTests
         var (node, lamport) = (Party(2), LamportSigner.Create(seed, 1));
         var card = new NodeCard("alps", node.Public, lamport.PublicKey, node.Public, false);
         var batch = NonceBatch.Sign(node, lamport, seed, Workbench.Platform, Now, new byte[64]);
-        var byWhoBrokeTheCurve = NonceBatch.Sign(node, LamportSigner.Create(Filled(3), 1), Filled(3), Workbench.Platform, Now, new byte[64]);
+        var byWhoBrokeTheCurve = NonceBatch.Sign(
+            node,
+            LamportSigner.Create(Filled(3), 1),
+            Filled(3),
+            Workbench.Platform,
+            Now,
+            new byte[64]
+        );
 
         Assert.Null(batch.Verify(card, Workbench.Platform).Refusal);
         Refused(RefusalCode.CallInvalid, batch.Verify(card, default));
         Assert.All(
-            [byWhoBrokeTheCurve, batch with { Signature = new byte[64] }, batch with { Expires = Now.AddDays(1) }, batch with { Keys = Flipped(batch.Keys, 0) }],
-            forged => Refused(RefusalCode.CallInvalid, forged.Verify(card, Workbench.Platform)));
+            [
+                byWhoBrokeTheCurve,
+                batch with
+                {
+                    Signature = new byte[64],
+                },
+                batch with
+                {
+                    Expires = Now.AddDays(1),
+                },
+                batch with
+                {
+                    Keys = Flipped(batch.Keys, 0),
+                },
+            ],
+            forged => Refused(RefusalCode.CallInvalid, forged.Verify(card, Workbench.Platform))
+        );
         Refused(RefusalCode.CallExpired, batch.KeyOf(default, Now));
         Refused(RefusalCode.CallInvalid, batch.KeyOf(new NonceId(0, 2), Now.AddHours(-1)));
     }
@@ -48,12 +70,16 @@ public sealed class NonceTests
     public void The_cache_deals_out_in_order_once_and_nothing_that_is_about_to_expire()
     {
         var cache = new NonceCache();
-        foreach (var (number, hours) in ((uint, int)[])[(1, 3), (2, 24), (2, 24), (1, 24)]) cache.Add(new NonceBatch(number, default, Now.AddHours(hours), new byte[64], [], []));
+        foreach (var (number, hours) in ((uint, int)[])[(1, 3), (2, 24), (2, 24), (1, 24)])
+            cache.Add(new NonceBatch(number, default, Now.AddHours(hours), new byte[64], [], []));
 
         Assert.Equal(4, cache.Count(Now));
         Assert.Equal(new NonceId(1, 0), cache.Take(Now));
         Assert.False(cache.IsLow(Now));
-        Assert.Equal([new NonceId(2, 0), new NonceId(2, 1), null], Enumerable.Range(0, 3).Select(_ => cache.Take(Now.AddHours(2))).ToList());
+        Assert.Equal(
+            [new NonceId(2, 0), new NonceId(2, 1), null],
+            Enumerable.Range(0, 3).Select(_ => cache.Take(Now.AddHours(2))).ToList()
+        );
         Assert.True(cache.IsLow(Now));
     }
 }

@@ -5,9 +5,18 @@ namespace VaultGrid.Remote.Tests;
 
 public sealed class TunnelTests
 {
-    private static readonly SecretIdentity Device = Party(1), Node = Party(2), Other = Party(3);
-    private static readonly SecretBytes Ours = Filled(4), Theirs = Filled(5);
-    private static readonly Handshake Agreed = new(TunnelLayer.Inner, Device.Public, Node.Public, X25519.PublicKey(Ours), X25519.PublicKey(Theirs));
+    private static readonly SecretIdentity Device = Party(1),
+        Node = Party(2),
+        Other = Party(3);
+    private static readonly SecretBytes Ours = Filled(4),
+        Theirs = Filled(5);
+    private static readonly Handshake Agreed = new(
+        TunnelLayer.Inner,
+        Device.Public,
+        Node.Public,
+        X25519.PublicKey(Ours),
+        X25519.PublicKey(Theirs)
+    );
 
     [Fact]
     public async Task An_implementation_in_JavaScript_computes_the_same_bytes()
@@ -17,8 +26,16 @@ public sealed class TunnelTests
 
         using var seed = Filled(6);
         var lamport = LamportSigner.Create(seed, 1);
-        for (var spent = 0; spent < 5; spent++) lamport.Sign(seed, default);
-        var batch = NonceBatch.Sign(Node, lamport, seed, Other.Public.Id, DateTimeOffset.FromUnixTimeSeconds(1_800_000_000), Agreed.ResponderEphemeral);
+        for (var spent = 0; spent < 5; spent++)
+            lamport.Sign(seed, default);
+        var batch = NonceBatch.Sign(
+            Node,
+            lamport,
+            seed,
+            Other.Public.Id,
+            DateTimeOffset.FromUnixTimeSeconds(1_800_000_000),
+            Agreed.ResponderEphemeral
+        );
         var envelope = Envelope.Seal(Device, Ours, Node.Public, new NonceId(5, 0), batch.Keys, "order"u8.ToArray()).Value.Envelope;
         using var outer = Tunnel.Initiate(Agreed with { Layer = TunnelLayer.Outer, Responder = Other.Public }, Device, Ours).Value;
         var ours = new Dictionary<string, byte[]>
@@ -32,7 +49,10 @@ public sealed class TunnelTests
             ["submit"] = outer.Seal([0, 0, 0, 2, .. new PlatformCall.Submit(Node.Public.Id, envelope).ToBytes<PlatformCall>()]),
         };
 
-        Assert.Equal(JsonSerializer.Deserialize<Dictionary<string, string>>(run.Output), ours.ToDictionary(one => one.Key, one => Hex.Encode(one.Value)));
+        Assert.Equal(
+            JsonSerializer.Deserialize<Dictionary<string, string>>(run.Output),
+            ours.ToDictionary(one => one.Key, one => Hex.Encode(one.Value))
+        );
         Assert.Equal(await File.ReadAllTextAsync(Repository.PathOf("tests", "vectors", "tunnel.json")), run.Output);
         Assert.Equal(envelope.ToBytes().Length, envelope.Size);
     }
@@ -67,7 +87,10 @@ public sealed class TunnelTests
         Refused(RefusalCode.CallInvalid, Tunnel.Respond(Agreed, Other, Theirs).Value.Open(packet));
         Refused(RefusalCode.CallInvalid, Tunnel.Respond(Agreed, Node, Filled(9)).Value.Open(packet));
         Refused(RefusalCode.CallInvalid, Tunnel.Respond(Agreed with { Layer = TunnelLayer.Outer }, Node, Theirs).Value.Open(packet));
-        Refused(RefusalCode.CallInvalid, Tunnel.Respond(Agreed, Node, Theirs).Value.Open(Tunnel.Initiate(Agreed, Other, Ours).Value.Seal("order"u8)));
+        Refused(
+            RefusalCode.CallInvalid,
+            Tunnel.Respond(Agreed, Node, Theirs).Value.Open(Tunnel.Initiate(Agreed, Other, Ours).Value.Seal("order"u8))
+        );
         Refused(RefusalCode.CallInvalid, Tunnel.Respond(Agreed with { InitiatorEphemeral = new byte[32] }, Node, Theirs));
     }
 }

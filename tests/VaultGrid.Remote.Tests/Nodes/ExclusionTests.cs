@@ -32,20 +32,26 @@ public sealed class ExclusionTests
         void Start(Side side)
         {
             using var turn = interlock.TryEnter(side);
-            if (turn is not null && Interlocked.Increment(ref on) > 1) Interlocked.Increment(ref violations);
+            if (turn is not null && Interlocked.Increment(ref on) > 1)
+                Interlocked.Increment(ref violations);
             Assert.True(instant.SignalAndWait(Generous));
-            if (turn is null) return;
-            if (interlock.Position != side) Interlocked.Increment(ref violations);
+            if (turn is null)
+                return;
+            if (interlock.Position != side)
+                Interlocked.Increment(ref violations);
             turns[(int)side]++;
             Interlocked.Decrement(ref on);
         }
 
-        Task Racing(Action once) => Task.Factory.StartNew(
-            () =>
-            {
-                for (var round = 0; round < 10_000; round++, once()) Assert.True(instant.SignalAndWait(Generous));
-            },
-            TaskCreationOptions.LongRunning);
+        Task Racing(Action once) =>
+            Task.Factory.StartNew(
+                () =>
+                {
+                    for (var round = 0; round < 10_000; round++, once())
+                        Assert.True(instant.SignalAndWait(Generous));
+                },
+                TaskCreationOptions.LongRunning
+            );
     }
 
     [Fact]
@@ -101,21 +107,27 @@ public sealed class ExclusionTests
             await UntilAsync(() => node.Node.Settings.Directory.Interlock.TryMove(Side.None));
         }
 
-        Process Start() => Process.Start("dotnet", [typeof(IsolatedNode).Assembly.Location, "switch", "--dir", node.Directory, "--every", "0"]);
+        Process Start() =>
+            Process.Start("dotnet", [typeof(IsolatedNode).Assembly.Location, "switch", "--dir", node.Directory, "--every", "0"]);
     }
 
     [Fact]
     public async Task The_relays_feed_a_side_only_when_the_other_has_no_voltage()
     {
         using var node = new Workbench();
-        foreach (var name in Both.SelectMany(side => ((string[])["power", "fed", "done"]).Select(line => $"{side.Name()}-{line}"))) File.WriteAllText(Path.Combine(node.Folder, name), "0\n");
+        foreach (var name in Both.SelectMany(side => ((string[])["power", "fed", "done"]).Select(line => $"{side.Name()}-{line}")))
+            File.WriteAllText(Path.Combine(node.Folder, name), "0\n");
         var board = node.Settings with { Gpio = node.Folder };
         var lines = board.Lines;
         Refused(RefusalCode.PhaseRefused, Parts.Run(Side.Inner, board, default));
 
         // A welded relay: the outer side stays fed.
         lines.Fed(Side.Outer).Set(true);
-        Assert.Contains("its relay was opened", Assert.Throws<IOException>(() => new GpioDriver(lines, TimeSpan.Zero).Feed(Side.Inner, default)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "its relay was opened",
+            Assert.Throws<IOException>(() => new GpioDriver(lines, TimeSpan.Zero).Feed(Side.Inner, default)).Message,
+            StringComparison.Ordinal
+        );
         Assert.False(lines.Power(Side.Inner).IsHigh);
         lines.Fed(Side.Outer).Set(false);
 
@@ -154,7 +166,11 @@ public sealed class ExclusionTests
     {
         var (gathering, sender) = (new Gathering(), Party(1).Public);
         Parcel Of(byte platform, int count) =>
-            new(Hash256.Sha256([platform]), false, [.. Enumerable.Range(0, count).Select(index => new Envelope(new(0, (uint)index), sender, new byte[32], new byte[300]))]);
+            new(
+                Hash256.Sha256([platform]),
+                false,
+                [.. Enumerable.Range(0, count).Select(index => new Envelope(new(0, (uint)index), sender, new byte[32], new byte[300]))]
+            );
 
         Assert.False(gathering.Add(Of(1, 1000)));
         gathering.Add(Of(2, 5));
@@ -172,11 +188,13 @@ public sealed class ExclusionTests
         var journal = Path.Combine(node.Settings.Directory.Shared, "switch");
         File.Delete(journal);
 
-        using var process = Process.Start(new ProcessStartInfo("dotnet", [typeof(IsolatedNode).Assembly.Location, command, "--dir", node.Settings.Directory.Root])
-        {
-            RedirectStandardError = true,
-            Environment = { ["DOTNET_SYSTEM_IO_DISABLEFILELOCKING"] = withoutLocks },
-        })!;
+        using var process = Process.Start(
+            new ProcessStartInfo("dotnet", [typeof(IsolatedNode).Assembly.Location, command, "--dir", node.Settings.Directory.Root])
+            {
+                RedirectStandardError = true,
+                Environment = { ["DOTNET_SYSTEM_IO_DISABLEFILELOCKING"] = withoutLocks },
+            }
+        )!;
         var said = await process.StandardError.ReadToEndAsync().WaitAsync(Generous);
 
         Assert.SkipWhen(said.Contains("no Landlock", StringComparison.Ordinal), "this kernel has no Landlock");

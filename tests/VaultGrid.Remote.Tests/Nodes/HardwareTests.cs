@@ -13,7 +13,16 @@ public sealed class HardwareTests
         Assert.SkipWhen(SoftHsm.Module is null, "SoftHSM2 is not installed");
         Environment.SetEnvironmentVariable("SOFTHSM2_CONF", SoftHsm.Instance.Configuration);
         var pin = SoftHsm.Instance.PinFile();
-        Use("pkcs11", new() { ["--pkcs11-module"] = SoftHsm.Module, ["--pkcs11-token"] = SoftHsm.Labels[0], ["--pkcs11-pin-file"] = pin }, () => File.Delete(pin));
+        Use(
+            "pkcs11",
+            new()
+            {
+                ["--pkcs11-module"] = SoftHsm.Module,
+                ["--pkcs11-token"] = SoftHsm.Labels[0],
+                ["--pkcs11-pin-file"] = pin,
+            },
+            () => File.Delete(pin)
+        );
     }
 
     [Fact]
@@ -32,7 +41,10 @@ public sealed class HardwareTests
         File.WriteAllBytes(generator, sample);
         using var node = new Workbench(["--entropy", generator]);
 
-        foreach (var (given, complaint) in ((byte[], string)[])[(sample, "repeats"), (new byte[64], "repeats"), ([.. sample[..32], .. sample[..32]], "repeats"), (sample[..9], "silent")])
+        foreach (
+            var (given, complaint) in ((byte[], string)[])
+                [(sample, "repeats"), (new byte[64], "repeats"), ([.. sample[..32], .. sample[..32]], "repeats"), (sample[..9], "silent")]
+        )
         {
             File.WriteAllBytes(generator, given);
             Refused(RefusalCode.EnclaveFault, node.Cycle());
@@ -50,7 +62,8 @@ public sealed class HardwareTests
         using var node = new Workbench(["--adapter", adapter, .. options.SelectMany(option => (string[])[option.Key, option.Value])]);
         node.Change(new UserCommand.CreateKey("k"));
         Assert.Null(node.Ask(node.Propose(new UserCommand.Sign("k", Payment(0)), node.Owner)).Refusal);
-        using (var vault = NodeVault.Open(node.Settings).Value) Assert.NotEqual(default, vault.Random.Sample);
+        using (var vault = NodeVault.Open(node.Settings).Value)
+            Assert.NotEqual(default, vault.Random.Sample);
 
         var (device, helper) = (Path.Combine(node.Folder, "device"), typeof(IsolatedNode).Assembly.Location);
         Assert.True(HardwareLock.Choose(device, options.GetValueOrDefault));

@@ -7,7 +7,8 @@ namespace VaultGrid.Remote.Tests;
 /// <summary>What the inner part does and refuses, whatever devices and platforms bring it.</summary>
 public sealed class OrderTests : IDisposable
 {
-    private static readonly SecretIdentity Phone = Party(2), Spare = Party(3);
+    private static readonly SecretIdentity Phone = Party(2),
+        Spare = Party(3);
     private static readonly UserCommand Pay = new UserCommand.Sign("k", Payment(0));
 
     private readonly Workbench _node = new();
@@ -16,7 +17,8 @@ public sealed class OrderTests : IDisposable
 
     private SecretIdentity Owner => _node.Owner;
 
-    private DeviceSet TwoOfThree => new DeviceSet(2, []).With(new("laptop", Owner.Public)).With(new("phone", Phone.Public)).With(new("spare", Spare.Public));
+    private DeviceSet TwoOfThree =>
+        new DeviceSet(2, []).With(new("laptop", Owner.Public)).With(new("phone", Phone.Public)).With(new("spare", Spare.Public));
 
     public void Dispose() => _node.Dispose();
 
@@ -34,7 +36,8 @@ public sealed class OrderTests : IDisposable
         _node.Time.Advance(TimeSpan.FromHours(24));
         Assert.Equal([false], Opened(late));
 
-        IEnumerable<bool> Opened(params Envelope[] envelopes) => _node.Cycle(envelopes).Value.Answers.Select(answer => answer.Packet.Length > 0);
+        IEnumerable<bool> Opened(params Envelope[] envelopes) =>
+            _node.Cycle(envelopes).Value.Answers.Select(answer => answer.Packet.Length > 0);
     }
 
     [Fact]
@@ -58,10 +61,26 @@ public sealed class OrderTests : IDisposable
         Refused(RefusalCode.ApprovalStranger, _node.Ask(_node.Propose(Pay, Owner), sender: Phone));
         _node.Change(new UserCommand.ChangeDevices(TwoOfThree));
 
-        foreach (var command in (UserCommand[])[Pay, new UserCommand.DestroyKey("k"), new UserCommand.ChangeRules("k", null), new UserCommand.ChangeDevices(TwoOfThree with { Quorum = 1 })])
+        foreach (
+            var command in (UserCommand[])
+                [
+                    Pay,
+                    new UserCommand.DestroyKey("k"),
+                    new UserCommand.ChangeRules("k", null),
+                    new UserCommand.ChangeDevices(TwoOfThree with { Quorum = 1 }),
+                ]
+        )
         {
             Refused(RefusalCode.ApprovalQuorum, _node.Ask(_node.Propose(command, Owner, Owner, Party(9))));
-            Refused(RefusalCode.ApprovalQuorum, _node.Ask(_node.Propose(command) with { Approvals = _node.Propose(new UserCommand.Sign("k", Payment(1)), Owner, Phone).Approvals }));
+            Refused(
+                RefusalCode.ApprovalQuorum,
+                _node.Ask(
+                    _node.Propose(command) with
+                    {
+                        Approvals = _node.Propose(new UserCommand.Sign("k", Payment(1)), Owner, Phone).Approvals,
+                    }
+                )
+            );
         }
 
         var approvedBefore = _node.Propose(Pay, Owner, Phone);
@@ -87,15 +106,25 @@ public sealed class OrderTests : IDisposable
         var fresh = _node.Propose(Pay).Instruction;
         Refused(RefusalCode.RequestExpired, _node.Ask(Workbench.Approved(fresh with { Expires = _node.Time.GetUtcNow() }, Owner)));
         Refused(RefusalCode.RequestExpiryTooFar, _node.Ask(Workbench.Approved(fresh with { Expires = fresh.Expires.AddDays(6) }, Owner)));
-        Refused(RefusalCode.NodeForeign, _node.Ask(Workbench.Approved(fresh with { Targets = [fresh.Targets[0] with { Node = default }] }, Owner)));
+        Refused(
+            RefusalCode.NodeForeign,
+            _node.Ask(Workbench.Approved(fresh with { Targets = [fresh.Targets[0] with { Node = default }] }, Owner))
+        );
     }
 
     [Fact]
     public void Rules_limit_one_device_and_delay_two()
     {
         _node.Change(new UserCommand.ChangeDevices(TwoOfThree));
-        var rules = RulesOf("mine 1 2", "permit transfer of ETH total 5 ETH in 1d with 1 of mine", "permit transfer with 2 of mine after 1h");
-        Refused(RefusalCode.PolicyMalformed, _node.Ask(_node.Propose(new UserCommand.ChangeRules("k", RulesOf("mine 4", "permit transfer with 1 of mine")), Owner, Phone)));
+        var rules = RulesOf(
+            "mine 1 2",
+            "permit transfer of ETH total 5 ETH in 1d with 1 of mine",
+            "permit transfer with 2 of mine after 1h"
+        );
+        Refused(
+            RefusalCode.PolicyMalformed,
+            _node.Ask(_node.Propose(new UserCommand.ChangeRules("k", RulesOf("mine 4", "permit transfer with 1 of mine")), Owner, Phone))
+        );
         _node.Change(new UserCommand.ChangeRules("k", rules), Owner, Phone);
 
         Assert.Equal(_node.Ask(Paying(0, 2, Owner)).Value, _node.Ask(Paying(0, 2, Owner)).Value);
@@ -111,7 +140,8 @@ public sealed class OrderTests : IDisposable
         _node.Time.Advance(TimeSpan.FromHours(27));
         Assert.Null(_node.Ask(Paying(3, 4, Owner)).Refusal);
 
-        Proposal Paying(int nonce, int ether, params SecretIdentity[] devices) => _node.Propose(new UserCommand.Sign("k", Payment(nonce, ether)), devices);
+        Proposal Paying(int nonce, int ether, params SecretIdentity[] devices) =>
+            _node.Propose(new UserCommand.Sign("k", Payment(nonce, ether)), devices);
     }
 
     [Fact]
@@ -130,9 +160,17 @@ public sealed class OrderTests : IDisposable
     public void No_approved_nonsense_is_a_fault_and_answers_that_do_not_fit_wait()
     {
         var random = Seeded.New(out var seed);
-        var commands = FormatTests.Commands.SkipLast(1).Select(command => command.ToBytes()).SelectMany(bytes => Enumerable.Range(0, 80).Select(_ => Flipped(bytes, random.Next(bytes.Length))))
-            .Select(bytes => Wired.Parse<UserCommand>(bytes)).Where(parsed => parsed.Refusal is null).Select(parsed => parsed.Value);
-        var sent = commands.Concat(Enumerable.Repeat(new UserCommand.ListKeys(), 700)).Select(command => _node.Seal(_node.Propose(command, Owner))).ToList();
+        var commands = FormatTests
+            .Commands.SkipLast(1)
+            .Select(command => command.ToBytes())
+            .SelectMany(bytes => Enumerable.Range(0, 80).Select(_ => Flipped(bytes, random.Next(bytes.Length))))
+            .Select(bytes => Wired.Parse<UserCommand>(bytes))
+            .Where(parsed => parsed.Refusal is null)
+            .Select(parsed => parsed.Value);
+        var sent = commands
+            .Concat(Enumerable.Repeat(new UserCommand.ListKeys(), 700))
+            .Select(command => _node.Seal(_node.Propose(command, Owner)))
+            .ToList();
 
         var wasShort = false;
         while (sent.Count > 0)
@@ -143,7 +181,9 @@ public sealed class OrderTests : IDisposable
             _node.RunInner();
             var answers = _node.Collect()!.Answers;
             Assert.NotEmpty(answers);
-            Assert.All(sent.Zip(answers), pair => Assert.True(Workbench.Open(pair.First.Tunnel, pair.Second).Refusal?.Code != RefusalCode.EnclaveFault, seed));
+            Assert.All(sent.Zip(answers), pair =>
+                Assert.True(Workbench.Open(pair.First.Tunnel, pair.Second).Refusal?.Code != RefusalCode.EnclaveFault, seed)
+            );
             sent.RemoveRange(0, answers.Count);
             wasShort |= answers.Count < posted.Length;
         }
@@ -154,7 +194,10 @@ public sealed class OrderTests : IDisposable
     [Fact]
     public void Files_that_are_put_back_bring_no_key_and_no_nonce_back()
     {
-        var (store, accounts) = (Path.Combine(_node.Settings.Directory.Inner, "store.sealed"), Path.Combine(_node.Settings.Directory.Inner, "accounts"));
+        var (store, accounts) = (
+            Path.Combine(_node.Settings.Directory.Inner, "store.sealed"),
+            Path.Combine(_node.Settings.Directory.Inner, "accounts")
+        );
         var (oldStore, oldAccount) = (File.ReadAllBytes(store), File.ReadAllBytes(Directory.GetFiles(accounts).Single()));
         _node.Change(new UserCommand.DestroyKey("k"));
 
@@ -175,7 +218,12 @@ public sealed class OrderTests : IDisposable
         var batch = node.Cycle().Value.Batch;
         for (var cycle = 0; cycle < 8 && batch is { Number: var number }; cycle++)
         {
-            node.Post(Enumerable.Range(0, (batch.Count + 1) / 2).Select(index => new Envelope(new(number, (uint)index), Owner.Public, new byte[32], [])), wantsNonces: true);
+            node.Post(
+                Enumerable
+                    .Range(0, (batch.Count + 1) / 2)
+                    .Select(index => new Envelope(new(number, (uint)index), Owner.Public, new byte[32], [])),
+                wantsNonces: true
+            );
             node.RunInner();
             batch = node.Collect()!.Batch;
         }
@@ -190,23 +238,33 @@ public sealed class OrderTests : IDisposable
     {
         _node.Change(new UserCommand.ChangeDevices(TwoOfThree));
         _node.Change(new UserCommand.ChangeRules("k", RulesOf("mine 3", "permit transfer with 1 of mine")), Owner, Phone);
-        var two = _node.Change(new UserCommand.ChangeDevices(TwoOfThree with { Members = [.. TwoOfThree.Members.Take(2)] }), Owner, Phone).Devices;
+        var two = _node
+            .Change(new UserCommand.ChangeDevices(TwoOfThree with { Members = [.. TwoOfThree.Members.Take(2)] }), Owner, Phone)
+            .Devices;
 
-        Refused(RefusalCode.PolicyMalformed, _node.Ask(_node.Propose(new UserCommand.ChangeDevices(two.With(new("notary", Party(4).Public))), Owner, Phone)));
+        Refused(
+            RefusalCode.PolicyMalformed,
+            _node.Ask(_node.Propose(new UserCommand.ChangeDevices(two.With(new("notary", Party(4).Public))), Owner, Phone))
+        );
     }
 
     [Fact]
     public void Steady_payments_below_a_limit_never_reach_it()
     {
         _node.Change(new UserCommand.ChangeRules("k", RulesOf("mine 1", "permit transfer of ETH total 62 ETH in 1h")));
-        for (var quarter = 0; quarter < 8; quarter++, _node.Time.Advance(TimeSpan.FromMinutes(15))) Assert.Equal(12, Signed(12 * quarter, 12));
+        for (var quarter = 0; quarter < 8; quarter++, _node.Time.Advance(TimeSpan.FromMinutes(15)))
+            Assert.Equal(12, Signed(12 * quarter, 12));
 
         Assert.Equal(13, Signed(100, 20));
 
         int Signed(int first, int count)
         {
-            var sent = Enumerable.Range(first, count).Select(nonce => _node.Seal(_node.Propose(new UserCommand.Sign("k", Payment(nonce)), Owner))).ToList();
-            return sent.Zip(_node.Cycle([.. sent.Select(one => one.Envelope)]).Value.Answers).Count(pair => Workbench.Open(pair.First.Tunnel, pair.Second).Refusal is null);
+            var sent = Enumerable
+                .Range(first, count)
+                .Select(nonce => _node.Seal(_node.Propose(new UserCommand.Sign("k", Payment(nonce)), Owner)))
+                .ToList();
+            return sent.Zip(_node.Cycle([.. sent.Select(one => one.Envelope)]).Value.Answers)
+                .Count(pair => Workbench.Open(pair.First.Tunnel, pair.Second).Refusal is null);
         }
     }
 
@@ -246,7 +304,10 @@ public sealed class OrderTests : IDisposable
 
         Refused(RefusalCode.StateConflict, new DeviceChange([], [], 2).ApplyTo([At(2, two), At(1, TwoOfThree)]));
         Refused(RefusalCode.StateConflict, new DeviceChange([], ["spare"]).ApplyTo([At(2, two), At(1, TwoOfThree with { Quorum = 1 })]));
-        Assert.Equal(two.ToBytes(), new DeviceChange([], ["spare"]).ApplyTo([At(2, two), At(1, TwoOfThree), At(0, new(1, [two.Members[0]]))]).Value.ToBytes());
+        Assert.Equal(
+            two.ToBytes(),
+            new DeviceChange([], ["spare"]).ApplyTo([At(2, two), At(1, TwoOfThree), At(0, new(1, [two.Members[0]]))]).Value.ToBytes()
+        );
 
         static AccountView At(uint revision, DeviceSet devices) => new(new Target(default, default, revision), devices, []);
     }

@@ -5,7 +5,9 @@ namespace VaultGrid.Remote.Tests;
 
 public sealed class PowerCutTests
 {
-    /// <summary>400 cycles; with SOAK=1 10,000. Half of them lose their power somewhere, and envelopes come again after they were answered.</summary>
+    /// <summary>
+    /// 400 cycles; with SOAK=1 10,000. Half of them lose their power somewhere, and envelopes come again after they were answered.
+    /// </summary>
     [Fact]
     public void Whenever_the_power_goes_nothing_is_lost_or_signed_twice_and_no_nonce_is_used_twice()
     {
@@ -13,7 +15,11 @@ public sealed class PowerCutTests
         using var node = new Workbench(lamportHeight: 4);
         node.Change(new UserCommand.CreateKey("k"));
         var (wanted, underWay) = (new Queue<Proposal>(), new Dictionary<NonceId, (Proposal Proposal, Envelope Envelope, Tunnel Tunnel)>());
-        var (signatures, opened, batches) = (new Dictionary<Hash256, byte[]>(), new OrderedDictionary<NonceId, Envelope>(), new HashSet<uint>());
+        var (signatures, opened, batches) = (
+            new Dictionary<Hash256, byte[]>(),
+            new OrderedDictionary<NonceId, Envelope>(),
+            new HashSet<uint>()
+        );
         var revision = node.Revision;
         wanted.Enqueue(NextChange());
 
@@ -21,7 +27,8 @@ public sealed class PowerCutTests
         {
             Assert.True(cycle < cycles + 100, $"{seed}: the work never ends");
             node.Time.Advance(TimeSpan.FromSeconds(20));
-            if (cycle < cycles) wanted.Enqueue(node.Propose(new UserCommand.Sign("k", Payment(cycle)), node.Owner));
+            if (cycle < cycles)
+                wanted.Enqueue(node.Propose(new UserCommand.Sign("k", Payment(cycle)), node.Owner));
             while (node.HasNonces && wanted.TryDequeue(out var next))
             {
                 var (envelope, tunnel) = node.Seal(next);
@@ -30,9 +37,11 @@ public sealed class PowerCutTests
 
             node.Post([.. underWay.Values.Select(one => one.Envelope), .. opened.Values.TakeLast(2)]);
             Run(node, random, cycle < cycles ? random.Next(12) : -1);
-            if (node.Collect() is not { } delivery) continue;
+            if (node.Collect() is not { } delivery)
+                continue;
             Assert.True(delivery.Batch is null || batches.Add(delivery.Batch.Number), $"{seed}: a Lamport key signed twice");
-            foreach (var answer in delivery.Answers) Take(answer, goesOn: cycle < cycles);
+            foreach (var answer in delivery.Answers)
+                Take(answer, goesOn: cycle < cycles);
         }
 
         var log = node.Log();
@@ -44,7 +53,9 @@ public sealed class PowerCutTests
         // Each change names the revision that the last answer told: were that lost, it would be refused.
         Proposal NextChange()
         {
-            var instruction = node.Propose(revision % 2 == 1 ? new UserCommand.CreateKey("brief") : new UserCommand.DestroyKey("brief")).Instruction;
+            var instruction = node.Propose(
+                revision % 2 == 1 ? new UserCommand.CreateKey("brief") : new UserCommand.DestroyKey("brief")
+            ).Instruction;
             return Workbench.Approved(instruction with { Targets = [instruction.Targets[0] with { Revision = revision }] }, node.Owner);
         }
 
@@ -54,7 +65,8 @@ public sealed class PowerCutTests
             if (answer.Packet.Length == 0)
             {
                 sent.Tunnel?.Dispose();
-                if (wasAwaited) wanted.Enqueue(sent.Proposal);
+                if (wasAwaited)
+                    wanted.Enqueue(sent.Proposal);
                 return;
             }
 
@@ -63,7 +75,8 @@ public sealed class PowerCutTests
             if (instruction.Command is not UserCommand.Sign)
             {
                 Assert.Equal(++revision, Wired.Parse<AccountView>(result).Value.Target.Revision);
-                if (goesOn) wanted.Enqueue(NextChange());
+                if (goesOn)
+                    wanted.Enqueue(NextChange());
             }
             else if (signatures.TryAdd(instruction.Hash, result))
             {
@@ -79,11 +92,14 @@ public sealed class PowerCutTests
     // 0 to 3: the steps of the commit; 4 and 5: while a slot is written. Sometimes the inner part is the first to come up again.
     private static void Run(Workbench node, Random random, int cut)
     {
-        if (cut == 4) Tear(0);
+        if (cut == 4)
+            Tear(0);
         var thrown = Record.Exception(() => node.RunInner(step => _ = (int)step == cut ? throw new OperationCanceledException() : 0).Value);
         Assert.True(cut is >= 0 and < 4 ? thrown is OperationCanceledException : thrown is null, thrown?.ToString());
-        if (cut == 5) Tear(Mailbox.SlotSize);
-        if (random.Next(8) == 0) _ = node.RunInner().Value;
+        if (cut == 5)
+            Tear(Mailbox.SlotSize);
+        if (random.Next(8) == 0)
+            _ = node.RunInner().Value;
 
         void Tear(int slot)
         {

@@ -15,11 +15,15 @@ public sealed class RestoreTests
         using var node = new Workbench();
         var envelope = node.Seal(node.Propose(new UserCommand.ListKeys())).Envelope;
         List<Action> copies = [Backup(node.Settings)];
-        Assert.Throws<OperationCanceledException>(() => node.RunInner(step =>
-        {
-            if (step == CommitStep.Stored) copies.Add(Backup(node.Settings));
-            if (copies.Count > write) throw new OperationCanceledException();
-        }));
+        Assert.Throws<OperationCanceledException>(() =>
+            node.RunInner(step =>
+            {
+                if (step == CommitStep.Stored)
+                    copies.Add(Backup(node.Settings));
+                if (copies.Count > write)
+                    throw new OperationCanceledException();
+            })
+        );
 
         copies[^2]();
         Assert.NotEmpty(node.Cycle(envelope).Value.Answers[0].Packet);
@@ -46,8 +50,10 @@ public sealed class RestoreTests
                 Assert.True(numbers.Add(node.Collect()!.Batch!.Number));
             }
 
-            if (isGuardLost) File.Delete(Path.Combine(node.Folder, "guard"));
-            else putBack();
+            if (isGuardLost)
+                File.Delete(Path.Combine(node.Folder, "guard"));
+            else
+                putBack();
             Refused(RefusalCode.StoreVersion, node.Cycle());
             _ = NodeVault.Restore(node.Settings).Value;
 
@@ -107,7 +113,10 @@ public sealed class RestoreTests
     // Copies store and accounts; what it returns puts them back.
     private static Action Backup(NodeSettings node)
     {
-        var files = Directory.GetFiles(node.Directory.Inner, "*.sealed", SearchOption.AllDirectories).Select(path => (Path: path, Content: File.ReadAllBytes(path))).ToList();
+        var files = Directory
+            .GetFiles(node.Directory.Inner, "*.sealed", SearchOption.AllDirectories)
+            .Select(path => (Path: path, Content: File.ReadAllBytes(path)))
+            .ToList();
         return () => files.ForEach(file => File.WriteAllBytes(file.Path, file.Content));
     }
 }

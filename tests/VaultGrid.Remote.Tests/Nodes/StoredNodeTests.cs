@@ -12,9 +12,11 @@ public sealed class StoredNodeTests
     [Fact]
     public void A_node_that_was_stored_in_format_1_opens()
     {
-        if (Environment.GetEnvironmentVariable("VAULTGRID_RECORD") == "node") Freeze();
+        if (Environment.GetEnvironmentVariable("VAULTGRID_RECORD") == "node")
+            Freeze();
         var folder = Directory.CreateTempSubdirectory("vg-frozen-");
-        using (var archive = new GZipStream(File.OpenRead(Frozen), CompressionMode.Decompress)) TarFile.ExtractToDirectory(archive, folder.FullName, overwriteFiles: false);
+        using (var archive = new GZipStream(File.OpenRead(Frozen), CompressionMode.Decompress))
+            TarFile.ExtractToDirectory(archive, folder.FullName, overwriteFiles: false);
         var (settings, owner) = (new IsolatedNode(folder.FullName).Settings, Party(1).Public);
         var card = OwnFiles.ReadCard<NodeCard>(settings.Directory.Card).Value;
 

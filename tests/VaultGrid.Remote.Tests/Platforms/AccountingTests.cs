@@ -13,7 +13,11 @@ public sealed class AccountingTests
         var time = new ManualTime(DateTimeOffset.UtcNow);
         await using var site = new RemoteSite(time);
         var node = site.AddNode("alps", isMetered: true);
-        var north = site.AddPlatform("north", settings => settings with { RequestsAtOnce = 4, Prices = new PriceList { Key = 1, Signature = 0.05m } });
+        var north = site.AddPlatform("north", settings => settings with { RequestsAtOnce = 4, Prices = new PriceList
+                {
+                    Key = 1,
+                    Signature = 0.05m,
+                } });
         _ = site.Emulate(node);
         var device = await site.AddDeviceAsync("laptop", "customer");
 
@@ -32,7 +36,11 @@ public sealed class AccountingTests
 
         office.Ledger.Change("customer", addCredit: 1, requestsPerDay: 25);
         await device.ListAsync(node.Card).Must();
-        Assert.EndsWith($"come back at {time.GetUtcNow().AddDays(1):yyyy-MM-dd}T00:00:00Z", Refused(RefusalCode.CallerRate, await device.ListAsync(node.Card)), StringComparison.Ordinal);
+        Assert.EndsWith(
+            $"come back at {time.GetUtcNow().AddDays(1):yyyy-MM-dd}T00:00:00Z",
+            Refused(RefusalCode.CallerRate, await device.ListAsync(node.Card)),
+            StringComparison.Ordinal
+        );
         time.Advance(TimeSpan.FromDays(1));
         Assert.Null(office.Ledger.AdmitRequest("customer"));
     }
@@ -44,12 +52,19 @@ public sealed class AccountingTests
         var node = site.AddNode("alps");
         var north = site.AddPlatform("north");
         _ = site.Emulate(node);
-        var (laptop, phone, operators) = (await site.AddDeviceAsync("laptop", "customer"), await site.AddDeviceAsync("phone", null), await site.AddDeviceAsync("desk", null));
+        var (laptop, phone, operators) = (
+            await site.AddDeviceAsync("laptop", "customer"),
+            await site.AddDeviceAsync("phone", null),
+            await site.AddDeviceAsync("desk", null)
+        );
         var view = (await RemoteSite.ChangeAsync(laptop, new UserCommand.CreateKey("k"), node.Card).Must())[0];
 
         var invitation = north.Invite("customer");
         Refused(RefusalCode.CallInvalid, await operators.Platforms.EnrolAsync(invitation with { User = "other" }));
-        Refused(RefusalCode.CallExpired, await operators.Platforms.EnrolAsync(north.Home.Invite(north.Identity, "customer", TimeSpan.Zero).Value));
+        Refused(
+            RefusalCode.CallExpired,
+            await operators.Platforms.EnrolAsync(north.Home.Invite(north.Identity, "customer", TimeSpan.Zero).Value)
+        );
         await operators.Platforms.EnrolAsync(invitation).Must();
         Refused(RefusalCode.CallReplayed, await phone.Platforms.EnrolAsync(invitation));
         Refused(RefusalCode.ApprovalStranger, await operators.JoinAsync(node.Card, view.Target.Account));
@@ -87,20 +102,28 @@ public sealed class AccountingTests
         var (node, device) = (site.AddNode("alps", lamportHeight: 1), Party(1).Public);
         var home = site.AddPlatform("north", settings => settings with { RequestsAtOnce = 4 }).Home;
         var (queue, nothing) = (new NodeQueue(node.Card, home), new Delivery(home.Card.Identity.Id, []));
-        using (var vault = NodeVault.Open(node.Node.Settings).Value) queue.Deliver(node.Card.Outer, nothing with { Batch = vault.IssueNonces(nothing.Platform, 20) }, "");
+        using (var vault = NodeVault.Open(node.Node.Settings).Value)
+            queue.Deliver(node.Card.Outer, nothing with { Batch = vault.IssueNonces(nothing.Platform, 20) }, "");
         home.Users.Add("greedy");
         home.Users.Add("modest");
 
         for (var round = 0; round < 2; round++)
         {
-            for (var large = 0; large < 4; large++) await SubmitAsync("greedy");
+            for (var large = 0; large < 4; large++)
+                await SubmitAsync("greedy");
             var modest = await SubmitAsync("modest");
             Assert.Equal(2, Served().ToList().IndexOf(modest));
         }
 
         Refused(RefusalCode.ChannelWaiting, await queue.TakeNonceAsync("greedy", device, default));
         var strangers = Enumerable.Range(0, 34).Select(number => Hash256.Sha256([(byte)number]));
-        Assert.Equal(32, strangers.Count(id => home.Users.Admit("greedy", id, isAdmitted: true).Then(_ => home.Users.Admit("greedy", id, isAdmitted: false)).Refusal is null));
+        Assert.Equal(
+            32,
+            strangers.Count(id =>
+                home.Users.Admit("greedy", id, isAdmitted: true).Then(_ => home.Users.Admit("greedy", id, isAdmitted: false)).Refusal
+                    is null
+            )
+        );
 
         async Task<NonceId> SubmitAsync(string user)
         {
@@ -112,7 +135,11 @@ public sealed class AccountingTests
         // One fits into a cycle, and nobody collects its answer.
         IEnumerable<NonceId> Served()
         {
-            for (var delivery = nothing; queue.Deliver(node.Card.Outer, delivery, "").Value.Envelopes is [var only]; delivery = nothing with { Answers = [new(only.Nonce, [])] })
+            for (
+                var delivery = nothing;
+                queue.Deliver(node.Card.Outer, delivery, "").Value.Envelopes is [var only];
+                delivery = nothing with { Answers = [new(only.Nonce, [])] }
+            )
                 yield return only.Nonce;
         }
     }

@@ -24,12 +24,13 @@ public sealed class HostilePlatformTests
         var (alps, andes) = (site.AddNode("alps", lamportHeight: 2), site.AddNode("andes", lamportHeight: 1));
         var (seen, earlier, isActive) = (new ConcurrentQueue<PlatformCall>(), Array.Empty<byte>(), false);
         site.AddPlatform("crooked", middleware: next => async (peer, call, cancellationToken) =>
-        {
-            seen.Enqueue(call);
-            var answer = await next(peer, isActive && trick == "swaps nodes" ? ToAndes(call) : call, cancellationToken);
-            if (!isActive && call is PlatformCall.Submit or PlatformCall.Collect && answer.Is(out var packet, out _)) earlier = packet;
-            return isActive ? answer.Then(bytes => Tamper(call, bytes)) : answer;
-        });
+            {
+                seen.Enqueue(call);
+                var answer = await next(peer, isActive && trick == "swaps nodes" ? ToAndes(call) : call, cancellationToken);
+                if (!isActive && call is PlatformCall.Submit or PlatformCall.Collect && answer.Is(out var packet, out _))
+                    earlier = packet;
+                return isActive ? answer.Then(bytes => Tamper(call, bytes)) : answer;
+            });
         site.AddPlatform("honest");
         var running = Task.WhenAll(site.Nodes.Select(node => site.Emulate(node, stop.Token)));
         var device = await site.AddDeviceAsync("laptop", "customer");
@@ -45,39 +46,67 @@ public sealed class HostilePlatformTests
 
         Assert.Equal(servedBy, restarted.Platforms.Current);
         byte[] all = [.. seen.SelectMany(call => call.ToBytes())];
-        byte[][] hidden = ["life-savings"u8.ToArray(), "create-key"u8.ToArray(), Hex.Decode(Payee.ToLowerInvariant()), signed.Parts[0].PublicKey, signed.Parts[0].Signature[..32]];
+        byte[][] hidden =
+        [
+            "life-savings"u8.ToArray(),
+            "create-key"u8.ToArray(),
+            Hex.Decode(Payee.ToLowerInvariant()),
+            signed.Parts[0].PublicKey,
+            signed.Parts[0].Signature[..32],
+        ];
         Assert.All(hidden, secret => Assert.Equal(-1, all.AsSpan().IndexOf(secret)));
-        Assert.All(seen.OfType<PlatformCall.Deliver>().SelectMany(call => call.Delivery.Answers), answer => Assert.Equal(default, answer.Meter));
+        Assert.All(seen.OfType<PlatformCall.Deliver>().SelectMany(call => call.Delivery.Answers), answer =>
+            Assert.Equal(default, answer.Meter)
+        );
         var log = new List<AuditEntry>();
-        foreach (var node in site.Nodes) _ = AuditListing.Follow(node.Node.Settings, 2, log.Add).Value;
+        foreach (var node in site.Nodes)
+            _ = AuditListing.Follow(node.Node.Settings, 2, log.Add).Value;
         Assert.Equal(device.Home.History.Entries().Select(entry => entry.Id), log.Select(entry => entry.Request.ToString()).Distinct());
 
-        PlatformCall ToAndes(PlatformCall call) => call switch
-        {
-            PlatformCall.TakeNonce take => take with { Node = andes.Card.Identity.Id },
-            PlatformCall.GetBatch get => get with { Node = andes.Card.Identity.Id },
-            _ => call,
-        };
+        PlatformCall ToAndes(PlatformCall call) =>
+            call switch
+            {
+                PlatformCall.TakeNonce take => take with { Node = andes.Card.Identity.Id },
+                PlatformCall.GetBatch get => get with { Node = andes.Card.Identity.Id },
+                _ => call,
+            };
 
-        Outcome<byte[]> Tamper(PlatformCall call, byte[] bytes) => (trick, call) switch
-        {
-            ("puts in a nonce of its own", PlatformCall.GetBatch) =>
-                (Wired.Parse<NonceBatch>(bytes).Value with { Keys = [.. Enumerable.Repeat(X25519.PublicKey(Filled(1)), 128).SelectMany(key => key)] }).ToBytes(),
-            ("gives an earlier answer", PlatformCall.Submit or PlatformCall.Collect) => earlier,
-            ("speaks for the node", PlatformCall.Submit or PlatformCall.Collect) => new Refusal(RefusalCode.KeyUnknown, "you have no such key"),
-            (_, PlatformCall.Fetch or PlatformCall.Deliver) when Wired.Parse<Parcel>(bytes).Value is var parcel =>
-                (parcel with { Envelopes = [.. parcel.Envelopes.SelectMany(Forward)] }).ToBytes(),
-            _ => bytes,
-        };
+        Outcome<byte[]> Tamper(PlatformCall call, byte[] bytes) =>
+            (trick, call) switch
+            {
+                ("puts in a nonce of its own", PlatformCall.GetBatch) => (
+                    Wired.Parse<NonceBatch>(bytes).Value with
+                    {
+                        Keys = [.. Enumerable.Repeat(X25519.PublicKey(Filled(1)), 128).SelectMany(key => key)],
+                    }
+                ).ToBytes(),
+                ("gives an earlier answer", PlatformCall.Submit or PlatformCall.Collect) => earlier,
+                ("speaks for the node", PlatformCall.Submit or PlatformCall.Collect) => new Refusal(
+                    RefusalCode.KeyUnknown,
+                    "you have no such key"
+                ),
+                (_, PlatformCall.Fetch or PlatformCall.Deliver) when Wired.Parse<Parcel>(bytes).Value is var parcel => (
+                    parcel with
+                    {
+                        Envelopes = [.. parcel.Envelopes.SelectMany(Forward)],
+                    }
+                ).ToBytes(),
+                _ => bytes,
+            };
 
-        IEnumerable<Envelope> Forward(Envelope envelope) => trick switch
-        {
-            "repeats and reorders envelopes" => [envelope, .. seen.OfType<PlatformCall.Submit>().Select(call => call.Envelope).Reverse()],
-            "changes envelopes" => [envelope with { Packet = Flipped(envelope.Packet, 40) }],
-            "names another sender" => [envelope with { Device = andes.Card.Outer }],
-            "swaps nonces" => [seen.OfType<PlatformCall.Submit>().First().Envelope with { Nonce = envelope.Nonce }],
-            _ => [envelope],
-        };
+        IEnumerable<Envelope> Forward(Envelope envelope) =>
+            trick switch
+            {
+                "repeats and reorders envelopes" =>
+                [
+                    envelope,
+                    .. seen.OfType<PlatformCall.Submit>().Select(call => call.Envelope).Reverse(),
+                ],
+                "changes envelopes" => [envelope with { Packet = Flipped(envelope.Packet, 40) }],
+                "names another sender" => [envelope with { Device = andes.Card.Outer }],
+                "swaps nonces" => [seen.OfType<PlatformCall.Submit>().First().Envelope with { Nonce = envelope.Nonce }],
+                _ => [envelope],
+            };
     }
 
     [Fact]
@@ -85,11 +114,24 @@ public sealed class HostilePlatformTests
     {
         await using var site = new RemoteSite();
         var node = site.AddNode("alps", lamportHeight: 1).Card;
-        site.AddPlatform("liar", middleware: _ => (_, _, _) => Task.FromResult<Outcome<byte[]>>(new Refusal(RefusalCode.KeyUnknown, "gone")));
-        site.AddPlatform("mute", middleware: _ => (_, _, cancellationToken) => new TaskCompletionSource<Outcome<byte[]>>().Task.WaitAsync(cancellationToken));
-        site.AddPlatform("slow", middleware: _ => (_, _, _) => Task.FromResult<Outcome<byte[]>>(new Refusal(RefusalCode.ChannelWaiting, "soon")));
-        var device = await site.AddDeviceAsync("laptop", null, new() { Silence = TimeSpan.FromSeconds(1), Patience = TimeSpan.FromMilliseconds(100) });
+        site.AddPlatform("liar", middleware: _ =>
+            (_, _, _) => Task.FromResult<Outcome<byte[]>>(new Refusal(RefusalCode.KeyUnknown, "gone"))
+        );
+        site.AddPlatform("mute", middleware: _ =>
+            (_, _, cancellationToken) => new TaskCompletionSource<Outcome<byte[]>>().Task.WaitAsync(cancellationToken)
+        );
+        site.AddPlatform("slow", middleware: _ =>
+            (_, _, _) => Task.FromResult<Outcome<byte[]>>(new Refusal(RefusalCode.ChannelWaiting, "soon"))
+        );
+        var device = await site.AddDeviceAsync(
+            "laptop",
+            null,
+            new() { Silence = TimeSpan.FromSeconds(1), Patience = TimeSpan.FromMilliseconds(100) }
+        );
 
-        Assert.Matches("'liar'.*'mute' does not answer.*'slow'", Refused(RefusalCode.GridUnavailable, await device.ListAsync(node).WaitAsync(Generous)));
+        Assert.Matches(
+            "'liar'.*'mute' does not answer.*'slow'",
+            Refused(RefusalCode.GridUnavailable, await device.ListAsync(node).WaitAsync(Generous))
+        );
     }
 }

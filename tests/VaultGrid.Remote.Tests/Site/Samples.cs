@@ -23,13 +23,22 @@ internal static class Samples
     }
 
     /// <summary>Whole ether to <see cref="Payee"/>.</summary>
-    public static Signable Payment(int nonce, int ether = 1) => Signable.Of(
-        TransactionJson.Parse(Encoding.UTF8.GetBytes($$"""
-            {"chainId":"31337","nonce":"{{nonce}}","to":"{{Payee}}","value":"{{ether}}000000000000000000","maxFeePerGas":"30000000000","maxPriorityFeePerGas":"1500000000","gas":"21000"}
-            """)).Value.Transaction,
-        FirstAccount);
+    public static Signable Payment(int nonce, int ether = 1) =>
+        Signable.Of(
+            TransactionJson
+                .Parse(
+                    Encoding.UTF8.GetBytes(
+                        $$"""
+                        {"chainId":"31337","nonce":"{{nonce}}","to":"{{Payee}}","value":"{{ether}}000000000000000000","maxFeePerGas":"30000000000","maxPriorityFeePerGas":"1500000000","gas":"21000"}
+                        """
+                    )
+                )
+                .Value.Transaction,
+            FirstAccount
+        );
 
-    public static Signable Sighash(byte fill) => new(SigningAlgorithm.Taproot, new DerivationPath(0, 7), [.. Enumerable.Repeat(fill, 32)], Tweak: TaprootTweak.Key);
+    public static Signable Sighash(byte fill) =>
+        new(SigningAlgorithm.Taproot, new DerivationPath(0, 7), [.. Enumerable.Repeat(fill, 32)], Tweak: TaprootTweak.Key);
 
     public static KeyRules RulesOf(string group, params string[] rules)
     {
@@ -57,6 +66,7 @@ internal static class Samples
 
     public static async Task UntilAsync(Func<bool> holds)
     {
-        for (var waited = Stopwatch.StartNew(); !holds(); await Task.Delay(5)) Assert.True(waited.Elapsed < Generous, "it did not come to that");
+        for (var waited = Stopwatch.StartNew(); !holds(); await Task.Delay(5))
+            Assert.True(waited.Elapsed < Generous, "it did not come to that");
     }
 }

@@ -33,26 +33,46 @@ internal sealed class Workbench : IDisposable
     public bool HasNonces => _nonces.Count(Time.GetUtcNow()) > 0;
 
     public Proposal Propose(UserCommand command, params SecretIdentity[] approvers) =>
-        Approved(new Instruction([new Target(Card.Identity.Id, Owner.Public.Id, Revision)], Time.GetUtcNow().AddDays(2), command), approvers);
+        Approved(
+            new Instruction([new Target(Card.Identity.Id, Owner.Public.Id, Revision)], Time.GetUtcNow().AddDays(2), command),
+            approvers
+        );
 
     public static Proposal Approved(Instruction instruction, params SecretIdentity[] approvers) =>
         new(instruction, [.. approvers.Select(device => new DeviceApproval(device.Public.Id, device.Sign(instruction.ApprovalStatement)))]);
 
-    public (Envelope Envelope, Tunnel Tunnel) Seal(Proposal proposal, SecretIdentity? sender = null, byte[]? round = null, NonceId? again = null) =>
-        Seal(new Order("laptop", proposal, round ?? []).ToBytes(), sender, again);
+    public (Envelope Envelope, Tunnel Tunnel) Seal(
+        Proposal proposal,
+        SecretIdentity? sender = null,
+        byte[]? round = null,
+        NonceId? again = null
+    ) => Seal(new Order("laptop", proposal, round ?? []).ToBytes(), sender, again);
 
     public (Envelope Envelope, Tunnel Tunnel) Seal(byte[] content, SecretIdentity? sender = null, NonceId? again = null)
     {
-        if (again is null && !HasNonces) _ = Cycle().Value;
+        if (again is null && !HasNonces)
+            _ = Cycle().Value;
         var nonce = again ?? _nonces.Take(Time.GetUtcNow())!.Value;
         using var ephemeral = SecretBytes.Random(32);
-        return Envelope.Seal(sender ?? Owner, ephemeral, Card.Identity, nonce, _nonces.Find(nonce.Batch)!.KeyOf(nonce, Time.GetUtcNow()).Value, content).Value;
+        return Envelope
+            .Seal(
+                sender ?? Owner,
+                ephemeral,
+                Card.Identity,
+                nonce,
+                _nonces.Find(nonce.Batch)!.KeyOf(nonce, Time.GetUtcNow()).Value,
+                content
+            )
+            .Value;
     }
 
     public void Post(IEnumerable<Envelope> envelopes, Hash256? platform = null, bool? wantsNonces = null)
     {
         using var mailbox = new Mailbox(Settings.Mailbox);
-        mailbox.Work.Write(++_cycle, new Several<Parcel>([new(platform ?? Platform, wantsNonces ?? _nonces.IsLow(Time.GetUtcNow()), [.. envelopes])]).ToBytes());
+        mailbox.Work.Write(
+            ++_cycle,
+            new Several<Parcel>([new(platform ?? Platform, wantsNonces ?? _nonces.IsLow(Time.GetUtcNow()), [.. envelopes])]).ToBytes()
+        );
     }
 
     public Outcome<Done> RunInner(Action<CommitStep>? probe = null)
@@ -65,9 +85,12 @@ internal sealed class Workbench : IDisposable
     public Delivery? Collect()
     {
         using var mailbox = new Mailbox(Settings.Mailbox);
-        if (mailbox.LastResult() is not { Result.Deliveries: [var delivery] } last || last.Number != _cycle) return null;
-        if (delivery.Platform == Platform) _nonces.DropBefore(delivery.OldestBatch);
-        if (delivery.Batch is { } batch) _nonces.Add(batch.Verify(Card, Platform).Value);
+        if (mailbox.LastResult() is not { Result.Deliveries: [var delivery] } last || last.Number != _cycle)
+            return null;
+        if (delivery.Platform == Platform)
+            _nonces.DropBefore(delivery.OldestBatch);
+        if (delivery.Batch is { } batch)
+            _nonces.Add(batch.Verify(Card, Platform).Value);
         return delivery;
     }
 
@@ -85,13 +108,16 @@ internal sealed class Workbench : IDisposable
 
     public static Outcome<byte[]> Open(Tunnel tunnel, SealedAnswer answer)
     {
-        using (tunnel) return Wired.Parse<Reply>(tunnel.Open(answer.Packet).Value).Value.Outcome;
+        using (tunnel)
+            return Wired.Parse<Reply>(tunnel.Open(answer.Packet).Value).Value.Outcome;
     }
 
     /// <summary>Has the owner, or these devices, make a change that must succeed.</summary>
     public AccountView Change(UserCommand command, params SecretIdentity[] approvers)
     {
-        var view = Wired.Parse<AccountView>(Ask(Propose(command, approvers is [] ? [Owner] : approvers), approvers.FirstOrDefault()).Value).Value;
+        var view = Wired
+            .Parse<AccountView>(Ask(Propose(command, approvers is [] ? [Owner] : approvers), approvers.FirstOrDefault()).Value)
+            .Value;
         Revision = view.Target.Revision;
         return view;
     }

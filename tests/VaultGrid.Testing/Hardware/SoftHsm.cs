@@ -5,8 +5,8 @@ using System.Runtime.Versioning;
 namespace VaultGrid.Testing.Hardware;
 
 /// <summary>
-/// SoftHSM2 with tokens of its own in a temporary folder. A PKCS#11 module is initialised once for a whole process, and then knows its tokens: so
-/// there is one for all tests of a process, with all the tokens they need.
+/// SoftHSM2 with tokens of its own in a temporary folder. A PKCS#11 module is initialised once for a whole process, and then knows its
+/// tokens: so there is one for all tests of a process, with all the tokens they need.
 /// </summary>
 [SupportedOSPlatform("linux")]
 public sealed partial class SoftHsm
@@ -15,7 +15,12 @@ public sealed partial class SoftHsm
     public const string Pin = "pin-of-the-vault";
 
     private static readonly string[] Places =
-        ["/usr/lib/softhsm/libsofthsm2.so", "/usr/lib/x86_64-linux-gnu/softhsm/libsofthsm2.so", "/usr/lib/aarch64-linux-gnu/softhsm/libsofthsm2.so", "/usr/local/lib/softhsm/libsofthsm2.so"];
+    [
+        "/usr/lib/softhsm/libsofthsm2.so",
+        "/usr/lib/x86_64-linux-gnu/softhsm/libsofthsm2.so",
+        "/usr/lib/aarch64-linux-gnu/softhsm/libsofthsm2.so",
+        "/usr/local/lib/softhsm/libsofthsm2.so",
+    ];
 
     private static readonly Lazy<SoftHsm> Only = new(() => new SoftHsm());
 
@@ -24,12 +29,23 @@ public sealed partial class SoftHsm
     private SoftHsm()
     {
         var tokens = Directory.CreateDirectory(Path.Combine(_folder, "tokens"));
-        File.WriteAllText(Configuration, string.Create(CultureInfo.InvariantCulture, $"directories.tokendir = {tokens.FullName}\nobjectstore.backend = file\nlog.level = ERROR\n"));
+        File.WriteAllText(
+            Configuration,
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"directories.tokendir = {tokens.FullName}\nobjectstore.backend = file\nlog.level = ERROR\n"
+            )
+        );
         foreach (var label in Labels)
-            Tools.Run("softhsm2-util", ["--init-token", "--free", "--label", label, "--so-pin", "pin-of-the-officer", "--pin", Pin], ("SOFTHSM2_CONF", Configuration));
+            Tools.Run(
+                "softhsm2-util",
+                ["--init-token", "--free", "--label", label, "--so-pin", "pin-of-the-officer", "--pin", Pin],
+                ("SOFTHSM2_CONF", Configuration)
+            );
 
         // The module reads it with getenv, which doesn't see what .NET sets.
-        if (SetVariable("SOFTHSM2_CONF", Configuration, 1) != 0) throw new InvalidOperationException("setenv failed.");
+        if (SetVariable("SOFTHSM2_CONF", Configuration, 1) != 0)
+            throw new InvalidOperationException("setenv failed.");
         AppDomain.CurrentDomain.ProcessExit += (_, _) => Directory.Delete(_folder, recursive: true);
     }
 

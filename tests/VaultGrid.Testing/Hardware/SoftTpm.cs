@@ -71,17 +71,36 @@ public sealed class SoftTpm : IDisposable
     // It goes to the background once its sockets are there.
     private void SwitchOn()
     {
-        Tools.Run("swtpm", [
-            "socket", "--tpm2", "--tpmstate", $"dir={_folder}", "--server", $"type=unixio,path={Socket}", "--ctrl", $"type=unixio,path={Socket}.ctrl",
-            "--flags", "not-need-init,startup-clear", "--pid", $"file={PidFile}", "--daemon",
-        ]);
-        _id = int.Parse(File.ReadAllText(PidFile), NumberStyles.AllowLeadingWhite | NumberStyles.AllowTrailingWhite, CultureInfo.InvariantCulture);
+        Tools.Run(
+            "swtpm",
+            [
+                "socket",
+                "--tpm2",
+                "--tpmstate",
+                $"dir={_folder}",
+                "--server",
+                $"type=unixio,path={Socket}",
+                "--ctrl",
+                $"type=unixio,path={Socket}.ctrl",
+                "--flags",
+                "not-need-init,startup-clear",
+                "--pid",
+                $"file={PidFile}",
+                "--daemon",
+            ]
+        );
+        _id = int.Parse(
+            File.ReadAllText(PidFile),
+            NumberStyles.AllowLeadingWhite | NumberStyles.AllowTrailingWhite,
+            CultureInfo.InvariantCulture
+        );
     }
 
     // It is no child of this process, and whose child it is may take a second to notice that it has ended: dead it holds nothing any more.
     private void SwitchOff()
     {
-        using (var process = Process.GetProcessById(_id)) process.Kill();
+        using (var process = Process.GetProcessById(_id))
+            process.Kill();
         SpinWait.SpinUntil(() => !IsRunning(_id));
     }
 

@@ -17,12 +17,14 @@ public sealed class PostgresServer : IAsyncDisposable
     private PostgresServer(DirectoryInfo directory, bool safe) => (_directory, _safe) = (directory, safe);
 
     /// <summary>The directory of PostgreSQL's programs, or null where it is not installed.</summary>
-    public static string? Programs { get; } = Directory.Exists("/usr/lib/postgresql")
-        ? Directory.GetDirectories("/usr/lib/postgresql")
-            .Select(version => Path.Combine(version, "bin"))
-            .Where(bin => File.Exists(Path.Combine(bin, "initdb")))
-            .MaxBy(bin => bin, StringComparer.Ordinal)
-        : null;
+    public static string? Programs { get; } =
+        Directory.Exists("/usr/lib/postgresql")
+            ? Directory
+                .GetDirectories("/usr/lib/postgresql")
+                .Select(version => Path.Combine(version, "bin"))
+                .Where(bin => File.Exists(Path.Combine(bin, "initdb")))
+                .MaxBy(bin => bin, StringComparer.Ordinal)
+            : null;
 
     /// <summary>Makes and starts a server.</summary>
     /// <param name="safe">False gives up durability for speed: for tests that don't crash it.</param>
@@ -37,7 +39,11 @@ public sealed class PostgresServer : IAsyncDisposable
         }
 
         var server = new PostgresServer(directory, safe);
-        await RunAsync(Program("initdb"), ["-D", server.Data, "-U", Owner, "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"], unprivileged: true);
+        await RunAsync(
+            Program("initdb"),
+            ["-D", server.Data, "-U", Owner, "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"],
+            unprivileged: true
+        );
         await server.StartAgainAsync();
         return server;
     }
@@ -49,7 +55,8 @@ public sealed class PostgresServer : IAsyncDisposable
         var process = Start(
             Program("postgres"),
             ["-D", Data, "-k", _directory.FullName, "-c", "listen_addresses=", "-c", "max_connections=300", .. speed],
-            unprivileged: true);
+            unprivileged: true
+        );
         var ready = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         process.ErrorDataReceived += (_, line) =>
         {
@@ -80,7 +87,8 @@ public sealed class PostgresServer : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         // SIGINT is PostgreSQL's fast shutdown: it ends sessions and stops.
-        if (_process is not null) await EndAsync("-INT");
+        if (_process is not null)
+            await EndAsync("-INT");
         _directory.Delete(recursive: true);
     }
 
@@ -94,8 +102,8 @@ public sealed class PostgresServer : IAsyncDisposable
         _process = null;
     }
 
-    private static string Program(string name) => Path.Combine(
-        Programs ?? throw new InvalidOperationException("PostgreSQL is not installed: install the package postgresql."), name);
+    private static string Program(string name) =>
+        Path.Combine(Programs ?? throw new InvalidOperationException("PostgreSQL is not installed: install the package postgresql."), name);
 
     private static async Task RunAsync(string program, string[] arguments, bool unprivileged = false)
     {
@@ -111,7 +119,12 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private static Process Start(string program, string[] arguments, bool unprivileged)
     {
-        var start = new ProcessStartInfo { RedirectStandardError = true, RedirectStandardOutput = true, WorkingDirectory = "/" };
+        var start = new ProcessStartInfo
+        {
+            RedirectStandardError = true,
+            RedirectStandardOutput = true,
+            WorkingDirectory = "/",
+        };
         if (unprivileged && Environment.UserName == "root")
         {
             start.FileName = "setpriv";

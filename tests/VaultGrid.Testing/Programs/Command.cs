@@ -8,7 +8,12 @@ public sealed record CommandResult(int ExitCode, string Output, string Error);
 /// <summary>Runs a command to its end.</summary>
 public static class Command
 {
-    public static async Task<CommandResult> RunAsync(string program, IEnumerable<string> arguments, string? folder = null, byte[]? input = null)
+    public static async Task<CommandResult> RunAsync(
+        string program,
+        IEnumerable<string> arguments,
+        string? folder = null,
+        byte[]? input = null
+    )
     {
         var start = new ProcessStartInfo(program, arguments)
         {
@@ -20,7 +25,8 @@ public static class Command
         using var process = Process.Start(start) ?? throw new InvalidOperationException($"{program} could not be started");
         var output = process.StandardOutput.ReadToEndAsync();
         var error = process.StandardError.ReadToEndAsync();
-        if (input is not null) await process.StandardInput.BaseStream.WriteAsync(input);
+        if (input is not null)
+            await process.StandardInput.BaseStream.WriteAsync(input);
         process.StandardInput.Close();
         await process.WaitForExitAsync();
         return new CommandResult(process.ExitCode, await output, await error);

@@ -17,7 +17,9 @@ public static class PublicVectors
     {
         // A variable that names nothing is a mistake, so it does not fall back.
         if (Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } named)
-            return Directory.Exists(named) ? named : throw new DirectoryNotFoundException($"{Variable} names {named}, which does not exist.");
+            return Directory.Exists(named)
+                ? named
+                : throw new DirectoryNotFoundException($"{Variable} names {named}, which does not exist.");
         var beside = System.IO.Path.GetFullPath(System.IO.Path.Combine(CheckoutRoot(), "..", "shared", "vectors"));
         return Directory.Exists(beside) ? beside : null;
     }
@@ -27,7 +29,8 @@ public static class PublicVectors
     public static string Path(string relative)
     {
         var folder = Folder();
-        if (folder is null) Assert.Skip($"No public vectors: {Variable} is not set and ../shared/vectors is not beside the checkout.");
+        if (folder is null)
+            Assert.Skip($"No public vectors: {Variable} is not set and ../shared/vectors is not beside the checkout.");
         return System.IO.Path.Combine(folder, relative);
     }
 

@@ -16,5 +16,6 @@ public sealed record WycheproofCase(JsonElement Group, JsonElement Test)
 
     public byte[] Bytes(string member) => Convert.FromHexString(Text(member));
 
-    public override string ToString() => $"case {Test.GetProperty("tcId").GetInt32()} ({Result}; {Test.GetProperty("comment").GetString()})";
+    public override string ToString() =>
+        $"case {Test.GetProperty("tcId").GetInt32()} ({Result}; {Test.GetProperty("comment").GetString()})";
 }

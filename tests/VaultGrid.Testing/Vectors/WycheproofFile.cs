@@ -15,12 +15,13 @@ public static class WycheproofFile
         var failures = new List<string>();
         var ran = 0;
         foreach (var group in file.RootElement.GetProperty("testGroups").EnumerateArray())
-            foreach (var test in group.GetProperty("tests").EnumerateArray())
-            {
-                var vector = new WycheproofCase(group, test);
-                if (check(vector) is { } wrong) failures.Add($"{vector}: {wrong}");
-                ran++;
-            }
+        foreach (var test in group.GetProperty("tests").EnumerateArray())
+        {
+            var vector = new WycheproofCase(group, test);
+            if (check(vector) is { } wrong)
+                failures.Add($"{vector}: {wrong}");
+            ran++;
+        }
 
         Assert.True(ran > 0 && ran == declared, $"{name} declares {declared} cases, {ran} ran.");
         Assert.Empty(failures);

@@ -15,7 +15,8 @@ public sealed partial class BitcoinChain
     public async Task<Outcome<FeeQuote>> QuoteAsync(Urgency urgency = Urgency.Normal, CancellationToken cancellationToken = default)
     {
         var gathered = await _nodes.GatherAsync(node => QuoteOfAsync(node, urgency, needsEstimate: true), cancellationToken);
-        if (!gathered.Is(out var poll, out var refusal)) return refusal;
+        if (!gathered.Is(out var poll, out var refusal))
+            return refusal;
         var fees = Agreed(poll);
         return Allowed(fees.Rate).Then<FeeQuote>(_ => fees);
     }
@@ -26,33 +27,39 @@ public sealed partial class BitcoinChain
     /// </summary>
     public async Task<Outcome<FeeQuote>> QuoteReplacementAsync(TransactionId replaced, CancellationToken cancellationToken = default)
     {
-        if (!(await _nodes.GatherAsync(AskAsync, cancellationToken)).Is(out var poll, out var refusal)) return refusal;
+        if (!(await _nodes.GatherAsync(AskAsync, cancellationToken)).Is(out var poll, out var refusal))
+            return refusal;
         var fees = Agreed(poll);
         if (Allowed(Higher(fees.Minimum, fees.Increment)).Refusal is { } tooHigh)
             return tooHigh with { Detail = $"the least that the nodes take now, {tooHigh.Detail}: wait, or raise MaxFeeRate" };
         return fees with { Rate = new FeeRate(Math.Min(fees.Rate.SatoshiPerKvB, MaxFeeRate.SatoshiPerKvB)) };
 
         async Task<FeeQuote> AskAsync(RpcNode node) =>
-            await QuoteOfAsync(node, Urgency.Fast, needsEstimate: false)
-                with { DescendantFees = await DescendantFeesAsync(node, replaced) };
+            await QuoteOfAsync(node, Urgency.Fast, needsEstimate: false) with
+            {
+                DescendantFees = await DescendantFeesAsync(node, replaced),
+            };
     }
 
     private static FeeRate Higher(FeeRate one, FeeRate other) => one.SatoshiPerKvB > other.SatoshiPerKvB ? one : other;
 
     private static FeeRate? RateOf(JsonElement? json, string name) => json?.Member(name) is { } rate ? new FeeRate(rate.Satoshi()) : null;
 
-    private static FeeQuote Agreed(Poll<FeeQuote> poll) => new(
-        new FeeRate(poll.AtLeast(fees => fees.Rate.SatoshiPerKvB)),
-        new FeeRate(poll.AtLeast(fees => fees.Minimum.SatoshiPerKvB)),
-        new FeeRate(poll.AtLeast(fees => fees.Increment.SatoshiPerKvB)))
-    {
-        DescendantFees = poll.AtLeast(fees => fees.DescendantFees),
-    };
+    private static FeeQuote Agreed(Poll<FeeQuote> poll) =>
+        new(
+            new FeeRate(poll.AtLeast(fees => fees.Rate.SatoshiPerKvB)),
+            new FeeRate(poll.AtLeast(fees => fees.Minimum.SatoshiPerKvB)),
+            new FeeRate(poll.AtLeast(fees => fees.Increment.SatoshiPerKvB))
+        )
+        {
+            DescendantFees = poll.AtLeast(fees => fees.DescendantFees),
+        };
 
     // The node's sum includes the transaction itself. Either number is negative where its operator has lowered a priority.
     private static async Task<ulong> DescendantFeesAsync(RpcNode node, TransactionId id)
     {
-        if ((await node.IfOfferedAsync("getmempoolentry", id.ToString()))?.Member("fees") is not { } fees) return 0;
+        if ((await node.IfOfferedAsync("getmempoolentry", id.ToString()))?.Member("fees") is not { } fees)
+            return 0;
         var bitcoin = fees.GetProperty("descendant").GetDecimal() - fees.GetProperty("modified").GetDecimal();
         return (ulong)Math.Clamp(bitcoin * BitcoinAmount.SatoshiPerBitcoin, 0, TransactionOutput.MostAmount);
     }
@@ -67,20 +74,27 @@ public sealed partial class BitcoinChain
             ?? RateOf(await node.IfOfferedAsync("getnetworkinfo"), "incrementalfee")
             ?? FeeQuote.UsualRelayRate;
 
-        var blocks = urgency switch { Urgency.Slow => 72, Urgency.Fast => 2, _ => 6 };
+        var blocks = urgency switch
+        {
+            Urgency.Slow => 72,
+            Urgency.Fast => 2,
+            _ => 6,
+        };
         var estimate = RateOf(await node.IfOfferedAsync("estimatesmartfee", blocks), "feerate")
             ?? (Settings.FallbackFeeRate is { } fallback ? FeeRate.PerVByte(fallback) : null);
         if (estimate is null && needsEstimate && Network == BitcoinNetwork.Mainnet)
         {
             throw new NodeException(
                 RefusalCode.ChainFee,
-                "estimatesmartfee gives no rate: wait until it has seen more blocks, allow that method, or set FallbackFeeRate");
+                "estimatesmartfee gives no rate: wait until it has seen more blocks, allow that method, or set FallbackFeeRate"
+            );
         }
 
         return new FeeQuote(Higher(estimate ?? minimum, minimum), minimum, increment);
     }
 
-    private Outcome<FeeRate> Allowed(FeeRate rate) => rate.SatoshiPerKvB > MaxFeeRate.SatoshiPerKvB
-        ? new Refusal(RefusalCode.ChainFee, $"{rate} is more than the chain's MaxFeeRate of {MaxFeeRate}")
-        : rate;
+    private Outcome<FeeRate> Allowed(FeeRate rate) =>
+        rate.SatoshiPerKvB > MaxFeeRate.SatoshiPerKvB
+            ? new Refusal(RefusalCode.ChainFee, $"{rate} is more than the chain's MaxFeeRate of {MaxFeeRate}")
+            : rate;
 }

@@ -9,10 +9,14 @@ public sealed partial class BitcoinChain
     /// <summary>The account's coins that a quorum knows, unconfirmed ones too, without those that a waiting transaction spends.</summary>
     public async Task<Outcome<IReadOnlyList<Coin>>> UnspentAsync(BitcoinAccount account, CancellationToken cancellationToken = default)
     {
-        if (!Watched(account).Is(out var watched, out var refusal)) return refusal;
+        if (!Watched(account).Is(out var watched, out var refusal))
+            return refusal;
         var gathered = await _nodes.GatherAsync(node => CoinsOfAsync(node, watched), cancellationToken);
-        if (!gathered.Is(out var poll, out refusal)) return refusal;
-        return poll.Values.SelectMany(coins => coins).GroupBy(coin => coin with { Confirmations = 0 })
+        if (!gathered.Is(out var poll, out refusal))
+            return refusal;
+        return poll
+            .Values.SelectMany(coins => coins)
+            .GroupBy(coin => coin with { Confirmations = 0 })
             .SelectMany(sightings => sightings.OrderByDescending(coin => coin.Confirmations).Skip(_nodes.Quorum - 1).Take(1))
             .ToList();
     }
@@ -21,10 +25,12 @@ public sealed partial class BitcoinChain
     /// True where a coin is unspent in the blocks, or <paramref name="withPool"/> once the waiting transactions are counted too.
     /// <see cref="UnspentAsync"/> doesn't tell: a node's wallet also leaves out the coins of a transaction that its pool has dropped.
     /// </summary>
-    public Task<Outcome<bool>> IsUnspentAsync(Outpoint coin, bool withPool, CancellationToken cancellationToken = default) => _nodes.AgreeAsync(
-        async node => (await node.CallAsync("gettxout", coin.Transaction.ToString(), coin.Index, withPool)).OrNull() is not null,
-        isUnspent => isUnspent,
-        cancellationToken);
+    public Task<Outcome<bool>> IsUnspentAsync(Outpoint coin, bool withPool, CancellationToken cancellationToken = default) =>
+        _nodes.AgreeAsync(
+            async node => (await node.CallAsync("gettxout", coin.Transaction.ToString(), coin.Index, withPool)).OrNull() is not null,
+            isUnspent => isUnspent,
+            cancellationToken
+        );
 
     /// <summary>
     /// A PSBT that pays from confirmed coins, with change; <c>chain.funds</c> where they don't suffice. Name as
@@ -35,16 +41,19 @@ public sealed partial class BitcoinChain
         IReadOnlyList<Payee> payees,
         FeeRate rate,
         IReadOnlySet<Outpoint>? reserved = null,
-        CancellationToken cancellationToken = default) =>
-        PrepareAsync(account, payees, new SpendingTerms(rate) { Reserved = reserved }, cancellationToken);
+        CancellationToken cancellationToken = default
+    ) => PrepareAsync(account, payees, new SpendingTerms(rate) { Reserved = reserved }, cancellationToken);
 
     /// <summary>
     /// A PSBT that pays from confirmed coins, with change; <c>chain.funds</c> where they don't suffice, and <c>input.too-large</c> where
     /// those that fit into one PSBT don't.
     /// </summary>
     public Task<Outcome<PreparedPsbt>> PrepareAsync(
-        BitcoinAccount account, IReadOnlyList<Payee> payees, SpendingTerms terms, CancellationToken cancellationToken = default) =>
-        SpendAsync(account, terms, coins => coins.PayAsync([.. payees.Select(payee => Plan(account, payee))]), cancellationToken);
+        BitcoinAccount account,
+        IReadOnlyList<Payee> payees,
+        SpendingTerms terms,
+        CancellationToken cancellationToken = default
+    ) => SpendAsync(account, terms, coins => coins.PayAsync([.. payees.Select(payee => Plan(account, payee))]), cancellationToken);
 
     /// <summary>A PSBT that pays all confirmed coins that are worth their fee to one address, as many as fit.</summary>
     public Task<Outcome<PreparedPsbt>> PrepareSweepAsync(
@@ -52,16 +61,19 @@ public sealed partial class BitcoinChain
         LockingScript to,
         FeeRate rate,
         IReadOnlySet<Outpoint>? reserved = null,
-        CancellationToken cancellationToken = default) =>
-        PrepareSweepAsync(account, to, new SpendingTerms(rate) { Reserved = reserved }, cancellationToken);
+        CancellationToken cancellationToken = default
+    ) => PrepareSweepAsync(account, to, new SpendingTerms(rate) { Reserved = reserved }, cancellationToken);
 
     /// <summary>
     /// A PSBT that pays all confirmed coins that are worth their fee to one address. Those that don't fit are
     /// <see cref="PreparedPsbt.Left"/>.
     /// </summary>
     public Task<Outcome<PreparedPsbt>> PrepareSweepAsync(
-        BitcoinAccount account, LockingScript to, SpendingTerms terms, CancellationToken cancellationToken = default) =>
-        SpendAsync(account, terms, coins => coins.SweepAsync(Plan(account, new Payee(to, 0))), cancellationToken);
+        BitcoinAccount account,
+        LockingScript to,
+        SpendingTerms terms,
+        CancellationToken cancellationToken = default
+    ) => SpendAsync(account, terms, coins => coins.SweepAsync(Plan(account, new Payee(to, 0))), cancellationToken);
 
     private async Task<ValueList<Coin>> CoinsOfAsync(RpcNode node, WatchedAccount watched)
     {
@@ -69,11 +81,13 @@ public sealed partial class BitcoinChain
         foreach (var json in (await watched.CallAsync(node, "listunspent", 0)).EnumerateArray())
         {
             var script = new Script(Convert.FromHexString(json.Text("scriptPubKey")));
-            if (watched.Scripts.PlaceOf(script, Settings.Addresses) is not var (branch, index)) continue;
+            if (watched.Scripts.PlaceOf(script, Settings.Addresses) is not var (branch, index))
+                continue;
 
             var outpoint = new Outpoint(json.Id("txid"), json.GetProperty("vout").GetUInt32());
             coins.Add(
-                new Coin(outpoint, json.GetProperty("amount").Satoshi(), branch, index, json.GetProperty("confirmations").GetUInt64()));
+                new Coin(outpoint, json.GetProperty("amount").Satoshi(), branch, index, json.GetProperty("confirmations").GetUInt64())
+            );
         }
 
         // A coin that one node names twice must not count as two nodes' word.
@@ -90,10 +104,13 @@ public sealed partial class BitcoinChain
         BitcoinAccount account,
         SpendingTerms terms,
         Func<CoinSelection, Task<Outcome<PreparedPsbt>>> spend,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken
+    )
     {
-        if (Allowed(terms.Rate).Refusal is { } tooHigh) return tooHigh;
-        if (!(await UnspentAsync(account, cancellationToken)).Is(out var coins, out var refusal)) return refusal;
+        if (Allowed(terms.Rate).Refusal is { } tooHigh)
+            return tooHigh;
+        if (!(await UnspentAsync(account, cancellationToken)).Is(out var coins, out var refusal))
+            return refusal;
 
         // Unconfirmed coins vanish when their transaction is replaced, and would take an approved payment with them.
         var isFree = coins.ToLookup(coin => coin.Confirmations > 0 && terms.Reserved?.Contains(coin.Outpoint) != true);
@@ -102,8 +119,11 @@ public sealed partial class BitcoinChain
 
         // On the thread pool, because deriving an account's addresses would hold up the caller's scheduler.
         var prepared = await Task.Run(
-            () => spend(new CoinSelection(watched.Scripts, previous, terms, isFree[true], NextChange(coins))), cancellationToken);
-        if (prepared.Refusal is not { Code: RefusalCode.ChainFunds } lacking || !isFree[false].Any()) return prepared;
+            () => spend(new CoinSelection(watched.Scripts, previous, terms, isFree[true], NextChange(coins))),
+            cancellationToken
+        );
+        if (prepared.Refusal is not { Code: RefusalCode.ChainFunds } lacking || !isFree[false].Any())
+            return prepared;
 
         var held = BitcoinAmount.ToBitcoin(CoinSelection.Total(isFree[false]));
         return lacking with { Detail = $"{lacking.Detail}; {held} BTC more wait for a block or belong to other payments" };

@@ -4,8 +4,9 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Chain.Bitcoin;
 
 /// <summary>
-/// Bitcoin as a quorum of its nodes tells it. Each node gets a watch-only wallet for each account that is asked about. A node's fault is never an exception: any call may be refused with
-/// <c>chain.unavailable</c>, <c>chain.disputed</c>, <c>chain.mismatch</c> or <c>chain.refused</c>. Keep one for each network; any number of threads may use it.
+/// Bitcoin as a quorum of its nodes tells it. Each node gets a watch-only wallet for each account that is asked about. A node's fault is
+/// never an exception: any call may be refused with <c>chain.unavailable</c>, <c>chain.disputed</c>, <c>chain.mismatch</c> or
+/// <c>chain.refused</c>. Keep one for each network; any number of threads may use it.
 /// </summary>
 public sealed partial class BitcoinChain : IDisposable
 {
@@ -64,18 +65,29 @@ public sealed partial class BitcoinChain : IDisposable
     private async Task IdentifyAsync(RpcNode node)
     {
         var state = await node.CallAsync("getblockchaininfo");
-        var network = state.Text("chain") switch { "main" => BitcoinNetwork.Mainnet, "regtest" => BitcoinNetwork.Regtest, _ => BitcoinNetwork.Testnet };
-        if (network != Network) throw new NodeException(RefusalCode.ChainMismatch, $"it is on {network.Name()}, not on {Network.Name()}");
-        if (network == BitcoinNetwork.Mainnet && (await node.CallAsync("getblockhash", 0)).Text() != MainGenesis) throw new NodeException(RefusalCode.ChainMismatch, "its first block isn't Bitcoin's");
+        var network = state.Text("chain") switch
+        {
+            "main" => BitcoinNetwork.Mainnet,
+            "regtest" => BitcoinNetwork.Regtest,
+            _ => BitcoinNetwork.Testnet,
+        };
+        if (network != Network)
+            throw new NodeException(RefusalCode.ChainMismatch, $"it is on {network.Name()}, not on {Network.Name()}");
+        if (network == BitcoinNetwork.Mainnet && (await node.CallAsync("getblockhash", 0)).Text() != MainGenesis)
+            throw new NodeException(RefusalCode.ChainMismatch, "its first block isn't Bitcoin's");
 
         // A regtest chain says so whenever nobody has mined for a day.
-        if (network != BitcoinNetwork.Regtest && state.GetProperty("initialblockdownload").GetBoolean()) throw new NodeException(RefusalCode.ChainUnavailable, "it is still downloading the chain");
+        if (network != BitcoinNetwork.Regtest && state.GetProperty("initialblockdownload").GetBoolean())
+            throw new NodeException(RefusalCode.ChainUnavailable, "it is still downloading the chain");
     }
 
     private Outcome<WatchedAccount> Watched(BitcoinAccount account)
     {
         if (account.Network == BitcoinNetwork.Mainnet != (Network == BitcoinNetwork.Mainnet))
-            return new Refusal(RefusalCode.ChainMismatch, $"{account.Path} is an account on {account.Network.Name()}, and the chain is {Network.Name()}");
+            return new Refusal(
+                RefusalCode.ChainMismatch,
+                $"{account.Path} is an account on {account.Network.Name()}, and the chain is {Network.Name()}"
+            );
         return new WatchedAccount(account, Settings, node => _wallets.GetOrAdd(node, _ => new NodeWallets(node, Settings, _time)));
     }
 }

@@ -5,7 +5,9 @@ internal static class BitcoinJson
 {
     /// <summary>An amount in bitcoin, read as a decimal: a double would lose satoshi.</summary>
     public static ulong Satoshi(this JsonElement json) =>
-        (ulong)(json.GetDecimal() * BitcoinAmount.SatoshiPerBitcoin) is <= TransactionOutput.MostAmount and var satoshi ? satoshi : throw new OverflowException();
+        (ulong)(json.GetDecimal() * BitcoinAmount.SatoshiPerBitcoin) is <= TransactionOutput.MostAmount and var satoshi
+            ? satoshi
+            : throw new OverflowException();
 
     /// <summary>The id of a transaction or block, which is written backwards.</summary>
     public static TransactionId Id(this JsonElement json, string name)

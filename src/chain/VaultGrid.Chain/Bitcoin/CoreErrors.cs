@@ -3,8 +3,12 @@ namespace VaultGrid.Chain.Bitcoin;
 /// <summary>Error codes of Bitcoin Core's RPC, and calls for which an error is an answer.</summary>
 internal static class CoreErrors
 {
-    public const int WalletError = -4, NoSuchTransaction = -5, InvalidParameter = -8;
-    public const int WalletNotFound = -18, WalletAlreadyLoaded = -35, WalletAlreadyExists = -36;
+    public const int WalletError = -4,
+        NoSuchTransaction = -5,
+        InvalidParameter = -8;
+    public const int WalletNotFound = -18,
+        WalletAlreadyLoaded = -35,
+        WalletAlreadyExists = -36;
 
     /// <summary>The answer about a transaction; null where the node doesn't know it.</summary>
     public static async Task<JsonElement?> IfKnownAsync(Task<JsonElement> call)

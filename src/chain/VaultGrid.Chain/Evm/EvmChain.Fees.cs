@@ -21,7 +21,10 @@ public sealed partial class EvmChain
     /// <summary>The gas that a call needs now; <c>chain.reverted</c> with the contract's reason, or <c>chain.funds</c>.</summary>
     public async Task<Outcome<Gas>> EstimateAsync(EvmCall call, CancellationToken cancellationToken = default)
     {
-        var estimates = await _nodes.GatherAsync(async node => (await Simulation.RunAsync(node, "eth_estimateGas", call, BlockTag.Latest)).Count(), cancellationToken);
+        var estimates = await _nodes.GatherAsync(
+            async node => (await Simulation.RunAsync(node, "eth_estimateGas", call, BlockTag.Latest)).Count(),
+            cancellationToken
+        );
 
         // Too little gas loses the fee; too much costs nothing.
         return estimates.Then<Gas>(poll => new Gas(poll.AtMost(units => units)));
@@ -30,25 +33,34 @@ public sealed partial class EvmChain
     /// <summary>The wei that a rollup charges beside gas for publishing a transaction on its parent chain; 0 on other chains.</summary>
     public async Task<Outcome<UInt256>> DataFeeAsync(EthereumTransaction transaction, CancellationToken cancellationToken = default)
     {
-        if (_hasNoDataFee) return UInt256.Zero;
+        if (_hasNoDataFee)
+            return UInt256.Zero;
         var oracle = Settings.DataFeeOracle is { } named ? EthereumAddress.Parse(named).Value : OpStackOracle;
-        var fee = await NumberAsync(new EvmCall(oracle, Abi.Call(GetL1Fee, transaction.EncodeUnsigned())), BlockTag.Latest, cancellationToken);
-        if (Settings.DataFeeOracle is not null) return fee;
+        var fee = await NumberAsync(
+            new EvmCall(oracle, Abi.Call(GetL1Fee, transaction.EncodeUnsigned())),
+            BlockTag.Latest,
+            cancellationToken
+        );
+        if (Settings.DataFeeOracle is not null)
+            return fee;
 
         // Where a gateway forbids calls, the oracle's code still tells whether this is a rollup.
         var isAbsent = fee.Refusal?.Code switch
         {
             RefusalCode.ChainUnknown => true,
-            RefusalCode.ChainRefused =>
-                (await CodeAsync(oracle, BlockTag.Latest, cancellationToken)).Is(out var code, out _) && code.Length == 0,
+            RefusalCode.ChainRefused => (await CodeAsync(oracle, BlockTag.Latest, cancellationToken)).Is(out var code, out _)
+                && code.Length == 0,
             _ => false,
         };
-        if (!isAbsent) return fee;
+        if (!isAbsent)
+            return fee;
         _hasNoDataFee = true;
         return UInt256.Zero;
     }
 
     private async Task<Outcome<FeeMarket>> MarketAsync(Urgency urgency, CancellationToken cancellationToken) =>
-        (await _nodes.GatherAsync(node => FeeMarket.AskAsync(node, urgency), cancellationToken))
-            .Then<FeeMarket>(poll => new FeeMarket(poll.AtLeast(market => market.BaseFee), poll.AtLeast(market => market.Tip)));
+        (await _nodes.GatherAsync(node => FeeMarket.AskAsync(node, urgency), cancellationToken)).Then<FeeMarket>(poll => new FeeMarket(
+            poll.AtLeast(market => market.BaseFee),
+            poll.AtLeast(market => market.Tip)
+        ));
 }

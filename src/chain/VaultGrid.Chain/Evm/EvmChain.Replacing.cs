@@ -10,10 +10,15 @@ public sealed partial class EvmChain
     /// below <paramref name="feeCeiling"/>, in wei. <c>chain.fee</c> where it can't, or where it would stay under the base fee.
     /// </summary>
     public async Task<Outcome<EthereumTransaction>> SpeedUpAsync(
-        EthereumTransaction last, UInt256? feeCeiling = null, CancellationToken cancellationToken = default)
+        EthereumTransaction last,
+        UInt256? feeCeiling = null,
+        CancellationToken cancellationToken = default
+    )
     {
-        if (!DraftOf(last).Is(out var draft, out var refusal)) return refusal;
-        if (!(await MarketAsync(Urgency.Fast, cancellationToken)).Is(out var market, out refusal)) return refusal;
+        if (!DraftOf(last).Is(out var draft, out var refusal))
+            return refusal;
+        if (!(await MarketAsync(Urgency.Fast, cancellationToken)).Is(out var market, out refusal))
+            return refusal;
 
         var least = new GasPrice(Max(draft.Fees.MaxFee.Raised().Wei, market.BaseFee));
         var need = least.Wei == market.BaseFee ? $"the next block's base fee is {least}" : $"a replacement must offer {least} for gas";
@@ -31,21 +36,31 @@ public sealed partial class EvmChain
     /// <paramref name="feeCeiling"/>. It may stay under the base fee, since it takes the payment out of the pools all the same.
     /// </summary>
     public async Task<Outcome<EthereumTransaction>> CancelAsync(
-        EthereumAddress from, EthereumTransaction last, UInt256? feeCeiling = null, CancellationToken cancellationToken = default)
+        EthereumAddress from,
+        EthereumTransaction last,
+        UInt256? feeCeiling = null,
+        CancellationToken cancellationToken = default
+    )
     {
         var nothing = new EvmCall(from) { From = from };
-        if (!DraftOf(last).Is(out var draft, out var refusal)) return refusal;
-        if (!(await EstimateAsync(nothing, cancellationToken)).Is(out var estimate, out refusal)) return refusal;
-        if (!(await MarketAsync(Urgency.Fast, cancellationToken)).Is(out var market, out refusal)) return refusal;
+        if (!DraftOf(last).Is(out var draft, out var refusal))
+            return refusal;
+        if (!(await EstimateAsync(nothing, cancellationToken)).Is(out var estimate, out refusal))
+            return refusal;
+        if (!(await MarketAsync(Urgency.Fast, cancellationToken)).Is(out var market, out refusal))
+            return refusal;
 
         var (gas, least) = (WithMargin(estimate), draft.Fees.MaxFee.Raised());
         var allowed = PriceWithin(feeCeiling, gas);
-        if (least.Wei > allowed.Wei) return AboveCeiling($"a cancellation must offer {least} for gas", feeCeiling, least.Times(gas));
+        if (least.Wei > allowed.Wei)
+            return AboveCeiling($"a cancellation must offer {least} for gas", feeCeiling, least.Times(gas));
 
         // A payment that offers MaxFeeRate can still be cancelled, by the one step beyond it.
         if (draft.Fees.MaxFee.Wei > MaxGasPrice.Wei)
             return new Refusal(
-                RefusalCode.ChainFee, $"a cancellation must offer {least} for gas: raise the chain's MaxFeeRate of {MaxGasPrice}");
+                RefusalCode.ChainFee,
+                $"a cancellation must offer {least} for gas: raise the chain's MaxFeeRate of {MaxGasPrice}"
+            );
         var fees = market.Outbid(draft.Fees, new(Min(allowed.Wei, Max(MaxGasPrice.Wei, least.Wei))));
         return (draft with { Call = nothing, Gas = gas, AccessList = [], Fees = fees }).Build().Checked();
     }
@@ -54,14 +69,17 @@ public sealed partial class EvmChain
     private static GasPrice PriceWithin(UInt256? feeCeiling, Gas gas) =>
         new((feeCeiling ?? UInt256.MaxValue).Divide(Math.Max(gas.Units, 1), out _));
 
-    private Refusal AboveCeiling(string need, UInt256? feeCeiling, UInt256 needed) => new(
-        RefusalCode.ChainFee,
-        $"{need}, which the fee ceiling of {Settings.CoinAsset.Show(feeCeiling.GetValueOrDefault())} doesn't cover: "
-        + $"wait, or give a fee ceiling of at least {Settings.CoinAsset.Show(needed)}");
+    private Refusal AboveCeiling(string need, UInt256? feeCeiling, UInt256 needed) =>
+        new(
+            RefusalCode.ChainFee,
+            $"{need}, which the fee ceiling of {Settings.CoinAsset.Show(feeCeiling.GetValueOrDefault())} doesn't cover: "
+                + $"wait, or give a fee ceiling of at least {Settings.CoinAsset.Show(needed)}"
+        );
 
     private Outcome<TransactionDraft> DraftOf(EthereumTransaction last)
     {
-        if (ForeignChain(last) is { } foreign) return foreign;
+        if (ForeignChain(last) is { } foreign)
+            return foreign;
         return last is Eip155Transaction or Eip1559Transaction
             ? TransactionDraft.Of(last)
             : new Refusal(RefusalCode.InputUnsupported, "only transactions of types 0 and 2 are replaced");

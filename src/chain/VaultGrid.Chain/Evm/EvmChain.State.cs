@@ -9,44 +9,88 @@ public sealed partial class EvmChain
     /// <summary>What an account has of an asset, in smallest units; of the coin where none is named.</summary>
     /// <remarks>A token that reverts is refused with <c>chain.reverted</c>, one that returns nothing with <c>chain.unknown</c>.</remarks>
     public async Task<Outcome<UInt256>> BalanceAsync(
-        EthereumAddress address, Asset? asset = null, BlockTag at = default, CancellationToken cancellationToken = default)
+        EthereumAddress address,
+        Asset? asset = null,
+        BlockTag at = default,
+        CancellationToken cancellationToken = default
+    )
     {
-        if (asset?.Contract is not { } token) return await AgreeAtAsync(at, CoinsAsync, wei => wei, cancellationToken);
+        if (asset?.Contract is not { } token)
+            return await AgreeAtAsync(at, CoinsAsync, wei => wei, cancellationToken);
         return await NumberAsync(new EvmCall(token, Abi.Call(Erc20.BalanceOf, address)), at, cancellationToken);
 
         async Task<UInt256> CoinsAsync(RpcNode node, BlockTag block) =>
             (await node.CallAsync("eth_getBalance", address.ToString(), block.ToString())).Number();
     }
 
-    /// <summary>An account's next nonce: after what is mined, or with <see cref="BlockTag.Pending"/> after what a quorum of nodes has in their pools.</summary>
-    public async Task<Outcome<ulong>> NonceAsync(EthereumAddress address, BlockTag at = default, CancellationToken cancellationToken = default)
+    /// <summary>
+    /// An account's next nonce: after what is mined, or with <see cref="BlockTag.Pending"/> after what a quorum of nodes has in their
+    /// pools.
+    /// </summary>
+    public async Task<Outcome<ulong>> NonceAsync(
+        EthereumAddress address,
+        BlockTag at = default,
+        CancellationToken cancellationToken = default
+    )
     {
-        if (at != BlockTag.Pending) return await AgreeAtAsync(at, CountAsync, nonce => nonce, cancellationToken);
+        if (at != BlockTag.Pending)
+            return await AgreeAtAsync(at, CountAsync, nonce => nonce, cancellationToken);
 
         // Pools differ among honest nodes, so there is nothing to agree on.
-        if (!(await NonceAsync(address, BlockTag.Latest, cancellationToken)).Is(out var mined, out var refusal)) return refusal;
-        return (await _nodes.GatherAsync(node => CountAsync(node, at), cancellationToken)).Then<ulong>(poll => Math.Max(mined, poll.AtLeast(nonce => nonce)));
+        if (!(await NonceAsync(address, BlockTag.Latest, cancellationToken)).Is(out var mined, out var refusal))
+            return refusal;
+        return (await _nodes.GatherAsync(node => CountAsync(node, at), cancellationToken)).Then<ulong>(poll =>
+            Math.Max(mined, poll.AtLeast(nonce => nonce))
+        );
 
-        async Task<ulong> CountAsync(RpcNode node, BlockTag block) => (await node.CallAsync("eth_getTransactionCount", address.ToString(), block.ToString())).Count();
+        async Task<ulong> CountAsync(RpcNode node, BlockTag block) =>
+            (await node.CallAsync("eth_getTransactionCount", address.ToString(), block.ToString())).Count();
     }
 
     /// <summary>An account's code; empty where it is no contract.</summary>
     public Task<Outcome<byte[]>> CodeAsync(EthereumAddress address, BlockTag at = default, CancellationToken cancellationToken = default) =>
-        AgreeAtAsync(at, async (node, block) => (await node.CallAsync("eth_getCode", address.ToString(), block.ToString())).Bytes(), code => Hash256.Sha256(code), cancellationToken);
+        AgreeAtAsync(
+            at,
+            async (node, block) => (await node.CallAsync("eth_getCode", address.ToString(), block.ToString())).Bytes(),
+            code => Hash256.Sha256(code),
+            cancellationToken
+        );
 
     /// <summary>A word of a contract's storage, without proof.</summary>
-    public Task<Outcome<Hash256>> StorageAsync(EthereumAddress address, Hash256 slot, BlockTag at = default, CancellationToken cancellationToken = default) =>
-        AgreeAtAsync(at, async (node, block) => (await node.CallAsync("eth_getStorageAt", address.ToString(), slot.ToString(), block.ToString())).Hash(), word => word, cancellationToken);
+    public Task<Outcome<Hash256>> StorageAsync(
+        EthereumAddress address,
+        Hash256 slot,
+        BlockTag at = default,
+        CancellationToken cancellationToken = default
+    ) =>
+        AgreeAtAsync(
+            at,
+            async (node, block) => (await node.CallAsync("eth_getStorageAt", address.ToString(), slot.ToString(), block.ToString())).Hash(),
+            word => word,
+            cancellationToken
+        );
 
     /// <summary>What a call returns, without a transaction; <c>chain.reverted</c> with the contract's reason.</summary>
     public Task<Outcome<byte[]>> CallAsync(EvmCall call, BlockTag at = default, CancellationToken cancellationToken = default) =>
-        AgreeAtAsync(at, async (node, block) => (await Simulation.RunAsync(node, "eth_call", call, block)).Bytes(), result => Hash256.Sha256(result), cancellationToken);
+        AgreeAtAsync(
+            at,
+            async (node, block) => (await Simulation.RunAsync(node, "eth_call", call, block)).Bytes(),
+            result => Hash256.Sha256(result),
+            cancellationToken
+        );
 
     /// <summary>What a token says of itself. Its symbol proves nothing.</summary>
     public async Task<Outcome<Asset>> TokenAsync(EthereumAddress contract, CancellationToken cancellationToken = default)
     {
-        if (!(await DecimalsAsync(contract, cancellationToken)).Is(out var decimals, out var refusal)) return refusal;
-        if (!(await CallAsync(new EvmCall(contract, Abi.Call(Erc20.Symbol)), BlockTag.Latest, cancellationToken)).Is(out var symbol, out refusal)) return refusal;
+        if (!(await DecimalsAsync(contract, cancellationToken)).Is(out var decimals, out var refusal))
+            return refusal;
+        if (
+            !(await CallAsync(new EvmCall(contract, Abi.Call(Erc20.Symbol)), BlockTag.Latest, cancellationToken)).Is(
+                out var symbol,
+                out refusal
+            )
+        )
+            return refusal;
 
         // Early tokens, such as MKR, return a bytes32.
         var letters = Abi.Decode("string", symbol).Is(out var text, out _) ? text[0].Bytes : symbol;
@@ -54,22 +98,32 @@ public sealed partial class EvmChain
     }
 
     /// <summary>
-    /// An account and slots of its storage, from any node and verified here against <paramref name="at"/>, or against the newest header that a quorum agrees on. <c>chain.proof</c> where no node's proof holds.
+    /// An account and slots of its storage, from any node and verified here against <paramref name="at"/>, or against the newest header
+    /// that a quorum agrees on. <c>chain.proof</c> where no node's proof holds.
     /// </summary>
-    public async Task<Outcome<ProvenAccount>> ProveAsync(EthereumAddress address, IReadOnlyList<Hash256> slots, BlockHeader? at = null, CancellationToken cancellationToken = default)
+    public async Task<Outcome<ProvenAccount>> ProveAsync(
+        EthereumAddress address,
+        IReadOnlyList<Hash256> slots,
+        BlockHeader? at = null,
+        CancellationToken cancellationToken = default
+    )
     {
         const int MostHeaders = 3;
-        if (at is not null) return await _nodes.AnyAsync(node => ProofOfAsync(node, at), cancellationToken);
+        if (at is not null)
+            return await _nodes.AnyAsync(node => ProofOfAsync(node, at), cancellationToken);
 
         // Some nodes prove their newest block alone, and it may change between the two questions.
         Outcome<ProvenAccount> proven = default;
         BlockHeader? tried = null;
         for (var attempt = 0; attempt < MostHeaders; attempt++)
         {
-            if (!(await HeaderAsync(BlockTag.Latest, cancellationToken)).Is(out var header, out var refusal)) return refusal;
-            if (header == tried) break;
+            if (!(await HeaderAsync(BlockTag.Latest, cancellationToken)).Is(out var header, out var refusal))
+                return refusal;
+            if (header == tried)
+                break;
             (proven, tried) = (await ProveAsync(address, slots, header, cancellationToken), header);
-            if (proven.Refusal is null) break;
+            if (proven.Refusal is null)
+                break;
         }
 
         return proven;
@@ -77,7 +131,12 @@ public sealed partial class EvmChain
         async Task<ProvenAccount> ProofOfAsync(RpcNode node, BlockHeader header)
         {
             var keys = new JsonArray([.. slots.Select(slot => (JsonNode)slot.ToString())]);
-            return ProvenAccount.Of(await node.CallAsync("eth_getProof", address.ToString(), keys, EvmJson.Quantity(header.Number)), header, address, slots);
+            return ProvenAccount.Of(
+                await node.CallAsync("eth_getProof", address.ToString(), keys, EvmJson.Quantity(header.Number)),
+                header,
+                address,
+                slots
+            );
         }
     }
 
@@ -86,16 +145,22 @@ public sealed partial class EvmChain
     /// quorum has confirmed it, or the chain or its gateway gives no proof, it stands. <c>chain.proof</c> where the proof is forged.
     /// </summary>
     public async Task<Outcome<ulong>> VerifyNonceAsync(
-        EthereumAddress address, ulong reported, CancellationToken cancellationToken = default)
+        EthereumAddress address,
+        ulong reported,
+        CancellationToken cancellationToken = default
+    )
     {
-        if (_nodes.Quorum > 1) return reported;
+        if (_nodes.Quorum > 1)
+            return reported;
 
         // The header's hash isn't recomputed: other chains hash other fields, and a node that invents a state root can hash it too.
         var newest = await _nodes.AgreeAsync(node => BlockOfAsync(node, BlockTag.Latest), _ => 0, cancellationToken);
-        if (!newest.Is(out var block, out _)) return reported;
+        if (!newest.Is(out var block, out _))
+            return reported;
 
         Refusal? forgery = null;
-        if ((await _nodes.AnyAsync(ProvenNonceAsync, cancellationToken)).Is(out var nonce, out _)) return nonce;
+        if ((await _nodes.AnyAsync(ProvenNonceAsync, cancellationToken)).Is(out var nonce, out _))
+            return nonce;
         return forgery is null ? reported : forgery;
 
         async Task<ulong> ProvenNonceAsync(RpcNode node)
@@ -118,11 +183,19 @@ public sealed partial class EvmChain
 
     private async Task<Outcome<int>> DecimalsAsync(EthereumAddress token, CancellationToken cancellationToken) =>
         (await NumberAsync(new EvmCall(token, Abi.Call(Erc20.Decimals)), BlockTag.Latest, cancellationToken)).Then<int>(number =>
-            number.TryToUInt64(out var decimals) && decimals <= Asset.MostDecimals ? (int)decimals : new Refusal(RefusalCode.ChainRefused, $"{token} is no token: it claims {number} decimals"));
+            number.TryToUInt64(out var decimals) && decimals <= Asset.MostDecimals
+                ? (int)decimals
+                : new Refusal(RefusalCode.ChainRefused, $"{token} is no token: it claims {number} decimals")
+        );
 
     // Proxies of early Vyper return more than the one word.
-    private async Task<Outcome<UInt256>> NumberAsync(EvmCall call, BlockTag at, CancellationToken cancellationToken) => (await CallAsync(call, at, cancellationToken)).Then<UInt256>(result =>
-        result.Length >= UInt256.Size
-            ? UInt256.FromBigEndian(result.AsSpan(0, UInt256.Size))
-            : new Refusal(RefusalCode.ChainUnknown, $"{call.To} returns no number: check that the contract is at that address on {EthereumChain.Label(ChainId)}"));
+    private async Task<Outcome<UInt256>> NumberAsync(EvmCall call, BlockTag at, CancellationToken cancellationToken) =>
+        (await CallAsync(call, at, cancellationToken)).Then<UInt256>(result =>
+            result.Length >= UInt256.Size
+                ? UInt256.FromBigEndian(result.AsSpan(0, UInt256.Size))
+                : new Refusal(
+                    RefusalCode.ChainUnknown,
+                    $"{call.To} returns no number: check that the contract is at that address on {EthereumChain.Label(ChainId)}"
+                )
+        );
 }

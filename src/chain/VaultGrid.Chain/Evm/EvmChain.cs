@@ -1,8 +1,9 @@
 namespace VaultGrid.Chain.Evm;
 
 /// <summary>
-/// An EVM chain as a quorum of its nodes tells it. A node's fault is never an exception: any call may be refused with <c>chain.unavailable</c>, <c>chain.disputed</c>, <c>chain.mismatch</c> or
-/// <c>chain.refused</c>. Keep one for each chain; any number of threads may use it.
+/// An EVM chain as a quorum of its nodes tells it. A node's fault is never an exception: any call may be refused with
+/// <c>chain.unavailable</c>, <c>chain.disputed</c>, <c>chain.mismatch</c> or <c>chain.refused</c>. Keep one for each chain; any number of
+/// threads may use it.
 /// </summary>
 public sealed partial class EvmChain : IDisposable
 {
@@ -27,7 +28,8 @@ public sealed partial class EvmChain : IDisposable
     public ulong ChainId { get; }
 
     /// <summary>The number of the newest block that a quorum has.</summary>
-    public Task<Outcome<ulong>> HeightAsync(CancellationToken cancellationToken = default) => _nodes.HeightAsync(node => HeightOfAsync(node, BlockTag.Latest), cancellationToken);
+    public Task<Outcome<ulong>> HeightAsync(CancellationToken cancellationToken = default) =>
+        _nodes.HeightAsync(node => HeightOfAsync(node, BlockTag.Latest), cancellationToken);
 
     /// <summary>
     /// The number of the newest final block (<see cref="ChainSettings.Confirmations"/>); <c>chain.unknown</c> where the nodes name none.
@@ -38,7 +40,8 @@ public sealed partial class EvmChain : IDisposable
             return (await HeightAsync(cancellationToken)).Then<ulong>(height => height - Math.Min(height, (ulong)needed - 1));
         if ((await _nodes.GatherAsync(FinalisedOfAsync, cancellationToken)).Is(out var poll, out var refusal))
             return poll.AtLeast(height => height);
-        if (refusal.Code != RefusalCode.ChainUnknown) return refusal;
+        if (refusal.Code != RefusalCode.ChainUnknown)
+            return refusal;
         return refusal with
         {
             Detail = $"the nodes name no finalised block ({refusal.Detail}): if the chain has none, set Confirmations in its settings",
@@ -51,7 +54,10 @@ public sealed partial class EvmChain : IDisposable
     public Task<Outcome<Hash256>> BlockHashAsync(ulong number, CancellationToken cancellationToken = default) =>
         _nodes.AgreeAsync(async node => (await BlockOfAsync(node, BlockTag.At(number))).Hash("hash"), hash => hash, cancellationToken);
 
-    /// <summary>A header that a quorum agrees on; <c>chain.proof</c> where its hash isn't that of its fields, <c>chain.unknown</c> where there is no such block.</summary>
+    /// <summary>
+    /// A header that a quorum agrees on; <c>chain.proof</c> where its hash isn't that of its fields, <c>chain.unknown</c> where there is no
+    /// such block.
+    /// </summary>
     public Task<Outcome<BlockHeader>> HeaderAsync(BlockTag at = default, CancellationToken cancellationToken = default) =>
         AgreeAtAsync(at, async (node, block) => BlockHeader.Of(await BlockOfAsync(node, block)), header => header, cancellationToken);
 
@@ -71,7 +77,8 @@ public sealed partial class EvmChain : IDisposable
         try
         {
             var answer = (await node.CallAsync("eth_getBlockByNumber", at.ToString(), false)).OrNull();
-            if (answer is { } block && (at.Number is null || block.Count("number") == at.Number)) return block;
+            if (answer is { } block && (at.Number is null || block.Count("number") == at.Number))
+                return block;
         }
         catch (NodeException failure) when (failure.Error is { LacksState: true })
         {
@@ -88,7 +95,8 @@ public sealed partial class EvmChain : IDisposable
         try
         {
             var finalised = await HeightOfAsync(node, BlockTag.Finalized);
-            if (finalised > 0) return finalised;
+            if (finalised > 0)
+                return finalised;
         }
         catch (NodeException failure) when (failure.Code == RefusalCode.ChainRefused)
         {
@@ -97,7 +105,8 @@ public sealed partial class EvmChain : IDisposable
         }
 
         var height = await HeightOfAsync(node, BlockTag.Latest);
-        if (height > FirstFinality) throw new NodeException(RefusalCode.ChainUnknown, $"it has finalised none of {height} blocks");
+        if (height > FirstFinality)
+            throw new NodeException(RefusalCode.ChainUnknown, $"it has finalised none of {height} blocks");
         return 0;
     }
 
@@ -121,16 +130,27 @@ public sealed partial class EvmChain : IDisposable
     private async Task IdentifyAsync(RpcNode node)
     {
         var id = (await node.CallAsync("eth_chainId")).Count();
-        if (id != ChainId) throw new NodeException(RefusalCode.ChainMismatch, $"it is on the chain {EthereumChain.Label(id)}, not on {EthereumChain.Label(ChainId)}");
+        if (id != ChainId)
+            throw new NodeException(
+                RefusalCode.ChainMismatch,
+                $"it is on the chain {EthereumChain.Label(id)}, not on {EthereumChain.Label(ChainId)}"
+            );
     }
 
     /// <summary>Honest nodes differ while a new block spreads. Then they are asked again, about a block that a quorum has.</summary>
-    private async Task<Outcome<T>> AgreeAtAsync<T>(BlockTag at, Func<RpcNode, BlockTag, Task<T>> question, Func<T, object> identity, CancellationToken cancellationToken)
+    private async Task<Outcome<T>> AgreeAtAsync<T>(
+        BlockTag at,
+        Func<RpcNode, BlockTag, Task<T>> question,
+        Func<T, object> identity,
+        CancellationToken cancellationToken
+    )
         where T : notnull
     {
         var answer = await _nodes.AgreeAsync(node => StateOfAsync(node, at, question), identity, cancellationToken);
-        if (answer.Refusal?.Code != RefusalCode.ChainDisputed || at.Number is not null || at == BlockTag.Pending) return answer;
-        if (!(await _nodes.HeightAsync(node => HeightOfAsync(node, at), cancellationToken)).Is(out var height, out var refusal)) return refusal;
+        if (answer.Refusal?.Code != RefusalCode.ChainDisputed || at.Number is not null || at == BlockTag.Pending)
+            return answer;
+        if (!(await _nodes.HeightAsync(node => HeightOfAsync(node, at), cancellationToken)).Is(out var height, out var refusal))
+            return refusal;
         return await _nodes.AgreeAsync(node => StateOfAsync(node, BlockTag.At(height), question), identity, cancellationToken);
     }
 }

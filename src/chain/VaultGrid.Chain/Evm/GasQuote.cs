@@ -9,10 +9,16 @@ internal sealed record GasQuote(UInt256 BaseFee, UInt256 Tip)
 
     public static async Task<GasQuote> AskAsync(RpcNode node, Urgency urgency)
     {
-        var percentile = urgency switch { Urgency.Slow => 20, Urgency.Fast => 80, _ => 50 };
+        var percentile = urgency switch
+        {
+            Urgency.Slow => 20,
+            Urgency.Fast => 80,
+            _ => 50,
+        };
         var history = await node.TryCallAsync("eth_feeHistory", EvmJson.Quantity(RecentBlocks), "latest", new JsonArray(percentile));
         var baseFee = NextBaseFee(history) ?? await NewestBaseFeeAsync(node);
-        if (baseFee.IsZero) return new(0, await GasPriceAsync(node));
+        if (baseFee.IsZero)
+            return new(0, await GasPriceAsync(node));
         return new(baseFee, MedianTip(history) ?? await SuggestedTipAsync(node, baseFee));
     }
 
@@ -32,7 +38,8 @@ internal sealed record GasQuote(UInt256 BaseFee, UInt256 Tip)
 
     private static async Task<UInt256> SuggestedTipAsync(RpcNode node, UInt256 baseFee)
     {
-        if (await node.TryCallAsync("eth_maxPriorityFeePerGas") is { } suggested) return suggested.Number();
+        if (await node.TryCallAsync("eth_maxPriorityFeePerGas") is { } suggested)
+            return suggested.Number();
 
         // A node's gas price is the base fee and its suggested tip. Pools may drop a transaction without any tip.
         return (await GasPriceAsync(node)).TrySubtract(baseFee, out var tip) && !tip.IsZero ? tip : 1;

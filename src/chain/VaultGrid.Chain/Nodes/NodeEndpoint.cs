@@ -18,7 +18,11 @@ internal sealed class NodeEndpoint(Uri url, string? credentialsFile)
     {
         var login = Login(Credentials());
         var address = below is null ? _address : new UriBuilder(_address) { Path = $"{_address.AbsolutePath.TrimEnd('/')}/{below}" }.Uri;
-        return new(HttpMethod.Post, address) { Headers = { Authorization = login }, Content = new ByteArrayContent(body) { Headers = { ContentType = new("application/json") } } };
+        return new(HttpMethod.Post, address)
+        {
+            Headers = { Authorization = login },
+            Content = new ByteArrayContent(body) { Headers = { ContentType = new("application/json") } },
+        };
     }
 
     /// <summary>A node's words without what may be a key: providers repeat it when they refuse it.</summary>
@@ -29,14 +33,17 @@ internal sealed class NodeEndpoint(Uri url, string? credentialsFile)
         var isSecret = new bool[text.Length];
         foreach (var piece in Secrets().SelectMany(PiecesOf))
         {
-            for (var at = Find(piece, 0); at >= 0; at = Find(piece, at + 1)) isSecret.AsSpan(at, piece.Length).Fill(true);
+            for (var at = Find(piece, 0); at >= 0; at = Find(piece, at + 1))
+                isSecret.AsSpan(at, piece.Length).Fill(true);
         }
 
         var redacted = new StringBuilder();
         for (var at = 0; at < Math.Min(text.Length, NodeText.MostShown); at++)
         {
-            if (!isSecret[at]) redacted.Append(text[at]);
-            else if (at == 0 || !isSecret[at - 1]) redacted.Append("***");
+            if (!isSecret[at])
+                redacted.Append(text[at]);
+            else if (at == 0 || !isSecret[at - 1])
+                redacted.Append("***");
         }
 
         return NodeText.Printable(redacted.ToString());
@@ -50,12 +57,16 @@ internal sealed class NodeEndpoint(Uri url, string? credentialsFile)
         return Enumerable.Range(0, secret.Length - length + 1).Select(start => secret.Substring(start, length));
     }
 
-    private static AuthenticationHeaderValue? Login(string credentials) => credentials switch
-    {
-        "" => null,
-        _ when credentials.Contains(':', StringComparison.Ordinal) => new("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(credentials))),
-        _ => new("Bearer", credentials),
-    };
+    private static AuthenticationHeaderValue? Login(string credentials) =>
+        credentials switch
+        {
+            "" => null,
+            _ when credentials.Contains(':', StringComparison.Ordinal) => new(
+                "Basic",
+                Convert.ToBase64String(Encoding.UTF8.GetBytes(credentials))
+            ),
+            _ => new("Bearer", credentials),
+        };
 
     // A key may stand in the host name, the path, the query or the login, and may come back with other escapes.
     private IEnumerable<string> Secrets()
@@ -69,7 +80,8 @@ internal sealed class NodeEndpoint(Uri url, string? credentialsFile)
 
     private string Credentials()
     {
-        if (credentialsFile is null) return Uri.UnescapeDataString(url.UserInfo);
+        if (credentialsFile is null)
+            return Uri.UnescapeDataString(url.UserInfo);
         try
         {
             return SavedText.Read(File.ReadAllBytes(credentialsFile)).Trim().Split('\r', '\n')[0];

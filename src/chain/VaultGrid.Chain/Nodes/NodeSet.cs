@@ -1,7 +1,8 @@
 namespace VaultGrid.Chain;
 
 /// <summary>
-/// Puts a question to all nodes of a chain at once and compares what they say. Once the answer is certain, slower nodes finish on their own: a transaction still reaches them, and their connections stay open.
+/// Puts a question to all nodes of a chain at once and compares what they say. Once the answer is certain, slower nodes finish on their
+/// own: a transaction still reaches them, and their connections stay open.
 /// </summary>
 internal sealed class NodeSet : IDisposable
 {
@@ -19,7 +20,8 @@ internal sealed class NodeSet : IDisposable
     /// </summary>
     public NodeSet(ChainSettings settings, Func<RpcNode, Task> identify, TimeProvider time, IHeadReader? heads = null)
     {
-        if (settings.Fault() is { } fault) throw new ArgumentException(fault.Detail, nameof(settings));
+        if (settings.Fault() is { } fault)
+            throw new ArgumentException(fault.Detail, nameof(settings));
 
         var handler = new SocketsHttpHandler
         {
@@ -43,30 +45,48 @@ internal sealed class NodeSet : IDisposable
     public int Quorum { get; }
 
     /// <summary>The answer that a quorum gives. Answers are the same where their <paramref name="identity"/> is.</summary>
-    public async Task<Outcome<T>> AgreeAsync<T>(Func<RpcNode, Task<T>> question, Func<T, object> identity, CancellationToken cancellationToken)
+    public async Task<Outcome<T>> AgreeAsync<T>(
+        Func<RpcNode, Task<T>> question,
+        Func<T, object> identity,
+        CancellationToken cancellationToken
+    )
         where T : notnull
     {
         var poll = await PollAsync(question, (heard, _) => heard.Agreed(identity) is not null, cancellationToken);
         return poll.Agreed(identity) ?? poll.Failure(identity);
     }
 
-    /// <summary>Answers in which honest nodes may differ, such as fees: at least a quorum of them, and of all nodes that aren't silent unless a quorum says the same.</summary>
+    /// <summary>
+    /// Answers in which honest nodes may differ, such as fees: at least a quorum of them, and of all nodes that aren't silent unless a
+    /// quorum says the same.
+    /// </summary>
     public async Task<Outcome<Poll<T>>> GatherAsync<T>(Func<RpcNode, Task<T>> question, CancellationToken cancellationToken)
         where T : notnull
     {
-        var poll = await PollAsync(question, (heard, open) => heard.Agreed(value => value) is not null || (heard.HasQuorum && open.All(node => node.IsSilent)), cancellationToken);
+        var poll = await PollAsync(
+            question,
+            (heard, open) => heard.Agreed(value => value) is not null || (heard.HasQuorum && open.All(node => node.IsSilent)),
+            cancellationToken
+        );
         return poll.HasQuorum ? poll : poll.Agreed(value => value)?.Refusal ?? poll.Failure(_ => 0);
     }
 
-    /// <summary>The highest block that a quorum has. Its nodes must be close to each other, or one of them could take the others back to an old state.</summary>
+    /// <summary>
+    /// The highest block that a quorum has. Its nodes must be close to each other, or one of them could take the others back to an old
+    /// state.
+    /// </summary>
     public async Task<Outcome<ulong>> HeightAsync(Func<RpcNode, Task<ulong>> question, CancellationToken cancellationToken)
     {
-        if (!(await GatherAsync(question, cancellationToken)).Is(out var poll, out var refusal)) return refusal;
+        if (!(await GatherAsync(question, cancellationToken)).Is(out var poll, out var refusal))
+            return refusal;
         var heights = poll.Values.OrderDescending().ToList();
         foreach (var (highest, lowest) in heights.Zip(heights.Skip(Quorum - 1)))
             if (highest - lowest <= _maxLag)
                 return lowest;
-        return new Refusal(RefusalCode.ChainDisputed, $"the nodes are more than {_maxLag} blocks apart (MaxLag): at {string.Join(", ", heights)}");
+        return new Refusal(
+            RefusalCode.ChainDisputed,
+            $"the nodes are more than {_maxLag} blocks apart (MaxLag): at {string.Join(", ", heights)}"
+        );
     }
 
     /// <summary>Asks one node after the other, for an answer that proves itself. Each call begins with another node.</summary>
@@ -78,15 +98,22 @@ internal sealed class NodeSet : IDisposable
         {
             var answer = await Task.Run(() => AskAsync(node, _standings.IdentifyAsync, question), cancellationToken)
                 .WaitAsync(cancellationToken);
-            if (answer.Refusal is null) return answer;
+            if (answer.Refusal is null)
+                return answer;
             poll.Add(node, answer);
         }
 
         return poll.Failure(value => value);
     }
 
-    /// <summary>Asks all nodes, and listens until <paramref name="isEnough"/> says so of what was heard and who is still to answer.</summary>
-    public async Task<Poll<T>> PollAsync<T>(Func<RpcNode, Task<T>> question, Func<Poll<T>, IEnumerable<RpcNode>, bool> isEnough, CancellationToken cancellationToken)
+    /// <summary>
+    /// Asks all nodes, and listens until <paramref name="isEnough"/> says so of what was heard and who is still to answer.
+    /// </summary>
+    public async Task<Poll<T>> PollAsync<T>(
+        Func<RpcNode, Task<T>> question,
+        Func<Poll<T>, IEnumerable<RpcNode>, bool> isEnough,
+        CancellationToken cancellationToken
+    )
         where T : notnull
     {
         // On the thread pool, because a slow node may outlive the grain that asked.
@@ -97,8 +124,7 @@ internal sealed class NodeSet : IDisposable
             var answered = await NextAnswerAsync(open).WaitAsync(cancellationToken);
             poll.Add(open[answered], await answered);
             open.Remove(answered);
-        }
-        while (open.Count > 0 && !isEnough(poll, open.Values));
+        } while (open.Count > 0 && !isEnough(poll, open.Values));
         return poll;
     }
 
@@ -109,7 +135,8 @@ internal sealed class NodeSet : IDisposable
     {
         var quickest = await Task.WhenAny(open.Keys);
         var ahead = open.Keys.Where(answer => _standings.IsAhead(open[answer], of: open[quickest])).ToList();
-        if (ahead.Count == 0) return quickest;
+        if (ahead.Count == 0)
+            return quickest;
         await _standings.WaitBrieflyAsync(Task.WhenAny(ahead));
         return ahead.Find(answer => answer.IsCompleted) ?? quickest;
     }
@@ -123,7 +150,8 @@ internal sealed class NodeSet : IDisposable
             var answer = await question(node);
 
             // A call that was repeated after an outage may have reached a node that has started anew.
-            if (!node.IsIdentified) await admit(node);
+            if (!node.IsIdentified)
+                await admit(node);
             return answer;
         }
         catch (NodeException failure)
@@ -134,7 +162,8 @@ internal sealed class NodeSet : IDisposable
         {
             return new Refusal(RefusalCode.ChainUnavailable, "the client was closed");
         }
-        catch (Exception failure) when (failure is FormatException or InvalidOperationException or KeyNotFoundException or OverflowException or ArgumentException)
+        catch (Exception failure)
+            when (failure is FormatException or InvalidOperationException or KeyNotFoundException or OverflowException or ArgumentException)
         {
             // How JsonElement and the constructors of hashes and addresses refuse a value of another shape.
             return new Refusal(RefusalCode.ChainUnavailable, "its answer is malformed");

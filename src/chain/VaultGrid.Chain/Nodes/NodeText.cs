@@ -5,5 +5,6 @@ internal static class NodeText
 {
     public const int MostShown = 300;
 
-    public static string Printable(string text) => string.Concat(text.Take(MostShown).Select(letter => letter is >= ' ' and <= '~' ? letter : '?'));
+    public static string Printable(string text) =>
+        string.Concat(text.Take(MostShown).Select(letter => letter is >= ' ' and <= '~' ? letter : '?'));
 }

@@ -1,6 +1,8 @@
 namespace VaultGrid.Chain;
 
-/// <summary>Spaces the calls to one node. A call that would wait longer than <paramref name="patience"/> is refused, so no queue grows.</summary>
+/// <summary>
+/// Spaces the calls to one node. A call that would wait longer than <paramref name="patience"/> is refused, so no queue grows.
+/// </summary>
 internal sealed class Pace(int? perSecond, TimeSpan patience, TimeProvider time)
 {
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(5);
@@ -16,7 +18,8 @@ internal sealed class Pace(int? perSecond, TimeSpan patience, TimeProvider time)
         {
             var now = time.GetElapsedTime(_start);
             var wait = _next > now ? _next - now : TimeSpan.Zero;
-            if (wait > patience) throw new NodeException(RefusalCode.ChainUnavailable, $"its rate limit allows no call for {wait.TotalSeconds:0} seconds");
+            if (wait > patience)
+                throw new NodeException(RefusalCode.ChainUnavailable, $"its rate limit allows no call for {wait.TotalSeconds:0} seconds");
             _next = now + wait + _gap;
             return Task.Delay(wait, time);
         }
@@ -28,7 +31,8 @@ internal sealed class Pace(int? perSecond, TimeSpan patience, TimeProvider time)
         lock (_lock)
         {
             var until = time.GetElapsedTime(_start) + (asked < LongestPause ? asked : LongestPause);
-            if (until > _next) _next = until;
+            if (until > _next)
+                _next = until;
         }
     }
 }

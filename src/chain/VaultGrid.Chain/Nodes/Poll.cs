@@ -13,16 +13,23 @@ internal sealed class Poll<T>(int quorum)
 
     public void Add(RpcNode node, Outcome<T> answer)
     {
-        if (answer.Is(out var value, out var refusal)) _values.Add((node.Name, value));
-        else _refusals.Add((node.Name, refusal));
+        if (answer.Is(out var value, out var refusal))
+            _values.Add((node.Name, value));
+        else
+            _refusals.Add((node.Name, refusal));
     }
 
-    /// <summary>What a quorum says: a value, or a refusal that is about the chain and not about a node. Null where there is neither.</summary>
+    /// <summary>
+    /// What a quorum says: a value, or a refusal that is about the chain and not about a node. Null where there is neither.
+    /// </summary>
     public Outcome<T>? Agreed(Func<T, object> identity)
     {
-        if (Values.GroupBy(identity).FirstOrDefault(same => same.Count() >= quorum) is { } values) return (Outcome<T>)values.First();
+        if (Values.GroupBy(identity).FirstOrDefault(same => same.Count() >= quorum) is { } values)
+            return (Outcome<T>)values.First();
         var verdicts = _refusals.Select(answer => answer.Refusal).Where(IsVerdict).GroupBy(refusal => refusal.Code);
-        return verdicts.FirstOrDefault(same => same.Count() >= quorum) is { } refusals ? (Outcome<T>)refusals.First() : default(Outcome<T>?);
+        return verdicts.FirstOrDefault(same => same.Count() >= quorum) is { } refusals
+            ? (Outcome<T>)refusals.First()
+            : default(Outcome<T>?);
     }
 
     /// <summary>The highest value that a quorum reaches: fewer nodes can't raise it.</summary>
@@ -34,7 +41,9 @@ internal sealed class Poll<T>(int quorum)
     /// <summary>Why there is no answer, node by node.</summary>
     public Refusal Failure(Func<T, object> identity)
     {
-        var sides = _values.GroupBy(answer => identity(answer.Value), answer => answer.Node).Select((side, index) => $"{string.Join(", ", side.Order())}: {(index == 0 ? "one" : "another")} answer");
+        var sides = _values
+            .GroupBy(answer => identity(answer.Value), answer => answer.Node)
+            .Select((side, index) => $"{string.Join(", ", side.Order())}: {(index == 0 ? "one" : "another")} answer");
         var heard = string.Join("; ", sides.Concat(_refusals.Select(answer => $"{answer.Node}: {answer.Refusal.Detail}").Order()));
         return new Refusal(Cause(), quorum == 1 ? heard : $"{quorum} nodes must agree ({heard})");
     }
@@ -44,10 +53,12 @@ internal sealed class Poll<T>(int quorum)
     private RefusalCode Cause()
     {
         var spoken = _refusals.Select(answer => answer.Refusal).Where(refusal => refusal.Code != RefusalCode.ChainUnavailable).ToList();
-        if (_values.Count + spoken.Count(IsVerdict) >= quorum) return RefusalCode.ChainDisputed;
+        if (_values.Count + spoken.Count(IsVerdict) >= quorum)
+            return RefusalCode.ChainDisputed;
 
         // A lasting cause is named only where the nodes that are merely down couldn't make up the quorum.
-        if (_values.Count + _refusals.Count - spoken.Count(refusal => !IsVerdict(refusal)) >= quorum) return RefusalCode.ChainUnavailable;
+        if (_values.Count + _refusals.Count - spoken.Count(refusal => !IsVerdict(refusal)) >= quorum)
+            return RefusalCode.ChainUnavailable;
         return spoken.Where(refusal => !IsVerdict(refusal)).CountBy(refusal => refusal.Code).MaxBy(code => code.Value).Key;
     }
 }

@@ -5,7 +5,9 @@ internal sealed class RpcError
 {
     public const int MethodNotFound = -32601;
 
-    private const int MethodNotSupported = -32004, BitcoinWarmingUp = -28, TooManyRequests = 429;
+    private const int MethodNotSupported = -32004,
+        BitcoinWarmingUp = -28,
+        TooManyRequests = 429;
 
     // Taken before redaction, which hides every word that is also in the node's address.
     private readonly string _letters;
@@ -34,21 +36,51 @@ internal sealed class RpcError
     /// <summary>True where the node or its gateway doesn't offer the method.</summary>
     public bool ForbidsMethod =>
         Code is MethodNotFound or MethodNotSupported
-        || (Says("method") && !Says("revert") && Says(
-            "not found", "not exist", "not available", "not supported", "unsupported", "not allowed", "not whitelisted",
-            "not enabled", "disabled", "forbidden", "blocked", "restricted"));
+        || (
+            Says("method")
+            && !Says("revert")
+            && Says(
+                "not found",
+                "not exist",
+                "not available",
+                "not supported",
+                "unsupported",
+                "not allowed",
+                "not whitelisted",
+                "not enabled",
+                "disabled",
+                "forbidden",
+                "blocked",
+                "restricted"
+            )
+        );
 
     /// <summary>True where the node has pruned a block's state, or hasn't got it yet.</summary>
-    public bool LacksState => !Says("revert") && Says(
-        "missing trie node", "historical state", "state is not available", "no state available", "world state unavailable", "pruned",
-        "header not found", "unknown block", "block not found", "block out of range", "cannot query unfinalized", "no historical rpc");
+    public bool LacksState =>
+        !Says("revert")
+        && Says(
+            "missing trie node",
+            "historical state",
+            "state is not available",
+            "no state available",
+            "world state unavailable",
+            "pruned",
+            "header not found",
+            "unknown block",
+            "block not found",
+            "block out of range",
+            "cannot query unfinalized",
+            "no historical rpc"
+        );
 
     /// <summary>The error in an answer, if it has one. Gateways also write a bare text, or leave out the code.</summary>
     public static RpcError? Of(JsonElement? answer, NodeEndpoint endpoint)
     {
         var error = answer?.Member("error");
-        if (error is { ValueKind: JsonValueKind.String } text) return new(code: 0, text.Text(), data: null, endpoint);
-        if (error is not { ValueKind: JsonValueKind.Object } members) return null;
+        if (error is { ValueKind: JsonValueKind.String } text)
+            return new(code: 0, text.Text(), data: null, endpoint);
+        if (error is not { ValueKind: JsonValueKind.Object } members)
+            return null;
 
         var code = members.Member("code") is { ValueKind: JsonValueKind.Number } number && number.TryGetInt64(out var whole) ? whole : 0;
         var data = members.Member("data") is { ValueKind: JsonValueKind.Object } nested ? nested.Member("data") : members.Member("data");

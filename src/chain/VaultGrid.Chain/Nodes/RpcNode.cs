@@ -2,7 +2,9 @@ using System.Net;
 
 namespace VaultGrid.Chain;
 
-/// <summary>JSON-RPC with one node. Every call that the client makes may be repeated, sending too: the same bytes are the same transaction.</summary>
+/// <summary>
+/// JSON-RPC with one node. Every call that the client makes may be repeated, sending too: the same bytes are the same transaction.
+/// </summary>
 internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chain, HttpClient http, TimeProvider time)
 {
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(200);
@@ -75,8 +77,10 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
             catch (NodeException failure)
             {
                 (IsSilent, IsIdentified) = (true, false);
-                if (failure.IsDenial) throw Silence($"{failure.Message}: check its Url and its API key or credentials", isTransient: false);
-                if (!failure.IsTransient || attempt == retries) throw;
+                if (failure.IsDenial)
+                    throw Silence($"{failure.Message}: check its Url and its API key or credentials", isTransient: false);
+                if (!failure.IsTransient || attempt == retries)
+                    throw;
             }
 
             await Task.Delay(FirstPause * (1 << attempt) * (1 + Random.Shared.NextDouble()), time);
@@ -84,7 +88,15 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
     }
 
     private static byte[] Body(string method, JsonNode?[] parameters) =>
-        System.Text.Encoding.UTF8.GetBytes(new JsonObject { ["jsonrpc"] = "2.0", ["id"] = 1, ["method"] = method, ["params"] = new JsonArray(parameters) }.ToJsonString());
+        System.Text.Encoding.UTF8.GetBytes(
+            new JsonObject
+            {
+                ["jsonrpc"] = "2.0",
+                ["id"] = 1,
+                ["method"] = method,
+                ["params"] = new JsonArray(parameters),
+            }.ToJsonString()
+        );
 
     private async Task<JsonElement> PostAsync(string? path, string method, byte[] body, TimeSpan timeout)
     {
@@ -93,7 +105,8 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
         try
         {
             using var response = await http.SendAsync(request, patience.Token);
-            if (response.Headers.RetryAfter is { } after && (after.Delta ?? (after.Date - time.GetUtcNow())) is { } pause) _pace.Pause(pause);
+            if (response.Headers.RetryAfter is { } after && (after.Delta ?? (after.Date - time.GetUtcNow())) is { } pause)
+                _pace.Pause(pause);
             return ResultOf(method, response.StatusCode, ObjectOf(await response.Content.ReadAsByteArrayAsync(patience.Token)));
         }
         catch (OperationCanceledException)
@@ -105,7 +118,10 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
             // The exception's own message has the address in it.
             throw failure.HttpRequestError switch
             {
-                HttpRequestError.ConfigurationLimitExceeded => new NodeException(RefusalCode.ChainRefused, $"its answer has more than {http.MaxResponseContentBufferSize} bytes"),
+                HttpRequestError.ConfigurationLimitExceeded => new NodeException(
+                    RefusalCode.ChainRefused,
+                    $"its answer has more than {http.MaxResponseContentBufferSize} bytes"
+                ),
                 HttpRequestError.NameResolutionError => Silence("its host name isn't known", isTransient: true),
                 HttpRequestError.SecureConnectionError => Silence("TLS failed: check its certificate", isTransient: false),
                 HttpRequestError.ConnectionError => Silence("it takes no connection", isTransient: true),
@@ -117,10 +133,14 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
     private JsonElement ResultOf(string method, HttpStatusCode status, JsonElement? answer)
     {
         var error = RpcError.Of(answer, _endpoint);
-        if (status is HttpStatusCode.TooManyRequests) throw Silence("HTTP 429, too many calls: set its RequestsPerSecond", isTransient: true);
-        if (error is { IsBusy: true }) throw Silence(error.Message, isTransient: true);
-        if (error is { ForbidsMethod: true } && status <= HttpStatusCode.NotImplemented) throw Forbidden(method, error.Message, error);
-        if (status is HttpStatusCode.Unauthorized) throw Silence("HTTP 401: check its API key or credentials", isTransient: false);
+        if (status is HttpStatusCode.TooManyRequests)
+            throw Silence("HTTP 429, too many calls: set its RequestsPerSecond", isTransient: true);
+        if (error is { IsBusy: true })
+            throw Silence(error.Message, isTransient: true);
+        if (error is { ForbidsMethod: true } && status <= HttpStatusCode.NotImplemented)
+            throw Forbidden(method, error.Message, error);
+        if (status is HttpStatusCode.Unauthorized)
+            throw Silence("HTTP 401: check its API key or credentials", isTransient: false);
         if (IsDenial(status, error))
         {
             var words = error is null ? $"HTTP {(int)status}" : $"HTTP {(int)status}, {error.Message}";
@@ -130,19 +150,21 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
         // Bitcoin nodes send their errors with 404 and 500. Higher statuses are a gateway's, which doesn't know what the node did.
         if (error is not null && status <= HttpStatusCode.InternalServerError)
             throw new NodeException(RefusalCode.ChainRefused, error.Message, error);
-        if (status == HttpStatusCode.OK && answer is { } whole && whole.TryGetProperty("result", out var result)) return result;
+        if (status == HttpStatusCode.OK && answer is { } whole && whole.TryGetProperty("result", out var result))
+            return result;
 
         var isTransient = status is HttpStatusCode.RequestTimeout or >= HttpStatusCode.InternalServerError;
         throw Silence($"HTTP {(int)status} without an answer in JSON-RPC", isTransient);
     }
 
-    private static bool IsDenial(HttpStatusCode status, RpcError? error) => status switch
-    {
-        HttpStatusCode.PaymentRequired or HttpStatusCode.Forbidden => true,
-        HttpStatusCode.MethodNotAllowed or HttpStatusCode.NotImplemented => true,
-        HttpStatusCode.RequestTimeout => false,
-        _ => error is null && status is >= HttpStatusCode.BadRequest and < HttpStatusCode.InternalServerError,
-    };
+    private static bool IsDenial(HttpStatusCode status, RpcError? error) =>
+        status switch
+        {
+            HttpStatusCode.PaymentRequired or HttpStatusCode.Forbidden => true,
+            HttpStatusCode.MethodNotAllowed or HttpStatusCode.NotImplemented => true,
+            HttpStatusCode.RequestTimeout => false,
+            _ => error is null && status is >= HttpStatusCode.BadRequest and < HttpStatusCode.InternalServerError,
+        };
 
     private static NodeException Forbidden(string method, string words, RpcError? error) =>
         new(RefusalCode.ChainRefused, $"it doesn't allow {method} ({words})", error) { IsForbidden = true };
@@ -159,5 +181,6 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
         }
     }
 
-    private static NodeException Silence(string why, bool isTransient) => new(RefusalCode.ChainUnavailable, why) { IsTransient = isTransient };
+    private static NodeException Silence(string why, bool isTransient) =>
+        new(RefusalCode.ChainUnavailable, why) { IsTransient = isTransient };
 }

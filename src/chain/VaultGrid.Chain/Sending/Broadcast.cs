@@ -3,12 +3,22 @@ namespace VaultGrid.Chain;
 /// <summary>Hands a transaction to all nodes. One node's acceptance counts; a refusal takes a quorum.</summary>
 internal static class Broadcast
 {
-    public static async Task<SendAnswer> SendAsync(NodeSet nodes, string method, string hex, string id, Func<RpcError, SendVerdict> classify, CancellationToken cancellationToken)
+    public static async Task<SendAnswer> SendAsync(
+        NodeSet nodes,
+        string method,
+        string hex,
+        string id,
+        Func<RpcError, SendVerdict> classify,
+        CancellationToken cancellationToken
+    )
     {
         var poll = await nodes.PollAsync(OfferAsync, (heard, _) => heard.Values.Any(answer => answer.IsAccepted), cancellationToken);
         return poll.Values.FirstOrDefault(answer => answer.IsAccepted)
             ?? poll.Agreed(answer => answer.Verdict)?.Value
-            ?? new SendAnswer(SendVerdict.Unknown, string.Join("; ", poll.Values.Select(answer => answer.Detail).Prepend(poll.Failure(answer => answer.Verdict).Detail)));
+            ?? new SendAnswer(
+                SendVerdict.Unknown,
+                string.Join("; ", poll.Values.Select(answer => answer.Detail).Prepend(poll.Failure(answer => answer.Verdict).Detail))
+            );
 
         async Task<SendAnswer> OfferAsync(RpcNode node)
         {

@@ -1,7 +1,10 @@
 namespace VaultGrid.Chain;
 
 /// <summary>What the nodes said to a signed transaction.</summary>
-/// <remarks>No verdict proves that it will never be mined: whoever has seen it can send it again, until its nonce or one of its inputs is spent in a final block.</remarks>
+/// <remarks>
+/// No verdict proves that it will never be mined: whoever has seen it can send it again, until its nonce or one of its inputs is spent in a
+/// final block.
+/// </remarks>
 /// <param name="Verdict">What to decide by.</param>
 /// <param name="Detail">The nodes' words, for people.</param>
 public sealed record SendAnswer(SendVerdict Verdict, string Detail)

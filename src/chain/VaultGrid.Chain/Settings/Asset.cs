@@ -8,7 +8,9 @@ public sealed record Asset(string Symbol, int Decimals, EthereumAddress? Contrac
 {
     internal const int MostDecimals = 77;
 
-    /// <summary>Reads an amount such as <c>1.5</c> into smallest units. Nothing is rounded, and a comma is refused: it has two meanings.</summary>
+    /// <summary>
+    /// Reads an amount such as <c>1.5</c> into smallest units. Nothing is rounded, and a comma is refused: it has two meanings.
+    /// </summary>
     public Outcome<UInt256> ParseAmount(string? text) => WrittenAmount.Read(text, Decimals, Symbol);
 
     /// <summary>An amount in smallest units as people write it, without the symbol: <c>1.5</c>.</summary>

@@ -32,7 +32,8 @@ public sealed class ChainSettings
     public string? Coin { get; set; }
 
     /// <summary>The tokens of an EVM chain by their symbols.</summary>
-    public IDictionary<string, TokenSettings> Tokens { get; set; } = new Dictionary<string, TokenSettings>(StringComparer.OrdinalIgnoreCase);
+    public IDictionary<string, TokenSettings> Tokens { get; set; } =
+        new Dictionary<string, TokenSettings>(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The highest price that nodes can talk the client into: gwei for a unit of gas, or satoshi for a virtual byte.</summary>
     public decimal MaxFeeRate { get; set; } = 500;
@@ -63,7 +64,9 @@ public sealed class ChainSettings
     /// <summary>Bitcoin: how many receiving addresses of an account are watched, and as many for change.</summary>
     public int Addresses { get; set; } = 1000;
 
-    /// <summary>Bitcoin: a time before the first payment to any account. A node searches the blocks from then on when it first hears of an account.</summary>
+    /// <summary>
+    /// Bitcoin: a time before the first payment to any account. A node searches the blocks from then on when it first hears of an account.
+    /// </summary>
     /// <value>The chain's beginning.</value>
     public DateTimeOffset? ScanFrom { get; set; }
 
@@ -74,7 +77,8 @@ public sealed class ChainSettings
     internal Asset CoinAsset => IsBitcoin ? new(Coin ?? "BTC", 8) : new(Coin ?? EthereumChain.Known(ChainId ?? 0)?.Coin ?? "ETH", 18);
 
     /// <summary>An EVM chain with these nodes and all defaults.</summary>
-    public static ChainSettings Evm(ulong chainId, params IEnumerable<Uri> nodes) => new() { ChainId = chainId, Nodes = [.. nodes.Select(url => new NodeSettings { Url = url })] };
+    public static ChainSettings Evm(ulong chainId, params IEnumerable<Uri> nodes) =>
+        new() { ChainId = chainId, Nodes = [.. nodes.Select(url => new NodeSettings { Url = url })] };
 
     /// <summary>The coin, then the tokens.</summary>
     public IReadOnlyList<Asset> Assets() => [CoinAsset, .. Tokens.Select(token => AssetOf(token.Key, token.Value))];
@@ -82,14 +86,17 @@ public sealed class ChainSettings
     /// <summary>The asset with a symbol, in any case; the coin for null. <c>chain.unknown</c> where there is none.</summary>
     public Outcome<Asset> AssetOf(string? symbol) =>
         Assets().FirstOrDefault(asset => symbol is null || IsCalled(asset, symbol)) is { } found
-        ? found
-        : new Refusal(RefusalCode.ChainUnknown, $"the chain's settings have no such asset, only {string.Join(", ", Assets().Select(asset => asset.Symbol))}");
+            ? found
+            : new Refusal(
+                RefusalCode.ChainUnknown,
+                $"the chain's settings have no such asset, only {string.Join(", ", Assets().Select(asset => asset.Symbol))}"
+            );
 
     /// <summary>The first thing that is wrong with these settings, or null.</summary>
     public Refusal? Fault() =>
         NodeFaults().Concat(NumberFaults()).Concat(ContractFaults()).Concat(SymbolFaults()).FirstOrDefault() is { } fault
-        ? new Refusal(RefusalCode.InputMalformed, fault)
-        : null;
+            ? new Refusal(RefusalCode.InputMalformed, fault)
+            : null;
 
     private static Asset AssetOf(string symbol, TokenSettings token) =>
         new(PastedText.Trim(symbol), token.Decimals.GetValueOrDefault(), WrittenAddress.ReadEthereum(token.Address).Value);
@@ -98,44 +105,65 @@ public sealed class ChainSettings
 
     private IEnumerable<string> NodeFaults()
     {
-        if (ChainId is null == Network is null) yield return "a chain has either a ChainId (EVM) or a Network (Bitcoin)";
-        if (Network is { } network && !Enum.IsDefined(network)) yield return "Network is Mainnet, Testnet or Regtest";
-        if (Nodes.Count is 0 or > MostNodes) yield return $"a chain has 1 to {MostNodes} Nodes";
-        if (Nodes.Any(node => node is null)) yield return "each of the Nodes is an object with a Url";
+        if (ChainId is null == Network is null)
+            yield return "a chain has either a ChainId (EVM) or a Network (Bitcoin)";
+        if (Network is { } network && !Enum.IsDefined(network))
+            yield return "Network is Mainnet, Testnet or Regtest";
+        if (Nodes.Count is 0 or > MostNodes)
+            yield return $"a chain has 1 to {MostNodes} Nodes";
+        if (Nodes.Any(node => node is null))
+            yield return "each of the Nodes is an object with a Url";
         foreach (var (index, node) in Nodes.Index())
         {
-            if (node.Url is not { IsAbsoluteUri: true, Scheme: "http" or "https" }) yield return $"the Url of node {index + 1} must begin with http:// or https://";
-            if (Nodes.Take(index).Any(other => other.Url == node.Url)) yield return $"node {index + 1} has the Url of an earlier one, which would count twice";
-            if (node.RequestsPerSecond < 1) yield return $"RequestsPerSecond of node {index + 1} is at least 1";
+            if (node.Url is not { IsAbsoluteUri: true, Scheme: "http" or "https" })
+                yield return $"the Url of node {index + 1} must begin with http:// or https://";
+            if (Nodes.Take(index).Any(other => other.Url == node.Url))
+                yield return $"node {index + 1} has the Url of an earlier one, which would count twice";
+            if (node.RequestsPerSecond < 1)
+                yield return $"RequestsPerSecond of node {index + 1} is at least 1";
         }
 
-        if (Quorum < 1 || Quorum > Nodes.Count) yield return $"Quorum is 1 to {Nodes.Count}, the number of nodes";
+        if (Quorum < 1 || Quorum > Nodes.Count)
+            yield return $"Quorum is 1 to {Nodes.Count}, the number of nodes";
     }
 
     private IEnumerable<string> NumberFaults()
     {
-        if (ChainId is 0 or > EthereumChain.MaxNumber) yield return $"ChainId is 1 to {EthereumChain.MaxNumber}";
-        if (Confirmations < 1) yield return "Confirmations is at least 1";
-        if (MaxFeeRate is <= 0 or > 1_000_000) yield return "MaxFeeRate is above 0 and at most 1000000, in gwei or sat/vB";
-        if (FallbackFeeRate <= 0 || FallbackFeeRate > MaxFeeRate) yield return "FallbackFeeRate is above 0 and at most MaxFeeRate";
-        if (Timeout.TotalHours is <= 0 or > 1) yield return "Timeout is a time of at most an hour, such as 00:00:15";
-        if (PollInterval.TotalHours is <= 0 or > 1) yield return "PollInterval is a time of at most an hour, such as 00:00:02";
-        if (Retries is < 0 or > 5) yield return "Retries is 0 to 5";
-        if (MaxLag < 0) yield return "MaxLag is at least 0";
-        if (LogRange < 1) yield return "LogRange is at least 1";
-        if (Addresses is < 1 or > 100_000) yield return "Addresses is 1 to 100000";
+        if (ChainId is 0 or > EthereumChain.MaxNumber)
+            yield return $"ChainId is 1 to {EthereumChain.MaxNumber}";
+        if (Confirmations < 1)
+            yield return "Confirmations is at least 1";
+        if (MaxFeeRate is <= 0 or > 1_000_000)
+            yield return "MaxFeeRate is above 0 and at most 1000000, in gwei or sat/vB";
+        if (FallbackFeeRate <= 0 || FallbackFeeRate > MaxFeeRate)
+            yield return "FallbackFeeRate is above 0 and at most MaxFeeRate";
+        if (Timeout.TotalHours is <= 0 or > 1)
+            yield return "Timeout is a time of at most an hour, such as 00:00:15";
+        if (PollInterval.TotalHours is <= 0 or > 1)
+            yield return "PollInterval is a time of at most an hour, such as 00:00:02";
+        if (Retries is < 0 or > 5)
+            yield return "Retries is 0 to 5";
+        if (MaxLag < 0)
+            yield return "MaxLag is at least 0";
+        if (LogRange < 1)
+            yield return "LogRange is at least 1";
+        if (Addresses is < 1 or > 100_000)
+            yield return "Addresses is 1 to 100000";
     }
 
     private IEnumerable<string> ContractFaults()
     {
         if (DataFeeOracle is not null && WrittenAddress.ReadEthereum(DataFeeOracle).Refusal is { } oracle)
             yield return $"DataFeeOracle: {oracle.Detail}";
-        if (IsBitcoin && Tokens.Count > 0) yield return "Bitcoin has no Tokens";
+        if (IsBitcoin && Tokens.Count > 0)
+            yield return "Bitcoin has no Tokens";
         foreach (var (key, token) in Tokens)
         {
             var symbol = PastedText.Trim(key);
-            if (symbol.Length == 0) yield return "a token's symbol is empty";
-            if (Model.Json.PlainText.FirstUnseen(symbol) is { } unseen) yield return $"in a token's symbol, {unseen}, which nobody sees";
+            if (symbol.Length == 0)
+                yield return "a token's symbol is empty";
+            if (Model.Json.PlainText.FirstUnseen(symbol) is { } unseen)
+                yield return $"in a token's symbol, {unseen}, which nobody sees";
             if (WrittenAddress.ReadEthereum(token?.Address).Refusal is { } address)
                 yield return $"the Address of {symbol}: {address.Detail}";
             if (token?.Decimals is not (>= 0 and <= Asset.MostDecimals))

@@ -3,14 +3,15 @@ using System.Collections.Concurrent;
 namespace VaultGrid.Dpk;
 
 /// <summary>
-/// Gets an account's calls into blocks, many at a time. It keeps nothing on disk: the contract lets no call count twice, so after a crash one reads the chain
-/// and goes on, and outbids what was left waiting.
+/// Gets an account's calls into blocks, many at a time. It keeps nothing on disk: the contract lets no call count twice, so after a crash
+/// one reads the chain and goes on, and outbids what was left waiting.
 /// </summary>
 internal sealed class TransactionSender(EvmChain chain, ISigningAccount account) : IDisposable
 {
     private const int Bids = 4;
 
-    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(10), LongestPause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(10),
+        LongestPause = TimeSpan.FromSeconds(2);
 
     private readonly SemaphoreSlim _turn = new(1);
     private readonly ConcurrentDictionary<ulong, Done> _underWay = new();
@@ -19,22 +20,30 @@ internal sealed class TransactionSender(EvmChain chain, ISigningAccount account)
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(45);
 
     public Task<Outcome<Done>> SendAsync(EvmCall call, CancellationToken cancellationToken) =>
-        SendAsync(nonce => chain.PrepareAsync(call with { From = account.Address }, nonce, cancellationToken: cancellationToken), cancellationToken);
+        SendAsync(
+            nonce => chain.PrepareAsync(call with { From = account.Address }, nonce, cancellationToken: cancellationToken),
+            cancellationToken
+        );
 
     public async Task<Outcome<Done>> SendAsync(Func<ulong, Task<Outcome<PreparedTransaction>>> prepare, CancellationToken cancellationToken)
     {
         List<Hash256> versions = [];
-        if (!(await BeginAsync(prepare, versions, cancellationToken)).Is(out var transaction, out var refusal)) return refusal;
+        if (!(await BeginAsync(prepare, versions, cancellationToken)).Is(out var transaction, out var refusal))
+            return refusal;
         var nonce = transaction.Nonce;
         try
         {
             for (var bid = 1; !await IsMinedAsync(nonce, cancellationToken); bid++)
             {
-                if (bid == Bids) return new Refusal(RefusalCode.ChainUnavailable, $"transaction {versions[^1]} is still in no block; try again later");
+                if (bid == Bids)
+                    return new Refusal(RefusalCode.ChainUnavailable, $"transaction {versions[^1]} is still in no block; try again later");
 
                 // Where the higher fee is refused, the last one still stands.
-                if ((await chain.SpeedUpAsync(transaction, cancellationToken: cancellationToken)).Is(out var faster, out _)
-                    && await OfferAsync(faster, versions, cancellationToken) is null) transaction = faster;
+                if (
+                    (await chain.SpeedUpAsync(transaction, cancellationToken: cancellationToken)).Is(out var faster, out _)
+                    && await OfferAsync(faster, versions, cancellationToken) is null
+                )
+                    transaction = faster;
             }
 
             return await ResultAsync(versions, cancellationToken);
@@ -49,17 +58,24 @@ internal sealed class TransactionSender(EvmChain chain, ISigningAccount account)
 
     // One at a time until it is sent, so that a refusal leaves no gap among the nonces.
     private async Task<Outcome<EthereumTransaction>> BeginAsync(
-        Func<ulong, Task<Outcome<PreparedTransaction>>> prepare, List<Hash256> versions, CancellationToken cancellationToken)
+        Func<ulong, Task<Outcome<PreparedTransaction>>> prepare,
+        List<Hash256> versions,
+        CancellationToken cancellationToken
+    )
     {
         await _turn.WaitAsync(cancellationToken);
         try
         {
             // Before the chain is asked: what is mined in between would be in neither.
             var taken = _underWay.Keys;
-            if (!(await chain.NonceAsync(account.Address, cancellationToken: cancellationToken)).Is(out var nonce, out var refusal)) return refusal;
-            while (taken.Contains(nonce)) nonce++;
-            if (!(await prepare(nonce)).Is(out var prepared, out refusal)) return refusal;
-            if (await OfferAsync(prepared.Transaction, versions, cancellationToken) is { } refused) return refused;
+            if (!(await chain.NonceAsync(account.Address, cancellationToken: cancellationToken)).Is(out var nonce, out var refusal))
+                return refusal;
+            while (taken.Contains(nonce))
+                nonce++;
+            if (!(await prepare(nonce)).Is(out var prepared, out refusal))
+                return refusal;
+            if (await OfferAsync(prepared.Transaction, versions, cancellationToken) is { } refused)
+                return refused;
             _underWay[nonce] = default;
             return prepared.Transaction;
         }
@@ -71,8 +87,12 @@ internal sealed class TransactionSender(EvmChain chain, ISigningAccount account)
 
     private async Task<Refusal?> OfferAsync(EthereumTransaction transaction, List<Hash256> versions, CancellationToken cancellationToken)
     {
-        if (!(await account.SignAsync(transaction, cancellationToken)).Then(signature => EthereumTransaction.DecodeSigned(transaction.EncodeSigned(signature)))
-            .Is(out var signed, out var refusal)) return refusal;
+        if (
+            !(await account.SignAsync(transaction, cancellationToken))
+                .Then(signature => EthereumTransaction.DecodeSigned(transaction.EncodeSigned(signature)))
+                .Is(out var signed, out var refusal)
+        )
+            return refusal;
         versions.Add(signed.Hash);
         var answer = await chain.SendAsync(signed, cancellationToken);
         return answer.Verdict switch
@@ -85,9 +105,14 @@ internal sealed class TransactionSender(EvmChain chain, ISigningAccount account)
 
     private async Task<bool> IsMinedAsync(ulong nonce, CancellationToken cancellationToken)
     {
-        for (TimeSpan waited = default, pause = FirstPause; waited < Patience; waited += pause, pause = pause < LongestPause / 2 ? pause * 2 : LongestPause)
+        for (
+            TimeSpan waited = default, pause = FirstPause;
+            waited < Patience;
+            waited += pause, pause = pause < LongestPause / 2 ? pause * 2 : LongestPause
+        )
         {
-            if ((await chain.NonceAsync(account.Address, cancellationToken: cancellationToken)).Is(out var mined, out _) && mined > nonce) return true;
+            if ((await chain.NonceAsync(account.Address, cancellationToken: cancellationToken)).Is(out var mined, out _) && mined > nonce)
+                return true;
             await Task.Delay(pause, cancellationToken);
         }
 
@@ -101,13 +126,19 @@ internal sealed class TransactionSender(EvmChain chain, ISigningAccount account)
         {
             foreach (var version in versions)
             {
-                if (!(await chain.StatusAsync(version, cancellationToken)).Is(out var status, out _) || status.Receipt is not { } receipt) continue;
-                return receipt.Succeeded ? default(Done) : new Refusal(RefusalCode.ChainReverted, $"transaction {version} failed in block {receipt.BlockNumber}");
+                if (!(await chain.StatusAsync(version, cancellationToken)).Is(out var status, out _) || status.Receipt is not { } receipt)
+                    continue;
+                return receipt.Succeeded
+                    ? default(Done)
+                    : new Refusal(RefusalCode.ChainReverted, $"transaction {version} failed in block {receipt.BlockNumber}");
             }
 
             await Task.Delay(pause, cancellationToken);
         }
 
-        return new Refusal(RefusalCode.ChainUnavailable, $"another transaction of {account.Address} took the place of {versions[^1]}; try again");
+        return new Refusal(
+            RefusalCode.ChainUnavailable,
+            $"another transaction of {account.Address} took the place of {versions[^1]}; try again"
+        );
     }
 }

@@ -4,7 +4,8 @@ namespace VaultGrid.Dpk;
 internal sealed class Initiator : IDisposable
 {
     private readonly DpkNetwork _network;
-    private readonly DeviceId _self, _peer;
+    private readonly DeviceId _self,
+        _peer;
     private readonly DeviceKeys _keys;
     private readonly DevicePublicKey _peerKey;
     private readonly Once<SecretBytes> _n1;
@@ -27,20 +28,30 @@ internal sealed class Initiator : IDisposable
     {
         // 2. B → A: {N₁, N₂, B}A
         using var n1 = _n1.Take();
-        if (!Hpke.Open(_keys.Agreement, _network.Statement(Transcript.ChallengeTag), challenge).Is(out var opened, out _)) return Transcript.Broken("the answer was not sealed to this device");
+        if (!Hpke.Open(_keys.Agreement, _network.Statement(Transcript.ChallengeTag), challenge).Is(out var opened, out _))
+            return Transcript.Broken("the answer was not sealed to this device");
         using var plaintext = opened;
         var reader = new WireReader(plaintext.PublicPart(2 * Secrets.Length));
         var responder = DeviceId.Read(ref reader);
-        if (!reader.AtEnd || !plaintext.BeginsWith(n1)) return Transcript.Broken("the answer is not of this handshake");
+        if (!reader.AtEnd || !plaintext.BeginsWith(n1))
+            return Transcript.Broken("the answer is not of this handshake");
 
         // Lowe's correction. Without it, a peer that passed our hello on to somebody else would have us decrypt that one's nonce.
-        if (responder != _peer) return Transcript.Broken($"{responder} answered instead of {_peer}, which has passed our message on");
+        if (responder != _peer)
+            return Transcript.Broken($"{responder} answered instead of {_peer}, which has passed our message on");
 
         // 3. A → B: {N₂, Ks}B, signed
         using var n2 = plaintext.Slice(Secrets.Length, Secrets.Length);
         using var ks = SecretBytes.Random(Secrets.Length);
         using var content = Secrets.Join([n2, ks]);
-        var transcript = new Transcript(_network, _self, _peer, Hello, challenge, Hpke.Seal(_peerKey.Agreement, _network.Statement(Transcript.EnvelopeTag), content));
+        var transcript = new Transcript(
+            _network,
+            _self,
+            _peer,
+            Hello,
+            challenge,
+            Hpke.Seal(_peerKey.Agreement, _network.Statement(Transcript.EnvelopeTag), content)
+        );
         byte[] envelope = [.. transcript.Envelope, .. _keys.Signing.Sign(transcript.Statement)];
         var (key, confirmation) = transcript.Finish(n1, content, isInitiator: true, now);
         return (envelope, key, confirmation);

@@ -29,10 +29,12 @@ public sealed class PreSharedKey : IDisposable
     public DateTimeOffset Expires { get; }
 
     /// <summary>Master key (16) and salt (14) of SRTP for one direction: the two must never share a key stream.</summary>
-    public SecretBytes SrtpMaster(bool sending) => Key.Derive(sending == _isInitiator ? "dpk-srtp-initiator" : "dpk-srtp-responder", [], SrtpLength);
+    public SecretBytes SrtpMaster(bool sending) =>
+        Key.Derive(sending == _isInitiator ? "dpk-srtp-initiator" : "dpk-srtp-responder", [], SrtpLength);
 
     /// <summary>Speaks TLS-PSK as the client, over a connection that is taken over.</summary>
-    public Task<TlsPskStream> ConnectAsync(Stream transport, CancellationToken cancellationToken = default) => TlsPskStream.ConnectAsync(transport, Identity, Key, cancellationToken);
+    public Task<TlsPskStream> ConnectAsync(Stream transport, CancellationToken cancellationToken = default) =>
+        TlsPskStream.ConnectAsync(transport, Identity, Key, cancellationToken);
 
     /// <inheritdoc/>
     public void Dispose() => Key.Dispose();

@@ -18,7 +18,9 @@ internal sealed class OpenedHello(byte[] message, DeviceId caller, Hash256 keyHa
         using var plaintext = opened;
         var reader = new WireReader(plaintext.PublicPart(Secrets.Length));
         var (hash, id) = (reader.Hash(), DeviceId.Read(ref reader));
-        return reader.End("the hello", out var refusal, RefusalCode.DpkHandshake) ? new OpenedHello(message, id, hash, plaintext.Slice(0, Secrets.Length)) : refusal;
+        return reader.End("the hello", out var refusal, RefusalCode.DpkHandshake)
+            ? new OpenedHello(message, id, hash, plaintext.Slice(0, Secrets.Length))
+            : refusal;
     }
 
     public void Dispose() => n1.Dispose();
@@ -52,11 +54,17 @@ internal sealed class Responder : IDisposable
     {
         // 3. A → B: {N₂, Ks}B, signed
         using var n2 = _n2.Take();
-        if (envelope.Length <= Transcript.EnvelopeLength) return Transcript.Broken("the envelope is too short");
+        if (envelope.Length <= Transcript.EnvelopeLength)
+            return Transcript.Broken("the envelope is too short");
         var transcript = new Transcript(_network, _hello.Caller, _self, _hello.Message, Challenge, envelope[..Transcript.EnvelopeLength]);
-        if (!_callerKey.Signing.Verify(transcript.Statement, envelope.AsSpan(Transcript.EnvelopeLength))) return Transcript.Broken($"{_hello.Caller} did not sign this handshake");
-        if (!Hpke.Open(_keys.Agreement, _network.Statement(Transcript.EnvelopeTag), transcript.Envelope).Is(out var content, out _)) return Transcript.Broken("the envelope was not sealed to this device");
-        using (content) return content.BeginsWith(n2) ? transcript.Finish(_hello.N1, content, isInitiator: false, now) : Transcript.Broken("the envelope is not of this handshake");
+        if (!_callerKey.Signing.Verify(transcript.Statement, envelope.AsSpan(Transcript.EnvelopeLength)))
+            return Transcript.Broken($"{_hello.Caller} did not sign this handshake");
+        if (!Hpke.Open(_keys.Agreement, _network.Statement(Transcript.EnvelopeTag), transcript.Envelope).Is(out var content, out _))
+            return Transcript.Broken("the envelope was not sealed to this device");
+        using (content)
+            return content.BeginsWith(n2)
+                ? transcript.Finish(_hello.N1, content, isInitiator: false, now)
+                : Transcript.Broken("the envelope is not of this handshake");
     }
 
     public void Dispose() => _n2.Dispose();

@@ -5,11 +5,17 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Dpk;
 
-/// <summary>Looks for a challenge in a domain's TXT record, or in a file on every one of its addresses. What a server sent is never repeated to the caller.</summary>
+/// <summary>
+/// Looks for a challenge in a domain's TXT record, or in a file on every one of its addresses. What a server sent is never repeated to the
+/// caller.
+/// </summary>
 internal sealed class ControlCheck(ControlOptions options)
 {
-    private const string RecordPrefix = "_vaultgrid-dpk.", FilePath = "/.well-known/vaultgrid-dpk";
-    private const int FileLimit = 4096, HeaderKilobytes = 8, AddressLimit = 16;
+    private const string RecordPrefix = "_vaultgrid-dpk.",
+        FilePath = "/.well-known/vaultgrid-dpk";
+    private const int FileLimit = 4096,
+        HeaderKilobytes = 8,
+        AddressLimit = 16;
 
     private readonly Lazy<LookupClient> _dns = new(() =>
     {
@@ -26,7 +32,8 @@ internal sealed class ControlCheck(ControlOptions options)
         var ofRecord = "";
         if (RecordOf(id) is { } record)
         {
-            if (await WithinLimitAsync(limit => RecordFaultAsync(record, challenges, limit), cancellationToken) is not { } fault) return null;
+            if (await WithinLimitAsync(limit => RecordFaultAsync(record, challenges, limit), cancellationToken) is not { } fault)
+                return null;
             ofRecord = $"TXT {record}: {fault}; ";
         }
 
@@ -35,7 +42,8 @@ internal sealed class ControlCheck(ControlOptions options)
             : null;
     }
 
-    private static string? RecordOf(DeviceId id) => id.Kind == DeviceIdKind.Domain && RecordPrefix + id is { Length: <= DeviceId.Limit } name ? name : null;
+    private static string? RecordOf(DeviceId id) =>
+        id.Kind == DeviceIdKind.Domain && RecordPrefix + id is { Length: <= DeviceId.Limit } name ? name : null;
 
     private Uri FileOf(DeviceId id) => new UriBuilder(Uri.UriSchemeHttp, id.ToString(), options.Port, FilePath).Uri;
 
@@ -47,15 +55,19 @@ internal sealed class ControlCheck(ControlOptions options)
         {
             return await fault(limit.Token);
         }
-        catch (Exception failure) when (failure is DnsResponseException or DnsResponseParseException or HttpRequestException or OperationCanceledException)
+        catch (Exception failure)
+            when (failure is DnsResponseException or DnsResponseParseException or HttpRequestException or OperationCanceledException)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            return limit.IsCancellationRequested ? "no answer in time" : failure switch
-            {
-                HttpRequestException { HttpRequestError: HttpRequestError.ConfigurationLimitExceeded } => $"the answer is larger than {FileLimit} bytes",
-                HttpRequestException => "no web server answers",
-                _ => "the resolver fails",
-            };
+            return limit.IsCancellationRequested
+                ? "no answer in time"
+                : failure switch
+                {
+                    HttpRequestException { HttpRequestError: HttpRequestError.ConfigurationLimitExceeded } =>
+                        $"the answer is larger than {FileLimit} bytes",
+                    HttpRequestException => "no web server answers",
+                    _ => "the resolver fails",
+                };
         }
     }
 
@@ -68,18 +80,41 @@ internal sealed class ControlCheck(ControlOptions options)
     }
 
     private async Task<string?> RecordFaultAsync(string name, string[] challenges, CancellationToken cancellationToken) =>
-        (await ResolveAsync<TxtRecord>(name, QueryType.TXT, cancellationToken)).Any(record => challenges.Contains(string.Concat(record.Text))) ? null : "the challenge is not there";
+        (await ResolveAsync<TxtRecord>(name, QueryType.TXT, cancellationToken)).Any(record =>
+            challenges.Contains(string.Concat(record.Text))
+        )
+            ? null
+            : "the challenge is not there";
 
     private async Task<string?> FileFaultAsync(DeviceId id, string[] challenges, CancellationToken cancellationToken)
     {
         var name = id.ToString();
-        IPAddress[] addresses = id.Kind == DeviceIdKind.Address
-            ? [IPAddress.Parse(name)]
-            : [.. (await Task.WhenAll(ResolveAsync<AddressRecord>(name, QueryType.A, cancellationToken), ResolveAsync<AddressRecord>(name, QueryType.AAAA, cancellationToken)))
-                .SelectMany(records => records).Select(record => record.Address).Distinct()];
-        if (addresses.Length is 0 or > AddressLimit) return addresses.Length == 0 ? "the name has no address" : $"the name has more than {AddressLimit} addresses";
-        if (!addresses.All(address => PublicAddresses.Contains(address) || options.PrivateNetworks.Any(network => network.Contains(address)))) return "an address is not public";
-        return (await Task.WhenAll(addresses.Select(address => FileFaultAsync(FileOf(id), address, challenges, cancellationToken)))).FirstOrDefault(fault => fault is not null);
+        IPAddress[] addresses =
+            id.Kind == DeviceIdKind.Address
+                ? [IPAddress.Parse(name)]
+                :
+                [
+                    .. (
+                        await Task.WhenAll(
+                            ResolveAsync<AddressRecord>(name, QueryType.A, cancellationToken),
+                            ResolveAsync<AddressRecord>(name, QueryType.AAAA, cancellationToken)
+                        )
+                    )
+                        .SelectMany(records => records)
+                        .Select(record => record.Address)
+                        .Distinct(),
+                ];
+        if (addresses.Length is 0 or > AddressLimit)
+            return addresses.Length == 0 ? "the name has no address" : $"the name has more than {AddressLimit} addresses";
+        if (
+            !addresses.All(address =>
+                PublicAddresses.Contains(address) || options.PrivateNetworks.Any(network => network.Contains(address))
+            )
+        )
+            return "an address is not public";
+        return (
+            await Task.WhenAll(addresses.Select(address => FileFaultAsync(FileOf(id), address, challenges, cancellationToken)))
+        ).FirstOrDefault(fault => fault is not null);
     }
 
     private static async Task<string?> FileFaultAsync(Uri file, IPAddress address, string[] challenges, CancellationToken cancellationToken)
@@ -94,8 +129,13 @@ internal sealed class ControlCheck(ControlOptions options)
         };
         using var http = new HttpClient(handler) { MaxResponseContentBufferSize = FileLimit };
         using var response = await http.GetAsync(file, cancellationToken);
-        if (response.StatusCode != HttpStatusCode.OK) return (int)response.StatusCode / 100 == 3 ? $"{address} redirects, which is not followed" : $"{address} answers {(int)response.StatusCode}";
-        var lines = SavedText.Read(await response.Content.ReadAsByteArrayAsync(cancellationToken)).Split('\n', StringSplitOptions.TrimEntries);
+        if (response.StatusCode != HttpStatusCode.OK)
+            return (int)response.StatusCode / 100 == 3
+                ? $"{address} redirects, which is not followed"
+                : $"{address} answers {(int)response.StatusCode}";
+        var lines = SavedText
+            .Read(await response.Content.ReadAsByteArrayAsync(cancellationToken))
+            .Split('\n', StringSplitOptions.TrimEntries);
         return lines.Intersect(challenges).Any() ? null : $"the challenge is not on {address}";
     }
 }

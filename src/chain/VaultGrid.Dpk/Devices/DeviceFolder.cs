@@ -46,9 +46,11 @@ internal sealed class DeviceFolder(string directory)
     public bool TryInstall(DpkNetwork network, DeviceId id, Hash256? certified)
     {
         using var held = Lock();
-        if (File.Exists(Identity)) return false;
+        if (File.Exists(Identity))
+            return false;
         AtomicFile.CreateDirectory(Tickets);
-        if (!File.Exists(Keys)) DrawKeys(Keys, certified);
+        if (!File.Exists(Keys))
+            DrawKeys(Keys, certified);
         KeyFile.ReadOrDraw(Wallet).Dispose();
         KeyFile.ReadOrDraw(Links).Dispose();
         AtomicFile.Write(Network, network.ToJson());

@@ -3,7 +3,10 @@ using VaultGrid.Ceremony.Files;
 
 namespace VaultGrid.Dpk;
 
-/// <summary>A secret in a file that its owner alone may read: version, secret, SHA-256 of both. Any bytes would pass for a key, so damage has to be looked for.</summary>
+/// <summary>
+/// A secret in a file that its owner alone may read: version, secret, SHA-256 of both. Any bytes would pass for a key, so damage has to be
+/// looked for.
+/// </summary>
 internal static class KeyFile
 {
     private const byte Version = 1;
@@ -31,7 +34,9 @@ internal static class KeyFile
         Span<byte> bytes = stackalloc byte[1 + length + Hash256.Length];
         try
         {
-            return RandomAccess.Read(file, bytes, 0) == bytes.Length && bytes[0] == Version
+            return
+                RandomAccess.Read(file, bytes, 0) == bytes.Length
+                && bytes[0] == Version
                 && CryptographicOperations.FixedTimeEquals(SHA256.HashData(bytes[..^Hash256.Length]), bytes[^Hash256.Length..])
                 ? SecretBytes.Take(bytes[1..^Hash256.Length])
                 : throw new IOException($"The key file {path} is damaged.");
@@ -45,7 +50,8 @@ internal static class KeyFile
     /// <summary>Reads a key of either curve, and draws it first where there is none.</summary>
     public static SecretBytes ReadOrDraw(string path)
     {
-        if (File.Exists(path)) return Read(path);
+        if (File.Exists(path))
+            return Read(path);
         AtomicFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
 
         // The order of P-256 is below that of secp256k1.

@@ -3,7 +3,10 @@ using VaultGrid.Ceremony.Files;
 
 namespace VaultGrid.Dpk;
 
-/// <summary>Redeemed tickets as empty files, in a folder for each hour of expiry: it holds across restarts and between processes, and old hours go as a whole.</summary>
+/// <summary>
+/// Redeemed tickets as empty files, in a folder for each hour of expiry: it holds across restarts and between processes, and old hours go
+/// as a whole.
+/// </summary>
 internal sealed class SpentTickets(string directory)
 {
     /// <summary>True the first time, and only once that is on the disk.</summary>
@@ -37,7 +40,8 @@ internal sealed class SpentTickets(string directory)
     {
         try
         {
-            foreach (var old in Directory.GetDirectories(directory).Where(path => string.CompareOrdinal(Path.GetFileName(path), hour) < 0)) Directory.Delete(old, recursive: true);
+            foreach (var old in Directory.GetDirectories(directory).Where(path => string.CompareOrdinal(Path.GetFileName(path), hour) < 0))
+                Directory.Delete(old, recursive: true);
         }
         catch (DirectoryNotFoundException)
         {

@@ -10,10 +10,16 @@ public sealed class TicketOffice
     internal TicketOffice(DeviceModule module) => _module = module;
 
     /// <summary>Draws a key for a device of this gateway and a server, with the ticket that the device passes on.</summary>
-    public async Task<Outcome<(Ticket Ticket, PreSharedKey Key)>> IssueAsync(DeviceId device, DeviceId server, CancellationToken cancellationToken = default)
+    public async Task<Outcome<(Ticket Ticket, PreSharedKey Key)>> IssueAsync(
+        DeviceId device,
+        DeviceId server,
+        CancellationToken cancellationToken = default
+    )
     {
-        if (await CheckOwnAsync(device, cancellationToken) is { } refused) return refused;
-        if (!(await _module.Registry.LookupAsync(server, cancellationToken)).Is(out var serverKey, out var refusal)) return refusal;
+        if (await CheckOwnAsync(device, cancellationToken) is { } refused)
+            return refused;
+        if (!(await _module.Registry.LookupAsync(server, cancellationToken)).Is(out var serverKey, out var refusal))
+            return refusal;
         return Ticket.Issue(_module.Network, _module.Id, _module.Keys, device, server, serverKey, _module.Now);
     }
 
@@ -21,24 +27,41 @@ public sealed class TicketOffice
     public async Task<Outcome<PreSharedKey>> RedeemAsync(Ticket ticket, CancellationToken cancellationToken = default)
     {
         var now = _module.Now;
-        if (ticket.Server != _module.Id) return new Refusal(RefusalCode.DpkReplayed, $"the ticket is for {ticket.Server}, and this is {_module.Id}");
-        if (ticket.Expires <= now || ticket.Expires > now + Ticket.Lifetime + ClockDifference) return new Refusal(RefusalCode.DpkExpired, $"the ticket ends at {ticket.Expires:u}, and now is {now:u}");
-        if (!(await _module.Registry.ListedAsync(ticket.Gateway, key => ticket.IsSignedBy(key, _module.Network), cancellationToken)).Is(out var gateway, out var refusal))
-            return refusal.Code == RefusalCode.DpkReplaced ? new Refusal(RefusalCode.DpkForged, $"{ticket.Gateway} did not sign this ticket") : refusal;
-        if (await CheckSpeaksAsync(gateway, ticket.Device, cancellationToken) is { } refused) return refused;
-        if (!new SpentTickets(_module.Folder.Tickets).TrySpend(ticket, now)) return new Refusal(RefusalCode.DpkReplayed, "the ticket was redeemed before");
-        if (!ticket.Open(_module.Network, _module.Keys).Is(out var opened, out refusal)) return refusal;
+        if (ticket.Server != _module.Id)
+            return new Refusal(RefusalCode.DpkReplayed, $"the ticket is for {ticket.Server}, and this is {_module.Id}");
+        if (ticket.Expires <= now || ticket.Expires > now + Ticket.Lifetime + ClockDifference)
+            return new Refusal(RefusalCode.DpkExpired, $"the ticket ends at {ticket.Expires:u}, and now is {now:u}");
+        if (
+            !(await _module.Registry.ListedAsync(ticket.Gateway, key => ticket.IsSignedBy(key, _module.Network), cancellationToken)).Is(
+                out var gateway,
+                out var refusal
+            )
+        )
+            return refusal.Code == RefusalCode.DpkReplaced
+                ? new Refusal(RefusalCode.DpkForged, $"{ticket.Gateway} did not sign this ticket")
+                : refusal;
+        if (await CheckSpeaksAsync(gateway, ticket.Device, cancellationToken) is { } refused)
+            return refused;
+        if (!new SpentTickets(_module.Folder.Tickets).TrySpend(ticket, now))
+            return new Refusal(RefusalCode.DpkReplayed, "the ticket was redeemed before");
+        if (!ticket.Open(_module.Network, _module.Keys).Is(out var opened, out refusal))
+            return refusal;
         _module.Ring.Add(opened);
         return opened;
     }
 
     /// <summary>Null where the registry lets this gateway speak for a device; otherwise why not.</summary>
     public async Task<Refusal?> CheckOwnAsync(DeviceId device, CancellationToken cancellationToken = default) =>
-        (await _module.Registry.ListedAsync(_module.Id, key => key == _module.PublicKey, cancellationToken)).Is(out var own, out var refusal)
+        (await _module.Registry.ListedAsync(_module.Id, key => key == _module.PublicKey, cancellationToken)).Is(
+            out var own,
+            out var refusal
+        )
             ? await CheckSpeaksAsync(own, device, cancellationToken)
             : refusal;
 
-    /// <summary>The key with which a constrained device reaches this gateway over TLS-PSK; its PSK identity is its own. Rotation doesn't change it.</summary>
+    /// <summary>
+    /// The key with which a constrained device reaches this gateway over TLS-PSK; its PSK identity is its own. Rotation doesn't change it.
+    /// </summary>
     public SecretBytes LinkKey(DeviceId device)
     {
         using var master = KeyFile.Read(_module.Folder.Links);

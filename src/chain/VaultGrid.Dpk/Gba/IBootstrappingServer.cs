@@ -1,7 +1,8 @@
 namespace VaultGrid.Dpk;
 
 /// <summary>
-/// A mobile operator's bootstrapping server (BSF) as the key manager sees it: the Zn interface of the Generic Bootstrapping Architecture, 3GPP TS 33.220.
+/// A mobile operator's bootstrapping server (BSF) as the key manager sees it: the Zn interface of the Generic Bootstrapping Architecture,
+/// 3GPP TS 33.220.
 /// Every subscriber that it answers for gets a token.
 /// </summary>
 public interface IBootstrappingServer

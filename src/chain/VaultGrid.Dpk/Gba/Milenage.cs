@@ -16,7 +16,8 @@ internal sealed class Milenage(UInt128 k, UInt128 opc)
     }
 
     /// <summary>f1, over SQN (48 bits) ‖ AMF (16).</summary>
-    public ulong Mac(UInt128 rand, ulong sqnAmf) => (ulong)((Encrypt(Encrypt(rand ^ opc) ^ UInt128.RotateLeft(new UInt128(sqnAmf, sqnAmf) ^ opc, 64)) ^ opc) >> 64);
+    public ulong Mac(UInt128 rand, ulong sqnAmf) =>
+        (ulong)((Encrypt(Encrypt(rand ^ opc) ^ UInt128.RotateLeft(new UInt128(sqnAmf, sqnAmf) ^ opc, 64)) ^ opc) >> 64);
 
     /// <summary>f2.</summary>
     public ulong Response(UInt128 rand) => (ulong)Output(rand, 0, 1);

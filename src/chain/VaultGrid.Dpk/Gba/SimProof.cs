@@ -13,11 +13,16 @@ internal sealed record SimProof(string Transaction, EthereumAddress Wallet, byte
     public static Outcome<SimProof> Decode(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        var (transaction, wallet, mac) = (reader.Text(TransactionLimit), reader.Fixed(EthereumAddress.Size).ToArray(), reader.Fixed(Secrets.Length).ToArray());
+        var (transaction, wallet, mac) = (
+            reader.Text(TransactionLimit),
+            reader.Fixed(EthereumAddress.Size).ToArray(),
+            reader.Fixed(Secrets.Length).ToArray()
+        );
         return reader.End("the SIM card's proof", out var refusal) ? new SimProof(transaction, new EthereumAddress(wallet), mac) : refusal;
     }
 
     public byte[] ToBytes() => new WireWriter().Text(Transaction).Fixed(Wallet.ToArray()).Fixed(Mac).ToArray();
 
-    public bool IsBy(SecretBytes nafKey, DpkNetwork network) => CryptographicOperations.FixedTimeEquals(Mac, Of(network, Transaction, Wallet, nafKey).Mac);
+    public bool IsBy(SecretBytes nafKey, DpkNetwork network) =>
+        CryptographicOperations.FixedTimeEquals(Mac, Of(network, Transaction, Wallet, nafKey).Mac);
 }

@@ -20,8 +20,13 @@ public sealed record DevicePublicKey(P256PublicKey Agreement, P256PublicKey Sign
     /// <summary>Reads it; both points must lie on the curve.</summary>
     public static Outcome<DevicePublicKey> Parse(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length != Length) return new Refusal(RefusalCode.InputMalformed, $"a device's public key has {Length} bytes");
-        if (!PointOf(bytes[..PointLength]).Is(out var agreement, out var refusal) || !PointOf(bytes.Slice(PointLength, PointLength)).Is(out var signing, out refusal)) return refusal;
+        if (bytes.Length != Length)
+            return new Refusal(RefusalCode.InputMalformed, $"a device's public key has {Length} bytes");
+        if (
+            !PointOf(bytes[..PointLength]).Is(out var agreement, out var refusal)
+            || !PointOf(bytes.Slice(PointLength, PointLength)).Is(out var signing, out refusal)
+        )
+            return refusal;
         var certified = new Hash256(bytes[^Hash256.Length..]);
         return new DevicePublicKey(agreement, signing, certified == default ? null : certified);
     }

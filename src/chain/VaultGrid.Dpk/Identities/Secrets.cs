@@ -11,7 +11,8 @@ internal static class Secrets
     public static SecretBytes Join(ReadOnlySpan<SecretBytes> secrets, ReadOnlySpan<byte> publicPart = default)
     {
         using var joined = new SecretBuffer();
-        foreach (var secret in secrets) joined.Write(secret);
+        foreach (var secret in secrets)
+            joined.Write(secret);
         joined.Write(publicPart);
         return joined.ToSecret();
     }
@@ -19,7 +20,8 @@ internal static class Secrets
     /// <summary>What follows the secrets; nothing where the plaintext is too short.</summary>
     public static byte[] PublicPart(this SecretBytes plaintext, int start)
     {
-        if (plaintext.Length <= start) return [];
+        if (plaintext.Length <= start)
+            return [];
         using var part = plaintext.Slice(start, plaintext.Length - start);
         var bytes = new byte[part.Length];
         part.CopyTo(bytes);
@@ -28,7 +30,8 @@ internal static class Secrets
 
     public static bool BeginsWith(this SecretBytes plaintext, SecretBytes nonce)
     {
-        if (plaintext.Length < Length) return false;
+        if (plaintext.Length < Length)
+            return false;
         using var head = plaintext.Slice(0, Length);
         Span<byte> both = stackalloc byte[2 * Length];
         head.CopyTo(both[..Length]);

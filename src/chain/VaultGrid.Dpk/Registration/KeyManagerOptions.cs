@@ -3,10 +3,15 @@ namespace VaultGrid.Dpk;
 /// <summary>The terms on which a key manager registers devices.</summary>
 public sealed record KeyManagerOptions
 {
-    /// <summary>The manager's own key, by which devices know it. Where the file is missing, a new key is made and stored on the chain.</summary>
+    /// <summary>
+    /// The manager's own key, by which devices know it. Where the file is missing, a new key is made and stored on the chain.
+    /// </summary>
     public required string KeyFile { get; init; }
 
-    /// <summary>The wei that must be paid for an identity before it gets a token; 0.01 ETH by default. It should cover the grant and the owner's gas.</summary>
+    /// <summary>
+    /// The wei that must be paid for an identity before it gets a token; 0.01 ETH by default. It should cover the grant and the owner's
+    /// gas.
+    /// </summary>
     public UInt256 Fee { get; init; } = EtherAmount.WeiPerEther / 100;
 
     /// <summary>The wei that a new device's wallet is given, at most its fee; 0.005 ETH by default.</summary>

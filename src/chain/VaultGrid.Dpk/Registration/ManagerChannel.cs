@@ -4,7 +4,8 @@ using VaultGrid.Crypto.Tls;
 namespace VaultGrid.Dpk;
 
 /// <summary>
-/// TLS-PSK between a new device and the key manager. The device draws the key, and its PSK identity is that key sealed to the manager's key on the chain:
+/// TLS-PSK between a new device and the key manager. The device draws the key, and its PSK identity is that key sealed to the manager's key
+/// on the chain:
 /// nothing is shared beforehand, and only the manager can finish the handshake.
 /// </summary>
 internal static class ManagerChannel
@@ -12,12 +13,21 @@ internal static class ManagerChannel
     /// <summary>An answer may wait for a block.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
-    private const string Prefix = "dpk-manager1.", Tag = "dpk-manager";
+    private const string Prefix = "dpk-manager1.",
+        Tag = "dpk-manager";
 
-    public static async Task<Outcome<byte[]>> AskAsync(KeyRegistry registry, FrameKind kind, byte[] body, FrameKind answer, CancellationToken cancellationToken)
+    public static async Task<Outcome<byte[]>> AskAsync(
+        KeyRegistry registry,
+        FrameKind kind,
+        byte[] body,
+        FrameKind answer,
+        CancellationToken cancellationToken
+    )
     {
-        if (registry.Network.Manager is not { } manager) return new Refusal(RefusalCode.InputMalformed, "the network file names no manager");
-        if (!(await registry.ManagerKeyAsync(cancellationToken)).Is(out var managerKey, out var refusal)) return refusal;
+        if (registry.Network.Manager is not { } manager)
+            return new Refusal(RefusalCode.InputMalformed, "the network file names no manager");
+        if (!(await registry.ManagerKeyAsync(cancellationToken)).Is(out var managerKey, out var refusal))
+            return refusal;
         using var psk = SecretBytes.Random(Secrets.Length);
         var identity = PrefixedText.Encode(Prefix, Hpke.Seal(managerKey, registry.Network.Statement(Tag), psk));
         return await Endpoints.TalkAsync(Endpoints.Parse(manager).Value, Patience, TalkAsync, cancellationToken);
@@ -37,9 +47,20 @@ internal static class ManagerChannel
         }
     }
 
-    public static Task<TlsPskStream> AcceptAsync(Stream transport, DpkNetwork network, P256AgreementKey key, CancellationToken cancellationToken) => TlsPskStream.AcceptAsync(
-        transport,
-        identity => PrefixedText.Decode(Prefix, identity).Is(out var box, out _) && box.Length == Hpke.Overhead + Secrets.Length
-            && Hpke.Open(key, network.Statement(Tag), box).Is(out var psk, out _) ? psk : null,
-        cancellationToken);
+    public static Task<TlsPskStream> AcceptAsync(
+        Stream transport,
+        DpkNetwork network,
+        P256AgreementKey key,
+        CancellationToken cancellationToken
+    ) =>
+        TlsPskStream.AcceptAsync(
+            transport,
+            identity =>
+                PrefixedText.Decode(Prefix, identity).Is(out var box, out _)
+                && box.Length == Hpke.Overhead + Secrets.Length
+                && Hpke.Open(key, network.Statement(Tag), box).Is(out var psk, out _)
+                    ? psk
+                    : null,
+            cancellationToken
+        );
 }

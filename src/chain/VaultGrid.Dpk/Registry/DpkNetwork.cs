@@ -16,7 +16,9 @@ public enum RegistryReading
 /// <summary>A block that one knows from elsewhere.</summary>
 public sealed record Checkpoint(ulong Number, Hash256 Hash);
 
-/// <summary>One registry and how to reach it: the network file that devices are given. Whoever writes it decides whom a device believes.</summary>
+/// <summary>
+/// One registry and how to reach it: the network file that devices are given. Whoever writes it decides whom a device believes.
+/// </summary>
 public sealed record DpkNetwork
 {
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
@@ -71,13 +73,16 @@ public sealed record DpkNetwork
             return new Refusal(RefusalCode.InputTooLarge, $"a network file has at most {SettingsText.MaxLength} bytes");
         try
         {
-            return JsonSerializer.Deserialize<DpkNetwork>(SavedText.ToUtf8(file.ToArray()), Json)?.Checked() ?? Wrong("a network file holds a JSON object");
+            return JsonSerializer.Deserialize<DpkNetwork>(SavedText.ToUtf8(file.ToArray()), Json)?.Checked()
+                ?? Wrong("a network file holds a JSON object");
         }
         catch (JsonException fault)
         {
             // A name in brackets is an odd one, and may be a URL with a key.
             var place = fault.Path?.Split("['")[0];
-            return Wrong($"line {fault.LineNumber + 1}, at {place}: a network file is JSON with chainId, contract and nodes, and optionally quorum, reading (light or full), checkpoint, cacheSeconds, maxBlockAgeSeconds and manager");
+            return Wrong(
+                $"line {fault.LineNumber + 1}, at {place}: a network file is JSON with chainId, contract and nodes, and optionally quorum, reading (light or full), checkpoint, cacheSeconds, maxBlockAgeSeconds and manager"
+            );
         }
     }
 
@@ -87,16 +92,23 @@ public sealed record DpkNetwork
     /// <summary>This, or what is wrong with it.</summary>
     public Outcome<DpkNetwork> Checked()
     {
-        if (Nodes.Any(node => node is not { IsAbsoluteUri: true })) return Wrong("a node is a URL such as https://rpc.example.com");
-        if (ToChainSettings().Fault() is { } fault) return fault;
-        if (CacheSeconds is < 0 or > 86_400) return Wrong("cacheSeconds is from 0 to 86400");
-        if (Manager is not null && Endpoints.Parse(Manager).Refusal is { } unreadable) return unreadable;
-        if (Reading == RegistryReading.Full) return Checkpoint is null ? this : Wrong("a checkpoint is for light reading");
+        if (Nodes.Any(node => node is not { IsAbsoluteUri: true }))
+            return Wrong("a node is a URL such as https://rpc.example.com");
+        if (ToChainSettings().Fault() is { } fault)
+            return fault;
+        if (CacheSeconds is < 0 or > 86_400)
+            return Wrong("cacheSeconds is from 0 to 86400");
+        if (Manager is not null && Endpoints.Parse(Manager).Refusal is { } unreadable)
+            return unreadable;
+        if (Reading == RegistryReading.Full)
+            return Checkpoint is null ? this : Wrong("a checkpoint is for light reading");
 
         // A node that chooses the header alone can prove anything under it.
         return Checkpoint is not null || (Nodes.Distinct().Count() > 1 && Quorum is not 1)
             ? this
-            : Wrong("light reading needs at least two nodes that must agree, or a checkpoint; for a node of your own choose the reading 'full'");
+            : Wrong(
+                "light reading needs at least two nodes that must agree, or a checkpoint; for a node of your own choose the reading 'full'"
+            );
     }
 
     /// <summary>For a client of the chain.</summary>
@@ -116,8 +128,10 @@ public sealed record DpkNetwork
     private sealed class AsText<T>(Func<string?, T?> parse) : JsonConverter<T>
         where T : struct
     {
-        public override T Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => parse(reader.GetString()) ?? throw new JsonException();
+        public override T Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            parse(reader.GetString()) ?? throw new JsonException();
 
-        public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) => writer.WriteStringValue(value.ToString());
+        public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(value.ToString());
     }
 }

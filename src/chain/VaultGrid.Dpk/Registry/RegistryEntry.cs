@@ -23,25 +23,42 @@ public enum Standing
 /// <param name="Version">How often it has changed.</param>
 /// <param name="Key">Of a listed device.</param>
 /// <param name="Gateway">Of a delegated device: the hash of its gateway's identity.</param>
-public sealed record RegistryEntry(DeviceId Id, Standing Standing, EthereumAddress Wallet, ulong Version, DevicePublicKey? Key, Hash256? Gateway)
+public sealed record RegistryEntry(
+    DeviceId Id,
+    Standing Standing,
+    EthereumAddress Wallet,
+    ulong Version,
+    DevicePublicKey? Key,
+    Hash256? Gateway
+)
 {
     /// <summary>True while nobody else can register the identity.</summary>
     public bool IsTaken => Standing is Standing.Listed or Standing.Delegated;
 
     /// <summary>The key, or why there is none.</summary>
-    public Outcome<DevicePublicKey> ListedKey() => Key is not null ? Key : Standing switch
-    {
-        Standing.Revoked => new Refusal(RefusalCode.DpkRevoked, $"{Id} was revoked"),
-        Standing.Delegated => new Refusal(RefusalCode.DpkUnknown, $"{Id} has no key of its own: a gateway speaks for it"),
-        Standing.Listed => new Refusal(RefusalCode.DpkUnknown, $"what {Id} has stored is no P-256 key"),
-        _ => new Refusal(RefusalCode.DpkUnknown, $"{Id} is not in the registry"),
-    };
+    public Outcome<DevicePublicKey> ListedKey() =>
+        Key is not null
+            ? Key
+            : Standing switch
+            {
+                Standing.Revoked => new Refusal(RefusalCode.DpkRevoked, $"{Id} was revoked"),
+                Standing.Delegated => new Refusal(RefusalCode.DpkUnknown, $"{Id} has no key of its own: a gateway speaks for it"),
+                Standing.Listed => new Refusal(RefusalCode.DpkUnknown, $"what {Id} has stored is no P-256 key"),
+                _ => new Refusal(RefusalCode.DpkUnknown, $"{Id} is not in the registry"),
+            };
 
-    /// <summary>Whether this gateway may speak for a device. Whoever registers a revoked gateway's name has another wallet, and inherits nothing.</summary>
+    /// <summary>
+    /// Whether this gateway may speak for a device. Whoever registers a revoked gateway's name has another wallet, and inherits nothing.
+    /// </summary>
     public bool SpeaksFor(RegistryEntry device) => Standing == Standing.Listed && device.Gateway == Id.Hash && device.Wallet == Wallet;
 
-    internal static RegistryEntry Of(DeviceId id, Standing standing, EthereumAddress wallet, ulong version, ReadOnlySpan<byte> words) => new(
-        id, standing, wallet, version,
-        standing == Standing.Listed && DevicePublicKey.Parse(words).Is(out var key, out _) ? key : null,
-        standing == Standing.Delegated && words.Length == DevicePublicKey.Length ? new Hash256(words[..Hash256.Length]) : null);
+    internal static RegistryEntry Of(DeviceId id, Standing standing, EthereumAddress wallet, ulong version, ReadOnlySpan<byte> words) =>
+        new(
+            id,
+            standing,
+            wallet,
+            version,
+            standing == Standing.Listed && DevicePublicKey.Parse(words).Is(out var key, out _) ? key : null,
+            standing == Standing.Delegated && words.Length == DevicePublicKey.Length ? new Hash256(words[..Hash256.Length]) : null
+        );
 }

@@ -6,7 +6,8 @@ namespace VaultGrid.Dpk;
 /// <summary>A TCP port on which a module or a manager answers until this is disposed.</summary>
 public sealed class DpkListener : IAsyncDisposable
 {
-    internal const int ConnectionLimit = 256, HostLimit = 64;
+    internal const int ConnectionLimit = 256,
+        HostLimit = 64;
 
     private static readonly TimeSpan AcceptPause = TimeSpan.FromMilliseconds(100);
 
@@ -19,7 +20,12 @@ public sealed class DpkListener : IAsyncDisposable
     private readonly TimeSpan _patience;
     private readonly Task[] _lanes;
 
-    internal DpkListener(IPEndPoint endpoint, TimeSpan patience, Func<Stream, CancellationToken, Task> answer, Action<Refusal>? failed = null)
+    internal DpkListener(
+        IPEndPoint endpoint,
+        TimeSpan patience,
+        Func<Stream, CancellationToken, Task> answer,
+        Action<Refusal>? failed = null
+    )
     {
         (_patience, _answer, _failed) = (patience, answer, failed);
         try
@@ -45,7 +51,8 @@ public sealed class DpkListener : IAsyncDisposable
     {
         await _stop.CancelAsync();
         using (_socket)
-        using (_stop) await Task.WhenAll(_lanes);
+        using (_stop)
+            await Task.WhenAll(_lanes);
     }
 
     private async Task ServeAsync()
@@ -70,7 +77,8 @@ public sealed class DpkListener : IAsyncDisposable
         var caller = ((IPEndPoint)connection.RemoteEndPoint!).Address;
         lock (_gate)
         {
-            if (_callers.Count(caller.Equals) >= HostLimit) return;
+            if (_callers.Count(caller.Equals) >= HostLimit)
+                return;
             _callers.Add(caller);
         }
 
@@ -84,11 +92,15 @@ public sealed class DpkListener : IAsyncDisposable
         catch (Exception fault)
         {
             // Whatever goes wrong ends only its own connection. A peer that leaves or stalls is not worth a word.
-            if (!Endpoints.IsOfConnection(fault)) _failed?.Invoke(new Refusal(RefusalCode.DpkUnreachable, $"{caller} got no answer: {fault.GetType().Name}: {fault.Message}"));
+            if (!Endpoints.IsOfConnection(fault))
+                _failed?.Invoke(
+                    new Refusal(RefusalCode.DpkUnreachable, $"{caller} got no answer: {fault.GetType().Name}: {fault.Message}")
+                );
         }
         finally
         {
-            lock (_gate) _callers.Remove(caller);
+            lock (_gate)
+                _callers.Remove(caller);
         }
     }
 }

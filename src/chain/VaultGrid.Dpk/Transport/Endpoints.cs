@@ -12,13 +12,16 @@ public static class Endpoints
 
     /// <summary>Reads <c>host:port</c>; an IPv6 address stands in brackets.</summary>
     public static Outcome<EndPoint> Parse(string text) =>
-        Uri.TryCreate($"tcp://{text}", UriKind.Absolute, out var uri) && uri is { Port: > 0, Host.Length: > 0, PathAndQuery: "/", UserInfo: "", Fragment: "" }
+        Uri.TryCreate($"tcp://{text}", UriKind.Absolute, out var uri)
+        && uri is { Port: > 0, Host.Length: > 0, PathAndQuery: "/", UserInfo: "", Fragment: "" }
             ? At(uri.DnsSafeHost, uri.Port)
             : new Refusal(RefusalCode.InputMalformed, "an address is HOST:PORT, such as pump.example.com:7461 or [2001:db8::1]:7461");
 
-    internal static EndPoint At(string host, int port) => IPAddress.TryParse(host, out var address) ? new IPEndPoint(address, port) : new DnsEndPoint(host, port);
+    internal static EndPoint At(string host, int port) =>
+        IPAddress.TryParse(host, out var address) ? new IPEndPoint(address, port) : new DnsEndPoint(host, port);
 
-    internal static bool IsOfConnection(Exception fault) => fault is IOException or SocketException or AuthenticationException or OperationCanceledException;
+    internal static bool IsOfConnection(Exception fault) =>
+        fault is IOException or SocketException or AuthenticationException or OperationCanceledException;
 
     internal static async ValueTask<Stream> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken)
     {
@@ -37,7 +40,11 @@ public static class Endpoints
 
     /// <summary>Holds one conversation; whatever the network does to it is <c>dpk.unreachable</c>.</summary>
     internal static async Task<Outcome<T>> TalkAsync<T>(
-        EndPoint endpoint, TimeSpan patience, Func<Stream, CancellationToken, Task<Outcome<T>>> talk, CancellationToken cancellationToken)
+        EndPoint endpoint,
+        TimeSpan patience,
+        Func<Stream, CancellationToken, Task<Outcome<T>>> talk,
+        CancellationToken cancellationToken
+    )
         where T : notnull
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -50,7 +57,12 @@ public static class Endpoints
         catch (Exception fault) when (IsOfConnection(fault) && !cancellationToken.IsCancellationRequested)
         {
             var name = endpoint is DnsEndPoint named ? $"{named.Host}:{named.Port}" : endpoint.ToString();
-            return new Refusal(RefusalCode.DpkUnreachable, limit.IsCancellationRequested ? $"{name} gave no answer in {patience.TotalSeconds} s" : $"{name} gave no answer ({fault.Message})");
+            return new Refusal(
+                RefusalCode.DpkUnreachable,
+                limit.IsCancellationRequested
+                    ? $"{name} gave no answer in {patience.TotalSeconds} s"
+                    : $"{name} gave no answer ({fault.Message})"
+            );
         }
     }
 }

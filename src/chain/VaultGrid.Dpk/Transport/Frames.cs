@@ -20,7 +20,9 @@ internal enum FrameKind : byte
 internal static class Frames
 {
     private const byte Version = 1;
-    private const int HeaderLength = 4, BodyLimit = 2048, DetailLimit = 600;
+    private const int HeaderLength = 4,
+        BodyLimit = 2048,
+        DetailLimit = 600;
 
     public static async Task SendAsync(this Stream stream, FrameKind kind, byte[] body, CancellationToken cancellationToken)
     {
@@ -28,8 +30,15 @@ internal static class Frames
         await stream.FlushAsync(cancellationToken);
     }
 
-    public static Task RefuseAsync(this Stream stream, Refusal refusal, CancellationToken cancellationToken) => stream.SendAsync(
-        FrameKind.Refusal, new WireWriter().Text(refusal.Code.Name()).Text(string.Concat(refusal.Detail.Where(letter => !char.IsSurrogate(letter)).Take(DetailLimit))).ToArray(), cancellationToken);
+    public static Task RefuseAsync(this Stream stream, Refusal refusal, CancellationToken cancellationToken) =>
+        stream.SendAsync(
+            FrameKind.Refusal,
+            new WireWriter()
+                .Text(refusal.Code.Name())
+                .Text(string.Concat(refusal.Detail.Where(letter => !char.IsSurrogate(letter)).Take(DetailLimit)))
+                .ToArray(),
+            cancellationToken
+        );
 
     public static async Task<Outcome<byte[]>> ReceiveAsync(this Stream stream, FrameKind expected, CancellationToken cancellationToken) =>
         (await stream.ReceiveAsync(cancellationToken)).Then<byte[]>(frame => frame.Kind == expected ? frame.Body : OutOfTurn);
@@ -38,9 +47,11 @@ internal static class Frames
     {
         var header = new byte[HeaderLength];
         await stream.ReadExactlyAsync(header, cancellationToken);
-        if (header[0] != Version) return new Refusal(RefusalCode.FrameVersion, $"the peer doesn't speak version {Version} of DPK");
+        if (header[0] != Version)
+            return new Refusal(RefusalCode.FrameVersion, $"the peer doesn't speak version {Version} of DPK");
         var (kind, length) = ((FrameKind)header[1], BinaryPrimitives.ReadUInt16BigEndian(header.AsSpan(2)));
-        if (length > BodyLimit) return new Refusal(RefusalCode.FrameTooLarge, $"a message of DPK has at most {BodyLimit} bytes");
+        if (length > BodyLimit)
+            return new Refusal(RefusalCode.FrameTooLarge, $"a message of DPK has at most {BodyLimit} bytes");
         var body = new byte[length];
         await stream.ReadExactlyAsync(body, cancellationToken);
         return kind == FrameKind.Refusal ? RefusalIn(body) : (kind, body);

@@ -12,7 +12,8 @@ internal static class PrefixedText
     public static Outcome<byte[]> Decode(string prefix, string text)
     {
         var trimmed = PastedText.Trim(text).AsSpan();
-        return trimmed.Length <= Limit && trimmed.StartsWith(prefix, StringComparison.Ordinal) && Base64Url.IsValid(trimmed[prefix.Length..])
+        return
+            trimmed.Length <= Limit && trimmed.StartsWith(prefix, StringComparison.Ordinal) && Base64Url.IsValid(trimmed[prefix.Length..])
             ? Base64Url.DecodeFromChars(trimmed[prefix.Length..])
             : new Refusal(RefusalCode.InputMalformed, $"expected the whole of a text that begins with '{prefix}'");
     }

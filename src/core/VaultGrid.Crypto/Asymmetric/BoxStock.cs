@@ -3,13 +3,15 @@ using System.Diagnostics;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// Agreements for boxes to one recipient (<see cref="SealedBox"/>), made ahead: an ephemeral key pair and the shared secret, which depend on nothing but the recipient. Bounded, and
-/// empty until its first box was asked for. It starts no work by itself: the caller fills it when idle. Each agreement serves once; any thread may call.
+/// Agreements for boxes to one recipient (<see cref="SealedBox"/>), made ahead: an ephemeral key pair and the shared secret, which depend
+/// on nothing but the recipient. Bounded, and empty until its first box was asked for. It starts no work by itself: the caller fills it
+/// when idle. Each agreement serves once; any thread may call.
 /// </summary>
 [DebuggerDisplay("BoxStock(redacted)")]
 public sealed class BoxStock : IDisposable
 {
     private readonly Lock _gate = new();
+
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     private readonly Stack<(byte[] Ephemeral, SecretBytes Shared)> _stock = new();
 
@@ -36,7 +38,8 @@ public sealed class BoxStock : IDisposable
     {
         get
         {
-            lock (_gate) return _stock.Count;
+            lock (_gate)
+                return _stock.Count;
         }
     }
 
@@ -52,8 +55,10 @@ public sealed class BoxStock : IDisposable
             isReady = _stock.TryPop(out agreed);
         }
 
-        if (!isReady) agreed = SealedBox.Agree(Recipient);
-        using (agreed.Shared) return SealedBox.Prepare(Recipient, agreed.Ephemeral, agreed.Shared, transcript);
+        if (!isReady)
+            agreed = SealedBox.Agree(Recipient);
+        using (agreed.Shared)
+            return SealedBox.Prepare(Recipient, agreed.Ephemeral, agreed.Shared, transcript);
     }
 
     /// <summary>Adds one: a tenth of a millisecond of work. The background step.</summary>
@@ -62,7 +67,8 @@ public sealed class BoxStock : IDisposable
     {
         lock (_gate)
         {
-            if (_closed || !_isUsed || _stock.Count >= Capacity) return false;
+            if (_closed || !_isUsed || _stock.Count >= Capacity)
+                return false;
         }
 
         var agreed = SealedBox.Agree(Recipient);
@@ -85,7 +91,8 @@ public sealed class BoxStock : IDisposable
         lock (_gate)
         {
             _closed = true;
-            while (_stock.TryPop(out var agreed)) agreed.Shared.Dispose();
+            while (_stock.TryPop(out var agreed))
+                agreed.Shared.Dispose();
         }
     }
 

@@ -6,7 +6,9 @@ namespace VaultGrid.Crypto;
 public static class Ed25519
 {
     /// <summary>Bytes of a public key, a seed and a signature.</summary>
-    public const int PublicKeyLength = 32, SeedLength = 32, SignatureLength = 64;
+    public const int PublicKeyLength = 32,
+        SeedLength = 32,
+        SignatureLength = 64;
 
     private const int SecretKeyLength = 64;
 
@@ -36,14 +38,16 @@ public static class Ed25519
     public static bool Verify(ReadOnlySpan<byte> publicKey, ReadOnlySpan<byte> message, ReadOnlySpan<byte> signature)
     {
         Sodium.Ready();
-        return publicKey.Length == PublicKeyLength && signature.Length == SignatureLength
+        return publicKey.Length == PublicKeyLength
+            && signature.Length == SignatureLength
             && Sodium.Ed25519Verify(signature, message, (ulong)message.Length, publicKey) == 0;
     }
 
     private static SecretBytes Expand(SecretBytes seed, out byte[] publicKey)
     {
         ArgumentNullException.ThrowIfNull(seed);
-        if (seed.Length != SeedLength) throw new ArgumentException($"A seed has {SeedLength} bytes, not {seed.Length}.", nameof(seed));
+        if (seed.Length != SeedLength)
+            throw new ArgumentException($"A seed has {SeedLength} bytes, not {seed.Length}.", nameof(seed));
         Sodium.Ready();
         publicKey = new byte[PublicKeyLength];
         var expanded = new SecretBytes(SecretKeyLength);

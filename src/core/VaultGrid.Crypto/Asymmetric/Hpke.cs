@@ -3,7 +3,8 @@ using System.Security.Cryptography;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// HPKE (RFC 9180) in base mode for a single message: DHKEM(P-256, HKDF-SHA256), HKDF-SHA256, AES-256-GCM. Sealed = enc (65) ‖ ciphertext ‖ tag (16).
+/// HPKE (RFC 9180) in base mode for a single message: DHKEM(P-256, HKDF-SHA256), HKDF-SHA256, AES-256-GCM. Sealed = enc (65) ‖ ciphertext ‖
+/// tag (16).
 /// It does for other people's software what <see cref="SealedBox"/> does among our own.
 /// </summary>
 public static class Hpke
@@ -28,12 +29,16 @@ public static class Hpke
         return [.. ephemeral.PublicKey.Bytes, .. box.AsSpan(nonce.Length)];
     }
 
-    /// <summary>OpenBase, into locked memory; <see cref="RefusalCode.InputMalformed"/> for what was not sealed to this key with this info.</summary>
+    /// <summary>
+    /// OpenBase, into locked memory; <see cref="RefusalCode.InputMalformed"/> for what was not sealed to this key with this info.
+    /// </summary>
     public static Outcome<SecretBytes> Open(P256AgreementKey recipient, ReadOnlySpan<byte> info, ReadOnlySpan<byte> sealedBytes)
     {
         ArgumentNullException.ThrowIfNull(recipient);
-        if (sealedBytes.Length < Overhead) return new Refusal(RefusalCode.InputMalformed, $"what HPKE sealed has at least {Overhead} bytes");
-        if (!P256PublicKey.Parse(sealedBytes[..P256PublicKey.Length]).Is(out var ephemeral, out var refusal)) return refusal;
+        if (sealedBytes.Length < Overhead)
+            return new Refusal(RefusalCode.InputMalformed, $"what HPKE sealed has at least {Overhead} bytes");
+        if (!P256PublicKey.Parse(sealedBytes[..P256PublicKey.Length]).Is(out var ephemeral, out var refusal))
+            return refusal;
 
         using var dh = recipient.Agree(ephemeral);
         Span<byte> nonce = stackalloc byte[Aes256Gcm.NonceLength];
@@ -41,7 +46,13 @@ public static class Hpke
         return Aes256Gcm.Open(key, [.. nonce, .. sealedBytes[P256PublicKey.Length..]], []);
     }
 
-    private static SecretBytes Schedule(SecretBytes dh, P256PublicKey ephemeral, P256PublicKey recipient, ReadOnlySpan<byte> info, Span<byte> nonce)
+    private static SecretBytes Schedule(
+        SecretBytes dh,
+        P256PublicKey ephemeral,
+        P256PublicKey recipient,
+        ReadOnlySpan<byte> info,
+        Span<byte> nonce
+    )
     {
         // Section 4.1, ExtractAndExpand.
         using var prk = Extract(KemSuite, [], "eae_prk"u8, dh.Span);
@@ -57,7 +68,12 @@ public static class Hpke
         return Expand(Suite, secret, "key"u8, context, Aes256Gcm.KeyLength);
     }
 
-    private static SecretBytes Extract(ReadOnlySpan<byte> suite, ReadOnlySpan<byte> salt, ReadOnlySpan<byte> label, ReadOnlySpan<byte> material)
+    private static SecretBytes Extract(
+        ReadOnlySpan<byte> suite,
+        ReadOnlySpan<byte> salt,
+        ReadOnlySpan<byte> label,
+        ReadOnlySpan<byte> material
+    )
     {
         using var labelled = new SecretBuffer();
         labelled.Write([.. suite, .. label]);
@@ -67,7 +83,13 @@ public static class Hpke
         return prk;
     }
 
-    private static SecretBytes Expand(ReadOnlySpan<byte> suite, SecretBytes prk, ReadOnlySpan<byte> label, ReadOnlySpan<byte> info, byte length)
+    private static SecretBytes Expand(
+        ReadOnlySpan<byte> suite,
+        SecretBytes prk,
+        ReadOnlySpan<byte> label,
+        ReadOnlySpan<byte> info,
+        byte length
+    )
     {
         var output = new SecretBytes(length);
         HKDF.Expand(HashAlgorithmName.SHA256, prk.Span, output.Span, [0, length, .. suite, .. label, .. info]);

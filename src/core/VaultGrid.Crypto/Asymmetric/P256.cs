@@ -7,12 +7,16 @@ internal static class P256
 {
     public const int ScalarLength = 32;
 
-    public static readonly Refusal NotAScalar = new(RefusalCode.InputMalformed, "a P-256 private key has 32 bytes, from 1 to the group order less 1");
+    public static readonly Refusal NotAScalar = new(
+        RefusalCode.InputMalformed,
+        "a P-256 private key has 32 bytes, from 1 to the group order less 1"
+    );
 
     // The platform takes private keys as arrays: this one is pinned, so the collector leaves no copies behind, and is wiped at once.
     public static bool TryImport(SecretBytes scalar, Func<ECParameters, bool> import)
     {
-        if (scalar.Length != ScalarLength) return false;
+        if (scalar.Length != ScalarLength)
+            return false;
         var d = GC.AllocateUninitializedArray<byte>(ScalarLength, pinned: true);
         try
         {

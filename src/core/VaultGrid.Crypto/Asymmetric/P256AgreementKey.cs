@@ -2,7 +2,10 @@ using System.Diagnostics;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>A P-256 private key that only agrees on secrets (ECDH, NIST SP 800-56A). Its scalar lies in locked memory, and while it is multiplied in OpenSSL's too, which is not.</summary>
+/// <summary>
+/// A P-256 private key that only agrees on secrets (ECDH, NIST SP 800-56A). Its scalar lies in locked memory, and while it is multiplied in
+/// OpenSSL's too, which is not.
+/// </summary>
 [DebuggerDisplay("P256AgreementKey(redacted)")]
 public sealed class P256AgreementKey : IDisposable
 {
@@ -25,7 +28,8 @@ public sealed class P256AgreementKey : IDisposable
         {
             // Uniform below the order: what is not below it is drawn again, once in 2^32 (FIPS 186-5, A.2.2).
             var scalar = SecretBytes.Random(P256Curve.ScalarLength);
-            if (P256Curve.IsScalar(scalar)) return new(scalar);
+            if (P256Curve.IsScalar(scalar))
+                return new(scalar);
             scalar.Dispose();
         }
     }

@@ -5,7 +5,8 @@ using VaultGrid.Crypto.Native;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// Points of P-256 times secrets, by OpenSSL's arithmetic without the platform's key objects around it, which would check each point twice more and cost four times as much.
+/// Points of P-256 times secrets, by OpenSSL's arithmetic without the platform's key objects around it, which would check each point twice
+/// more and cost four times as much.
 /// The secret is in OpenSSL's memory for as long as the multiplication takes, and is wiped there.
 /// </summary>
 internal static unsafe class P256Curve
@@ -16,14 +17,19 @@ internal static unsafe class P256Curve
     private const int PointLength = P256PublicKey.Length;
 
     // The order (FIPS 186-5, SP 800-186, 3.2.1.3).
-    private static readonly ScalarField Scalars = new(Convert.FromHexString("ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551"), littleEndian: false);
+    private static readonly ScalarField Scalars = new(
+        Convert.FromHexString("ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551"),
+        littleEndian: false
+    );
 
     private static readonly Lazy<nint> Only = new(MakeGroup);
 
     /// <summary>OpenSSL's group; lives as long as the process, and is only read.</summary>
     public static nint Group => Only.Value;
 
-    /// <summary>True for the uncompressed form of a point on the curve: every such point is of the group's order, since the cofactor is 1.</summary>
+    /// <summary>
+    /// True for the uncompressed form of a point on the curve: every such point is of the group's order, since the cofactor is 1.
+    /// </summary>
     public static bool IsPoint(ReadOnlySpan<byte> uncompressed)
     {
         using var work = new Work(Only.Value);
@@ -35,7 +41,8 @@ internal static unsafe class P256Curve
     {
         Span<byte> zero = stackalloc byte[ScalarLength];
         zero.Clear();
-        var fits = scalar.Length == ScalarLength && Scalars.IsReduced(scalar.Span) && !CryptographicOperations.FixedTimeEquals(scalar.Span, zero);
+        var fits =
+            scalar.Length == ScalarLength && Scalars.IsReduced(scalar.Span) && !CryptographicOperations.FixedTimeEquals(scalar.Span, zero);
         GC.KeepAlive(scalar);
         return fits;
     }
@@ -92,17 +99,20 @@ internal static unsafe class P256Curve
             _group = group;
             _context = NotNull(OpenSsl.NewContext(), "BN_CTX_secure_new");
             _point = OpenSsl.NewPoint(group);
-            if (_point != 0) return;
+            if (_point != 0)
+                return;
             OpenSsl.WipeContext(_context);
             throw new NativeCallException("EC_POINT_new", 0);
         }
 
         public readonly bool TryRead(ReadOnlySpan<byte> uncompressed)
         {
-            if (uncompressed.Length != PointLength || uncompressed[0] != OpenSsl.Uncompressed) return false;
+            if (uncompressed.Length != PointLength || uncompressed[0] != OpenSsl.Uncompressed)
+                return false;
             fixed (byte* bytes = uncompressed)
             {
-                if (OpenSsl.ReadPoint(_group, _point, bytes, PointLength, _context) == 1) return true;
+                if (OpenSsl.ReadPoint(_group, _point, bytes, PointLength, _context) == 1)
+                    return true;
             }
 
             OpenSsl.ClearErrors();
@@ -144,7 +154,8 @@ internal static unsafe class P256Curve
         {
             var number = NotNull(OpenSsl.NewNumber(), "BN_secure_new");
             nint read;
-            fixed (byte* bytes = scalar.Span) read = OpenSsl.ReadNumber(bytes, ScalarLength, number);
+            fixed (byte* bytes = scalar.Span)
+                read = OpenSsl.ReadNumber(bytes, ScalarLength, number);
             GC.KeepAlive(scalar);
             if (read == 0)
             {

@@ -3,7 +3,9 @@ using VaultGrid.Crypto.Native;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>Public numbers from 1 to the order of P-256 less 1: four limbs, least significant first. The time taken depends on them.</summary>
+/// <summary>
+/// Public numbers from 1 to the order of P-256 less 1: four limbs, least significant first. The time taken depends on them.
+/// </summary>
 internal static unsafe class P256Order
 {
     public const int Limbs = 4;
@@ -15,10 +17,12 @@ internal static unsafe class P256Order
     /// <returns>False for zero, and for the order and all above it.</returns>
     public static bool TryReadVarTime(ReadOnlySpan<byte> bigEndian, Span<ulong> number)
     {
-        for (var i = 0; i < Limbs; i++) number[i] = BinaryPrimitives.ReadUInt64BigEndian(bigEndian[((Limbs - 1 - i) * sizeof(ulong))..]);
+        for (var i = 0; i < Limbs; i++)
+            number[i] = BinaryPrimitives.ReadUInt64BigEndian(bigEndian[((Limbs - 1 - i) * sizeof(ulong))..]);
         for (var i = Limbs - 1; i >= 0; i--)
         {
-            if (number[i] != Order[i]) return number[i] < Order[i] && number.ContainsAnyExcept(0UL);
+            if (number[i] != Order[i])
+                return number[i] < Order[i] && number.ContainsAnyExcept(0UL);
         }
 
         return false;
@@ -29,7 +33,10 @@ internal static unsafe class P256Order
     /// <param name="inverse">Four limbs to write.</param>
     public static void InvertVarTime(ReadOnlySpan<ulong> number, Span<ulong> inverse)
     {
-        ulong* left = stackalloc ulong[Limbs], right = stackalloc ulong[Limbs], gcd = stackalloc ulong[Limbs], cofactor = stackalloc ulong[Limbs + 1];
+        ulong* left = stackalloc ulong[Limbs],
+            right = stackalloc ulong[Limbs],
+            gcd = stackalloc ulong[Limbs],
+            cofactor = stackalloc ulong[Limbs + 1];
         number.CopyTo(new(left, Limbs));
         Order.CopyTo(new(right, Limbs));
         nint count;
@@ -38,8 +45,10 @@ internal static unsafe class P256Order
         // The order is prime, so the divisor is 1 and the cofactor is the inverse: less than half of the order in size, and of either sign.
         inverse.Clear();
         new ReadOnlySpan<ulong>(cofactor, (int)Math.Abs(count)).CopyTo(inverse);
-        if (count > 0) return;
+        if (count > 0)
+            return;
         Order.CopyTo(new(right, Limbs));
-        fixed (ulong* result = inverse) _ = Mpn.Subtract(result, right, result, Limbs);
+        fixed (ulong* result = inverse)
+            _ = Mpn.Subtract(result, right, result, Limbs);
     }
 }

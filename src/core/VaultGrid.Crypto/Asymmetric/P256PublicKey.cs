@@ -3,16 +3,18 @@ using System.Security.Cryptography;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// A point of P-256 (FIPS 186-5), on the curve and not at infinity: verifies ECDSA with SHA-256 and is one side of ECDH, on any thread. A key that
-/// verifies often gets a table of its multiples.
+/// A point of P-256 (FIPS 186-5), on the curve and not at infinity: verifies ECDSA with SHA-256 and is one side of ECDH, on any thread. A
+/// key that verifies often gets a table of its multiples.
 /// </summary>
 public sealed class P256PublicKey : IEquatable<P256PublicKey>
 {
     /// <summary>Bytes of the uncompressed form.</summary>
     public const int Length = 65;
 
-    private static readonly Refusal NotAPoint =
-        new(RefusalCode.InputMalformed, "this is not a public key on P-256 in uncompressed form (65 bytes, on the curve)");
+    private static readonly Refusal NotAPoint = new(
+        RefusalCode.InputMalformed,
+        "this is not a public key on P-256 in uncompressed form (65 bytes, on the curve)"
+    );
 
     private readonly byte[] _uncompressed;
     private P256Table? _table;
@@ -26,7 +28,8 @@ public sealed class P256PublicKey : IEquatable<P256PublicKey>
 
     /// <summary>Reads the uncompressed form, and checks that the point is on the curve.</summary>
     /// <returns>The key, or <see cref="RefusalCode.InputMalformed"/>.</returns>
-    public static Outcome<P256PublicKey> Parse(ReadOnlySpan<byte> uncompressed) => P256Curve.IsPoint(uncompressed) ? new P256PublicKey(uncompressed.ToArray()) : NotAPoint;
+    public static Outcome<P256PublicKey> Parse(ReadOnlySpan<byte> uncompressed) =>
+        P256Curve.IsPoint(uncompressed) ? new P256PublicKey(uncompressed.ToArray()) : NotAPoint;
 
     /// <summary>Reads a SubjectPublicKeyInfo (RFC 5480) with the named curve and an uncompressed point, in its one DER encoding.</summary>
     /// <returns>The key, or <see cref="RefusalCode.InputMalformed"/>.</returns>
@@ -34,7 +37,9 @@ public sealed class P256PublicKey : IEquatable<P256PublicKey>
     {
         // There is exactly one such encoding, so it is a fixed prefix and the point.
         var prefix = SubjectPublicKeyInfoPrefix;
-        return der.Length == prefix.Length + Length && PublicBytes.Equal(der[..prefix.Length], prefix) ? Parse(der[prefix.Length..]) : NotAPoint;
+        return der.Length == prefix.Length + Length && PublicBytes.Equal(der[..prefix.Length], prefix)
+            ? Parse(der[prefix.Length..])
+            : NotAPoint;
     }
 
     /// <summary>The SubjectPublicKeyInfo (RFC 5480): 91 bytes of DER.</summary>
@@ -55,9 +60,11 @@ public sealed class P256PublicKey : IEquatable<P256PublicKey>
     internal bool VerifyDigest(ReadOnlySpan<byte> digest, ReadOnlySpan<byte> signature)
     {
         Span<byte> numbers = stackalloc byte[P256SignatureDer.FixedLength];
-        if (!P256SignatureDer.TryRead(signature, numbers)) return false;
+        if (!P256SignatureDer.TryRead(signature, numbers))
+            return false;
         var table = Volatile.Read(ref _table);
-        if (table is null && Interlocked.Increment(ref _verifications) % P256Table.WorthAfter == 0) P256Table.Begin(_uncompressed, made => Volatile.Write(ref _table, made));
+        if (table is null && Interlocked.Increment(ref _verifications) % P256Table.WorthAfter == 0)
+            P256Table.Begin(_uncompressed, made => Volatile.Write(ref _table, made));
         return P256Verifier.OfThread.Accepts(_uncompressed, table, digest, numbers);
     }
 
@@ -91,9 +98,10 @@ public sealed class P256PublicKey : IEquatable<P256PublicKey>
     }
 
     // SEQUENCE { SEQUENCE { id-ecPublicKey, prime256v1 }, BIT STRING (66 bytes, none unused) }
+    // csharpier-ignore
     private static ReadOnlySpan<byte> SubjectPublicKeyInfoPrefix =>
     [
-        0x30, 0x59, 0x30, 0x13, 0x06, 0x07, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x02, 0x01,
-        0x06, 0x08, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x03, 0x01, 0x07, 0x03, 0x42, 0x00,
+        0x30, 0x59, 0x30, 0x13, 0x06, 0x07, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x02, 0x01, 0x06, 0x08, 0x2a,
+        0x86, 0x48, 0xce, 0x3d, 0x03, 0x01, 0x07, 0x03, 0x42, 0x00,
     ];
 }

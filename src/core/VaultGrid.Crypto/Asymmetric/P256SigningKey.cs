@@ -3,7 +3,9 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>A P-256 private key that only signs: ECDSA with SHA-256. While it is in use its scalar is also in OpenSSL's memory, which is not locked.</summary>
+/// <summary>
+/// A P-256 private key that only signs: ECDSA with SHA-256. While it is in use its scalar is also in OpenSSL's memory, which is not locked.
+/// </summary>
 [DebuggerDisplay("P256SigningKey(redacted)")]
 public sealed class P256SigningKey : IDisposable
 {

@@ -4,8 +4,8 @@ using VaultGrid.Crypto.Native;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// Verifies ECDSA on P-256 (FIPS 186-5, 6.4.2) by OpenSSL's points: with a key's table twice as fast as the library's own verification, which can't be given one. Everything
-/// here is public. The numbers and points that a thread computes with stay with it.
+/// Verifies ECDSA on P-256 (FIPS 186-5, 6.4.2) by OpenSSL's points: with a key's table twice as fast as the library's own verification,
+/// which can't be given one. Everything here is public. The numbers and points that a thread computes with stay with it.
 /// </summary>
 internal sealed unsafe class P256Verifier
 {
@@ -24,14 +24,14 @@ internal sealed unsafe class P256Verifier
     private readonly nint _ofGenerator = NewNumber();
     private readonly nint _ofKey = NewNumber();
 
-    private P256Verifier()
-    {
-    }
+    private P256Verifier() { }
 
     ~P256Verifier()
     {
-        foreach (var number in (ReadOnlySpan<nint>)[_r, _inverse, _ofGenerator, _ofKey]) OpenSsl.FreeNumber(number);
-        foreach (var point in (ReadOnlySpan<nint>)[_sum, _key]) OpenSsl.FreePoint(point);
+        foreach (var number in (ReadOnlySpan<nint>)[_r, _inverse, _ofGenerator, _ofKey])
+            OpenSsl.FreeNumber(number);
+        foreach (var point in (ReadOnlySpan<nint>)[_sum, _key])
+            OpenSsl.FreePoint(point);
         OpenSsl.WipeContext(_context);
     }
 
@@ -45,8 +45,11 @@ internal sealed unsafe class P256Verifier
     /// <param name="signature">r and s, 32 bytes each.</param>
     public bool Accepts(ReadOnlySpan<byte> key, P256Table? table, ReadOnlySpan<byte> digest, ReadOnlySpan<byte> signature)
     {
-        Span<ulong> r = stackalloc ulong[P256Order.Limbs], s = stackalloc ulong[P256Order.Limbs], inverse = stackalloc ulong[P256Order.Limbs];
-        if (!P256Order.TryReadVarTime(signature[..ScalarLength], r) || !P256Order.TryReadVarTime(signature[ScalarLength..], s)) return false;
+        Span<ulong> r = stackalloc ulong[P256Order.Limbs],
+            s = stackalloc ulong[P256Order.Limbs],
+            inverse = stackalloc ulong[P256Order.Limbs];
+        if (!P256Order.TryReadVarTime(signature[..ScalarLength], r) || !P256Order.TryReadVarTime(signature[ScalarLength..], s))
+            return false;
         P256Order.InvertVarTime(s, inverse);
         Read(r, _r);
         Read(inverse, _inverse);
@@ -56,7 +59,8 @@ internal sealed unsafe class P256Verifier
 
         if (table is null)
         {
-            fixed (byte* bytes = key) Check(OpenSsl.ReadPoint(_group, _key, bytes, (nuint)key.Length, _context), "EC_POINT_oct2point");
+            fixed (byte* bytes = key)
+                Check(OpenSsl.ReadPoint(_group, _key, bytes, (nuint)key.Length, _context), "EC_POINT_oct2point");
             Check(OpenSsl.Multiply(_group, _sum, _ofGenerator, _key, _ofKey, _context), "EC_POINT_mul");
         }
         else
@@ -67,7 +71,8 @@ internal sealed unsafe class P256Verifier
             Check(OpenSsl.Add(_group, _sum, _sum, _key, _context), "EC_POINT_add");
         }
 
-        if (OpenSsl.IsInfinity(_group, _sum) == 1) return false;
+        if (OpenSsl.IsInfinity(_group, _sum) == 1)
+            return false;
         var x = _ofKey;
         Check(OpenSsl.Affine(_group, _sum, x, 0, _context), "EC_POINT_get_affine_coordinates");
         Check(OpenSsl.Reduce(x, x, _order, _context), "BN_nnmod");
@@ -78,12 +83,14 @@ internal sealed unsafe class P256Verifier
 
     private static void Read(ReadOnlySpan<ulong> limbs, nint number)
     {
-        fixed (byte* bytes = MemoryMarshal.AsBytes(limbs)) P256Curve.NotNull(OpenSsl.ReadLittleEndian(bytes, ScalarLength, number), "BN_lebin2bn");
+        fixed (byte* bytes = MemoryMarshal.AsBytes(limbs))
+            P256Curve.NotNull(OpenSsl.ReadLittleEndian(bytes, ScalarLength, number), "BN_lebin2bn");
     }
 
     private static void Read(ReadOnlySpan<byte> bigEndian, nint number)
     {
-        fixed (byte* bytes = bigEndian) P256Curve.NotNull(OpenSsl.ReadNumber(bytes, bigEndian.Length, number), "BN_bin2bn");
+        fixed (byte* bytes = bigEndian)
+            P256Curve.NotNull(OpenSsl.ReadNumber(bytes, bigEndian.Length, number), "BN_bin2bn");
     }
 
     private static void Check(int code, string function) => NativeCallException.ThrowUnless(code == 1, code, function);

@@ -2,7 +2,9 @@ using System.Diagnostics;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>An empty box of <see cref="SealedBox"/>: its ephemeral public key, and in locked memory the key that seals. It serves once.</summary>
+/// <summary>
+/// An empty box of <see cref="SealedBox"/>: its ephemeral public key, and in locked memory the key that seals. It serves once.
+/// </summary>
 [DebuggerDisplay("PreparedBox(redacted)")]
 public sealed class PreparedBox : IDisposable
 {

@@ -3,7 +3,9 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>Decrypts what <see cref="RsaOaepPublicKey"/> encrypts. The key lies in OpenSSL's memory, which is not locked but wiped when freed.</summary>
+/// <summary>
+/// Decrypts what <see cref="RsaOaepPublicKey"/> encrypts. The key lies in OpenSSL's memory, which is not locked but wiped when freed.
+/// </summary>
 [DebuggerDisplay("RsaOaepPrivateKey(redacted)")]
 public sealed class RsaOaepPrivateKey : IDisposable
 {
@@ -23,7 +25,9 @@ public sealed class RsaOaepPrivateKey : IDisposable
 
     /// <summary>Loads a stored key.</summary>
     /// <param name="pkcs8">PrivateKeyInfo in DER (RFC 5208); stays the caller's.</param>
-    /// <returns>The key, or <see cref="RefusalCode.InputMalformed"/>, or <see cref="RefusalCode.InputUnsupported"/> for a size out of bounds.</returns>
+    /// <returns>
+    /// The key, or <see cref="RefusalCode.InputMalformed"/>, or <see cref="RefusalCode.InputUnsupported"/> for a size out of bounds.
+    /// </returns>
     public static Outcome<RsaOaepPrivateKey> Import(SecretBytes pkcs8)
     {
         ArgumentNullException.ThrowIfNull(pkcs8);
@@ -35,7 +39,10 @@ public sealed class RsaOaepPrivateKey : IDisposable
             if (read == pkcs8.Length && key.KeySize is >= RsaOaepPublicKey.MinimumBits and <= RsaOaepPublicKey.MaximumBits)
                 return new RsaOaepPrivateKey(key);
             key.Dispose();
-            return new Refusal(RefusalCode.InputUnsupported, $"an RSA key has {RsaOaepPublicKey.MinimumBits} to {RsaOaepPublicKey.MaximumBits} bits here, and nothing follows it");
+            return new Refusal(
+                RefusalCode.InputUnsupported,
+                $"an RSA key has {RsaOaepPublicKey.MinimumBits} to {RsaOaepPublicKey.MaximumBits} bits here, and nothing follows it"
+            );
         }
         catch (CryptographicException)
         {
@@ -49,13 +56,19 @@ public sealed class RsaOaepPrivateKey : IDisposable
 
     /// <summary>Decrypts, into locked memory.</summary>
     /// <param name="ciphertext">As many bytes as the modulus has.</param>
-    /// <returns>The plaintext, or <see cref="RefusalCode.InputMalformed"/>: one answer for every cause, so that none can be told from another (Manger's attack).</returns>
+    /// <returns>
+    /// The plaintext, or <see cref="RefusalCode.InputMalformed"/>: one answer for every cause, so that none can be told from another
+    /// (Manger's attack).
+    /// </returns>
     public Outcome<SecretBytes> Decrypt(ReadOnlySpan<byte> ciphertext)
     {
         using var room = new SecretBytes(_key.KeySize / 8);
         try
         {
-            if (ciphertext.Length == room.Length && _key.TryDecrypt(ciphertext, room.Span, RSAEncryptionPadding.OaepSHA256, out var written))
+            if (
+                ciphertext.Length == room.Length
+                && _key.TryDecrypt(ciphertext, room.Span, RSAEncryptionPadding.OaepSHA256, out var written)
+            )
                 return room.Slice(0, written);
         }
         catch (CryptographicException)

@@ -6,7 +6,8 @@ namespace VaultGrid.Crypto;
 public sealed class RsaOaepPublicKey : IDisposable
 {
     /// <summary>The least and the most bits of a modulus.</summary>
-    public const int MinimumBits = 3072, MaximumBits = 8192;
+    public const int MinimumBits = 3072,
+        MaximumBits = 8192;
 
     private readonly RSA _key;
 
@@ -16,14 +17,17 @@ public sealed class RsaOaepPublicKey : IDisposable
     public int MaximumPlaintext => (_key.KeySize / 8) - (2 * SHA256.HashSizeInBytes) - 2;
 
     /// <summary>Reads a SubjectPublicKeyInfo.</summary>
-    /// <returns>The key, or <see cref="RefusalCode.InputMalformed"/>, or <see cref="RefusalCode.InputUnsupported"/> for a size out of bounds.</returns>
+    /// <returns>
+    /// The key, or <see cref="RefusalCode.InputMalformed"/>, or <see cref="RefusalCode.InputUnsupported"/> for a size out of bounds.
+    /// </returns>
     public static Outcome<RsaOaepPublicKey> ParseSubjectPublicKeyInfo(ReadOnlySpan<byte> der)
     {
         var key = RSA.Create();
         try
         {
             key.ImportSubjectPublicKeyInfo(der, out var read);
-            if (read == der.Length && key.KeySize is >= MinimumBits and <= MaximumBits) return new RsaOaepPublicKey(key);
+            if (read == der.Length && key.KeySize is >= MinimumBits and <= MaximumBits)
+                return new RsaOaepPublicKey(key);
             key.Dispose();
             return read == der.Length
                 ? new Refusal(RefusalCode.InputUnsupported, $"an RSA key has {MinimumBits} to {MaximumBits} bits here")

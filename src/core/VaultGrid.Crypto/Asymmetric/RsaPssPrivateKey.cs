@@ -3,7 +3,10 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>Signs with RSA-PSS, SHA-256 in all places and a salt of 32 bytes (RFC 8017, 8.1). The key lies in OpenSSL's memory, which is not locked but wiped when freed.</summary>
+/// <summary>
+/// Signs with RSA-PSS, SHA-256 in all places and a salt of 32 bytes (RFC 8017, 8.1). The key lies in OpenSSL's memory, which is not locked
+/// but wiped when freed.
+/// </summary>
 [DebuggerDisplay("RsaPssPrivateKey(redacted)")]
 public sealed class RsaPssPrivateKey : IDisposable
 {
@@ -14,7 +17,9 @@ public sealed class RsaPssPrivateKey : IDisposable
 
     /// <summary>Loads a stored key.</summary>
     /// <param name="pkcs8">PrivateKeyInfo in DER (RFC 5208); stays the caller's.</param>
-    /// <returns>The key, or <see cref="RefusalCode.InputMalformed"/>, or <see cref="RefusalCode.InputUnsupported"/> for a size out of bounds.</returns>
+    /// <returns>
+    /// The key, or <see cref="RefusalCode.InputMalformed"/>, or <see cref="RefusalCode.InputUnsupported"/> for a size out of bounds.
+    /// </returns>
     public static Outcome<RsaPssPrivateKey> Import(SecretBytes pkcs8)
     {
         ArgumentNullException.ThrowIfNull(pkcs8);
@@ -23,9 +28,13 @@ public sealed class RsaPssPrivateKey : IDisposable
         {
             key.ImportPkcs8PrivateKey(pkcs8.Span, out var read);
             GC.KeepAlive(pkcs8);
-            if (read == pkcs8.Length && key.KeySize is >= RsaOaepPublicKey.MinimumBits and <= RsaOaepPublicKey.MaximumBits) return new RsaPssPrivateKey(key);
+            if (read == pkcs8.Length && key.KeySize is >= RsaOaepPublicKey.MinimumBits and <= RsaOaepPublicKey.MaximumBits)
+                return new RsaPssPrivateKey(key);
             key.Dispose();
-            return new Refusal(RefusalCode.InputUnsupported, $"an RSA key has {RsaOaepPublicKey.MinimumBits} to {RsaOaepPublicKey.MaximumBits} bits here, and nothing follows it");
+            return new Refusal(
+                RefusalCode.InputUnsupported,
+                $"an RSA key has {RsaOaepPublicKey.MinimumBits} to {RsaOaepPublicKey.MaximumBits} bits here, and nothing follows it"
+            );
         }
         catch (CryptographicException)
         {
@@ -36,7 +45,9 @@ public sealed class RsaPssPrivateKey : IDisposable
 
     /// <summary>Signs a digest that whoever asks has computed.</summary>
     /// <param name="digest">SHA-256 of the message.</param>
-    /// <returns>As many bytes as the modulus has, verified before they are handed out (a faulty CRT signature gives the key away).</returns>
+    /// <returns>
+    /// As many bytes as the modulus has, verified before they are handed out (a faulty CRT signature gives the key away).
+    /// </returns>
     public byte[] SignDigest(Hash256 digest)
     {
         var signature = _key.SignHash(digest.AsSpan(), HashAlgorithmName.SHA256, RSASignaturePadding.Pss);

@@ -17,7 +17,12 @@ public static class SealedBox
     /// <param name="transcript">What both sides know of the exchange so far; the key depends on it.</param>
     /// <param name="associatedData">The header that travels beside the box; authenticated.</param>
     /// <param name="plaintext">Any length.</param>
-    public static byte[] Seal(P256PublicKey recipient, ReadOnlySpan<byte> transcript, ReadOnlySpan<byte> associatedData, ReadOnlySpan<byte> plaintext)
+    public static byte[] Seal(
+        P256PublicKey recipient,
+        ReadOnlySpan<byte> transcript,
+        ReadOnlySpan<byte> associatedData,
+        ReadOnlySpan<byte> plaintext
+    )
     {
         using var box = Prepare(recipient, transcript);
         return box.Seal(associatedData, plaintext);
@@ -30,7 +35,8 @@ public static class SealedBox
     {
         ArgumentNullException.ThrowIfNull(recipient);
         var (ephemeral, shared) = Agree(recipient);
-        using (shared) return Prepare(recipient, ephemeral, shared, transcript);
+        using (shared)
+            return Prepare(recipient, ephemeral, shared, transcript);
     }
 
     /// <summary>Draws an ephemeral key pair: its public key, and what it shares with the recipient.</summary>
@@ -46,7 +52,12 @@ public static class SealedBox
 
     /// <summary>Seals a secret.</summary>
     /// <inheritdoc cref="Seal(P256PublicKey, ReadOnlySpan{byte}, ReadOnlySpan{byte}, ReadOnlySpan{byte})"/>
-    public static byte[] Seal(P256PublicKey recipient, ReadOnlySpan<byte> transcript, ReadOnlySpan<byte> associatedData, SecretBytes plaintext)
+    public static byte[] Seal(
+        P256PublicKey recipient,
+        ReadOnlySpan<byte> transcript,
+        ReadOnlySpan<byte> associatedData,
+        SecretBytes plaintext
+    )
     {
         ArgumentNullException.ThrowIfNull(plaintext);
         var result = Seal(recipient, transcript, associatedData, plaintext.Span);
@@ -59,22 +70,35 @@ public static class SealedBox
     /// <param name="transcript">As it was sealed with.</param>
     /// <param name="associatedData">As it was sealed with.</param>
     /// <param name="sealedBytes">The box.</param>
-    /// <returns>The plaintext, or <see cref="RefusalCode.InputMalformed"/>: too short, no point, or not what was sealed to this key with these data.</returns>
+    /// <returns>
+    /// The plaintext, or <see cref="RefusalCode.InputMalformed"/>: too short, no point, or not what was sealed to this key with these data.
+    /// </returns>
     public static Outcome<SecretBytes> Open(
-        P256AgreementKey recipient, ReadOnlySpan<byte> transcript, ReadOnlySpan<byte> associatedData, ReadOnlySpan<byte> sealedBytes)
+        P256AgreementKey recipient,
+        ReadOnlySpan<byte> transcript,
+        ReadOnlySpan<byte> associatedData,
+        ReadOnlySpan<byte> sealedBytes
+    )
     {
         ArgumentNullException.ThrowIfNull(recipient);
         if (sealedBytes.Length < Overhead)
             return new Refusal(RefusalCode.InputMalformed, $"a sealed box has at least {Overhead} bytes");
-        if (!P256PublicKey.Parse(sealedBytes[..P256PublicKey.Length]).Is(out var ephemeral, out var refusal)) return refusal;
+        if (!P256PublicKey.Parse(sealedBytes[..P256PublicKey.Length]).Is(out var ephemeral, out var refusal))
+            return refusal;
 
         using var shared = recipient.Agree(ephemeral);
         using var key = DeriveKey(shared, ephemeral.Bytes, recipient.PublicKey.Bytes, transcript);
         return Aes256Gcm.Open(key, sealedBytes[P256PublicKey.Length..], associatedData);
     }
 
-    // info = tag ‖ ephemeral ‖ recipient ‖ length of the transcript (8, big-endian) ‖ transcript: both keys are bound, and one info has one meaning.
-    private static SecretBytes DeriveKey(SecretBytes shared, ReadOnlySpan<byte> ephemeral, ReadOnlySpan<byte> recipient, ReadOnlySpan<byte> transcript)
+    // info = tag ‖ ephemeral ‖ recipient ‖ length of the transcript (8, big-endian) ‖ transcript: both keys are bound, and one info has one
+    // meaning.
+    private static SecretBytes DeriveKey(
+        SecretBytes shared,
+        ReadOnlySpan<byte> ephemeral,
+        ReadOnlySpan<byte> recipient,
+        ReadOnlySpan<byte> transcript
+    )
     {
         Span<byte> length = stackalloc byte[sizeof(ulong)];
         BinaryPrimitives.WriteUInt64BigEndian(length, (ulong)transcript.Length);

@@ -21,7 +21,9 @@ public static class X25519
     /// <summary>The shared value: input for a key derivation, not a key.</summary>
     /// <param name="privateKey">32 bytes.</param>
     /// <param name="peer">32 bytes.</param>
-    /// <returns>32 bytes, or <see cref="RefusalCode.InputMalformed"/>: the peer's key has another length or small order (the value would be zero).</returns>
+    /// <returns>
+    /// 32 bytes, or <see cref="RefusalCode.InputMalformed"/>: the peer's key has another length or small order (the value would be zero).
+    /// </returns>
     public static Outcome<SecretBytes> Agree(SecretBytes privateKey, ReadOnlySpan<byte> peer)
     {
         RequireLength(privateKey);
@@ -29,7 +31,8 @@ public static class X25519
             return new Refusal(RefusalCode.InputMalformed, "an X25519 public key has 32 bytes");
 
         var shared = new SecretBytes(Length);
-        if (Sodium.X25519(shared.Handle, privateKey.Handle, peer) == 0) return shared;
+        if (Sodium.X25519(shared.Handle, privateKey.Handle, peer) == 0)
+            return shared;
         shared.Dispose();
         return new Refusal(RefusalCode.InputMalformed, "the peer's X25519 key has small order");
     }
@@ -37,7 +40,8 @@ public static class X25519
     private static void RequireLength(SecretBytes privateKey)
     {
         ArgumentNullException.ThrowIfNull(privateKey);
-        if (privateKey.Length != Length) throw new ArgumentException($"A private key has {Length} bytes, not {privateKey.Length}.", nameof(privateKey));
+        if (privateKey.Length != Length)
+            throw new ArgumentException($"A private key has {Length} bytes, not {privateKey.Length}.", nameof(privateKey));
         Sodium.Ready();
     }
 }

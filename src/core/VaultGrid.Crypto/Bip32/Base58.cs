@@ -24,7 +24,8 @@ internal static class Base58
             }
             text[digit] = Alphabet[remainder];
         }
-        if (number.ContainsAnyExcept((byte)0)) throw new ArgumentException("The number needs more digits.", nameof(text));
+        if (number.ContainsAnyExcept((byte)0))
+            throw new ArgumentException("The number needs more digits.", nameof(text));
     }
 
     /// <summary>Multiplies by 58 and adds, once per digit.</summary>
@@ -35,14 +36,16 @@ internal static class Base58
         foreach (var character in text)
         {
             var carry = Alphabet.IndexOf(character);
-            if (carry < 0) return false;
+            if (carry < 0)
+                return false;
             for (var i = number.Length - 1; i >= 0; i--)
             {
                 carry += number[i] * 58;
                 number[i] = (byte)carry;
                 carry >>= 8;
             }
-            if (carry != 0) return false;
+            if (carry != 0)
+                return false;
         }
         return true;
     }

@@ -17,7 +17,8 @@ public sealed class DerivationPath : IEquatable<DerivationPath>
     /// <exception cref="ArgumentException">More than <see cref="MaximumDepth"/> steps.</exception>
     public DerivationPath(params ReadOnlySpan<uint> steps)
     {
-        if (steps.Length > MaximumDepth) throw new ArgumentException($"A path has at most {MaximumDepth} steps.", nameof(steps));
+        if (steps.Length > MaximumDepth)
+            throw new ArgumentException($"A path has at most {MaximumDepth} steps.", nameof(steps));
         _steps = steps.ToArray();
     }
 
@@ -36,16 +37,20 @@ public sealed class DerivationPath : IEquatable<DerivationPath>
     /// <summary>True for a hardened step.</summary>
     public static bool IsHardened(uint step) => step >= Hardened;
 
-    /// <summary>Reads what <see cref="ToString"/> writes: <c>m</c>, then steps of decimal digits without leading zeros, at most 2147483647.</summary>
+    /// <summary>
+    /// Reads what <see cref="ToString"/> writes: <c>m</c>, then steps of decimal digits without leading zeros, at most 2147483647.
+    /// </summary>
     /// <returns>The path, or <see cref="RefusalCode.InputMalformed"/>.</returns>
     public static Outcome<DerivationPath> Parse(string? text)
     {
         if (text is null || text.Length > MaximumDepth * 12 || !(text == "m" || text.StartsWith("m/", StringComparison.Ordinal)))
             return Malformed("it starts with m/");
-        if (text == "m") return Master;
+        if (text == "m")
+            return Master;
 
         var parts = text[2..].Split('/');
-        if (parts.Length > MaximumDepth) return Malformed($"it has at most {MaximumDepth} steps");
+        if (parts.Length > MaximumDepth)
+            return Malformed($"it has at most {MaximumDepth} steps");
 
         var steps = new uint[parts.Length];
         for (var i = 0; i < parts.Length; i++)
@@ -67,7 +72,8 @@ public sealed class DerivationPath : IEquatable<DerivationPath>
     /// <inheritdoc/>
     public bool Equals(DerivationPath? other)
     {
-        if (other is null || other.Depth != Depth) return false;
+        if (other is null || other.Depth != Depth)
+            return false;
         for (var i = 0; i < Depth; i++)
             if (_steps[i] != other._steps[i])
                 return false;
@@ -81,7 +87,8 @@ public sealed class DerivationPath : IEquatable<DerivationPath>
     public override int GetHashCode()
     {
         var hash = new HashCode();
-        foreach (var step in _steps) hash.Add(step);
+        foreach (var step in _steps)
+            hash.Add(step);
         return hash.ToHashCode();
     }
 
@@ -98,8 +105,10 @@ public sealed class DerivationPath : IEquatable<DerivationPath>
         var hardened = text.EndsWith("'");
         var digits = hardened ? text[..^1] : text;
         step = 0;
-        if (digits.ContainsAnyExceptInRange('0', '9') || (digits.Length > 1 && digits[0] == '0')) return false;
-        if (!uint.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number) || IsHardened(number)) return false;
+        if (digits.ContainsAnyExceptInRange('0', '9') || (digits.Length > 1 && digits[0] == '0'))
+            return false;
+        if (!uint.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number) || IsHardened(number))
+            return false;
         step = hardened ? number | Hardened : number;
         return true;
     }

@@ -14,8 +14,8 @@ internal readonly record struct ExtendedKeyHeader(byte Depth, uint ParentFingerp
     /// <summary>BIP-32, test vector 5: a master key has neither parent nor number.</summary>
     public bool IsConsistent => Depth != 0 || (ParentFingerprint == 0 && ChildNumber == 0);
 
-    public static ExtendedKeyHeader Read(ReadOnlySpan<byte> bytes) => new(
-        bytes[0], BinaryPrimitives.ReadUInt32BigEndian(bytes[1..]), BinaryPrimitives.ReadUInt32BigEndian(bytes[5..]));
+    public static ExtendedKeyHeader Read(ReadOnlySpan<byte> bytes) =>
+        new(bytes[0], BinaryPrimitives.ReadUInt32BigEndian(bytes[1..]), BinaryPrimitives.ReadUInt32BigEndian(bytes[5..]));
 
     public void Write(Span<byte> bytes)
     {

@@ -1,6 +1,8 @@
 namespace VaultGrid.Crypto;
 
-/// <summary>What the text of an extended public key starts with. Wallets read from it the network and the type of the account (SLIP-132).</summary>
+/// <summary>
+/// What the text of an extended public key starts with. Wallets read from it the network and the type of the account (SLIP-132).
+/// </summary>
 public enum ExtendedKeyPrefix
 {
     /// <summary>Main network; says nothing of the type, or P2PKH.</summary>

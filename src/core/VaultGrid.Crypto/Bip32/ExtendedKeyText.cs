@@ -29,21 +29,25 @@ internal static class ExtendedKeyText
     /// <summary>Reads a payload, and says whether text and checksum are right.</summary>
     public static bool TryDecode(ReadOnlySpan<byte> text, Span<byte> payload)
     {
-        if (text.Length != Length) return false;
+        if (text.Length != Length)
+            return false;
         using var full = new SecretBytes(FullLength);
         using var expected = new SecretBytes(FullLength);
-        if (!Base58.TryDecodeVarTime(text, full.Span)) return false;
+        if (!Base58.TryDecodeVarTime(text, full.Span))
+            return false;
 
         full.Span[..PayloadLength].CopyTo(expected.Span);
         WriteChecksum(expected.Span);
-        if (!CryptographicOperations.FixedTimeEquals(full.Span[PayloadLength..], expected.Span[PayloadLength..])) return false;
+        if (!CryptographicOperations.FixedTimeEquals(full.Span[PayloadLength..], expected.Span[PayloadLength..]))
+            return false;
         full.Span[..PayloadLength].CopyTo(payload);
         return true;
     }
 
     public static uint Version(ReadOnlySpan<byte> payload) => BinaryPrimitives.ReadUInt32BigEndian(payload);
 
-    public static ExtendedKeyHeader Header(ReadOnlySpan<byte> payload) => ExtendedKeyHeader.Read(payload.Slice(4, ExtendedKeyHeader.Length));
+    public static ExtendedKeyHeader Header(ReadOnlySpan<byte> payload) =>
+        ExtendedKeyHeader.Read(payload.Slice(4, ExtendedKeyHeader.Length));
 
     public static ReadOnlySpan<byte> ChainCode(ReadOnlySpan<byte> payload) => payload.Slice(13, 32);
 

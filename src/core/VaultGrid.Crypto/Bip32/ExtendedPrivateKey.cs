@@ -37,7 +37,8 @@ public sealed class ExtendedPrivateKey : IDisposable
         get
         {
             var known = Volatile.Read(ref _fingerprint);
-            if (known < 0) Volatile.Write(ref _fingerprint, known = ExtendedKeyHeader.Fingerprint(PublicKey));
+            if (known < 0)
+                Volatile.Write(ref _fingerprint, known = ExtendedKeyHeader.Fingerprint(PublicKey));
             return (uint)known;
         }
     }
@@ -71,16 +72,20 @@ public sealed class ExtendedPrivateKey : IDisposable
             return Malformed("it does not start with xprv");
 
         var header = ExtendedKeyText.Header(payload.Span);
-        if (!header.IsConsistent) return Malformed("a master key has neither parent nor number");
-        if (ExtendedKeyText.KeyBytes(payload.Span)[0] != 0) return Malformed("the key's first byte is not zero");
-        if (!PrivateKey.From(payload.Slice(46, 32)).Is(out var key, out var refusal)) return refusal;
+        if (!header.IsConsistent)
+            return Malformed("a master key has neither parent nor number");
+        if (ExtendedKeyText.KeyBytes(payload.Span)[0] != 0)
+            return Malformed("the key's first byte is not zero");
+        if (!PrivateKey.From(payload.Slice(46, 32)).Is(out var key, out var refusal))
+            return refusal;
         return new ExtendedPrivateKey(key, payload.Slice(13, 32), header);
     }
 
     /// <summary>Writes the text form, <c>xprv…</c>, into a caller's buffer of 111 bytes, which the caller wipes.</summary>
     public void WriteTextVarTime(Span<byte> text)
     {
-        if (text.Length != TextLength) throw new ArgumentException($"The text has {TextLength} bytes.", nameof(text));
+        if (text.Length != TextLength)
+            throw new ArgumentException($"The text has {TextLength} bytes.", nameof(text));
         using var payload = new SecretBytes(ExtendedKeyText.PayloadLength);
         ExtendedKeyText.Write(payload.Span, ExtendedKeyText.PrivateVersion, _header, _chainCode.Span);
         PrivateKey.CopyTo(payload.Span[46..]);
@@ -96,10 +101,13 @@ public sealed class ExtendedPrivateKey : IDisposable
         if (Depth == byte.MaxValue)
             return new Refusal(RefusalCode.InputUnsupported, "a key of depth 255 has no children");
 
-        // "If so (hardened child): data = 0x00 ‖ ser256(k_par) ‖ ser32(i); if not: data = serP(point(k_par)) ‖ ser32(i)". Both are 37 bytes.
+        // "If so (hardened child): data = 0x00 ‖ ser256(k_par) ‖ ser32(i); if not: data = serP(point(k_par)) ‖ ser32(i)". Both are 37
+        // bytes.
         using var data = new SecretBytes(PublicKey.CompressedLength + sizeof(uint));
-        if (DerivationPath.IsHardened(step)) PrivateKey.CopyTo(data.Span.Slice(1, PrivateKey.Length));
-        else PublicKey.Compressed.CopyTo(data.Span);
+        if (DerivationPath.IsHardened(step))
+            PrivateKey.CopyTo(data.Span.Slice(1, PrivateKey.Length));
+        else
+            PublicKey.Compressed.CopyTo(data.Span);
         BinaryPrimitives.WriteUInt32BigEndian(data.Span[PublicKey.CompressedLength..], step);
 
         using var i = new SecretBytes(HMACSHA512.HashSizeInBytes);
@@ -120,7 +128,8 @@ public sealed class ExtendedPrivateKey : IDisposable
         foreach (var step in steps)
         {
             using var parent = key;
-            if (!parent.Derive(step).Is(out key, out var refusal)) return refusal;
+            if (!parent.Derive(step).Is(out key, out var refusal))
+                return refusal;
         }
         return key;
     }

@@ -39,8 +39,12 @@ public sealed class ExtendedPublicKey : IEquatable<ExtendedPublicKey>
     public static Outcome<ExtendedPublicKey> Parse(string? text)
     {
         Span<byte> payload = stackalloc byte[ExtendedKeyText.PayloadLength];
-        if (text is null || text.Length != ExtendedKeyText.Length || !Ascii.IsValid(text)
-            || !ExtendedKeyText.TryDecode(Encoding.ASCII.GetBytes(text), payload))
+        if (
+            text is null
+            || text.Length != ExtendedKeyText.Length
+            || !Ascii.IsValid(text)
+            || !ExtendedKeyText.TryDecode(Encoding.ASCII.GetBytes(text), payload)
+        )
             return Malformed("Base58 text or checksum is wrong");
         return FromBytes(payload);
     }
@@ -50,11 +54,16 @@ public sealed class ExtendedPublicKey : IEquatable<ExtendedPublicKey>
     internal static Outcome<(ExtendedPublicKey Key, ExtendedKeyPrefix Prefix)> FromWallet(string text)
     {
         Span<byte> payload = stackalloc byte[ExtendedKeyText.PayloadLength];
-        if (text.Length != ExtendedKeyText.Length || !Ascii.IsValid(text) || !ExtendedKeyText.TryDecode(Encoding.ASCII.GetBytes(text), payload))
+        if (
+            text.Length != ExtendedKeyText.Length
+            || !Ascii.IsValid(text)
+            || !ExtendedKeyText.TryDecode(Encoding.ASCII.GetBytes(text), payload)
+        )
             return Malformed("Base58 text or checksum is wrong");
         foreach (var prefix in Enum.GetValues<ExtendedKeyPrefix>())
         {
-            if (ExtendedKeyText.Version(payload) != VersionOf(prefix)) continue;
+            if (ExtendedKeyText.Version(payload) != VersionOf(prefix))
+                continue;
             BinaryPrimitives.WriteUInt32BigEndian(payload, ExtendedKeyText.PublicVersion);
             return FromBytes(payload).Then<(ExtendedPublicKey, ExtendedKeyPrefix)>(key => (key, prefix));
         }
@@ -73,14 +82,18 @@ public sealed class ExtendedPublicKey : IEquatable<ExtendedPublicKey>
             return Malformed("it does not start with xpub");
 
         var header = ExtendedKeyText.Header(payload);
-        if (!header.IsConsistent) return Malformed("a master key has neither parent nor number");
-        if (!PublicKey.Parse(ExtendedKeyText.KeyBytes(payload)).Is(out var key, out var refusal)) return refusal;
+        if (!header.IsConsistent)
+            return Malformed("a master key has neither parent nor number");
+        if (!PublicKey.Parse(ExtendedKeyText.KeyBytes(payload)).Is(out var key, out var refusal))
+            return refusal;
         return new ExtendedPublicKey(key, ExtendedKeyText.ChainCode(payload).ToArray(), header);
     }
 
     /// <summary>CKDpub: the child with a number.</summary>
     /// <param name="step">Not hardened.</param>
-    /// <returns>The child, or <see cref="RefusalCode.InputUnsupported"/>: hardened, deeper than 255, or (1 in 2^127) no such child.</returns>
+    /// <returns>
+    /// The child, or <see cref="RefusalCode.InputUnsupported"/>: hardened, deeper than 255, or (1 in 2^127) no such child.
+    /// </returns>
     public Outcome<ExtendedPublicKey> Derive(uint step)
     {
         if (DerivationPath.IsHardened(step))
@@ -95,7 +108,8 @@ public sealed class ExtendedPublicKey : IEquatable<ExtendedPublicKey>
         Span<byte> i = stackalloc byte[HMACSHA512.HashSizeInBytes];
         HMACSHA512.HashData(_chainCode, data, i);
 
-        // I_L not below the order, or the sum at infinity: "the resulting key is invalid, and one should proceed with the next value for i".
+        // I_L not below the order, or the sum at infinity: "the resulting key is invalid, and one should proceed with the next value for
+        // i".
         if (!PublicKey.TweakAdd(i[..32]).Is(out var child, out _))
             return new Refusal(RefusalCode.InputUnsupported, $"there is no child {step}; take the next number");
         return new ExtendedPublicKey(child, i[32..].ToArray(), new((byte)(Depth + 1), Fingerprint, step));
@@ -123,7 +137,10 @@ public sealed class ExtendedPublicKey : IEquatable<ExtendedPublicKey>
 
     /// <inheritdoc/>
     public bool Equals(ExtendedPublicKey? other) =>
-        other is not null && _header == other._header && PublicKey.Equals(other.PublicKey) && PublicBytes.Equal(_chainCode, other._chainCode);
+        other is not null
+        && _header == other._header
+        && PublicKey.Equals(other.PublicKey)
+        && PublicBytes.Equal(_chainCode, other._chainCode);
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as ExtendedPublicKey);
@@ -144,16 +161,17 @@ public sealed class ExtendedPublicKey : IEquatable<ExtendedPublicKey>
         return Encoding.ASCII.GetString(text);
     }
 
-    private static uint VersionOf(ExtendedKeyPrefix prefix) => prefix switch
-    {
-        ExtendedKeyPrefix.Xpub => ExtendedKeyText.PublicVersion,
-        ExtendedKeyPrefix.Ypub => 0x049D7CB2,
-        ExtendedKeyPrefix.Zpub => 0x04B24746,
-        ExtendedKeyPrefix.Tpub => 0x043587CF,
-        ExtendedKeyPrefix.Upub => 0x044A5262,
-        ExtendedKeyPrefix.Vpub => 0x045F1CF6,
-        _ => throw new ArgumentOutOfRangeException(nameof(prefix), prefix, "Not a prefix."),
-    };
+    private static uint VersionOf(ExtendedKeyPrefix prefix) =>
+        prefix switch
+        {
+            ExtendedKeyPrefix.Xpub => ExtendedKeyText.PublicVersion,
+            ExtendedKeyPrefix.Ypub => 0x049D7CB2,
+            ExtendedKeyPrefix.Zpub => 0x04B24746,
+            ExtendedKeyPrefix.Tpub => 0x043587CF,
+            ExtendedKeyPrefix.Upub => 0x044A5262,
+            ExtendedKeyPrefix.Vpub => 0x045F1CF6,
+            _ => throw new ArgumentOutOfRangeException(nameof(prefix), prefix, "Not a prefix."),
+        };
 
     private static Refusal Malformed(string why) => new(RefusalCode.InputMalformed, $"this is not an extended public key: {why}");
 }

@@ -2,7 +2,9 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>The English word list of BIP-39: 2048 words of 3 to 8 letters in alphabetical order. Look-ups take time that depends on the word.</summary>
+/// <summary>
+/// The English word list of BIP-39: 2048 words of 3 to 8 letters in alphabetical order. Look-ups take time that depends on the word.
+/// </summary>
 internal static class EnglishWords
 {
     public const int Count = 2048;
@@ -21,7 +23,8 @@ internal static class EnglishWords
     /// <summary>The word's index, or -1.</summary>
     public static int IndexVarTime(ReadOnlySpan<byte> word)
     {
-        if (word.Length > LongestWord) return -1;
+        if (word.Length > LongestWord)
+            return -1;
         Span<byte> padded = stackalloc byte[LongestWord];
         try
         {
@@ -31,9 +34,12 @@ internal static class EnglishWords
             {
                 var middle = (low + high) / 2;
                 var order = padded.SequenceCompareTo(Table.AsSpan(middle * LongestWord, LongestWord));
-                if (order == 0) return middle;
-                if (order < 0) high = middle - 1;
-                else low = middle + 1;
+                if (order == 0)
+                    return middle;
+                if (order < 0)
+                    high = middle - 1;
+                else
+                    low = middle + 1;
             }
             return -1;
         }
@@ -54,8 +60,10 @@ internal static class EnglishWords
         var (word, letter) = (0, 0);
         foreach (var character in text)
         {
-            if (character == (byte)'\n') (word, letter) = (word + 1, 0);
-            else table[(word * LongestWord) + letter++] = character;
+            if (character == (byte)'\n')
+                (word, letter) = (word + 1, 0);
+            else
+                table[(word * LongestWord) + letter++] = character;
         }
         return word == Count ? table : throw new InvalidOperationException($"The word list has {word} words.");
     }

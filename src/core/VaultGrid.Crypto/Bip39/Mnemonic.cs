@@ -4,8 +4,8 @@ using System.Security.Cryptography;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// A BIP-39 mnemonic with English words, for import and export ceremonies. Entropy, words and seed are never a string. Finding words by number
-/// and numbers by word takes time that depends on them (…VarTime): not for a service that others can measure.
+/// A BIP-39 mnemonic with English words, for import and export ceremonies. Entropy, words and seed are never a string. Finding words by
+/// number and numbers by word takes time that depends on them (…VarTime): not for a service that others can measure.
 /// </summary>
 [DebuggerDisplay("Mnemonic(redacted)")]
 public sealed class Mnemonic : IDisposable
@@ -17,7 +17,10 @@ public sealed class Mnemonic : IDisposable
     private const int SeedLength = 64;
     private const int Rounds = 2048;
 
-    private static readonly Refusal BadLength = new(RefusalCode.InputMalformed, "a mnemonic has 12, 15, 18, 21 or 24 words, and 16 to 32 bytes of entropy");
+    private static readonly Refusal BadLength = new(
+        RefusalCode.InputMalformed,
+        "a mnemonic has 12, 15, 18, 21 or 24 words, and 16 to 32 bytes of entropy"
+    );
 
     // Entropy, then one byte whose upper bits are the checksum: the numbers of the words, 11 bits each, follow one another in it.
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
@@ -36,7 +39,8 @@ public sealed class Mnemonic : IDisposable
     public static Outcome<Mnemonic> FromEntropy(SecretBytes entropy)
     {
         ArgumentNullException.ThrowIfNull(entropy);
-        if (!IsEntropyLength(entropy.Length)) return BadLength;
+        if (!IsEntropyLength(entropy.Length))
+            return BadLength;
 
         var bits = new SecretBytes(entropy.Length + 1);
         entropy.CopyTo(bits.Span[..^1]);
@@ -46,12 +50,15 @@ public sealed class Mnemonic : IDisposable
 
     /// <summary>Reads a sentence and checks its checksum.</summary>
     /// <param name="sentence">Lower-case ASCII words with one space between them; the caller wipes it.</param>
-    /// <returns>The mnemonic, or <see cref="RefusalCode.InputMalformed"/> (which names the place of an unknown word, never the word).</returns>
+    /// <returns>
+    /// The mnemonic, or <see cref="RefusalCode.InputMalformed"/> (which names the place of an unknown word, never the word).
+    /// </returns>
     public static Outcome<Mnemonic> ParseVarTime(ReadOnlySpan<byte> sentence)
     {
         var words = sentence.Count((byte)' ') + 1;
         var entropyLength = words * 4 / 3;
-        if (words % 3 != 0 || !IsEntropyLength(entropyLength)) return BadLength;
+        if (words % 3 != 0 || !IsEntropyLength(entropyLength))
+            return BadLength;
 
         var bits = new SecretBytes(entropyLength + 1);
         var number = 0;
@@ -68,7 +75,8 @@ public sealed class Mnemonic : IDisposable
 
         // The checksum is derived from the entropy; which mnemonic is refused says nothing about a right one.
         Span<byte> expected = [Checksum(bits.Span[..^1])];
-        if (CryptographicOperations.FixedTimeEquals(bits.Span[^1..], expected)) return new Mnemonic(bits);
+        if (CryptographicOperations.FixedTimeEquals(bits.Span[^1..], expected))
+            return new Mnemonic(bits);
         bits.Dispose();
         return new Refusal(RefusalCode.InputMalformed, "the checksum is wrong: a word is mistaken, or two changed places");
     }
@@ -82,14 +90,17 @@ public sealed class Mnemonic : IDisposable
         using var sentence = new SecretBuffer(MaximumSentenceLength);
         for (var number = 0; number < WordCount; number++)
         {
-            if (number > 0) sentence.WriteByte((byte)' ');
+            if (number > 0)
+                sentence.WriteByte((byte)' ');
             sentence.Write(EnglishWords.WordVarTime(ReadWord(_bits.Span, number)));
         }
         GC.KeepAlive(this);
         return sentence.ToSecret();
     }
 
-    /// <summary>The seed for <see cref="ExtendedPrivateKey.FromSeed"/>: PBKDF2-HMAC-SHA512, 2048 rounds, salt "mnemonic" ‖ passphrase.</summary>
+    /// <summary>
+    /// The seed for <see cref="ExtendedPrivateKey.FromSeed"/>: PBKDF2-HMAC-SHA512, 2048 rounds, salt "mnemonic" ‖ passphrase.
+    /// </summary>
     /// <param name="passphrase">ASCII, or empty. BIP-39 wants other text in NFKD, which this build can't check; it is refused rather than
     /// turned into a seed that another wallet would not find.</param>
     /// <returns>64 bytes, or <see cref="RefusalCode.InputUnsupported"/>.</returns>

@@ -15,7 +15,8 @@ public static class Hex
     public static bool TryDecode(string? text, [NotNullWhen(true)] out byte[]? bytes)
     {
         bytes = null;
-        if (text is null || !IsWellFormed(text)) return false;
+        if (text is null || !IsWellFormed(text))
+            return false;
         bytes = Convert.FromHexString(text.AsSpan(2));
         return true;
     }
@@ -23,7 +24,8 @@ public static class Hex
     /// <summary>Reads what <see cref="Encode"/> writes, into a buffer that it has to fill exactly.</summary>
     public static bool TryDecode(string? text, Span<byte> destination)
     {
-        if (text is null || text.Length != 2 + (destination.Length * 2) || !IsWellFormed(text)) return false;
+        if (text is null || text.Length != 2 + (destination.Length * 2) || !IsWellFormed(text))
+            return false;
         Convert.FromHexString(text.AsSpan(2), destination, out _, out _);
         return true;
     }
@@ -34,7 +36,5 @@ public static class Hex
         TryDecode(text, out var bytes) ? bytes : throw new FormatException("This is not lower-case hex with 0x before it.");
 
     private static bool IsWellFormed(string text) =>
-        text.Length % 2 == 0
-        && text.StartsWith("0x", StringComparison.Ordinal)
-        && !text.AsSpan(2).ContainsAnyExcept(Digits);
+        text.Length % 2 == 0 && text.StartsWith("0x", StringComparison.Ordinal) && !text.AsSpan(2).ContainsAnyExcept(Digits);
 }

@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// A file of certificates, revocation lists and keys as people have it: PEM in any order and text encoding, DER, or PKCS#12. Its content says which, not its name. A private key in it
-/// never becomes a string, and is wiped on dispose.
+/// A file of certificates, revocation lists and keys as people have it: PEM in any order and text encoding, DER, or PKCS#12. Its content
+/// says which, not its name. A private key in it never becomes a string, and is wiped on dispose.
 /// </summary>
 public sealed class CredentialFile : IDisposable
 {
@@ -30,9 +30,10 @@ public sealed class CredentialFile : IDisposable
     public bool HidesCertificates => Key?.Kind == CredentialKind.Pkcs12 && IsEncrypted;
 
     /// <summary>What the owner of a private key that isn't encrypted is to be told; else null.</summary>
-    public string? Warning => Key is null || IsEncrypted
-        ? null
-        : $"the private key in {Name} isn't encrypted: whoever reads the file has it ('openssl pkey -aes256 -in OLD -out NEW' encrypts it)";
+    public string? Warning =>
+        Key is null || IsEncrypted
+            ? null
+            : $"the private key in {Name} isn't encrypted: whoever reads the file has it ('openssl pkey -aes256 -in OLD -out NEW' encrypts it)";
 
     private CredentialPart? Key => _parts.Find(part => part.IsKey);
 
@@ -55,7 +56,8 @@ public sealed class CredentialFile : IDisposable
         {
             while (length <= Limit && stream.Read(room.Span[length..]) is > 0 and var count)
             {
-                if ((length += count) < room.Length) continue;
+                if ((length += count) < room.Length)
+                    continue;
                 using var full = room;
                 room = new Scratch<byte>(2 * length);
                 full.Span.CopyTo(room.Span);
@@ -72,7 +74,8 @@ public sealed class CredentialFile : IDisposable
     /// <summary>The same from its bytes, which stay the caller's to wipe.</summary>
     public static Outcome<CredentialFile> Of(ReadOnlySpan<byte> bytes, string name)
     {
-        if (bytes.Length > Limit) return TooLarge(name);
+        if (bytes.Length > Limit)
+            return TooLarge(name);
         if (DerParts.Begins(bytes))
         {
             var file = new CredentialFile(name);
@@ -87,7 +90,8 @@ public sealed class CredentialFile : IDisposable
     /// <summary>The same from a PEM text.</summary>
     public static Outcome<CredentialFile> OfPem(ReadOnlySpan<char> text, string name)
     {
-        if (text.Length > Limit) return TooLarge(name);
+        if (text.Length > Limit)
+            return TooLarge(name);
         var file = new CredentialFile(name);
         return file.Whole(PemParts.TryAdd(text, file._parts), "it has a damaged PEM block");
     }
@@ -108,23 +112,26 @@ public sealed class CredentialFile : IDisposable
     }
 
     /// <summary>The DER of all parts of one kind; never of a private key.</summary>
-    public IReadOnlyList<ReadOnlyMemory<byte>> All(CredentialKind kind) => [.. _parts.Where(part => part.Kind == kind && !part.IsKey).Select(part => (ReadOnlyMemory<byte>)part.Der.ToArray())];
+    public IReadOnlyList<ReadOnlyMemory<byte>> All(CredentialKind kind) =>
+        [.. _parts.Where(part => part.Kind == kind && !part.IsKey).Select(part => (ReadOnlyMemory<byte>)part.Der.ToArray())];
 
     /// <summary>The DER of its certificates, those inside PKCS#12 too: <c>store.sealed</c>, <c>input.unsupported</c>.</summary>
     public Outcome<List<ReadOnlyMemory<byte>>> Certificates()
     {
-        if (Key is not { Kind: CredentialKind.Pkcs12 } store) return All(CredentialKind.Certificate).ToList();
+        if (Key is not { Kind: CredentialKind.Pkcs12 } store)
+            return All(CredentialKind.Certificate).ToList();
         return Pkcs12Store.Certificates(store.Der, Passphrase).Is(out var all, out var refusal) ? all : Named(refusal);
     }
 
     /// <summary>Opens its first private key.</summary>
     /// <returns>
-    /// An <see cref="ECDsa"/> or <see cref="RSA"/> of the caller's own; <c>input.malformed</c>: there is none; <c>input.unsupported</c>: its encryption isn't read, or it is of another kind;
-    /// <c>store.sealed</c>: the passphrase is wrong or missing.
+    /// An <see cref="ECDsa"/> or <see cref="RSA"/> of the caller's own; <c>input.malformed</c>: there is none; <c>input.unsupported</c>:
+    /// its encryption isn't read, or it is of another kind; <c>store.sealed</c>: the passphrase is wrong or missing.
     /// </returns>
     public Outcome<AsymmetricAlgorithm> OpenKey()
     {
-        if (Key is not { } part) return Named(new Refusal(RefusalCode.InputMalformed, "it holds no private key in PEM, DER or PKCS#12"));
+        if (Key is not { } part)
+            return Named(new Refusal(RefusalCode.InputMalformed, "it holds no private key in PEM, DER or PKCS#12"));
         return KeyDecryption.Open(part, Passphrase).Is(out var key, out var refusal) ? key : Named(refusal);
     }
 
@@ -146,7 +153,8 @@ public sealed class CredentialFile : IDisposable
 
     private Outcome<CredentialFile> Whole(bool isWhole, string fault)
     {
-        if (isWhole) return this;
+        if (isWhole)
+            return this;
         Dispose();
         return Named(new Refusal(RefusalCode.InputMalformed, fault));
     }

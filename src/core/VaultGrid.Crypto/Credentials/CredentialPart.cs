@@ -12,9 +12,16 @@ internal sealed class CredentialPart(CredentialKind kind, Scratch<byte> der, str
 
     public string? Headers => headers;
 
-    public bool IsKey => kind is CredentialKind.PrivateKey or CredentialKind.EcPrivateKey or CredentialKind.RsaPrivateKey or CredentialKind.EncryptedPrivateKey or CredentialKind.Pkcs12;
+    public bool IsKey =>
+        kind
+            is CredentialKind.PrivateKey
+                or CredentialKind.EcPrivateKey
+                or CredentialKind.RsaPrivateKey
+                or CredentialKind.EncryptedPrivateKey
+                or CredentialKind.Pkcs12;
 
-    public bool IsEncrypted => kind == CredentialKind.Pkcs12 ? Pkcs12Store.IsEncrypted(Der) : kind == CredentialKind.EncryptedPrivateKey || headers is not null;
+    public bool IsEncrypted =>
+        kind == CredentialKind.Pkcs12 ? Pkcs12Store.IsEncrypted(Der) : kind == CredentialKind.EncryptedPrivateKey || headers is not null;
 
     public void Dispose() => der.Dispose();
 }

@@ -3,7 +3,9 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>Room for what may hold a secret and may be too large for locked memory: pinned, so that the collector leaves no copy behind, and wiped.</summary>
+/// <summary>
+/// Room for what may hold a secret and may be too large for locked memory: pinned, so that the collector leaves no copy behind, and wiped.
+/// </summary>
 internal sealed class Scratch<T>(int length) : IDisposable
     where T : unmanaged
 {

@@ -16,7 +16,8 @@ public static class JsonFault
             while (reader.Read())
             {
                 // The parser looks into a string only when it is asked for it.
-                if (reader.TokenType is JsonTokenType.String or JsonTokenType.PropertyName) _ = reader.GetString();
+                if (reader.TokenType is JsonTokenType.String or JsonTokenType.PropertyName)
+                    _ = reader.GetString();
             }
 
             return null;
@@ -51,10 +52,14 @@ public static class JsonFault
     {
         ArgumentNullException.ThrowIfNull(fault);
         var text = utf8.Trim(" \t\r\n"u8);
-        if (text.IsEmpty) return "it is empty";
-        if (text.StartsWith("```"u8)) return "it begins with a code fence: only what stands between the two ``` is JSON";
-        if (utf8.IndexOf((byte)0) >= 0) return "it is not text in UTF-8";
-        if (fault.LineNumber is not { } line) return "it is not JSON";
+        if (text.IsEmpty)
+            return "it is empty";
+        if (text.StartsWith("```"u8))
+            return "it begins with a code fence: only what stands between the two ``` is JSON";
+        if (utf8.IndexOf((byte)0) >= 0)
+            return "it is not text in UTF-8";
+        if (fault.LineNumber is not { } line)
+            return "it is not JSON";
         var at = PlaceOf(utf8, line, fault.BytePositionInLine ?? 0);
         var here = utf8[at..];
         var before = utf8[..at].TrimEnd(" \t\r\n"u8);
@@ -64,15 +69,20 @@ public static class JsonFault
             return $"it has U+{stray.Value:X4} in line {line + 1}, where JSON takes only plain spaces and straight quotes";
         if (here.StartsWith("'"u8))
             return $"it has a single quote in line {line + 1}, as JavaScript and Python print objects; write it out as JSON";
-        if (here.StartsWith("/"u8) || here.StartsWith("#"u8)) return $"it has a comment in line {line + 1}, which JSON doesn't know";
-        if (before.EndsWith(","u8) && (here.StartsWith("}"u8) || here.StartsWith("]"u8))) return $"it has a comma too many before line {line + 1}, character {fault.BytePositionInLine + 1}";
-        return here.IsEmpty ? $"it ends too early, in line {line + 1}" : $"it is not JSON (line {line + 1}, character {fault.BytePositionInLine + 1})";
+        if (here.StartsWith("/"u8) || here.StartsWith("#"u8))
+            return $"it has a comment in line {line + 1}, which JSON doesn't know";
+        if (before.EndsWith(","u8) && (here.StartsWith("}"u8) || here.StartsWith("]"u8)))
+            return $"it has a comma too many before line {line + 1}, character {fault.BytePositionInLine + 1}";
+        return here.IsEmpty
+            ? $"it ends too early, in line {line + 1}"
+            : $"it is not JSON (line {line + 1}, character {fault.BytePositionInLine + 1})";
     }
 
     private static int PlaceOf(ReadOnlySpan<byte> utf8, long line, long position)
     {
         var start = 0;
-        for (; line > 0 && utf8[start..].IndexOf((byte)'\n') is >= 0 and var end; line--) start += end + 1;
+        for (; line > 0 && utf8[start..].IndexOf((byte)'\n') is >= 0 and var end; line--)
+            start += end + 1;
         return (int)Math.Min(utf8.Length, start + position);
     }
 }

@@ -1,8 +1,8 @@
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// Strict reader of RLP (Ethereum yellow paper, appendix B): accepts exactly what <see cref="RlpItem.Encode"/> writes. Longer forms of a length, leading
-/// zeros, a prefix before a single small byte and bytes after the value are refused.
+/// Strict reader of RLP (Ethereum yellow paper, appendix B): accepts exactly what <see cref="RlpItem.Encode"/> writes. Longer forms of a
+/// length, leading zeros, a prefix before a single small byte and bytes after the value are refused.
 /// </summary>
 public static class Rlp
 {
@@ -16,20 +16,24 @@ public static class Rlp
     /// <returns>The value, or <see cref="RefusalCode.InputTooLarge"/> or <see cref="RefusalCode.InputMalformed"/>.</returns>
     public static Outcome<RlpItem> Decode(ReadOnlySpan<byte> input)
     {
-        if (input.Length > MaxLength) return new Refusal(RefusalCode.InputTooLarge, $"the RLP value has {input.Length} bytes, more than {MaxLength}");
+        if (input.Length > MaxLength)
+            return new Refusal(RefusalCode.InputTooLarge, $"the RLP value has {input.Length} bytes, more than {MaxLength}");
 
         // One copy of the input: the items are windows onto it, and nobody can change it under them.
         ReadOnlyMemory<byte> own = input.ToArray();
         var read = ReadOne(own, 0, out var length);
-        if (read.Refusal is null && length != own.Length) return Malformed($"{own.Length - length} bytes stand after the value");
+        if (read.Refusal is null && length != own.Length)
+            return Malformed($"{own.Length - length} bytes stand after the value");
         return read;
     }
 
     private static Outcome<RlpItem> ReadOne(ReadOnlyMemory<byte> input, int depth, out int length)
     {
         length = 0;
-        if (input.IsEmpty) return Malformed("a value is missing");
-        if (RlpHeader.Read(input.Span, out var fault) is not { } header) return Malformed(fault);
+        if (input.IsEmpty)
+            return Malformed("a value is missing");
+        if (RlpHeader.Read(input.Span, out var fault) is not { } header)
+            return Malformed(fault);
 
         length = header.HeaderLength + header.PayloadLength;
         var payload = input[header.HeaderLength..length];
@@ -38,12 +42,14 @@ public static class Rlp
 
     private static Outcome<RlpItem> ReadItems(ReadOnlyMemory<byte> payload, int depth)
     {
-        if (depth > MaxDepth) return Malformed($"lists are nested more than {MaxDepth} deep");
+        if (depth > MaxDepth)
+            return Malformed($"lists are nested more than {MaxDepth} deep");
 
         var items = new List<RlpItem>();
         while (!payload.IsEmpty)
         {
-            if (!ReadOne(payload, depth, out var length).Is(out var item, out var refusal)) return refusal;
+            if (!ReadOne(payload, depth, out var length).Is(out var item, out var refusal))
+                return refusal;
             items.Add(item);
             payload = payload[length..];
         }

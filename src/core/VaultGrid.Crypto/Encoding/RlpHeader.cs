@@ -2,7 +2,9 @@ using System.Buffers.Binary;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>The prefix of an RLP value: one byte up to 55 payload bytes, else one byte and the length in big-endian without leading zeros.</summary>
+/// <summary>
+/// The prefix of an RLP value: one byte up to 55 payload bytes, else one byte and the length in big-endian without leading zeros.
+/// </summary>
 internal readonly record struct RlpHeader(bool IsList, int HeaderLength, int PayloadLength)
 {
     internal const byte ShortString = 0x80;
@@ -31,14 +33,15 @@ internal readonly record struct RlpHeader(bool IsList, int HeaderLength, int Pay
     }
 
     /// <summary>
-    /// Reads the header at the start of <paramref name="input"/>, which may not be empty. Null where the header or its payload is cut off or the header is
-    /// not the shortest one; <paramref name="fault"/> says which.
+    /// Reads the header at the start of <paramref name="input"/>, which may not be empty. Null where the header or its payload is cut off
+    /// or the header is not the shortest one; <paramref name="fault"/> says which.
     /// </summary>
     internal static RlpHeader? Read(ReadOnlySpan<byte> input, out string fault)
     {
         fault = "";
         var prefix = input[0];
-        if (prefix < ShortString) return new RlpHeader(false, 0, 1);
+        if (prefix < ShortString)
+            return new RlpHeader(false, 0, 1);
 
         var isList = prefix >= ShortList;
         var length = prefix - (isList ? ShortList : ShortString);
@@ -46,36 +49,47 @@ internal readonly record struct RlpHeader(bool IsList, int HeaderLength, int Pay
         if (length > MaxShort)
         {
             headerLength = 1 + length - MaxShort;
-            if (ReadLength(input[1..], length - MaxShort, out fault) is not { } longLength) return null;
+            if (ReadLength(input[1..], length - MaxShort, out fault) is not { } longLength)
+                return null;
             length = longLength;
         }
 
-        if (length > input.Length - headerLength) fault = "a value is longer than the bytes that are left";
-        else if (!isList && length == 1 && input[headerLength] < ShortString) fault = "a single byte below 0x80 has a needless prefix";
-        else return new RlpHeader(isList, headerLength, length);
+        if (length > input.Length - headerLength)
+            fault = "a value is longer than the bytes that are left";
+        else if (!isList && length == 1 && input[headerLength] < ShortString)
+            fault = "a single byte below 0x80 has a needless prefix";
+        else
+            return new RlpHeader(isList, headerLength, length);
         return null;
     }
 
     private static int? ReadLength(ReadOnlySpan<byte> input, int lengthOfLength, out string fault)
     {
         fault = "";
-        if (lengthOfLength > input.Length) fault = "a length is cut off";
-        else if (input[0] == 0) fault = "a length has a leading zero";
-        else if (lengthOfLength >= sizeof(int)) fault = "a value is longer than the bytes that are left";
-        if (fault.Length > 0) return null;
+        if (lengthOfLength > input.Length)
+            fault = "a length is cut off";
+        else if (input[0] == 0)
+            fault = "a length has a leading zero";
+        else if (lengthOfLength >= sizeof(int))
+            fault = "a value is longer than the bytes that are left";
+        if (fault.Length > 0)
+            return null;
 
         var length = 0;
-        foreach (var part in input[..lengthOfLength]) length = (length << 8) | part;
-        if (length > MaxShort) return length;
+        foreach (var part in input[..lengthOfLength])
+            length = (length << 8) | part;
+        if (length > MaxShort)
+            return length;
         fault = "a short length is written in the long form";
         return null;
     }
 
-    private static int LengthOfLength(int payloadLength) => payloadLength switch
-    {
-        < 1 << 8 => 1,
-        < 1 << 16 => 2,
-        < 1 << 24 => 3,
-        _ => 4,
-    };
+    private static int LengthOfLength(int payloadLength) =>
+        payloadLength switch
+        {
+            < 1 << 8 => 1,
+            < 1 << 16 => 2,
+            < 1 << 24 => 3,
+            _ => 4,
+        };
 }

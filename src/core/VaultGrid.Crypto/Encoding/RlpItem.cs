@@ -1,13 +1,12 @@
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// One RLP value: a byte string or a list of values (Ethereum yellow paper, appendix B). Immutable. Every value has exactly one encoding here.
+/// One RLP value: a byte string or a list of values (Ethereum yellow paper, appendix B). Immutable. Every value has exactly one encoding
+/// here.
 /// </summary>
 public abstract class RlpItem
 {
-    private RlpItem()
-    {
-    }
+    private RlpItem() { }
 
     /// <summary>Length of the whole encoding, header included, in bytes.</summary>
     public abstract int EncodedLength { get; }
@@ -62,7 +61,8 @@ public abstract class RlpItem
         internal List(IReadOnlyList<RlpItem> items)
         {
             Items = items;
-            foreach (var item in items) _payloadLength = checked(_payloadLength + item.EncodedLength);
+            foreach (var item in items)
+                _payloadLength = checked(_payloadLength + item.EncodedLength);
         }
 
         /// <summary>The values, in order.</summary>
@@ -74,7 +74,8 @@ public abstract class RlpItem
         internal override int Write(Span<byte> destination)
         {
             var written = RlpHeader.Write(destination, RlpHeader.ShortList, _payloadLength);
-            foreach (var item in Items) written += item.Write(destination[written..]);
+            foreach (var item in Items)
+                written += item.Write(destination[written..]);
             return written;
         }
     }

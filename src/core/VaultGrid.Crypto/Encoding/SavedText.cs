@@ -13,7 +13,9 @@ public static class SavedText
     public static byte[] ToUtf8(byte[] file)
     {
         ArgumentNullException.ThrowIfNull(file);
-        return EncodingOf(file, out var mark) is { } encoding ? Encoding.Convert(encoding, Encoding.UTF8, file, mark, file.Length - mark) : mark == 0 ? file : file[mark..];
+        return EncodingOf(file, out var mark) is { } encoding ? Encoding.Convert(encoding, Encoding.UTF8, file, mark, file.Length - mark)
+            : mark == 0 ? file
+            : file[mark..];
     }
 
     /// <summary>The text.</summary>
@@ -25,7 +27,8 @@ public static class SavedText
 
     /// <summary>The text in a buffer that can be wiped, of as many characters as the file has bytes.</summary>
     /// <returns>Its length.</returns>
-    public static int CopyTo(ReadOnlySpan<byte> file, Span<char> text) => (EncodingOf(file, out var mark) ?? Encoding.UTF8).GetChars(file[mark..], text);
+    public static int CopyTo(ReadOnlySpan<byte> file, Span<char> text) =>
+        (EncodingOf(file, out var mark) ?? Encoding.UTF8).GetChars(file[mark..], text);
 
     /// <summary>A passphrase or PIN: the text in UTF-8 without one line end at its end; null where that leaves nothing.</summary>
     /// <param name="file">The file, a short one.</param>
@@ -35,10 +38,14 @@ public static class SavedText
         try
         {
             var length = file.Length;
-            if (EncodingOf(file, out var mark) is null) file.Slice(mark, length -= mark).CopyTo(room);
-            else length = Encoding.UTF8.GetBytes(characters.AsSpan(0, CopyTo(file, characters)), room);
-            if (length > 0 && room[length - 1] == '\n') length--;
-            if (length > 0 && room[length - 1] == '\r') length--;
+            if (EncodingOf(file, out var mark) is null)
+                file.Slice(mark, length -= mark).CopyTo(room);
+            else
+                length = Encoding.UTF8.GetBytes(characters.AsSpan(0, CopyTo(file, characters)), room);
+            if (length > 0 && room[length - 1] == '\n')
+                length--;
+            if (length > 0 && room[length - 1] == '\r')
+                length--;
             return length > 0 ? SecretBytes.Take(room.AsSpan(0, length)) : null;
         }
         finally
@@ -51,9 +58,14 @@ public static class SavedText
     // Null for UTF-8. Without a mark UTF-16 is known by its zeros: nothing that is read here begins with a character beyond U+00FF.
     private static Encoding? EncodingOf(ReadOnlySpan<byte> file, out int mark)
     {
-        mark = file.StartsWith(Utf8Mark) ? 3 : file is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] ? 2 : 0;
-        if (mark == 3 || file.Length < 2) return null;
-        if (file is [0xFF, 0xFE, ..] or [not 0, 0, ..]) return Encoding.Unicode;
+        mark =
+            file.StartsWith(Utf8Mark) ? 3
+            : file is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] ? 2
+            : 0;
+        if (mark == 3 || file.Length < 2)
+            return null;
+        if (file is [0xFF, 0xFE, ..] or [not 0, 0, ..])
+            return Encoding.Unicode;
         return file is [0xFE, 0xFF, ..] or [0, not 0, ..] ? Encoding.BigEndianUnicode : null;
     }
 }

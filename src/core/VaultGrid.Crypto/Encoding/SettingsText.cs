@@ -11,8 +11,9 @@ public static class SettingsText
     private const int LongestWord = 10;
     private const int LongestName = 30;
 
-    private static readonly SearchValues<char> WordCharacters =
-        SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789 ,-._/");
+    private static readonly SearchValues<char> WordCharacters = SearchValues.Create(
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789 ,-._/"
+    );
 
     /// <summary>The text of a file in UTF-8, however it was saved. Reading stops at the limit.</summary>
     /// <param name="file">The file's contents.</param>

@@ -5,5 +5,6 @@ namespace VaultGrid.Crypto.Ethereum;
 /// <param name="StorageKeys">Slots, 32 bytes each; they may repeat and have no order.</param>
 public sealed record AccessListEntry(EthereumAddress Address, IReadOnlyList<Hash256> StorageKeys)
 {
-    internal RlpItem ToRlp() => RlpItem.ListOf(RlpItem.Of(Address.AsSpan()), RlpItem.ListOf(StorageKeys.Select(key => RlpItem.Of(key.AsSpan()))));
+    internal RlpItem ToRlp() =>
+        RlpItem.ListOf(RlpItem.Of(Address.AsSpan()), RlpItem.ListOf(StorageKeys.Select(key => RlpItem.Of(key.AsSpan()))));
 }

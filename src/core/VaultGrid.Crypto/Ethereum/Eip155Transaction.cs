@@ -1,6 +1,8 @@
 namespace VaultGrid.Crypto.Ethereum;
 
-/// <summary>A legacy transaction bound to its chain by EIP-155: the signed bytes end in (chain, 0, 0), and v = 35 + 2 · chain + parity.</summary>
+/// <summary>
+/// A legacy transaction bound to its chain by EIP-155: the signed bytes end in (chain, 0, 0), and v = 35 + 2 · chain + parity.
+/// </summary>
 public sealed class Eip155Transaction : EthereumTransaction
 {
     /// <summary>The smallest v of this form.</summary>

@@ -25,10 +25,16 @@ public sealed class Eip2930Transaction : EthereumTransaction
     internal override IReadOnlyList<AccessListEntry> Accesses => AccessList;
 
     internal override IEnumerable<RlpItem> Fields() =>
-    [
-        RlpItem.Of(ChainId), RlpItem.Of(Nonce), RlpItem.Of(GasPrice), RlpItem.Of(GasLimit), ToItem(), RlpItem.Of(Value), RlpItem.Of(Data.Span),
-        RlpItem.ListOf(AccessList.Select(entry => entry.ToRlp())),
-    ];
+        [
+            RlpItem.Of(ChainId),
+            RlpItem.Of(Nonce),
+            RlpItem.Of(GasPrice),
+            RlpItem.Of(GasLimit),
+            ToItem(),
+            RlpItem.Of(Value),
+            RlpItem.Of(Data.Span),
+            RlpItem.ListOf(AccessList.Select(entry => entry.ToRlp())),
+        ];
 
     private protected override ReadOnlySpan<int> FeePlaces => [2, 3];
 

@@ -1,7 +1,8 @@
 namespace VaultGrid.Crypto.Ethereum;
 
 /// <summary>
-/// Transaction type 3 (EIP-4844): brings blobs, which it names by hash. The blobs themselves aren't signed: whoever sends it to a node wraps it together with them.
+/// Transaction type 3 (EIP-4844): brings blobs, which it names by hash. The blobs themselves aren't signed: whoever sends it to a node
+/// wraps it together with them.
 /// </summary>
 public sealed class Eip4844Transaction : FeeMarketTransaction
 {
@@ -21,7 +22,11 @@ public sealed class Eip4844Transaction : FeeMarketTransaction
 
     /// <inheritdoc/>
     public override UInt256? FeeLimit =>
-        base.FeeLimit is { } gas && MaxFeePerBlobGas.TryMultiply(GasPerBlob * (ulong)BlobVersionedHashes.Count, out var blobs) && gas.TryAdd(blobs, out var both) ? both : null;
+        base.FeeLimit is { } gas
+        && MaxFeePerBlobGas.TryMultiply(GasPerBlob * (ulong)BlobVersionedHashes.Count, out var blobs)
+        && gas.TryAdd(blobs, out var both)
+            ? both
+            : null;
 
     internal override byte? TypeByte => Type;
 
@@ -32,9 +37,12 @@ public sealed class Eip4844Transaction : FeeMarketTransaction
 
     private protected override Outcome<EthereumTransaction> CheckedForm()
     {
-        if (To is null) return Malformed("a transaction with blobs can't create a contract (EIP-4844)");
-        if (BlobVersionedHashes.Count == 0) return Malformed("a transaction of type 3 names no blob (EIP-4844)");
-        if (BlobVersionedHashes.Any(hash => hash.AsSpan()[0] != HashVersion)) return Malformed("the hash of a blob doesn't begin with 0x01 (EIP-4844)");
+        if (To is null)
+            return Malformed("a transaction with blobs can't create a contract (EIP-4844)");
+        if (BlobVersionedHashes.Count == 0)
+            return Malformed("a transaction of type 3 names no blob (EIP-4844)");
+        if (BlobVersionedHashes.Any(hash => hash.AsSpan()[0] != HashVersion))
+            return Malformed("the hash of a blob doesn't begin with 0x01 (EIP-4844)");
         return base.CheckedForm();
     }
 }

@@ -15,12 +15,16 @@ public sealed record Eip7702Authorization(ulong ChainId, EthereumAddress Code, u
 
     /// <summary>The account that consents.</summary>
     /// <returns>Its address, or a refusal where no key belongs to the signature: chains pass over such an authorisation.</returns>
-    public Outcome<EthereumAddress> RecoverAccount() => Signature.Recover(SigningHash.ToArray()).Then<EthereumAddress>(key => EthereumAddress.Of(key));
+    public Outcome<EthereumAddress> RecoverAccount() =>
+        Signature.Recover(SigningHash.ToArray()).Then<EthereumAddress>(key => EthereumAddress.Of(key));
 
-    internal RlpItem ToRlp() => RlpItem.ListOf(
-    [
-        .. Terms(), RlpItem.Of((ulong)(Signature.RecoveryId ?? 0)), RlpItem.Of(UInt256.FromBigEndian(Signature.R)), RlpItem.Of(UInt256.FromBigEndian(Signature.S)),
-    ]);
+    internal RlpItem ToRlp() =>
+        RlpItem.ListOf([
+            .. Terms(),
+            RlpItem.Of((ulong)(Signature.RecoveryId ?? 0)),
+            RlpItem.Of(UInt256.FromBigEndian(Signature.R)),
+            RlpItem.Of(UInt256.FromBigEndian(Signature.S)),
+        ]);
 
     private RlpItem[] Terms() => [RlpItem.Of(ChainId), RlpItem.Of(Code.AsSpan()), RlpItem.Of(Nonce)];
 }

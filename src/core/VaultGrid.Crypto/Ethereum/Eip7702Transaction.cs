@@ -1,6 +1,9 @@
 namespace VaultGrid.Crypto.Ethereum;
 
-/// <summary>Transaction type 4 (EIP-7702): gives accounts the code of a contract, by the authorisations of their keys. They stay in force even if the call fails.</summary>
+/// <summary>
+/// Transaction type 4 (EIP-7702): gives accounts the code of a contract, by the authorisations of their keys. They stay in force even if
+/// the call fails.
+/// </summary>
 public sealed class Eip7702Transaction : FeeMarketTransaction
 {
     internal const byte Type = 0x04;
@@ -10,11 +13,13 @@ public sealed class Eip7702Transaction : FeeMarketTransaction
 
     internal override byte? TypeByte => Type;
 
-    internal override IEnumerable<RlpItem> Fields() => [.. base.Fields(), RlpItem.ListOf(Authorizations.Select(authorization => authorization.ToRlp()))];
+    internal override IEnumerable<RlpItem> Fields() =>
+        [.. base.Fields(), RlpItem.ListOf(Authorizations.Select(authorization => authorization.ToRlp()))];
 
     private protected override Outcome<EthereumTransaction> CheckedForm()
     {
-        if (To is null) return Malformed("a transaction of type 4 can't create a contract (EIP-7702)");
+        if (To is null)
+            return Malformed("a transaction of type 4 can't create a contract (EIP-7702)");
         return Authorizations.Count == 0 ? Malformed("a transaction of type 4 has no authorisation (EIP-7702)") : base.CheckedForm();
     }
 }

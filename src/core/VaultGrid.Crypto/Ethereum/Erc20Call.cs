@@ -18,7 +18,8 @@ internal abstract record Erc20Call(UInt256 Amount)
 
     /// <summary>True where the data begins with the selector of one of the three, whatever follows.</summary>
     internal static bool HasSelector(ReadOnlySpan<byte> data) =>
-        AbiFunction.SelectorOf(data) is { } selector && (selector == TransferFunction.Selector || selector == ApproveFunction.Selector || selector == TransferFromFunction.Selector);
+        AbiFunction.SelectorOf(data) is { } selector
+        && (selector == TransferFunction.Selector || selector == ApproveFunction.Selector || selector == TransferFromFunction.Selector);
 
     /// <summary>The call, or null where the data is not exactly one.</summary>
     internal static Erc20Call? Read(ReadOnlyMemory<byte> data) => Read(function => function.Arguments(data));
@@ -28,8 +29,10 @@ internal abstract record Erc20Call(UInt256 Amount)
 
     private static Erc20Call? Read(Func<AbiFunction, AbiValue.List?> argumentsOf)
     {
-        if (argumentsOf(TransferFunction) is { } transfer) return new Transfer(transfer[0].Address, transfer[1].Number);
-        if (argumentsOf(ApproveFunction) is { } approve) return new Approve(approve[0].Address, approve[1].Number);
+        if (argumentsOf(TransferFunction) is { } transfer)
+            return new Transfer(transfer[0].Address, transfer[1].Number);
+        if (argumentsOf(ApproveFunction) is { } approve)
+            return new Approve(approve[0].Address, approve[1].Number);
         return argumentsOf(TransferFromFunction) is { } from ? new TransferFrom(from[0].Address, from[1].Address, from[2].Number) : null;
     }
 }

@@ -23,7 +23,8 @@ public readonly record struct EthereumAddress
     /// <param name="bytes">Exactly 20 bytes.</param>
     public EthereumAddress(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length != Size) throw new ArgumentException($"An Ethereum address has {Size} bytes, not {bytes.Length}.", nameof(bytes));
+        if (bytes.Length != Size)
+            throw new ArgumentException($"An Ethereum address has {Size} bytes, not {bytes.Length}.", nameof(bytes));
         var words = MemoryMarshal.Cast<byte, uint>(bytes);
         (_a, _b, _c, _d, _e) = (words[0], words[1], words[2], words[3], words[4]);
     }
@@ -52,7 +53,8 @@ public readonly record struct EthereumAddress
 
         var lower = text.ToLowerInvariant();
         Span<byte> bytes = stackalloc byte[Size];
-        if (!Hex.TryDecode(lower, bytes)) return Malformed("an Ethereum address is 0x and 40 hex digits");
+        if (!Hex.TryDecode(lower, bytes))
+            return Malformed("an Ethereum address is 0x and 40 hex digits");
 
         var address = new EthereumAddress(bytes);
         return text == lower || text == address.ToString()
@@ -73,7 +75,8 @@ public readonly record struct EthereumAddress
         Span<char> digits = stackalloc char[2 * Size];
         Span<byte> ascii = stackalloc byte[2 * Size];
         Convert.TryToHexStringLower(AsSpan(), digits, out _);
-        for (var i = 0; i < digits.Length; i++) ascii[i] = (byte)digits[i];
+        for (var i = 0; i < digits.Length; i++)
+            ascii[i] = (byte)digits[i];
 
         // A letter is a capital where the hash of the lower-case text has a high bit in the same hex digit.
         Span<byte> checksum = stackalloc byte[Keccak256.Size];
@@ -81,7 +84,8 @@ public readonly record struct EthereumAddress
         for (var i = 0; i < digits.Length; i++)
         {
             var nibble = i % 2 == 0 ? checksum[i / 2] >> 4 : checksum[i / 2] & 0x0F;
-            if (nibble >= 8) digits[i] = char.ToUpperInvariant(digits[i]);
+            if (nibble >= 8)
+                digits[i] = char.ToUpperInvariant(digits[i]);
         }
 
         return $"0x{digits}";

@@ -1,17 +1,16 @@
 namespace VaultGrid.Crypto.Ethereum;
 
 /// <summary>
-/// A transaction of Ethereum or another EVM chain, before its signature. The closed hierarchy of what VaultGrid signs: <see cref="LegacyTransaction"/>,
-/// <see cref="Eip155Transaction"/>, <see cref="Eip2930Transaction"/>, <see cref="Eip1559Transaction"/>, <see cref="Eip4844Transaction"/>, <see cref="Eip7702Transaction"/>. Immutable.
+/// A transaction of Ethereum or another EVM chain, before its signature. The closed hierarchy of what VaultGrid signs:
+/// <see cref="LegacyTransaction"/>, <see cref="Eip155Transaction"/>, <see cref="Eip2930Transaction"/>, <see cref="Eip1559Transaction"/>,
+/// <see cref="Eip4844Transaction"/>, <see cref="Eip7702Transaction"/>. Immutable.
 /// </summary>
 public abstract class EthereumTransaction
 {
     /// <summary>The longest encoded transaction that is read, in bytes.</summary>
     public const int MaxLength = Rlp.MaxLength;
 
-    private protected EthereumTransaction()
-    {
-    }
+    private protected EthereumTransaction() { }
 
     /// <summary>The chain it is bound to (EIP-155, EIP-2930), or null where it is valid on every chain.</summary>
     public abstract ulong? ChainNumber { get; }
@@ -44,22 +43,28 @@ public abstract class EthereumTransaction
     internal abstract byte? TypeByte { get; }
 
     /// <summary>
-    /// Reads the bytes that get signed. Strict: one transaction has one encoding, and no transaction is read that every chain would reject for
-    /// its form.
+    /// Reads the bytes that get signed. Strict: one transaction has one encoding, and no transaction is read that every chain would reject
+    /// for its form.
     /// </summary>
     /// <returns>
-    /// The transaction, or <see cref="RefusalCode.InputTooLarge"/>, <see cref="RefusalCode.InputUnsupported"/> (another transaction type), <see cref="RefusalCode.TransactionMalformed"/>.
+    /// The transaction, or <see cref="RefusalCode.InputTooLarge"/>, <see cref="RefusalCode.InputUnsupported"/> (another transaction type),
+    /// <see cref="RefusalCode.TransactionMalformed"/>.
     /// </returns>
     public static Outcome<EthereumTransaction> DecodeUnsigned(ReadOnlySpan<byte> bytes) => TransactionDecoder.DecodeUnsigned(bytes);
 
-    /// <summary>Reads a transaction as it goes to the network. As strict; the signature's ranges are checked, low s included (EIP-2).</summary>
+    /// <summary>
+    /// Reads a transaction as it goes to the network. As strict; the signature's ranges are checked, low s included (EIP-2).
+    /// </summary>
     public static Outcome<SignedEthereumTransaction> DecodeSigned(ReadOnlySpan<byte> bytes) => TransactionDecoder.DecodeSigned(bytes);
 
-    /// <summary>True for a transaction of the same form and account turn that does the same: nothing differs but what the chain may take for it.</summary>
+    /// <summary>
+    /// True for a transaction of the same form and account turn that does the same: nothing differs but what the chain may take for it.
+    /// </summary>
     public bool IsSameButForFee(EthereumTransaction other)
     {
         ArgumentNullException.ThrowIfNull(other);
-        return TypeByte == other.TypeByte && PublicBytes.Equal(RlpItem.ListOf(Unpriced()).Encode(), RlpItem.ListOf(other.Unpriced()).Encode());
+        return TypeByte == other.TypeByte
+            && PublicBytes.Equal(RlpItem.ListOf(Unpriced()).Encode(), RlpItem.ListOf(other.Unpriced()).Encode());
     }
 
     /// <summary>The bytes that get hashed and signed.</summary>
@@ -81,10 +86,11 @@ public abstract class EthereumTransaction
     public byte[] EncodeSigned(EcdsaSignature signature)
     {
         ArgumentNullException.ThrowIfNull(signature);
-        if (signature.RecoveryId is not ({ } yParity and (0 or 1))) throw new ArgumentException("The recovery id must be 0 or 1.", nameof(signature));
-        if (!signature.IsLowS) throw new ArgumentException("s must be low (EIP-2).", nameof(signature));
-        return Encode(
-        [
+        if (signature.RecoveryId is not ({ } yParity and (0 or 1)))
+            throw new ArgumentException("The recovery id must be 0 or 1.", nameof(signature));
+        if (!signature.IsLowS)
+            throw new ArgumentException("s must be low (EIP-2).", nameof(signature));
+        return Encode([
             .. Fields(),
             RlpItem.Of(VNumber(yParity)),
             RlpItem.Of(UInt256.FromBigEndian(signature.R)),
@@ -92,14 +98,19 @@ public abstract class EthereumTransaction
         ]);
     }
 
-    /// <summary>Checks what no encoding shows: rules that every chain has. The decoder has done it; who builds a transaction does it here.</summary>
+    /// <summary>
+    /// Checks what no encoding shows: rules that every chain has. The decoder has done it; who builds a transaction does it here.
+    /// </summary>
     /// <returns>The same transaction, or <see cref="RefusalCode.TransactionMalformed"/>.</returns>
     public Outcome<EthereumTransaction> Checked()
     {
         // EIP-2681: the largest nonce is unusable. EIP-2294's limit keeps v = 2 · chain + 36 below 2^64.
-        if (Nonce == ulong.MaxValue) return Malformed("the nonce is 2^64 − 1, which no account can use (EIP-2681)");
-        if (ChainNumber is 0) return Malformed("the chain id is 0");
-        if (ChainNumber > EthereumChain.MaxNumber) return Malformed("the chain id is above the limit of EIP-2294");
+        if (Nonce == ulong.MaxValue)
+            return Malformed("the nonce is 2^64 − 1, which no account can use (EIP-2681)");
+        if (ChainNumber is 0)
+            return Malformed("the chain id is 0");
+        if (ChainNumber > EthereumChain.MaxNumber)
+            return Malformed("the chain id is above the limit of EIP-2294");
         return CheckedForm();
     }
 
@@ -127,7 +138,8 @@ public abstract class EthereumTransaction
     private List<RlpItem> Unpriced()
     {
         List<RlpItem> fields = [.. Fields(), .. UnsignedTail()];
-        for (var i = FeePlaces.Length - 1; i >= 0; i--) fields.RemoveAt(FeePlaces[i]);
+        for (var i = FeePlaces.Length - 1; i >= 0; i--)
+            fields.RemoveAt(FeePlaces[i]);
         return fields;
     }
 

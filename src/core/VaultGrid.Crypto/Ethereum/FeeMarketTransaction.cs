@@ -1,11 +1,11 @@
 namespace VaultGrid.Crypto.Ethereum;
 
-/// <summary>What the transactions since EIP-1559 have in common: a limit for the whole price of gas, one for the tip within it, and an access list.</summary>
+/// <summary>
+/// What the transactions since EIP-1559 have in common: a limit for the whole price of gas, one for the tip within it, and an access list.
+/// </summary>
 public abstract class FeeMarketTransaction : EthereumTransaction
 {
-    private protected FeeMarketTransaction()
-    {
-    }
+    private protected FeeMarketTransaction() { }
 
     /// <summary>The chain.</summary>
     public required ulong ChainId { get; init; }
@@ -28,16 +28,24 @@ public abstract class FeeMarketTransaction : EthereumTransaction
     internal override IReadOnlyList<AccessListEntry> Accesses => AccessList;
 
     internal override IEnumerable<RlpItem> Fields() =>
-    [
-        RlpItem.Of(ChainId), RlpItem.Of(Nonce), RlpItem.Of(MaxPriorityFeePerGas), RlpItem.Of(MaxFeePerGas), RlpItem.Of(GasLimit), ToItem(),
-        RlpItem.Of(Value), RlpItem.Of(Data.Span), RlpItem.ListOf(AccessList.Select(entry => entry.ToRlp())),
-    ];
+        [
+            RlpItem.Of(ChainId),
+            RlpItem.Of(Nonce),
+            RlpItem.Of(MaxPriorityFeePerGas),
+            RlpItem.Of(MaxFeePerGas),
+            RlpItem.Of(GasLimit),
+            ToItem(),
+            RlpItem.Of(Value),
+            RlpItem.Of(Data.Span),
+            RlpItem.ListOf(AccessList.Select(entry => entry.ToRlp())),
+        ];
 
     private protected override ReadOnlySpan<int> FeePlaces => [2, 3, 4];
 
     internal override ulong VNumber(int yParity) => (ulong)yParity;
 
-    private protected override Outcome<EthereumTransaction> CheckedForm() => MaxPriorityFeePerGas > MaxFeePerGas
-        ? Malformed("the priority fee is above the whole fee, which every node rejects (EIP-1559)")
-        : this;
+    private protected override Outcome<EthereumTransaction> CheckedForm() =>
+        MaxPriorityFeePerGas > MaxFeePerGas
+            ? Malformed("the priority fee is above the whole fee, which every node rejects (EIP-1559)")
+            : this;
 }

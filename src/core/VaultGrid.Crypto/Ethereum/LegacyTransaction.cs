@@ -1,6 +1,8 @@
 namespace VaultGrid.Crypto.Ethereum;
 
-/// <summary>The first form of a transaction, bound to no chain: once signed, it can be replayed on every chain where the sender has funds.</summary>
+/// <summary>
+/// The first form of a transaction, bound to no chain: once signed, it can be replayed on every chain where the sender has funds.
+/// </summary>
 public sealed class LegacyTransaction : EthereumTransaction
 {
     /// <summary>v of a signature with even parity; odd is one more.</summary>

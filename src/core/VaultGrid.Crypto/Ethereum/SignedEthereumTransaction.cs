@@ -20,7 +20,10 @@ public sealed class SignedEthereumTransaction
     /// <summary>The transaction's id on its chain: Keccak-256 of <see cref="Encoded"/>.</summary>
     public Hash256 Hash => new(Keccak256.Hash(_encoded));
 
-    /// <summary>Who signed: the account that the network will charge. Any signature in range has a signer; compare it with the one expected.</summary>
+    /// <summary>
+    /// Who signed: the account that the network will charge. Any signature in range has a signer; compare it with the one expected.
+    /// </summary>
     /// <returns>The address, or a refusal where no key belongs to the signature.</returns>
-    public Outcome<EthereumAddress> RecoverSender() => Signature.Recover(Transaction.SigningHash.ToArray()).Then<EthereumAddress>(key => EthereumAddress.Of(key));
+    public Outcome<EthereumAddress> RecoverSender() =>
+        Signature.Recover(Transaction.SigningHash.ToArray()).Then<EthereumAddress>(key => EthereumAddress.Of(key));
 }

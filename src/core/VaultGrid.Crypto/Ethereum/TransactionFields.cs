@@ -13,15 +13,19 @@ internal sealed class TransactionFields(IReadOnlyList<RlpItem> items) : ITransac
     public UInt256 Number(string name)
     {
         var bytes = Bytes(name).Span;
-        if (bytes.Length > UInt256.Size) Fail($"{name} is longer than 32 bytes");
-        else if (!bytes.IsEmpty && bytes[0] == 0) Fail($"{name} has a leading zero");
-        else return UInt256.FromBigEndian(bytes);
+        if (bytes.Length > UInt256.Size)
+            Fail($"{name} is longer than 32 bytes");
+        else if (!bytes.IsEmpty && bytes[0] == 0)
+            Fail($"{name} has a leading zero");
+        else
+            return UInt256.FromBigEndian(bytes);
         return default;
     }
 
     public ulong Small(string name)
     {
-        if (Number(name).TryToUInt64(out var value)) return value;
+        if (Number(name).TryToUInt64(out var value))
+            return value;
         Fail($"{name} is not below 2^64");
         return 0;
     }
@@ -29,8 +33,10 @@ internal sealed class TransactionFields(IReadOnlyList<RlpItem> items) : ITransac
     public EthereumAddress? Recipient()
     {
         var bytes = Bytes("to").Span;
-        if (bytes.IsEmpty) return null;
-        if (bytes.Length == EthereumAddress.Size) return new EthereumAddress(bytes);
+        if (bytes.IsEmpty)
+            return null;
+        if (bytes.Length == EthereumAddress.Size)
+            return new EthereumAddress(bytes);
         Fail($"to has {bytes.Length} bytes: 20, or none to create a contract");
         return null;
     }
@@ -46,8 +52,10 @@ internal sealed class TransactionFields(IReadOnlyList<RlpItem> items) : ITransac
         var authorizations = new List<Eip7702Authorization>();
         foreach (var item in Items("authorizationList"))
         {
-            if (Fault is not null) break;
-            if (Authorization(item) is { } authorization) authorizations.Add(authorization);
+            if (Fault is not null)
+                break;
+            if (Authorization(item) is { } authorization)
+                authorizations.Add(authorization);
         }
 
         return authorizations;
@@ -58,45 +66,56 @@ internal sealed class TransactionFields(IReadOnlyList<RlpItem> items) : ITransac
         var fields = new TransactionFields(item is RlpItem.List { Items: { Count: 6 } six } ? six : []);
         var (chain, code, nonce) = (fields.Small("chainId"), fields.Recipient(), fields.Small("nonce"));
         var (parity, r, s) = (fields.Small("yParity"), fields.Number("r"), fields.Number("s"));
-        if (fields.Fault is { } fault) Fail($"an authorisation: {fault.Detail}");
-        else if (code is null) Fail("an authorisation has no address");
-        else if (!TransactionDecoder.Signature(parity, r, s).Is(out var signature, out var refusal)) Fail($"an authorisation: {refusal.Detail}");
-        else return new Eip7702Authorization(chain, code.Value, nonce, signature);
+        if (fields.Fault is { } fault)
+            Fail($"an authorisation: {fault.Detail}");
+        else if (code is null)
+            Fail("an authorisation has no address");
+        else if (!TransactionDecoder.Signature(parity, r, s).Is(out var signature, out var refusal))
+            Fail($"an authorisation: {refusal.Detail}");
+        else
+            return new Eip7702Authorization(chain, code.Value, nonce, signature);
         return null;
     }
 
     private AccessListEntry AccessListEntry(RlpItem item)
     {
         if (item is RlpItem.List { Items: [RlpItem.Bytes { Content.Length: EthereumAddress.Size } address, RlpItem.List keys] })
-            return new AccessListEntry(new EthereumAddress(address.Content.Span), [.. keys.Items.Select(key => Hash(key, "a storage key"))]);
+            return new AccessListEntry(
+                new EthereumAddress(address.Content.Span),
+                [.. keys.Items.Select(key => Hash(key, "a storage key"))]
+            );
         Fail("an entry of accessList is not an address of 20 bytes and a list");
         return new AccessListEntry(default, []);
     }
 
     private Hash256 Hash(RlpItem item, string name)
     {
-        if (item is RlpItem.Bytes { Content.Length: Hash256.Length } hash) return new Hash256(hash.Content.Span);
+        if (item is RlpItem.Bytes { Content.Length: Hash256.Length } hash)
+            return new Hash256(hash.Content.Span);
         Fail($"{name} has not 32 bytes");
         return default;
     }
 
     private ReadOnlyMemory<byte> Bytes(string name)
     {
-        if (Next(name) is RlpItem.Bytes bytes) return bytes.Content;
+        if (Next(name) is RlpItem.Bytes bytes)
+            return bytes.Content;
         Fail($"{name} is a list");
         return default;
     }
 
     private IReadOnlyList<RlpItem> Items(string name)
     {
-        if (Next(name) is RlpItem.List list) return list.Items;
+        if (Next(name) is RlpItem.List list)
+            return list.Items;
         Fail($"{name} is not a list");
         return [];
     }
 
     private RlpItem Next(string name)
     {
-        if (_next < items.Count) return items[_next++];
+        if (_next < items.Count)
+            return items[_next++];
         Fail($"{name} is missing");
         return RlpItem.Of(ReadOnlySpan<byte>.Empty);
     }

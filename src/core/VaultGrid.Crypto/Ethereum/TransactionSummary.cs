@@ -31,7 +31,8 @@ public sealed class TransactionSummary
         ArgumentNullException.ThrowIfNull(transaction);
         var summary = new TransactionSummary(transaction);
         summary.Form();
-        if (from is { } sender) summary.Line("from", sender.ToString());
+        if (from is { } sender)
+            summary.Line("from", sender.ToString());
         summary.Recipient();
         summary.Value();
         summary.Delegations();
@@ -42,7 +43,10 @@ public sealed class TransactionSummary
         return summary;
     }
 
-    /// <summary>What a transaction says besides what it lets happen: its form, chain, recipient, value, gas, fee, nonce, and the hash that is signed.</summary>
+    /// <summary>
+    /// What a transaction says besides what it lets happen: its form, chain, recipient, value, gas, fee, nonce, and the hash that is
+    /// signed.
+    /// </summary>
     public static IReadOnlyList<SummaryLine> Terms(EthereumTransaction transaction)
     {
         ArgumentNullException.ThrowIfNull(transaction);
@@ -92,13 +96,20 @@ public sealed class TransactionSummary
 
     private void Delegations()
     {
-        if (_transaction is not Eip7702Transaction { Authorizations: var authorizations }) return;
+        if (_transaction is not Eip7702Transaction { Authorizations: var authorizations })
+            return;
         foreach (var authorization in authorizations)
         {
             var account = authorization.RecoverAccount().Is(out var address, out _) ? address.ToString() : "nobody";
             var chain = authorization.ChainId == 0 ? "every chain" : $"chain {authorization.ChainId}";
-            Line("delegation", authorization.Code.IsZero ? $"{account} loses its code on {chain}" : $"{account} runs the code of {authorization.Code} on {chain}");
-            if (!authorization.Code.IsZero) Warn($"gives whoever controls the code of {authorization.Code} all that {account} has, now and later");
+            Line(
+                "delegation",
+                authorization.Code.IsZero
+                    ? $"{account} loses its code on {chain}"
+                    : $"{account} runs the code of {authorization.Code} on {chain}"
+            );
+            if (!authorization.Code.IsZero)
+                Warn($"gives whoever controls the code of {authorization.Code} all that {account} has, now and later");
         }
     }
 
@@ -106,12 +117,18 @@ public sealed class TransactionSummary
     {
         Line("gas limit", $"{_transaction.GasLimit}");
         if (_transaction is FeeMarketTransaction fees)
-            Line("max fee per gas", $"{EtherAmount.ToGwei(fees.MaxFeePerGas)} gwei, of which priority at most {EtherAmount.ToGwei(fees.MaxPriorityFeePerGas)} gwei");
+            Line(
+                "max fee per gas",
+                $"{EtherAmount.ToGwei(fees.MaxFeePerGas)} gwei, of which priority at most {EtherAmount.ToGwei(fees.MaxPriorityFeePerGas)} gwei"
+            );
         else
             Line("gas price", $"{EtherAmount.ToGwei(_transaction.GasPriceLimit)} gwei");
 
         if (_transaction is Eip4844Transaction blobs)
-            Line("max fee per blob gas", $"{EtherAmount.ToGwei(blobs.MaxFeePerBlobGas)} gwei, for {blobs.BlobVersionedHashes.Count} of {Eip4844Transaction.GasPerBlob}");
+            Line(
+                "max fee per blob gas",
+                $"{EtherAmount.ToGwei(blobs.MaxFeePerBlobGas)} gwei, for {blobs.BlobVersionedHashes.Count} of {Eip4844Transaction.GasPerBlob}"
+            );
         Line("fee at most", _transaction.FeeLimit is { } most ? $"{EtherAmount.ToEther(most)} {_coin}" : "more than 2^256 wei");
         Warn(TransactionWarnings.HighFee(_transaction));
         Warn(TransactionWarnings.LowBase(_transaction));
@@ -123,6 +140,7 @@ public sealed class TransactionSummary
 
     private void Warn(string? what)
     {
-        if (what is not null) _warnings.Add(new SummaryLine(SummaryLine.WarningLabel, what));
+        if (what is not null)
+            _warnings.Add(new SummaryLine(SummaryLine.WarningLabel, what));
     }
 }

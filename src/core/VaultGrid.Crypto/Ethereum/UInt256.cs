@@ -51,7 +51,8 @@ public readonly record struct UInt256 : IComparable<UInt256>
     /// <exception cref="ArgumentException">There are more than 32 bytes.</exception>
     public static UInt256 FromBigEndian(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length > Size) throw new ArgumentException($"At most {Size} bytes make an integer below 2^256.", nameof(bytes));
+        if (bytes.Length > Size)
+            throw new ArgumentException($"At most {Size} bytes make an integer below 2^256.", nameof(bytes));
         Span<byte> padded = stackalloc byte[Size];
         padded.Clear();
         bytes.CopyTo(padded[(Size - bytes.Length)..]);
@@ -59,20 +60,26 @@ public readonly record struct UInt256 : IComparable<UInt256>
             BinaryPrimitives.ReadUInt64BigEndian(padded),
             BinaryPrimitives.ReadUInt64BigEndian(padded[8..]),
             BinaryPrimitives.ReadUInt64BigEndian(padded[16..]),
-            BinaryPrimitives.ReadUInt64BigEndian(padded[24..]));
+            BinaryPrimitives.ReadUInt64BigEndian(padded[24..])
+        );
     }
 
-    /// <summary>Reads plain decimal digits without sign, spaces or needless leading zeros: what <see cref="ToString"/> writes and nothing else.</summary>
+    /// <summary>
+    /// Reads plain decimal digits without sign, spaces or needless leading zeros: what <see cref="ToString"/> writes and nothing else.
+    /// </summary>
     public static bool TryParse([NotNullWhen(true)] string? text, out UInt256 value)
     {
         value = default;
-        if (text is null or "" || text.Length > MaxDigits || (text.Length > 1 && text[0] == '0')) return false;
+        if (text is null or "" || text.Length > MaxDigits || (text.Length > 1 && text[0] == '0'))
+            return false;
 
         var read = Zero;
         foreach (var digit in text)
         {
-            if (!char.IsAsciiDigit(digit)) return false;
-            if (!read.TryMultiply(10, out read) || !read.TryAdd((ulong)(digit - '0'), out read)) return false;
+            if (!char.IsAsciiDigit(digit))
+                return false;
+            if (!read.TryMultiply(10, out read) || !read.TryAdd((ulong)(digit - '0'), out read))
+                return false;
         }
 
         value = read;
@@ -160,9 +167,12 @@ public readonly record struct UInt256 : IComparable<UInt256>
     /// <inheritdoc/>
     public int CompareTo(UInt256 other)
     {
-        if (_limb3 != other._limb3) return _limb3.CompareTo(other._limb3);
-        if (_limb2 != other._limb2) return _limb2.CompareTo(other._limb2);
-        if (_limb1 != other._limb1) return _limb1.CompareTo(other._limb1);
+        if (_limb3 != other._limb3)
+            return _limb3.CompareTo(other._limb3);
+        if (_limb2 != other._limb2)
+            return _limb2.CompareTo(other._limb2);
+        if (_limb1 != other._limb1)
+            return _limb1.CompareTo(other._limb1);
         return _limb0.CompareTo(other._limb0);
     }
 
@@ -176,8 +186,7 @@ public readonly record struct UInt256 : IComparable<UInt256>
         {
             rest = rest.Divide(10, out var digit);
             digits[--start] = (char)('0' + digit);
-        }
-        while (!rest.IsZero);
+        } while (!rest.IsZero);
         return new string(digits[start..]);
     }
 }

@@ -8,7 +8,8 @@ internal static class BigEndian
     {
         // The borrow of left - right, from the least byte up.
         var borrow = 0;
-        for (var i = left.Length - 1; i >= 0; i--) borrow = (left[i] - right[i] + borrow) >> 8;
+        for (var i = left.Length - 1; i >= 0; i--)
+            borrow = (left[i] - right[i] + borrow) >> 8;
         return (ulong)(long)borrow;
     }
 }

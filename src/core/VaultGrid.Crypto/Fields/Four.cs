@@ -4,5 +4,8 @@ namespace VaultGrid.Crypto.Fields;
 internal struct Four<T>
     where T : struct
 {
-    public T A, B, C, D;
+    public T A,
+        B,
+        C,
+        D;
 }

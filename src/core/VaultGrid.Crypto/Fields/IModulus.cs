@@ -1,6 +1,8 @@
 namespace VaultGrid.Crypto.Fields;
 
-/// <summary>An odd prime below 2^256, with what multiplication modulo it needs. All of it are constants the compiler sees through.</summary>
+/// <summary>
+/// An odd prime below 2^256, with what multiplication modulo it needs. All of it are constants the compiler sees through.
+/// </summary>
 internal interface IModulus
 {
     /// <summary>The prime in digits of 56 bits, the least first.</summary>

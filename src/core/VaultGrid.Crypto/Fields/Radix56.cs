@@ -18,8 +18,7 @@ internal static class Radix56
     /// The lower one is (a·b mod 2^64) / 2^8. mulx and imul take a time that does not depend on their operands.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static ulong High(ulong a, ulong b) =>
-        Bmi2.X64.IsSupported ? Bmi2.X64.MultiplyNoFlags(a, b) : Math.BigMul(a, b, out _);
+    public static ulong High(ulong a, ulong b) => Bmi2.X64.IsSupported ? Bmi2.X64.MultiplyNoFlags(a, b) : Math.BigMul(a, b, out _);
 
     /// <summary>Splits a big-endian number into digits, the least first. It has at most 7·digits bytes.</summary>
     public static void Split(ReadOnlySpan<byte> bigEndian, Span<ulong> digits)
@@ -28,7 +27,8 @@ internal static class Radix56
         {
             ulong digit = 0;
             var end = bigEndian.Length - (7 * i);
-            for (var at = Math.Max(0, end - 7); at < end; at++) digit = (digit << 8) | bigEndian[at];
+            for (var at = Math.Max(0, end - 7); at < end; at++)
+                digit = (digit << 8) | bigEndian[at];
             digits[i] = digit;
         }
     }

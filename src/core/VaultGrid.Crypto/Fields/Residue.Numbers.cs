@@ -24,13 +24,17 @@ internal readonly partial struct Residue<TModulus> : IField<Residue<TModulus>>
     /// <summary>A constant of a specification: 64 hex digits or less.</summary>
     public static Residue<TModulus> From(string hex) =>
         TryRead(Convert.FromHexString(hex.PadLeft(2 * Length, '0')), out var value)
-            ? value : throw new FormatException("This constant is not below the modulus.");
+            ? value
+            : throw new FormatException("This constant is not below the modulus.");
 
-    /// <summary>Reads 32 bytes, big-endian; false if the number is not below the modulus. The answer is public, the number need not be.</summary>
+    /// <summary>
+    /// Reads 32 bytes, big-endian; false if the number is not below the modulus. The answer is public, the number need not be.
+    /// </summary>
     public static bool TryRead(ReadOnlySpan<byte> bigEndian, out Residue<TModulus> value)
     {
         value = default;
-        if (bigEndian.Length != Length || Fields.BigEndian.IsBelow(bigEndian, TModulus.BigEndian) == 0) return false;
+        if (bigEndian.Length != Length || Fields.BigEndian.IsBelow(bigEndian, TModulus.BigEndian) == 0)
+            return false;
         value = Load(bigEndian);
         return true;
     }
@@ -55,13 +59,16 @@ internal readonly partial struct Residue<TModulus> : IField<Residue<TModulus>>
     {
         Span<Residue<TModulus>> powers = stackalloc Residue<TModulus>[16];
         powers[0] = One;
-        for (var i = 1; i < 16; i++) powers[i] = powers[i - 1] * a;
+        for (var i = 1; i < 16; i++)
+            powers[i] = powers[i - 1] * a;
         var result = One;
         foreach (var pair in exponent)
         {
-            for (var i = 0; i < 4; i++) result = Square(result);
+            for (var i = 0; i < 4; i++)
+                result = Square(result);
             result *= powers[pair >> 4];
-            for (var i = 0; i < 4; i++) result = Square(result);
+            for (var i = 0; i < 4; i++)
+                result = Square(result);
             result *= powers[pair & 15];
         }
 
@@ -82,7 +89,8 @@ internal readonly partial struct Residue<TModulus> : IField<Residue<TModulus>>
 
     private static Residue<TModulus> PowerOfTwo(Residue<TModulus> value, int exponent)
     {
-        for (var i = 0; i < exponent; i++) value += value;
+        for (var i = 0; i < exponent; i++)
+            value += value;
         return value;
     }
 

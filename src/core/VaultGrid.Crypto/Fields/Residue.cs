@@ -4,7 +4,8 @@ using System.Runtime.InteropServices;
 namespace VaultGrid.Crypto.Fields;
 
 /// <summary>
-/// Integers modulo an odd prime m of at most 256 bits, kept as a·R mod m for R = 2^280 (Montgomery 1985), in five digits of 56 bits; canonical:
+/// Integers modulo an odd prime m of at most 256 bits, kept as a·R mod m for R = 2^280 (Montgomery 1985), in five digits of 56 bits;
+/// canonical:
 /// digits below 2^56, value below m. No operation branches on an element, or indexes by one.
 /// </summary>
 [StructLayout(LayoutKind.Sequential)]
@@ -12,7 +13,11 @@ namespace VaultGrid.Crypto.Fields;
 internal readonly partial struct Residue<TModulus>
     where TModulus : struct, IModulus
 {
-    private readonly ulong _0, _1, _2, _3, _4;
+    private readonly ulong _0,
+        _1,
+        _2,
+        _3,
+        _4;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Residue(ulong d0, ulong d1, ulong d2, ulong d3, ulong d4) => (_0, _1, _2, _3, _4) = (d0, d1, d2, d3, d4);
@@ -64,7 +69,12 @@ internal readonly partial struct Residue<TModulus>
     // Words stay below 5·4·2^56 + carries < 2^61; the result below m·(1 + a·b / (m·R)) < 2m, even for a below 2^256.
     public static Residue<TModulus> operator *(in Residue<TModulus> a, in Residue<TModulus> b)
     {
-        ulong t0 = 0, t1 = 0, t2 = 0, t3 = 0, t4 = 0, t5;
+        ulong t0 = 0,
+            t1 = 0,
+            t2 = 0,
+            t3 = 0,
+            t4 = 0,
+            t5;
         ref var b0 = ref Unsafe.AsRef(in b._0);
         for (var i = 0; i < 5; i++)
         {
@@ -107,24 +117,39 @@ internal readonly partial struct Residue<TModulus>
         return Choose(s0, s1, s2, s3, s4, d0, d1, d2, d3, d4, d4 >> 63);
     }
 
-    public static Residue<TModulus> Select(in Residue<TModulus> no, in Residue<TModulus> yes, ulong mask) => new(
-        no._0 ^ ((no._0 ^ yes._0) & mask),
-        no._1 ^ ((no._1 ^ yes._1) & mask),
-        no._2 ^ ((no._2 ^ yes._2) & mask),
-        no._3 ^ ((no._3 ^ yes._3) & mask),
-        no._4 ^ ((no._4 ^ yes._4) & mask));
+    public static Residue<TModulus> Select(in Residue<TModulus> no, in Residue<TModulus> yes, ulong mask) =>
+        new(
+            no._0 ^ ((no._0 ^ yes._0) & mask),
+            no._1 ^ ((no._1 ^ yes._1) & mask),
+            no._2 ^ ((no._2 ^ yes._2) & mask),
+            no._3 ^ ((no._3 ^ yes._3) & mask),
+            no._4 ^ ((no._4 ^ yes._4) & mask)
+        );
 
     public ulong IsZeroMask => Radix56.IsZeroMask(_0 | _1 | _2 | _3 | _4);
 
-    public ulong EqualMask(in Residue<TModulus> other) => Radix56.IsZeroMask(
-        (_0 ^ other._0) | (_1 ^ other._1) | (_2 ^ other._2) | (_3 ^ other._3) | (_4 ^ other._4));
+    public ulong EqualMask(in Residue<TModulus> other) =>
+        Radix56.IsZeroMask((_0 ^ other._0) | (_1 ^ other._1) | (_2 ^ other._2) | (_3 ^ other._3) | (_4 ^ other._4));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Residue<TModulus> Choose(
-        long s0, long s1, long s2, long s3, long s4, long d0, long d1, long d2, long d3, long d4, long sign) => new(
-        (ulong)(d0 ^ ((d0 ^ s0) & sign)) & Radix56.Mask,
-        (ulong)(d1 ^ ((d1 ^ s1) & sign)) & Radix56.Mask,
-        (ulong)(d2 ^ ((d2 ^ s2) & sign)) & Radix56.Mask,
-        (ulong)(d3 ^ ((d3 ^ s3) & sign)) & Radix56.Mask,
-        (ulong)(d4 ^ ((d4 ^ s4) & sign)) & Radix56.Mask);
+        long s0,
+        long s1,
+        long s2,
+        long s3,
+        long s4,
+        long d0,
+        long d1,
+        long d2,
+        long d3,
+        long d4,
+        long sign
+    ) =>
+        new(
+            (ulong)(d0 ^ ((d0 ^ s0) & sign)) & Radix56.Mask,
+            (ulong)(d1 ^ ((d1 ^ s1) & sign)) & Radix56.Mask,
+            (ulong)(d2 ^ ((d2 ^ s2) & sign)) & Radix56.Mask,
+            (ulong)(d3 ^ ((d3 ^ s3) & sign)) & Radix56.Mask,
+            (ulong)(d4 ^ ((d4 ^ s4) & sign)) & Radix56.Mask
+        );
 }

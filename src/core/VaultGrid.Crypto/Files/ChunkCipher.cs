@@ -20,8 +20,14 @@ internal sealed class ChunkCipher : IDisposable
 
     public ChunkCipher(SecretBytes fileKey, FileHeader header)
     {
-        if (fileKey.Length != FileKeyWrap.KeyLength) throw new ArgumentException($"A file key has {FileKeyWrap.KeyLength} bytes.", nameof(fileKey));
-        using var key = HkdfSha256.Derive(fileKey, header.Salt, Tagged.Statement("file-stream", header.StreamPart.Span), Aes256Gcm.KeyLength);
+        if (fileKey.Length != FileKeyWrap.KeyLength)
+            throw new ArgumentException($"A file key has {FileKeyWrap.KeyLength} bytes.", nameof(fileKey));
+        using var key = HkdfSha256.Derive(
+            fileKey,
+            header.Salt,
+            Tagged.Statement("file-stream", header.StreamPart.Span),
+            Aes256Gcm.KeyLength
+        );
         _cipher = new AesGcm(key.Span, Aes256Gcm.TagLength);
     }
 
@@ -40,7 +46,8 @@ internal sealed class ChunkCipher : IDisposable
     {
         // Only an empty file has an empty chunk: else one plaintext would have two forms.
         var length = chunk.Length - Aes256Gcm.TagLength;
-        if (length < 0 || (length == 0 && _index > 0)) return null;
+        if (length < 0 || (length == 0 && _index > 0))
+            return null;
         SetNonce(last);
         try
         {
@@ -59,7 +66,8 @@ internal sealed class ChunkCipher : IDisposable
 
     private void SetNonce(bool last)
     {
-        if (_index >= MostChunks) throw new InvalidOperationException("The file has more chunks than one key may seal.");
+        if (_index >= MostChunks)
+            throw new InvalidOperationException("The file has more chunks than one key may seal.");
         BinaryPrimitives.WriteUInt64BigEndian(_nonce, _index);
         _nonce[^1] = last ? (byte)1 : (byte)0;
     }

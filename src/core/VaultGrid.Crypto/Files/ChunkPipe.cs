@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// Carries a stream through a transformation of chunks in constant memory: while one chunk is transformed the one after the next is read and
-/// the one before is written. A chunk is the last where nothing follows it, so there is always one chunk in hand.
+/// Carries a stream through a transformation of chunks in constant memory: while one chunk is transformed the one after the next is read
+/// and the one before is written. A chunk is the last where nothing follows it, so there is always one chunk in hand.
 /// </summary>
 /// <param name="inputLength">Bytes of a full chunk as it is read.</param>
 /// <param name="outputLength">Bytes of a full chunk as it is written.</param>
@@ -24,7 +24,13 @@ internal sealed class ChunkPipe(int inputLength, int outputLength)
     /// <param name="progress">Told after each chunk how many bytes were read.</param>
     /// <param name="cancellationToken">Stops between chunks.</param>
     /// <returns>False where a chunk was not transformed.</returns>
-    public async Task<bool> RunAsync(Stream input, Stream output, Transform transform, IProgress<long>? progress, CancellationToken cancellationToken)
+    public async Task<bool> RunAsync(
+        Stream input,
+        Stream output,
+        Transform transform,
+        IProgress<long>? progress,
+        CancellationToken cancellationToken
+    )
     {
         var write = Task.CompletedTask;
         Task<int>? ahead = null;
@@ -41,10 +47,12 @@ internal sealed class ChunkPipe(int inputLength, int outputLength)
                 var written = transform(_inputs[chunk % 3].AsSpan(0, length), last, destination);
 
                 await write.ConfigureAwait(false);
-                if (written is not { } count) return false;
+                if (written is not { } count)
+                    return false;
                 write = output.WriteAsync(destination.AsMemory(0, count), cancellationToken).AsTask();
                 progress?.Report(read += length);
-                if (last) break;
+                if (last)
+                    break;
 
                 length = next;
                 next = await ahead.ConfigureAwait(false);
@@ -56,7 +64,8 @@ internal sealed class ChunkPipe(int inputLength, int outputLength)
         finally
         {
             await Settled(write, ahead).ConfigureAwait(false);
-            foreach (var buffer in _inputs.Concat(_outputs)) CryptographicOperations.ZeroMemory(buffer);
+            foreach (var buffer in _inputs.Concat(_outputs))
+                CryptographicOperations.ZeroMemory(buffer);
         }
     }
 
@@ -66,7 +75,8 @@ internal sealed class ChunkPipe(int inputLength, int outputLength)
     private static async Task Settled(Task write, Task? ahead)
     {
         await write.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (ahead is not null) await ahead.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (ahead is not null)
+            await ahead.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task<int> ReadAsync(Stream input, int buffer, CancellationToken cancellationToken) =>

@@ -16,7 +16,8 @@ public static class FileEncryption
         Stream plaintext,
         Stream output,
         IProgress<long>? progress = null,
-        CancellationToken cancellationToken = default)
+        CancellationToken cancellationToken = default
+    )
     {
         ArgumentNullException.ThrowIfNull(fileKey);
         ArgumentNullException.ThrowIfNull(header);
@@ -27,10 +28,19 @@ public static class FileEncryption
 
         var pipe = new ChunkPipe(header.ChunkLength, header.ChunkLength + Aes256Gcm.TagLength);
         await pipe.RunAsync(
-            plaintext, output, (chunk, last, destination) => cipher.Seal(chunk, last, destination), progress, cancellationToken).ConfigureAwait(false);
+                plaintext,
+                output,
+                (chunk, last, destination) => cipher.Seal(chunk, last, destination),
+                progress,
+                cancellationToken
+            )
+            .ConfigureAwait(false);
     }
 
-    /// <summary>Writes the plaintext, each chunk only after it was verified. After a refusal throw away what was written: it is a true beginning, but not the file.</summary>
+    /// <summary>
+    /// Writes the plaintext, each chunk only after it was verified. After a refusal throw away what was written: it is a true beginning,
+    /// but not the file.
+    /// </summary>
     /// <param name="fileKey">The unwrapped file key; stays the caller's.</param>
     /// <param name="header">The header that was read.</param>
     /// <param name="chunks">The rest of the file, behind its header.</param>
@@ -47,7 +57,8 @@ public static class FileEncryption
         Stream chunks,
         Stream output,
         IProgress<long>? progress = null,
-        CancellationToken cancellationToken = default)
+        CancellationToken cancellationToken = default
+    )
     {
         ArgumentNullException.ThrowIfNull(fileKey);
         ArgumentNullException.ThrowIfNull(header);
@@ -67,9 +78,16 @@ public static class FileEncryption
         }
 
         var pipe = new ChunkPipe(header.ChunkLength + Aes256Gcm.TagLength, header.ChunkLength);
-        if (await pipe.RunAsync(chunks, output, Open, progress, cancellationToken).ConfigureAwait(false)) return default(Done);
+        if (await pipe.RunAsync(chunks, output, Open, progress, cancellationToken).ConfigureAwait(false))
+            return default(Done);
         return truncated
-            ? new Refusal(RefusalCode.FileTruncated, $"the file ends after {(number == 1 ? "its header" : $"chunk {number}")}: the rest is missing; fetch it again")
-            : new Refusal(RefusalCode.FileTampered, $"chunk {number} of the file doesn't verify: it was changed, moved or cut, or belongs to another file");
+            ? new Refusal(
+                RefusalCode.FileTruncated,
+                $"the file ends after {(number == 1 ? "its header" : $"chunk {number}")}: the rest is missing; fetch it again"
+            )
+            : new Refusal(
+                RefusalCode.FileTampered,
+                $"chunk {number} of the file doesn't verify: it was changed, moved or cut, or belongs to another file"
+            );
     }
 }

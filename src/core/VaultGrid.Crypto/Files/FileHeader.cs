@@ -4,20 +4,28 @@ using System.Security.Cryptography;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// What stands before the chunks of an encrypted file, 150 bytes: a stream part (50 bytes, drawn once and bound into the key of every chunk)
-/// and an envelope (Domain, version of its master key, wrapped file key) that a new master key replaces without touching the chunks.
+/// What stands before the chunks of an encrypted file, 150 bytes: a stream part (50 bytes, drawn once and bound into the key of every
+/// chunk) and an envelope (Domain, version of its master key, wrapped file key) that a new master key replaces without touching the chunks.
 /// </summary>
-/// <remarks>All of it is authenticated: the stream part by every chunk and by the wrapped key, the envelope by the wrapped key. Layout: docs/formats.md.</remarks>
+/// <remarks>
+/// All of it is authenticated: the stream part by every chunk and by the wrapped key, the envelope by the wrapped key. Layout:
+/// docs/formats.md.
+/// </remarks>
 public sealed class FileHeader
 {
     /// <summary>Bytes of the whole header, and of its stream part.</summary>
-    public const int Length = 150, StreamPartLength = 50;
+    public const int Length = 150,
+        StreamPartLength = 50;
 
     /// <summary>Chunks have 2^16 to 2^20 bytes of plaintext; 2^19 unless told: a cache's worth, and few enough handings over.</summary>
-    public const int SmallestChunkBits = 16, LargestChunkBits = 20, DefaultChunkBits = 19;
+    public const int SmallestChunkBits = 16,
+        LargestChunkBits = 20,
+        DefaultChunkBits = 19;
 
     private const int SaltLength = 32;
-    private const int DomainAt = StreamPartLength, VersionAt = DomainAt + 16, WrappedAt = VersionAt + 4;
+    private const int DomainAt = StreamPartLength,
+        VersionAt = DomainAt + 16,
+        WrappedAt = VersionAt + 4;
     private const byte AesGcmStream = 1;
 
     private readonly byte[] _bytes;
@@ -76,7 +84,8 @@ public sealed class FileHeader
     /// <returns>The header, or <see cref="RefusalCode.FileMalformed"/>.</returns>
     public static Outcome<FileHeader> Parse(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length < Length) return new Refusal(RefusalCode.FileMalformed, "this is no file of VaultGrid: it is shorter than its header");
+        if (bytes.Length < Length)
+            return new Refusal(RefusalCode.FileMalformed, "this is no file of VaultGrid: it is shorter than its header");
         if (bytes.Length > Length || !PublicBytes.Equal(bytes[..Magic.Length], Magic))
             return new Refusal(RefusalCode.FileMalformed, "this is no file of VaultGrid: it starts otherwise");
         if (bytes[16] != AesGcmStream || bytes[17] is < SmallestChunkBits or > LargestChunkBits)

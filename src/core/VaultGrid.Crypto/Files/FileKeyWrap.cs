@@ -10,7 +10,8 @@ namespace VaultGrid.Crypto;
 public static class FileKeyWrap
 {
     /// <summary>Bytes of a file key, and of a wrapped one.</summary>
-    public const int KeyLength = Aes256Gcm.KeyLength, Length = SaltLength + KeyLength + Aes256Gcm.TagLength;
+    public const int KeyLength = Aes256Gcm.KeyLength,
+        Length = SaltLength + KeyLength + Aes256Gcm.TagLength;
 
     private const int SaltLength = 32;
 
@@ -18,14 +19,17 @@ public static class FileKeyWrap
 
     /// <summary>Wraps.</summary>
     /// <param name="master">The Domain's master key of kind AES-256: 32 bytes.</param>
-    /// <param name="streamPart">The file's stream part (<see cref="FileHeader.NewStreamPart"/>); the wrapped key opens for no other file.</param>
+    /// <param name="streamPart">
+    /// The file's stream part (<see cref="FileHeader.NewStreamPart"/>); the wrapped key opens for no other file.
+    /// </param>
     /// <param name="domain">The Domain.</param>
     /// <param name="masterVersion">The version of the master key.</param>
     /// <param name="fileKey">32 bytes, drawn for this file alone.</param>
     public static byte[] Wrap(SecretBytes master, ReadOnlySpan<byte> streamPart, Guid domain, uint masterVersion, SecretBytes fileKey)
     {
         ArgumentNullException.ThrowIfNull(fileKey);
-        if (fileKey.Length != KeyLength) throw new ArgumentException($"A file key has {KeyLength} bytes.", nameof(fileKey));
+        if (fileKey.Length != KeyLength)
+            throw new ArgumentException($"A file key has {KeyLength} bytes.", nameof(fileKey));
 
         var context = Context(streamPart, domain, masterVersion);
         var salt = RandomNumberGenerator.GetBytes(SaltLength);
@@ -52,7 +56,8 @@ public static class FileKeyWrap
     /// <returns>The header to put in place of the old one, or as <see cref="Unwrap"/>.</returns>
     public static Outcome<FileHeader> Rewrap(SecretBytes master, FileHeader header, SecretBytes nextMaster, uint nextVersion)
     {
-        if (!Unwrap(master, header).Is(out var fileKey, out var refusal)) return refusal;
+        if (!Unwrap(master, header).Is(out var fileKey, out var refusal))
+            return refusal;
         using (fileKey)
         {
             var part = header.StreamPart.Span;
@@ -63,14 +68,16 @@ public static class FileKeyWrap
     private static SecretBytes DeriveKey(SecretBytes master, ReadOnlySpan<byte> salt, ReadOnlySpan<byte> context)
     {
         ArgumentNullException.ThrowIfNull(master);
-        if (master.Length != Aes256Gcm.KeyLength) throw new ArgumentException("A master key for files is an AES-256 key.", nameof(master));
+        if (master.Length != Aes256Gcm.KeyLength)
+            throw new ArgumentException("A master key for files is an AES-256 key.", nameof(master));
         return HkdfSha256.Derive(master, salt, context, Aes256Gcm.KeyLength);
     }
 
     // Both the derivation's info and the associated data: tag ‖ stream part (50) ‖ Domain (16) ‖ version (4).
     private static byte[] Context(ReadOnlySpan<byte> streamPart, Guid domain, uint version)
     {
-        if (streamPart.Length != FileHeader.StreamPartLength) throw new ArgumentException("Not a stream part.", nameof(streamPart));
+        if (streamPart.Length != FileHeader.StreamPartLength)
+            throw new ArgumentException("Not a stream part.", nameof(streamPart));
         Span<byte> envelope = stackalloc byte[20];
         domain.TryWriteBytes(envelope, bigEndian: true, out _);
         BinaryPrimitives.WriteUInt32BigEndian(envelope[16..], version);

@@ -3,17 +3,15 @@ using VaultGrid.Crypto.Native;
 namespace VaultGrid.Crypto.Groups;
 
 /// <summary>
-/// The prime-order subgroup of edwards25519, of libsodium. Points are kept encoded. RFC 9591, section 6.1: decoding refuses what is not canonical,
-/// of small order (the identity among them) or outside the subgroup.
+/// The prime-order subgroup of edwards25519, of libsodium. Points are kept encoded. RFC 9591, section 6.1: decoding refuses what is not
+/// canonical, of small order (the identity among them) or outside the subgroup.
 /// </summary>
 internal sealed class Ed25519Group : SodiumGroup
 {
     private static readonly byte[] IdentityEncoding = [1, .. new byte[PointLength - 1]];
 
     private Ed25519Group()
-        : base("ed25519")
-    {
-    }
+        : base("ed25519") { }
 
     public static Ed25519Group Instance { get; } = new();
 

@@ -48,7 +48,8 @@ public sealed class GroupElement : IEquatable<GroupElement>
         foreach (var element in elements)
         {
             group.Require(element.Group);
-            if (element._point is { } point) points.Add(point);
+            if (element._point is { } point)
+                points.Add(point);
         }
         return points.Count switch
         {
@@ -63,7 +64,8 @@ public sealed class GroupElement : IEquatable<GroupElement>
     {
         ArgumentNullException.ThrowIfNull(scalar);
         Group.Require(scalar.Group);
-        if (IsIdentity) return this;
+        if (IsIdentity)
+            return this;
         var product = ReferenceEquals(this, Group.Generator)
             ? Group.MultiplyGenerator(scalar.Bytes)
             : Group.MultiplyPoint(Point, scalar.Bytes);
@@ -76,16 +78,21 @@ public sealed class GroupElement : IEquatable<GroupElement>
     {
         ArgumentNullException.ThrowIfNull(scalar);
         Group.Require(scalar.Group);
-        if (IsIdentity || scalar.IsZero) return Group.Identity;
-        return new GroupElement(Group, ReferenceEquals(this, Group.Generator)
-            ? Group.MultiplyGeneratorVarTime(scalar.Bytes)
-            : Group.MultiplyPointVarTime(Point, scalar.Bytes));
+        if (IsIdentity || scalar.IsZero)
+            return Group.Identity;
+        return new GroupElement(
+            Group,
+            ReferenceEquals(this, Group.Generator)
+                ? Group.MultiplyGeneratorVarTime(scalar.Bytes)
+                : Group.MultiplyPointVarTime(Point, scalar.Bytes)
+        );
     }
 
     /// <inheritdoc/>
     public bool Equals(GroupElement? other)
     {
-        if (other is null || Group != other.Group) return false;
+        if (other is null || Group != other.Group)
+            return false;
         return IsIdentity || other.IsIdentity ? IsIdentity && other.IsIdentity : PublicBytes.Equal(Bytes, other.Bytes);
     }
 

@@ -3,7 +3,8 @@ using System.Security.Cryptography;
 namespace VaultGrid.Crypto.Groups;
 
 /// <summary>
-/// A group of prime order as threshold protocols need it (RFC 9591, section 3.1): elements, public and secret scalars, one strict encoding of each.
+/// A group of prime order as threshold protocols need it (RFC 9591, section 3.1): elements, public and secret scalars, one strict encoding
+/// of each.
 /// Secret scalars are multiplied in constant time.
 /// </summary>
 public abstract class PrimeGroup
@@ -70,11 +71,17 @@ public abstract class PrimeGroup
     }
 
     /// <summary>Reads an element.</summary>
-    /// <returns>The element, or <see cref="RefusalCode.InputMalformed"/>: wrong length, another encoding than the canonical one, not on the curve, outside the group, or the identity.</returns>
+    /// <returns>
+    /// The element, or <see cref="RefusalCode.InputMalformed"/>: wrong length, another encoding than the canonical one, not on the curve,
+    /// outside the group, or the identity.
+    /// </returns>
     public Outcome<GroupElement> Decode(ReadOnlySpan<byte> encoded) =>
         encoded.Length == ElementLength && DecodePoint(encoded) is { } point
             ? new GroupElement(this, point)
-            : new Refusal(RefusalCode.InputMalformed, $"this is not an element of {Name} other than the identity, of {ElementLength} bytes in its canonical form");
+            : new Refusal(
+                RefusalCode.InputMalformed,
+                $"this is not an element of {Name} other than the identity, of {ElementLength} bytes in its canonical form"
+            );
 
     /// <summary>Reads a public scalar.</summary>
     /// <returns>The scalar (0 is one), or <see cref="RefusalCode.InputMalformed"/>: not 32 bytes, or not below the order.</returns>
@@ -86,7 +93,8 @@ public abstract class PrimeGroup
     public Outcome<SecretScalar> DecodeSecret(SecretBytes encoded)
     {
         ArgumentNullException.ThrowIfNull(encoded);
-        if (encoded.Length == ScalarLength && Field.IsReduced(encoded.Span)) return new SecretScalar(this, encoded);
+        if (encoded.Length == ScalarLength && Field.IsReduced(encoded.Span))
+            return new SecretScalar(this, encoded);
         encoded.Dispose();
         return NoScalar();
     }
@@ -129,12 +137,15 @@ public abstract class PrimeGroup
         {
             using var wide = SecretBytes.Random(2 * ScalarLength, random);
             var scalar = ReduceSecret(wide.Span);
-            if (!scalar.IsZero()) return scalar; // else one in 2^252
+            if (!scalar.IsZero())
+                return scalar; // else one in 2^252
             scalar.Dispose();
         }
     }
 
-    /// <summary>a·G + b·element, all public: what a Schnorr signature or proof is verified with. The time may depend on all of them.</summary>
+    /// <summary>
+    /// a·G + b·element, all public: what a Schnorr signature or proof is verified with. The time may depend on all of them.
+    /// </summary>
     public GroupElement CombineVarTime(PublicScalar a, GroupElement element, PublicScalar b)
     {
         ArgumentNullException.ThrowIfNull(a);
@@ -153,7 +164,8 @@ public abstract class PrimeGroup
 
     internal void Require(PrimeGroup other)
     {
-        if (!ReferenceEquals(this, other)) throw new ArgumentException($"A value of {other.Name} can't be used in {Name}.", nameof(other));
+        if (!ReferenceEquals(this, other))
+            throw new ArgumentException($"A value of {other.Name} can't be used in {Name}.", nameof(other));
     }
 
     internal abstract byte[] GeneratorPoint();

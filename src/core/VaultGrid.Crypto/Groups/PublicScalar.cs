@@ -1,6 +1,9 @@
 namespace VaultGrid.Crypto.Groups;
 
-/// <summary>A number modulo a group's order that anybody may know. Operators need both sides of one group; arithmetic with secrets is on <see cref="SecretScalar"/>.</summary>
+/// <summary>
+/// A number modulo a group's order that anybody may know. Operators need both sides of one group; arithmetic with secrets is on
+/// <see cref="SecretScalar"/>.
+/// </summary>
 public sealed class PublicScalar : IEquatable<PublicScalar>
 {
     private readonly byte[] _bytes;
@@ -18,9 +21,11 @@ public sealed class PublicScalar : IEquatable<PublicScalar>
 
     public static PublicScalar operator +(PublicScalar left, PublicScalar right) => left.With(right).Apply(right, left.Group.Field.Add);
 
-    public static PublicScalar operator -(PublicScalar left, PublicScalar right) => left.With(right).Apply(right, left.Group.Field.Subtract);
+    public static PublicScalar operator -(PublicScalar left, PublicScalar right) =>
+        left.With(right).Apply(right, left.Group.Field.Subtract);
 
-    public static PublicScalar operator *(PublicScalar left, PublicScalar right) => left.With(right).Apply(right, left.Group.Field.Multiply);
+    public static PublicScalar operator *(PublicScalar left, PublicScalar right) =>
+        left.With(right).Apply(right, left.Group.Field.Multiply);
 
     public static PublicScalar operator -(PublicScalar value) => value.Group.Zero - value;
 

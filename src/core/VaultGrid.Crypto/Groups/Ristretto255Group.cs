@@ -9,16 +9,15 @@ public sealed class Ristretto255Group : SodiumGroup
     public const int UniformLength = 64;
 
     private Ristretto255Group()
-        : base("ristretto255")
-    {
-    }
+        : base("ristretto255") { }
 
     internal static Ristretto255Group Instance { get; } = new();
 
     /// <summary>The element that 64 uniform bytes map to (RFC 9496, section 4.3.4), in constant time.</summary>
     public GroupElement MapUniform(ReadOnlySpan<byte> uniform)
     {
-        if (uniform.Length != UniformLength) throw new ArgumentException($"{UniformLength} bytes are mapped, not {uniform.Length}.", nameof(uniform));
+        if (uniform.Length != UniformLength)
+            throw new ArgumentException($"{UniformLength} bytes are mapped, not {uniform.Length}.", nameof(uniform));
         Sodium.Ready();
         var point = new byte[PointLength];
         var code = Sodium.Ristretto255FromHash(point, uniform);

@@ -5,12 +5,12 @@ using System.Security.Cryptography;
 namespace VaultGrid.Crypto.Groups;
 
 /// <summary>
-/// Arithmetic modulo an odd prime of at most 256 bits, for secrets: Montgomery multiplication on four 64-bit limbs. The order and the number
-/// of operations depend on the modulus only; choices are masks; scratch lies on the stack and is wiped by the method that made it.
+/// Arithmetic modulo an odd prime of at most 256 bits, for secrets: Montgomery multiplication on four 64-bit limbs. The order and the
+/// number of operations depend on the modulus only; choices are masks; scratch lies on the stack and is wiped by the method that made it.
 /// </summary>
 /// <remarks>
-/// One implementation serves every group (libsecp256k1 exports neither reduction nor inversion, libsodium has one modulus), and the tests compare
-/// it with both libraries. Numbers are 32 bytes, in the byte order of their group.
+/// One implementation serves every group (libsecp256k1 exports neither reduction nor inversion, libsodium has one modulus), and the tests
+/// compare it with both libraries. Numbers are 32 bytes, in the byte order of their group.
 /// </remarks>
 internal sealed class ScalarField
 {
@@ -33,9 +33,11 @@ internal sealed class ScalarField
 
         // Newton: x = m^-1 mod 2^3 is m itself for odd m; every step doubles the number of right bits.
         var x = _modulus[0];
-        for (var bits = 3; bits < 64; bits *= 2) x *= 2 - (_modulus[0] * x);
+        for (var bits = 3; bits < 64; bits *= 2)
+            x *= 2 - (_modulus[0] * x);
         _inverse = unchecked(0UL - x);
-        for (var i = 0; i < 512; i++) AddLimbs(_squaredRadix, _squaredRadix, _squaredRadix);
+        for (var i = 0; i < 512; i++)
+            AddLimbs(_squaredRadix, _squaredRadix, _squaredRadix);
     }
 
     /// <summary>result = a + b.</summary>
@@ -65,7 +67,8 @@ internal sealed class ScalarField
         for (var bit = 255; bit >= 0; bit--)
         {
             MultiplyMontgomery(power, power, power);
-            if ((exponent[bit >> 6] >> (bit & 63) & 1) != 0) MultiplyMontgomery(power, power, x);
+            if ((exponent[bit >> 6] >> (bit & 63) & 1) != 0)
+                MultiplyMontgomery(power, power, x);
         }
         FromMontgomery(power);
         Store(result, power);
@@ -77,7 +80,8 @@ internal sealed class ScalarField
     /// <param name="wide">At most 64 bytes, in the field's byte order.</param>
     public void Reduce(Span<byte> result, ReadOnlySpan<byte> wide)
     {
-        if (wide.Length > 2 * Length) throw new ArgumentException($"At most {2 * Length} bytes are reduced, not {wide.Length}.", nameof(wide));
+        if (wide.Length > 2 * Length)
+            throw new ArgumentException($"At most {2 * Length} bytes are reduced, not {wide.Length}.", nameof(wide));
         Span<byte> padded = stackalloc byte[2 * Length];
         Span<ulong> scratch = stackalloc ulong[2 * Limbs];
         padded.Clear();
@@ -103,7 +107,8 @@ internal sealed class ScalarField
         Span<ulong> scratch = stackalloc ulong[Limbs];
         Load(scratch, number, _littleEndian);
         ulong borrow = 0;
-        for (var i = 0; i < Limbs; i++) _ = SubtractWithBorrow(scratch[i], _modulus[i], ref borrow);
+        for (var i = 0; i < Limbs; i++)
+            _ = SubtractWithBorrow(scratch[i], _modulus[i], ref borrow);
         Wipe(scratch);
         return borrow != 0;
     }
@@ -153,7 +158,11 @@ internal sealed class ScalarField
     // result = a·b/R mod m (Koç, Acar, Kaliski: CIOS), for a < 2^256 and b < m: the sum before the last subtraction is below 2m.
     private void MultiplyMontgomery(Span<ulong> result, ReadOnlySpan<ulong> a, ReadOnlySpan<ulong> b)
     {
-        ulong t0 = 0, t1 = 0, t2 = 0, t3 = 0, t4 = 0;
+        ulong t0 = 0,
+            t1 = 0,
+            t2 = 0,
+            t3 = 0,
+            t4 = 0;
         for (var i = 0; i < Limbs; i++)
         {
             var x = a[i];
@@ -217,7 +226,8 @@ internal sealed class ScalarField
     private void SubtractLimbs(Span<ulong> result, ReadOnlySpan<ulong> a, ReadOnlySpan<ulong> b)
     {
         ulong borrow = 0;
-        for (var i = 0; i < Limbs; i++) result[i] = SubtractWithBorrow(a[i], b[i], ref borrow);
+        for (var i = 0; i < Limbs; i++)
+            result[i] = SubtractWithBorrow(a[i], b[i], ref borrow);
 
         var mask = unchecked(0UL - borrow);
         ulong carry = 0;
@@ -236,10 +246,12 @@ internal sealed class ScalarField
     {
         Span<ulong> difference = stackalloc ulong[Limbs];
         ulong borrow = 0;
-        for (var i = 0; i < Limbs; i++) difference[i] = SubtractWithBorrow(number[i], _modulus[i], ref borrow);
+        for (var i = 0; i < Limbs; i++)
+            difference[i] = SubtractWithBorrow(number[i], _modulus[i], ref borrow);
 
         var keep = unchecked(0UL - (borrow & (above ^ 1))); // all ones where the number is below m
-        for (var i = 0; i < Limbs; i++) number[i] = (number[i] & keep) | (difference[i] & ~keep);
+        for (var i = 0; i < Limbs; i++)
+            number[i] = (number[i] & keep) | (difference[i] & ~keep);
         Wipe(difference);
     }
 
@@ -262,7 +274,8 @@ internal sealed class ScalarField
 
     private static void Load(Span<ulong> limbs, ReadOnlySpan<byte> bytes, bool littleEndian)
     {
-        if (bytes.Length != Length) throw new ArgumentException($"A scalar has {Length} bytes, not {bytes.Length}.", nameof(bytes));
+        if (bytes.Length != Length)
+            throw new ArgumentException($"A scalar has {Length} bytes, not {bytes.Length}.", nameof(bytes));
         for (var i = 0; i < Limbs; i++)
             limbs[i] = littleEndian
                 ? BinaryPrimitives.ReadUInt64LittleEndian(bytes[(8 * i)..])
@@ -273,8 +286,10 @@ internal sealed class ScalarField
     {
         for (var i = 0; i < Limbs; i++)
         {
-            if (_littleEndian) BinaryPrimitives.WriteUInt64LittleEndian(bytes[(8 * i)..], limbs[i]);
-            else BinaryPrimitives.WriteUInt64BigEndian(bytes[(Length - (8 * (i + 1)))..], limbs[i]);
+            if (_littleEndian)
+                BinaryPrimitives.WriteUInt64LittleEndian(bytes[(8 * i)..], limbs[i]);
+            else
+                BinaryPrimitives.WriteUInt64BigEndian(bytes[(Length - (8 * (i + 1)))..], limbs[i]);
         }
     }
 

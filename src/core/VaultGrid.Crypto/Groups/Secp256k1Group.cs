@@ -7,9 +7,12 @@ namespace VaultGrid.Crypto.Groups;
 internal sealed class Secp256k1Group : PrimeGroup
 {
     private Secp256k1Group()
-        : base("secp256k1", PublicKey.CompressedLength, Convert.FromHexString("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141"), littleEndian: false)
-    {
-    }
+        : base(
+            "secp256k1",
+            PublicKey.CompressedLength,
+            Convert.FromHexString("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141"),
+            littleEndian: false
+        ) { }
 
     public static Secp256k1Group Instance { get; } = new();
 
@@ -22,7 +25,9 @@ internal sealed class Secp256k1Group : PrimeGroup
     internal override byte[]? DecodePoint(ReadOnlySpan<byte> encoded)
     {
         var point = new byte[Lib.PublicKeySize];
-        return encoded[0] is 0x02 or 0x03 && Lib.PublicKeyParse(Secp256k1Context.Shared, point, encoded, (nuint)encoded.Length) == 1 ? point : null;
+        return encoded[0] is 0x02 or 0x03 && Lib.PublicKeyParse(Secp256k1Context.Shared, point, encoded, (nuint)encoded.Length) == 1
+            ? point
+            : null;
     }
 
     internal override byte[] Encode(byte[] point)
@@ -38,12 +43,14 @@ internal sealed class Secp256k1Group : PrimeGroup
     {
         // The library wants an array of pointers: the points are laid out in one pinned buffer.
         var laidOut = new byte[points.Count * Lib.PublicKeySize];
-        for (var i = 0; i < points.Count; i++) points[i].CopyTo(laidOut, i * Lib.PublicKeySize);
+        for (var i = 0; i < points.Count; i++)
+            points[i].CopyTo(laidOut, i * Lib.PublicKeySize);
         var sum = new byte[Lib.PublicKeySize];
         fixed (byte* first = laidOut)
         {
             Span<nint> addresses = new nint[points.Count];
-            for (var i = 0; i < points.Count; i++) addresses[i] = (nint)(first + (i * Lib.PublicKeySize));
+            for (var i = 0; i < points.Count; i++)
+                addresses[i] = (nint)(first + (i * Lib.PublicKeySize));
             return Lib.PublicKeyCombine(Secp256k1Context.Shared, sum, addresses, (nuint)points.Count) == 1 ? sum : null;
         }
     }
@@ -67,7 +74,8 @@ internal sealed class Secp256k1Group : PrimeGroup
     internal override unsafe byte[]? MultiplyPoint(byte[] point, SecretBytes scalar)
     {
         using var product = new SecretBytes(PublicKey.UncompressedLength);
-        if (Lib.Ecdh(Secp256k1Context.Shared, product.Handle, point, scalar.Handle, Lib.Point, 0) != 1) return null;
+        if (Lib.Ecdh(Secp256k1Context.Shared, product.Handle, point, scalar.Handle, Lib.Point, 0) != 1)
+            return null;
         var result = new byte[Lib.PublicKeySize];
         var code = Lib.PublicKeyParse(Secp256k1Context.Shared, result, product.Span, PublicKey.UncompressedLength);
         NativeCallException.ThrowUnless(code == 1, code, "secp256k1_ec_pubkey_parse");
@@ -88,12 +96,13 @@ internal sealed class Secp256k1Group : PrimeGroup
         return product;
     }
 
-    // The library sums two products in one pass where it recovers a key (SEC 1, 4.1.6): of a point R with x = r that is r^-1·(s·R − m·G). With R = point, s = b·r and m = −a·r it is
-    // what is wanted.
+    // The library sums two products in one pass where it recovers a key (SEC 1, 4.1.6): of a point R with x = r that is r^-1·(s·R − m·G).
+    // With R = point, s = b·r and m = −a·r it is what is wanted.
     internal override byte[]? CombinePointsVarTime(PublicScalar a, byte[] point, PublicScalar b)
     {
         var encoded = Encode(point);
-        if (!DecodeScalar(encoded.AsSpan(1)).Is(out var r, out _)) return base.CombinePointsVarTime(a, point, b); // x is not below the order: one in 2^127
+        if (!DecodeScalar(encoded.AsSpan(1)).Is(out var r, out _))
+            return base.CombinePointsVarTime(a, point, b); // x is not below the order: one in 2^127
         var (compact, signature, sum) = (new byte[2 * ScalarLength], new byte[Lib.RecoverableSignatureSize], new byte[Lib.PublicKeySize]);
         r.Bytes.CopyTo(compact);
         (b * r).Bytes.CopyTo(compact.AsSpan(ScalarLength));

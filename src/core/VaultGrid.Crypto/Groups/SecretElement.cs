@@ -3,7 +3,10 @@ using VaultGrid.Crypto.Native;
 
 namespace VaultGrid.Crypto.Groups;
 
-/// <summary>An element of ristretto255 that is itself a secret, such as the value of a pseudorandom function: in locked memory, encoded. Never the identity.</summary>
+/// <summary>
+/// An element of ristretto255 that is itself a secret, such as the value of a pseudorandom function: in locked memory, encoded. Never the
+/// identity.
+/// </summary>
 [DebuggerDisplay("SecretElement(redacted)")]
 public sealed class SecretElement : IDisposable
 {
@@ -31,9 +34,13 @@ public sealed class SecretElement : IDisposable
     {
         ArgumentNullException.ThrowIfNull(encoded);
         Sodium.Ready();
-        if (encoded.Length == Length && Sodium.Ristretto255IsValidPoint(encoded.Span) == 1 && encoded.Span.ContainsAnyExcept((byte)0)) return new SecretElement(encoded);
+        if (encoded.Length == Length && Sodium.Ristretto255IsValidPoint(encoded.Span) == 1 && encoded.Span.ContainsAnyExcept((byte)0))
+            return new SecretElement(encoded);
         encoded.Dispose();
-        return new Refusal(RefusalCode.InputMalformed, "this is not an element of ristretto255 other than the identity, of 32 bytes in its canonical form");
+        return new Refusal(
+            RefusalCode.InputMalformed,
+            "this is not an element of ristretto255 other than the identity, of 32 bytes in its canonical form"
+        );
     }
 
     /// <summary>This times a public number other than 0.</summary>
@@ -58,7 +65,9 @@ public sealed class SecretElement : IDisposable
         return new SecretElement(sum);
     }
 
-    /// <summary>A public element less this, made public because a proof says that it may be: the commitment of a proof of equal logarithms.</summary>
+    /// <summary>
+    /// A public element less this, made public because a proof says that it may be: the commitment of a proof of equal logarithms.
+    /// </summary>
     public GroupElement RevealDifference(GroupElement from)
     {
         ArgumentNullException.ThrowIfNull(from);

@@ -4,8 +4,8 @@ using System.Security.Cryptography;
 namespace VaultGrid.Crypto.Groups;
 
 /// <summary>
-/// A secret number modulo a group's order, in locked memory. Every operation makes a new one, which its caller disposes of, in time that does
-/// not depend on the numbers.
+/// A secret number modulo a group's order, in locked memory. Every operation makes a new one, which its caller disposes of, in time that
+/// does not depend on the numbers.
 /// </summary>
 [DebuggerDisplay("SecretScalar(redacted)")]
 public sealed class SecretScalar : IDisposable

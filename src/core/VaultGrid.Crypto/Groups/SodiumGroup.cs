@@ -1,8 +1,8 @@
 namespace VaultGrid.Crypto.Groups;
 
 /// <summary>
-/// What libsodium's two groups over edwards25519 have in common: the order, points that are kept encoded, and multiplication in constant time only,
-/// so that public scalars take the way of secret ones.
+/// What libsodium's two groups over edwards25519 have in common: the order, points that are kept encoded, and multiplication in constant
+/// time only, so that public scalars take the way of secret ones.
 /// </summary>
 public abstract class SodiumGroup : PrimeGroup
 {
@@ -10,9 +10,7 @@ public abstract class SodiumGroup : PrimeGroup
     private protected const int PointLength = 32;
 
     private protected SodiumGroup(string name)
-        : base(name, PointLength, Order25519, littleEndian: true)
-    {
-    }
+        : base(name, PointLength, Order25519, littleEndian: true) { }
 
     /// <summary>2^252 + 27742317777372353535851937790883648493, big-endian.</summary>
     internal static byte[] Order25519 => Convert.FromHexString("1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed");

@@ -16,7 +16,8 @@ public static class ExpandMessage
         // 1.–2. "ell = ceil(len_in_bytes / b_in_bytes); ABORT if ell > 255 or len_in_bytes > 65535 or len(DST) > 255"
         ArgumentOutOfRangeException.ThrowIfZero(uniform.Length, nameof(uniform));
         ArgumentOutOfRangeException.ThrowIfGreaterThan(uniform.Length, 255 * SHA256.HashSizeInBytes, nameof(uniform));
-        if (tag.IsEmpty) throw new ArgumentException("A domain separation tag must not be empty (RFC 9380, 3.1).", nameof(tag));
+        if (tag.IsEmpty)
+            throw new ArgumentException("A domain separation tag must not be empty (RFC 9380, 3.1).", nameof(tag));
         if (tag.Length > 255)
         {
             Span<byte> hashed = stackalloc byte[SHA256.HashSizeInBytes];
@@ -47,7 +48,8 @@ public static class ExpandMessage
         block.Clear();
         for (var i = 1; !uniform.IsEmpty; i++)
         {
-            for (var j = 0; j < block.Length; j++) block[j] ^= b0[j];
+            for (var j = 0; j < block.Length; j++)
+                block[j] ^= b0[j];
             hash.AppendData(block);
             hash.AppendData([(byte)i]);
             hash.AppendData(tag);

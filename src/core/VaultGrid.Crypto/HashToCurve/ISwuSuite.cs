@@ -2,7 +2,9 @@ using VaultGrid.Crypto.Fields;
 
 namespace VaultGrid.Crypto.HashToCurve;
 
-/// <summary>The curve E' : y^2 = x^3 + Ax + B that a field element is mapped to before an isogeny takes it to the curve proper (RFC 9380, 6.6.3, 8).</summary>
+/// <summary>
+/// The curve E' : y^2 = x^3 + Ax + B that a field element is mapped to before an isogeny takes it to the curve proper (RFC 9380, 6.6.3, 8).
+/// </summary>
 internal interface ISwuSuite<TField>
     where TField : unmanaged, IField<TField>
 {

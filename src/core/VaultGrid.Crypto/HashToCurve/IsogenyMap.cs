@@ -3,15 +3,15 @@ using VaultGrid.Crypto.Fields;
 namespace VaultGrid.Crypto.HashToCurve;
 
 /// <summary>
-/// A rational map (x, y) to (xNum(x)/xDen(x), y·yNum(x)/yDen(x)) between curves (RFC 9380, appendix E). Coefficients are given from the constant up;
-/// a denominator's leading one included.
+/// A rational map (x, y) to (xNum(x)/xDen(x), y·yNum(x)/yDen(x)) between curves (RFC 9380, appendix E). Coefficients are given from the
+/// constant up; a denominator's leading one included.
 /// </summary>
 internal sealed class IsogenyMap<TField>(TField[] xNumerator, TField[] xDenominator, TField[] yNumerator, TField[] yDenominator)
     where TField : unmanaged, IField<TField>
 {
     /// <summary>
-    /// The image of (n/d, y) in homogeneous coordinates (X : Y : Z). Where a denominator vanishes the image is infinity, as RFC 9380, 6.6.3 wants it;
-    /// it is written (0 : 1 : 0).
+    /// The image of (n/d, y) in homogeneous coordinates (X : Y : Z). Where a denominator vanishes the image is infinity, as RFC 9380, 6.6.3
+    /// wants it; it is written (0 : 1 : 0).
     /// </summary>
     public void Map(in TField n, in TField d, in TField y, out TField imageX, out TField imageY, out TField imageZ)
     {

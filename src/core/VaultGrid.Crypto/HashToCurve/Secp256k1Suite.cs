@@ -39,11 +39,14 @@ public static class Secp256k1Suite
     private readonly struct Constants : ISwuSuite<Residue<Secp256k1Modulus>>
     {
         // (p - 3)/4; p = 3 mod 4
-        private static readonly byte[] RootExponent = Convert.FromHexString("3fffffffffffffffffffffffffffffffffffffffffffffffffffffffbfffff0b");
+        private static readonly byte[] RootExponent = Convert.FromHexString(
+            "3fffffffffffffffffffffffffffffffffffffffffffffffffffffffbfffff0b"
+        );
 
         private static readonly Residue<Secp256k1Modulus> RootOfMinusZ = Power(-Z) * -Z;
 
-        public static Residue<Secp256k1Modulus> A => Residue<Secp256k1Modulus>.From("3f8731abdd661adca08a5558f0f5d272e953d363cb6f0e5d405447c01a444533");
+        public static Residue<Secp256k1Modulus> A =>
+            Residue<Secp256k1Modulus>.From("3f8731abdd661adca08a5558f0f5d272e953d363cb6f0e5d405447c01a444533");
 
         public static Residue<Secp256k1Modulus> B => Residue<Secp256k1Modulus>.From(1771);
 

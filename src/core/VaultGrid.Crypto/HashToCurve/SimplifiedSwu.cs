@@ -2,7 +2,9 @@ using VaultGrid.Crypto.Fields;
 
 namespace VaultGrid.Crypto.HashToCurve;
 
-/// <summary>The simplified Shallue-van de Woestijne-Ulas map for AB ≠ 0 (RFC 9380, 6.6.2), straight-line as in F.2: constant time, no inversion.</summary>
+/// <summary>
+/// The simplified Shallue-van de Woestijne-Ulas map for AB ≠ 0 (RFC 9380, 6.6.2), straight-line as in F.2: constant time, no inversion.
+/// </summary>
 internal static class SimplifiedSwu
 {
     /// <summary>A point of the suite's E', its x as a fraction; the denominator is not zero.</summary>

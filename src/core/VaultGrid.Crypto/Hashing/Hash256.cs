@@ -24,7 +24,8 @@ public readonly record struct Hash256
     /// <param name="bytes">Exactly 32 bytes.</param>
     public Hash256(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length != Length) throw new ArgumentException($"A hash has 32 bytes, not {bytes.Length}.", nameof(bytes));
+        if (bytes.Length != Length)
+            throw new ArgumentException($"A hash has 32 bytes, not {bytes.Length}.", nameof(bytes));
         var words = MemoryMarshal.Cast<byte, ulong>(bytes);
         (_a, _b, _c, _d) = (words[0], words[1], words[2], words[3]);
     }

@@ -24,15 +24,19 @@ public static class Keccak256
         return digest;
     }
 
-    /// <summary>Writes the digest of <paramref name="data"/> to the first 32 bytes of <paramref name="destination"/>. Allocates nothing.</summary>
+    /// <summary>
+    /// Writes the digest of <paramref name="data"/> to the first 32 bytes of <paramref name="destination"/>. Allocates nothing.
+    /// </summary>
     /// <exception cref="ArgumentException">The destination is shorter than 32 bytes.</exception>
     public static void Hash(ReadOnlySpan<byte> data, Span<byte> destination)
     {
-        if (destination.Length < Size) throw new ArgumentException("A Keccak-256 digest needs 32 bytes.", nameof(destination));
+        if (destination.Length < Size)
+            throw new ArgumentException("A Keccak-256 digest needs 32 bytes.", nameof(destination));
 
         Span<ulong> state = stackalloc ulong[KeccakPermutation.Lanes];
         state.Clear();
-        for (; data.Length >= Rate; data = data[Rate..]) Absorb(state, data[..Rate]);
+        for (; data.Length >= Rate; data = data[Rate..])
+            Absorb(state, data[..Rate]);
 
         // pad10*1 with no domain bits: a one bit straight after the message, a one bit at the end of the rate.
         // With a message of 135 bytes left both fall into the same byte (0x81), which is why the second is or-ed.

@@ -12,6 +12,7 @@ internal static class KeccakPermutation
     internal const int Lanes = 25;
 
     // ι: the round constants, which the linear feedback shift register of section 3.2.5 produces.
+    // csharpier-ignore
     private static readonly ulong[] RoundConstants =
     [
         0x0000000000000001, 0x0000000000008082, 0x800000000000808A, 0x8000000080008000,
@@ -25,7 +26,8 @@ internal static class KeccakPermutation
     // ρ and π follow one orbit: starting from lane (1, 0), step t moves a lane to (y, 2x + 3y) and turns it by (t + 1)(t + 2)/2 bits.
     private static ReadOnlySpan<byte> Orbit => [10, 7, 11, 17, 18, 3, 5, 16, 8, 21, 24, 4, 15, 23, 19, 13, 12, 2, 20, 14, 22, 9, 6, 1];
 
-    private static ReadOnlySpan<byte> Rotation => [1, 3, 6, 10, 15, 21, 28, 36, 45, 55, 2, 14, 27, 41, 56, 8, 25, 43, 62, 18, 39, 61, 20, 44];
+    private static ReadOnlySpan<byte> Rotation =>
+        [1, 3, 6, 10, 15, 21, 28, 36, 45, 55, 2, 14, 27, 41, 56, 8, 25, 43, 62, 18, 39, 61, 20, 44];
 
     internal static void Apply(Span<ulong> state)
     {
@@ -36,11 +38,13 @@ internal static class KeccakPermutation
         foreach (var constant in RoundConstants)
         {
             // θ: every lane takes in the parities of the column to its left and of the turned column to its right.
-            for (var x = 0; x < 5; x++) row[x] = state[x] ^ state[x + 5] ^ state[x + 10] ^ state[x + 15] ^ state[x + 20];
+            for (var x = 0; x < 5; x++)
+                row[x] = state[x] ^ state[x + 5] ^ state[x + 10] ^ state[x + 15] ^ state[x + 20];
             for (var x = 0; x < 5; x++)
             {
                 var parity = row[(x + 4) % 5] ^ BitOperations.RotateLeft(row[(x + 1) % 5], 1);
-                for (var y = 0; y < Lanes; y += 5) state[x + y] ^= parity;
+                for (var y = 0; y < Lanes; y += 5)
+                    state[x + y] ^= parity;
             }
 
             // ρ, π: lane (0, 0) stays; the other 24 move along their single orbit.
@@ -55,7 +59,8 @@ internal static class KeccakPermutation
             for (var y = 0; y < Lanes; y += 5)
             {
                 state.Slice(y, 5).CopyTo(row);
-                for (var x = 0; x < 5; x++) state[x + y] = row[x] ^ (~row[(x + 1) % 5] & row[(x + 2) % 5]);
+                for (var x = 0; x < 5; x++)
+                    state[x + y] = row[x] ^ (~row[(x + 1) % 5] & row[(x + 2) % 5]);
             }
 
             // ι

@@ -16,6 +16,7 @@ public static class Ripemd160
     private const int BlockSize = 64;
 
     // Message word of each step, left line, then right line.
+    // csharpier-ignore
     private static ReadOnlySpan<byte> LeftWord =>
     [
         0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15,
@@ -25,6 +26,7 @@ public static class Ripemd160
         4, 0, 5, 9, 7, 12, 2, 10, 14, 1, 3, 8, 11, 6, 15, 13,
     ];
 
+    // csharpier-ignore
     private static ReadOnlySpan<byte> RightWord =>
     [
         5, 14, 7, 0, 9, 2, 11, 4, 13, 6, 15, 8, 1, 10, 3, 12,
@@ -35,6 +37,7 @@ public static class Ripemd160
     ];
 
     // Rotation of each step.
+    // csharpier-ignore
     private static ReadOnlySpan<byte> LeftShift =>
     [
         11, 14, 15, 12, 5, 8, 7, 9, 11, 13, 14, 15, 6, 7, 9, 8,
@@ -44,6 +47,7 @@ public static class Ripemd160
         9, 15, 5, 11, 6, 8, 13, 12, 5, 12, 13, 14, 11, 8, 5, 6,
     ];
 
+    // csharpier-ignore
     private static ReadOnlySpan<byte> RightShift =>
     [
         8, 9, 9, 11, 13, 15, 15, 5, 7, 7, 8, 11, 14, 14, 12, 6,
@@ -62,11 +66,13 @@ public static class Ripemd160
     /// <exception cref="ArgumentException">The destination is shorter than 20 bytes.</exception>
     public static void Hash(ReadOnlySpan<byte> data, Span<byte> destination)
     {
-        if (destination.Length < Size) throw new ArgumentException("A RIPEMD-160 digest needs 20 bytes.", nameof(destination));
+        if (destination.Length < Size)
+            throw new ArgumentException("A RIPEMD-160 digest needs 20 bytes.", nameof(destination));
 
         var bits = (ulong)data.Length * 8;
         Span<uint> chain = [0x67452301, 0xEFCDAB89, 0x98BADCFE, 0x10325476, 0xC3D2E1F0];
-        for (; data.Length >= BlockSize; data = data[BlockSize..]) Compress(chain, data);
+        for (; data.Length >= BlockSize; data = data[BlockSize..])
+            Compress(chain, data);
 
         // MD4 padding: 0x80, zeros, the length in bits as 64 little-endian bits; a second block where those do not fit.
         Span<byte> tail = stackalloc byte[2 * BlockSize];
@@ -75,16 +81,19 @@ public static class Ripemd160
         tail[data.Length] = 0x80;
         var length = data.Length + 9 <= BlockSize ? BlockSize : 2 * BlockSize;
         BinaryPrimitives.WriteUInt64LittleEndian(tail[(length - 8)..], bits);
-        for (var start = 0; start < length; start += BlockSize) Compress(chain, tail[start..]);
+        for (var start = 0; start < length; start += BlockSize)
+            Compress(chain, tail[start..]);
 
-        for (var i = 0; i < chain.Length; i++) BinaryPrimitives.WriteUInt32LittleEndian(destination[(4 * i)..], chain[i]);
+        for (var i = 0; i < chain.Length; i++)
+            BinaryPrimitives.WriteUInt32LittleEndian(destination[(4 * i)..], chain[i]);
         CryptographicOperations.ZeroMemory(tail);
     }
 
     private static void Compress(Span<uint> chain, ReadOnlySpan<byte> block)
     {
         Span<uint> words = stackalloc uint[16];
-        for (var i = 0; i < 16; i++) words[i] = BinaryPrimitives.ReadUInt32LittleEndian(block[(4 * i)..]);
+        for (var i = 0; i < 16; i++)
+            words[i] = BinaryPrimitives.ReadUInt32LittleEndian(block[(4 * i)..]);
 
         var left = Line(chain, words, LeftWord, LeftShift, LeftConstant, reversed: false);
         var right = Line(chain, words, RightWord, RightShift, RightConstant, reversed: true);
@@ -99,7 +108,13 @@ public static class Ripemd160
 
     // The two lines differ in their tables, and the right one takes the five boolean functions in reverse order.
     private static (uint A, uint B, uint C, uint D, uint E) Line(
-        ReadOnlySpan<uint> chain, ReadOnlySpan<uint> words, ReadOnlySpan<byte> word, ReadOnlySpan<byte> shift, ReadOnlySpan<uint> constant, bool reversed)
+        ReadOnlySpan<uint> chain,
+        ReadOnlySpan<uint> words,
+        ReadOnlySpan<byte> word,
+        ReadOnlySpan<byte> shift,
+        ReadOnlySpan<uint> constant,
+        bool reversed
+    )
     {
         var (a, b, c, d, e) = (chain[0], chain[1], chain[2], chain[3], chain[4]);
         for (var step = 0; step < 80; step++)
@@ -113,12 +128,13 @@ public static class Ripemd160
         return (a, b, c, d, e);
     }
 
-    private static uint Mix(int round, uint x, uint y, uint z) => round switch
-    {
-        0 => x ^ y ^ z,
-        1 => (x & y) | (~x & z),
-        2 => (x | ~y) ^ z,
-        3 => (x & z) | (y & ~z),
-        _ => x ^ (y | ~z),
-    };
+    private static uint Mix(int round, uint x, uint y, uint z) =>
+        round switch
+        {
+            0 => x ^ y ^ z,
+            1 => (x & y) | (~x & z),
+            2 => (x | ~y) ^ z,
+            3 => (x & z) | (y & ~z),
+            _ => x ^ (y | ~z),
+        };
 }

@@ -1,6 +1,9 @@
 namespace VaultGrid.Crypto.Merkle;
 
-/// <summary>A growing Merkle tree in constant memory: it keeps the complete subtrees at its right edge, one for each bit of its size. Not for several threads.</summary>
+/// <summary>
+/// A growing Merkle tree in constant memory: it keeps the complete subtrees at its right edge, one for each bit of its size. Not for
+/// several threads.
+/// </summary>
 public sealed class MerkleAccumulator
 {
     private readonly List<Hash256> _edge = [];
@@ -33,7 +36,8 @@ public sealed class MerkleAccumulator
     public static MerkleAccumulator At(ulong size, IReadOnlyList<Hash256> edge)
     {
         ArgumentNullException.ThrowIfNull(edge);
-        if (edge.Count != System.Numerics.BitOperations.PopCount(size)) throw new ArgumentException($"A tree of {size} leaves has another right edge.", nameof(edge));
+        if (edge.Count != System.Numerics.BitOperations.PopCount(size))
+            throw new ArgumentException($"A tree of {size} leaves has another right edge.", nameof(edge));
         var tree = new MerkleAccumulator { Size = size };
         tree._edge.AddRange(edge);
         return tree;

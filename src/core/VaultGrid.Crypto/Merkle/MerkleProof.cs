@@ -1,17 +1,23 @@
 namespace VaultGrid.Crypto.Merkle;
 
-/// <summary>Proofs that a leaf is in a tree, and that a tree is the beginning of a larger one (RFC 6962 §2.1.1 and §2.1.2). Without I/O: a proof is the hashes of ranges of leaves.</summary>
+/// <summary>
+/// Proofs that a leaf is in a tree, and that a tree is the beginning of a larger one (RFC 6962 §2.1.1 and §2.1.2). Without I/O: a proof is
+/// the hashes of ranges of leaves.
+/// </summary>
 public static class MerkleProof
 {
     /// <summary>The longest proof: a path in a tree of 2⁶³ leaves, and one more.</summary>
     public const int Longest = 64;
 
-    /// <summary>The ranges whose hashes prove that leaf <paramref name="index"/> is in the tree of <paramref name="size"/> leaves; from the leaf upwards.</summary>
+    /// <summary>
+    /// The ranges whose hashes prove that leaf <paramref name="index"/> is in the tree of <paramref name="size"/> leaves; from the leaf
+    /// upwards.
+    /// </summary>
     public static IReadOnlyList<MerkleRange> Inclusion(ulong index, ulong size)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(index, size);
         var path = new List<MerkleRange>();
-        for (var tree = new MerkleRange(0, size); tree.Count > 1;)
+        for (var tree = new MerkleRange(0, size); tree.Count > 1; )
         {
             var (left, right) = tree.Split();
             (tree, var sibling) = index < right.Start ? (left, right) : (right, left);
@@ -22,12 +28,16 @@ public static class MerkleProof
         return path;
     }
 
-    /// <summary>The ranges whose hashes prove that the tree of <paramref name="first"/> leaves is the beginning of the one of <paramref name="second"/>.</summary>
+    /// <summary>
+    /// The ranges whose hashes prove that the tree of <paramref name="first"/> leaves is the beginning of the one of
+    /// <paramref name="second"/>.
+    /// </summary>
     public static IReadOnlyList<MerkleRange> Consistency(ulong first, ulong second)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(first, second);
         var path = new List<MerkleRange>();
-        if (first == 0 || first == second) return path;
+        if (first == 0 || first == second)
+            return path;
         var (tree, whole) = (new MerkleRange(0, second), true);
         while (tree.End != first)
         {
@@ -45,7 +55,8 @@ public static class MerkleProof
         }
 
         // The old tree itself needs no hash where the verifier has its root.
-        if (!whole) path.Add(tree);
+        if (!whole)
+            path.Add(tree);
         path.Reverse();
         return path;
     }
@@ -54,11 +65,14 @@ public static class MerkleProof
     public static bool Includes(Hash256 leaf, ulong index, ulong size, IReadOnlyList<Hash256> proof, Hash256 root)
     {
         ArgumentNullException.ThrowIfNull(proof);
-        if (index >= size) return false;
+        if (index >= size)
+            return false;
         var ranges = Inclusion(index, size);
-        if (ranges.Count != proof.Count) return false;
+        if (ranges.Count != proof.Count)
+            return false;
         var hash = leaf;
-        for (var i = 0; i < proof.Count; i++) hash = ranges[i].Start > index ? MerkleHash.Node(hash, proof[i]) : MerkleHash.Node(proof[i], hash);
+        for (var i = 0; i < proof.Count; i++)
+            hash = ranges[i].Start > index ? MerkleHash.Node(hash, proof[i]) : MerkleHash.Node(proof[i], hash);
         return hash == root;
     }
 
@@ -66,13 +80,18 @@ public static class MerkleProof
     public static bool IsConsistent(ulong first, ulong second, Hash256 firstRoot, Hash256 secondRoot, IReadOnlyList<Hash256> proof)
     {
         ArgumentNullException.ThrowIfNull(proof);
-        if (first > second) return false;
-        if (first == second) return proof.Count == 0 && firstRoot == secondRoot;
-        if (first == 0) return proof.Count == 0 && firstRoot == MerkleHash.Empty;
+        if (first > second)
+            return false;
+        if (first == second)
+            return proof.Count == 0 && firstRoot == secondRoot;
+        if (first == 0)
+            return proof.Count == 0 && firstRoot == MerkleHash.Empty;
         var ranges = Consistency(first, second);
-        if (ranges.Count != proof.Count) return false;
+        if (ranges.Count != proof.Count)
+            return false;
 
-        // Upwards from the old tree's last complete part: what stands left of it belongs to both trees, what stands right to the new one alone.
+        // Upwards from the old tree's last complete part: what stands left of it belongs to both trees, what stands right to the new one
+        // alone.
         var start = ranges.Count > 0 && ranges[0].End == first ? 1 : 0;
         var (old, now) = start == 1 ? (proof[0], proof[0]) : (firstRoot, firstRoot);
         for (var i = start; i < proof.Count; i++)

@@ -2,7 +2,9 @@ using System.Numerics;
 
 namespace VaultGrid.Crypto.Merkle;
 
-/// <summary>Leaves <c>start ≤ i &lt; end</c> of a tree, as proofs cut it: RFC 6962 splits n leaves at the largest power of two below n.</summary>
+/// <summary>
+/// Leaves <c>start ≤ i &lt; end</c> of a tree, as proofs cut it: RFC 6962 splits n leaves at the largest power of two below n.
+/// </summary>
 /// <param name="Start">The first leaf.</param>
 /// <param name="End">Behind the last.</param>
 public readonly record struct MerkleRange(ulong Start, ulong End)
@@ -17,11 +19,13 @@ public readonly record struct MerkleRange(ulong Start, ulong End)
         return (new(Start, half), new(half, End));
     }
 
-    /// <summary>The complete subtrees that the range consists of, from the left: each is node <c>index</c> of its level, level 0 being leaves.</summary>
+    /// <summary>
+    /// The complete subtrees that the range consists of, from the left: each is node <c>index</c> of its level, level 0 being leaves.
+    /// </summary>
     public IReadOnlyList<(int Level, ulong Index)> Subtrees()
     {
         var subtrees = new List<(int, ulong)>();
-        for (var at = Start; at < End;)
+        for (var at = Start; at < End; )
         {
             var level = BitOperations.Log2(End - at);
             subtrees.Add((level, at >> level));
@@ -35,9 +39,11 @@ public readonly record struct MerkleRange(ulong Start, ulong End)
     public static Hash256 Fold(IReadOnlyList<Hash256> subtrees)
     {
         ArgumentNullException.ThrowIfNull(subtrees);
-        if (subtrees.Count == 0) return MerkleHash.Empty;
+        if (subtrees.Count == 0)
+            return MerkleHash.Empty;
         var hash = subtrees[^1];
-        for (var i = subtrees.Count - 2; i >= 0; i--) hash = MerkleHash.Node(subtrees[i], hash);
+        for (var i = subtrees.Count - 2; i >= 0; i--)
+            hash = MerkleHash.Node(subtrees[i], hash);
         return hash;
     }
 }

@@ -4,13 +4,12 @@ namespace VaultGrid.Crypto;
 public sealed class NativeCallException : Exception
 {
     internal NativeCallException(string function, long code)
-        : base($"{function} failed with return code {code}.")
-    {
-    }
+        : base($"{function} failed with return code {code}.") { }
 
     /// <summary>Throws unless a C function answered as it must.</summary>
     internal static void ThrowUnless(bool went, long code, string function)
     {
-        if (!went) throw new NativeCallException(function, code);
+        if (!went)
+            throw new NativeCallException(function, code);
     }
 }

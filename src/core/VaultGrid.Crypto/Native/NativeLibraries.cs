@@ -10,8 +10,7 @@ internal static class NativeLibraries
 {
     [ModuleInitializer]
     [SuppressMessage("Usage", "CA2255", Justification = "The resolver has to be there before the first import of this assembly is bound.")]
-    internal static void Register() =>
-        NativeLibrary.SetDllImportResolver(typeof(NativeLibraries).Assembly, Resolve);
+    internal static void Register() => NativeLibrary.SetDllImportResolver(typeof(NativeLibraries).Assembly, Resolve);
 
     private static nint Resolve(string name, Assembly assembly, DllImportSearchPath? searchPath)
     {

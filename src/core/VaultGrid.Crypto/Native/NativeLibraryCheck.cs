@@ -2,7 +2,10 @@ using VaultGrid.Crypto.Native;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>Loads every native library and has each compute something that is known: a missing or broken one is found at a program's start, not at its first signature.</summary>
+/// <summary>
+/// Loads every native library and has each compute something that is known: a missing or broken one is found at a program's start, not at
+/// its first signature.
+/// </summary>
 public static class NativeLibraryCheck
 {
     /// <summary>Tries all of them.</summary>

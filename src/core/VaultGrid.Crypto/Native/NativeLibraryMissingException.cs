@@ -2,7 +2,10 @@ using VaultGrid.Crypto.Native;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>A native library that VaultGrid computes with could not be loaded, or is a version that must not be used; the message names the package to install.</summary>
+/// <summary>
+/// A native library that VaultGrid computes with could not be loaded, or is a version that must not be used; the message names the package
+/// to install.
+/// </summary>
 public sealed class NativeLibraryMissingException : DllNotFoundException
 {
     internal NativeLibraryMissingException(NativeDependency dependency)

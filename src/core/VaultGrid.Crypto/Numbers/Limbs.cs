@@ -5,7 +5,8 @@ using VaultGrid.Crypto.Native;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// A non-negative integer of a fixed number of 64-bit limbs, least significant first, in locked memory. Its length is public, its value is not:
+/// A non-negative integer of a fixed number of 64-bit limbs, least significant first, in locked memory. Its length is public, its value is
+/// not:
 /// every operation takes time by lengths alone. Results are new numbers.
 /// </summary>
 [DebuggerDisplay("Limbs(redacted)")]
@@ -33,7 +34,8 @@ internal sealed unsafe class Limbs : IDisposable
     /// <param name="count">Limbs of the result.</param>
     public static Limbs FromBytes(ReadOnlySpan<byte> bigEndian, int count)
     {
-        if (bigEndian.Length > count * sizeof(ulong)) throw new ArgumentException($"The number does not fit into {count} limbs.", nameof(bigEndian));
+        if (bigEndian.Length > count * sizeof(ulong))
+            throw new ArgumentException($"The number does not fit into {count} limbs.", nameof(bigEndian));
         var number = new Limbs(count);
         Span<byte> last = stackalloc byte[sizeof(ulong)];
         for (var i = 0; bigEndian.Length > 0; i++)
@@ -79,8 +81,10 @@ internal sealed unsafe class Limbs : IDisposable
     /// <summary>Writes the number, big-endian, into exactly 8 bytes for each limb.</summary>
     public void CopyTo(Span<byte> bigEndian)
     {
-        if (bigEndian.Length != Count * sizeof(ulong)) throw new ArgumentException($"The number has {Count * sizeof(ulong)} bytes.", nameof(bigEndian));
-        for (var i = 0; i < Count; i++) BinaryPrimitives.WriteUInt64BigEndian(bigEndian[^((i + 1) * sizeof(ulong))..], First[i]);
+        if (bigEndian.Length != Count * sizeof(ulong))
+            throw new ArgumentException($"The number has {Count * sizeof(ulong)} bytes.", nameof(bigEndian));
+        for (var i = 0; i < Count; i++)
+            BinaryPrimitives.WriteUInt64BigEndian(bigEndian[^((i + 1) * sizeof(ulong))..], First[i]);
         GC.KeepAlive(this);
     }
 
@@ -100,7 +104,8 @@ internal sealed unsafe class Limbs : IDisposable
     /// <param name="modulus">Its highest limb is not zero.</param>
     public Limbs Modulo(Limbs modulus)
     {
-        if (Count < modulus.Count) return Resized(modulus.Count);
+        if (Count < modulus.Count)
+            return Resized(modulus.Count);
         using var dividend = Resized(Count);
         using var scratch = Scratch(Mpn.RemainderScratch(Count, modulus.Count));
         Mpn.Remainder(dividend.First, Count, modulus.First, modulus.Count, scratch.First);
@@ -114,8 +119,14 @@ internal sealed unsafe class Limbs : IDisposable
         using var dividend = Resized(Math.Max(Count, divisor.Count));
         var quotient = new Limbs(dividend.Count - divisor.Count + 1);
         using var scratch = Scratch(Mpn.DivideScratch(dividend.Count, divisor.Count));
-        quotient.First[quotient.Count - 1] =
-            Mpn.Divide(quotient.First, dividend.First, dividend.Count, divisor.First, divisor.Count, scratch.First);
+        quotient.First[quotient.Count - 1] = Mpn.Divide(
+            quotient.First,
+            dividend.First,
+            dividend.Count,
+            divisor.First,
+            divisor.Count,
+            scratch.First
+        );
         GC.KeepAlive(divisor);
         return (quotient, dividend.Resized(divisor.Count));
     }
@@ -184,7 +195,8 @@ internal sealed unsafe class Limbs : IDisposable
     /// <param name="modulus">Odd, its highest limb not zero.</param>
     public Limbs PowerModulo(Limbs exponent, Limbs modulus)
     {
-        if ((modulus.First[0] & 1) == 0) throw new ArgumentException("The modulus is even.", nameof(modulus));
+        if ((modulus.First[0] & 1) == 0)
+            throw new ArgumentException("The modulus is even.", nameof(modulus));
         var bits = (nuint)(exponent.Count * 64);
         var power = new Limbs(modulus.Count);
         using var scratch = Scratch(Mpn.PowerScratch(Count, bits, modulus.Count));
@@ -205,7 +217,8 @@ internal sealed unsafe class Limbs : IDisposable
         using var scratch = Scratch(Mpn.InvertScratch(Count));
         var found = Mpn.Invert(inverse.First, value.First, modulus.First, Count, (nuint)(2 * 64 * Count), scratch.First) == 1;
         GC.KeepAlive(modulus);
-        if (found) return inverse;
+        if (found)
+            return inverse;
         inverse.Dispose();
         return null;
     }
@@ -214,7 +227,8 @@ internal sealed unsafe class Limbs : IDisposable
     public bool IsZero()
     {
         var any = 0UL;
-        for (var i = 0; i < Count; i++) any |= First[i];
+        for (var i = 0; i < Count; i++)
+            any |= First[i];
         GC.KeepAlive(this);
         return any == 0;
     }
@@ -248,6 +262,7 @@ internal sealed unsafe class Limbs : IDisposable
 
     private void RequireSameCount(Limbs other)
     {
-        if (other.Count != Count) throw new ArgumentException($"The numbers have {Count} and {other.Count} limbs.", nameof(other));
+        if (other.Count != Count)
+            throw new ArgumentException($"The numbers have {Count} and {other.Count} limbs.", nameof(other));
     }
 }

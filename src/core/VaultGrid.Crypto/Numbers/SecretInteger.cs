@@ -16,9 +16,7 @@ internal sealed class SecretInteger : IDisposable
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     private readonly MpzHandle _value = new();
 
-    private SecretInteger()
-    {
-    }
+    private SecretInteger() { }
 
     /// <summary>Bits without leading zeros; 1 for zero.</summary>
     public int BitLength => (int)Gmp.SizeInBase(_value, 2);
@@ -40,8 +38,10 @@ internal sealed class SecretInteger : IDisposable
         ArgumentNullException.ThrowIfNull(modulus);
 
         // GMP divides by zero, and so ends the process, on what these two lines refuse.
-        if (Gmp.CompareVarTime(exponent._value, 0) <= 0) throw new ArgumentException("The exponent is zero.", nameof(exponent));
-        if (Gmp.TestBit(modulus._value, 0) == 0) throw new ArgumentException("The modulus is even.", nameof(modulus));
+        if (Gmp.CompareVarTime(exponent._value, 0) <= 0)
+            throw new ArgumentException("The exponent is zero.", nameof(exponent));
+        if (Gmp.TestBit(modulus._value, 0) == 0)
+            throw new ArgumentException("The modulus is even.", nameof(modulus));
 
         var result = new SecretInteger();
         Gmp.PowerModSecret(result._value, _value, exponent._value, modulus._value);
@@ -56,7 +56,8 @@ internal sealed class SecretInteger : IDisposable
     public void CopyTo(Span<byte> destination)
     {
         var length = (BitLength + 7) / 8;
-        if (destination.Length < length) throw new ArgumentException($"The number needs {length} bytes.", nameof(destination));
+        if (destination.Length < length)
+            throw new ArgumentException($"The number needs {length} bytes.", nameof(destination));
         destination.Clear();
         _ = Gmp.Export(destination[^length..], out _, 1, 1, 1, 0, _value);
     }

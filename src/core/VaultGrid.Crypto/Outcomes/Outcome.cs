@@ -15,7 +15,8 @@ public readonly struct Outcome<T>
     public bool Is([NotNullWhen(true)] out T? value, [NotNullWhen(false)] out Refusal? refusal)
     {
         (value, refusal) = (_value, _refusal);
-        if (_refusal is null && _value is null) throw new InvalidOperationException("This outcome was never set.");
+        if (_refusal is null && _value is null)
+            throw new InvalidOperationException("This outcome was never set.");
         return _refusal is null;
     }
 
@@ -28,8 +29,7 @@ public readonly struct Outcome<T>
 
     /// <summary>Goes on with the value, or hands the refusal through.</summary>
     public Outcome<TNext> Then<TNext>(Func<T, Outcome<TNext>> next)
-        where TNext : notnull =>
-        Is(out var value, out var refusal) ? next(value) : refusal;
+        where TNext : notnull => Is(out var value, out var refusal) ? next(value) : refusal;
 
     /// <summary>Wraps a value.</summary>
     public static implicit operator Outcome<T>(T value) => new(value, null);

@@ -1,6 +1,8 @@
 namespace VaultGrid.Crypto;
 
-/// <summary>A Paillier ciphertext: a number below N² and coprime to N, checked when it was read. Public to whoever lacks the private key.</summary>
+/// <summary>
+/// A Paillier ciphertext: a number below N² and coprime to N, checked when it was read. Public to whoever lacks the private key.
+/// </summary>
 public sealed class PaillierCiphertext
 {
     private readonly byte[] _bytes;

@@ -19,6 +19,5 @@ public sealed class PaillierNoise : IDisposable
 
     /// <summary>Hands it over; the taker disposes of it.</summary>
     /// <exception cref="InvalidOperationException">It was used before.</exception>
-    internal Limbs Take() =>
-        Interlocked.Exchange(ref _value, null) ?? throw new InvalidOperationException("This noise was already used.");
+    internal Limbs Take() => Interlocked.Exchange(ref _value, null) ?? throw new InvalidOperationException("This noise was already used.");
 }

@@ -4,13 +4,14 @@ using System.Security.Cryptography;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// A bounded stock of <see cref="PaillierNoise"/> for one key, so that an idle enclave prepares what a signature would otherwise wait for. It starts
-/// no work by itself: the caller fills it when idle. Each noise is handed out once; any thread may call.
+/// A bounded stock of <see cref="PaillierNoise"/> for one key, so that an idle enclave prepares what a signature would otherwise wait for.
+/// It starts no work by itself: the caller fills it when idle. Each noise is handed out once; any thread may call.
 /// </summary>
 [DebuggerDisplay("PaillierNoisePool(redacted)")]
 public sealed class PaillierNoisePool : IDisposable
 {
-    // Enough for two signatures. The stock grows with every use: of a thousand keys most wait, and each noise takes milliseconds and locked memory.
+    // Enough for two signatures. The stock grows with every use: of a thousand keys most wait, and each noise takes milliseconds and locked
+    // memory.
     private const int First = 4;
 
     private readonly Lock _gate = new();
@@ -41,7 +42,8 @@ public sealed class PaillierNoisePool : IDisposable
     {
         get
         {
-            lock (_gate) return _stock.Count;
+            lock (_gate)
+                return _stock.Count;
         }
     }
 
@@ -51,7 +53,8 @@ public sealed class PaillierNoisePool : IDisposable
         lock (_gate)
         {
             _wanted = Math.Min(_wanted + 1, Capacity);
-            if (_stock.TryPop(out var ready)) return ready;
+            if (_stock.TryPop(out var ready))
+                return ready;
         }
         return _key.DrawNoise(random);
     }
@@ -62,7 +65,8 @@ public sealed class PaillierNoisePool : IDisposable
     {
         lock (_gate)
         {
-            if (_closed || _stock.Count >= _wanted) return false;
+            if (_closed || _stock.Count >= _wanted)
+                return false;
         }
 
         var noise = _key.DrawNoise(random);
@@ -84,7 +88,8 @@ public sealed class PaillierNoisePool : IDisposable
         lock (_gate)
         {
             _closed = true;
-            while (_stock.TryPop(out var noise)) noise.Dispose();
+            while (_stock.TryPop(out var noise))
+                noise.Dispose();
         }
     }
 

@@ -6,11 +6,12 @@ namespace VaultGrid.Crypto;
 /// <summary>The primes of Paillier moduli: drawing them, and telling them from other numbers.</summary>
 internal static class PaillierPrimes
 {
-    // A round with a random base lets a composite through with probability at most 1/4 (Rabin 1980): 64 rounds, 2^-128, whoever chose the number.
+    // A round with a random base lets a composite through with probability at most 1/4 (Rabin 1980): 64 rounds, 2^-128, whoever chose the
+    // number.
     private const int Rounds = 64;
 
-    // mpz_probab_prime_p: Baillie-PSW (strong Miller-Rabin with base 2 and strong Lucas), then (this − 24) rounds. Its bases are predictable, so the
-    // rounds that count are our own.
+    // mpz_probab_prime_p: Baillie-PSW (strong Miller-Rabin with base 2 and strong Lucas), then (this − 24) rounds. Its bases are
+    // predictable, so the rounds that count are our own.
     private const int BailliePswAndOneRound = 25;
 
     // FIPS 186-5, A.1.3: |p − q| > 2^(bits − 100), against Fermat's factoring.
@@ -30,7 +31,8 @@ internal static class PaillierPrimes
             bytes.Span[0] |= 0xc0;
             bytes.Span[^1] |= 0x03;
             var candidate = Limbs.FromBytes(bytes.Span, limbs);
-            if (IsPrimeVarTime(candidate, random)) return candidate;
+            if (IsPrimeVarTime(candidate, random))
+                return candidate;
             candidate.Dispose();
             tried?.Invoke();
         }
@@ -41,8 +43,10 @@ internal static class PaillierPrimes
     /// <param name="random">Where bases come from.</param>
     public static unsafe bool IsPrimeVarTime(Limbs number, RandomNumberGenerator random)
     {
-        if ((number.First[0] & 3) != 3) throw new ArgumentException("The number is not 3 mod 4.", nameof(number));
-        if (!PassesBailliePswVarTime(number)) return false;
+        if ((number.First[0] & 3) != 3)
+            throw new ArgumentException("The number is not 3 mod 4.", nameof(number));
+        if (!PassesBailliePswVarTime(number))
+            return false;
 
         // number − 1 = 2·odd, so that a strong Miller-Rabin round is: base^odd = ±1.
         using var one = Limbs.FromValue(1, number.Count);
@@ -55,7 +59,8 @@ internal static class PaillierPrimes
         {
             using var drawn = DrawBelow(number, random);
             using var power = drawn.PowerModulo(odd, number);
-            if (!power.IsEqualTo(one) && !power.IsEqualTo(less)) return false;
+            if (!power.IsEqualTo(one) && !power.IsEqualTo(less))
+                return false;
         }
         return true;
     }
@@ -68,7 +73,8 @@ internal static class PaillierPrimes
             using var bytes = SecretBytes.Random((modulus.Count + 2) * sizeof(ulong), random);
             using var wide = Limbs.FromBytes(bytes.Span, modulus.Count + 2);
             var number = wide.Modulo(modulus);
-            if (!number.IsZero()) return number;
+            if (!number.IsZero())
+                return number;
             number.Dispose();
         }
     }

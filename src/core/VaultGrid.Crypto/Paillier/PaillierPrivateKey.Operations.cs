@@ -10,15 +10,21 @@ public sealed partial class PaillierPrivateKey
     /// <returns>The ciphertext, or <see cref="RefusalCode.InputMalformed"/>: zero, not below N², or sharing a factor with N.</returns>
     public Outcome<PaillierCiphertext> Read(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length != CiphertextLength) return BadCiphertext("it has the wrong length");
+        if (bytes.Length != CiphertextLength)
+            return BadCiphertext("it has the wrong length");
         using var number = Limbs.FromBytes(bytes, _modulusSquared.Count);
-        if (!number.IsBelow(_modulusSquared)) return BadCiphertext("it is not below N²");
+        if (!number.IsBelow(_modulusSquared))
+            return BadCiphertext("it is not below N²");
         using var low1 = number.Modulo(_p1);
         using var low2 = number.Modulo(_p2);
-        return low1.IsZero() || low2.IsZero() ? BadCiphertext("it is zero or shares a factor with N") : new PaillierCiphertext(bytes.ToArray());
+        return low1.IsZero() || low2.IsZero()
+            ? BadCiphertext("it is zero or shares a factor with N")
+            : new PaillierCiphertext(bytes.ToArray());
     }
 
-    /// <summary>Draws ρ^N mod N²: a random p₁-th power modulo p₁², a random p₂-th power modulo p₂², joined. Same distribution, half the time.</summary>
+    /// <summary>
+    /// Draws ρ^N mod N²: a random p₁-th power modulo p₁², a random p₂-th power modulo p₂², joined. Same distribution, half the time.
+    /// </summary>
     public PaillierNoise DrawNoise(RandomNumberGenerator random)
     {
         using var part1 = RandomPower(_square1, _p1, random);
@@ -43,7 +49,8 @@ public sealed partial class PaillierPrivateKey
         ArgumentNullException.ThrowIfNull(plaintext);
         using var number = Limbs.FromBytes(plaintext.Span, _modulus.Count);
         GC.KeepAlive(plaintext);
-        if (!number.IsBelow(_modulus)) throw new ArgumentException("The plaintext is not below N.", nameof(plaintext));
+        if (!number.IsBelow(_modulus))
+            throw new ArgumentException("The plaintext is not below N.", nameof(plaintext));
         return Encrypt(number, noise);
     }
 
@@ -84,8 +91,8 @@ public sealed partial class PaillierPrivateKey
     }
 
     /// <summary>
-    /// D(ciphertext) mod q, for a plaintext between 0 and a bound q^k. Where the bound leaves 128 bits to p₁, it is computed modulo p₁² alone, and
-    /// plaintexts that differ by p₁ are then the same.
+    /// D(ciphertext) mod q, for a plaintext between 0 and a bound q^k. Where the bound leaves 128 bits to p₁, it is computed modulo p₁²
+    /// alone, and plaintexts that differ by p₁ are then the same.
     /// </summary>
     /// <param name="ciphertext">One under this key.</param>
     /// <param name="bound">One that this key supports.</param>
@@ -105,21 +112,28 @@ public sealed partial class PaillierPrivateKey
     /// <param name="first">A ciphertext under this key.</param>
     /// <param name="second">Another one.</param>
     /// <param name="bound">One that this key supports; of both.</param>
-    public (Outcome<SecretScalar> First, Outcome<SecretScalar> Second) DecryptScalars(PaillierCiphertext first, PaillierCiphertext second, PlaintextBound bound)
+    public (Outcome<SecretScalar> First, Outcome<SecretScalar> Second) DecryptScalars(
+        PaillierCiphertext first,
+        PaillierCiphertext second,
+        PlaintextBound bound
+    )
     {
         Require(bound);
         if (bound.PairFitsInto(_p1.Count * 64))
         {
             var (one, other) = DecryptPacked(first, second, bound);
-            if (one.Refusal is null && other.Refusal is null) return (one, other);
+            if (one.Refusal is null && other.Refusal is null)
+                return (one, other);
 
-            // A pair that is refused is decrypted again, each by itself: a second one that is too large by a carry says nothing about itself.
+            // A pair that is refused is decrypted again, each by itself: a second one that is too large by a carry says nothing about
+            // itself.
             Wipe(one);
             Wipe(other);
         }
 
         // Two independent powers, both computed whatever comes of the other: on an idle machine they take the time of one.
-        Outcome<SecretScalar> left = default, right = default;
+        Outcome<SecretScalar> left = default,
+            right = default;
         Parallel.Invoke(() => left = DecryptScalar(first, bound), () => right = DecryptScalar(second, bound));
         return (left, right);
     }
@@ -151,7 +165,11 @@ public sealed partial class PaillierPrivateKey
         return log.TimesModulo(scale, prime);
     }
 
-    private (Outcome<SecretScalar> First, Outcome<SecretScalar> Second) DecryptPacked(PaillierCiphertext first, PaillierCiphertext second, PlaintextBound bound)
+    private (Outcome<SecretScalar> First, Outcome<SecretScalar> Second) DecryptPacked(
+        PaillierCiphertext first,
+        PaillierCiphertext second,
+        PlaintextBound bound
+    )
     {
         using var number1 = Number(first);
         using var number2 = Number(second);
@@ -176,7 +194,8 @@ public sealed partial class PaillierPrivateKey
             using var bytes = new SecretBytes(PrimeGroup.ScalarLength);
             remainder.CopyTo(bytes.Span);
             var scalar = PrimeGroup.Secp256k1.ReduceSecret(bytes.Span);
-            if (!scalar.IsZero()) return scalar;
+            if (!scalar.IsZero())
+                return scalar;
             scalar.Dispose();
         }
         return new Refusal(RefusalCode.InputMalformed, "the plaintext is zero or not below its bound");
@@ -184,13 +203,15 @@ public sealed partial class PaillierPrivateKey
 
     private static void Wipe(Outcome<SecretScalar> outcome)
     {
-        if (outcome.Is(out var scalar, out _)) scalar.Dispose();
+        if (outcome.Is(out var scalar, out _))
+            scalar.Dispose();
     }
 
     private void Require(PlaintextBound bound)
     {
         ArgumentNullException.ThrowIfNull(bound);
-        if (!Supports(bound)) throw new ArgumentException($"A modulus of {(int)Size} bits is too short for {bound.Factors} factors.", nameof(bound));
+        if (!Supports(bound))
+            throw new ArgumentException($"A modulus of {(int)Size} bits is too short for {bound.Factors} factors.", nameof(bound));
     }
 
     private Limbs DecryptWholly(Limbs number)
@@ -239,7 +260,8 @@ public sealed partial class PaillierPrivateKey
     private Limbs Number(PaillierCiphertext ciphertext)
     {
         ArgumentNullException.ThrowIfNull(ciphertext);
-        if (ciphertext.Bytes.Length != CiphertextLength) throw new ArgumentException("The ciphertext is one of another key.", nameof(ciphertext));
+        if (ciphertext.Bytes.Length != CiphertextLength)
+            throw new ArgumentException("The ciphertext is one of another key.", nameof(ciphertext));
         return Limbs.FromBytes(ciphertext.Bytes, _modulusSquared.Count);
     }
 

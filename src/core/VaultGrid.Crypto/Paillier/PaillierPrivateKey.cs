@@ -4,8 +4,9 @@ using System.Security.Cryptography;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// A Paillier key pair (Paillier 1999, scheme 1 with g = 1 + N), for holders of both primes: everything is computed modulo p₁² and p₂². Ciphertexts
-/// add up their plaintexts modulo N when multiplied. The primes stay in locked memory, and all arithmetic with secrets is constant-time.
+/// A Paillier key pair (Paillier 1999, scheme 1 with g = 1 + N), for holders of both primes: everything is computed modulo p₁² and p₂².
+/// Ciphertexts add up their plaintexts modulo N when multiplied. The primes stay in locked memory, and all arithmetic with secrets is
+/// constant-time.
 /// </summary>
 [DebuggerDisplay("PaillierPrivateKey(redacted)")]
 public sealed partial class PaillierPrivateKey : IDisposable
@@ -80,10 +81,15 @@ public sealed partial class PaillierPrivateKey : IDisposable
     /// <param name="tried">Told of every candidate that was no prime, so that a person sees that the search goes on.</param>
     /// <param name="cancellationToken">Gives the search up.</param>
     public static PaillierPrivateKey Generate(
-        RandomNumberGenerator random, PaillierModulusSize size = PaillierModulusSize.Bits3072, Action? tried = null, CancellationToken cancellationToken = default)
+        RandomNumberGenerator random,
+        PaillierModulusSize size = PaillierModulusSize.Bits3072,
+        Action? tried = null,
+        CancellationToken cancellationToken = default
+    )
     {
         ArgumentNullException.ThrowIfNull(random);
-        if (!Enum.IsDefined(size)) throw new ArgumentOutOfRangeException(nameof(size), size, "Not a size of modulus.");
+        if (!Enum.IsDefined(size))
+            throw new ArgumentOutOfRangeException(nameof(size), size, "Not a size of modulus.");
         while (true)
         {
             var p1 = PaillierPrimes.Draw((int)size / 128, random, tried, cancellationToken);
@@ -92,12 +98,14 @@ public sealed partial class PaillierPrivateKey : IDisposable
             {
                 var p2 = PaillierPrimes.Draw((int)size / 128, random, tried, cancellationToken);
                 kept = Fault(p1, p2) is null; // one in 2^98 is not
-                if (kept) return new PaillierPrivateKey(p1, p2);
+                if (kept)
+                    return new PaillierPrivateKey(p1, p2);
                 p2.Dispose();
             }
             finally
             {
-                if (!kept) p1.Dispose();
+                if (!kept)
+                    p1.Dispose();
             }
         }
     }
@@ -109,7 +117,11 @@ public sealed partial class PaillierPrivateKey : IDisposable
     /// <param name="random">Where the bases of primality tests come from.</param>
     /// <returns>The key, or <see cref="RefusalCode.InputMalformed"/>: what is wrong with it, by name.</returns>
     public static Outcome<PaillierPrivateKey> Import(
-        SecretBytes primes, ReadOnlySpan<byte> modulus, PaillierModulusSize minimum, RandomNumberGenerator random)
+        SecretBytes primes,
+        ReadOnlySpan<byte> modulus,
+        PaillierModulusSize minimum,
+        RandomNumberGenerator random
+    )
     {
         ArgumentNullException.ThrowIfNull(primes);
         ArgumentNullException.ThrowIfNull(random);
@@ -122,13 +134,16 @@ public sealed partial class PaillierPrivateKey : IDisposable
         var p1 = Limbs.FromBytes(primes.Span[..(primes.Length / 2)], limbs);
         var p2 = Limbs.FromBytes(primes.Span[(primes.Length / 2)..], limbs);
         GC.KeepAlive(primes);
-        if (Refusal(p1, p2, modulus, random) is not { } refusal) return new PaillierPrivateKey(p1, p2);
+        if (Refusal(p1, p2, modulus, random) is not { } refusal)
+            return new PaillierPrivateKey(p1, p2);
         p1.Dispose();
         p2.Dispose();
         return refusal;
     }
 
-    /// <summary>Checks the key again as <see cref="Import"/> does, at start and on audit: it may have been stored by an older version, or decayed.</summary>
+    /// <summary>
+    /// Checks the key again as <see cref="Import"/> does, at start and on audit: it may have been stored by an older version, or decayed.
+    /// </summary>
     public Outcome<Done> Check(RandomNumberGenerator random)
     {
         ArgumentNullException.ThrowIfNull(random);
@@ -155,8 +170,10 @@ public sealed partial class PaillierPrivateKey : IDisposable
     /// <summary>Wipes the primes and all that was computed of them.</summary>
     public void Dispose()
     {
-        foreach (var secret in (IDisposable[])
-            [_p1, _p2, _modulus, _modulusSquared, _square1, _square2, _scale1, _scale2, _order1, _order2, _join, _joinSquares])
+        foreach (
+            var secret in (IDisposable[])
+                [_p1, _p2, _modulus, _modulusSquared, _square1, _square2, _scale1, _scale2, _order1, _order2, _join, _joinSquares]
+        )
             secret.Dispose();
     }
 
@@ -180,21 +197,28 @@ public sealed partial class PaillierPrivateKey : IDisposable
     // The order: cheap before dear, and nothing computed with a number before it has the form that the computation needs.
     private static Refusal? Refusal(Limbs p1, Limbs p2, ReadOnlySpan<byte> modulus, RandomNumberGenerator random)
     {
-        if (Fault(p1, p2) is { } fault) return Bad(fault);
+        if (Fault(p1, p2) is { } fault)
+            return Bad(fault);
         using var product = p1.Times(p2);
         using var known = Limbs.FromBytes(modulus, product.Count);
-        if (!product.IsEqualTo(known)) return Bad("the product of its primes is not the modulus");
-        if (!PaillierPrimes.IsPrimeVarTime(p1, random)) return Bad("its first prime is composite");
-        if (!PaillierPrimes.IsPrimeVarTime(p2, random)) return Bad("its second prime is composite");
+        if (!product.IsEqualTo(known))
+            return Bad("the product of its primes is not the modulus");
+        if (!PaillierPrimes.IsPrimeVarTime(p1, random))
+            return Bad("its first prime is composite");
+        if (!PaillierPrimes.IsPrimeVarTime(p2, random))
+            return Bad("its second prime is composite");
         return null;
     }
 
     private static unsafe string? Fault(Limbs p1, Limbs p2)
     {
         // Two highest bits: N has exactly twice the bits, and neither prime is small.
-        if (p1.First[p1.Count - 1] >> 62 != 3 || p2.First[p2.Count - 1] >> 62 != 3) return "a prime is shorter than half of the modulus";
-        if ((p1.First[0] & 3) != 3 || (p2.First[0] & 3) != 3) return "a prime is not 3 mod 4";
-        if (!PaillierPrimes.AreFarApart(p1, p2)) return "its primes are too close to each other";
+        if (p1.First[p1.Count - 1] >> 62 != 3 || p2.First[p2.Count - 1] >> 62 != 3)
+            return "a prime is shorter than half of the modulus";
+        if ((p1.First[0] & 3) != 3 || (p2.First[0] & 3) != 3)
+            return "a prime is not 3 mod 4";
+        if (!PaillierPrimes.AreFarApart(p1, p2))
+            return "its primes are too close to each other";
 
         // gcd(N, (p₁ − 1)(p₂ − 1)) = 1. A prime never divides itself less 1, so only p₁ | p₂ − 1 and p₂ | p₁ − 1 are left.
         return Divides(p1, p2) || Divides(p2, p1) ? "a prime divides the other one less 1" : null;

@@ -1,8 +1,8 @@
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// An upper bound q^k of what a ciphertext may hold: a product of k numbers modulo q, the order of secp256k1. It decides whether one prime suffices
-/// to decrypt.
+/// An upper bound q^k of what a ciphertext may hold: a product of k numbers modulo q, the order of secp256k1. It decides whether one prime
+/// suffices to decrypt.
 /// </summary>
 public sealed class PlaintextBound
 {
@@ -13,6 +13,7 @@ public sealed class PlaintextBound
     private const int MarginBits = 128;
 
     // SEC 2, 2.4.1: n.
+    // csharpier-ignore
     internal static ReadOnlySpan<byte> GroupOrder =>
     [
         0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xfe,
@@ -29,7 +30,10 @@ public sealed class PlaintextBound
     /// <summary>q^k, big-endian, 32·k bytes.</summary>
     internal ReadOnlySpan<byte> Limit => _limit;
 
-    /// <summary>Bits between two plaintexts in one number: a limb more than the first needs, so that one that is a little too large is told from a larger second one.</summary>
+    /// <summary>
+    /// Bits between two plaintexts in one number: a limb more than the first needs, so that one that is a little too large is told from a
+    /// larger second one.
+    /// </summary>
     internal int PairShift => (Factors * 256) + 64;
 
     /// <summary>The bound q^factors.</summary>
@@ -52,10 +56,14 @@ public sealed class PlaintextBound
         return new PlaintextBound(factors, bytes);
     }
 
-    /// <summary>True if q^k · 2^128 is below 2^(bits − 1), and so below every modulus of that many bits. q is below 2^256 and nearly as large.</summary>
+    /// <summary>
+    /// True if q^k · 2^128 is below 2^(bits − 1), and so below every modulus of that many bits. q is below 2^256 and nearly as large.
+    /// </summary>
     public bool FitsInto(int modulusBits) => FitsInto(modulusBits, 0);
 
-    /// <summary>The same for two plaintexts below the bound in one number, the second <see cref="PairShift"/> bits above the first.</summary>
+    /// <summary>
+    /// The same for two plaintexts below the bound in one number, the second <see cref="PairShift"/> bits above the first.
+    /// </summary>
     internal bool PairFitsInto(int modulusBits) => FitsInto(modulusBits, PairShift);
 
     private bool FitsInto(int modulusBits, int shift) => shift + (256 * Factors) + MarginBits <= modulusBits - 1;

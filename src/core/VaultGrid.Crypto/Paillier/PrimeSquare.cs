@@ -7,8 +7,8 @@ namespace VaultGrid.Crypto;
 /// Powers modulo p² for a secret odd p of n whole limbs, in constant time and about twice as fast as arithmetic on 2n limbs.
 /// </summary>
 /// <remarks>
-/// A number mod p² is a pair (a, b) for a + b·p, both below p; as limbs, a then b. With R = 2^(64n), Montgomery reduction of a·c mod p finds m &lt; R
-/// with a·c + m·p = R·w', that is a·c = R·(w + ε·p) − m·p, where w = w' − ε·p is below p and ε is 0 or 1. So
+/// A number mod p² is a pair (a, b) for a + b·p, both below p; as limbs, a then b. With R = 2^(64n), Montgomery reduction of a·c mod p
+/// finds m &lt; R with a·c + m·p = R·w', that is a·c = R·(w + ε·p) − m·p, where w = w' − ε·p is below p and ε is 0 or 1. So
 ///   (a + b·p)·(c + d·p) = a·c + (a·d + b·c)·p = R·w + (R·ε + a·d + b·c − m)·p  (mod p²)
 /// and dividing by R
 ///   w + (ε + (a·d + b·c − m)/R mod p)·p.
@@ -61,7 +61,8 @@ internal sealed unsafe class PrimeSquare : IDisposable
         using (remainder)
         {
             var pair = new Limbs(2 * _n);
-            for (var i = 0; i < _n; i++) (pair.First[i], pair.First[_n + i]) = (remainder.First[i], quotient.First[i]);
+            for (var i = 0; i < _n; i++)
+                (pair.First[i], pair.First[_n + i]) = (remainder.First[i], quotient.First[i]);
             GC.KeepAlive(pair);
             return pair;
         }
@@ -98,8 +99,10 @@ internal sealed unsafe class PrimeSquare : IDisposable
         for (var i = 2; i < WindowEntries; i++)
         {
             // Even entries by squaring: cheaper, and which are even is public.
-            if (i % 2 == 0) product.Square(table + (i * width), table + (i / 2 * width));
-            else product.Multiply(table + (i * width), table + ((i - 1) * width), table + width);
+            if (i % 2 == 0)
+                product.Square(table + (i * width), table + (i / 2 * width));
+            else
+                product.Multiply(table + (i * width), table + ((i - 1) * width), table + width);
         }
 
         // Fixed windows from the highest: the same sequence of operations for every exponent of this length.
@@ -108,7 +111,8 @@ internal sealed unsafe class PrimeSquare : IDisposable
         Mpn.Select(accumulator, table, width, WindowEntries, Window(exponent, windows - 1));
         for (var window = windows - 2; window >= 0; window--)
         {
-            for (var i = 0; i < WindowBits; i++) product.Square(accumulator, accumulator);
+            for (var i = 0; i < WindowBits; i++)
+                product.Square(accumulator, accumulator);
             Mpn.Select(selected, table, width, WindowEntries, Window(exponent, window));
             product.Multiply(accumulator, accumulator, selected);
         }
@@ -129,7 +133,8 @@ internal sealed unsafe class PrimeSquare : IDisposable
         var product = new Product(_n, _p.First, _inverse.First[0], memory.First);
 
         product.Multiply(result.First, _toMontgomery.First, high.First);
-        for (var i = 0; i < bits; i++) product.Square(result.First, result.First);
+        for (var i = 0; i < bits; i++)
+            product.Square(result.First, result.First);
 
         // Only one factor is in Montgomery's form, so their product is in none.
         product.Multiply(result.First, result.First, low.First);
@@ -157,7 +162,8 @@ internal sealed unsafe class PrimeSquare : IDisposable
     private static ulong InverseOfLimb(ulong p)
     {
         var inverse = p;
-        for (var i = 0; i < 5; i++) inverse = unchecked(inverse * (2 - (p * inverse)));
+        for (var i = 0; i < 5; i++)
+            inverse = unchecked(inverse * (2 - (p * inverse)));
         return inverse;
     }
 
@@ -166,7 +172,8 @@ internal sealed unsafe class PrimeSquare : IDisposable
     {
         var (limb, shift) = (window * WindowBits / 64, window * WindowBits % 64);
         var bits = exponent.First[limb] >> shift;
-        if (shift > 64 - WindowBits && limb + 1 < exponent.Count) bits |= exponent.First[limb + 1] << (64 - shift);
+        if (shift > 64 - WindowBits && limb + 1 < exponent.Count)
+            bits |= exponent.First[limb + 1] << (64 - shift);
         return (nint)(bits & (WindowEntries - 1));
     }
 
@@ -233,7 +240,8 @@ internal sealed unsafe class PrimeSquare : IDisposable
             // a·d + b·c + m, whose highest bits are in the carry.
             carry += AddUnit(_cross + n, Mpn.Add(_cross, _cross, _quotient, n));
 
-            // Divided by R by adding a multiple of p this time: below 3p − 1, since a·d + b·c ≤ 2(p − 1)², m < R, and the multiple is below R·p.
+            // Divided by R by adding a multiple of p this time: below 3p − 1, since a·d + b·c ≤ 2(p − 1)², m < R, and the multiple is below
+            // R·p.
             for (var i = 0; i < n; i++)
             {
                 var m = unchecked((0 - _cross[i]) * _inverse);

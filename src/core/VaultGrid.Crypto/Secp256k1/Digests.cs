@@ -9,6 +9,7 @@ internal static class Digests
 
     public static void RequireLength(ReadOnlySpan<byte> digest, [CallerArgumentExpression(nameof(digest))] string? name = null)
     {
-        if (digest.Length != Length) throw new ArgumentException($"A digest has 32 bytes, not {digest.Length}.", name);
+        if (digest.Length != Length)
+            throw new ArgumentException($"A digest has 32 bytes, not {digest.Length}.", name);
     }
 }

@@ -13,6 +13,7 @@ public sealed class EcdsaSignature : IEquatable<EcdsaSignature>
     private const int MaximumDerLength = 72;
 
     // (n − 1) / 2, big-endian (SEC 2, 2.4.1). A signature is public: the time taken may depend on it.
+    // csharpier-ignore
     private static ReadOnlySpan<byte> HalfOrder =>
     [
         0x7f, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff,
@@ -34,7 +35,10 @@ public sealed class EcdsaSignature : IEquatable<EcdsaSignature>
     /// <summary>s: 32 bytes, big-endian.</summary>
     public ReadOnlySpan<byte> S => _compact.AsSpan(32, 32);
 
-    /// <summary>Which of the four candidate keys signed: bit 0 is the parity of R's y, bit 1 says that R's x was not below the order. Null if not known.</summary>
+    /// <summary>
+    /// Which of the four candidate keys signed: bit 0 is the parity of R's y, bit 1 says that R's x was not below the order. Null if not
+    /// known.
+    /// </summary>
     public int? RecoveryId { get; }
 
     /// <summary>True unless s is in the upper half of its range (BIP-62).</summary>
@@ -49,9 +53,12 @@ public sealed class EcdsaSignature : IEquatable<EcdsaSignature>
         Span<byte> parsed = stackalloc byte[Lib.SignatureSize];
         if (recoveryId is < 0 or > 3)
             return new Refusal(RefusalCode.InputMalformed, "a recovery id is 0 to 3");
-        if (compact.Length != CompactLength
+        if (
+            compact.Length != CompactLength
             || Lib.SignatureParseCompact(Secp256k1Context.Shared, parsed, compact) != 1
-            || IsZero(compact[..32]) || IsZero(compact[32..]))
+            || IsZero(compact[..32])
+            || IsZero(compact[32..])
+        )
             return new Refusal(RefusalCode.InputMalformed, "a signature is r and s of 32 bytes each, from 1 to the group order less 1");
         return new EcdsaSignature(compact.ToArray(), recoveryId);
     }
@@ -65,7 +72,9 @@ public sealed class EcdsaSignature : IEquatable<EcdsaSignature>
             return NotDer;
 
         // The library turns numbers out of range into zero; FromCompact refuses zero. Writing the result again finds any other encoding.
-        return FromCompact(ToCompact(parsed)).Is(out var signature, out _) && PublicBytes.Equal(signature.ToDer(), der) ? signature : NotDer;
+        return FromCompact(ToCompact(parsed)).Is(out var signature, out _) && PublicBytes.Equal(signature.ToDer(), der)
+            ? signature
+            : NotDer;
     }
 
     /// <summary>The DER form: 8 to 72 bytes.</summary>
@@ -79,8 +88,7 @@ public sealed class EcdsaSignature : IEquatable<EcdsaSignature>
     }
 
     /// <summary>The signature with low s, valid for the same key and digest.</summary>
-    public EcdsaSignature ToLowS() =>
-        Normalized(out var low) ? new EcdsaSignature(low, RecoveryId ^ 1) : this;
+    public EcdsaSignature ToLowS() => Normalized(out var low) ? new EcdsaSignature(low, RecoveryId ^ 1) : this;
 
     /// <summary>The key under which this is a signature over the digest (SEC 1, 4.1.6).</summary>
     /// <param name="digest">32 bytes.</param>

@@ -6,8 +6,8 @@ using Lib = VaultGrid.Crypto.Native.Secp256k1;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// A private key on secp256k1: signs ECDSA (RFC 6979) and, through <see cref="SchnorrKeyPair"/>, BIP-340. The scalar stays in locked memory;
-/// arithmetic with it is libsecp256k1's, in constant time.
+/// A private key on secp256k1: signs ECDSA (RFC 6979) and, through <see cref="SchnorrKeyPair"/>, BIP-340. The scalar stays in locked
+/// memory; arithmetic with it is libsecp256k1's, in constant time.
 /// </summary>
 [DebuggerDisplay("PrivateKey(redacted)")]
 public sealed class PrivateKey : IDisposable
@@ -35,7 +35,8 @@ public sealed class PrivateKey : IDisposable
         while (true)
         {
             // One draw in 2^127 is no scalar.
-            if (From(SecretBytes.Random(Length)).Is(out var key, out _)) return key;
+            if (From(SecretBytes.Random(Length)).Is(out var key, out _))
+                return key;
         }
     }
 
@@ -50,12 +51,16 @@ public sealed class PrivateKey : IDisposable
     public static Outcome<PrivateKey> From(SecretBytes scalar)
     {
         ArgumentNullException.ThrowIfNull(scalar);
-        if (scalar.Length == Length && Lib.SecretKeyVerify(Secp256k1Context.Shared, scalar.Handle) == 1) return new PrivateKey(scalar);
+        if (scalar.Length == Length && Lib.SecretKeyVerify(Secp256k1Context.Shared, scalar.Handle) == 1)
+            return new PrivateKey(scalar);
         scalar.Dispose();
         return new Refusal(RefusalCode.InputMalformed, "a private key has 32 bytes, from 1 to the group order less 1");
     }
 
-    /// <summary>Signs with fresh entropy mixed into the RFC 6979 nonce (section 3.6): a fault or a cloned state can't repeat a nonce over another digest.</summary>
+    /// <summary>
+    /// Signs with fresh entropy mixed into the RFC 6979 nonce (section 3.6): a fault or a cloned state can't repeat a nonce over another
+    /// digest.
+    /// </summary>
     /// <param name="digest">32 bytes.</param>
     /// <returns>A signature with low s and recovery id, verified before it is handed out.</returns>
     public EcdsaSignature Sign(ReadOnlySpan<byte> digest)
@@ -77,7 +82,8 @@ public sealed class PrivateKey : IDisposable
     /// <param name="entropy">32 bytes.</param>
     public EcdsaSignature Sign(ReadOnlySpan<byte> digest, ReadOnlySpan<byte> entropy)
     {
-        if (entropy.Length != 32) throw new ArgumentException($"Extra entropy has 32 bytes, not {entropy.Length}.", nameof(entropy));
+        if (entropy.Length != 32)
+            throw new ArgumentException($"Extra entropy has 32 bytes, not {entropy.Length}.", nameof(entropy));
         return SignWith(digest, entropy);
     }
 
@@ -92,7 +98,8 @@ public sealed class PrivateKey : IDisposable
     {
         Scalars.RequireLength(tweak);
         var sum = _scalar.Clone();
-        if (Lib.SecretKeyTweakAdd(Secp256k1Context.Shared, sum.Handle, tweak) == 1) return new PrivateKey(sum);
+        if (Lib.SecretKeyTweakAdd(Secp256k1Context.Shared, sum.Handle, tweak) == 1)
+            return new PrivateKey(sum);
         sum.Dispose();
         return new Refusal(RefusalCode.InputMalformed, "the tweak is not below the group order, or leads to the key zero");
     }

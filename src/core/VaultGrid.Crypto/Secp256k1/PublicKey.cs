@@ -51,12 +51,14 @@ public sealed class PublicKey : IEquatable<PublicKey>
 
         // The library wants an array of pointers: the points are laid out in one pinned buffer.
         var points = new byte[keys.Count * Lib.PublicKeySize];
-        for (var i = 0; i < keys.Count; i++) keys[i]._point.CopyTo(points, i * Lib.PublicKeySize);
+        for (var i = 0; i < keys.Count; i++)
+            keys[i]._point.CopyTo(points, i * Lib.PublicKeySize);
         var sum = new byte[Lib.PublicKeySize];
         fixed (byte* first = points)
         {
             var addresses = new nint[keys.Count];
-            for (var i = 0; i < keys.Count; i++) addresses[i] = (nint)(first + (i * Lib.PublicKeySize));
+            for (var i = 0; i < keys.Count; i++)
+                addresses[i] = (nint)(first + (i * Lib.PublicKeySize));
             return Lib.PublicKeyCombine(Secp256k1Context.Shared, sum, addresses, (nuint)addresses.Length) == 1
                 ? new PublicKey(sum)
                 : new Refusal(RefusalCode.InputMalformed, "the points add up to the point at infinity");

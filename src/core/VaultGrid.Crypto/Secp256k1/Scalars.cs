@@ -9,6 +9,7 @@ internal static class Scalars
 
     public static void RequireLength(ReadOnlySpan<byte> scalar, [CallerArgumentExpression(nameof(scalar))] string? name = null)
     {
-        if (scalar.Length != Length) throw new ArgumentException($"A scalar has 32 bytes, not {scalar.Length}.", name);
+        if (scalar.Length != Length)
+            throw new ArgumentException($"A scalar has 32 bytes, not {scalar.Length}.", name);
     }
 }

@@ -41,7 +41,8 @@ public sealed class SchnorrKeyPair : IDisposable
     {
         Scalars.RequireLength(tweak);
         var keyPair = Create(key);
-        if (Lib.KeyPairXOnlyTweakAdd(Secp256k1Context.Shared, keyPair.Handle, tweak) == 1) return new SchnorrKeyPair(keyPair);
+        if (Lib.KeyPairXOnlyTweakAdd(Secp256k1Context.Shared, keyPair.Handle, tweak) == 1)
+            return new SchnorrKeyPair(keyPair);
         keyPair.Dispose();
         return new Refusal(RefusalCode.InputMalformed, "the tweak is not below the group order, or leads to the key zero");
     }
@@ -69,7 +70,8 @@ public sealed class SchnorrKeyPair : IDisposable
     /// <returns>64 bytes, verified before they are handed out.</returns>
     public unsafe byte[] Sign(ReadOnlySpan<byte> message, ReadOnlySpan<byte> auxiliary)
     {
-        if (auxiliary.Length != 32) throw new ArgumentException($"Auxiliary randomness has 32 bytes, not {auxiliary.Length}.", nameof(auxiliary));
+        if (auxiliary.Length != 32)
+            throw new ArgumentException($"Auxiliary randomness has 32 bytes, not {auxiliary.Length}.", nameof(auxiliary));
         var signature = new byte[SignatureLength];
         fixed (byte* auxiliary32 = auxiliary)
         {

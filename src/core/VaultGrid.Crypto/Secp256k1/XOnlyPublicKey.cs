@@ -40,7 +40,9 @@ public sealed class XOnlyPublicKey : IEquatable<XOnlyPublicKey>
         signature.Length == SchnorrKeyPair.SignatureLength
         && Lib.SchnorrVerify(Secp256k1Context.Shared, signature, message, (nuint)message.Length, _point) == 1;
 
-    /// <summary>This key plus <paramref name="tweak"/>·G (BIP-341, taproot_tweak_pubkey). The output's parity is in its compressed form.</summary>
+    /// <summary>
+    /// This key plus <paramref name="tweak"/>·G (BIP-341, taproot_tweak_pubkey). The output's parity is in its compressed form.
+    /// </summary>
     /// <param name="tweak">32 bytes, a public number below the order.</param>
     /// <returns>The output key, or a refusal if the number is not below the order or the sum is the point at infinity.</returns>
     public Outcome<PublicKey> TweakAdd(ReadOnlySpan<byte> tweak)

@@ -19,9 +19,12 @@ internal static class LockedArena
 
     private static readonly LockedSpares Spares = new(MostSpares, LongestSpare);
 
-    private static readonly LockedSlabs[] Classes = [.. Enumerable
-        .Range(0, BitOperations.Log2(LargestSlabBlock / SmallestBlock) + 1)
-        .Select(shift => new LockedSlabs(SmallestBlock << shift, SlabBytes))];
+    private static readonly LockedSlabs[] Classes =
+    [
+        .. Enumerable
+            .Range(0, BitOperations.Log2(LargestSlabBlock / SmallestBlock) + 1)
+            .Select(shift => new LockedSlabs(SmallestBlock << shift, SlabBytes)),
+    ];
 
     /// <summary>Rents a zeroed block.</summary>
     /// <param name="length">Bytes, at least 0.</param>

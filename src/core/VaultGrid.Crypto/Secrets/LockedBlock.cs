@@ -23,7 +23,9 @@ internal sealed unsafe class LockedBlock : SafeHandle
 
     public override bool IsInvalid => handle == 0;
 
-    /// <summary>The block's bytes. The span is valid while the block is reachable and not disposed: keep it alive past the last use.</summary>
+    /// <summary>
+    /// The block's bytes. The span is valid while the block is reachable and not disposed: keep it alive past the last use.
+    /// </summary>
     public Span<byte> Span
     {
         get

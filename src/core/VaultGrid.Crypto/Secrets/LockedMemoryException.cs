@@ -4,8 +4,8 @@ namespace VaultGrid.Crypto;
 public sealed class LockedMemoryException : Exception
 {
     internal LockedMemoryException(string call, int errno, nuint bytes, string limit)
-        : base($"{call} refused {bytes} bytes of locked memory for secrets (errno {errno}); RLIMIT_MEMLOCK is {limit}: "
-            + "raise it (ulimit -l, LimitMEMLOCK= in a systemd unit, --ulimit memlock= for a container).")
-    {
-    }
+        : base(
+            $"{call} refused {bytes} bytes of locked memory for secrets (errno {errno}); RLIMIT_MEMLOCK is {limit}: "
+                + "raise it (ulimit -l, LimitMEMLOCK= in a systemd unit, --ulimit memlock= for a container)."
+        ) { }
 }

@@ -12,8 +12,7 @@ internal sealed class LockedPages
     private readonly nint _mapping;
     private readonly nuint _mapped;
 
-    private LockedPages(nint mapping, nuint mapped, int length) =>
-        (_mapping, _mapped, Length) = (mapping, mapped, length);
+    private LockedPages(nint mapping, nuint mapped, int length) => (_mapping, _mapped, Length) = (mapping, mapped, length);
 
     /// <summary>First usable byte.</summary>
     public nint Address => _mapping + Environment.SystemPageSize;
@@ -33,7 +32,8 @@ internal sealed class LockedPages
         var mapped = (nuint)length + (nuint)(2 * page);
 
         var mapping = Libc.Map(0, mapped, Libc.ProtNone, Libc.MapPrivate | Libc.MapAnonymous, -1, 0);
-        if (mapping == -1) throw Refused("mmap", (nuint)length);
+        if (mapping == -1)
+            throw Refused("mmap", (nuint)length);
 
         var pages = new LockedPages(mapping, mapped, length);
         try
@@ -58,18 +58,23 @@ internal sealed class LockedPages
     private void Arm()
     {
         var length = (nuint)Length;
-        if (Libc.Protect(Address, length, Libc.ProtRead | Libc.ProtWrite) != 0) throw Refused("mprotect", length);
+        if (Libc.Protect(Address, length, Libc.ProtRead | Libc.ProtWrite) != 0)
+            throw Refused("mprotect", length);
 
         // Flags before the lock, and the lock before the first secret: there is no moment at which one could be dumped or swapped.
-        if (Libc.Advise(Address, length, Libc.MadvDontDump) != 0) throw Refused("madvise(MADV_DONTDUMP)", length);
-        if (Libc.Advise(Address, length, Libc.MadvWipeOnFork) != 0) throw Refused("madvise(MADV_WIPEONFORK)", length);
-        if (Libc.Lock(Address, length) != 0) throw Refused("mlock", length);
+        if (Libc.Advise(Address, length, Libc.MadvDontDump) != 0)
+            throw Refused("madvise(MADV_DONTDUMP)", length);
+        if (Libc.Advise(Address, length, Libc.MadvWipeOnFork) != 0)
+            throw Refused("madvise(MADV_WIPEONFORK)", length);
+        if (Libc.Lock(Address, length) != 0)
+            throw Refused("mlock", length);
     }
 
     private static LockedMemoryException Refused(string call, nuint bytes)
     {
         var errno = Marshal.GetLastPInvokeError();
-        var limit = Libc.GetLimit(Libc.RlimitMemlock, out var memlock) != 0 ? "unknown"
+        var limit =
+            Libc.GetLimit(Libc.RlimitMemlock, out var memlock) != 0 ? "unknown"
             : memlock.Soft == ulong.MaxValue ? "unlimited"
             : $"{memlock.Soft} bytes";
         return new LockedMemoryException(call, errno, bytes, limit);

@@ -14,7 +14,8 @@ internal sealed class LockedSlab
         _blockSize = blockSize;
         _blocks = _pages.Length / blockSize;
         _free = new Stack<int>(_blocks);
-        for (var index = _blocks - 1; index >= 0; index--) _free.Push(index);
+        for (var index = _blocks - 1; index >= 0; index--)
+            _free.Push(index);
     }
 
     public bool IsFull => _free.Count == 0;

@@ -10,10 +10,12 @@ internal sealed class LockedSlabs(int blockSize, int slabBytes)
     {
         lock (_gate)
         {
-            if (_open.Count == 0) _open.Add(new LockedSlab(blockSize, slabBytes));
+            if (_open.Count == 0)
+                _open.Add(new LockedSlab(blockSize, slabBytes));
             slab = _open[^1];
             var block = slab.Take();
-            if (slab.IsFull) _open.RemoveAt(_open.Count - 1);
+            if (slab.IsFull)
+                _open.RemoveAt(_open.Count - 1);
             return block;
         }
     }
@@ -23,11 +25,13 @@ internal sealed class LockedSlabs(int blockSize, int slabBytes)
     {
         lock (_gate)
         {
-            if (slab.IsFull) _open.Add(slab);
+            if (slab.IsFull)
+                _open.Add(slab);
             slab.Return(block);
 
             // One slab stays for the next secret; a peak in one size must not keep locked memory from the others.
-            if (!slab.IsEmpty || _open.Count == 1) return;
+            if (!slab.IsEmpty || _open.Count == 1)
+                return;
             _open.Remove(slab);
             slab.Unmap();
         }

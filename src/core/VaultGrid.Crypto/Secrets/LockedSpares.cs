@@ -1,8 +1,9 @@
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// Mappings of larger blocks that were given back, kept for the next block of the same size: mapping, locking and unmapping them takes longer than a short computation
-/// in them, and stops every other thread of the process for a moment. Few and short, so that they keep little locked memory from others. Any thread may call.
+/// Mappings of larger blocks that were given back, kept for the next block of the same size: mapping, locking and unmapping them takes
+/// longer than a short computation in them, and stops every other thread of the process for a moment. Few and short, so that they keep
+/// little locked memory from others. Any thread may call.
 /// </summary>
 /// <param name="most">How many are kept.</param>
 /// <param name="longest">Bytes of the longest that is kept.</param>
@@ -48,7 +49,8 @@ internal sealed class LockedSpares(int most, int longest)
             {
                 _spare.Add(pages);
                 goes = _spare.Count > most ? _spare[0] : null;
-                if (goes is not null) _spare.RemoveAt(0);
+                if (goes is not null)
+                    _spare.RemoveAt(0);
             }
         }
 
@@ -65,7 +67,8 @@ internal sealed class LockedSpares(int most, int longest)
             _spare.Clear();
         }
 
-        foreach (var pages in all) pages.Unmap();
+        foreach (var pages in all)
+            pages.Unmap();
         return all.Count > 0;
     }
 }

@@ -2,7 +2,9 @@ using System.Diagnostics;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>Holds something that may be used a single time, such as a nonce or a round's state. Take it before the first check that can fail.</summary>
+/// <summary>
+/// Holds something that may be used a single time, such as a nonce or a round's state. Take it before the first check that can fail.
+/// </summary>
 [DebuggerDisplay("Once(redacted)")]
 public sealed class Once<T>(T value) : IDisposable
     where T : class, IDisposable

@@ -55,7 +55,8 @@ public sealed class SecretBuffer : IDisposable
     internal Span<byte> Advance(int count)
     {
         var needed = checked(Length + count);
-        if (needed > _bytes.Length) Grow(needed);
+        if (needed > _bytes.Length)
+            Grow(needed);
         var room = _bytes.Span[Length..needed];
         Length = needed;
         return room;

@@ -56,7 +56,13 @@ public static class Aes256Gcm
         ArgumentOutOfRangeException.ThrowIfNotEqual(destination.Length, plaintext.Length + Overhead);
         using var cipher = Cipher(key);
         RandomNumberGenerator.Fill(destination[..NonceLength]);
-        cipher.Encrypt(destination[..NonceLength], plaintext.Span, destination[NonceLength..^TagLength], destination[^TagLength..], associatedData);
+        cipher.Encrypt(
+            destination[..NonceLength],
+            plaintext.Span,
+            destination[NonceLength..^TagLength],
+            destination[^TagLength..],
+            associatedData
+        );
         GC.KeepAlive(plaintext);
     }
 
@@ -64,7 +70,9 @@ public static class Aes256Gcm
     /// <param name="key">32 bytes.</param>
     /// <param name="sealedBytes">nonce ‖ ciphertext ‖ tag.</param>
     /// <param name="associatedData">What it was sealed with.</param>
-    /// <returns>The plaintext, or <see cref="RefusalCode.InputMalformed"/>: too short, or not what this key sealed with these data.</returns>
+    /// <returns>
+    /// The plaintext, or <see cref="RefusalCode.InputMalformed"/>: too short, or not what this key sealed with these data.
+    /// </returns>
     public static Outcome<SecretBytes> Open(SecretBytes key, ReadOnlySpan<byte> sealedBytes, ReadOnlySpan<byte> associatedData)
     {
         using var cipher = Cipher(key);
@@ -74,13 +82,22 @@ public static class Aes256Gcm
         var plaintext = new SecretBytes(sealedBytes.Length - Overhead);
         try
         {
-            cipher.Decrypt(sealedBytes[..NonceLength], sealedBytes[NonceLength..^TagLength], sealedBytes[^TagLength..], plaintext.Span, associatedData);
+            cipher.Decrypt(
+                sealedBytes[..NonceLength],
+                sealedBytes[NonceLength..^TagLength],
+                sealedBytes[^TagLength..],
+                plaintext.Span,
+                associatedData
+            );
             return plaintext;
         }
         catch (AuthenticationTagMismatchException)
         {
             plaintext.Dispose();
-            return new Refusal(RefusalCode.InputMalformed, "the sealed message does not authenticate: it was changed, or sealed with another key or other associated data");
+            return new Refusal(
+                RefusalCode.InputMalformed,
+                "the sealed message does not authenticate: it was changed, or sealed with another key or other associated data"
+            );
         }
     }
 
@@ -90,14 +107,21 @@ public static class Aes256Gcm
         using var cipher = Cipher(key);
         var result = new byte[plaintext.Length + Overhead];
         nonce.CopyTo(result);
-        cipher.Encrypt(nonce, plaintext, result.AsSpan(NonceLength, plaintext.Length), result.AsSpan(NonceLength + plaintext.Length), associatedData);
+        cipher.Encrypt(
+            nonce,
+            plaintext,
+            result.AsSpan(NonceLength, plaintext.Length),
+            result.AsSpan(NonceLength + plaintext.Length),
+            associatedData
+        );
         return result;
     }
 
     private static AesGcm Cipher(SecretBytes key)
     {
         ArgumentNullException.ThrowIfNull(key);
-        if (key.Length != KeyLength) throw new ArgumentException($"A key has {KeyLength} bytes, not {key.Length}.", nameof(key));
+        if (key.Length != KeyLength)
+            throw new ArgumentException($"A key has {KeyLength} bytes, not {key.Length}.", nameof(key));
         var cipher = new AesGcm(key.Span, TagLength);
         GC.KeepAlive(key);
         return cipher;

@@ -20,13 +20,23 @@ public static class Argon2id
         ArgumentNullException.ThrowIfNull(cost);
         ArgumentOutOfRangeException.ThrowIfLessThan(length, 16);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(length, 64);
-        if (salt.Length != SaltLength) throw new ArgumentException($"A salt has {SaltLength} bytes, not {salt.Length}.", nameof(salt));
+        if (salt.Length != SaltLength)
+            throw new ArgumentException($"A salt has {SaltLength} bytes, not {salt.Length}.", nameof(salt));
 
         Sodium.Ready();
         var key = new SecretBytes(length);
         var code = Sodium.PasswordHash(
-            key.Handle, (ulong)length, passphrase.Handle, (ulong)passphrase.Length, salt, (ulong)cost.Passes, (nuint)cost.MemoryKiB * 1024, Sodium.Argon2Id13);
-        if (code == 0) return key;
+            key.Handle,
+            (ulong)length,
+            passphrase.Handle,
+            (ulong)passphrase.Length,
+            salt,
+            (ulong)cost.Passes,
+            (nuint)cost.MemoryKiB * 1024,
+            Sodium.Argon2Id13
+        );
+        if (code == 0)
+            return key;
         key.Dispose();
         throw new NativeCallException("crypto_pwhash", code);
     }

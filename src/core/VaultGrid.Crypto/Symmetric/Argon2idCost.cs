@@ -4,10 +4,12 @@ namespace VaultGrid.Crypto;
 public sealed record Argon2idCost
 {
     /// <summary>The least and the most memory, in KiB: 8 MiB and 4 GiB.</summary>
-    public const int MinimumMemoryKiB = 8 * 1024, MaximumMemoryKiB = 4 * 1024 * 1024;
+    public const int MinimumMemoryKiB = 8 * 1024,
+        MaximumMemoryKiB = 4 * 1024 * 1024;
 
     /// <summary>The least and the most passes.</summary>
-    public const int MinimumPasses = 1, MaximumPasses = 64;
+    public const int MinimumPasses = 1,
+        MaximumPasses = 64;
 
     /// <summary>Checks the bounds: a cost read from a file may neither be a joke nor stop the process.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of bounds.</exception>

@@ -2,11 +2,15 @@ using VaultGrid.Crypto.Native;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>NaCl's secretbox, of libsodium: the tag, then the ciphertext. The caller sees to it that no nonce comes twice under a key.</summary>
+/// <summary>
+/// NaCl's secretbox, of libsodium: the tag, then the ciphertext. The caller sees to it that no nonce comes twice under a key.
+/// </summary>
 public static class XSalsa20Poly1305
 {
     /// <summary>Bytes of a key, a nonce and a tag.</summary>
-    public const int KeyLength = 32, NonceLength = 24, TagLength = 16;
+    public const int KeyLength = 32,
+        NonceLength = 24,
+        TagLength = 16;
 
     /// <summary>Encrypts and authenticates.</summary>
     public static byte[] Seal(SecretBytes key, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> message)
@@ -22,7 +26,8 @@ public static class XSalsa20Poly1305
     public static byte[]? Open(SecretBytes key, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> box)
     {
         Require(key, nonce);
-        if (box.Length < TagLength) return null;
+        if (box.Length < TagLength)
+            return null;
         var message = new byte[box.Length - TagLength];
         return Sodium.SecretBoxOpen(message, box, (ulong)box.Length, nonce, key.Handle) == 0 ? message : null;
     }

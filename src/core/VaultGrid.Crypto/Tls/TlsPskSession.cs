@@ -27,12 +27,14 @@ internal sealed unsafe class TlsPskSession : IDisposable
     /// <param name="keyOf">A copy of an identity's key, which is wiped here.</param>
     public TlsPskSession(string? identity, Func<string, SecretBytes?> keyOf)
     {
-        if (_ssl.IsInvalid || _incoming == 0 || _outgoing == 0) throw Fault();
+        if (_ssl.IsInvalid || _incoming == 0 || _outgoing == 0)
+            throw Fault();
         (Identity, _isClient, _keyOf) = (identity ?? "", identity is not null, keyOf);
         Ssl.SetBuffers(_ssl, _incoming, _outgoing);
 
         // In TLS 1.3 a server may pass over the key and show a certificate instead. No CA is loaded, so none verifies.
-        if (_isClient) Ssl.SetVerify(_ssl, Ssl.VerifyPeer, 0);
+        if (_isClient)
+            Ssl.SetVerify(_ssl, Ssl.VerifyPeer, 0);
     }
 
     public string Identity { get; private set; }
@@ -47,7 +49,8 @@ internal sealed unsafe class TlsPskSession : IDisposable
         var result = _isClient ? Ssl.Connect(_ssl) : Ssl.Accept(_ssl);
         _negotiating = null;
         _callbackFault?.Throw();
-        if (result != 1) return Ssl.ErrorOf(_ssl, result) == Ssl.ErrorWantRead ? false : throw Fault();
+        if (result != 1)
+            return Ssl.ErrorOf(_ssl, result) == Ssl.ErrorWantRead ? false : throw Fault();
         Suite = (TlsCipherSuite)Ssl.NumberOf(Ssl.SuiteOf(_ssl));
         return true;
     }
@@ -57,30 +60,35 @@ internal sealed unsafe class TlsPskSession : IDisposable
     {
         using var held = Enter();
         var count = Ssl.Decrypt(_ssl, plaintext, plaintext.Length);
-        return count > 0 ? count : Ssl.ErrorOf(_ssl, count) switch
-        {
-            Ssl.ErrorWantRead => null,
-            Ssl.ErrorZeroReturn => 0,
-            _ => throw Fault(),
-        };
+        return count > 0
+            ? count
+            : Ssl.ErrorOf(_ssl, count) switch
+            {
+                Ssl.ErrorWantRead => null,
+                Ssl.ErrorZeroReturn => 0,
+                _ => throw Fault(),
+            };
     }
 
     public void Encrypt(ReadOnlySpan<byte> plaintext)
     {
         using var held = Enter();
-        if (Ssl.Encrypt(_ssl, plaintext, plaintext.Length) != plaintext.Length) throw Fault();
+        if (Ssl.Encrypt(_ssl, plaintext, plaintext.Length) != plaintext.Length)
+            throw Fault();
     }
 
     public void Shutdown()
     {
         using var held = Enter();
-        if (Ssl.Shutdown(_ssl) < 0) throw Fault();
+        if (Ssl.Shutdown(_ssl) < 0)
+            throw Fault();
     }
 
     public void PutIncoming(ReadOnlySpan<byte> records)
     {
         using var held = Enter();
-        if (Ssl.Put(_incoming, records, records.Length) != records.Length) throw Fault();
+        if (Ssl.Put(_incoming, records, records.Length) != records.Length)
+            throw Fault();
     }
 
     public int TakeOutgoing(Span<byte> records)
@@ -91,7 +99,8 @@ internal sealed unsafe class TlsPskSession : IDisposable
 
     public void Dispose()
     {
-        lock (_gate) _ssl.Dispose();
+        lock (_gate)
+            _ssl.Dispose();
     }
 
     private Lock.Scope Enter()
@@ -99,7 +108,8 @@ internal sealed unsafe class TlsPskSession : IDisposable
         // SSL_get_error reads the thread's queue, in which others may have left something.
         OpenSsl.ClearErrors();
         var held = _gate.EnterScope();
-        if (!_ssl.IsClosed) return held;
+        if (!_ssl.IsClosed)
+            return held;
         held.Dispose();
         throw new ObjectDisposedException(nameof(TlsPskStream));
     }
@@ -108,12 +118,16 @@ internal sealed unsafe class TlsPskSession : IDisposable
     {
         var context = Ssl.NewContext(Ssl.Method());
 
-        // Only suites with an ephemeral exchange: a key that leaks later opens no recorded connection. TLS 1.3 ties an external key to SHA-256.
-        if (context == 0
+        // Only suites with an ephemeral exchange: a key that leaks later opens no recorded connection. TLS 1.3 ties an external key to
+        // SHA-256.
+        if (
+            context == 0
             || Ssl.Control(context, Ssl.ControlLeastVersion, Ssl.Tls12, 0) != 1
             || Ssl.SetTls12Suites(context, "ECDHE-PSK-CHACHA20-POLY1305:ECDHE-PSK-AES128-CBC-SHA256\0"u8) != 1
             || Ssl.SetTls13Suites(context, "TLS_AES_128_GCM_SHA256:TLS_CHACHA20_POLY1305_SHA256\0"u8) != 1
-            || Ssl.SetTickets(context, 0) != 1) throw Fault();
+            || Ssl.SetTickets(context, 0) != 1
+        )
+            throw Fault();
         _ = Ssl.ClearOptions(context, Ssl.OptionAllowNoDhe);
 
         // Nothing is resumed: every connection shows that it has the key.
@@ -126,7 +140,8 @@ internal sealed unsafe class TlsPskSession : IDisposable
 
     [UnmanagedCallersOnly]
     private static uint ClientKey(nint ssl, byte* hint, byte* identity, uint identityRoom, byte* key, uint keyRoom) =>
-        _negotiating is { } session && Encoding.UTF8.TryGetBytes(session.Identity + '\0', new Span<byte>(identity, (int)identityRoom), out _)
+        _negotiating is { } session
+        && Encoding.UTF8.TryGetBytes(session.Identity + '\0', new Span<byte>(identity, (int)identityRoom), out _)
             ? session.CopyKey(session.Identity, new Span<byte>(key, (int)keyRoom))
             : 0;
 
@@ -139,7 +154,8 @@ internal sealed unsafe class TlsPskSession : IDisposable
         try
         {
             using var key = _keyOf(identity);
-            if (key is null) return 0;
+            if (key is null)
+                return 0;
             key.CopyTo(room[..key.Length]);
             Identity = identity;
             return (uint)key.Length;

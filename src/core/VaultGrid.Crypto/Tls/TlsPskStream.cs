@@ -5,15 +5,19 @@ using System.Text;
 namespace VaultGrid.Crypto.Tls;
 
 /// <summary>
-/// TLS 1.3 or 1.2 with a pre-shared key and always an ephemeral exchange, over any stream, which it takes over. One read and one write may run at a time.
+/// TLS 1.3 or 1.2 with a pre-shared key and always an ephemeral exchange, over any stream, which it takes over. One read and one write may
+/// run at a time.
 /// </summary>
-/// <remarks>Call <see cref="ShutdownAsync"/> after the last write: to its reader a connection that ends without it was cut, and reading throws.</remarks>
+/// <remarks>
+/// Call <see cref="ShutdownAsync"/> after the last write: to its reader a connection that ends without it was cut, and reading throws.
+/// </remarks>
 public sealed class TlsPskStream : Stream
 {
     /// <summary>The most bytes of an identity.</summary>
     public const int IdentityLimit = 255;
 
-    private const int RecordLength = 16 * 1024, RecordOverhead = 256;
+    private const int RecordLength = 16 * 1024,
+        RecordOverhead = 256;
 
     private readonly Stream _transport;
     private readonly TlsPskSession _session;
@@ -36,11 +40,20 @@ public sealed class TlsPskStream : Stream
 
     public override long Length => throw new NotSupportedException();
 
-    public override long Position { get => throw new NotSupportedException(); set => throw new NotSupportedException(); }
+    public override long Position
+    {
+        get => throw new NotSupportedException();
+        set => throw new NotSupportedException();
+    }
 
     /// <summary>Shakes hands as the client. The key stays the caller's.</summary>
     /// <exception cref="AuthenticationException">The server doesn't have the key, or no suite in common.</exception>
-    public static Task<TlsPskStream> ConnectAsync(Stream transport, string identity, SecretBytes key, CancellationToken cancellationToken = default)
+    public static Task<TlsPskStream> ConnectAsync(
+        Stream transport,
+        string identity,
+        SecretBytes key,
+        CancellationToken cancellationToken = default
+    )
     {
         ArgumentNullException.ThrowIfNull(transport);
         ArgumentException.ThrowIfNullOrEmpty(identity);
@@ -51,10 +64,16 @@ public sealed class TlsPskStream : Stream
 
     /// <summary>Shakes hands as the server.</summary>
     /// <param name="transport">The connection.</param>
-    /// <param name="keyOf">A copy of an identity's key, which is wiped after use; null for an unknown one. Anybody may have sent the identity.</param>
+    /// <param name="keyOf">
+    /// A copy of an identity's key, which is wiped after use; null for an unknown one. Anybody may have sent the identity.
+    /// </param>
     /// <param name="cancellationToken">The only limit on how long a client may take.</param>
     /// <exception cref="AuthenticationException">The client doesn't have a known key, or no suite in common.</exception>
-    public static Task<TlsPskStream> AcceptAsync(Stream transport, Func<string, SecretBytes?> keyOf, CancellationToken cancellationToken = default)
+    public static Task<TlsPskStream> AcceptAsync(
+        Stream transport,
+        Func<string, SecretBytes?> keyOf,
+        CancellationToken cancellationToken = default
+    )
     {
         ArgumentNullException.ThrowIfNull(transport);
         ArgumentNullException.ThrowIfNull(keyOf);
@@ -65,7 +84,8 @@ public sealed class TlsPskStream : Stream
     {
         while (!buffer.IsEmpty)
         {
-            if (_session.Decrypt(buffer.Span) is { } count) return count;
+            if (_session.Decrypt(buffer.Span) is { } count)
+                return count;
             await ReceiveAsync(cancellationToken).ConfigureAwait(false);
         }
 
@@ -90,9 +110,11 @@ public sealed class TlsPskStream : Stream
         await SendAsync(cancellationToken).ConfigureAwait(false);
     }
 
-    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) => ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
+    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
+        ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
 
-    public override Task WriteAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) => WriteAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
+    public override Task WriteAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
+        WriteAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
 
     public override int Read(byte[] buffer, int offset, int count) => ReadAsync(buffer, offset, count).GetAwaiter().GetResult();
 
@@ -121,13 +143,15 @@ public sealed class TlsPskStream : Stream
     {
         try
         {
-            while (!await StepAsync(cancellationToken).ConfigureAwait(false)) await ReceiveAsync(cancellationToken).ConfigureAwait(false);
+            while (!await StepAsync(cancellationToken).ConfigureAwait(false))
+                await ReceiveAsync(cancellationToken).ConfigureAwait(false);
             return this;
         }
         catch (Exception fault)
         {
             await DisposeAsync().ConfigureAwait(false);
-            if (fault is IOException) throw new AuthenticationException(fault.Message, fault);
+            if (fault is IOException)
+                throw new AuthenticationException(fault.Message, fault);
             throw;
         }
     }
@@ -147,14 +171,16 @@ public sealed class TlsPskStream : Stream
 
     private async ValueTask SendAsync(CancellationToken cancellationToken)
     {
-        while (_session.TakeOutgoing(_outgoing) is > 0 and var count) await _transport.WriteAsync(_outgoing.AsMemory(0, count), cancellationToken).ConfigureAwait(false);
+        while (_session.TakeOutgoing(_outgoing) is > 0 and var count)
+            await _transport.WriteAsync(_outgoing.AsMemory(0, count), cancellationToken).ConfigureAwait(false);
         await _transport.FlushAsync(cancellationToken).ConfigureAwait(false);
     }
 
     private async ValueTask ReceiveAsync(CancellationToken cancellationToken)
     {
         var count = await _transport.ReadAsync(_incoming, cancellationToken).ConfigureAwait(false);
-        if (count == 0) throw new IOException("The connection ended before TLS was closed: what was read may be cut short.");
+        if (count == 0)
+            throw new IOException("The connection ended before TLS was closed: what was read may be cut short.");
         _session.PutIncoming(_incoming.AsSpan(0, count));
     }
 }

@@ -2,11 +2,14 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Crypto;
 
-/// <summary>The public half of an HSM's wrap key: encrypts a Domain's wrapping key to it, as a token that only this context opens.</summary>
+/// <summary>
+/// The public half of an HSM's wrap key: encrypts a Domain's wrapping key to it, as a token that only this context opens.
+/// </summary>
 public sealed class WrapPublicKey : IEquatable<WrapPublicKey>
 {
     /// <summary>The longest SubjectPublicKeyInfo and the longest token, in bytes.</summary>
-    public const int SpkiLimit = 512, TokenLimit = 512;
+    public const int SpkiLimit = 512,
+        TokenLimit = 512;
 
     // 384 bytes of modulus less what OAEP with SHA-256 takes: no other size of modulus leaves this.
     private const int RoomOf3072Bits = 318;
@@ -34,7 +37,8 @@ public sealed class WrapPublicKey : IEquatable<WrapPublicKey>
     /// <returns>The key, or <see cref="RefusalCode.InputMalformed"/> or <see cref="RefusalCode.InputUnsupported"/>.</returns>
     public static Outcome<WrapPublicKey> Parse(WrapKeyKind kind, ReadOnlySpan<byte> spki)
     {
-        if (spki.Length > SpkiLimit) return new Refusal(RefusalCode.InputMalformed, $"a wrap key has at most {SpkiLimit} bytes");
+        if (spki.Length > SpkiLimit)
+            return new Refusal(RefusalCode.InputMalformed, $"a wrap key has at most {SpkiLimit} bytes");
         switch (kind)
         {
             case WrapKeyKind.P256:
@@ -42,7 +46,8 @@ public sealed class WrapPublicKey : IEquatable<WrapPublicKey>
                     ? new WrapPublicKey(kind, spki.ToArray(), p256, null)
                     : refusal;
             case WrapKeyKind.Rsa3072:
-                if (!RsaOaepPublicKey.ParseSubjectPublicKeyInfo(spki).Is(out var rsa, out refusal)) return refusal;
+                if (!RsaOaepPublicKey.ParseSubjectPublicKeyInfo(spki).Is(out var rsa, out refusal))
+                    return refusal;
                 if (rsa.MaximumPlaintext == RoomOf3072Bits && PublicBytes.Equal(rsa.ToSubjectPublicKeyInfo(), spki))
                     return new WrapPublicKey(kind, spki.ToArray(), null, rsa);
                 rsa.Dispose();
@@ -58,8 +63,10 @@ public sealed class WrapPublicKey : IEquatable<WrapPublicKey>
     public byte[] Wrap(SecretBytes key, ReadOnlySpan<byte> context)
     {
         ArgumentNullException.ThrowIfNull(key);
-        if (key.Length != Aes256Gcm.KeyLength) throw new ArgumentException($"A wrapped key has {Aes256Gcm.KeyLength} bytes.", nameof(key));
-        if (_p256 is not null) return SealedBox.Seal(_p256, context, [], key);
+        if (key.Length != Aes256Gcm.KeyLength)
+            throw new ArgumentException($"A wrapped key has {Aes256Gcm.KeyLength} bytes.", nameof(key));
+        if (_p256 is not null)
+            return SealedBox.Seal(_p256, context, [], key);
 
         // OAEP here has no label, so the context's hash goes in beside the key.
         using var together = new SecretBuffer(2 * Aes256Gcm.KeyLength);

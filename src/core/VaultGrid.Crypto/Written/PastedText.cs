@@ -15,8 +15,10 @@ public static class PastedText
     public static string Trim(string? text)
     {
         var rest = text.AsSpan();
-        while (!rest.IsEmpty && IsPadding(rest[0])) rest = rest[1..];
-        while (!rest.IsEmpty && IsPadding(rest[^1])) rest = rest[..^1];
+        while (!rest.IsEmpty && IsPadding(rest[0]))
+            rest = rest[1..];
+        while (!rest.IsEmpty && IsPadding(rest[^1]))
+            rest = rest[..^1];
         return rest.ToString();
     }
 
@@ -26,11 +28,13 @@ public static class PastedText
     public static string Join(string? text)
     {
         var trimmed = Trim(text);
-        if (trimmed is ['"', .., '"'] or ['\'', .., '\'']) trimmed = trimmed[1..^1];
+        if (trimmed is ['"', .., '"'] or ['\'', .., '\''])
+            trimmed = trimmed[1..^1];
         var joined = new StringBuilder(trimmed.Length);
         foreach (var character in trimmed)
         {
-            if (!IsPadding(character)) joined.Append(character);
+            if (!IsPadding(character))
+                joined.Append(character);
         }
 
         return joined.ToString();
@@ -39,8 +43,8 @@ public static class PastedText
     /// <summary>
     /// True for a blank of any width, a line end, and a character that shows nothing, such as U+200B or a byte order mark.
     /// </summary>
-    public static bool IsPadding(char character) => char.IsWhiteSpace(character)
-        || (character != RightToLeftOverride && char.GetUnicodeCategory(character) == UnicodeCategory.Format);
+    public static bool IsPadding(char character) =>
+        char.IsWhiteSpace(character) || (character != RightToLeftOverride && char.GetUnicodeCategory(character) == UnicodeCategory.Format);
 
     /// <summary>Names the character at a place, for a message: <c>character 3 is 'x'</c>, <c>character 3 is U+200B</c>.</summary>
     /// <param name="text">The text.</param>

@@ -13,8 +13,9 @@ public static class WrittenAddress
     private const int EthereumDigits = 2 * EthereumAddress.Size;
 
     private static readonly SearchValues<char> HexDigits = SearchValues.Create("0123456789abcdefABCDEF");
-    private static readonly SearchValues<char> Base58Digits =
-        SearchValues.Create("123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz");
+    private static readonly SearchValues<char> Base58Digits = SearchValues.Create(
+        "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz"
+    );
     private static readonly string[] PaymentSchemes = ["ethereum", "bitcoin", "litecoin", "lightning"];
     private static readonly string[] SegwitPrefixes = ["bc1", "tb1", "bcrt1"];
 
@@ -22,16 +23,18 @@ public static class WrittenAddress
     /// An address of either kind as documents write it: with the checksum of EIP-55, or as <see cref="BitcoinAddress"/> does.
     /// </summary>
     /// <returns>The text, or <see cref="RefusalCode.InputMalformed"/> with the cause.</returns>
-    public static Outcome<string> Normalize(string? text) => LooksLikeEthereum(PastedText.Trim(text))
-        ? ReadEthereum(text).Then<string>(address => address.ToString())
-        : ReadBitcoin(text, "an address").Then<string>(address => address.ToString());
+    public static Outcome<string> Normalize(string? text) =>
+        LooksLikeEthereum(PastedText.Trim(text))
+            ? ReadEthereum(text).Then<string>(address => address.ToString())
+            : ReadBitcoin(text, "an address").Then<string>(address => address.ToString());
 
     /// <summary>Reads an Ethereum address. Letters that are all small or all capitals carry no checksum; others must fit EIP-55.</summary>
     /// <returns>The address, or <see cref="RefusalCode.InputMalformed"/> with the cause.</returns>
     public static Outcome<EthereumAddress> ReadEthereum(string? text)
     {
         var address = PastedText.Trim(text);
-        if ((OtherThing(address) ?? EthereumFault(address)) is { } fault) return Malformed($"not an Ethereum address: {fault}");
+        if ((OtherThing(address) ?? EthereumFault(address)) is { } fault)
+            return Malformed($"not an Ethereum address: {fault}");
 
         var digits = address[2..];
         return EthereumAddress.Parse("0x" + (digits.Any(char.IsAsciiLetterLower) ? digits : digits.ToLowerInvariant()));
@@ -44,15 +47,18 @@ public static class WrittenAddress
     private static Outcome<BitcoinAddress> ReadBitcoin(string? text, string expected)
     {
         var address = PastedText.Trim(text);
-        if (OtherThing(address) is { } other) return Malformed($"not {expected}: {other}");
-        if (BitcoinAddress.Parse(address).Is(out var read, out var refusal)) return read;
+        if (OtherThing(address) is { } other)
+            return Malformed($"not {expected}: {other}");
+        if (BitcoinAddress.Parse(address).Is(out var read, out var refusal))
+            return read;
         return BitcoinFault(address) is { } fault ? Malformed($"not {expected}: {fault}") : refusal;
     }
 
     // What people paste in the place of an address, on any chain.
     private static string? OtherThing(string text)
     {
-        if (text.Length == 0) return "it is empty";
+        if (text.Length == 0)
+            return "it is empty";
         if (text.Split(':', 2) is [var scheme, _])
         {
             if (PaymentSchemes.Contains(scheme, StringComparer.OrdinalIgnoreCase))
@@ -81,22 +87,30 @@ public static class WrittenAddress
     private static string? EthereumFault(string text)
     {
         const string Form = "an Ethereum address is 0x and 40 hex digits";
-        if (!LooksLikeEthereum(text)) return BitcoinAddress.Parse(text).Refusal is null ? "it is an address of Bitcoin" : Form;
-        if (!HasHexPrefix(text)) return $"it lacks 0x; {Form}";
+        if (!LooksLikeEthereum(text))
+            return BitcoinAddress.Parse(text).Refusal is null ? "it is an address of Bitcoin" : Form;
+        if (!HasHexPrefix(text))
+            return $"it lacks 0x; {Form}";
 
         var stray = text.AsSpan(2).IndexOfAnyExcept(HexDigits);
-        if (stray >= 0) return $"its {PastedText.Describe(text, stray + 2)}; {Form}";
+        if (stray >= 0)
+            return $"its {PastedText.Describe(text, stray + 2)}; {Form}";
         return text.Length - 2 == EthereumDigits ? null : $"it has {text.Length - 2} digits; {Form}";
     }
 
     // Null where the strict reader says it best: it knows the faults of Bech32, and the versions of other chains.
     private static string? BitcoinFault(string text)
     {
-        if (LooksLikeEthereum(text)) return "it is written as an address of Ethereum";
-        if (SegwitPrefixes.Any(prefix => text.StartsWith(prefix, StringComparison.OrdinalIgnoreCase))) return null;
-        if (Bech32.Decode(text).Refusal is null || Base58Address.TryDecode(text, out _, stackalloc byte[Hash160.Size])) return null;
-        if (text.Length > 4 && text[1..4] == "pub") return "it is an extended public key; give one of its addresses";
-        if (text.Length is < 26 or > 35) return "it has neither the form of Bech32 (bc1…) nor of Base58 (1…, 3…)";
+        if (LooksLikeEthereum(text))
+            return "it is written as an address of Ethereum";
+        if (SegwitPrefixes.Any(prefix => text.StartsWith(prefix, StringComparison.OrdinalIgnoreCase)))
+            return null;
+        if (Bech32.Decode(text).Refusal is null || Base58Address.TryDecode(text, out _, stackalloc byte[Hash160.Size]))
+            return null;
+        if (text.Length > 4 && text[1..4] == "pub")
+            return "it is an extended public key; give one of its addresses";
+        if (text.Length is < 26 or > 35)
+            return "it has neither the form of Bech32 (bc1…) nor of Base58 (1…, 3…)";
 
         var stray = text.AsSpan().IndexOfAnyExcept(Base58Digits);
         return stray >= 0

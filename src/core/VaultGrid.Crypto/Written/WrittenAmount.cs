@@ -16,7 +16,8 @@ public static class WrittenAmount
     public static Outcome<string> Normalize(string? text)
     {
         var number = PastedText.Trim(text);
-        if (FaultOf(number) is { } fault) return Malformed($"{fault}; an amount is digits with at most one point, such as 1500 or 1.5");
+        if (FaultOf(number) is { } fault)
+            return Malformed($"{fault}; an amount is digits with at most one point, such as 1500 or 1.5");
 
         var point = number.IndexOf('.', StringComparison.Ordinal);
         var whole = (point < 0 ? number : number[..point]).TrimStart('0').PadLeft(1, '0');
@@ -32,10 +33,12 @@ public static class WrittenAmount
     public static Outcome<UInt256> Read(string? text, int decimals, string symbol)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(decimals);
-        if (!Normalize(text).Is(out var number, out var refusal)) return refusal;
+        if (!Normalize(text).Is(out var number, out var refusal))
+            return refusal;
 
         var (whole, fraction) = number.Split('.') is [var before, var after] ? (before, after) : (number, "");
-        if (fraction.Length > decimals) return Malformed($"an amount of {symbol} has at most {decimals} digits behind the point");
+        if (fraction.Length > decimals)
+            return Malformed($"an amount of {symbol} has at most {decimals} digits behind the point");
 
         var digits = (whole + fraction.PadRight(decimals, '0')).TrimStart('0').PadLeft(1, '0');
         return UInt256.TryParse(digits, out var units) ? units : Malformed($"the amount is more {symbol} than there can be");
@@ -43,10 +46,13 @@ public static class WrittenAmount
 
     private static string? FaultOf(string number)
     {
-        if (number.Length == 0) return "the amount is empty";
+        if (number.Length == 0)
+            return "the amount is empty";
         var at = number.AsSpan().IndexOfAnyExcept(DigitsAndPoint);
-        if (at >= 0) return StrayCharacter(number, at);
-        if (number.AsSpan().Count('.') > 1) return "the amount has more than one point";
+        if (at >= 0)
+            return StrayCharacter(number, at);
+        if (number.AsSpan().Count('.') > 1)
+            return "the amount has more than one point";
         return number.EndsWith('.') ? "the amount has no digit behind its point" : null;
     }
 
@@ -55,12 +61,16 @@ public static class WrittenAmount
         var stray = number[at];
         var rest = PastedText.Trim(number[at..]);
         var next = at + 1 < number.Length ? number[at + 1] : default;
-        if (stray == ',') return "the amount has a comma, which marks thousands in some countries and decimals in others";
-        if (at == 0) return stray is '-' or '+' or '\u2212' ? "the amount has a sign" : $"the amount's {PastedText.Describe(number, at)}";
-        if (at == 1 && number[0] == '0' && stray is 'x' or 'X') return "the amount is in hex";
+        if (stray == ',')
+            return "the amount has a comma, which marks thousands in some countries and decimals in others";
+        if (at == 0)
+            return stray is '-' or '+' or '\u2212' ? "the amount has a sign" : $"the amount's {PastedText.Describe(number, at)}";
+        if (at == 1 && number[0] == '0' && stray is 'x' or 'X')
+            return "the amount is in hex";
 
         // Spreadsheets round what they print with an exponent.
-        if (stray is 'e' or 'E' && (char.IsAsciiDigit(next) || next is '+' or '-')) return "the amount has an exponent";
+        if (stray is 'e' or 'E' && (char.IsAsciiDigit(next) || next is '+' or '-'))
+            return "the amount has an exponent";
         if (char.IsAsciiDigit(next) && (PastedText.IsPadding(stray) || stray is '_' or '\'' or '\u2019'))
             return "the amount has a separator between its digits";
         return char.IsAsciiLetter(rest[0])

@@ -5,13 +5,16 @@ namespace VaultGrid.Model;
 
 /// <summary>Decides whether approvals satisfy a policy's quorum for a request.</summary>
 /// <remarks>
-/// Administrators are distinct by identity and by public key. The signature's bytes distinguish nobody: ECDSA signatures are malleable, and an
-/// administrator may sign twice. One approval that does not count refuses the whole set, so that the answer does not depend on an order.
+/// Administrators are distinct by identity and by public key. The signature's bytes distinguish nobody: ECDSA signatures are malleable, and
+/// an administrator may sign twice. One approval that does not count refuses the whole set, so that the answer does not depend on an order.
 /// Passkeys are left out of the count, and refuse nothing, while the own keys that the policy wants beside them are missing.
 /// </remarks>
 public static class ApprovalCheck
 {
-    /// <summary>Checks, in this order for each approval: certificate, chain and role, listing in the policy, distinctness, signature; then the quorum.</summary>
+    /// <summary>
+    /// Checks, in this order for each approval: certificate, chain and role, listing in the policy, distinctness, signature; then the
+    /// quorum.
+    /// </summary>
     /// <param name="request">What was approved.</param>
     /// <param name="approvals">The approvals that came with it.</param>
     /// <param name="policy">The policy in force.</param>
@@ -25,23 +28,33 @@ public static class ApprovalCheck
         KeyPolicy policy,
         CertificateCache certificates,
         Func<RoleCertificate, Outcome<RoleCertificate>> verify,
-        StatementVerifier? signatures = null)
+        StatementVerifier? signatures = null
+    )
     {
-        if (!Count(request, approvals, policy, certificates, verify, signatures).Is(out var counted, out var refusal)) return refusal;
-        var waiting = counted.Length < approvals.Count ? $", and passkeys count once {policy.Passkeys!.Beside} approved with their own keys" : "";
+        if (!Count(request, approvals, policy, certificates, verify, signatures).Is(out var counted, out var refusal))
+            return refusal;
+        var waiting =
+            counted.Length < approvals.Count ? $", and passkeys count once {policy.Passkeys!.Beside} approved with their own keys" : "";
         return counted.Length >= policy.Quorum
             ? counted
-            : new Refusal(RefusalCode.ApprovalQuorum, $"the policy of '{policy.KeyId}' asks for {policy.Quorum} of {policy.Admins.Length} administrators; {counted.Length} approved{waiting}");
+            : new Refusal(
+                RefusalCode.ApprovalQuorum,
+                $"the policy of '{policy.KeyId}' asks for {policy.Quorum} of {policy.Admins.Length} administrators; {counted.Length} approved{waiting}"
+            );
     }
 
-    /// <summary>The same without the quorum: who approved, where a policy's rules say how many it takes. The parameters are as those of <see cref="Check"/>.</summary>
+    /// <summary>
+    /// The same without the quorum: who approved, where a policy's rules say how many it takes. The parameters are as those of
+    /// <see cref="Check"/>.
+    /// </summary>
     public static Outcome<ImmutableArray<PolicyAdmin>> Count(
         RequestDocument request,
         IReadOnlyList<Approval> approvals,
         KeyPolicy policy,
         CertificateCache certificates,
         Func<RoleCertificate, Outcome<RoleCertificate>> verify,
-        StatementVerifier? signatures = null)
+        StatementVerifier? signatures = null
+    )
     {
         ArgumentNullException.ThrowIfNull(request);
         ArgumentNullException.ThrowIfNull(approvals);
@@ -49,22 +62,31 @@ public static class ApprovalCheck
         ArgumentNullException.ThrowIfNull(certificates);
         ArgumentNullException.ThrowIfNull(verify);
         if (approvals.Count > Approval.Limit)
-            return new Refusal(RefusalCode.ApprovalMalformed, $"{approvals.Count} approvals came with the request; at most {Approval.Limit} are allowed");
+            return new Refusal(
+                RefusalCode.ApprovalMalformed,
+                $"{approvals.Count} approvals came with the request; at most {Approval.Limit} are allowed"
+            );
 
         var statement = ApprovalStatement.For(request.Hash);
         var counted = ImmutableArray.CreateBuilder<PolicyAdmin>(approvals.Count);
         foreach (var approval in approvals)
         {
-            if (!One(request, approval, statement, policy, certificates, verify, signatures ?? Verifies, counted).Is(out var admin, out var refusal)) return refusal;
+            if (
+                !One(request, approval, statement, policy, certificates, verify, signatures ?? Verifies, counted)
+                    .Is(out var admin, out var refusal)
+            )
+                return refusal;
             counted.Add(admin);
         }
 
-        if (policy.Passkeys is { } passkeys && counted.Count(policy.Admins.Contains) < passkeys.Beside) counted.RemoveAll(admin => !policy.Admins.Contains(admin));
+        if (policy.Passkeys is { } passkeys && counted.Count(policy.Admins.Contains) < passkeys.Beside)
+            counted.RemoveAll(admin => !policy.Admins.Contains(admin));
         counted.Sort((a, b) => string.CompareOrdinal(a.Identity, b.Identity));
         return counted.ToImmutable();
     }
 
-    private static bool Verifies(CertificateKey key, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) => key.VerifiesStatement(statement, signature);
+    private static bool Verifies(CertificateKey key, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>
+        key.VerifiesStatement(statement, signature);
 
     private static Outcome<PolicyAdmin> One(
         RequestDocument request,
@@ -74,17 +96,25 @@ public static class ApprovalCheck
         CertificateCache certificates,
         Func<RoleCertificate, Outcome<RoleCertificate>> verify,
         StatementVerifier signatures,
-        ImmutableArray<PolicyAdmin>.Builder counted)
+        ImmutableArray<PolicyAdmin>.Builder counted
+    )
     {
-        if (!certificates.Parse(approval.Certificate.Span).Then(verify).Is(out var certificate, out var refusal)) return refusal;
+        if (!certificates.Parse(approval.Certificate.Span).Then(verify).Is(out var certificate, out var refusal))
+            return refusal;
 
         var admin = PolicyAdmin.Of(certificate);
         var passkey = policy.Passkeys?.Find(admin);
         if (passkey is null && !policy.Admins.Contains(admin))
-            return new Refusal(RefusalCode.ApprovalStranger, $"{admin.Identity} with this key is not among the administrators of '{policy.KeyId}'");
+            return new Refusal(
+                RefusalCode.ApprovalStranger,
+                $"{admin.Identity} with this key is not among the administrators of '{policy.KeyId}'"
+            );
         if (counted.Any(other => other.Identity == admin.Identity || other.Key == admin.Key))
             return new Refusal(RefusalCode.ApprovalDuplicate, $"{admin.Identity} approved twice; each administrator counts once");
-        if (passkey is not null) return policy.Passkeys!.Check(request, passkey, certificate.Key, approval.Signature.Span).Is(out _, out refusal) ? admin : refusal;
+        if (passkey is not null)
+            return policy.Passkeys!.Check(request, passkey, certificate.Key, approval.Signature.Span).Is(out _, out refusal)
+                ? admin
+                : refusal;
         if (!signatures(certificate.Key, statement, approval.Signature.Span))
             return new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {admin.Identity} is not over this request");
         return admin;

@@ -1,6 +1,8 @@
 namespace VaultGrid.Model;
 
-/// <summary>The bytes that an approval signs: <c>"VaultGrid/v1/approve" ‖ 0x00 ‖ SHA-256(request)</c>. Plain OpenSSL can build and sign them.</summary>
+/// <summary>
+/// The bytes that an approval signs: <c>"VaultGrid/v1/approve" ‖ 0x00 ‖ SHA-256(request)</c>. Plain OpenSSL can build and sign them.
+/// </summary>
 public static class ApprovalStatement
 {
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/approve\0"u8;

@@ -4,7 +4,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Model;
 
-/// <summary>Verifies a TPM's quote (TPM 2.0 Library part 2, §10.12): that its restricted key signed it over the data that was asked for.</summary>
+/// <summary>
+/// Verifies a TPM's quote (TPM 2.0 Library part 2, §10.12): that its restricted key signed it over the data that was asked for.
+/// </summary>
 public static class TpmQuoteCheck
 {
     private const uint Generated = 0xFF544347;
@@ -26,14 +28,25 @@ public static class TpmQuoteCheck
     public static string? Fault(TpmQuote quote, Hash256 data)
     {
         ArgumentNullException.ThrowIfNull(quote);
-        if (ReadAttested(quote) is not { } attested) return "it is no quote that a TPM made";
-        if (attested.ExtraData != data) return "it was made over other data";
-        if (ReadKey(quote.Key.Span) is not { } point) return "its key is no restricted P-256 key that stays in its TPM";
-        if (ReadSignature(quote.Signature.Span) is not { } signature) return "its signature is none";
+        if (ReadAttested(quote) is not { } attested)
+            return "it is no quote that a TPM made";
+        if (attested.ExtraData != data)
+            return "it was made over other data";
+        if (ReadKey(quote.Key.Span) is not { } point)
+            return "its key is no restricted P-256 key that stays in its TPM";
+        if (ReadSignature(quote.Signature.Span) is not { } signature)
+            return "its signature is none";
         try
         {
             using var key = ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, Q = point });
-            return key.VerifyData(quote.Attested.Span, signature, HashAlgorithmName.SHA256, DSASignatureFormat.IeeeP1363FixedFieldConcatenation) ? null : "its signature is not over it";
+            return key.VerifyData(
+                quote.Attested.Span,
+                signature,
+                HashAlgorithmName.SHA256,
+                DSASignatureFormat.IeeeP1363FixedFieldConcatenation
+            )
+                ? null
+                : "its signature is not over it";
         }
         catch (CryptographicException)
         {
@@ -48,7 +61,8 @@ public static class TpmQuoteCheck
     {
         ArgumentNullException.ThrowIfNull(quote);
         var reader = new WireReader(quote.Attested.Span);
-        if (reader.U32() != Generated || U16(ref reader) != QuoteType) return null;
+        if (reader.U32() != Generated || U16(ref reader) != QuoteType)
+            return null;
         Sized(ref reader);
         var extra = Sized(ref reader).ToArray();
 
@@ -70,11 +84,20 @@ public static class TpmQuoteCheck
     {
         var outer = new WireReader(bytes);
         var reader = new WireReader(Sized(ref outer));
-        if (!outer.End("a public area", out _)) return null;
-        if (U16(ref reader) != Ecc || U16(ref reader) != Sha256) return null;
+        if (!outer.End("a public area", out _))
+            return null;
+        if (U16(ref reader) != Ecc || U16(ref reader) != Sha256)
+            return null;
         var attributes = reader.U32();
         Sized(ref reader);
-        if (U16(ref reader) != Null || U16(ref reader) != Ecdsa || U16(ref reader) != Sha256 || U16(ref reader) != NistP256 || U16(ref reader) != Null) return null;
+        if (
+            U16(ref reader) != Null
+            || U16(ref reader) != Ecdsa
+            || U16(ref reader) != Sha256
+            || U16(ref reader) != NistP256
+            || U16(ref reader) != Null
+        )
+            return null;
         var (x, y) = (Padded(Sized(ref reader)), Padded(Sized(ref reader)));
         var fits = (attributes & (FixedTpm | Restricted | Sign | Decrypt)) == (FixedTpm | Restricted | Sign);
         return reader.End("a public area", out _) && fits && x is not null && y is not null ? new ECPoint { X = x, Y = y } : null;
@@ -83,7 +106,8 @@ public static class TpmQuoteCheck
     private static byte[]? ReadSignature(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        if (U16(ref reader) != Ecdsa || U16(ref reader) != Sha256) return null;
+        if (U16(ref reader) != Ecdsa || U16(ref reader) != Sha256)
+            return null;
         var (r, s) = (Padded(Sized(ref reader)), Padded(Sized(ref reader)));
         return reader.End("a signature", out _) && r is not null && s is not null ? [.. r, .. s] : null;
     }
@@ -96,5 +120,6 @@ public static class TpmQuoteCheck
 
     private static ReadOnlySpan<byte> Sized(ref WireReader reader) => reader.Fixed(U16(ref reader));
 
-    private static byte[]? Padded(ReadOnlySpan<byte> number) => number.Length <= Coordinate ? [.. new byte[Coordinate - number.Length], .. number] : null;
+    private static byte[]? Padded(ReadOnlySpan<byte> number) =>
+        number.Length <= Coordinate ? [.. new byte[Coordinate - number.Length], .. number] : null;
 }

@@ -1,7 +1,8 @@
 namespace VaultGrid.Model;
 
 /// <summary>
-/// What entries of the audit log tell. Approved actions stand there under their requests' names (<c>sign</c>, <c>create-key</c>, …); these are the others.
+/// What entries of the audit log tell. Approved actions stand there under their requests' names (<c>sign</c>, <c>create-key</c>, …); these
+/// are the others.
 /// A subject that writes entries of its own names them beside its code, as <c>area.verb</c>: the log takes any name of this form.
 /// </summary>
 public static class AuditActions
@@ -61,6 +62,8 @@ public static class AuditActions
     public const string Checkpoint = "audit.checkpoint";
 
     /// <summary>True for lower-case letters, digits, hyphens and dots, starting with a letter.</summary>
-    public static bool IsName(string? text) => text is { Length: > 0 and <= Longest } && char.IsAsciiLetterLower(text[0])
+    public static bool IsName(string? text) =>
+        text is { Length: > 0 and <= Longest }
+        && char.IsAsciiLetterLower(text[0])
         && text.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c is '-' or '.');
 }

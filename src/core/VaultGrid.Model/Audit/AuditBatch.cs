@@ -2,7 +2,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Model;
 
-/// <summary>Entries of one enclave that were written together, in order, and the D key's signature over the <see cref="AuditHead"/> behind the last.</summary>
+/// <summary>
+/// Entries of one enclave that were written together, in order, and the D key's signature over the <see cref="AuditHead"/> behind the last.
+/// </summary>
 /// <param name="Entries">Each entry's bytes.</param>
 /// <param name="Signature">The signature.</param>
 public sealed record AuditBatch(IReadOnlyList<ReadOnlyMemory<byte>> Entries, ReadOnlyMemory<byte> Signature)
@@ -24,7 +26,8 @@ public sealed record AuditBatch(IReadOnlyList<ReadOnlyMemory<byte>> Entries, Rea
     public static AuditBatch Read(ref WireReader reader)
     {
         var entries = reader.List<ReadOnlyMemory<byte>>(Most, (ref WireReader from) => from.Bytes(AuditEntry.Largest).ToArray());
-        if (entries.Count == 0) reader.Fail("a batch of audit entries is empty");
+        if (entries.Count == 0)
+            reader.Fail("a batch of audit entries is empty");
         return new AuditBatch(entries, reader.Bytes(SignatureLimit).ToArray());
     }
 
@@ -36,7 +39,8 @@ public sealed record AuditBatch(IReadOnlyList<ReadOnlyMemory<byte>> Entries, Rea
         var read = new List<AuditEntry>(Entries.Count);
         foreach (var bytes in Entries)
         {
-            if (!chain.Follow(bytes.Span).Is(out var entry, out var wrong)) return wrong;
+            if (!chain.Follow(bytes.Span).Is(out var entry, out var wrong))
+                return wrong;
             read.Add(entry);
         }
 

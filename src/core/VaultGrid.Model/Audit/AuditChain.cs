@@ -4,8 +4,8 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Follows one enclave's chain entry by entry, in constant memory: numbers, hashes, times and the signatures that cover them. What is wrong is refused and the place
-/// named: <c>audit.tampered</c>, <c>audit.truncated</c>.
+/// Follows one enclave's chain entry by entry, in constant memory: numbers, hashes, times and the signatures that cover them. What is wrong
+/// is refused and the place named: <c>audit.tampered</c>, <c>audit.truncated</c>.
 /// </summary>
 /// <param name="node">The enclave's node.</param>
 /// <param name="key">Its D key.</param>
@@ -33,18 +33,30 @@ public sealed class AuditChain(NodeId node, CertificateKey key)
     }
 
     /// <summary>Takes up a chain behind an entry that is known.</summary>
-    public static AuditChain After(NodeId node, CertificateKey key, ulong number, Hash256 hash) => new(node, key) { Number = number, Hash = hash, Signed = number };
+    public static AuditChain After(NodeId node, CertificateKey key, ulong number, Hash256 hash) =>
+        new(node, key)
+        {
+            Number = number,
+            Hash = hash,
+            Signed = number,
+        };
 
     /// <summary>Follows one more entry.</summary>
     /// <returns>The entry, read.</returns>
     public Outcome<AuditEntry> Follow(ReadOnlySpan<byte> bytes)
     {
-        if (!AuditEntry.Parse(bytes).Is(out var entry, out var refusal)) return new Refusal(refusal.Code, $"node {node}, behind entry {Number}: {refusal.Detail}");
-        if (entry.Node != node) return Tampered(entry, $"it is of node {entry.Node}");
-        if (entry.Number <= Number) return Tampered(entry, $"it stands behind entry {Number}: twice, or out of order");
-        if (entry.Number != Number + 1) return Tampered(entry, $"entries {Number + 1} to {entry.Number - 1} are missing before it");
-        if (entry.Previous != Hash) return Tampered(entry, $"it does not follow entry {Number} as that one is written here: one of the two was changed");
-        if (entry.Time < _time) return Tampered(entry, "it is older than the entry before it");
+        if (!AuditEntry.Parse(bytes).Is(out var entry, out var refusal))
+            return new Refusal(refusal.Code, $"node {node}, behind entry {Number}: {refusal.Detail}");
+        if (entry.Node != node)
+            return Tampered(entry, $"it is of node {entry.Node}");
+        if (entry.Number <= Number)
+            return Tampered(entry, $"it stands behind entry {Number}: twice, or out of order");
+        if (entry.Number != Number + 1)
+            return Tampered(entry, $"entries {Number + 1} to {entry.Number - 1} are missing before it");
+        if (entry.Previous != Hash)
+            return Tampered(entry, $"it does not follow entry {Number} as that one is written here: one of the two was changed");
+        if (entry.Time < _time)
+            return Tampered(entry, "it is older than the entry before it");
         (Number, Hash, _time) = (entry.Number, AuditEntry.HashOf(bytes), entry.Time);
         return entry;
     }
@@ -54,7 +66,10 @@ public sealed class AuditChain(NodeId node, CertificateKey key)
     {
         var head = new AuditHead(node, Number, Hash, _time, default);
         if (!key.VerifiesStatement(head.ToBytes(), signature))
-            return new Refusal(RefusalCode.AuditTampered, $"node {node}, entries {Signed + 1} to {Number}: the signature of the node's D key is not over them");
+            return new Refusal(
+                RefusalCode.AuditTampered,
+                $"node {node}, entries {Signed + 1} to {Number}: the signature of the node's D key is not over them"
+            );
         Signed = Number;
         return default(Done);
     }
@@ -65,21 +80,30 @@ public sealed class AuditChain(NodeId node, CertificateKey key)
     /// <param name="nonce">The nonce that was sent.</param>
     public Outcome<Done> End(ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature, ReadOnlySpan<byte> nonce)
     {
-        if (!Says(statement, signature, nonce).Is(out var head, out var refusal)) return refusal;
+        if (!Says(statement, signature, nonce).Is(out var head, out var refusal))
+            return refusal;
         if (head.Number < Number)
-            return new Refusal(RefusalCode.AuditTruncated, $"node {node}: its enclave knows entries up to {head.Number}, here they go up to {Number}: the enclave was put back to an older state");
+            return new Refusal(
+                RefusalCode.AuditTruncated,
+                $"node {node}: its enclave knows entries up to {head.Number}, here they go up to {Number}: the enclave was put back to an older state"
+            );
         if (head.Number > Number)
             return new Refusal(RefusalCode.AuditTruncated, $"node {node}: entries {Number + 1} to {head.Number} are missing at the end");
         return head.Hash == Hash
             ? default(Done)
-            : new Refusal(RefusalCode.AuditTampered, $"node {node}, entry {Number}: its enclave knows another: the log was changed or has forked");
+            : new Refusal(
+                RefusalCode.AuditTampered,
+                $"node {node}, entry {Number}: its enclave knows another: the log was changed or has forked"
+            );
     }
 
     /// <summary>Reads a head that this chain's enclave signed with a nonce; <c>audit.tampered</c> where it isn't one.</summary>
     public Outcome<AuditHead> Says(ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature, ReadOnlySpan<byte> nonce)
     {
-        if (!AuditHead.Parse(statement).Is(out var head, out var refusal)) return refusal;
-        if (!key.VerifiesStatement(statement, signature)) return new Refusal(RefusalCode.AuditTampered, $"node {node}: the signature is not over its head");
+        if (!AuditHead.Parse(statement).Is(out var head, out var refusal))
+            return refusal;
+        if (!key.VerifiesStatement(statement, signature))
+            return new Refusal(RefusalCode.AuditTampered, $"node {node}: the signature is not over its head");
         return head.Node == node && CryptographicOperations.FixedTimeEquals(head.Nonce.Span, nonce)
             ? head
             : new Refusal(RefusalCode.AuditTampered, $"node {node}: the head was signed for another question");

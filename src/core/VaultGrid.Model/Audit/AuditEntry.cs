@@ -4,10 +4,13 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Model;
 
-/// <summary>One entry of an enclave's audit log. It names the hash of the entry before it, so the last one's hash covers all (protocols §9).</summary>
+/// <summary>
+/// One entry of an enclave's audit log. It names the hash of the entry before it, so the last one's hash covers all (protocols §9).
+/// </summary>
 /// <remarks>
-/// <c>"VaultGrid/v1/audit-entry" ‖ 0 ‖ cluster (4) ‖ node (4) ‖ number (8) ‖ previous (32) ‖ time (8) ‖ step (8) ‖ action ‖ outcome ‖ key (32) ‖ request (32) ‖
-/// approvals (count (4), 32 each) ‖ subject</c>; texts in UTF-8 behind their length (4), integers big-endian, a hash that isn't there is zero. The entry's hash is SHA-256 of these bytes.
+/// <c>"VaultGrid/v1/audit-entry" ‖ 0 ‖ cluster (4) ‖ node (4) ‖ number (8) ‖ previous (32) ‖ time (8) ‖ step (8) ‖ action ‖ outcome ‖ key
+/// (32) ‖ request (32) ‖ approvals (count (4), 32 each) ‖ subject</c>; texts in UTF-8 behind their length (4), integers big-endian, a hash
+/// that isn't there is zero. The entry's hash is SHA-256 of these bytes.
 /// </remarks>
 public sealed record AuditEntry
 {
@@ -56,9 +59,22 @@ public sealed record AuditEntry
     public string Subject { get; init; } = "";
 
     /// <summary>Its canonical bytes.</summary>
-    public byte[] ToBytes() => new WireWriter().Fixed(Tag)
-        .U32(Node.Cluster.Number).U32(Node.Index).U64(Number).Hash(Previous).Time(Time).U64(Step).Text(Action).Text(Outcome)
-        .Hash(Key).Hash(Request).List(Approvals, (to, approval) => to.Hash(approval)).Text(Subject).ToArray();
+    public byte[] ToBytes() =>
+        new WireWriter()
+            .Fixed(Tag)
+            .U32(Node.Cluster.Number)
+            .U32(Node.Index)
+            .U64(Number)
+            .Hash(Previous)
+            .Time(Time)
+            .U64(Step)
+            .Text(Action)
+            .Text(Outcome)
+            .Hash(Key)
+            .Hash(Request)
+            .List(Approvals, (to, approval) => to.Hash(approval))
+            .Text(Subject)
+            .ToArray();
 
     /// <summary>The hash of its bytes.</summary>
     public static Hash256 HashOf(ReadOnlySpan<byte> bytes) => Hash256.Sha256(bytes);
@@ -67,9 +83,11 @@ public sealed record AuditEntry
     public static Outcome<AuditEntry> Parse(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag)) reader.Fail("it does not start with its tag");
+        if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag))
+            reader.Fail("it does not start with its tag");
         var (cluster, node) = (reader.U32(), reader.U32());
-        if (cluster == 0 || node == 0) reader.Fail("a node's number is 0");
+        if (cluster == 0 || node == 0)
+            reader.Fail("a node's number is 0");
         var entry = new AuditEntry
         {
             Node = reader.Failed ? default : new NodeId(new ClusterId(cluster), node),
@@ -84,7 +102,8 @@ public sealed record AuditEntry
             Approvals = [.. reader.List(Approval.Limit, (ref WireReader from) => from.Hash())],
             Subject = reader.Text(SubjectLimit),
         };
-        if (entry.Fault() is { } fault) reader.Fail(fault);
+        if (entry.Fault() is { } fault)
+            reader.Fail(fault);
         return reader.End("an audit entry", out var refusal, RefusalCode.AuditTampered) ? entry : refusal;
     }
 
@@ -93,7 +112,8 @@ public sealed record AuditEntry
         Number is 0 or > long.MaxValue ? "its number is out of range"
         : !AuditActions.IsName(Action) ? "its action is no name"
         : !AuditActions.IsName(Outcome) ? "its outcome is no code"
-        : !PlainText.IsPlain(Subject) || System.Text.Encoding.UTF8.GetByteCount(Subject) > SubjectLimit ? "its subject is too long or can't be shown plainly"
+        : !PlainText.IsPlain(Subject) || System.Text.Encoding.UTF8.GetByteCount(Subject) > SubjectLimit
+            ? "its subject is too long or can't be shown plainly"
         : null;
 
     /// <summary>Equal where the bytes are.</summary>

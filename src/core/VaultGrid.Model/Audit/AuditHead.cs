@@ -3,8 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// The end of an enclave's chain at some moment. Its D key signs it: without a nonce for every batch of entries, which covers them all, and with a verifier's
-/// nonce on demand, so that an older end can't be shown for the present one.
+/// The end of an enclave's chain at some moment. Its D key signs it: without a nonce for every batch of entries, which covers them all, and
+/// with a verifier's nonce on demand, so that an older end can't be shown for the present one.
 /// </summary>
 /// <param name="Node">The enclave's node.</param>
 /// <param name="Number">The last entry's number; 0 where there is none.</param>
@@ -29,11 +29,18 @@ public sealed record AuditHead(NodeId Node, ulong Number, Hash256 Hash, DateTime
     public static Outcome<AuditHead> Parse(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag)) reader.Fail("it does not start with its tag");
+        if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag))
+            reader.Fail("it does not start with its tag");
         var (cluster, node) = (reader.U32(), reader.U32());
-        if (cluster == 0 || node == 0) reader.Fail("a node's number is 0");
+        if (cluster == 0 || node == 0)
+            reader.Fail("a node's number is 0");
         var head = new AuditHead(
-            reader.Failed ? default : new NodeId(new ClusterId(cluster), node), reader.U64(), reader.Hash(), reader.Time(), reader.Bytes(LongestNonce).ToArray());
+            reader.Failed ? default : new NodeId(new ClusterId(cluster), node),
+            reader.U64(),
+            reader.Hash(),
+            reader.Time(),
+            reader.Bytes(LongestNonce).ToArray()
+        );
         return reader.End("the head of an audit log", out var refusal, RefusalCode.AuditTampered) ? head : refusal;
     }
 

@@ -66,17 +66,21 @@ public sealed record CallBody
     {
         var reader = new WireReader(bytes);
         var version = reader.U8();
-        if (version is not (Version or VersionOfSeveral)) reader.Fail($"it is not of version {Version} or {VersionOfSeveral}");
+        if (version is not (Version or VersionOfSeveral))
+            reader.Fail($"it is not of version {Version} or {VersionOfSeveral}");
         var action = reader.Text(ActionLimit);
-        if (!IsAction(action)) reader.Fail("its action is not made of a-z, 0-9 and -");
+        if (!IsAction(action))
+            reader.Fail("its action is not made of a-z, 0-9 and -");
         var target = CallTarget.Read(ref reader);
         var clusters = version == VersionOfSeveral ? Several(ref reader) : null;
         var cluster = clusters is null ? reader.U32() : clusters.All[0].Number;
-        if (cluster == 0) reader.Fail("cluster 0 is none");
+        if (cluster == 0)
+            reader.Fail("cluster 0 is none");
         var (parameters, expires) = (reader.Hash(), reader.Time());
         var nonce = reader.Fixed(NonceLength).ToArray();
         var answerKey = reader.Fixed(P256PublicKey.Length).ToArray();
-        if (!reader.End("the call", out var refusal, RefusalCode.CallMalformed)) return refusal;
+        if (!reader.End("the call", out var refusal, RefusalCode.CallMalformed))
+            return refusal;
 
         return new CallBody
         {
@@ -94,10 +98,12 @@ public sealed record CallBody
     private static ClusterSet? Several(ref WireReader reader)
     {
         var numbers = reader.List(ClusterSet.Limit, (ref WireReader from) => from.U32());
-        if (!numbers.Contains(0u) && ClusterSet.TryCreate(numbers.Select(number => new ClusterId(number)), out var set)) return set;
+        if (!numbers.Contains(0u) && ClusterSet.TryCreate(numbers.Select(number => new ClusterId(number)), out var set))
+            return set;
         reader.Fail("it lists two or more clusters, ascending, each once");
         return null;
     }
 
-    private static bool IsAction(string text) => text.Length > 0 && text.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
+    private static bool IsAction(string text) =>
+        text.Length > 0 && text.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
 }

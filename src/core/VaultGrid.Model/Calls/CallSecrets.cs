@@ -4,14 +4,14 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// What secrets in calls and answers are bound to: a <see cref="SealedBox"/> with one of these contexts as its transcript, and no other associated data,
-/// opens in this call alone. Silos and relays see boxes only.
+/// What secrets in calls and answers are bound to: a <see cref="SealedBox"/> with one of these contexts as its transcript, and no other
+/// associated data, opens in this call alone. Silos and relays see boxes only.
 /// </summary>
 public static class CallSecrets
 {
     /// <summary>
-    /// A secret in a call, sealed to the session key of the enclave that is asked: <c>S("call-secret", text action ‖ target ‖ SHA-256(caller's
-    /// SubjectPublicKeyInfo) ‖ nonce)</c>. So nobody else can use the box in a call of their own.
+    /// A secret in a call, sealed to the session key of the enclave that is asked: <c>S("call-secret", text action ‖ target ‖
+    /// SHA-256(caller's SubjectPublicKeyInfo) ‖ nonce)</c>. So nobody else can use the box in a call of their own.
     /// </summary>
     /// <param name="action">The call's action.</param>
     /// <param name="target">Its target.</param>
@@ -22,7 +22,8 @@ public static class CallSecrets
         ArgumentNullException.ThrowIfNull(action);
         ArgumentNullException.ThrowIfNull(target);
         ArgumentNullException.ThrowIfNull(caller);
-        if (nonce.Length != CallBody.NonceLength) throw new ArgumentException($"A nonce has {CallBody.NonceLength} bytes.", nameof(nonce));
+        if (nonce.Length != CallBody.NonceLength)
+            throw new ArgumentException($"A nonce has {CallBody.NonceLength} bytes.", nameof(nonce));
         var writer = new WireWriter().Text(action);
         CallTarget.Write(writer, target);
         return Tagged.Statement("call-secret", writer.Fixed(caller.SpkiHash.Span).Fixed(nonce).Written);

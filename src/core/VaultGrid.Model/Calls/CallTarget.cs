@@ -5,7 +5,8 @@ namespace VaultGrid.Model;
 /// <summary>What a call uses: a key of the grid, or a Domain.</summary>
 public abstract record CallTarget
 {
-    private const byte KeyNumber = 1, DomainNumber = 2;
+    private const byte KeyNumber = 1,
+        DomainNumber = 2;
 
     private CallTarget() { }
 
@@ -34,8 +35,10 @@ public abstract record CallTarget
     {
         switch (reader.U8())
         {
-            case KeyNumber: return new Key(reader.Hash());
-            case DomainNumber: return new OfDomain(new DomainId(reader.Id()));
+            case KeyNumber:
+                return new Key(reader.Hash());
+            case DomainNumber:
+                return new OfDomain(new DomainId(reader.Id()));
             default:
                 reader.Fail("it asks for neither a key nor a Domain");
                 return new Key(default);

@@ -3,8 +3,8 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Remembers calls until they expire, so that each is answered once; bounded, in memory. Calls that could have been answered before this window began
-/// (an enclave's restart) are refused, so that forgetting them does no harm. Safe for use from several threads.
+/// Remembers calls until they expire, so that each is answered once; bounded, in memory. Calls that could have been answered before this
+/// window began (an enclave's restart) are refused, so that forgetting them does no harm. Safe for use from several threads.
 /// </summary>
 public sealed class ReplayWindow
 {
@@ -29,7 +29,8 @@ public sealed class ReplayWindow
     {
         get
         {
-            lock (_gate) return _seen.Count;
+            lock (_gate)
+                return _seen.Count;
         }
     }
 
@@ -44,14 +45,19 @@ public sealed class ReplayWindow
     /// <param name="name">Its name.</param>
     /// <param name="expires">When it expires; it was checked against the longest life.</param>
     /// <param name="now">The enclave's time when the call was looked at.</param>
-    /// <returns>Done, or <c>call.replayed</c>, <c>call.expired</c> while it was looked at, or <c>enclave.busy</c>: full of calls that haven't expired, or begun too late to know this one.</returns>
+    /// <returns>
+    /// Done, or <c>call.replayed</c>, <c>call.expired</c> while it was looked at, or <c>enclave.busy</c>: full of calls that haven't
+    /// expired, or begun too late to know this one.
+    /// </returns>
     public Outcome<Done> Take(Hash256 name, DateTimeOffset expires, DateTimeOffset now)
     {
         lock (_gate)
         {
             // Others who looked at the clock later may have been faster, and what had expired for them is forgotten.
-            if (now > _latest) _latest = now;
-            if (expires < _latest) return new Refusal(RefusalCode.CallExpired, "the call has expired: sign a new one");
+            if (now > _latest)
+                _latest = now;
+            if (expires < _latest)
+                return new Refusal(RefusalCode.CallExpired, "the call has expired: sign a new one");
 
             // What expires now may still come again in this very second.
             while (_byExpiry.TryPeek(out var oldest, out var end) && end < _latest)
@@ -60,10 +66,15 @@ public sealed class ReplayWindow
                 _seen.Remove(oldest);
             }
 
-            if (_seen.Contains(name)) return new Refusal(RefusalCode.CallReplayed, "this call was answered before: sign a new one");
+            if (_seen.Contains(name))
+                return new Refusal(RefusalCode.CallReplayed, "this call was answered before: sign a new one");
             if (expires < _certain)
-                return new Refusal(RefusalCode.EnclaveBusy, $"this enclave has just started and can't know whether it answered the call: ask another, or sign a new one that expires in {CallBody.LongestLife.TotalMinutes:0} minutes");
-            if (_seen.Count >= _capacity) return new Refusal(RefusalCode.EnclaveBusy, "too many calls at a time; try again");
+                return new Refusal(
+                    RefusalCode.EnclaveBusy,
+                    $"this enclave has just started and can't know whether it answered the call: ask another, or sign a new one that expires in {CallBody.LongestLife.TotalMinutes:0} minutes"
+                );
+            if (_seen.Count >= _capacity)
+                return new Refusal(RefusalCode.EnclaveBusy, "too many calls at a time; try again");
 
             _seen.Add(name);
             _byExpiry.Enqueue(name, expires);

@@ -3,7 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// What stands beside a call that has a document signed which rules can judge (action <see cref="SignParameters.Action"/>): version 2 of <see cref="SignParameters"/>, whose messages nobody can read.
+/// What stands beside a call that has a document signed which rules can judge (action <see cref="SignParameters.Action"/>): version 2 of
+/// <see cref="SignParameters"/>, whose messages nobody can read.
 /// The document itself travels beside them.
 /// </summary>
 /// <param name="Subject">The document, by its hash.</param>
@@ -11,26 +12,45 @@ namespace VaultGrid.Model;
 public sealed record SubjectParameters(SigningSubject.Document Subject, DerivationPath Path)
 {
     private const byte Version = 2;
-    private const int NameLimit = 32, PathLimit = 256, AccountLength = 78;
+    private const int NameLimit = 32,
+        PathLimit = 256,
+        AccountLength = 78;
 
     /// <summary>True for parameters that say they are of this form.</summary>
     public static bool Is(ReadOnlySpan<byte> bytes) => bytes is [Version, ..];
 
     /// <summary>The exact bytes that travel beside the call.</summary>
-    public byte[] ToBytes() => new WireWriter().U8(Version).Text(Subject.Algorithm.Name()).Text(Path.ToString()).Hash(Subject.Hash).Bytes(Subject.Account?.ToBytes()).ToArray();
+    public byte[] ToBytes() =>
+        new WireWriter()
+            .U8(Version)
+            .Text(Subject.Algorithm.Name())
+            .Text(Path.ToString())
+            .Hash(Subject.Hash)
+            .Bytes(Subject.Account?.ToBytes())
+            .ToArray();
 
-    /// <summary>Reads them; <c>call.malformed</c> for anything but their one encoding. An account stands there for Bitcoin, and only then.</summary>
+    /// <summary>
+    /// Reads them; <c>call.malformed</c> for anything but their one encoding. An account stands there for Bitcoin, and only then.
+    /// </summary>
     public static Outcome<SubjectParameters> Parse(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        if (reader.U8() != Version) reader.Fail($"they are not of version {Version}");
+        if (reader.U8() != Version)
+            reader.Fail($"they are not of version {Version}");
         var (name, path, hash) = (reader.Text(NameLimit), reader.Text(PathLimit), reader.Hash());
         var account = reader.Bytes(AccountLength);
-        if (!SigningAlgorithms.TryParse(name, out var algorithm) || !(algorithm == SigningAlgorithm.EthereumTransaction || SigningSubject.Document.IsFor(algorithm)))
+        if (
+            !SigningAlgorithms.TryParse(name, out var algorithm)
+            || !(algorithm == SigningAlgorithm.EthereumTransaction || SigningSubject.Document.IsFor(algorithm))
+        )
             reader.Fail("their algorithm signs no documents");
-        if (!DerivationPath.Parse(path).Is(out var signer, out _)) reader.Fail("their path is none");
+        if (!DerivationPath.Parse(path).Is(out var signer, out _))
+            reader.Fail("their path is none");
         ExtendedPublicKey? named = null;
-        if (SigningSubject.Document.HasAccount(algorithm) ? !ExtendedPublicKey.FromBytes(account).Is(out named, out _) : account.Length > 0) reader.Fail("their account does not fit the algorithm");
-        return reader.End("the call's parameters", out var refusal, RefusalCode.CallMalformed) ? new SubjectParameters(new SigningSubject.Document(algorithm, hash, named), signer!) : refusal;
+        if (SigningSubject.Document.HasAccount(algorithm) ? !ExtendedPublicKey.FromBytes(account).Is(out named, out _) : account.Length > 0)
+            reader.Fail("their account does not fit the algorithm");
+        return reader.End("the call's parameters", out var refusal, RefusalCode.CallMalformed)
+            ? new SubjectParameters(new SigningSubject.Document(algorithm, hash, named), signer!)
+            : refusal;
     }
 }

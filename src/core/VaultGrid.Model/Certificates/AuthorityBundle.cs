@@ -20,22 +20,32 @@ public sealed record AuthorityBundle(ImmutableArray<ReadOnlyMemory<byte>> Certif
     private const string CertificateLabel = "CERTIFICATE";
     private const string ListLabel = "X509 CRL";
 
-    /// <summary>Reads a PEM file; text between the blocks is skipped, another kind of block is refused (a private key has no place here).</summary>
+    /// <summary>
+    /// Reads a PEM file; text between the blocks is skipped, another kind of block is refused (a private key has no place here).
+    /// </summary>
     public static Outcome<AuthorityBundle> ParsePem(string pem)
     {
         ArgumentNullException.ThrowIfNull(pem);
-        if (!CredentialFile.OfPem(pem, "the bundle").Is(out var file, out var refusal)) return refusal;
-        using (file) return Of(file);
+        if (!CredentialFile.OfPem(pem, "the bundle").Is(out var file, out var refusal))
+            return refusal;
+        using (file)
+            return Of(file);
     }
 
     /// <summary>The same of a file in PEM or DER.</summary>
     public static Outcome<AuthorityBundle> Of(CredentialFile file)
     {
         ArgumentNullException.ThrowIfNull(file);
-        if (!file.Kinds.Any()) return file.Named(new Refusal(RefusalCode.InputMalformed, "it holds no certificate or revocation list in PEM or DER"));
+        if (!file.Kinds.Any())
+            return file.Named(new Refusal(RefusalCode.InputMalformed, "it holds no certificate or revocation list in PEM or DER"));
         return file.Kinds.All(kind => kind is CredentialKind.Certificate or CredentialKind.RevocationList)
             ? new AuthorityBundle([.. file.All(CredentialKind.Certificate)], [.. file.All(CredentialKind.RevocationList)])
-            : file.Named(new Refusal(RefusalCode.InputMalformed, "a bundle holds CERTIFICATE and X509 CRL blocks and nothing else ('openssl pkcs12 -nokeys' and 'openssl pkcs7 -print_certs' convert)"));
+            : file.Named(
+                new Refusal(
+                    RefusalCode.InputMalformed,
+                    "a bundle holds CERTIFICATE and X509 CRL blocks and nothing else ('openssl pkcs12 -nokeys' and 'openssl pkcs7 -print_certs' convert)"
+                )
+            );
     }
 
     /// <summary>Reads the DER form.</summary>
@@ -50,7 +60,8 @@ public sealed record AuthorityBundle(ImmutableArray<ReadOnlyMemory<byte>> Certif
             var outer = Der.Read(der.ToArray());
             var bundle = outer.ReadSequence();
             outer.ThrowIfNotEmpty();
-            if (!bundle.TryReadInt32(out var version) || version != FormatVersion) throw new AsnContentException("Not version 1.");
+            if (!bundle.TryReadInt32(out var version) || version != FormatVersion)
+                throw new AsnContentException("Not version 1.");
             var (certificates, lists) = (ReadEach(bundle.ReadSequence()), ReadEach(bundle.ReadSequence()));
             bundle.ThrowIfNotEmpty();
             return new AuthorityBundle(certificates, lists);
@@ -65,8 +76,10 @@ public sealed record AuthorityBundle(ImmutableArray<ReadOnlyMemory<byte>> Certif
     public string ToPem()
     {
         var text = new StringBuilder();
-        foreach (var certificate in Certificates) text.Append(PemEncoding.WriteString(CertificateLabel, certificate.Span)).Append('\n');
-        foreach (var list in Lists) text.Append(PemEncoding.WriteString(ListLabel, list.Span)).Append('\n');
+        foreach (var certificate in Certificates)
+            text.Append(PemEncoding.WriteString(CertificateLabel, certificate.Span)).Append('\n');
+        foreach (var list in Lists)
+            text.Append(PemEncoding.WriteString(ListLabel, list.Span)).Append('\n');
         return text.ToString();
     }
 
@@ -79,12 +92,14 @@ public sealed record AuthorityBundle(ImmutableArray<ReadOnlyMemory<byte>> Certif
             writer.WriteInteger(FormatVersion);
             using (writer.PushSequence())
             {
-                foreach (var certificate in Certificates) writer.WriteEncodedValue(certificate.Span);
+                foreach (var certificate in Certificates)
+                    writer.WriteEncodedValue(certificate.Span);
             }
 
             using (writer.PushSequence())
             {
-                foreach (var list in Lists) writer.WriteEncodedValue(list.Span);
+                foreach (var list in Lists)
+                    writer.WriteEncodedValue(list.Span);
             }
         }
 
@@ -94,7 +109,8 @@ public sealed record AuthorityBundle(ImmutableArray<ReadOnlyMemory<byte>> Certif
     private static ImmutableArray<ReadOnlyMemory<byte>> ReadEach(AsnReader values)
     {
         var each = ImmutableArray.CreateBuilder<ReadOnlyMemory<byte>>();
-        while (values.HasData) each.Add(values.ReadEncodedValue());
+        while (values.HasData)
+            each.Add(values.ReadEncodedValue());
         return each.ToImmutable();
     }
 }

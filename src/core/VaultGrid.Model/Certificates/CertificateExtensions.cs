@@ -29,9 +29,12 @@ internal sealed class CertificateExtensions
             var value = extension.ReadOctetString();
             extension.ThrowIfNotEmpty();
 
-            if (critical && !IsUnderstood(oid)) throw new AsnContentException("An unknown extension is critical.");
-            if (!extensions._byOid.TryAdd(oid, (critical, value))) throw new AsnContentException("An extension stands twice.");
-            if (extensions._byOid.Count > Most) throw new AsnContentException("Too many extensions.");
+            if (critical && !IsUnderstood(oid))
+                throw new AsnContentException("An unknown extension is critical.");
+            if (!extensions._byOid.TryAdd(oid, (critical, value)))
+                throw new AsnContentException("An extension stands twice.");
+            if (extensions._byOid.Count > Most)
+                throw new AsnContentException("Too many extensions.");
         }
 
         return extensions;
@@ -52,6 +55,13 @@ internal sealed class CertificateExtensions
     private static bool ReadTrue(AsnReader extension) =>
         extension.ReadBoolean() ? true : throw new AsnContentException("A default is written out.");
 
-    private static bool IsUnderstood(string oid) => oid is
-        SubjectKeyIdentifier or KeyUsage or SubjectAltName or BasicConstraints or Policies or AuthorityKeyIdentifier or ExtendedKeyUsage;
+    private static bool IsUnderstood(string oid) =>
+        oid
+            is SubjectKeyIdentifier
+                or KeyUsage
+                or SubjectAltName
+                or BasicConstraints
+                or Policies
+                or AuthorityKeyIdentifier
+                or ExtendedKeyUsage;
 }

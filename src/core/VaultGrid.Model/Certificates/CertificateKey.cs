@@ -46,7 +46,9 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
     /// <summary><see cref="SpkiHash"/> as 64 lower-case hex digits.</summary>
     public string Fingerprint { get; }
 
-    /// <summary>Reads a DER SubjectPublicKeyInfo (RFC 5480, RFC 3279 §2.3.1); <c>certificate.weak</c> for another algorithm, curve or size.</summary>
+    /// <summary>
+    /// Reads a DER SubjectPublicKeyInfo (RFC 5480, RFC 3279 §2.3.1); <c>certificate.weak</c> for another algorithm, curve or size.
+    /// </summary>
     public static Outcome<CertificateKey> Parse(ReadOnlySpan<byte> spki)
     {
         var bytes = spki.ToArray();
@@ -55,9 +57,13 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
             return SubjectPublicKeyInfo.Read(bytes) switch
             {
                 SubjectPublicKeyInfo.P256 => OfP256(bytes),
-                SubjectPublicKeyInfo.Rsa { ExponentIsF4: true, ModulusBits: >= SmallestModulusBits and <= LargestModulusBits } => OfRsa(bytes),
-                SubjectPublicKeyInfo.Rsa rsa => new Refusal(RefusalCode.CertificateWeak,
-                    $"an RSA key of {rsa.ModulusBits} bits: it must have {SmallestModulusBits} to {LargestModulusBits} and the exponent 65537"),
+                SubjectPublicKeyInfo.Rsa { ExponentIsF4: true, ModulusBits: >= SmallestModulusBits and <= LargestModulusBits } => OfRsa(
+                    bytes
+                ),
+                SubjectPublicKeyInfo.Rsa rsa => new Refusal(
+                    RefusalCode.CertificateWeak,
+                    $"an RSA key of {rsa.ModulusBits} bits: it must have {SmallestModulusBits} to {LargestModulusBits} and the exponent 65537"
+                ),
                 _ => new Refusal(RefusalCode.CertificateWeak, "the public key is neither P-256 nor RSA"),
             };
         }
@@ -68,18 +74,23 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
     }
 
     /// <summary>
-    /// Verifies a signature over a tagged statement, the way everything but certificates is signed: ECDSA with SHA-256 as DER, or RSA-PSS with
-    /// SHA-256 and a salt of 32 bytes, for a device's key of any length.
+    /// Verifies a signature over a tagged statement, the way everything but certificates is signed: ECDSA with SHA-256 as DER, or RSA-PSS
+    /// with SHA-256 and a salt of 32 bytes, for a device's key of any length.
     /// </summary>
     public bool VerifiesStatement(ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>
         _p256?.Verify(statement, signature)
         ?? (Verifies(SignatureAlgorithm.RsaPssSha256, statement, signature) || SaltLength(statement, signature) is not null);
 
-    /// <summary>The same key as a device's, whose hardware chooses how long the salt of its RSA-PSS signatures is. Keys in devices' certificates are read so.</summary>
+    /// <summary>
+    /// The same key as a device's, whose hardware chooses how long the salt of its RSA-PSS signatures is. Keys in devices' certificates are
+    /// read so.
+    /// </summary>
     public CertificateKey OfDevice()
     {
-        if (_rsa is null || _device is not null) return this;
-        lock (_gate) return new CertificateKey(this, _rsa.ExportParameters(includePrivateParameters: false).Modulus!);
+        if (_rsa is null || _device is not null)
+            return this;
+        lock (_gate)
+            return new CertificateKey(this, _rsa.ExportParameters(includePrivateParameters: false).Modulus!);
     }
 
     /// <inheritdoc/>
@@ -91,19 +102,24 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
     /// <inheritdoc/>
     public override int GetHashCode() => Fingerprint.GetHashCode(StringComparison.Ordinal);
 
-    /// <summary>How long the salt of a device's RSA-PSS signature over a statement is; null for another key's, or where it doesn't verify.</summary>
+    /// <summary>
+    /// How long the salt of a device's RSA-PSS signature over a statement is; null for another key's, or where it doesn't verify.
+    /// </summary>
     internal int? SaltLength(ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>
         _device is null ? null : PssSignature.SaltLength(_device, SHA256.HashData(statement), signature);
 
     internal bool Verifies(SignatureAlgorithm algorithm, ReadOnlySpan<byte> data, ReadOnlySpan<byte> signature)
     {
-        if (algorithm.IsRsa != IsRsa) return false;
+        if (algorithm.IsRsa != IsRsa)
+            return false;
         if (_p256 is null)
         {
-            lock (_gate) return _rsa!.VerifyData(data, signature, algorithm.Hash, algorithm.Padding!);
+            lock (_gate)
+                return _rsa!.VerifyData(data, signature, algorithm.Hash, algorithm.Padding!);
         }
 
-        if (algorithm.Hash == HashAlgorithmName.SHA256) return _p256.Verify(data, signature);
+        if (algorithm.Hash == HashAlgorithmName.SHA256)
+            return _p256.Verify(data, signature);
 
         // Rare, and the platform takes longer to import a key than to verify with it.
         using var key = ECDsa.Create();
@@ -111,14 +127,20 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
         return key.VerifyData(data, signature, algorithm.Hash, DSASignatureFormat.Rfc3279DerSequence);
     }
 
-    private static Outcome<CertificateKey> OfP256(byte[] spki) => P256PublicKey.ParseSubjectPublicKeyInfo(spki).Is(out var key, out _)
-        ? new CertificateKey(spki, null, key)
-        : new Refusal(RefusalCode.CertificateMalformed, "a P-256 public key has one form: named curve, uncompressed point on its curve");
+    private static Outcome<CertificateKey> OfP256(byte[] spki) =>
+        P256PublicKey.ParseSubjectPublicKeyInfo(spki).Is(out var key, out _)
+            ? new CertificateKey(spki, null, key)
+            : new Refusal(
+                RefusalCode.CertificateMalformed,
+                "a P-256 public key has one form: named curve, uncompressed point on its curve"
+            );
 
     private static Outcome<CertificateKey> OfRsa(byte[] spki)
     {
         var key = RSA.Create();
         key.ImportSubjectPublicKeyInfo(spki, out var read);
-        return read == spki.Length ? new CertificateKey(spki, key, null) : new Refusal(RefusalCode.CertificateMalformed, "the public key is followed by more bytes");
+        return read == spki.Length
+            ? new CertificateKey(spki, key, null)
+            : new Refusal(RefusalCode.CertificateMalformed, "the public key is followed by more bytes");
     }
 }

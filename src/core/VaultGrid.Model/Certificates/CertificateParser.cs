@@ -32,11 +32,14 @@ internal static class CertificateParser
         var body = outer.ReadSequence();
 
         var version = body.ReadSequence(Version);
-        if (!version.TryReadInt32(out var number) || number != VersionThree) throw new AsnContentException("Not version 3.");
+        if (!version.TryReadInt32(out var number) || number != VersionThree)
+            throw new AsnContentException("Not version 3.");
         version.ThrowIfNotEmpty();
 
-        var serial = CertificateSerial.FromDer(body.ReadIntegerBytes().Span) ?? throw new AsnContentException("A serial number that isn't one.");
-        if (!body.ReadEncodedValue().Span.SequenceEqual(frame.Algorithm.Span)) throw new AsnContentException("Two signature algorithms.");
+        var serial = CertificateSerial.FromDer(body.ReadIntegerBytes().Span)
+            ?? throw new AsnContentException("A serial number that isn't one.");
+        if (!body.ReadEncodedValue().Span.SequenceEqual(frame.Algorithm.Span))
+            throw new AsnContentException("Two signature algorithms.");
         var issuer = ReadName(body);
         var (notBefore, notAfter) = ReadValidity(body);
         var subject = ReadName(body);
@@ -48,27 +51,35 @@ internal static class CertificateParser
 
         if (SignatureAlgorithm.Read(frame.Algorithm) is not { } algorithm)
             return new Refusal(RefusalCode.CertificateWeak, "the certificate is signed with an algorithm below SHA-256 with P-256 or RSA");
-        if (!CertificateKey.Parse(spki.Span).Is(out var key, out var refusal)) return refusal;
-        if (!ReadIdentity(extensions).Is(out var identity, out refusal)) return refusal;
+        if (!CertificateKey.Parse(spki.Span).Is(out var key, out var refusal))
+            return refusal;
+        if (!ReadIdentity(extensions).Is(out var identity, out refusal))
+            return refusal;
         if (notAfter <= notBefore || notAfter - notBefore > identity.Role.LongestValidity())
-            return new Refusal(RefusalCode.CertificateRole,
-                $"a {identity.Role.Name()} certificate is valid for at most {identity.Role.LongestValidity().Days} days");
+            return new Refusal(
+                RefusalCode.CertificateRole,
+                $"a {identity.Role.Name()} certificate is valid for at most {identity.Role.LongestValidity().Days} days"
+            );
 
-        return new RoleCertificate(der, new CertificateFields
-        {
-            Signed = frame.Signed,
-            Algorithm = algorithm,
-            Signature = frame.Signature,
-            Serial = serial,
-            Issuer = issuer,
-            Subject = subject,
-            NotBefore = notBefore,
-            NotAfter = notAfter,
-            Key = identity.Role == CertificateRole.Device ? key.OfDevice() : key,
-            SubjectKeyId = KeyIdentifier.ReadSubject(Required(extensions, CertificateExtensions.SubjectKeyIdentifier)),
-            AuthorityKeyId = KeyIdentifier.ReadAuthority(Required(extensions, CertificateExtensions.AuthorityKeyIdentifier)),
-            Claims = extensions.Find(VaultGridOid.ClientClaims) is { } claims ? ClientClaims.Read(claims) : ClientClaims.None,
-        }, identity);
+        return new RoleCertificate(
+            der,
+            new CertificateFields
+            {
+                Signed = frame.Signed,
+                Algorithm = algorithm,
+                Signature = frame.Signature,
+                Serial = serial,
+                Issuer = issuer,
+                Subject = subject,
+                NotBefore = notBefore,
+                NotAfter = notAfter,
+                Key = identity.Role == CertificateRole.Device ? key.OfDevice() : key,
+                SubjectKeyId = KeyIdentifier.ReadSubject(Required(extensions, CertificateExtensions.SubjectKeyIdentifier)),
+                AuthorityKeyId = KeyIdentifier.ReadAuthority(Required(extensions, CertificateExtensions.AuthorityKeyIdentifier)),
+                Claims = extensions.Find(VaultGridOid.ClientClaims) is { } claims ? ClientClaims.Read(claims) : ClientClaims.None,
+            },
+            identity
+        );
     }
 
     private static ReadOnlyMemory<byte> ReadName(AsnReader body)
@@ -85,7 +96,9 @@ internal static class CertificateParser
         return (notBefore, notAfter);
     }
 
-    /// <summary>The policy names the role, everything else must be what that role has, and the URI must name the same role and cluster.</summary>
+    /// <summary>
+    /// The policy names the role, everything else must be what that role has, and the URI must name the same role and cluster.
+    /// </summary>
     private static Outcome<CertificateIdentity> ReadIdentity(CertificateExtensions extensions)
     {
         var (role, cluster) = RolePolicy.Read(Required(extensions, CertificateExtensions.Policies));
@@ -93,11 +106,13 @@ internal static class CertificateParser
 
         var broken =
             !extensions.IsCriticalAnd(CertificateExtensions.Policies, RoleProfile.Policies(role, cluster)) ? "a critical role policy"
-            : !extensions.IsCriticalAnd(CertificateExtensions.BasicConstraints, RoleProfile.BasicConstraints(role)) ? "its basic constraints and path length"
+            : !extensions.IsCriticalAnd(CertificateExtensions.BasicConstraints, RoleProfile.BasicConstraints(role))
+                ? "its basic constraints and path length"
             : !extensions.IsCriticalAnd(CertificateExtensions.KeyUsage, RoleProfile.KeyUsage(role)) ? "its key usage, critical"
             : !extensions.Is(CertificateExtensions.ExtendedKeyUsage, RoleProfile.ExtendedKeyUsage(role)) ? "its extended key usage"
             : names.Identity.Role != role || names.Identity.Cluster != cluster ? "an identity of the same role and cluster"
-            : role != CertificateRole.Client && extensions.Find(VaultGridOid.ClientClaims) is not null ? "no claims to Domains: only a client's has them"
+            : role != CertificateRole.Client && extensions.Find(VaultGridOid.ClientClaims) is not null
+                ? "no claims to Domains: only a client's has them"
             : names.ServerNames > 0 != (role == CertificateRole.Relay) ? "server names if and only if it is a relay's"
             : null;
         return broken is null

@@ -1,6 +1,8 @@
 namespace VaultGrid.Model.Certificates;
 
-/// <summary>What a certificate may be used for; the number is the last arc but the cluster of its policy OID. Frozen: additions only.</summary>
+/// <summary>
+/// What a certificate may be used for; the number is the last arc but the cluster of its policy OID. Frozen: additions only.
+/// </summary>
 public enum CertificateRole
 {
     /// <summary>The self-signed trust anchor.</summary>

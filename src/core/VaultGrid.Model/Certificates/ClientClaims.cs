@@ -5,10 +5,13 @@ using System.Security.Cryptography.X509Certificates;
 namespace VaultGrid.Model.Certificates;
 
 /// <summary>
-/// What a client's certificate lets it do with which Domains: a non-critical extension under VaultGrid's arc, so that TLS stacks pass over it, signed by
-/// the Relay CA like the rest. Without it a client may use no Domain; revoking the certificate takes all of it back.
+/// What a client's certificate lets it do with which Domains: a non-critical extension under VaultGrid's arc, so that TLS stacks pass over
+/// it, signed by the Relay CA like the rest. Without it a client may use no Domain; revoking the certificate takes all of it back.
 /// </summary>
-/// <remarks><c>SEQUENCE OF SEQUENCE { OCTET STRING (16: Domain), BIT STRING (<see cref="DomainOperations"/>, named bits) }</c>, in order of the ids' bytes.</remarks>
+/// <remarks>
+/// <c>SEQUENCE OF SEQUENCE { OCTET STRING (16: Domain), BIT STRING (<see cref="DomainOperations"/>, named bits) }</c>, in order of the ids'
+/// bytes.
+/// </remarks>
 public sealed class ClientClaims
 {
     /// <summary>The most Domains that one certificate may name.</summary>
@@ -35,7 +38,8 @@ public sealed class ClientClaims
         {
             if (claim.Operations == DomainOperations.None || (claim.Operations & ~DomainOperations.All) != 0)
                 return new Refusal(RefusalCode.InputMalformed, $"the claim to Domain {claim.Domain} names no operation, or an unknown one");
-            if (!byId.TryAdd(claim.Domain.ToString(), claim)) return new Refusal(RefusalCode.InputMalformed, $"two claims to Domain {claim.Domain}");
+            if (!byId.TryAdd(claim.Domain.ToString(), claim))
+                return new Refusal(RefusalCode.InputMalformed, $"two claims to Domain {claim.Domain}");
         }
 
         return byId.Count <= Limit
@@ -45,7 +49,9 @@ public sealed class ClientClaims
 
     /// <summary>True where the certificate lets its holder do all of these with the Domain.</summary>
     public bool Permit(DomainId domain, DomainOperations operations) =>
-        operations != DomainOperations.None && _byId.TryGetValue(domain.ToString(), out var claim) && (claim.Operations & operations) == operations;
+        operations != DomainOperations.None
+        && _byId.TryGetValue(domain.ToString(), out var claim)
+        && (claim.Operations & operations) == operations;
 
     /// <summary>The extension, to be put into a certificate.</summary>
     public X509Extension ToExtension() => new(VaultGridOid.ClientClaims, ToDer(), critical: false);
@@ -80,7 +86,8 @@ public sealed class ClientClaims
         {
             var item = list.ReadSequence();
             var id = item.ReadOctetString();
-            if (id.Length != IdLength) throw new AsnContentException("A Domain's id has 16 bytes.");
+            if (id.Length != IdLength)
+                throw new AsnContentException("A Domain's id has 16 bytes.");
             claims.Add(new DomainClaim(new DomainId(new Guid(id, bigEndian: true)), item.ReadNamedBitListValue<DomainOperations>()));
             item.ThrowIfNotEmpty();
         }

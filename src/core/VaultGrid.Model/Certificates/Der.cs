@@ -22,7 +22,8 @@ internal static class Der
     /// <summary>UTCTime through 2049, GeneralizedTime without fractions after (RFC 5280 §4.1.2.5).</summary>
     public static DateTimeOffset ReadTime(this AsnReader reader)
     {
-        if (reader.PeekTag().HasSameClassAndValue(Asn1Tag.UtcTime)) return reader.ReadUtcTime(twoDigitYearMax: 2049);
+        if (reader.PeekTag().HasSameClassAndValue(Asn1Tag.UtcTime))
+            return reader.ReadUtcTime(twoDigitYearMax: 2049);
 
         var time = reader.ReadGeneralizedTime();
         return time.Year > 2049 && time.Ticks % TimeSpan.TicksPerSecond == 0
@@ -33,7 +34,9 @@ internal static class Der
     /// <summary>Writes what <see cref="ReadTime"/> reads; fractions of a second are cut off.</summary>
     public static void WriteTime(this AsnWriter writer, DateTimeOffset time)
     {
-        if (time.UtcDateTime.Year <= 2049) writer.WriteUtcTime(time);
-        else writer.WriteGeneralizedTime(time, omitFractionalSeconds: true);
+        if (time.UtcDateTime.Year <= 2049)
+            writer.WriteUtcTime(time);
+        else
+            writer.WriteGeneralizedTime(time, omitFractionalSeconds: true);
     }
 }

@@ -33,8 +33,8 @@ public sealed class DeviceRequest
     public CertificateKey Key { get; }
 
     /// <summary>
-    /// Reads one and verifies its signature. <c>certificate.malformed</c>: not this form; <c>certificate.weak</c>: key or algorithm below the
-    /// floor; <c>certificate.key</c>: not signed by the key in it.
+    /// Reads one and verifies its signature. <c>certificate.malformed</c>: not this form; <c>certificate.weak</c>: key or algorithm below
+    /// the floor; <c>certificate.key</c>: not signed by the key in it.
     /// </summary>
     public static Outcome<DeviceRequest> Parse(ReadOnlySpan<byte> der) => DeviceRequestParser.Parse(der);
 
@@ -57,8 +57,10 @@ public sealed class DeviceRequest
         using (writer.PushSequence())
         {
             writer.WriteEncodedValue(statement);
-            if (key.IsRsa) SignatureAlgorithm.WritePss(writer, key.SaltLength(statement, signature) ?? DefaultSaltLength);
-            else SignatureAlgorithm.WriteEcdsa(writer);
+            if (key.IsRsa)
+                SignatureAlgorithm.WritePss(writer, key.SaltLength(statement, signature) ?? DefaultSaltLength);
+            else
+                SignatureAlgorithm.WriteEcdsa(writer);
             writer.WriteBitString(signature);
         }
 

@@ -29,18 +29,28 @@ internal static class DeviceRequestParser
         attribute.ReadObjectIdentifier();
         var extensions = CertificateExtensions.Read(attribute.ReadSetOf().ReadSequence());
 
-        if (extensions.Find(CertificateExtensions.SubjectAltName) is not { } names || extensions.Find(VaultGridOid.ProvisioningPins) is not { } wrapped)
+        if (
+            extensions.Find(CertificateExtensions.SubjectAltName) is not { } names
+            || extensions.Find(VaultGridOid.ProvisioningPins) is not { } wrapped
+        )
             return Malformed("it must ask for the node's URI and state the provisioning pins' hash");
-        if (SubjectNames.Read(names).Identity.Node is not { } node) return Malformed("it must ask for the URI of one node");
+        if (SubjectNames.Read(names).Identity.Node is not { } node)
+            return Malformed("it must ask for the URI of one node");
         var pins = Der.Read(wrapped).ReadOctetString();
-        if (pins.Length != DeviceRequest.PinsHashLength) return Malformed("the provisioning pins' hash has 32 bytes");
-        if (!CertificateKey.Parse(spki.Span).Is(out var key, out var refusal)) return refusal;
+        if (pins.Length != DeviceRequest.PinsHashLength)
+            return Malformed("the provisioning pins' hash has 32 bytes");
+        if (!CertificateKey.Parse(spki.Span).Is(out var key, out var refusal))
+            return refusal;
 
         key = key.OfDevice();
         var statement = DeviceRequest.Statement(node, key, pins);
-        if (!statement.AsSpan().SequenceEqual(frame.Signed.Span)) return Malformed("it holds more than a node's request does");
+        if (!statement.AsSpan().SequenceEqual(frame.Signed.Span))
+            return Malformed("it holds more than a node's request does");
         if (!DeviceRequest.Assemble(statement, key, frame.Signature.Span).AsSpan().SequenceEqual(der.Span))
-            return new Refusal(RefusalCode.CertificateWeak, "the request must be signed with ECDSA and SHA-256, or RSA-PSS with SHA-256 and the salt that it names");
+            return new Refusal(
+                RefusalCode.CertificateWeak,
+                "the request must be signed with ECDSA and SHA-256, or RSA-PSS with SHA-256 and the salt that it names"
+            );
         if (!key.VerifiesStatement(statement, frame.Signature.Span))
             return new Refusal(RefusalCode.CertificateKey, "the request isn't signed by the key in it");
 

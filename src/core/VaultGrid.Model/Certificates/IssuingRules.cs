@@ -8,7 +8,10 @@ internal static class IssuingRules
     {
         // Each role has one issuing role and each CA role its exact path length, so no path can be longer than the table of roles allows.
         if (issuer.Role != certificate.Role.Issuer())
-            return new(RefusalCode.CertificateRole, $"{certificate} is issued by a {issuer.Role.Name()}: it must be a {certificate.Role.Issuer().Name()}");
+            return new(
+                RefusalCode.CertificateRole,
+                $"{certificate} is issued by a {issuer.Role.Name()}: it must be a {certificate.Role.Issuer().Name()}"
+            );
         if (issuer.Cluster is { } cluster && certificate.Cluster != cluster)
             return new(RefusalCode.CertificateRole, $"{certificate} is issued by the CA of cluster {cluster}");
         if (!certificate.NamesAsIssuer(issuer) || !certificate.IsSignedBy(issuer.Key))

@@ -5,7 +5,8 @@ using System.Security.Cryptography;
 namespace VaultGrid.Model.Certificates;
 
 /// <summary>
-/// RSA-PSS with SHA-256 in all places and a salt of any length (RFC 8017): many TPMs take the longest that fits, and .NET verifies the length of the hash alone.
+/// RSA-PSS with SHA-256 in all places and a salt of any length (RFC 8017): many TPMs take the longest that fits, and .NET verifies the
+/// length of the hash alone.
 /// Works on public values only.
 /// </summary>
 internal static class PssSignature
@@ -21,13 +22,15 @@ internal static class PssSignature
     public static int? SaltLength(ReadOnlySpan<byte> modulus, ReadOnlySpan<byte> digest, ReadOnlySpan<byte> signature)
     {
         var (n, s) = (Number(modulus), Number(signature));
-        if (signature.Length != modulus.Length || s >= n) return null;
+        if (signature.Length != modulus.Length || s >= n)
+            return null;
 
         // §8.1.2, step 2: emBits is one less than the modulus has.
         var bits = (int)n.GetBitLength() - 1;
         var encoded = new byte[(bits + 7) / 8];
         var opened = BigInteger.ModPow(s, Exponent, n).ToByteArray(isUnsigned: true, isBigEndian: true);
-        if (opened.Length > encoded.Length) return null;
+        if (opened.Length > encoded.Length)
+            return null;
         opened.CopyTo(encoded, encoded.Length - opened.Length);
         return SaltLength(encoded, (8 * encoded.Length) - bits, digest);
     }
@@ -37,13 +40,15 @@ internal static class PssSignature
     {
         var masked = encoded[..^(SHA256.HashSizeInBytes + 1)];
         var hash = encoded[masked.Length..^1];
-        if (encoded[^1] != Trailer || masked[0] >> (8 - unused) != 0) return null;
+        if (encoded[^1] != Trailer || masked[0] >> (8 - unused) != 0)
+            return null;
 
         // Steps 7 to 10: the mask off, then zeros, 01 and the salt.
         Unmask(masked, hash);
         masked[0] &= (byte)(0xff >> unused);
         var separator = masked.IndexOfAnyExcept((byte)0);
-        if (separator < 0 || masked[separator] != 1) return null;
+        if (separator < 0 || masked[separator] != 1)
+            return null;
         var salt = masked[(separator + 1)..];
 
         // Steps 12 to 14.

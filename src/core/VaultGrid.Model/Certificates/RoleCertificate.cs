@@ -60,20 +60,28 @@ public sealed class RoleCertificate : IEquatable<RoleCertificate>
     internal CertificateFields Fields { get; }
 
     /// <summary>
-    /// Reads one certificate. <c>certificate.malformed</c>: not strict DER, duplicate or unknown critical extensions, more than one identity;
-    /// <c>certificate.weak</c>: key or signature algorithm below the floor; <c>certificate.role</c>: extensions that its role doesn't have.
+    /// Reads one certificate. <c>certificate.malformed</c>: not strict DER, duplicate or unknown critical extensions, more than one
+    /// identity; <c>certificate.weak</c>: key or signature algorithm below the floor; <c>certificate.role</c>: extensions that its role
+    /// doesn't have.
     /// </summary>
     public static Outcome<RoleCertificate> Parse(ReadOnlySpan<byte> der) => CertificateParser.Parse(der);
 
     /// <summary>Reads the first certificate of a PEM text, such as a full chain's leaf.</summary>
-    public static Outcome<RoleCertificate> ParsePem(string pem) => AuthorityBundle.ParsePem(pem).Then(bundle => bundle.Certificates.IsEmpty
-        ? new Refusal(RefusalCode.CertificateMalformed, "the PEM text holds no certificate")
-        : Parse(bundle.Certificates[0].Span));
+    public static Outcome<RoleCertificate> ParsePem(string pem) =>
+        AuthorityBundle
+            .ParsePem(pem)
+            .Then(bundle =>
+                bundle.Certificates.IsEmpty
+                    ? new Refusal(RefusalCode.CertificateMalformed, "the PEM text holds no certificate")
+                    : Parse(bundle.Certificates[0].Span)
+            );
 
     /// <summary>True from <see cref="NotBefore"/> through <see cref="NotAfter"/>.</summary>
     public bool IsValidAt(DateTimeOffset time) => time >= NotBefore && time - NotAfter < TimeSpan.FromSeconds(1);
 
-    /// <summary>True where role, cluster, names and signature say that <paramref name="issuer"/> issued this one, at whatever time.</summary>
+    /// <summary>
+    /// True where role, cluster, names and signature say that <paramref name="issuer"/> issued this one, at whatever time.
+    /// </summary>
     public bool IsIssuedBy(RoleCertificate issuer)
     {
         ArgumentNullException.ThrowIfNull(issuer);
@@ -92,15 +100,20 @@ public sealed class RoleCertificate : IEquatable<RoleCertificate>
     /// <inheritdoc/>
     public override string ToString() => $"{Identity} (serial {Serial})";
 
-    /// <summary>True where <paramref name="issuer"/> is the one that this certificate names as its issuer (RFC 5280 §4.1.2.4, §4.2.1.1).</summary>
+    /// <summary>
+    /// True where <paramref name="issuer"/> is the one that this certificate names as its issuer (RFC 5280 §4.1.2.4, §4.2.1.1).
+    /// </summary>
     internal bool NamesAsIssuer(RoleCertificate issuer) =>
-        Fields.Issuer.Span.SequenceEqual(issuer.Fields.Subject.Span) && Fields.AuthorityKeyId.Span.SequenceEqual(issuer.Fields.SubjectKeyId.Span);
+        Fields.Issuer.Span.SequenceEqual(issuer.Fields.Subject.Span)
+        && Fields.AuthorityKeyId.Span.SequenceEqual(issuer.Fields.SubjectKeyId.Span);
 
     /// <summary>True where the key signed this certificate. Remembers success.</summary>
     internal bool IsSignedBy(CertificateKey key)
     {
-        if (key.Equals(_signedBy)) return true;
-        if (!key.Verifies(Fields.Algorithm, Fields.Signed.Span, Fields.Signature.Span)) return false;
+        if (key.Equals(_signedBy))
+            return true;
+        if (!key.Verifies(Fields.Algorithm, Fields.Signed.Span, Fields.Signature.Span))
+            return false;
 
         _signedBy = key;
         return true;

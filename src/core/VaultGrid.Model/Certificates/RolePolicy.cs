@@ -6,7 +6,9 @@ namespace VaultGrid.Model.Certificates;
 /// <summary>The role, and for roles of a cluster the cluster, that a certificatePolicies extension names.</summary>
 internal readonly record struct RolePolicy(CertificateRole Role, ClusterId? Cluster)
 {
-    /// <exception cref="AsnContentException">Not DER, or not exactly the policies that <see cref="RoleProfile.Policies"/> writes for one role.</exception>
+    /// <exception cref="AsnContentException">
+    /// Not DER, or not exactly the policies that <see cref="RoleProfile.Policies"/> writes for one role.
+    /// </exception>
     public static RolePolicy Read(ReadOnlyMemory<byte> extension)
     {
         var outer = Der.Read(extension);
@@ -24,10 +26,12 @@ internal readonly record struct RolePolicy(CertificateRole Role, ClusterId? Clus
     {
         const string Prefix = VaultGridOid.Roles + ".";
         var arcs = oid.StartsWith(Prefix, StringComparison.Ordinal) ? oid[Prefix.Length..].Split('.') : [];
-        if (arcs.Length is not (1 or 2) || Number(arcs[0]) is not { } number || !Enum.IsDefined((CertificateRole)number)) throw Unknown();
+        if (arcs.Length is not (1 or 2) || Number(arcs[0]) is not { } number || !Enum.IsDefined((CertificateRole)number))
+            throw Unknown();
 
         var role = (CertificateRole)number;
-        if (role.IsOfCluster() != (arcs.Length == 2)) throw Unknown();
+        if (role.IsOfCluster() != (arcs.Length == 2))
+            throw Unknown();
         return new(role, arcs.Length == 2 ? new ClusterId(Number(arcs[1]) ?? throw Unknown()) : null);
     }
 

@@ -3,7 +3,9 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Model.Certificates;
 
-/// <summary>The signature algorithms that certificates, lists and certificate requests may carry: SHA-256 or better, nothing else.</summary>
+/// <summary>
+/// The signature algorithms that certificates, lists and certificate requests may carry: SHA-256 or better, nothing else.
+/// </summary>
 internal sealed record SignatureAlgorithm(HashAlgorithmName Hash, RSASignaturePadding? Padding)
 {
     public static readonly SignatureAlgorithm EcdsaSha256 = new(HashAlgorithmName.SHA256, null);
@@ -18,7 +20,8 @@ internal sealed record SignatureAlgorithm(HashAlgorithmName Hash, RSASignaturePa
 
     // RSASSA-PSS with SHA-256, MGF1 with SHA-256, salt 32 (RFC 4055 §3.1): the one parameter set that is accepted, compared as bytes.
     private static readonly byte[] PssParameters = Convert.FromHexString(
-        "3034a00f300d06096086480165030402010500a11c301a06092a864886f70d010108300d06096086480165030402010500a203020120");
+        "3034a00f300d06096086480165030402010500a11c301a06092a864886f70d010108300d06096086480165030402010500a203020120"
+    );
 
     public bool IsRsa => Padding is not null;
 
@@ -31,18 +34,23 @@ internal sealed record SignatureAlgorithm(HashAlgorithmName Hash, RSASignaturePa
         outer.ThrowIfNotEmpty();
         var oid = algorithm.ReadObjectIdentifier();
         if (oid == RsaSsaPss)
-            return algorithm.HasData && algorithm.ReadEncodedValue().Span.SequenceEqual(PssParameters) && !algorithm.HasData ? RsaPssSha256 : null;
+            return algorithm.HasData && algorithm.ReadEncodedValue().Span.SequenceEqual(PssParameters) && !algorithm.HasData
+                ? RsaPssSha256
+                : null;
 
         var known = ByOid(oid);
-        if (known is { IsRsa: true }) algorithm.ReadNull();
-        if (known is not null) algorithm.ThrowIfNotEmpty();
+        if (known is { IsRsa: true })
+            algorithm.ReadNull();
+        if (known is not null)
+            algorithm.ThrowIfNotEmpty();
         return known;
     }
 
     /// <summary>The AlgorithmIdentifier of ECDSA with SHA-256.</summary>
     public static void WriteEcdsa(AsnWriter writer)
     {
-        using (writer.PushSequence()) writer.WriteObjectIdentifier("1.2.840.10045.4.3.2");
+        using (writer.PushSequence())
+            writer.WriteObjectIdentifier("1.2.840.10045.4.3.2");
     }
 
     /// <summary>The AlgorithmIdentifier of RSASSA-PSS with SHA-256 in all places (RFC 4055 §3.1).</summary>
@@ -53,7 +61,8 @@ internal sealed record SignatureAlgorithm(HashAlgorithmName Hash, RSASignaturePa
             writer.WriteObjectIdentifier(RsaSsaPss);
             using (writer.PushSequence())
             {
-                using (writer.PushSequence(HashTag)) WriteSha256(writer);
+                using (writer.PushSequence(HashTag))
+                    WriteSha256(writer);
                 using (writer.PushSequence(MaskTag))
                 using (writer.PushSequence())
                 {
@@ -62,8 +71,10 @@ internal sealed record SignatureAlgorithm(HashAlgorithmName Hash, RSASignaturePa
                 }
 
                 // DER leaves the default out.
-                if (saltLength == DefaultSaltLength) return;
-                using (writer.PushSequence(SaltTag)) writer.WriteInteger(saltLength);
+                if (saltLength == DefaultSaltLength)
+                    return;
+                using (writer.PushSequence(SaltTag))
+                    writer.WriteInteger(saltLength);
             }
         }
     }
@@ -77,14 +88,15 @@ internal sealed record SignatureAlgorithm(HashAlgorithmName Hash, RSASignaturePa
         }
     }
 
-    private static SignatureAlgorithm? ByOid(string oid) => oid switch
-    {
-        "1.2.840.10045.4.3.2" => EcdsaSha256,
-        "1.2.840.10045.4.3.3" => new(HashAlgorithmName.SHA384, null),
-        "1.2.840.10045.4.3.4" => new(HashAlgorithmName.SHA512, null),
-        "1.2.840.113549.1.1.11" => new(HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1),
-        "1.2.840.113549.1.1.12" => new(HashAlgorithmName.SHA384, RSASignaturePadding.Pkcs1),
-        "1.2.840.113549.1.1.13" => new(HashAlgorithmName.SHA512, RSASignaturePadding.Pkcs1),
-        _ => null,
-    };
+    private static SignatureAlgorithm? ByOid(string oid) =>
+        oid switch
+        {
+            "1.2.840.10045.4.3.2" => EcdsaSha256,
+            "1.2.840.10045.4.3.3" => new(HashAlgorithmName.SHA384, null),
+            "1.2.840.10045.4.3.4" => new(HashAlgorithmName.SHA512, null),
+            "1.2.840.113549.1.1.11" => new(HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1),
+            "1.2.840.113549.1.1.12" => new(HashAlgorithmName.SHA384, RSASignaturePadding.Pkcs1),
+            "1.2.840.113549.1.1.13" => new(HashAlgorithmName.SHA512, RSASignaturePadding.Pkcs1),
+            _ => null,
+        };
 }

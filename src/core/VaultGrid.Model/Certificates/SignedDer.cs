@@ -2,7 +2,9 @@ using System.Formats.Asn1;
 
 namespace VaultGrid.Model.Certificates;
 
-/// <summary>The frame that certificates, lists and certificate requests share: what is signed, the algorithm, the signature (X.509 SIGNED).</summary>
+/// <summary>
+/// The frame that certificates, lists and certificate requests share: what is signed, the algorithm, the signature (X.509 SIGNED).
+/// </summary>
 internal readonly record struct SignedDer(ReadOnlyMemory<byte> Signed, ReadOnlyMemory<byte> Algorithm, ReadOnlyMemory<byte> Signature)
 {
     /// <exception cref="AsnContentException">Not DER, or bytes after the end.</exception>

@@ -39,7 +39,8 @@ internal abstract record SubjectPublicKeyInfo
     private static SubjectPublicKeyInfo ReadCurve(AsnReader algorithm, ReadOnlySpan<byte> point)
     {
         // Explicit curve parameters are a SEQUENCE: the reader refuses them here.
-        if (algorithm.ReadObjectIdentifier() != Secp256r1) return new Other();
+        if (algorithm.ReadObjectIdentifier() != Secp256r1)
+            return new Other();
         algorithm.ThrowIfNotEmpty();
         return point.Length == UncompressedP256 && point[0] == 4
             ? new P256()

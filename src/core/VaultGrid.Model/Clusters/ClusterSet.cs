@@ -19,7 +19,8 @@ public sealed class ClusterSet : IEquatable<ClusterSet>
     {
         ImmutableArray<ClusterId> all = [.. clusters];
         var ascending = all.Length is >= 2 and <= Limit;
-        for (var i = 1; i < all.Length; i++) ascending &= all[i - 1].Number < all[i].Number;
+        for (var i = 1; i < all.Length; i++)
+            ascending &= all[i - 1].Number < all[i].Number;
         set = ascending ? new ClusterSet(all) : null;
         return ascending;
     }

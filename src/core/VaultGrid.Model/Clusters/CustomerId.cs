@@ -12,7 +12,10 @@ public readonly record struct CustomerId
     /// <summary>Reads a customer's name.</summary>
     public static bool TryParse([NotNullWhen(true)] string? text, out CustomerId id)
     {
-        var fits = text is { Length: >= 1 and <= 64 } && char.IsAsciiLetterLower(text[0]) && text.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
+        var fits =
+            text is { Length: >= 1 and <= 64 }
+            && char.IsAsciiLetterLower(text[0])
+            && text.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
         id = fits ? new CustomerId(text!) : default;
         return fits;
     }

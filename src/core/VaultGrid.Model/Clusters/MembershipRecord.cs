@@ -4,7 +4,9 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Model;
 
-/// <summary>Which nodes a cluster has, and how many of them witness a node's steps (w) and answer at its start (r); approved, numbered.</summary>
+/// <summary>
+/// Which nodes a cluster has, and how many of them witness a node's steps (w) and answer at its start (r); approved, numbered.
+/// </summary>
 /// <remarks>For n ≥ 2 nodes w + r ≥ n, so that a rolled-back node meets at least one honest witness; a single node has none.</remarks>
 public sealed record MembershipRecord
 {
@@ -57,8 +59,10 @@ public sealed record MembershipRecord
             .Add("r", (ulong)ReadWitnesses);
 
         // Members that a record without demands hasn't got, so that it is written as it always was.
-        if (Adapters.Length > 0) writer.AddAll("adapters", Adapters);
-        if (Measurements.Length > 0) writer.AddAll("measurements", Measurements);
+        if (Adapters.Length > 0)
+            writer.AddAll("adapters", Adapters);
+        if (Measurements.Length > 0)
+            writer.AddAll("measurements", Measurements);
         return writer.ToUtf8();
     }
 
@@ -71,7 +75,8 @@ public sealed record MembershipRecord
     /// <summary>Reads a record.</summary>
     public static Outcome<MembershipRecord> Parse(ReadOnlySpan<byte> utf8)
     {
-        if (!CanonicalObject.Parse(utf8, RefusalCode.InputMalformed, What).Is(out var document, out var refusal)) return refusal;
+        if (!CanonicalObject.Parse(utf8, RefusalCode.InputMalformed, What).Is(out var document, out var refusal))
+            return refusal;
 
         var reader = new DocumentReader(document, RefusalCode.InputMalformed, What, Version);
         var record = new MembershipRecord
@@ -85,8 +90,10 @@ public sealed record MembershipRecord
             Adapters = reader.Has("adapters") ? reader.All<string>("adapters", TryParseAdapter, DemandLimit) : [],
             Measurements = reader.Has("measurements") ? reader.All<Hash256>("measurements", Hash256.TryParse, DemandLimit) : [],
         };
-        if (record.Fault() is { } fault) reader.Fail(fault);
-        if ((reader.Has("adapters") && record.Adapters.IsEmpty) || (reader.Has("measurements") && record.Measurements.IsEmpty)) reader.Fail("an empty demand is left out");
+        if (record.Fault() is { } fault)
+            reader.Fail(fault);
+        if ((reader.Has("adapters") && record.Adapters.IsEmpty) || (reader.Has("measurements") && record.Measurements.IsEmpty))
+            reader.Fail("an empty demand is left out");
         return reader.End(out refusal) ? record : refusal;
     }
 
@@ -109,21 +116,28 @@ public sealed record MembershipRecord
         return adapter is not null;
     }
 
-    private static bool Ascend(IEnumerable<string> texts) => texts.Zip(texts.Skip(1)).All(pair => string.CompareOrdinal(pair.First, pair.Second) < 0);
+    private static bool Ascend(IEnumerable<string> texts) =>
+        texts.Zip(texts.Skip(1)).All(pair => string.CompareOrdinal(pair.First, pair.Second) < 0);
 
     private string? Fault()
     {
         var n = Nodes.Length;
-        if (Number == 0 || (Number == 1) != (Predecessor is null)) return "the first record is number 1 and has no predecessor; every other has one";
-        if (n == 0) return "a cluster has at least one node";
+        if (Number == 0 || (Number == 1) != (Predecessor is null))
+            return "the first record is number 1 and has no predecessor; every other has one";
+        if (n == 0)
+            return "a cluster has at least one node";
         for (var i = 1; i < n; i++)
         {
-            if (Nodes[i - 1] >= Nodes[i]) return "nodes stand in ascending order, each once";
+            if (Nodes[i - 1] >= Nodes[i])
+                return "nodes stand in ascending order, each once";
         }
 
-        if (!Ascend(Adapters) || !Ascend(Measurements.Select(hash => hash.ToString()))) return "adapters and measurements stand in ascending order, each once";
-        if (WriteWitnesses >= n || ReadWitnesses >= n) return "a node has fewer witnesses than its cluster has nodes";
-        if (n >= 2 && (WriteWitnesses < 1 || ReadWitnesses < 1 || WriteWitnesses + ReadWitnesses < n)) return "w and r are at least 1 and w + r at least the number of nodes";
+        if (!Ascend(Adapters) || !Ascend(Measurements.Select(hash => hash.ToString())))
+            return "adapters and measurements stand in ascending order, each once";
+        if (WriteWitnesses >= n || ReadWitnesses >= n)
+            return "a node has fewer witnesses than its cluster has nodes";
+        if (n >= 2 && (WriteWitnesses < 1 || ReadWitnesses < 1 || WriteWitnesses + ReadWitnesses < n))
+            return "w and r are at least 1 and w + r at least the number of nodes";
         return null;
     }
 }

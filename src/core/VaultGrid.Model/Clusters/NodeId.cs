@@ -23,8 +23,10 @@ public readonly record struct NodeId
     {
         id = default;
         var slash = text?.IndexOf('/') ?? -1;
-        if (slash < 0 || !ClusterId.TryParse(text![..slash], out var cluster)) return false;
-        if (!Decimals.TryParse(text[(slash + 1)..], out var index) || index is 0 or > uint.MaxValue) return false;
+        if (slash < 0 || !ClusterId.TryParse(text![..slash], out var cluster))
+            return false;
+        if (!Decimals.TryParse(text[(slash + 1)..], out var index) || index is 0 or > uint.MaxValue)
+            return false;
         id = new NodeId(cluster, (uint)index);
         return true;
     }

@@ -13,7 +13,9 @@ public sealed record DomainTerms(DomainId Id, Hash256 First, Hash256 Trust, ulon
 {
     private const int OwnerLimit = 128;
 
-    /// <summary>Associated data of a sealed master key: tag ‖ Domain (16) ‖ version (4) ‖ kind (1) ‖ Trust (32) ‖ public half behind its length.</summary>
+    /// <summary>
+    /// Associated data of a sealed master key: tag ‖ Domain (16) ‖ version (4) ‖ kind (1) ‖ Trust (32) ‖ public half behind its length.
+    /// </summary>
     public byte[] MasterContext(uint version, MasterKeyKind kind, ReadOnlySpan<byte> publicHalf) =>
         Tagged.Statement("domain-master", new WireWriter().Id(Id.Value).U32(version).U8((byte)kind).Hash(Trust).Bytes(publicHalf).Written);
 
@@ -27,8 +29,12 @@ public sealed record DomainTerms(DomainId Id, Hash256 First, Hash256 Trust, ulon
     internal static DomainTerms Read(ref WireReader reader)
     {
         var terms = new DomainTerms(new DomainId(reader.Id()), reader.Hash(), reader.Hash(), reader.U64(), reader.Text(OwnerLimit));
-        if (terms.Revision is 0 or > long.MaxValue) reader.Fail("the revision is out of range");
-        if (terms.Owner.Length > 0 && !(CertificateIdentity.Parse(terms.Owner).Is(out var owner, out _) && owner.Role == CertificateRole.Operator))
+        if (terms.Revision is 0 or > long.MaxValue)
+            reader.Fail("the revision is out of range");
+        if (
+            terms.Owner.Length > 0
+            && !(CertificateIdentity.Parse(terms.Owner).Is(out var owner, out _) && owner.Role == CertificateRole.Operator)
+        )
             reader.Fail("the owner is not an operator");
         return terms;
     }

@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// The secret half of Domains: draws, opens and re-wraps their keys. Pure functions over secrets in locked memory, for enclaves alone; whether they may be
-/// called is <see cref="DomainRules"/>'s to say, and the seal is put on afterwards.
+/// The secret half of Domains: draws, opens and re-wraps their keys. Pure functions over secrets in locked memory, for enclaves alone;
+/// whether they may be called is <see cref="DomainRules"/>'s to say, and the seal is put on afterwards.
 /// </summary>
 public static class DomainVault
 {
@@ -32,9 +32,12 @@ public static class DomainVault
     public static Outcome<MasterKey> Open(DomainKeys keys, uint version, WrapKey wrapKey, int index)
     {
         ArgumentNullException.ThrowIfNull(keys);
-        if (!keys.Master(version).Is(out var master, out var refusal)) return refusal;
-        if (!OpenWrappingKey(keys, wrapKey, index).Is(out var k, out refusal)) return refusal;
-        using (k) return Open(keys.Terms, master, k);
+        if (!keys.Master(version).Is(out var master, out var refusal))
+            return refusal;
+        if (!OpenWrappingKey(keys, wrapKey, index).Is(out var k, out refusal))
+            return refusal;
+        using (k)
+            return Open(keys.Terms, master, k);
     }
 
     /// <summary>The next revision: a new k, the same master keys under it, tokens for another Trust; data stay readable.</summary>
@@ -43,16 +46,24 @@ public static class DomainVault
     /// <param name="index">The place of its token.</param>
     /// <param name="next">The newest Trust.</param>
     /// <param name="newMaster">Draws a new master key for new data, the next version; old data still open with the old.</param>
-    /// <param name="oldest">Drops master keys below this version: their data were re-wrapped. 0 drops none; the newest always stays.</param>
-    /// <returns>The keys, or as <see cref="Open(DomainKeys, uint, WrapKey, int)"/>; <c>domain.use</c> where it would hold too many master keys.</returns>
+    /// <param name="oldest">
+    /// Drops master keys below this version: their data were re-wrapped. 0 drops none; the newest always stays.
+    /// </param>
+    /// <returns>
+    /// The keys, or as <see cref="Open(DomainKeys, uint, WrapKey, int)"/>; <c>domain.use</c> where it would hold too many master keys.
+    /// </returns>
     public static Outcome<DomainKeys> Rotate(DomainKeys keys, WrapKey wrapKey, int index, TrustBody next, bool newMaster, uint oldest = 0)
     {
         ArgumentNullException.ThrowIfNull(keys);
         ArgumentNullException.ThrowIfNull(next);
         var staying = keys.Masters.Where(master => master.Version >= Math.Min(oldest, keys.Current.Version)).ToImmutableArray();
         if (newMaster && staying.Length >= DomainKeys.MasterLimit)
-            return new Refusal(RefusalCode.DomainUse, $"a Domain keeps at most {DomainKeys.MasterLimit} master keys: re-wrap old files, then drop old ones");
-        if (!OpenWrappingKey(keys, wrapKey, index).Is(out var k, out var refusal)) return refusal;
+            return new Refusal(
+                RefusalCode.DomainUse,
+                $"a Domain keeps at most {DomainKeys.MasterLimit} master keys: re-wrap old files, then drop old ones"
+            );
+        if (!OpenWrappingKey(keys, wrapKey, index).Is(out var k, out var refusal))
+            return refusal;
 
         using (k)
         using (var nextK = SecretBytes.Random(Aes256Gcm.KeyLength))
@@ -61,8 +72,10 @@ public static class DomainVault
             var masters = new List<DomainMaster>();
             foreach (var sealedMaster in staying)
             {
-                if (!Open(keys.Terms, sealedMaster, k).Is(out var master, out refusal)) return refusal;
-                using (master) masters.Add(Seal(terms, sealedMaster.Version, master, nextK));
+                if (!Open(keys.Terms, sealedMaster, k).Is(out var master, out refusal))
+                    return refusal;
+                using (master)
+                    masters.Add(Seal(terms, sealedMaster.Version, master, nextK));
             }
 
             if (newMaster)
@@ -83,14 +96,24 @@ public static class DomainVault
         return wrapKey.Unwrap(keys.Tokens[index].Bytes.Span, keys.Terms.TokenContext(wrapKey.Public.Hash));
     }
 
-    private static Outcome<MasterKey> Open(DomainTerms terms, DomainMaster master, SecretBytes k) => MasterKey.Open(
-        k, master.Kind, master.Public.Span, master.Sealed.Span, terms.MasterContext(master.Version, master.Kind, master.Public.Span));
+    private static Outcome<MasterKey> Open(DomainTerms terms, DomainMaster master, SecretBytes k) =>
+        MasterKey.Open(
+            k,
+            master.Kind,
+            master.Public.Span,
+            master.Sealed.Span,
+            terms.MasterContext(master.Version, master.Kind, master.Public.Span)
+        );
 
     private static DomainMaster Seal(DomainTerms terms, uint version, MasterKey master, SecretBytes k) =>
         new(version, master.Kind, master.Public, master.Seal(k, terms.MasterContext(version, master.Kind, master.Public.Span)));
 
-    private static DomainKeys Wrap(DomainTerms terms, TrustBody trust, SecretBytes k, IReadOnlyCollection<DomainMaster> masters) => DomainKeys.Create(
-        terms,
-        masters,
-        [.. trust.Hsms.Select(hsm => new DomainToken(hsm.WrapKey.Hash, hsm.WrapKey.Wrap(k, terms.TokenContext(hsm.WrapKey.Hash))))]).Value;
+    private static DomainKeys Wrap(DomainTerms terms, TrustBody trust, SecretBytes k, IReadOnlyCollection<DomainMaster> masters) =>
+        DomainKeys
+            .Create(
+                terms,
+                masters,
+                [.. trust.Hsms.Select(hsm => new DomainToken(hsm.WrapKey.Hash, hsm.WrapKey.Wrap(k, terms.TokenContext(hsm.WrapKey.Hash))))]
+            )
+            .Value;
 }

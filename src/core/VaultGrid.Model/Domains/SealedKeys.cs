@@ -3,7 +3,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Model;
 
-/// <summary>A Domain without the Trust that it stands under, which its keys name: what is stored and sent where many Domains share one Trust.</summary>
+/// <summary>
+/// A Domain without the Trust that it stands under, which its keys name: what is stored and sent where many Domains share one Trust.
+/// </summary>
 /// <param name="Keys">Its keys.</param>
 /// <param name="Seal">The seal of an HSM of that Trust.</param>
 public sealed record SealedKeys(DomainKeys Keys, HsmSeal Seal)
@@ -36,7 +38,8 @@ public sealed record SealedKeys(DomainKeys Keys, HsmSeal Seal)
         var reader = new WireReader(bytes);
         var keys = reader.Bytes(DomainKeys.ByteLimit);
         var seal = HsmSeal.Read(ref reader, certificates);
-        if (!reader.End("the Domain's keys and seal", out var refusal, RefusalCode.DomainMalformed)) return refusal;
+        if (!reader.End("the Domain's keys and seal", out var refusal, RefusalCode.DomainMalformed))
+            return refusal;
         return DomainKeys.Parse(keys).Then<SealedKeys>(parsed => new SealedKeys(parsed, seal!));
     }
 }

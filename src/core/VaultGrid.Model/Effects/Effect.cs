@@ -12,7 +12,10 @@ public sealed record Effect
     /// <summary>What happens.</summary>
     public required EffectKind Kind { get; init; }
 
-    /// <summary>Where: <c>eip155:1</c> (CAIP-2), <c>eip155:*</c> for every chain, <c>bitcoin:mainnet</c>, <c>bitcoin:testnet</c>, <c>bitcoin:regtest</c>; empty for no chain.</summary>
+    /// <summary>
+    /// Where: <c>eip155:1</c> (CAIP-2), <c>eip155:*</c> for every chain, <c>bitcoin:mainnet</c>, <c>bitcoin:testnet</c>,
+    /// <c>bitcoin:regtest</c>; empty for no chain.
+    /// </summary>
     public required string Chain { get; init; }
 
     /// <summary>It in plain words, with whole addresses and amounts in the asset's unit.</summary>
@@ -21,7 +24,9 @@ public sealed record Effect
     /// <summary>What moves or may be taken: <see cref="Coin"/>, or a token contract's address; null where nothing does.</summary>
     public string? Asset { get; init; }
 
-    /// <summary>How much, in the asset's smallest unit; null for everything there is, now and later. Zero where no asset moves. Of an NFT one.</summary>
+    /// <summary>
+    /// How much, in the asset's smallest unit; null for everything there is, now and later. Zero where no asset moves. Of an NFT one.
+    /// </summary>
     public UInt256? Amount { get; init; } = UInt256.Zero;
 
     /// <summary>Who gains by it: the payee, the spender, the new owner, the code; null where that can't be said.</summary>
@@ -31,17 +36,22 @@ public sealed record Effect
     public string? RevokedFrom { get; init; }
 
     /// <summary>
-    /// Whose assets or contract it is, where the signed bytes name an account; null for the one that signs. They may name that one as well: <see cref="SigningReading.SeenBy"/> tells.
+    /// Whose assets or contract it is, where the signed bytes name an account; null for the one that signs. They may name that one as well:
+    /// <see cref="SigningReading.SeenBy"/> tells.
     /// </summary>
     public string? Source { get; init; }
 
     /// <summary>The contract that is called, or that the data is signed for.</summary>
     public string? Contract { get; init; }
 
-    /// <summary>What is called there: a selector (<c>0x</c> and 8 digits), or the hash of a type of EIP-712 (<c>0x</c> and 64 digits).</summary>
+    /// <summary>
+    /// What is called there: a selector (<c>0x</c> and 8 digits), or the hash of a type of EIP-712 (<c>0x</c> and 64 digits).
+    /// </summary>
     public string? Function { get; init; }
 
-    /// <summary>The call's data behind the selector, or the encoded members of the typed data: words of 32 bytes, as far as they are whole.</summary>
+    /// <summary>
+    /// The call's data behind the selector, or the encoded members of the typed data: words of 32 bytes, as far as they are whole.
+    /// </summary>
     public ReadOnlyMemory<byte> Arguments { get; init; }
 
     /// <summary>The calls and signed messages that carry this effect, outermost first. Empty where nothing carries it.</summary>

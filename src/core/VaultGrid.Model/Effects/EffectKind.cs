@@ -32,25 +32,27 @@ public enum EffectKind
 public static class EffectKinds
 {
     /// <summary>The name in rules and answers.</summary>
-    public static string Name(this EffectKind kind) => kind switch
-    {
-        EffectKind.Transfer => "transfer",
-        EffectKind.Allowance => "allowance",
-        EffectKind.Revocation => "revocation",
-        EffectKind.Delegation => "delegation",
-        EffectKind.Ownership => "ownership",
-        EffectKind.Deployment => "deployment",
-        EffectKind.Call => "call",
-        EffectKind.Message => "message",
-        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of effect."),
-    };
+    public static string Name(this EffectKind kind) =>
+        kind switch
+        {
+            EffectKind.Transfer => "transfer",
+            EffectKind.Allowance => "allowance",
+            EffectKind.Revocation => "revocation",
+            EffectKind.Delegation => "delegation",
+            EffectKind.Ownership => "ownership",
+            EffectKind.Deployment => "deployment",
+            EffectKind.Call => "call",
+            EffectKind.Message => "message",
+            _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of effect."),
+        };
 
     /// <summary>Reads a name.</summary>
     public static bool TryParse(string text, out EffectKind kind)
     {
         foreach (var candidate in Enum.GetValues<EffectKind>())
         {
-            if (candidate.Name() != text) continue;
+            if (candidate.Name() != text)
+                continue;
             kind = candidate;
             return true;
         }

@@ -20,7 +20,8 @@ internal static class MessageText
         {
             var isLayout = rune.Value is '\n' or '\r' or '\t' || Rune.GetUnicodeCategory(rune) == UnicodeCategory.SpaceSeparator;
             var joinsOrStyles = rune.Value is 0x200C or 0x200D or 0xFE0E or 0xFE0F;
-            if (!isLayout && !joinsOrStyles && !IsSeen(rune)) return false;
+            if (!isLayout && !joinsOrStyles && !IsSeen(rune))
+                return false;
         }
 
         return true;
@@ -32,10 +33,14 @@ internal static class MessageText
         var escaped = new StringBuilder(text.Length);
         foreach (var rune in text.EnumerateRunes())
         {
-            if (rune.Value == '\\') escaped.Append(@"\\");
-            else if (rune.Value == '\n') escaped.Append(@"\n");
-            else if (IsSeen(rune) && (rune.IsAscii || !asciiOnly)) escaped.Append(rune.ToString());
-            else escaped.Append(CultureInfo.InvariantCulture, $"\\u{{{rune.Value:X}}}");
+            if (rune.Value == '\\')
+                escaped.Append(@"\\");
+            else if (rune.Value == '\n')
+                escaped.Append(@"\n");
+            else if (IsSeen(rune) && (rune.IsAscii || !asciiOnly))
+                escaped.Append(rune.ToString());
+            else
+                escaped.Append(CultureInfo.InvariantCulture, $"\\u{{{rune.Value:X}}}");
         }
 
         return escaped.ToString();
@@ -56,7 +61,8 @@ internal static class MessageText
         var (isUtf8, readable) = (Utf8.IsValid(bytes), 0);
         foreach (var one in bytes)
         {
-            if (one is (>= 0x20 and < 0x7F) or 0x09 or 0x0A or 0x0D || (isUtf8 && one >= 0x80)) readable++;
+            if (one is (>= 0x20 and < 0x7F) or 0x09 or 0x0A or 0x0D || (isUtf8 && one >= 0x80))
+                readable++;
         }
 
         return !bytes.IsEmpty && readable * 4L >= bytes.Length * 3L;
@@ -72,13 +78,16 @@ internal static class MessageText
         var trimmed = text.AsSpan().Trim();
         var hasPrefix = trimmed.StartsWith("0x", StringComparison.OrdinalIgnoreCase);
         var digits = hasPrefix ? trimmed[2..] : trimmed;
-        if (digits.Length < (hasPrefix ? 2 : LeastBareHexDigits) || digits.Length % 2 != 0) return null;
+        if (digits.Length < (hasPrefix ? 2 : LeastBareHexDigits) || digits.Length % 2 != 0)
+            return null;
 
         var bytes = new byte[digits.Length / 2];
-        if (Convert.FromHexString(digits, bytes, out _, out _) != System.Buffers.OperationStatus.Done) return null;
+        if (Convert.FromHexString(digits, bytes, out _, out _) != System.Buffers.OperationStatus.Done)
+            return null;
 
         var warning = $"looks like {bytes.Length} bytes in hex, but its characters are signed and not those bytes";
-        if (IsText(bytes)) return $"the text {warning}, which read {Show(bytes)}";
+        if (IsText(bytes))
+            return $"the text {warning}, which read {Show(bytes)}";
         return bytes.Length == Hash256.Length ? $"the text is a hash: nobody sees what it stands for. It {warning}" : $"the text {warning}";
     }
 

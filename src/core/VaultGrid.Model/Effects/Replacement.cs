@@ -3,8 +3,8 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Model.Effects;
 
 /// <summary>
-/// What may take an approved transaction's place without new approvals, up to the approved fee: the same payment with another fee, so that a stuck one goes on, or a cancellation, which pays
-/// nobody and uses up what the first one would have. Only one of them can happen.
+/// What may take an approved transaction's place without new approvals, up to the approved fee: the same payment with another fee, so that
+/// a stuck one goes on, or a cancellation, which pays nobody and uses up what the first one would have. Only one of them can happen.
 /// </summary>
 public static class Replacement
 {
@@ -18,17 +18,28 @@ public static class Replacement
     /// <param name="next">What that means.</param>
     /// <param name="signer">The account that signs Ethereum transactions.</param>
     /// <returns>
-    /// The reading to judge and sign by: what was approved, with the other's signatures and fee. <see cref="RefusalCode.RequestMalformed"/> where the other does something else, or costs more.
+    /// The reading to judge and sign by: what was approved, with the other's signatures and fee. <see cref="RefusalCode.RequestMalformed"/>
+    /// where the other does something else, or costs more.
     /// </returns>
-    public static Outcome<SigningReading> Check(ApprovedTransaction approved, SigningReading first, ReadOnlySpan<byte> bytes, SigningReading next, PublicKey signer)
+    public static Outcome<SigningReading> Check(
+        ApprovedTransaction approved,
+        SigningReading first,
+        ReadOnlySpan<byte> bytes,
+        SigningReading next,
+        PublicKey signer
+    )
     {
         ArgumentNullException.ThrowIfNull(approved);
         ArgumentNullException.ThrowIfNull(first);
         ArgumentNullException.ThrowIfNull(next);
-        if (next.Fee > approved.Request.FeeCeiling) return Refused($"may cost {Amount(next.Fee, approved)}, more than the approved fee ceiling of {Amount(approved.Request.FeeCeiling!.Value, approved)}");
+        if (next.Fee > approved.Request.FeeCeiling)
+            return Refused(
+                $"may cost {Amount(next.Fee, approved)}, more than the approved fee ceiling of {Amount(approved.Request.FeeCeiling!.Value, approved)}"
+            );
 
         // One that leaves an input out could happen beside the first.
-        if (!first.Spends.ToHashSet().SetEquals(next.Spends)) return Refused("uses up something else than the approved one: both could happen");
+        if (!first.Spends.ToHashSet().SetEquals(next.Spends))
+            return Refused("uses up something else than the approved one: both could happen");
         var fault = first.Layout is { } layout
             ? PsbtReplacement.Fault(layout, next.Layout!)
             : EthereumFault(approved.Bytes.Span, bytes, signer);
@@ -38,7 +49,8 @@ public static class Replacement
     private static string? EthereumFault(ReadOnlySpan<byte> approved, ReadOnlySpan<byte> bytes, PublicKey signer)
     {
         var (first, next) = (EthereumTransaction.DecodeUnsigned(approved).Value, EthereumTransaction.DecodeUnsigned(bytes).Value);
-        if (Cancels(next, EthereumAddress.Of(signer))) return null;
+        if (Cancels(next, EthereumAddress.Of(signer)))
+            return null;
         if (!next.IsSameButForFee(first))
             return $"{Neither}: a fee bump changes only gas prices and gas limit, and a cancellation sends nothing to the account itself";
 
@@ -53,9 +65,10 @@ public static class Replacement
         && next.Value.IsZero
         && next.Data.IsEmpty;
 
-    private static string Amount(UInt256 fee, ApprovedTransaction approved) => approved.Request.Algorithm == SigningAlgorithm.EthereumTransaction
-        ? $"{EtherAmount.ToEther(fee)} {EthereumChain.CoinOf(EthereumTransaction.DecodeUnsigned(approved.Bytes.Span).Value.ChainNumber)}"
-        : $"{EtherAmount.Scale(fee, 8)} BTC";
+    private static string Amount(UInt256 fee, ApprovedTransaction approved) =>
+        approved.Request.Algorithm == SigningAlgorithm.EthereumTransaction
+            ? $"{EtherAmount.ToEther(fee)} {EthereumChain.CoinOf(EthereumTransaction.DecodeUnsigned(approved.Bytes.Span).Value.ChainNumber)}"
+            : $"{EtherAmount.Scale(fee, 8)} BTC";
 
     private static Refusal Refused(string why) => new(RefusalCode.RequestMalformed, $"what is to replace the approved transaction {why}");
 }

@@ -33,27 +33,48 @@ public static class SigningReader
         {
             SigningSubject.Digest digest => Raw("a raw digest", [new SigningPart(path, digest.Value)]),
             SigningSubject.Message message => Raw(
-                "raw bytes", message is { Tweak: { } tweak, Bytes.Length: Hash256.Length } ? [new SigningPart(path, new Hash256(message.Bytes.Span), tweak)] : []),
+                "raw bytes",
+                message is { Tweak: { } tweak, Bytes.Length: Hash256.Length }
+                    ? [new SigningPart(path, new Hash256(message.Bytes.Span), tweak)]
+                    : []
+            ),
             SigningSubject.EthereumTransaction transaction => ReadTransaction(path, transaction.Unsigned.Span, tokens),
             SigningSubject.Document subject => ReadDocument(path, subject, document, tokens),
             _ => throw new InvalidOperationException("An unlisted signing subject."),
         };
     }
 
-    private static SigningReading Raw(string what, ImmutableArray<SigningPart> parts) => new()
-    {
-        Parts = parts,
-        Effects = [new Effect { Kind = EffectKind.Call, Chain = "", Text = $"signs {what}: nobody can see what the signature does" }],
-        Warnings = ["approve it only if you know by other means what is signed"],
-    };
+    private static SigningReading Raw(string what, ImmutableArray<SigningPart> parts) =>
+        new()
+        {
+            Parts = parts,
+            Effects =
+            [
+                new Effect
+                {
+                    Kind = EffectKind.Call,
+                    Chain = "",
+                    Text = $"signs {what}: nobody can see what the signature does",
+                },
+            ],
+            Warnings = ["approve it only if you know by other means what is signed"],
+        };
 
-    private static Outcome<SigningReading> ReadDocument(DerivationPath path, SigningSubject.Document subject, ReadOnlySpan<byte> document, TokenBook tokens)
+    private static Outcome<SigningReading> ReadDocument(
+        DerivationPath path,
+        SigningSubject.Document subject,
+        ReadOnlySpan<byte> document,
+        TokenBook tokens
+    )
     {
-        if (document.Length > SigningSubject.Document.Limit) return new Refusal(RefusalCode.InputTooLarge, $"what is signed has at most {SigningSubject.Document.Limit} bytes");
+        if (document.Length > SigningSubject.Document.Limit)
+            return new Refusal(RefusalCode.InputTooLarge, $"what is signed has at most {SigningSubject.Document.Limit} bytes");
         return subject.Algorithm switch
         {
             SigningAlgorithm.EthereumTransaction => ReadTransaction(path, document, tokens),
-            SigningAlgorithm.EthereumTypedData => TypedData.Parse(document.ToArray()).Then<SigningReading>(data => TypedDataReading.Of(data, path, tokens)),
+            SigningAlgorithm.EthereumTypedData => TypedData
+                .Parse(document.ToArray())
+                .Then<SigningReading>(data => TypedDataReading.Of(data, path, tokens)),
             SigningAlgorithm.EthereumMessage => PersonalMessageReading.Of(document, path),
             SigningAlgorithm.BitcoinTransaction => ReadPsbt(path, subject.Account!, document),
             SigningAlgorithm.BitcoinMessage => ReadMessage(path, subject.Account!, document, BitcoinMessageFormat.Simple),
@@ -67,17 +88,30 @@ public static class SigningReader
 
     private static Outcome<SigningReading> ReadPsbt(DerivationPath path, ExtendedPublicKey key, ReadOnlySpan<byte> document)
     {
-        if (!BitcoinAccount.Of(path, key).Is(out var account, out var refusal) || !Psbt.Parse(document).Is(out var psbt, out refusal)) return refusal;
+        if (!BitcoinAccount.Of(path, key).Is(out var account, out var refusal) || !Psbt.Parse(document).Is(out var psbt, out refusal))
+            return refusal;
         return PsbtReading.Of(psbt, account);
     }
 
-    private static Outcome<SigningReading> ReadMessage(DerivationPath path, ExtendedPublicKey key, ReadOnlySpan<byte> document, BitcoinMessageFormat format)
+    private static Outcome<SigningReading> ReadMessage(
+        DerivationPath path,
+        ExtendedPublicKey key,
+        ReadOnlySpan<byte> document,
+        BitcoinMessageFormat format
+    )
     {
-        if (key.Depth > path.Depth) return new Refusal(RefusalCode.InputMalformed, $"{path} does not lead to an address");
-        if (!BitcoinAccount.Of(new DerivationPath(path.Steps[..key.Depth]), key).Is(out var account, out var refusal) || !Text(document).Is(out var text, out refusal)) return refusal;
+        if (key.Depth > path.Depth)
+            return new Refusal(RefusalCode.InputMalformed, $"{path} does not lead to an address");
+        if (
+            !BitcoinAccount.Of(new DerivationPath(path.Steps[..key.Depth]), key).Is(out var account, out var refusal)
+            || !Text(document).Is(out var text, out refusal)
+        )
+            return refusal;
         return BitcoinMessageReading.Of(text, account, path, format);
     }
 
     private static Outcome<string> Text(ReadOnlySpan<byte> document) =>
-        Utf8.IsValid(document) ? Encoding.UTF8.GetString(document) : new Refusal(RefusalCode.InputMalformed, "the message is no text in UTF-8");
+        Utf8.IsValid(document)
+            ? Encoding.UTF8.GetString(document)
+            : new Refusal(RefusalCode.InputMalformed, "the message is no text in UTF-8");
 }

@@ -3,7 +3,9 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Model.Effects;
 
-/// <summary>What signing a subject means. Enclave and approvers compute it from the same bytes by the same code, so that they agree.</summary>
+/// <summary>
+/// What signing a subject means. Enclave and approvers compute it from the same bytes by the same code, so that they agree.
+/// </summary>
 public sealed record SigningReading
 {
     /// <summary>The most parts: more inputs than a Bitcoin transaction has room for that nodes pass on.</summary>
@@ -25,7 +27,8 @@ public sealed record SigningReading
     public UInt256 Fee { get; init; }
 
     /// <summary>
-    /// What it uses up: a nonce (<c>eip155:1/nonce/7</c>) or outputs (<c>txid:index</c>). Of two payments one of which uses up all that the other does, only one can happen.
+    /// What it uses up: a nonce (<c>eip155:1/nonce/7</c>) or outputs (<c>txid:index</c>). Of two payments one of which uses up all that the
+    /// other does, only one can happen.
     /// Empty where nothing keeps it from happening again.
     /// </summary>
     public ImmutableArray<string> Spends { get; init; } = [];
@@ -36,7 +39,12 @@ public sealed record SigningReading
     /// <summary>The parts of a Bitcoin transaction that its replacements must keep; null for anything else.</summary>
     internal PsbtLayout? Layout { get; init; }
 
-    /// <summary>The same for an account whose address is known: effects on what the bytes say is that address's are on the signer's own.</summary>
+    /// <summary>
+    /// The same for an account whose address is known: effects on what the bytes say is that address's are on the signer's own.
+    /// </summary>
     public SigningReading SeenBy(string account) =>
-        this with { Effects = [.. Effects.Select(effect => effect.Source == account ? effect with { Source = null } : effect)] };
+        this with
+        {
+            Effects = [.. Effects.Select(effect => effect.Source == account ? effect with { Source = null } : effect)],
+        };
 }

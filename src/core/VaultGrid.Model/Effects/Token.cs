@@ -3,7 +3,9 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Model.Effects;
 
-/// <summary>What people call a token contract's units. Taken from a document that was approved, never from the contract, which could say anything.</summary>
+/// <summary>
+/// What people call a token contract's units. Taken from a document that was approved, never from the contract, which could say anything.
+/// </summary>
 public sealed record Token
 {
     /// <summary>The longest symbol, as in the schema of token lists.</summary>
@@ -16,7 +18,8 @@ public sealed record Token
     private const char Tugrik = '₮';
     private const string Namespace = "eip155:";
 
-    internal Token(ulong chain, EthereumAddress address, string symbol, int decimals) => (Chain, Address, Symbol, Decimals) = (chain, address, symbol, decimals);
+    internal Token(ulong chain, EthereumAddress address, string symbol, int decimals) =>
+        (Chain, Address, Symbol, Decimals) = (chain, address, symbol, decimals);
 
     /// <summary>The chain id (EIP-155).</summary>
     public ulong Chain { get; }
@@ -34,7 +37,8 @@ public sealed record Token
     internal bool IsWrappedCoin { get; init; }
 
     /// <summary>True for a symbol: up to 20 ASCII letters, digits and the signs <c>. - _ + $ ₮</c>.</summary>
-    public static bool IsSymbol(string text) => text is { Length: > 0 and <= MaxSymbolLength }
+    public static bool IsSymbol(string text) =>
+        text is { Length: > 0 and <= MaxSymbolLength }
         && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '_' or '+' or '$' or Tugrik);
 
     /// <summary>True where people would take two symbols for one: they differ only in case, or in <c>₮</c> for <c>T</c>.</summary>
@@ -50,14 +54,22 @@ public sealed record Token
     public static Outcome<Token> Parse(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
-        if (text.Split(' ') is [var place, var symbol, var decimals]
+        if (
+            text.Split(' ') is [var place, var symbol, var decimals]
             && place.Split('/') is [var chain, var contract]
-            && chain.StartsWith(Namespace, StringComparison.Ordinal) && Model.Decimals.TryParse(chain[Namespace.Length..], out var number)
-            && EthereumAddress.Parse(contract).Is(out var address, out _) && address.ToString() == contract
+            && chain.StartsWith(Namespace, StringComparison.Ordinal)
+            && Model.Decimals.TryParse(chain[Namespace.Length..], out var number)
+            && EthereumAddress.Parse(contract).Is(out var address, out _)
+            && address.ToString() == contract
             && IsSymbol(symbol)
-            && Model.Decimals.TryParse(decimals, out var count) && count <= MaxDecimals)
+            && Model.Decimals.TryParse(decimals, out var count)
+            && count <= MaxDecimals
+        )
             return new Token(number, address, symbol, (int)count);
-        return new Refusal(RefusalCode.InputMalformed, "a token is its chain, contract with checksum, symbol and decimals: eip155:1/0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48 USDC 6");
+        return new Refusal(
+            RefusalCode.InputMalformed,
+            "a token is its chain, contract with checksum, symbol and decimals: eip155:1/0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48 USDC 6"
+        );
     }
 
     /// <summary>Such as <c>eip155:1/0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48 USDC 6</c>.</summary>

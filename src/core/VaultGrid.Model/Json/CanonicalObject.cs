@@ -32,7 +32,8 @@ internal sealed class CanonicalObject
     {
         for (place = 0; place < _members.Count; place++)
         {
-            if (_members[place].Name != name) continue;
+            if (_members[place].Name != name)
+                continue;
             value = _members[place].Value;
             return true;
         }
@@ -66,15 +67,16 @@ internal sealed class CanonicalObject
             : new Refusal(code, $"{what} is not in canonical form (RFC 8785: sorted members, no white space, shortest escapes)");
     }
 
-    private static string Reason(ReadOnlySpan<byte> utf8, Exception fault) => fault switch
-    {
-        JsonException json => JsonFault.Describe(utf8, json),
-        FormatException => fault.Message,
-        _ => "malformed text",
-    };
+    private static string Reason(ReadOnlySpan<byte> utf8, Exception fault) =>
+        fault switch
+        {
+            JsonException json => JsonFault.Describe(utf8, json),
+            FormatException => fault.Message,
+            _ => "malformed text",
+        };
 
-    // The canonical form is the text itself where its members are sorted, each of its texts and numbers is written as RFC 8785 would, and its length is
-    // that of these with the punctuation between them: so there is no white space.
+    // The canonical form is the text itself where its members are sorted, each of its texts and numbers is written as RFC 8785 would, and
+    // its length is that of these with the punctuation between them: so there is no white space.
     private static List<Member> ReadMembers(ReadOnlySpan<byte> utf8, out bool isCanonical)
     {
         var reader = new Utf8JsonReader(utf8, new JsonReaderOptions { MaxDepth = MaxDepth });
@@ -85,20 +87,24 @@ internal sealed class CanonicalObject
         {
             var name = ReadText(ref reader, ref form);
             var order = members.Count == 0 ? -1 : string.CompareOrdinal(members[^1].Name, name);
-            if (order == 0) throw new FormatException($"member '{name}' stands twice");
+            if (order == 0)
+                throw new FormatException($"member '{name}' stands twice");
             if (order > 0)
             {
                 isCanonical = false;
                 return members;
             }
 
-            if (!reader.Read()) throw new FormatException($"member '{name}' has no value");
+            if (!reader.Read())
+                throw new FormatException($"member '{name}' has no value");
             members.Add(new Member(name, ReadValue(ref reader, ref form)));
             form.Length += ":,".Length;
         }
 
-        if (reader.TokenType != JsonTokenType.EndObject || reader.Read()) throw new FormatException("it is not one object");
-        if (members.Count > 0) form.Length -= ",".Length;
+        if (reader.TokenType != JsonTokenType.EndObject || reader.Read())
+            throw new FormatException("it is not one object");
+        if (members.Count > 0)
+            form.Length -= ",".Length;
         isCanonical = form.IsShortest && form.Length == utf8.Length;
         return members;
     }
@@ -124,7 +130,8 @@ internal sealed class CanonicalObject
     private static CanonicalValue.Texts ReadTexts(ref Utf8JsonReader reader, ref Form form)
     {
         var items = ImmutableArray.CreateBuilder<string>();
-        while (reader.Read() && reader.TokenType == JsonTokenType.String) items.Add(ReadText(ref reader, ref form));
+        while (reader.Read() && reader.TokenType == JsonTokenType.String)
+            items.Add(ReadText(ref reader, ref form));
         form.Length += "[]".Length + Math.Max(0, items.Count - 1);
         return reader.TokenType == JsonTokenType.EndArray
             ? new CanonicalValue.Texts(items.ToImmutable())
@@ -135,13 +142,15 @@ internal sealed class CanonicalObject
     {
         var text = PlainText.Check(reader.GetString()!);
         form.Length += reader.ValueSpan.Length + "\"\"".Length;
-        if (reader.ValueIsEscaped) form.IsShortest &= PublicBytes.Equal(Encoding.UTF8.GetBytes(CanonicalWriter.Escape(text)), reader.ValueSpan);
+        if (reader.ValueIsEscaped)
+            form.IsShortest &= PublicBytes.Equal(Encoding.UTF8.GetBytes(CanonicalWriter.Escape(text)), reader.ValueSpan);
         return text;
     }
 
     private static void Expect(ref Utf8JsonReader reader, JsonTokenType type)
     {
-        if (!reader.Read() || reader.TokenType != type) throw new FormatException("it is not one object");
+        if (!reader.Read() || reader.TokenType != type)
+            throw new FormatException("it is not one object");
     }
 
     private readonly record struct Member(string Name, CanonicalValue Value);

@@ -21,8 +21,7 @@ internal sealed class CanonicalWriter
     public CanonicalWriter Add(string name, DateTimeOffset time) => Add(name, (object)UtcTime.Format(time));
 
     public CanonicalWriter AddAll<T>(string name, IEnumerable<T> items)
-        where T : notnull =>
-        AddValue(name, new CanonicalValue.Texts([.. items.Select(item => PlainText.Check(item.ToString()!))]));
+        where T : notnull => AddValue(name, new CanonicalValue.Texts([.. items.Select(item => PlainText.Check(item.ToString()!))]));
 
     public byte[] ToUtf8() => Write(_members);
 
@@ -33,7 +32,8 @@ internal sealed class CanonicalWriter
         var first = true;
         foreach (var (name, value) in members)
         {
-            if (!first) Put(output, ",");
+            if (!first)
+                Put(output, ",");
             first = false;
             PutText(output, name);
             Put(output, ":");
@@ -58,7 +58,8 @@ internal sealed class CanonicalWriter
                 Put(output, "[");
                 for (var i = 0; i < texts.Values.Length; i++)
                 {
-                    if (i > 0) Put(output, ",");
+                    if (i > 0)
+                        Put(output, ",");
                     PutText(output, texts.Values[i]);
                 }
 
@@ -67,7 +68,10 @@ internal sealed class CanonicalWriter
         }
     }
 
-    /// <summary>A text as it stands between its quotes. Control characters never come here (PlainText), so the quote and the backslash are all that RFC 8785 escapes.</summary>
+    /// <summary>
+    /// A text as it stands between its quotes. Control characters never come here (PlainText), so the quote and the backslash are all that
+    /// RFC 8785 escapes.
+    /// </summary>
     public static string Escape(string text) =>
         text.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal);
 

@@ -24,8 +24,10 @@ internal sealed class DocumentReader
     public DocumentReader(CanonicalObject document, RefusalCode code, string what, uint version, uint? newest = null)
     {
         (_document, _code, _what, _known) = (document, code, what, new bool[document.Count]);
-        if (Value<CanonicalValue.Number>("v", "a whole number") is not { } number) return;
-        if (number.Value < version || number.Value > (newest ?? version)) Fail($"its version is {number.Value}; this is written for version {newest ?? version}");
+        if (Value<CanonicalValue.Number>("v", "a whole number") is not { } number)
+            return;
+        if (number.Value < version || number.Value > (newest ?? version))
+            Fail($"its version is {number.Value}; this is written for version {newest ?? version}");
         Version = number.Value;
     }
 
@@ -39,14 +41,16 @@ internal sealed class DocumentReader
     public string Text(string name, int maxLength = 256)
     {
         var text = Value<CanonicalValue.Text>(name, "a string")?.Value ?? "";
-        if (text.Length > maxLength) Fail($"member '{name}' is longer than {maxLength} characters");
+        if (text.Length > maxLength)
+            Fail($"member '{name}' is longer than {maxLength} characters");
         return text;
     }
 
     public T Parsed<T>(string name, Parser<T> parser, int maxLength = 256)
     {
         var text = Text(name, maxLength);
-        if (_fault is null && parser(text, out var value)) return value;
+        if (_fault is null && parser(text, out var value))
+            return value;
         Fail($"member '{name}' has a value that it can't have");
         return default!;
     }
@@ -57,7 +61,8 @@ internal sealed class DocumentReader
 
     public DerivationPath Path(string name)
     {
-        if (DerivationPath.Parse(Text(name)).Is(out var path, out _)) return path;
+        if (DerivationPath.Parse(Text(name)).Is(out var path, out _))
+            return path;
         Fail($"member '{name}' is not a derivation path such as m/44'/60'/0'/0/0");
         return DerivationPath.Master;
     }
@@ -78,8 +83,10 @@ internal sealed class DocumentReader
         var items = ImmutableArray.CreateBuilder<T>(texts.Length);
         foreach (var text in texts)
         {
-            if (parser(text, out var item)) items.Add(item);
-            else Fail($"member '{name}' has an item that it can't have");
+            if (parser(text, out var item))
+                items.Add(item);
+            else
+                Fail($"member '{name}' has an item that it can't have");
         }
 
         return items.ToImmutable();
@@ -95,7 +102,8 @@ internal sealed class DocumentReader
     {
         for (var place = 0; place < _known.Length; place++)
         {
-            if (!_known[place]) Fail($"member '{_document.NameAt(place)}' does not belong to it");
+            if (!_known[place])
+                Fail($"member '{_document.NameAt(place)}' does not belong to it");
         }
 
         refusal = _fault is null ? null : new Refusal(_code, $"{_what} is not valid: {_fault}");
@@ -112,7 +120,8 @@ internal sealed class DocumentReader
         }
 
         _known[place] = true;
-        if (value is T typed) return typed;
+        if (value is T typed)
+            return typed;
         Fail($"member '{name}' is not {kind}");
         return null;
     }

@@ -2,7 +2,10 @@ using VaultGrid.Crypto.Bls12381;
 
 namespace VaultGrid.Model;
 
-/// <summary>Verifies a signature that is still being made: what can be computed of that without it is computed on another thread meanwhile. Safe from any thread.</summary>
+/// <summary>
+/// Verifies a signature that is still being made: what can be computed of that without it is computed on another thread meanwhile. Safe
+/// from any thread.
+/// </summary>
 public sealed class AwaitedSignature
 {
     private readonly SigningAlgorithm _algorithm;
@@ -20,14 +23,17 @@ public sealed class AwaitedSignature
         _begun = new(() => BlsPublicKey.Parse(publicKey.Span).Is(out var key, out _) ? new BlsVerification(key, message.Span) : null);
 
         // Of the others' work nothing is worth a thread.
-        if (algorithm == SigningAlgorithm.Bls) ThreadPool.UnsafeQueueUserWorkItem(static begun => _ = begun.Value, _begun, preferLocal: false);
+        if (algorithm == SigningAlgorithm.Bls)
+            ThreadPool.UnsafeQueueUserWorkItem(static begun => _ = begun.Value, _begun, preferLocal: false);
     }
 
     /// <summary>True where this is the signature that was waited for.</summary>
-    public bool Accepts(ReadOnlySpan<byte> signature) => _algorithm == SigningAlgorithm.Bls
-        ? BlsSignature.Parse(signature).Is(out var read, out _) && Accepts(read)
-        : MessageSignatures.Verify(_algorithm, _publicKey.Span, _message.Span, signature);
+    public bool Accepts(ReadOnlySpan<byte> signature) =>
+        _algorithm == SigningAlgorithm.Bls
+            ? BlsSignature.Parse(signature).Is(out var read, out _) && Accepts(read)
+            : MessageSignatures.Verify(_algorithm, _publicKey.Span, _message.Span, signature);
 
     /// <summary>The same for one that is a point already; never true where another algorithm was to sign.</summary>
-    public bool Accepts(BlsSignature signature) => _algorithm == SigningAlgorithm.Bls && _begun.Value is { } verification && verification.Accepts(signature);
+    public bool Accepts(BlsSignature signature) =>
+        _algorithm == SigningAlgorithm.Bls && _begun.Value is { } verification && verification.Accepts(signature);
 }

@@ -16,7 +16,9 @@ public sealed record BirthRecord
     /// <summary>What kind of key it is.</summary>
     public required KeyKind Kind { get; init; }
 
-    /// <summary>The hash of its public part: for a BIP-32 root, the compressed public key (33 bytes) and the chain code (32 bytes).</summary>
+    /// <summary>
+    /// The hash of its public part: for a BIP-32 root, the compressed public key (33 bytes) and the chain code (32 bytes).
+    /// </summary>
     public required Hash256 Fingerprint { get; init; }
 
     /// <summary>The hash of its first policy.</summary>
@@ -26,13 +28,14 @@ public sealed record BirthRecord
     public required Hash256 Request { get; init; }
 
     /// <summary>Writes it down.</summary>
-    public byte[] ToUtf8() => new CanonicalWriter(Version)
-        .Add("keyId", KeyId)
-        .Add("kind", Kind.Name())
-        .Add("fingerprint", Fingerprint)
-        .Add("policy", Policy)
-        .Add("request", Request)
-        .ToUtf8();
+    public byte[] ToUtf8() =>
+        new CanonicalWriter(Version)
+            .Add("keyId", KeyId)
+            .Add("kind", Kind.Name())
+            .Add("fingerprint", Fingerprint)
+            .Add("policy", Policy)
+            .Add("request", Request)
+            .ToUtf8();
 
     /// <summary>The hash that names the key.</summary>
     public Hash256 Hash() => Hash256.Of("birth-record", ToUtf8());
@@ -42,8 +45,10 @@ public sealed record BirthRecord
     /// <param name="chainCode">The root's chain code, 32 bytes.</param>
     public static Hash256 FingerprintOf(ReadOnlySpan<byte> publicKey, ReadOnlySpan<byte> chainCode)
     {
-        if (publicKey.Length != 33) throw new ArgumentException("A compressed public key has 33 bytes.", nameof(publicKey));
-        if (chainCode.Length != 32) throw new ArgumentException("A chain code has 32 bytes.", nameof(chainCode));
+        if (publicKey.Length != 33)
+            throw new ArgumentException("A compressed public key has 33 bytes.", nameof(publicKey));
+        if (chainCode.Length != 32)
+            throw new ArgumentException("A chain code has 32 bytes.", nameof(chainCode));
         Span<byte> both = stackalloc byte[65];
         publicKey.CopyTo(both);
         chainCode.CopyTo(both[33..]);
@@ -53,7 +58,8 @@ public sealed record BirthRecord
     /// <summary>Reads a record.</summary>
     public static Outcome<BirthRecord> Parse(ReadOnlySpan<byte> utf8)
     {
-        if (!CanonicalObject.Parse(utf8, RefusalCode.InputMalformed, What).Is(out var document, out var refusal)) return refusal;
+        if (!CanonicalObject.Parse(utf8, RefusalCode.InputMalformed, What).Is(out var document, out var refusal))
+            return refusal;
 
         var reader = new DocumentReader(document, RefusalCode.InputMalformed, What, Version);
         var record = new BirthRecord

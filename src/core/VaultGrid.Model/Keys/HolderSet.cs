@@ -3,7 +3,8 @@ using System.Collections.Immutable;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Who holds the shares of a key, and how many of them may be malicious: (n, f) with n of at least 2f + 1; any f + 1 use the key (protocols.md, section 5).
+/// Who holds the shares of a key, and how many of them may be malicious: (n, f) with n of at least 2f + 1; any f + 1 use the key
+/// (protocols.md, section 5).
 /// </summary>
 public sealed class HolderSet : IEquatable<HolderSet>
 {
@@ -34,14 +35,18 @@ public sealed class HolderSet : IEquatable<HolderSet>
             ascending &= (all[i - 1].Cluster.Number, all[i - 1].Index).CompareTo((all[i].Cluster.Number, all[i].Index)) < 0;
         return ascending && faulty >= 1 && all.Length >= (2L * faulty) + 1 && all.Length <= Limit
             ? new HolderSet(all, faulty)
-            : new Refusal(RefusalCode.InputMalformed, $"holders stand in ascending order, each once; f is at least 1, and their number from 2f + 1 to {Limit}");
+            : new Refusal(
+                RefusalCode.InputMalformed,
+                $"holders stand in ascending order, each once; f is at least 1, and their number from 2f + 1 to {Limit}"
+            );
     }
 
     /// <summary>True where a node holds a share.</summary>
     public bool Contains(NodeId node) => Nodes.Contains(node);
 
     /// <inheritdoc/>
-    public bool Equals(HolderSet? other) => other is not null && Faulty == other.Faulty && Nodes.AsSpan().SequenceEqual(other.Nodes.AsSpan());
+    public bool Equals(HolderSet? other) =>
+        other is not null && Faulty == other.Faulty && Nodes.AsSpan().SequenceEqual(other.Nodes.AsSpan());
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as HolderSet);

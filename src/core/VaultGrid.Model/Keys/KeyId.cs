@@ -16,10 +16,12 @@ public readonly record struct KeyId
     public static bool TryParse([NotNullWhen(true)] string? text, out KeyId id)
     {
         id = default;
-        if (text is not { Length: >= 1 and <= 64 } || !char.IsAsciiLetterLower(text[0])) return false;
+        if (text is not { Length: >= 1 and <= 64 } || !char.IsAsciiLetterLower(text[0]))
+            return false;
         foreach (var c in text)
         {
-            if (!char.IsAsciiLetterLower(c) && !char.IsAsciiDigit(c) && c != '-') return false;
+            if (!char.IsAsciiLetterLower(c) && !char.IsAsciiDigit(c) && c != '-')
+                return false;
         }
 
         id = new KeyId(text);
@@ -27,9 +29,10 @@ public readonly record struct KeyId
     }
 
     /// <exception cref="FormatException">The text is no key id.</exception>
-    public static KeyId Parse(string text) => TryParse(text, out var id)
-        ? id
-        : throw new FormatException($"'{text}' is not a key id: 1 to 64 of a-z, 0-9 and '-', starting with a letter");
+    public static KeyId Parse(string text) =>
+        TryParse(text, out var id)
+            ? id
+            : throw new FormatException($"'{text}' is not a key id: 1 to 64 of a-z, 0-9 and '-', starting with a letter");
 
     /// <inheritdoc/>
     public override string ToString() => _name ?? throw new InvalidOperationException("This key id was never set.");

@@ -9,7 +9,9 @@ public enum KeyKind
     /// <summary>A secp256k1 key in multiplicative shares of several clusters, from a dealer (T and P): <c>threshold-ecdsa</c>.</summary>
     ThresholdEcdsa,
 
-    /// <summary>Shares of a secp256k1 key made without a dealer, for Schnorr signatures of RFC 9591 (FROST): <c>frost-secp256k1</c>.</summary>
+    /// <summary>
+    /// Shares of a secp256k1 key made without a dealer, for Schnorr signatures of RFC 9591 (FROST): <c>frost-secp256k1</c>.
+    /// </summary>
     FrostSecp256k1,
 
     /// <summary>The same for signatures of BIP-340 and BIP-341: <c>taproot</c>.</summary>
@@ -29,43 +31,50 @@ public enum KeyKind
 public static class KeyKinds
 {
     /// <summary>The name in documents.</summary>
-    public static string Name(this KeyKind kind) => kind switch
-    {
-        KeyKind.Bip32 => "bip32",
-        KeyKind.ThresholdEcdsa => "threshold-ecdsa",
-        KeyKind.FrostSecp256k1 => "frost-secp256k1",
-        KeyKind.Taproot => "taproot",
-        KeyKind.Ed25519 => "ed25519",
-        KeyKind.Bls => "bls",
-        KeyKind.Dise => "dise",
-        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of key."),
-    };
+    public static string Name(this KeyKind kind) =>
+        kind switch
+        {
+            KeyKind.Bip32 => "bip32",
+            KeyKind.ThresholdEcdsa => "threshold-ecdsa",
+            KeyKind.FrostSecp256k1 => "frost-secp256k1",
+            KeyKind.Taproot => "taproot",
+            KeyKind.Ed25519 => "ed25519",
+            KeyKind.Bls => "bls",
+            KeyKind.Dise => "dise",
+            _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of key."),
+        };
 
     /// <summary>True for kinds that nodes generate together (protocols.md, section 5): each holds a share with a version.</summary>
-    public static bool IsShared(this KeyKind kind) => kind switch
-    {
-        KeyKind.FrostSecp256k1 or KeyKind.Taproot or KeyKind.Ed25519 or KeyKind.Bls or KeyKind.Dise => true,
-        KeyKind.Bip32 or KeyKind.ThresholdEcdsa => false,
-        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of key."),
-    };
+    public static bool IsShared(this KeyKind kind) =>
+        kind switch
+        {
+            KeyKind.FrostSecp256k1 or KeyKind.Taproot or KeyKind.Ed25519 or KeyKind.Bls or KeyKind.Dise => true,
+            KeyKind.Bip32 or KeyKind.ThresholdEcdsa => false,
+            _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of key."),
+        };
 
-    /// <summary>How a kind of shared key signs; null for <see cref="KeyKind.Dise"/>, which doesn't, and for kinds that no policy narrows to one algorithm.</summary>
-    public static SigningAlgorithm? Algorithm(this KeyKind kind) => kind switch
-    {
-        KeyKind.FrostSecp256k1 => SigningAlgorithm.Schnorr,
-        KeyKind.Taproot => SigningAlgorithm.Taproot,
-        KeyKind.Ed25519 => SigningAlgorithm.Ed25519,
-        KeyKind.Bls => SigningAlgorithm.Bls,
-        KeyKind.Dise or KeyKind.Bip32 or KeyKind.ThresholdEcdsa => null,
-        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of key."),
-    };
+    /// <summary>
+    /// How a kind of shared key signs; null for <see cref="KeyKind.Dise"/>, which doesn't, and for kinds that no policy narrows to one
+    /// algorithm.
+    /// </summary>
+    public static SigningAlgorithm? Algorithm(this KeyKind kind) =>
+        kind switch
+        {
+            KeyKind.FrostSecp256k1 => SigningAlgorithm.Schnorr,
+            KeyKind.Taproot => SigningAlgorithm.Taproot,
+            KeyKind.Ed25519 => SigningAlgorithm.Ed25519,
+            KeyKind.Bls => SigningAlgorithm.Bls,
+            KeyKind.Dise or KeyKind.Bip32 or KeyKind.ThresholdEcdsa => null,
+            _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of key."),
+        };
 
     /// <summary>Reads a name.</summary>
     public static bool TryParse(string text, out KeyKind kind)
     {
         foreach (var candidate in Enum.GetValues<KeyKind>())
         {
-            if (candidate.Name() != text) continue;
+            if (candidate.Name() != text)
+                continue;
             kind = candidate;
             return true;
         }

@@ -29,20 +29,23 @@ public static class KeyOperationNames
     public static bool TryParse(string text, out KeyOperations operations)
     {
         operations = KeyOperations.None;
-        if (text is null) return false;
+        if (text is null)
+            return false;
         foreach (var one in All)
         {
-            if (text.Split(',').Contains(One(one))) operations |= one;
+            if (text.Split(',').Contains(One(one)))
+                operations |= one;
         }
 
         return operations != KeyOperations.None && operations.Name() == text;
     }
 
-    private static string One(KeyOperations operation) => operation switch
-    {
-        KeyOperations.Sign => "sign",
-        KeyOperations.Encrypt => "encrypt",
-        KeyOperations.Decrypt => "decrypt",
-        _ => throw new ArgumentOutOfRangeException(nameof(operation), operation, "Not one operation."),
-    };
+    private static string One(KeyOperations operation) =>
+        operation switch
+        {
+            KeyOperations.Sign => "sign",
+            KeyOperations.Encrypt => "encrypt",
+            KeyOperations.Decrypt => "decrypt",
+            _ => throw new ArgumentOutOfRangeException(nameof(operation), operation, "Not one operation."),
+        };
 }

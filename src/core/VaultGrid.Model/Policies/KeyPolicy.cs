@@ -6,7 +6,9 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Model;
 
-/// <summary>Who may approve the use of a key, how many of them it takes, and for what. Sealed with the key and checked in the enclave.</summary>
+/// <summary>
+/// Who may approve the use of a key, how many of them it takes, and for what. Sealed with the key and checked in the enclave.
+/// </summary>
 /// <remarks>
 /// Policies of a key form a chain: each has a number and names its predecessor by hash; only the predecessor's quorum replaces it.
 /// The administrators pinned at provisioning are such a policy too, under <see cref="KeyId.Provisioning"/>, without algorithms and paths.
@@ -19,10 +21,16 @@ public sealed record KeyPolicy
     /// <summary>The version for policies that have either: members <c>permissions</c> and <c>refresh</c>.</summary>
     public const uint VersionWithPermissions = 2;
 
-    /// <summary>The version for policies with rules: members <c>rules</c>, <c>tokens</c>, <c>addresses</c> and <c>groups</c>, and those of version 2.</summary>
+    /// <summary>
+    /// The version for policies with rules: members <c>rules</c>, <c>tokens</c>, <c>addresses</c> and <c>groups</c>, and those of version
+    /// 2.
+    /// </summary>
     public const uint VersionWithRules = 3;
 
-    /// <summary>The version for policies that take passkeys: members <c>passkeys</c>, <c>passkeysBeside</c> and <c>passkeyKind</c>, those of version 2, and those of version 3 where it has rules.</summary>
+    /// <summary>
+    /// The version for policies that take passkeys: members <c>passkeys</c>, <c>passkeysBeside</c> and <c>passkeyKind</c>, those of version
+    /// 2, and those of version 3 where it has rules.
+    /// </summary>
     public const uint VersionWithPasskeys = 4;
 
     /// <summary>The most clients that a policy may list.</summary>
@@ -63,10 +71,14 @@ public sealed record KeyPolicy
     /// <summary>Where the key may sign; deny by default.</summary>
     public required ImmutableArray<PathPattern> Paths { get; init; }
 
-    /// <summary>Which clients may use the key by a signed call of their own, without approvals, and how; deny by default. In order of identity.</summary>
+    /// <summary>
+    /// Which clients may use the key by a signed call of their own, without approvals, and how; deny by default. In order of identity.
+    /// </summary>
     public ImmutableArray<KeyGrant> Permissions { get; init; } = [];
 
-    /// <summary>How old a version of a shared key's shares may get before its holders refresh it by themselves, in whole seconds; null for never.</summary>
+    /// <summary>
+    /// How old a version of a shared key's shares may get before its holders refresh it by themselves, in whole seconds; null for never.
+    /// </summary>
     public TimeSpan? Refresh { get; init; }
 
     /// <summary>What the key may do with what it signs; null where algorithms, paths and the quorum are all that is asked.</summary>
@@ -80,7 +92,11 @@ public sealed record KeyPolicy
     /// <summary>Writes it down; the hash of these bytes names it.</summary>
     public byte[] ToUtf8()
     {
-        var version = Passkeys is not null ? VersionWithPasskeys : Rules is not null ? VersionWithRules : NeedsPermissions ? VersionWithPermissions : Version;
+        var version =
+            Passkeys is not null ? VersionWithPasskeys
+            : Rules is not null ? VersionWithRules
+            : NeedsPermissions ? VersionWithPermissions
+            : Version;
         var writer = new CanonicalWriter(version)
             .Add("keyId", KeyId)
             .Add("number", Number)
@@ -89,14 +105,22 @@ public sealed record KeyPolicy
             .AddAll("admins", Admins)
             .AddAll("algorithms", Algorithms.Select(algorithm => algorithm.Name()))
             .AddAll("paths", Paths);
-        if (version >= VersionWithPermissions) writer.AddAll("permissions", Permissions).Add("refresh", (object)RefreshText);
-        if (Rules is { } rules) writer.AddAll("rules", rules.Rules).AddAll("tokens", rules.Tokens).AddAll("addresses", rules.Addresses).AddAll("groups", rules.Groups);
-        if (Rules is { Descriptors: { IsEmpty: false } descriptors }) writer.AddAll("descriptors", descriptors);
+        if (version >= VersionWithPermissions)
+            writer.AddAll("permissions", Permissions).Add("refresh", (object)RefreshText);
+        if (Rules is { } rules)
+            writer
+                .AddAll("rules", rules.Rules)
+                .AddAll("tokens", rules.Tokens)
+                .AddAll("addresses", rules.Addresses)
+                .AddAll("groups", rules.Groups);
+        if (Rules is { Descriptors: { IsEmpty: false } descriptors })
+            writer.AddAll("descriptors", descriptors);
         Passkeys?.AddTo(writer);
         return writer.ToUtf8();
     }
 
-    private string RefreshText => Refresh is { } refresh ? ((ulong)refresh.TotalSeconds).ToString(CultureInfo.InvariantCulture) : DocumentReader.None;
+    private string RefreshText =>
+        Refresh is { } refresh ? ((ulong)refresh.TotalSeconds).ToString(CultureInfo.InvariantCulture) : DocumentReader.None;
 
     /// <summary>The hash that requests and successors name it by.</summary>
     public Hash256 Hash() => Hash256.Of("policy", ToUtf8());
@@ -104,7 +128,8 @@ public sealed record KeyPolicy
     /// <summary>Reads a policy and checks that it can be satisfied and means one thing.</summary>
     public static Outcome<KeyPolicy> Parse(ReadOnlySpan<byte> utf8)
     {
-        if (!CanonicalObject.Parse(utf8, RefusalCode.PolicyMalformed, What).Is(out var document, out var refusal)) return refusal;
+        if (!CanonicalObject.Parse(utf8, RefusalCode.PolicyMalformed, What).Is(out var document, out var refusal))
+            return refusal;
 
         var reader = new DocumentReader(document, RefusalCode.PolicyMalformed, What, Version, VersionWithPasskeys);
         var policy = new KeyPolicy
@@ -116,13 +141,22 @@ public sealed record KeyPolicy
             Admins = reader.All<PolicyAdmin>("admins", PolicyAdmin.TryParse, AdminLimit),
             Algorithms = reader.All<SigningAlgorithm>("algorithms", SigningAlgorithms.TryParse, Enum.GetValues<SigningAlgorithm>().Length),
             Paths = reader.All<PathPattern>("paths", TryParsePath, PathLimit),
-            Permissions = reader.Version >= VersionWithPermissions ? reader.All<KeyGrant>("permissions", KeyGrant.TryParse, PermissionLimit) : [],
-            Refresh = reader.Version >= VersionWithPermissions && reader.Text("refresh") != DocumentReader.None ? TimeSpan.FromSeconds(Math.Min(reader.Number("refresh"), 1UL << 40)) : null,
-            Rules = reader.Version == VersionWithRules || (reader.Version == VersionWithPasskeys && reader.Has("rules")) ? PolicyRules.Take(reader) : null,
+            Permissions =
+                reader.Version >= VersionWithPermissions ? reader.All<KeyGrant>("permissions", KeyGrant.TryParse, PermissionLimit) : [],
+            Refresh =
+                reader.Version >= VersionWithPermissions && reader.Text("refresh") != DocumentReader.None
+                    ? TimeSpan.FromSeconds(Math.Min(reader.Number("refresh"), 1UL << 40))
+                    : null,
+            Rules =
+                reader.Version == VersionWithRules || (reader.Version == VersionWithPasskeys && reader.Has("rules"))
+                    ? PolicyRules.Take(reader)
+                    : null,
             Passkeys = reader.Version == VersionWithPasskeys ? PasskeyRules.Take(reader) : null,
         };
-        if (reader.Version == VersionWithPermissions && !policy.NeedsPermissions) reader.Fail("a policy without permissions and refresh is written in version 1");
-        if (policy.Fault() is { } fault) reader.Fail(fault);
+        if (reader.Version == VersionWithPermissions && !policy.NeedsPermissions)
+            reader.Fail("a policy without permissions and refresh is written in version 1");
+        if (policy.Fault() is { } fault)
+            reader.Fail(fault);
         return reader.End(out refusal) ? policy : refusal;
     }
 
@@ -135,7 +169,8 @@ public sealed record KeyPolicy
             : new Refusal(
                 RefusalCode.InputTooLarge,
                 $"the policy has {size} bytes; at most {CanonicalObject.SizeLimit} are allowed: "
-                    + "list fewer addresses, give lists shorter names, or divide them among several keys");
+                    + "list fewer addresses, give lists shorter names, or divide them among several keys"
+            );
     }
 
     /// <summary>Checks that this policy may follow another: same key, next number, names it by hash.</summary>
@@ -143,7 +178,10 @@ public sealed record KeyPolicy
     {
         ArgumentNullException.ThrowIfNull(predecessor);
         if (KeyId != predecessor.KeyId || Number != predecessor.Number + 1 || Predecessor != predecessor.Hash())
-            return new Refusal(RefusalCode.StateConflict, $"policy {Number} of '{KeyId}' does not follow policy {predecessor.Number} of '{predecessor.KeyId}'");
+            return new Refusal(
+                RefusalCode.StateConflict,
+                $"policy {Number} of '{KeyId}' does not follow policy {predecessor.Number} of '{predecessor.KeyId}'"
+            );
         return default(Done);
     }
 
@@ -155,11 +193,15 @@ public sealed record KeyPolicy
     }
 
     /// <summary>
-    /// True where the key may sign this way. Whoever may have raw digests signed can have anything signed, so they include what enclaves read themselves, and the taproot outputs of the same
-    /// accounts.
+    /// True where the key may sign this way. Whoever may have raw digests signed can have anything signed, so they include what enclaves
+    /// read themselves, and the taproot outputs of the same accounts.
     /// </summary>
     public bool Allows(SigningAlgorithm algorithm) =>
-        Algorithms.Contains(algorithm) || (Algorithms.Contains(SigningAlgorithm.EcdsaSecp256k1) && algorithm is not (SigningAlgorithm.Schnorr or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls));
+        Algorithms.Contains(algorithm)
+        || (
+            Algorithms.Contains(SigningAlgorithm.EcdsaSecp256k1)
+            && algorithm is not (SigningAlgorithm.Schnorr or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls)
+        );
 
     /// <summary>Checks that the key may sign this way there; <c>policy.algorithm</c>, <c>policy.path</c>.</summary>
     public Outcome<Done> CheckUse(SigningAlgorithm algorithm, DerivationPath path)
@@ -178,7 +220,10 @@ public sealed record KeyPolicy
         ArgumentNullException.ThrowIfNull(caller);
         return Permissions.Any(permission => permission.Permits(caller, operation))
             ? default(Done)
-            : new Refusal(RefusalCode.CallDenied, $"the policy of '{KeyId}' does not permit {caller.Identity} to {operation.Name()} with it");
+            : new Refusal(
+                RefusalCode.CallDenied,
+                $"the policy of '{KeyId}' does not permit {caller.Identity} to {operation.Name()} with it"
+            );
     }
 
     /// <summary>Equal where the documents are.</summary>
@@ -191,25 +236,35 @@ public sealed record KeyPolicy
 
     private string? Fault()
     {
-        if (Number == 0 || (Number == 1) != (Predecessor is null)) return "the first policy is number 1 and has no predecessor; every other has one";
-        if (Quorum < 1 || Quorum > Admins.Length) return "the quorum lies between 1 and the number of administrators";
+        if (Number == 0 || (Number == 1) != (Predecessor is null))
+            return "the first policy is number 1 and has no predecessor; every other has one";
+        if (Quorum < 1 || Quorum > Admins.Length)
+            return "the quorum lies between 1 and the number of administrators";
         for (var i = 1; i < Admins.Length; i++)
         {
-            if (string.CompareOrdinal(Admins[i - 1].Identity, Admins[i].Identity) >= 0) return "administrators stand in order of identity, each once";
+            if (string.CompareOrdinal(Admins[i - 1].Identity, Admins[i].Identity) >= 0)
+                return "administrators stand in order of identity, each once";
         }
 
         // One person under two names must not count twice, so keys are distinct as well as names.
-        if (Admins.DistinctBy(admin => admin.Key).Count() != Admins.Length) return "two administrators share one key";
-        if (Algorithms.Distinct().Count() != Algorithms.Length || Paths.Distinct().Count() != Paths.Length) return "an algorithm or a path stands twice";
+        if (Admins.DistinctBy(admin => admin.Key).Count() != Admins.Length)
+            return "two administrators share one key";
+        if (Algorithms.Distinct().Count() != Algorithms.Length || Paths.Distinct().Count() != Paths.Length)
+            return "an algorithm or a path stands twice";
         for (var i = 1; i < Permissions.Length; i++)
         {
-            if (string.CompareOrdinal(Permissions[i - 1].Identity, Permissions[i].Identity) >= 0) return "permissions stand in order of the clients' identities, each once";
+            if (string.CompareOrdinal(Permissions[i - 1].Identity, Permissions[i].Identity) >= 0)
+                return "permissions stand in order of the clients' identities, each once";
         }
 
-        if (Refresh is { } refresh && (refresh < ShortestRefresh || refresh > LongestRefresh)) return "shares are refreshed every minute at most, and every ten years at least";
-        if ((Rules?.Misfit(this) ?? Passkeys?.Misfit(this)) is { } misfit) return misfit;
-        if (KeyId == KeyId.Provisioning && NeedsPermissions) return "the provisioning policy permits clients nothing";
-        if (KeyId == KeyId.Provisioning && (Algorithms.Length > 0 || Paths.Length > 0)) return "the provisioning policy signs nothing: no algorithms, no paths";
+        if (Refresh is { } refresh && (refresh < ShortestRefresh || refresh > LongestRefresh))
+            return "shares are refreshed every minute at most, and every ten years at least";
+        if ((Rules?.Misfit(this) ?? Passkeys?.Misfit(this)) is { } misfit)
+            return misfit;
+        if (KeyId == KeyId.Provisioning && NeedsPermissions)
+            return "the provisioning policy permits clients nothing";
+        if (KeyId == KeyId.Provisioning && (Algorithms.Length > 0 || Paths.Length > 0))
+            return "the provisioning policy signs nothing: no algorithms, no paths";
         return null;
     }
 }

@@ -12,14 +12,21 @@ public sealed record Passkey(PolicyAdmin Holder, string Origin)
 
     /// <summary>True for an origin in its one spelling at which browsers offer WebAuthn: a host's name over HTTPS, or localhost.</summary>
     public static bool IsOrigin([NotNullWhen(true)] string? text) =>
-        text is { Length: <= OriginLimit } && Ascii.IsValid(text) && Uri.TryCreate(text, UriKind.Absolute, out var uri)
+        text is { Length: <= OriginLimit }
+        && Ascii.IsValid(text)
+        && Uri.TryCreate(text, UriKind.Absolute, out var uri)
         && uri is { HostNameType: UriHostNameType.Dns } and ({ Scheme: "https" } or { Scheme: "http", Host: "localhost" })
         && text == $"{uri.Scheme}://{uri.Authority}";
 
     /// <summary>Reads <c>identity 0xhash origin</c>.</summary>
     public static bool TryParse([NotNullWhen(true)] string? text, [NotNullWhen(true)] out Passkey? passkey)
     {
-        passkey = text?.Split(' ') is [var identity, var key, var origin] && PolicyAdmin.TryParse($"{identity} {key}", out var holder) && IsOrigin(origin) ? new Passkey(holder, origin) : null;
+        passkey =
+            text?.Split(' ') is [var identity, var key, var origin]
+            && PolicyAdmin.TryParse($"{identity} {key}", out var holder)
+            && IsOrigin(origin)
+                ? new Passkey(holder, origin)
+                : null;
         return passkey is not null;
     }
 

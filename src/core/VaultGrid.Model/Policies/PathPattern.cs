@@ -2,7 +2,9 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace VaultGrid.Model;
 
-/// <summary>Which derivation paths a key may be used at: a path in which <c>*</c> stands for any normal index and <c>*'</c> for any hardened one.</summary>
+/// <summary>
+/// Which derivation paths a key may be used at: a path in which <c>*</c> stands for any normal index and <c>*'</c> for any hardened one.
+/// </summary>
 /// <remarks>A pattern has a fixed depth: <c>m/44'/60'/*'/0/*</c> allows <c>m/44'/60'/3'/0/7</c> and no path above or below.</remarks>
 public sealed record PathPattern
 {
@@ -16,14 +18,16 @@ public sealed record PathPattern
     public static bool TryParse([NotNullWhen(true)] string? text, [NotNullWhen(true)] out PathPattern? pattern)
     {
         pattern = null;
-        if (text is null || !DerivationPath.Parse(text.Replace('*', '0')).Is(out var shape, out _)) return false;
+        if (text is null || !DerivationPath.Parse(text.Replace('*', '0')).Is(out var shape, out _))
+            return false;
 
         var parts = text.Split('/')[1..];
         var steps = new (uint? Index, bool Hardened)[parts.Length];
         for (var i = 0; i < parts.Length; i++)
         {
             var any = parts[i].Contains('*', StringComparison.Ordinal);
-            if (any && parts[i] is not ("*" or "*'")) return false;
+            if (any && parts[i] is not ("*" or "*'"))
+                return false;
             var step = shape.Steps[i];
             steps[i] = (any ? null : step, DerivationPath.IsHardened(step));
         }
@@ -47,9 +51,14 @@ public sealed record PathPattern
     }
 
     /// <summary>True where some path fits both patterns.</summary>
-    internal bool Overlaps(PathPattern other) => _steps.Length == other._steps.Length && _steps.Zip(other._steps).All(pair =>
-        pair.First.Hardened == pair.Second.Hardened
-        && (pair.First.Index is null || pair.Second.Index is null || pair.First.Index == pair.Second.Index));
+    internal bool Overlaps(PathPattern other) =>
+        _steps.Length == other._steps.Length
+        && _steps
+            .Zip(other._steps)
+            .All(pair =>
+                pair.First.Hardened == pair.Second.Hardened
+                && (pair.First.Index is null || pair.Second.Index is null || pair.First.Index == pair.Second.Index)
+            );
 
     /// <inheritdoc/>
     public bool Equals(PathPattern? other) => other?._text == _text;
@@ -66,7 +75,8 @@ public sealed record PathPattern
         {
             var (index, hardened) = _steps[i];
             var actual = path.Steps[i];
-            if (hardened != DerivationPath.IsHardened(actual) || (index is { } wanted && wanted != actual)) return false;
+            if (hardened != DerivationPath.IsHardened(actual) || (index is { } wanted && wanted != actual))
+                return false;
         }
 
         return true;

@@ -19,8 +19,10 @@ public readonly record struct PolicyAdmin(string Identity, Hash256 Key)
     public static bool TryParse([NotNullWhen(true)] string? text, out PolicyAdmin admin)
     {
         admin = default;
-        if (text is null || text.Split(' ') is not [var uri, var key] || !Hash256.TryParse(key, out var hash)) return false;
-        if (!CertificateIdentity.Parse(uri).Is(out var identity, out _) || identity.Role != CertificateRole.Admin) return false;
+        if (text is null || text.Split(' ') is not [var uri, var key] || !Hash256.TryParse(key, out var hash))
+            return false;
+        if (!CertificateIdentity.Parse(uri).Is(out var identity, out _) || identity.Role != CertificateRole.Admin)
+            return false;
         admin = new PolicyAdmin(identity.Uri, hash);
         return true;
     }

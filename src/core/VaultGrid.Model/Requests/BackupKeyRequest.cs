@@ -4,8 +4,8 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Asks a node to encrypt its cluster's key, or its cluster's part of a dealt one, for the administrators of the key's policy, a quorum of whom opens it. Approved by the administrators pinned at
-/// provisioning.
+/// Asks a node to encrypt its cluster's key, or its cluster's part of a dealt one, for the administrators of the key's policy, a quorum of
+/// whom opens it. Approved by the administrators pinned at provisioning.
 /// </summary>
 public sealed record BackupKeyRequest : Request
 {

@@ -4,8 +4,8 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Asks to begin a grid's first chain of Trusts with a Bootstrap Trust, or to end that with its first successor, for which the same administrators
-/// stand in place of the operators it doesn't have; approved by the administrators pinned at provisioning.
+/// Asks to begin a grid's first chain of Trusts with a Bootstrap Trust, or to end that with its first successor, for which the same
+/// administrators stand in place of the operators it doesn't have; approved by the administrators pinned at provisioning.
 /// </summary>
 public sealed record BootstrapTrustRequest : Request
 {

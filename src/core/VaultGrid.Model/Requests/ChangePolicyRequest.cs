@@ -32,5 +32,6 @@ public sealed record ChangePolicyRequest : Request
     /// <summary>The hash of the policy in force, which is replaced.</summary>
     public required Hash256 Replaces { get; init; }
 
-    internal override void WriteMembers(CanonicalWriter writer) => writer.Add("key", Key).Add("nextPolicy", NextPolicy).Add("replaces", Replaces);
+    internal override void WriteMembers(CanonicalWriter writer) =>
+        writer.Add("key", Key).Add("nextPolicy", NextPolicy).Add("replaces", Replaces);
 }

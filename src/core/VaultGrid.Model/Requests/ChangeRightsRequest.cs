@@ -3,7 +3,9 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Model;
 
-/// <summary>Asks to set who may see and do what in the grid; approved by the administrators of the cluster that the rights in force name.</summary>
+/// <summary>
+/// Asks to set who may see and do what in the grid; approved by the administrators of the cluster that the rights in force name.
+/// </summary>
 public sealed record ChangeRightsRequest : Request
 {
     internal const string Name = "change-rights";

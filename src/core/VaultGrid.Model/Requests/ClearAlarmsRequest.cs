@@ -5,8 +5,8 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Asks a node to forget its alarms about a set of other nodes, so that it takes part in sessions with them again; approved by the administrators
-/// pinned at provisioning, who have looked into what happened.
+/// Asks a node to forget its alarms about a set of other nodes, so that it takes part in sessions with them again; approved by the
+/// administrators pinned at provisioning, who have looked into what happened.
 /// </summary>
 public sealed record ClearAlarmsRequest : Request
 {
@@ -23,7 +23,8 @@ public sealed record ClearAlarmsRequest : Request
         Key = reader.Hash("key");
         Nodes = reader.All<NodeId>("nodes", NodeId.TryParse, ClusterSet.Limit);
         Replaces = reader.Hash("replaces");
-        if (Nodes.IsEmpty) reader.Fail("member 'nodes' names at least one node");
+        if (Nodes.IsEmpty)
+            reader.Fail("member 'nodes' names at least one node");
         for (var i = 1; i < Nodes.Length; i++)
             if (!IsBefore(Nodes[i - 1], Nodes[i]))
                 reader.Fail("member 'nodes' is ascending, each node once");

@@ -19,9 +19,11 @@ public sealed record CreateKeyRequest : Request
         Kind = reader.Parsed<KeyKind>("kind", KeyKinds.TryParse);
         Node = RequestMembers.Node(reader);
         FirstPolicy = reader.Hash("firstPolicy");
-        if (Kind != KeyKind.Bip32) reader.Fail("a node does not make a key of this kind by itself");
+        if (Kind != KeyKind.Bip32)
+            reader.Fail("a node does not make a key of this kind by itself");
         // A birth replaces nothing, and says so.
-        if (reader.HashOrNone("replaces") is not null) reader.Fail("member 'replaces' of a birth is 'none'");
+        if (reader.HashOrNone("replaces") is not null)
+            reader.Fail("member 'replaces' of a birth is 'none'");
     }
 
     /// <inheritdoc/>
@@ -39,6 +41,11 @@ public sealed record CreateKeyRequest : Request
     /// <summary>The hash of the key's first policy, which travels beside the request.</summary>
     public required Hash256 FirstPolicy { get; init; }
 
-    internal override void WriteMembers(CanonicalWriter writer) => writer
-        .Add("keyId", KeyId).Add("kind", Kind.Name()).Add("node", Node).Add("firstPolicy", FirstPolicy).Add("replaces", (Hash256?)null);
+    internal override void WriteMembers(CanonicalWriter writer) =>
+        writer
+            .Add("keyId", KeyId)
+            .Add("kind", Kind.Name())
+            .Add("node", Node)
+            .Add("firstPolicy", FirstPolicy)
+            .Add("replaces", (Hash256?)null);
 }

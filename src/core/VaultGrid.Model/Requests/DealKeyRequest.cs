@@ -4,8 +4,8 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Asks several clusters to take their parts of a key that a dealer made: the same action as <see cref="CreateKeyRequest"/>, with the hash of the
-/// dealer's manifest in place of a node. Approved, in every cluster, by the administrators pinned at provisioning.
+/// Asks several clusters to take their parts of a key that a dealer made: the same action as <see cref="CreateKeyRequest"/>, with the hash
+/// of the dealer's manifest in place of a node. Approved, in every cluster, by the administrators pinned at provisioning.
 /// </summary>
 public sealed record DealKeyRequest : Request
 {
@@ -20,9 +20,11 @@ public sealed record DealKeyRequest : Request
         Kind = reader.Parsed<KeyKind>("kind", KeyKinds.TryParse);
         Manifest = reader.Hash("manifest");
         FirstPolicy = reader.Hash("firstPolicy");
-        if (Kind != KeyKind.ThresholdEcdsa) reader.Fail("no dealer makes a key of this kind");
+        if (Kind != KeyKind.ThresholdEcdsa)
+            reader.Fail("no dealer makes a key of this kind");
         // A birth replaces nothing, and says so.
-        if (reader.HashOrNone("replaces") is not null) reader.Fail("member 'replaces' of a birth is 'none'");
+        if (reader.HashOrNone("replaces") is not null)
+            reader.Fail("member 'replaces' of a birth is 'none'");
     }
 
     /// <inheritdoc/>
@@ -40,6 +42,11 @@ public sealed record DealKeyRequest : Request
     /// <summary>The hash of the key's first policy, the same in every cluster.</summary>
     public required Hash256 FirstPolicy { get; init; }
 
-    internal override void WriteMembers(CanonicalWriter writer) => writer
-        .Add("keyId", KeyId).Add("kind", Kind.Name()).Add("manifest", Manifest).Add("firstPolicy", FirstPolicy).Add("replaces", (Hash256?)null);
+    internal override void WriteMembers(CanonicalWriter writer) =>
+        writer
+            .Add("keyId", KeyId)
+            .Add("kind", Kind.Name())
+            .Add("manifest", Manifest)
+            .Add("firstPolicy", FirstPolicy)
+            .Add("replaces", (Hash256?)null);
 }

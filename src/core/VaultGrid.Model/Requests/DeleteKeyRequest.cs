@@ -4,7 +4,8 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Asks to destroy a key: each node that holds it, or a share of it, destroys that and keeps the name taken, for good. Approved by the administrators pinned at provisioning.
+/// Asks to destroy a key: each node that holds it, or a share of it, destroys that and keeps the name taken, for good. Approved by the
+/// administrators pinned at provisioning.
 /// </summary>
 public sealed record DeleteKeyRequest : Request
 {

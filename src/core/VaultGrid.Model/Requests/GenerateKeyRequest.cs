@@ -4,8 +4,8 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Asks nodes of one or several clusters to generate a key together, without a dealer: the same action as <see cref="CreateKeyRequest"/>, with the holders and f in
-/// place of one node. Approved, in every cluster, by the administrators pinned at provisioning.
+/// Asks nodes of one or several clusters to generate a key together, without a dealer: the same action as <see cref="CreateKeyRequest"/>,
+/// with the holders and f in place of one node. Approved, in every cluster, by the administrators pinned at provisioning.
 /// </summary>
 public sealed record GenerateKeyRequest : Request
 {
@@ -20,10 +20,13 @@ public sealed record GenerateKeyRequest : Request
         Kind = reader.Parsed<KeyKind>("kind", KeyKinds.TryParse);
         Holders = RequestMembers.Holders(reader);
         FirstPolicy = reader.Hash("firstPolicy");
-        if (!Kind.IsShared()) reader.Fail("nodes do not generate a key of this kind together");
-        if (!reader.Failed && !Holders.Clusters.SequenceEqual(Clusters?.All ?? [Cluster])) reader.Fail("the request is for the clusters of its nodes");
+        if (!Kind.IsShared())
+            reader.Fail("nodes do not generate a key of this kind together");
+        if (!reader.Failed && !Holders.Clusters.SequenceEqual(Clusters?.All ?? [Cluster]))
+            reader.Fail("the request is for the clusters of its nodes");
         // A birth replaces nothing, and says so.
-        if (reader.HashOrNone("replaces") is not null) reader.Fail("member 'replaces' of a birth is 'none'");
+        if (reader.HashOrNone("replaces") is not null)
+            reader.Fail("member 'replaces' of a birth is 'none'");
     }
 
     /// <inheritdoc/>
@@ -41,6 +44,11 @@ public sealed record GenerateKeyRequest : Request
     /// <summary>The hash of the key's first policy, the same for every holder.</summary>
     public required Hash256 FirstPolicy { get; init; }
 
-    internal override void WriteMembers(CanonicalWriter writer) => writer.Add("keyId", KeyId).Add("kind", Kind.Name()).AddHolders(Holders).Add("firstPolicy", FirstPolicy)
-        .Add("replaces", (Hash256?)null);
+    internal override void WriteMembers(CanonicalWriter writer) =>
+        writer
+            .Add("keyId", KeyId)
+            .Add("kind", Kind.Name())
+            .AddHolders(Holders)
+            .Add("firstPolicy", FirstPolicy)
+            .Add("replaces", (Hash256?)null);
 }

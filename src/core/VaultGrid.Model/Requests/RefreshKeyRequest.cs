@@ -4,8 +4,8 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Asks the holders of a shared key to make new shares of it before its policy says that it is due; the public key stays. Approved by the administrators
-/// pinned at provisioning. A refresh that is due needs no request.
+/// Asks the holders of a shared key to make new shares of it before its policy says that it is due; the public key stays. Approved by the
+/// administrators pinned at provisioning. A refresh that is due needs no request.
 /// </summary>
 public sealed record RefreshKeyRequest : Request
 {
@@ -28,7 +28,9 @@ public sealed record RefreshKeyRequest : Request
     /// <summary>The hash of the key's birth record.</summary>
     public required Hash256 Key { get; init; }
 
-    /// <summary>The hash of the version of the shares that is in force (<c>KeyVersion</c> of VaultGrid.Enclave.Contracts), which is replaced.</summary>
+    /// <summary>
+    /// The hash of the version of the shares that is in force (<c>KeyVersion</c> of VaultGrid.Enclave.Contracts), which is replaced.
+    /// </summary>
     public required Hash256 Replaces { get; init; }
 
     internal override void WriteMembers(CanonicalWriter writer) => writer.Add("key", Key).Add("replaces", Replaces);

@@ -4,8 +4,8 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Asks the holders of a shared key to take a fresh device for the holder of one share whose device was lost with it: the new D key gets the share from f + 1
-/// others. A holder that still has its D key needs no request. Approved by the administrators pinned at provisioning.
+/// Asks the holders of a shared key to take a fresh device for the holder of one share whose device was lost with it: the new D key gets
+/// the share from f + 1 others. A holder that still has its D key needs no request. Approved by the administrators pinned at provisioning.
 /// </summary>
 public sealed record RepairShareRequest : Request
 {
@@ -39,5 +39,6 @@ public sealed record RepairShareRequest : Request
     /// <summary>The hash of its old D public key.</summary>
     public required Hash256 Replaces { get; init; }
 
-    internal override void WriteMembers(CanonicalWriter writer) => writer.Add("key", Key).Add("node", Node).Add("device", Device).Add("replaces", Replaces);
+    internal override void WriteMembers(CanonicalWriter writer) =>
+        writer.Add("key", Key).Add("node", Node).Add("device", Device).Add("replaces", Replaces);
 }

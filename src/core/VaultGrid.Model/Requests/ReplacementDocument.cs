@@ -3,8 +3,9 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// In the place of an approved request with a fee ceiling (<see cref="SignRequest.FeeCeiling"/>): the same approvals have another transaction signed, which pays the same for a higher fee, or nothing
-/// (<see cref="Effects.Replacement"/>). That transaction travels beside it.
+/// In the place of an approved request with a fee ceiling (<see cref="SignRequest.FeeCeiling"/>): the same approvals have another
+/// transaction signed, which pays the same for a higher fee, or nothing (<see cref="Effects.Replacement"/>). That transaction travels
+/// beside it.
 /// </summary>
 /// <param name="Request">The request's exact bytes.</param>
 /// <param name="Approved">The document that the request names; empty where it holds its transaction itself.</param>
@@ -26,19 +27,31 @@ public sealed record ReplacementDocument(ReadOnlyMemory<byte> Request, ReadOnlyM
     public static Outcome<ReplacementDocument> Parse(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag)) reader.Fail("it does not start with its tag");
-        var document = new ReplacementDocument(reader.Bytes(Json.CanonicalObject.SizeLimit).ToArray(), reader.Bytes(ApprovedLimit).ToArray(), reader.Hash());
+        if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag))
+            reader.Fail("it does not start with its tag");
+        var document = new ReplacementDocument(
+            reader.Bytes(Json.CanonicalObject.SizeLimit).ToArray(),
+            reader.Bytes(ApprovedLimit).ToArray(),
+            reader.Hash()
+        );
         return reader.End("a replacement in the place of a request", out var refusal) ? document : refusal;
     }
 
     /// <summary>The approved request, which has to have a fee ceiling, and the document that it names.</summary>
     public Outcome<ApprovedTransaction> Read()
     {
-        if (!RequestDocument.Parse(Request.Span).Is(out var document, out var refusal)) return refusal;
-        if (document.Request is not SignRequest { FeeCeiling: not null } request) return new Refusal(RefusalCode.RequestAction, "the request lets nothing take its transaction's place: it has no fee ceiling");
+        if (!RequestDocument.Parse(Request.Span).Is(out var document, out var refusal))
+            return refusal;
+        if (document.Request is not SignRequest { FeeCeiling: not null } request)
+            return new Refusal(RefusalCode.RequestAction, "the request lets nothing take its transaction's place: it has no fee ceiling");
         return request.Subject switch
         {
-            SigningSubject.EthereumTransaction inline => new ApprovedTransaction(document, request, new SigningSubject.Document(request.Algorithm, Hash256.Sha256(inline.Unsigned.Span)), inline.Unsigned),
+            SigningSubject.EthereumTransaction inline => new ApprovedTransaction(
+                document,
+                request,
+                new SigningSubject.Document(request.Algorithm, Hash256.Sha256(inline.Unsigned.Span)),
+                inline.Unsigned
+            ),
             SigningSubject.Document named => new ApprovedTransaction(document, request, named, Approved),
             _ => throw new InvalidOperationException("Only transactions have a fee ceiling."),
         };
@@ -50,4 +63,9 @@ public sealed record ReplacementDocument(ReadOnlyMemory<byte> Request, ReadOnlyM
 /// <param name="Request">What it asks.</param>
 /// <param name="Subject">The transaction, by its hash.</param>
 /// <param name="Bytes">What is said to be that transaction.</param>
-public sealed record ApprovedTransaction(RequestDocument Document, SignRequest Request, SigningSubject.Document Subject, ReadOnlyMemory<byte> Bytes);
+public sealed record ApprovedTransaction(
+    RequestDocument Document,
+    SignRequest Request,
+    SigningSubject.Document Subject,
+    ReadOnlyMemory<byte> Bytes
+);

@@ -5,7 +5,8 @@ namespace VaultGrid.Model;
 
 /// <summary>What administrators are asked to approve: a closed hierarchy, one case for each action.</summary>
 /// <remarks>
-/// Every case has its own closed list of members (its constructor and <c>WriteMembers</c>); <see cref="RequestActions"/> is the table of all.
+/// Every case has its own closed list of members (its constructor and <c>WriteMembers</c>); <see cref="RequestActions"/> is the table of
+/// all.
 /// A request for anything but signing names the hash of the state that it replaces, so that it takes effect once and nowhere else.
 /// </remarks>
 public abstract record Request
@@ -27,8 +28,10 @@ public abstract record Request
         Id = reader.Parsed<RequestId>("requestId", RequestId.TryParse);
         if (scope == RequestScope.Several || (scope == RequestScope.OneOrSeveral && reader.Has("clusters")))
         {
-            if (ClusterSet.TryCreate(reader.All<ClusterId>("clusters", ClusterId.TryParse, ClusterSet.Limit), out var clusters)) Clusters = clusters;
-            else reader.Fail("member 'clusters' lists two or more clusters, ascending, each once");
+            if (ClusterSet.TryCreate(reader.All<ClusterId>("clusters", ClusterId.TryParse, ClusterSet.Limit), out var clusters))
+                Clusters = clusters;
+            else
+                reader.Fail("member 'clusters' lists two or more clusters, ascending, each once");
             Cluster = clusters is null ? default : clusters.All[0];
         }
         else

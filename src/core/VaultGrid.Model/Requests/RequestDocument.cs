@@ -46,44 +46,79 @@ public sealed class RequestDocument
     /// <summary>Reads a request; refuses everything but the canonical form of a known action's closed list of members.</summary>
     public static Outcome<RequestDocument> Parse(ReadOnlySpan<byte> utf8)
     {
-        if (!CanonicalObject.Parse(utf8, RefusalCode.RequestMalformed, What).Is(out var document, out var refusal)) return refusal;
+        if (!CanonicalObject.Parse(utf8, RefusalCode.RequestMalformed, What).Is(out var document, out var refusal))
+            return refusal;
 
         var reader = new DocumentReader(document, RefusalCode.RequestMalformed, What, Request.Version);
         var action = reader.Text("action");
         if (RequestActions.Read(action, reader) is not { } request)
-            return new Refusal(RefusalCode.RequestAction, $"the request asks for an unknown action; known are {string.Join(", ", RequestActions.Names.Order())}");
+            return new Refusal(
+                RefusalCode.RequestAction,
+                $"the request asks for an unknown action; known are {string.Join(", ", RequestActions.Names.Order())}"
+            );
         return reader.End(out refusal) ? new RequestDocument(utf8.ToArray(), request) : refusal;
     }
 
     /// <summary>
-    /// Reads what stands in a request's place: a request, a client's own call to sign a document (<see cref="CallDocument"/>), or an approved request with what replaces its transaction
-    /// (<see cref="ReplacementDocument"/>). For who files and shows them alike; whether they may be answered is the enclaves' to say.
+    /// Reads what stands in a request's place: a request, a client's own call to sign a document (<see cref="CallDocument"/>), or an
+    /// approved request with what replaces its transaction (<see cref="ReplacementDocument"/>). For who files and shows them alike; whether
+    /// they may be answered is the enclaves' to say.
     /// </summary>
     public static Outcome<RequestDocument> ParseAsked(ReadOnlySpan<byte> bytes)
     {
-        if (!CallDocument.Is(bytes) && !ReplacementDocument.Is(bytes)) return Parse(bytes);
+        if (!CallDocument.Is(bytes) && !ReplacementDocument.Is(bytes))
+            return Parse(bytes);
         var utf8 = bytes.ToArray();
-        if (CallDocument.Is(bytes)) return CallDocument.Parse(bytes).Then(call => call.ToRequest()).Then<RequestDocument>(request => new RequestDocument(utf8, request));
+        if (CallDocument.Is(bytes))
+            return CallDocument
+                .Parse(bytes)
+                .Then(call => call.ToRequest())
+                .Then<RequestDocument>(request => new RequestDocument(utf8, request));
 
         // Approvals are those of the approved request; the id is this document's own.
-        return ReplacementDocument.Parse(bytes).Then(asked => asked.Read().Then<RequestDocument>(approved => new RequestDocument(
-            utf8,
-            approved.Request with { Id = RequestId.FromRandom(SHA256.HashData(utf8).AsSpan(0, 16)), Subject = approved.Subject with { Hash = asked.Hash }, FeeCeiling = null },
-            approved.Document.Hash)));
+        return ReplacementDocument
+            .Parse(bytes)
+            .Then(asked =>
+                asked
+                    .Read()
+                    .Then<RequestDocument>(approved => new RequestDocument(
+                        utf8,
+                        approved.Request with
+                        {
+                            Id = RequestId.FromRandom(SHA256.HashData(utf8).AsSpan(0, 16)),
+                            Subject = approved.Subject with { Hash = asked.Hash },
+                            FeeCeiling = null,
+                        },
+                        approved.Document.Hash
+                    ))
+            );
     }
 
-    /// <summary>Checks that a person who approves it sees all of its purpose. Asked of requests that arrive, not of records: what took effect before this was asked stays.</summary>
-    public Outcome<Done> CheckPurpose() => PlainText.IsSeen(Request.Purpose)
-        ? default(Done)
-        : new Refusal(RefusalCode.RequestMalformed, "the request's purpose holds characters that nobody sees, or blanks that are no spaces");
+    /// <summary>
+    /// Checks that a person who approves it sees all of its purpose. Asked of requests that arrive, not of records: what took effect before
+    /// this was asked stays.
+    /// </summary>
+    public Outcome<Done> CheckPurpose() =>
+        PlainText.IsSeen(Request.Purpose)
+            ? default(Done)
+            : new Refusal(
+                RefusalCode.RequestMalformed,
+                "the request's purpose holds characters that nobody sees, or blanks that are no spaces"
+            );
 
     /// <summary>Checks that it may be acted on at a time: not expired, and not made to live longer than allowed.</summary>
     public Outcome<Done> CheckTime(DateTimeOffset now)
     {
         if (now > Request.Expires)
-            return new Refusal(RefusalCode.RequestExpired, $"the request expired at {UtcTime.Format(Request.Expires)}; make a new one and have it approved");
+            return new Refusal(
+                RefusalCode.RequestExpired,
+                $"the request expired at {UtcTime.Format(Request.Expires)}; make a new one and have it approved"
+            );
         if (Request.Expires - now > Request.LongestLife)
-            return new Refusal(RefusalCode.RequestExpiryTooFar, $"the request expires more than {Request.LongestLife.Days} days ahead; make one that expires sooner");
+            return new Refusal(
+                RefusalCode.RequestExpiryTooFar,
+                $"the request expires more than {Request.LongestLife.Days} days ahead; make one that expires sooner"
+            );
         return default(Done);
     }
 }

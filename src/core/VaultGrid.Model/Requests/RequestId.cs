@@ -12,7 +12,8 @@ public readonly record struct RequestId(Guid Value)
     public static RequestId FromRandom(ReadOnlySpan<byte> random16) => new(new Guid(random16, bigEndian: true));
 
     /// <summary>
-    /// Makes an id of version 7 (RFC 9562 §5.7): the time in milliseconds, then 74 random bits. Ids that follow each other lie beside each other in every index.
+    /// Makes an id of version 7 (RFC 9562 §5.7): the time in milliseconds, then 74 random bits. Ids that follow each other lie beside each
+    /// other in every index.
     /// Nothing depends on it: any UUID is an id.
     /// </summary>
     /// <param name="now">The time.</param>

@@ -4,27 +4,29 @@ namespace VaultGrid.Model;
 public static class RequestSubjects
 {
     /// <summary>The name of the key that it makes; null where it makes none.</summary>
-    public static KeyId? NewKey(this Request request) => request switch
-    {
-        CreateKeyRequest create => create.KeyId,
-        DealKeyRequest deal => deal.KeyId,
-        GenerateKeyRequest generate => generate.KeyId,
-        _ => null,
-    };
+    public static KeyId? NewKey(this Request request) =>
+        request switch
+        {
+            CreateKeyRequest create => create.KeyId,
+            DealKeyRequest deal => deal.KeyId,
+            GenerateKeyRequest generate => generate.KeyId,
+            _ => null,
+        };
 
     /// <summary>The hash of the birth record of the key that it uses or changes; null where there is none.</summary>
-    public static Hash256? ExistingKey(this Request request) => request switch
-    {
-        SignRequest sign => sign.Key,
-        ChangePolicyRequest change => change.Key,
-        DeleteKeyRequest delete => delete.Key,
-        BackupKeyRequest backup => backup.Key,
-        RestoreKeyRequest restore => restore.Key,
-        RefreshKeyRequest refresh => refresh.Key,
-        ReshareKeyRequest reshare => reshare.Key,
-        RepairShareRequest repair => repair.Key,
-        RestoreShareRequest restore => restore.Key,
-        ClearAlarmsRequest clear => clear.Key,
-        _ => null,
-    };
+    public static Hash256? ExistingKey(this Request request) =>
+        request switch
+        {
+            SignRequest sign => sign.Key,
+            ChangePolicyRequest change => change.Key,
+            DeleteKeyRequest delete => delete.Key,
+            BackupKeyRequest backup => backup.Key,
+            RestoreKeyRequest restore => restore.Key,
+            RefreshKeyRequest refresh => refresh.Key,
+            ReshareKeyRequest reshare => reshare.Key,
+            RepairShareRequest repair => repair.Key,
+            RestoreShareRequest restore => restore.Key,
+            ClearAlarmsRequest clear => clear.Key,
+            _ => null,
+        };
 }

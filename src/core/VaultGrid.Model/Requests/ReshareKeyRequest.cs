@@ -4,8 +4,8 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Asks the holders of a shared key to share it anew among other nodes, or with another f; the public key stays. The request is for the clusters of old and new
-/// holders. Approved by the administrators pinned at provisioning.
+/// Asks the holders of a shared key to share it anew among other nodes, or with another f; the public key stays. The request is for the
+/// clusters of old and new holders. Approved by the administrators pinned at provisioning.
 /// </summary>
 public sealed record ReshareKeyRequest : Request
 {
@@ -32,7 +32,9 @@ public sealed record ReshareKeyRequest : Request
     /// <summary>The new holders and f.</summary>
     public required HolderSet Holders { get; init; }
 
-    /// <summary>The hash of the version of the shares that is in force (<c>KeyVersion</c> of VaultGrid.Enclave.Contracts), which is replaced.</summary>
+    /// <summary>
+    /// The hash of the version of the shares that is in force (<c>KeyVersion</c> of VaultGrid.Enclave.Contracts), which is replaced.
+    /// </summary>
     public required Hash256 Replaces { get; init; }
 
     internal override void WriteMembers(CanonicalWriter writer) => writer.Add("key", Key).AddHolders(Holders).Add("replaces", Replaces);

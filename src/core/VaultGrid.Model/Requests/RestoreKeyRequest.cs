@@ -4,8 +4,8 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Asks one node to take its cluster's key, or its cluster's part of a dealt one, from a backup that a quorum of administrators opened: after all nodes have lost it. Approved by the administrators
-/// pinned at provisioning.
+/// Asks one node to take its cluster's key, or its cluster's part of a dealt one, from a backup that a quorum of administrators opened:
+/// after all nodes have lost it. Approved by the administrators pinned at provisioning.
 /// </summary>
 public sealed record RestoreKeyRequest : Request
 {
@@ -22,7 +22,8 @@ public sealed record RestoreKeyRequest : Request
         Node = RequestMembers.Node(reader);
         Backup = reader.Hash("backup");
         // Where the key is still known it is copied, not restored.
-        if (reader.HashOrNone("replaces") is not null) reader.Fail("member 'replaces' of a key's restoration is 'none'");
+        if (reader.HashOrNone("replaces") is not null)
+            reader.Fail("member 'replaces' of a key's restoration is 'none'");
     }
 
     /// <inheritdoc/>
@@ -37,5 +38,6 @@ public sealed record RestoreKeyRequest : Request
     /// <summary>The hash of the backup, which travels beside the request.</summary>
     public required Hash256 Backup { get; init; }
 
-    internal override void WriteMembers(CanonicalWriter writer) => writer.Add("key", Key).Add("node", Node).Add("backup", Backup).Add("replaces", (Hash256?)null);
+    internal override void WriteMembers(CanonicalWriter writer) =>
+        writer.Add("key", Key).Add("node", Node).Add("backup", Backup).Add("replaces", (Hash256?)null);
 }

@@ -3,7 +3,9 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Model;
 
-/// <summary>Asks a node that found its store rolled back to go on with the state it has; approved by the administrators pinned at provisioning.</summary>
+/// <summary>
+/// Asks a node that found its store rolled back to go on with the state it has; approved by the administrators pinned at provisioning.
+/// </summary>
 public sealed record RestoreNodeRequest : Request
 {
     internal const string Name = "restore-node";

@@ -4,8 +4,8 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Asks one holder to take its share from a backup that a quorum of administrators opened; only of the version in force. Approved by the administrators pinned at
-/// provisioning.
+/// Asks one holder to take its share from a backup that a quorum of administrators opened; only of the version in force. Approved by the
+/// administrators pinned at provisioning.
 /// </summary>
 public sealed record RestoreShareRequest : Request
 {
@@ -39,5 +39,6 @@ public sealed record RestoreShareRequest : Request
     /// <summary>The hash of the version of the shares that is in force (<c>KeyVersion</c> of VaultGrid.Enclave.Contracts).</summary>
     public required Hash256 Replaces { get; init; }
 
-    internal override void WriteMembers(CanonicalWriter writer) => writer.Add("key", Key).Add("node", Node).Add("backup", Backup).Add("replaces", Replaces);
+    internal override void WriteMembers(CanonicalWriter writer) =>
+        writer.Add("key", Key).Add("node", Node).Add("backup", Backup).Add("replaces", Replaces);
 }

@@ -4,7 +4,9 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Model;
 
-/// <summary>Asks for one signature. It authorises its bytes on any node of the cluster until it expires; repeated, the same statement is signed.</summary>
+/// <summary>
+/// Asks for one signature. It authorises its bytes on any node of the cluster until it expires; repeated, the same statement is signed.
+/// </summary>
 public sealed record SignRequest : Request
 {
     internal const string Name = "sign";
@@ -21,18 +23,32 @@ public sealed record SignRequest : Request
         var algorithm = reader.Parsed<SigningAlgorithm>("algorithm", SigningAlgorithms.TryParse);
         Subject = algorithm switch
         {
-            SigningAlgorithm.Taproot => new SigningSubject.Message(algorithm, Message(reader), reader.Parsed<TaprootTweak>("tweak", TaprootTweak.TryParse)),
-            SigningAlgorithm.Schnorr or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls => new SigningSubject.Message(algorithm, Message(reader), null),
+            SigningAlgorithm.Taproot => new SigningSubject.Message(
+                algorithm,
+                Message(reader),
+                reader.Parsed<TaprootTweak>("tweak", TaprootTweak.TryParse)
+            ),
+            SigningAlgorithm.Schnorr or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls => new SigningSubject.Message(
+                algorithm,
+                Message(reader),
+                null
+            ),
             SigningAlgorithm.EcdsaSecp256k1 => new SigningSubject.Digest(reader.Hash("digest")),
             _ when SigningSubject.Document.IsFor(algorithm) || reader.Has("document") => new SigningSubject.Document(
-                algorithm, reader.Hash("document"), SigningSubject.Document.HasAccount(algorithm) ? reader.Parsed<ExtendedPublicKey>("account", TryParseAccount) : null),
+                algorithm,
+                reader.Hash("document"),
+                SigningSubject.Document.HasAccount(algorithm) ? reader.Parsed<ExtendedPublicKey>("account", TryParseAccount) : null
+            ),
             SigningAlgorithm.EthereumTransaction => new SigningSubject.EthereumTransaction(
-                reader.Parsed<byte[]>("transaction", Hex.TryDecode, CanonicalObject.SizeLimit) ?? []),
+                reader.Parsed<byte[]>("transaction", Hex.TryDecode, CanonicalObject.SizeLimit) ?? []
+            ),
             _ => throw new InvalidOperationException("An unlisted signing algorithm."),
         };
-        if (!reader.Has("feeCeiling")) return;
+        if (!reader.Has("feeCeiling"))
+            return;
         FeeCeiling = reader.Parsed<UInt256>("feeCeiling", UInt256.TryParse);
-        if (!HasFee(algorithm)) reader.Fail("member 'feeCeiling' stands only where a transaction is signed");
+        if (!HasFee(algorithm))
+            reader.Fail("member 'feeCeiling' stands only where a transaction is signed");
     }
 
     /// <inheritdoc/>
@@ -48,23 +64,25 @@ public sealed record SignRequest : Request
     public required SigningSubject Subject { get; init; }
 
     /// <summary>
-    /// The most that the chain may take for what replaces the transaction without new approvals: the same payment with a higher fee, or its cancellation (<see cref="ReplacementDocument"/>). In the
-    /// coin's smallest unit; null where nothing replaces it.
+    /// The most that the chain may take for what replaces the transaction without new approvals: the same payment with a higher fee, or its
+    /// cancellation (<see cref="ReplacementDocument"/>). In the coin's smallest unit; null where nothing replaces it.
     /// </summary>
     public UInt256? FeeCeiling { get; init; }
 
     /// <summary>True where a fee is paid for what is signed.</summary>
-    public static bool HasFee(SigningAlgorithm algorithm) => algorithm is SigningAlgorithm.EthereumTransaction or SigningAlgorithm.BitcoinTransaction;
+    public static bool HasFee(SigningAlgorithm algorithm) =>
+        algorithm is SigningAlgorithm.EthereumTransaction or SigningAlgorithm.BitcoinTransaction;
 
     /// <summary>How it is signed: given by the subject.</summary>
-    public SigningAlgorithm Algorithm => Subject switch
-    {
-        SigningSubject.Digest => SigningAlgorithm.EcdsaSecp256k1,
-        SigningSubject.EthereumTransaction => SigningAlgorithm.EthereumTransaction,
-        SigningSubject.Message message => message.Algorithm,
-        SigningSubject.Document document => document.Algorithm,
-        _ => throw new InvalidOperationException("An unlisted signing subject."),
-    };
+    public SigningAlgorithm Algorithm =>
+        Subject switch
+        {
+            SigningSubject.Digest => SigningAlgorithm.EcdsaSecp256k1,
+            SigningSubject.EthereumTransaction => SigningAlgorithm.EthereumTransaction,
+            SigningSubject.Message message => message.Algorithm,
+            SigningSubject.Document document => document.Algorithm,
+            _ => throw new InvalidOperationException("An unlisted signing subject."),
+        };
 
     internal override void WriteMembers(CanonicalWriter writer)
     {
@@ -77,13 +95,15 @@ public sealed record SignRequest : Request
             SigningSubject.Document document => WriteDocument(writer, document),
             _ => throw new InvalidOperationException("An unlisted signing subject."),
         };
-        if (FeeCeiling is { } ceiling) writer.Add("feeCeiling", ceiling);
+        if (FeeCeiling is { } ceiling)
+            writer.Add("feeCeiling", ceiling);
     }
 
     private static byte[] Message(DocumentReader reader)
     {
         var bytes = reader.Parsed<byte[]>("message", Hex.TryDecode, CanonicalObject.SizeLimit) ?? [];
-        if (bytes.Length > SigningSubject.Message.Limit) reader.Fail($"member 'message' has more than {SigningSubject.Message.Limit} bytes");
+        if (bytes.Length > SigningSubject.Message.Limit)
+            reader.Fail($"member 'message' has more than {SigningSubject.Message.Limit} bytes");
         return bytes;
     }
 
@@ -99,5 +119,6 @@ public sealed record SignRequest : Request
         return document.Account is { } account ? writer.Add("account", account) : writer;
     }
 
-    private static bool TryParseAccount(string text, [NotNullWhen(true)] out ExtendedPublicKey? account) => ExtendedPublicKey.Parse(text).Is(out account, out _);
+    private static bool TryParseAccount(string text, [NotNullWhen(true)] out ExtendedPublicKey? account) =>
+        ExtendedPublicKey.Parse(text).Is(out account, out _);
 }

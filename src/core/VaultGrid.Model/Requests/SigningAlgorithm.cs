@@ -18,7 +18,9 @@ public enum SigningAlgorithm
     /// <summary>Ed25519 (RFC 8032) over a message: <c>ed25519</c>.</summary>
     Ed25519,
 
-    /// <summary>BLS as Ethereum's consensus has it (<c>BLS_SIG_BLS12381G2_XMD:SHA-256_SSWU_RO_POP_</c>) over a message: <c>bls</c>.</summary>
+    /// <summary>
+    /// BLS as Ethereum's consensus has it (<c>BLS_SIG_BLS12381G2_XMD:SHA-256_SSWU_RO_POP_</c>) over a message: <c>bls</c>.
+    /// </summary>
     Bls,
 
     /// <summary>Typed data of Ethereum (EIP-712), decoded by the enclave: <c>ethereum-typed-data</c>.</summary>
@@ -33,7 +35,9 @@ public enum SigningAlgorithm
     /// <summary>A message for an address of segwit or taproot (BIP-322): <c>bitcoin-message</c>.</summary>
     BitcoinMessage,
 
-    /// <summary>A message as older programs verify it, for addresses of a key from before taproot (BIP-137): <c>bitcoin-message-bip137</c>.</summary>
+    /// <summary>
+    /// A message as older programs verify it, for addresses of a key from before taproot (BIP-137): <c>bitcoin-message-bip137</c>.
+    /// </summary>
     BitcoinMessageLegacy,
 }
 
@@ -41,28 +45,30 @@ public enum SigningAlgorithm
 public static class SigningAlgorithms
 {
     /// <summary>The name in documents.</summary>
-    public static string Name(this SigningAlgorithm algorithm) => algorithm switch
-    {
-        SigningAlgorithm.EcdsaSecp256k1 => "ecdsa-secp256k1",
-        SigningAlgorithm.EthereumTransaction => "ethereum-transaction",
-        SigningAlgorithm.Schnorr => "schnorr",
-        SigningAlgorithm.Taproot => "taproot",
-        SigningAlgorithm.Ed25519 => "ed25519",
-        SigningAlgorithm.Bls => "bls",
-        SigningAlgorithm.EthereumTypedData => "ethereum-typed-data",
-        SigningAlgorithm.EthereumMessage => "ethereum-message",
-        SigningAlgorithm.BitcoinTransaction => "bitcoin-transaction",
-        SigningAlgorithm.BitcoinMessage => "bitcoin-message",
-        SigningAlgorithm.BitcoinMessageLegacy => "bitcoin-message-bip137",
-        _ => throw new ArgumentOutOfRangeException(nameof(algorithm), algorithm, "Not a signing algorithm."),
-    };
+    public static string Name(this SigningAlgorithm algorithm) =>
+        algorithm switch
+        {
+            SigningAlgorithm.EcdsaSecp256k1 => "ecdsa-secp256k1",
+            SigningAlgorithm.EthereumTransaction => "ethereum-transaction",
+            SigningAlgorithm.Schnorr => "schnorr",
+            SigningAlgorithm.Taproot => "taproot",
+            SigningAlgorithm.Ed25519 => "ed25519",
+            SigningAlgorithm.Bls => "bls",
+            SigningAlgorithm.EthereumTypedData => "ethereum-typed-data",
+            SigningAlgorithm.EthereumMessage => "ethereum-message",
+            SigningAlgorithm.BitcoinTransaction => "bitcoin-transaction",
+            SigningAlgorithm.BitcoinMessage => "bitcoin-message",
+            SigningAlgorithm.BitcoinMessageLegacy => "bitcoin-message-bip137",
+            _ => throw new ArgumentOutOfRangeException(nameof(algorithm), algorithm, "Not a signing algorithm."),
+        };
 
     /// <summary>Reads a name.</summary>
     public static bool TryParse(string text, out SigningAlgorithm algorithm)
     {
         foreach (var candidate in Enum.GetValues<SigningAlgorithm>())
         {
-            if (candidate.Name() != text) continue;
+            if (candidate.Name() != text)
+                continue;
             algorithm = candidate;
             return true;
         }

@@ -40,19 +40,25 @@ public abstract record SigningSubject
         public override int GetHashCode() => HashCode.Combine(Algorithm, Tweak, Bytes.Length);
     }
 
-    /// <summary>What travels beside the request, which names it by hash: for subjects of any size that enclave and approvers decode themselves.</summary>
+    /// <summary>
+    /// What travels beside the request, which names it by hash: for subjects of any size that enclave and approvers decode themselves.
+    /// </summary>
     /// <param name="Algorithm">What it is and how it is signed.</param>
     /// <param name="Hash">SHA-256 of its bytes.</param>
     /// <param name="Account">
-    /// For Bitcoin the account that its addresses belong to: its extended public key tells an approver what is change. An enclave refuses a request that names another than the key's own.
+    /// For Bitcoin the account that its addresses belong to: its extended public key tells an approver what is change. An enclave refuses a
+    /// request that names another than the key's own.
     /// </param>
     public sealed record Document(SigningAlgorithm Algorithm, Hash256 Hash, ExtendedPublicKey? Account = null) : SigningSubject
     {
         /// <summary>The most bytes.</summary>
         public const int Limit = 2 * 1024 * 1024;
 
-        /// <summary>True for algorithms whose subjects always travel so; an Ethereum transaction does where a request has no room for it.</summary>
-        public static bool IsFor(SigningAlgorithm algorithm) => algorithm is SigningAlgorithm.EthereumTypedData or SigningAlgorithm.EthereumMessage || HasAccount(algorithm);
+        /// <summary>
+        /// True for algorithms whose subjects always travel so; an Ethereum transaction does where a request has no room for it.
+        /// </summary>
+        public static bool IsFor(SigningAlgorithm algorithm) =>
+            algorithm is SigningAlgorithm.EthereumTypedData or SigningAlgorithm.EthereumMessage || HasAccount(algorithm);
 
         /// <summary>True where a request names the account.</summary>
         public static bool HasAccount(SigningAlgorithm algorithm) =>

@@ -3,12 +3,13 @@ using System.Diagnostics.CodeAnalysis;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Which key of a taproot key signs (BIP-341): the key itself (<c>none</c>; script path), its output without scripts (<c>key</c>; BIP-86), or its output
-/// that commits to the scripts under a Merkle root (the root, 0x and 64 digits).
+/// Which key of a taproot key signs (BIP-341): the key itself (<c>none</c>; script path), its output without scripts (<c>key</c>; BIP-86),
+/// or its output that commits to the scripts under a Merkle root (the root, 0x and 64 digits).
 /// </summary>
 public readonly record struct TaprootTweak
 {
-    private const string NoneName = "none", KeyName = "key";
+    private const string NoneName = "none",
+        KeyName = "key";
 
     private readonly bool _isOutput;
 
@@ -33,12 +34,17 @@ public readonly record struct TaprootTweak
     public static bool TryParse([NotNullWhen(true)] string? text, out TaprootTweak tweak)
     {
         tweak = text == KeyName ? Key : None;
-        if (text is NoneName or KeyName) return true;
-        if (!Hash256.TryParse(text, out var root)) return false;
+        if (text is NoneName or KeyName)
+            return true;
+        if (!Hash256.TryParse(text, out var root))
+            return false;
         tweak = Scripts(root);
         return true;
     }
 
     /// <inheritdoc/>
-    public override string ToString() => MerkleRoot is { } root ? root.ToString() : IsOutput ? KeyName : NoneName;
+    public override string ToString() =>
+        MerkleRoot is { } root ? root.ToString()
+        : IsOutput ? KeyName
+        : NoneName;
 }

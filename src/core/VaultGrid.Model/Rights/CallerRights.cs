@@ -13,7 +13,8 @@ public sealed class CallerRights
     private readonly string _caller;
     private readonly CallerRights? _relay;
 
-    internal CallerRights(string caller, ImmutableArray<Grant> grants, CallerRights? relay) => (_caller, Grants, _relay) = (caller, grants, relay);
+    internal CallerRights(string caller, ImmutableArray<Grant> grants, CallerRights? relay) =>
+        (_caller, Grants, _relay) = (caller, grants, relay);
 
     /// <summary>The caller's grants; in a customer's place stand its clusters.</summary>
     public ImmutableArray<Grant> Grants { get; }
@@ -27,7 +28,11 @@ public sealed class CallerRights
     public static CallerRights Open(CertificateIdentity caller)
     {
         ArgumentNullException.ThrowIfNull(caller);
-        return new CallerRights(NameOf(caller), [caller.Role == CertificateRole.Operator ? OfOperators : new Grant(Right.All, Every(caller.Role), Grid)], null);
+        return new CallerRights(
+            NameOf(caller),
+            [caller.Role == CertificateRole.Operator ? OfOperators : new Grant(Right.All, Every(caller.Role), Grid)],
+            null
+        );
     }
 
     /// <summary>Nothing.</summary>
@@ -40,17 +45,22 @@ public sealed class CallerRights
     public bool SeesInto(ClusterId cluster) => Has(Right.See, Grid) || Clusters.Contains(cluster);
 
     /// <summary>Null where the caller has these rights; else <c>caller.refused</c>, naming who lacks what.</summary>
-    public Refusal? Check(Right rights, RightsScope on) => Has(rights, on) ? null
+    public Refusal? Check(Right rights, RightsScope on) =>
+        Has(rights, on) ? null
         : Own(on).HasFlag(rights) ? _relay!.Check(rights, on)
         : Lacks(rights & ~Own(on), $"{on}");
 
     /// <summary>The refusal for something of which the caller is to learn nothing, such as <c>this request</c>.</summary>
-    public Refusal Lacks(Right rights, string on) => new(RefusalCode.CallerRefused, $"the grid's rights don't grant {rights.Name()} to {_caller} on {on}");
+    public Refusal Lacks(Right rights, string on) =>
+        new(RefusalCode.CallerRefused, $"the grid's rights don't grant {rights.Name()} to {_caller} on {on}");
 
     private static ClusterId? ClusterOf(RightsScope scope) => (scope as OfCluster)?.Cluster ?? (scope as OfKey)?.Cluster;
 
     private static bool Covers(RightsScope granted, RightsScope asked) =>
-        granted == Grid || granted == asked || (granted == Trusts && asked == Domains) || (granted is OfCluster of && of.Cluster == ClusterOf(asked));
+        granted == Grid
+        || granted == asked
+        || (granted == Trusts && asked == Domains)
+        || (granted is OfCluster of && of.Cluster == ClusterOf(asked));
 
     private Right On(RightsScope scope) => Own(scope) & (_relay?.On(scope) ?? Right.All);
 
@@ -59,7 +69,8 @@ public sealed class CallerRights
         var rights = Right.None;
         foreach (var grant in Grants)
         {
-            if (Covers(grant.Scope, scope)) rights |= grant.Rights;
+            if (Covers(grant.Scope, scope))
+                rights |= grant.Rights;
         }
 
         return rights;

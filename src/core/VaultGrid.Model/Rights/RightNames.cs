@@ -4,7 +4,13 @@ namespace VaultGrid.Model.Rights;
 public static class RightNames
 {
     private static readonly (string Name, Right Rights)[] Actions =
-        [("see", Right.See), ("file", Right.File), ("execute", Right.Execute), ("audit", Right.Audit), ("operate", Right.Operate)];
+    [
+        ("see", Right.See),
+        ("file", Right.File),
+        ("execute", Right.Execute),
+        ("audit", Right.Audit),
+        ("operate", Right.Operate),
+    ];
 
     private static readonly (string Name, Right Rights)[] Roles =
     [
@@ -16,9 +22,11 @@ public static class RightNames
     ];
 
     /// <summary>The actions, with commas between.</summary>
-    public static string Name(this Right rights) => string.Join(',', Actions.Where(action => rights.HasFlag(action.Rights)).Select(action => action.Name));
+    public static string Name(this Right rights) =>
+        string.Join(',', Actions.Where(action => rights.HasFlag(action.Rights)).Select(action => action.Name));
 
-    internal static string Known => $"actions are {string.Join(", ", Actions.Select(action => action.Name))}; roles are {string.Join(", ", Roles.Select(role => role.Name))}";
+    internal static string Known =>
+        $"actions are {string.Join(", ", Actions.Select(action => action.Name))}; roles are {string.Join(", ", Roles.Select(role => role.Name))}";
 
     internal static Right Of(string name) => Actions.Concat(Roles).FirstOrDefault(known => known.Name == name).Rights;
 }

@@ -15,25 +15,30 @@ public abstract record RightsScope
     public static RightsScope Domains { get; } = new Whole("domains");
 
     /// <summary>As a grant says it, such as <c>key 1/treasury</c>.</summary>
-    public sealed override string ToString() => this switch
-    {
-        Whole whole => whole.Name,
-        OfCustomer of => $"customer {of.Customer}",
-        OfCluster of => $"cluster {of.Cluster}",
-        OfKey of => $"key {of.Cluster}/{of.Key}",
-        _ => throw new InvalidOperationException("An unlisted scope."),
-    };
+    public sealed override string ToString() =>
+        this switch
+        {
+            Whole whole => whole.Name,
+            OfCustomer of => $"customer {of.Customer}",
+            OfCluster of => $"cluster {of.Cluster}",
+            OfKey of => $"key {of.Cluster}/{of.Key}",
+            _ => throw new InvalidOperationException("An unlisted scope."),
+        };
 
-    internal static RightsScope? Of(ReadOnlySpan<string> words) => words switch
-    {
-        ["grid"] => Grid,
-        ["trusts"] => Trusts,
-        ["domains"] => Domains,
-        ["customer", var name] when CustomerId.TryParse(name, out var customer) => new OfCustomer(customer),
-        ["cluster", var number] when ClusterId.TryParse(number, out var cluster) => new OfCluster(cluster),
-        ["key", var path] when path.Split('/') is [var number, var name] && ClusterId.TryParse(number, out var cluster) && KeyId.TryParse(name, out var key) => new OfKey(cluster, key),
-        _ => null,
-    };
+    internal static RightsScope? Of(ReadOnlySpan<string> words) =>
+        words switch
+        {
+            ["grid"] => Grid,
+            ["trusts"] => Trusts,
+            ["domains"] => Domains,
+            ["customer", var name] when CustomerId.TryParse(name, out var customer) => new OfCustomer(customer),
+            ["cluster", var number] when ClusterId.TryParse(number, out var cluster) => new OfCluster(cluster),
+            ["key", var path]
+                when path.Split('/') is [var number, var name]
+                    && ClusterId.TryParse(number, out var cluster)
+                    && KeyId.TryParse(name, out var key) => new OfKey(cluster, key),
+            _ => null,
+        };
 
     /// <summary>The clusters that are assigned to a customer.</summary>
     public sealed record OfCustomer(CustomerId Customer) : RightsScope;

@@ -16,8 +16,10 @@ public sealed record BootstrapApproval(RequestDocument Request, IReadOnlyList<Ap
     {
         var utf8 = reader.Bytes(RequestLimit);
         var approvals = reader.List(Approval.Limit, Approval.Read);
-        if (reader.Failed) return null;
-        if (RequestDocument.Parse(utf8).Is(out var request, out var refusal)) return new BootstrapApproval(request, approvals);
+        if (reader.Failed)
+            return null;
+        if (RequestDocument.Parse(utf8).Is(out var request, out var refusal))
+            return new BootstrapApproval(request, approvals);
         reader.Fail(refusal.Detail);
         return null;
     }

@@ -9,7 +9,8 @@ public static class BootstrapRule
     public static Outcome<Done> CheckOnce(Trust trust, Hash256? known)
     {
         ArgumentNullException.ThrowIfNull(trust);
-        if (!trust.Body.IsBootstrap || known is null || known == trust.Hash) return default(Done);
+        if (!trust.Body.IsBootstrap || known is null || known == trust.Hash)
+            return default(Done);
         return new Refusal(RefusalCode.TrustBootstrap, $"under this root the Bootstrap Trust {known} was signed; there is never a second");
     }
 
@@ -23,6 +24,9 @@ public static class BootstrapRule
         var serves = keys.Owner.Length > 0 && keys.Masters.All(master => master.Kind is MasterKeyKind.EcdsaP256 or MasterKeyKind.Rsa3072);
         return serves || !trust.IsBootstrap
             ? default(Done)
-            : new Refusal(RefusalCode.TrustBootstrap, "a Bootstrap Trust serves the operators' own signing keys alone: ecdsa-p256 or rsa-3072, owned by an operator");
+            : new Refusal(
+                RefusalCode.TrustBootstrap,
+                "a Bootstrap Trust serves the operators' own signing keys alone: ecdsa-p256 or rsa-3072, owned by an operator"
+            );
     }
 }

@@ -3,7 +3,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Model;
 
-/// <summary>An HSM's public keys for one chain, as a document of its own: what operators collect before they write the Trust that names it.</summary>
+/// <summary>
+/// An HSM's public keys for one chain, as a document of its own: what operators collect before they write the Trust that names it.
+/// </summary>
 /// <param name="Chain">The chain that the wrap key was made for.</param>
 /// <param name="Hsm">Device certificate, wrap key and the D key's signature over both.</param>
 public sealed record HsmKey(TrustId Chain, TrustHsm Hsm)
@@ -27,7 +29,8 @@ public sealed record HsmKey(TrustId Chain, TrustHsm Hsm)
     {
         ArgumentNullException.ThrowIfNull(certificates);
         var reader = new WireReader(bytes);
-        if (reader.U8() != Version) reader.Fail($"it is not of version {Version}");
+        if (reader.U8() != Version)
+            reader.Fail($"it is not of version {Version}");
         var chain = new TrustId(reader.Id());
         var hsm = TrustHsm.Read(ref reader, certificates);
         return reader.End("the HSM's key", out var refusal, RefusalCode.TrustMalformed) ? new HsmKey(chain, hsm!) : refusal;
@@ -37,7 +40,8 @@ public sealed record HsmKey(TrustId Chain, TrustHsm Hsm)
     /// <returns>Done, or <c>certificate.*</c>, <c>revocations.*</c>, <c>trust.signature</c>.</returns>
     public Outcome<Done> Check(TrustedAuthorities authorities, DateTimeOffset now)
     {
-        if (!ChainVerifier.Verify(Hsm.Certificate, CertificateRole.Device, authorities, now).Is(out _, out var refusal)) return refusal;
+        if (!ChainVerifier.Verify(Hsm.Certificate, CertificateRole.Device, authorities, now).Is(out _, out var refusal))
+            return refusal;
         return Hsm.IsSigned(Chain)
             ? default(Done)
             : new Refusal(RefusalCode.TrustSignature, $"the wrap key of {Hsm.Signatory} is not signed by its D key for this chain");

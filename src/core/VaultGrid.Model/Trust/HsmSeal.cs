@@ -3,7 +3,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Model;
 
-/// <summary>An HSM's word that it checked a document: its device certificate, when it did, and its D key's signature over the document's statement.</summary>
+/// <summary>
+/// An HSM's word that it checked a document: its device certificate, when it did, and its D key's signature over the document's statement.
+/// </summary>
 /// <param name="Certificate">The device's certificate.</param>
 /// <param name="Time">When, by the enclave's clock, in whole seconds: certificates in the document count as of this moment.</param>
 /// <param name="Signature">Over tag ‖ hash of the body (32) ‖ time (8).</param>

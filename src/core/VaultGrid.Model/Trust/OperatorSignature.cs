@@ -11,7 +11,9 @@ public sealed record OperatorSignature(RoleCertificate Certificate, ReadOnlyMemo
     /// <summary>The operator as quorums know them.</summary>
     public Signatory Signatory => Signatory.Of(Certificate);
 
-    /// <summary>What operators sign: <c>"VaultGrid/v1/trust" ‖ 0x00 ‖ hash of the body</c> (32). Plain OpenSSL can build and sign it.</summary>
+    /// <summary>
+    /// What operators sign: <c>"VaultGrid/v1/trust" ‖ 0x00 ‖ hash of the body</c> (32). Plain OpenSSL can build and sign it.
+    /// </summary>
     public static byte[] Statement(Hash256 trust) => Tagged.Statement("trust", trust.AsSpan());
 
     internal static void Write(WireWriter writer, OperatorSignature signature) =>

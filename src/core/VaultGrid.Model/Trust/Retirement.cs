@@ -4,7 +4,9 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Model;
 
 /// <summary>An HSM's statement that it has wiped its wrap key for a chain, for good: from then on its removal has full effect.</summary>
-/// <remarks>The enclave records the wiping durably before it signs. What an HSM kept that was compromised before, no statement takes back.</remarks>
+/// <remarks>
+/// The enclave records the wiping durably before it signs. What an HSM kept that was compromised before, no statement takes back.
+/// </remarks>
 /// <param name="Chain">The chain.</param>
 /// <param name="Trust">The hash of the newest Trust that it knew.</param>
 /// <param name="WrapKey">SHA-256 of the wrap key's SubjectPublicKeyInfo.</param>
@@ -31,10 +33,13 @@ public sealed record Retirement(TrustId Chain, Hash256 Trust, Hash256 WrapKey, H
     {
         ArgumentNullException.ThrowIfNull(certificates);
         var reader = new WireReader(bytes);
-        if (reader.U8() != Version) reader.Fail($"it is not of version {Version}");
+        if (reader.U8() != Version)
+            reader.Fail($"it is not of version {Version}");
         var (chain, trust, wrapKey) = (new TrustId(reader.Id()), reader.Hash(), reader.Hash());
         var seal = HsmSeal.Read(ref reader, certificates);
-        return reader.End("the retirement", out var refusal, RefusalCode.TrustMalformed) ? new Retirement(chain, trust, wrapKey, seal!) : refusal;
+        return reader.End("the retirement", out var refusal, RefusalCode.TrustMalformed)
+            ? new Retirement(chain, trust, wrapKey, seal!)
+            : refusal;
     }
 
     /// <summary>Checks it against a Trust that counts and names this HSM with this wrap key.</summary>
@@ -44,7 +49,8 @@ public sealed record Retirement(TrustId Chain, Hash256 Trust, Hash256 WrapKey, H
         var index = named.Body.IndexOf(Seal.Signatory);
         if (named.Body.Id != Chain || index < 0 || named.Body.Hsms[index].WrapKey.Hash != WrapKey)
             return new Refusal(RefusalCode.TrustStranger, $"{Seal.Signatory} retires a wrap key that this Trust doesn't name as its own");
-        if (!ChainVerifier.VerifyAsOf(Seal.Certificate, CertificateRole.Device, authorities, Seal.Time).Is(out _, out var refusal)) return refusal;
+        if (!ChainVerifier.VerifyAsOf(Seal.Certificate, CertificateRole.Device, authorities, Seal.Time).Is(out _, out var refusal))
+            return refusal;
         return Seal.Signs(Statement(Chain, Trust, WrapKey, Seal.Time))
             ? default(Done)
             : new Refusal(RefusalCode.TrustSignature, $"the retirement is not signed by {Seal.Signatory}");

@@ -5,8 +5,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// A Trust with what was gathered for it so far: operators' signatures, the administrators' approval where the bootstrap needs one, and at last the
-/// seal of an HSM. Immutable; proves nothing by itself (see <see cref="TrustVerifier"/>).
+/// A Trust with what was gathered for it so far: operators' signatures, the administrators' approval where the bootstrap needs one, and at
+/// last the seal of an HSM. Immutable; proves nothing by itself (see <see cref="TrustVerifier"/>).
 /// </summary>
 public sealed class Trust
 {
@@ -55,7 +55,8 @@ public sealed class Trust
 
         var others = Signatures.Where(other => other.Signatory != signatory);
         ImmutableArray<OperatorSignature> signatures = [.. others.Append(signature).OrderBy(each => each.Signatory)];
-        if (signatures.Length > SignatureLimit) return new Refusal(RefusalCode.InputTooLarge, $"a Trust gathers at most {SignatureLimit} signatures");
+        if (signatures.Length > SignatureLimit)
+            return new Refusal(RefusalCode.InputTooLarge, $"a Trust gathers at most {SignatureLimit} signatures");
         return new Trust(Body, signatures, Approval, Seal);
     }
 
@@ -83,18 +84,27 @@ public sealed class Trust
     public static Outcome<Trust> Parse(ReadOnlySpan<byte> bytes, CertificateCache certificates)
     {
         ArgumentNullException.ThrowIfNull(certificates);
-        if (bytes.Length > ByteLimit) return new Refusal(RefusalCode.InputTooLarge, $"a Trust has at most {ByteLimit} bytes");
+        if (bytes.Length > ByteLimit)
+            return new Refusal(RefusalCode.InputTooLarge, $"a Trust has at most {ByteLimit} bytes");
 
         var reader = new WireReader(bytes);
-        if (reader.U8() != Version) reader.Fail($"it is not of version {Version}");
+        if (reader.U8() != Version)
+            reader.Fail($"it is not of version {Version}");
         var body = reader.Bytes(TrustBody.ByteLimit);
         var signatures = reader.List(SignatureLimit, (ref WireReader r) => OperatorSignature.Read(ref r, certificates));
         var approval = reader.List(1, BootstrapApproval.Read);
         var seal = reader.List(1, (ref WireReader r) => HsmSeal.Read(ref r, certificates));
-        if (!reader.End("the Trust", out var refusal, RefusalCode.TrustMalformed)) return refusal;
-        if (!TrustBody.Parse(body, certificates).Is(out var parsed, out refusal)) return refusal;
+        if (!reader.End("the Trust", out var refusal, RefusalCode.TrustMalformed))
+            return refusal;
+        if (!TrustBody.Parse(body, certificates).Is(out var parsed, out refusal))
+            return refusal;
 
-        var trust = new Trust(parsed, [.. signatures.OfType<OperatorSignature>()], approval is [var given] ? given : null, seal is [var put] ? put : null);
+        var trust = new Trust(
+            parsed,
+            [.. signatures.OfType<OperatorSignature>()],
+            approval is [var given] ? given : null,
+            seal is [var put] ? put : null
+        );
         return trust.Fault() is { } fault ? fault : trust;
     }
 

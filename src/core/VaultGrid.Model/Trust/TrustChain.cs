@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// The Trusts of one chain that were verified, from the first or from one that was verified before. Immutable; it grows by one verified successor
-/// at a time. After a fork it ends for good before the two, whatever follows them.
+/// The Trusts of one chain that were verified, from the first or from one that was verified before. Immutable; it grows by one verified
+/// successor at a time. After a fork it ends for good before the two, whatever follows them.
 /// </summary>
 public sealed class TrustChain
 {
@@ -25,7 +25,9 @@ public sealed class TrustChain
     /// <summary>The evidence, where two successors of <see cref="Newest"/> turned up; no successor counts any more.</summary>
     public TrustFork? Fork { get; }
 
-    /// <summary>True where the chain began with a Bootstrap Trust that has a successor by now: it serves nothing but its own re-wrapping.</summary>
+    /// <summary>
+    /// True where the chain began with a Bootstrap Trust that has a successor by now: it serves nothing but its own re-wrapping.
+    /// </summary>
     public bool HasEndedBootstrap(Trust trust)
     {
         ArgumentNullException.ThrowIfNull(trust);
@@ -41,7 +43,8 @@ public sealed class TrustChain
     {
         ArgumentNullException.ThrowIfNull(trust);
         ArgumentNullException.ThrowIfNull(verifier);
-        if (trust.Hash != first) return new Refusal(RefusalCode.TrustChain, $"the chain begins with {trust.Hash}, not with {first}");
+        if (trust.Hash != first)
+            return new Refusal(RefusalCode.TrustChain, $"the chain begins with {trust.Hash}, not with {first}");
         return verifier.Check(trust, predecessor: null).Is(out _, out var refusal) ? Known(first, trust) : refusal;
     }
 
@@ -63,37 +66,47 @@ public sealed class TrustChain
     public static Outcome<TrustChain> Verify(IReadOnlyList<Trust> trusts, Hash256 first, TrustVerifier verifier)
     {
         ArgumentNullException.ThrowIfNull(trusts);
-        if (trusts.Count == 0) return new Refusal(RefusalCode.TrustChain, "a chain has at least one Trust");
-        if (!Begin(trusts[0], first, verifier).Is(out var chain, out var refusal)) return refusal;
+        if (trusts.Count == 0)
+            return new Refusal(RefusalCode.TrustChain, "a chain has at least one Trust");
+        if (!Begin(trusts[0], first, verifier).Is(out var chain, out var refusal))
+            return refusal;
         foreach (var next in trusts.Skip(1))
         {
             if (next.Body.Number <= chain.Newest.Body.Number)
                 return new Refusal(RefusalCode.TrustChain, "a chain holds each Trust once, in order");
-            if (!chain.With(next, verifier).Is(out chain!, out refusal)) return refusal;
+            if (!chain.With(next, verifier).Is(out chain!, out refusal))
+                return refusal;
         }
 
         return chain;
     }
 
     /// <summary>
-    /// Takes a Trust of this chain that turned up: a successor of the newest lengthens it, one that is known changes nothing, and one that counts in the place of
-    /// another is a fork. What doesn't count changes nothing and is refused: nobody can cut a chain with a forgery.
+    /// Takes a Trust of this chain that turned up: a successor of the newest lengthens it, one that is known changes nothing, and one that
+    /// counts in the place of another is a fork. What doesn't count changes nothing and is refused: nobody can cut a chain with a forgery.
     /// </summary>
-    /// <returns>The next state of the chain (see <see cref="Fork"/>), or <c>trust.forked</c>, <c>trust.chain</c>, or what the verifier refuses.</returns>
+    /// <returns>
+    /// The next state of the chain (see <see cref="Fork"/>), or <c>trust.forked</c>, <c>trust.chain</c>, or what the verifier refuses.
+    /// </returns>
     public Outcome<TrustChain> With(Trust trust, TrustVerifier verifier)
     {
         ArgumentNullException.ThrowIfNull(trust);
         ArgumentNullException.ThrowIfNull(verifier);
         var number = trust.Body.Number;
-        if (_byHash.ContainsKey(trust.Hash)) return this;
-        if (trust.Body.Id != Newest.Body.Id) return new Refusal(RefusalCode.TrustChain, "the Trust belongs to another chain");
-        if (Fork is not null && number > Newest.Body.Number) return Forked();
+        if (_byHash.ContainsKey(trust.Hash))
+            return this;
+        if (trust.Body.Id != Newest.Body.Id)
+            return new Refusal(RefusalCode.TrustChain, "the Trust belongs to another chain");
+        if (Fork is not null && number > Newest.Body.Number)
+            return Forked();
 
         // Its predecessor must be known and count: else nothing can be said about it.
         if (number < 2 || trust.Body.Predecessor is not { } named || !_byHash.TryGetValue(named, out var predecessor))
             return new Refusal(RefusalCode.TrustChain, $"what Trust {number} follows is not known: give the whole chain");
-        if (!verifier.Check(trust, predecessor).Is(out _, out var refusal)) return refusal;
-        if (number > Newest.Body.Number) return new TrustChain(First, Trusts.Add(trust), _byHash.Add(trust.Hash, trust), null);
+        if (!verifier.Check(trust, predecessor).Is(out _, out var refusal))
+            return refusal;
+        if (number > Newest.Body.Number)
+            return new TrustChain(First, Trusts.Add(trust), _byHash.Add(trust.Hash, trust), null);
 
         var rival = Trusts.First(known => known.Body.Number == number);
         var kept = Trusts.RemoveRange(Trusts.IndexOf(rival), Trusts.Length - Trusts.IndexOf(rival));
@@ -103,7 +116,8 @@ public sealed class TrustChain
     /// <summary>Finds a Trust that counts: <c>trust.forked</c> where it is one of two, <c>trust.unknown</c> where it isn't known.</summary>
     public Outcome<Trust> Find(Hash256 hash)
     {
-        if (_byHash.TryGetValue(hash, out var trust)) return trust;
+        if (_byHash.TryGetValue(hash, out var trust))
+            return trust;
         return Fork is not null && (Fork.One.Hash == hash || Fork.Other.Hash == hash)
             ? Forked()
             : new Refusal(RefusalCode.TrustUnknown, $"Trust {hash} is not among those verified here");
@@ -113,5 +127,8 @@ public sealed class TrustChain
         new(first, [trust], ImmutableDictionary<Hash256, Trust>.Empty.Add(trust.Hash, trust), null);
 
     private static Refusal Forked() =>
-        new(RefusalCode.TrustForked, "two Trusts were signed in one place of this chain: neither counts; begin a new chain and find out who signed both");
+        new(
+            RefusalCode.TrustForked,
+            "two Trusts were signed in one place of this chain: neither counts; begin a new chain and find out who signed both"
+        );
 }

@@ -3,7 +3,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Model;
 
-/// <summary>An HSM as a Trust names it: its device certificate and, signed by its D key, the wrap key that tokens of this chain are encrypted to.</summary>
+/// <summary>
+/// An HSM as a Trust names it: its device certificate and, signed by its D key, the wrap key that tokens of this chain are encrypted to.
+/// </summary>
 /// <param name="Certificate">The device's certificate.</param>
 /// <param name="WrapKey">Pk_i: for this chain alone.</param>
 /// <param name="Signature">The D key's signature over <see cref="Statement"/>.</param>
@@ -17,12 +19,10 @@ public sealed record TrustHsm(RoleCertificate Certificate, WrapPublicKey WrapKey
     {
         ArgumentNullException.ThrowIfNull(deviceKey);
         ArgumentNullException.ThrowIfNull(wrapKey);
-        return Tagged.Statement("wrap-key", new WireWriter()
-            .Id(chain.Value)
-            .Fixed(deviceKey.SpkiHash.Span)
-            .U8((byte)wrapKey.Kind)
-            .Bytes(wrapKey.Spki.Span)
-            .Written);
+        return Tagged.Statement(
+            "wrap-key",
+            new WireWriter().Id(chain.Value).Fixed(deviceKey.SpkiHash.Span).U8((byte)wrapKey.Kind).Bytes(wrapKey.Spki.Span).Written
+        );
     }
 
     /// <summary>True where the D key signed the wrap key, for this chain.</summary>
@@ -36,7 +36,9 @@ public sealed record TrustHsm(RoleCertificate Certificate, WrapPublicKey WrapKey
         return writer.ToArray();
     }
 
-    /// <summary>Reads what <see cref="ToBytes"/> wrote; <c>trust.malformed</c> for anything else. Whether it is signed says <see cref="IsSigned"/>.</summary>
+    /// <summary>
+    /// Reads what <see cref="ToBytes"/> wrote; <c>trust.malformed</c> for anything else. Whether it is signed says <see cref="IsSigned"/>.
+    /// </summary>
     public static Outcome<TrustHsm> Parse(ReadOnlySpan<byte> bytes, CertificateCache certificates)
     {
         ArgumentNullException.ThrowIfNull(certificates);
@@ -45,11 +47,8 @@ public sealed record TrustHsm(RoleCertificate Certificate, WrapPublicKey WrapKey
         return reader.End("the HSM's entry", out var refusal, RefusalCode.TrustMalformed) ? hsm! : refusal;
     }
 
-    internal static void Write(WireWriter writer, TrustHsm hsm) => writer
-        .Bytes(hsm.Certificate.Der.Span)
-        .U8((byte)hsm.WrapKey.Kind)
-        .Bytes(hsm.WrapKey.Spki.Span)
-        .Bytes(hsm.Signature.Span);
+    internal static void Write(WireWriter writer, TrustHsm hsm) =>
+        writer.Bytes(hsm.Certificate.Der.Span).U8((byte)hsm.WrapKey.Kind).Bytes(hsm.WrapKey.Spki.Span).Bytes(hsm.Signature.Span);
 
     internal static TrustHsm? Read(ref WireReader reader, CertificateCache certificates)
     {
@@ -57,8 +56,10 @@ public sealed record TrustHsm(RoleCertificate Certificate, WrapPublicKey WrapKey
         var kind = (WrapKeyKind)reader.U8();
         var spki = reader.Bytes(WrapPublicKey.SpkiLimit);
         var signature = reader.Bytes(Approval.SignatureLimit).ToArray();
-        if (reader.Failed || certificate is null) return null;
-        if (WrapPublicKey.Parse(kind, spki).Is(out var wrapKey, out var refusal)) return new TrustHsm(certificate, wrapKey, signature);
+        if (reader.Failed || certificate is null)
+            return null;
+        if (WrapPublicKey.Parse(kind, spki).Is(out var wrapKey, out var refusal))
+            return new TrustHsm(certificate, wrapKey, signature);
         reader.Fail(refusal.Detail);
         return null;
     }

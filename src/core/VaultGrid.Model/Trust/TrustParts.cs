@@ -9,14 +9,16 @@ internal static class TrustParts
     public static RoleCertificate? ReadCertificate(ref WireReader reader, CertificateRole role, CertificateCache certificates)
     {
         var der = reader.Bytes(Approval.CertificateLimit);
-        if (reader.Failed) return null;
+        if (reader.Failed)
+            return null;
         if (!certificates.Parse(der).Is(out var certificate, out var refusal))
         {
             reader.Fail(refusal.Detail);
             return null;
         }
 
-        if (certificate.Role == role) return certificate;
+        if (certificate.Role == role)
+            return certificate;
         reader.Fail($"{certificate} is a {certificate.Role.Name()}'s certificate where a {role.Name()}'s belongs");
         return null;
     }
@@ -26,7 +28,8 @@ internal static class TrustParts
     {
         for (var i = 1; i < signatories.Count; i++)
         {
-            if (string.CompareOrdinal(signatories[i - 1].Identity, signatories[i].Identity) >= 0) return $"{what} stand in order of identity, each once";
+            if (string.CompareOrdinal(signatories[i - 1].Identity, signatories[i].Identity) >= 0)
+                return $"{what} stand in order of identity, each once";
         }
 
         // One key under two names must not count twice.

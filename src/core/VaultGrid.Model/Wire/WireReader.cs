@@ -19,7 +19,9 @@ public ref struct WireReader(ReadOnlySpan<byte> source)
     /// <summary>True once anything did not fit.</summary>
     public readonly bool Failed => _fault is not null;
 
-    /// <summary>True where everything fitted so far and nothing is left: how a reader finds that an optional last section isn't there.</summary>
+    /// <summary>
+    /// True where everything fitted so far and nothing is left: how a reader finds that an optional last section isn't there.
+    /// </summary>
     public readonly bool AtEnd => _fault is null && _rest.IsEmpty;
 
     /// <summary>All that is left, copied; nothing after a failure.</summary>
@@ -47,7 +49,8 @@ public ref struct WireReader(ReadOnlySpan<byte> source)
     public DateTimeOffset Time()
     {
         var seconds = U64();
-        if (seconds <= 253_402_300_799) return DateTimeOffset.FromUnixTimeSeconds((long)seconds);
+        if (seconds <= 253_402_300_799)
+            return DateTimeOffset.FromUnixTimeSeconds((long)seconds);
         Fail("a time lies after the year 9999");
         return default;
     }
@@ -56,7 +59,8 @@ public ref struct WireReader(ReadOnlySpan<byte> source)
     public bool Flag()
     {
         var value = U8();
-        if (value > 1) Fail($"a yes or no is {value}");
+        if (value > 1)
+            Fail($"a yes or no is {value}");
         return value == 1;
     }
 
@@ -74,7 +78,8 @@ public ref struct WireReader(ReadOnlySpan<byte> source)
     public ReadOnlySpan<byte> Bytes(int limit)
     {
         var length = U32();
-        if (length > limit) Fail($"a field has {length} bytes where at most {limit} are allowed");
+        if (length > limit)
+            Fail($"a field has {length} bytes where at most {limit} are allowed");
         return Failed ? default : Take((int)length);
     }
 
@@ -97,7 +102,8 @@ public ref struct WireReader(ReadOnlySpan<byte> source)
     public int Count(int limit)
     {
         var count = U32();
-        if (count <= limit) return (int)count;
+        if (count <= limit)
+            return (int)count;
         Fail($"a list has {count} items where at most {limit} are allowed");
         return 0;
     }
@@ -110,7 +116,8 @@ public ref struct WireReader(ReadOnlySpan<byte> source)
     {
         var count = Count(limit);
         var items = new List<T>(Math.Min(count, 64));
-        for (var i = 0; i < count && !Failed; i++) items.Add(read(ref this));
+        for (var i = 0; i < count && !Failed; i++)
+            items.Add(read(ref this));
         return items;
     }
 

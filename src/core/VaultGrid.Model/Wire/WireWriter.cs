@@ -84,7 +84,8 @@ public sealed class WireWriter(int capacity = 256)
     public WireWriter List<T>(IReadOnlyCollection<T> items, Action<WireWriter, T> write)
     {
         U32(checked((uint)items.Count));
-        foreach (var item in items) write(this, item);
+        foreach (var item in items)
+            write(this, item);
         return this;
     }
 }

@@ -2,7 +2,10 @@ using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols;
 
-/// <summary>Votes of a quorum for one digest. At n ≥ 3f + 1 two certificates of one kind and session can't name different digests: their voters share an honest one, and it votes once.</summary>
+/// <summary>
+/// Votes of a quorum for one digest. At n ≥ 3f + 1 two certificates of one kind and session can't name different digests: their voters
+/// share an honest one, and it votes once.
+/// </summary>
 public sealed record QuorumCertificate
 {
     private QuorumCertificate(Hash256 digest, IReadOnlyList<Vote> votes) => (Digest, Votes) = (digest, votes);

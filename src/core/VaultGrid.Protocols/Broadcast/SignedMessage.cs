@@ -2,7 +2,10 @@ using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols;
 
-/// <summary>What one party says to all: a body and the party's signature over session, kind, sender and body. Anyone can check it, so it is evidence.</summary>
+/// <summary>
+/// What one party says to all: a body and the party's signature over session, kind, sender and body. Anyone can check it, so it is
+/// evidence.
+/// </summary>
 public sealed record SignedMessage
 {
     /// <summary>The largest body.</summary>
@@ -51,7 +54,8 @@ public sealed record SignedMessage
 
     internal static SignedMessage Read(ref CanonicalReader reader)
     {
-        if (reader.Byte() != Version) reader.Fail();
+        if (reader.Byte() != Version)
+            reader.Fail();
         return new(reader.Party(), reader.Bytes(MaximumBody), reader.Bytes(MaximumSignature));
     }
 

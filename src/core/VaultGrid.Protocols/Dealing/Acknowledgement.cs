@@ -3,14 +3,16 @@ using VaultGrid.Protocols.Encoding;
 namespace VaultGrid.Protocols;
 
 /// <summary>
-/// One receiver's echo of all dealings that it holds good shares of, under one signature: a dealing that a certificate's quorum of receivers echoed is certified.
+/// One receiver's echo of all dealings that it holds good shares of, under one signature: a dealing that a certificate's quorum of
+/// receivers echoed is certified.
 /// A receiver may say more later; what it said stays.
 /// </summary>
 public sealed record Acknowledgement
 {
     private const int MaximumSignature = 1024;
 
-    private Acknowledgement(PartyIndex from, IReadOnlyList<(PartyIndex Dealer, Hash256 Digest)> held, byte[] signature) => (From, Held, Signature) = (from, held, signature);
+    private Acknowledgement(PartyIndex from, IReadOnlyList<(PartyIndex Dealer, Hash256 Digest)> held, byte[] signature) =>
+        (From, Held, Signature) = (from, held, signature);
 
     /// <summary>The receiver.</summary>
     public PartyIndex From { get; }
@@ -28,17 +30,24 @@ public sealed record Acknowledgement
         var from = reader.Party();
         var held = reader.List((ref CanonicalReader r) => (r.Party(), r.Hash()));
         var signature = reader.Bytes(MaximumSignature);
-        return reader.Ended ? new Acknowledgement(from, held, signature) : new Refusal(RefusalCode.InputMalformed, "this is not an acknowledgement of dealings");
+        return reader.Ended
+            ? new Acknowledgement(from, held, signature)
+            : new Refusal(RefusalCode.InputMalformed, "this is not an acknowledgement of dealings");
     }
 
     /// <summary>Receiver, dealings, signature.</summary>
     public byte[] ToBytes() => Body(From, Held).Bytes(Signature.Span).ToArray();
 
-    internal static Acknowledgement Sign(DealingCeremony ceremony, PartyIndex me, IReadOnlyList<(PartyIndex Dealer, Hash256 Digest)> held, IStatementSigner signer) =>
-        new(me, held, signer.Sign(Statement(ceremony, me, held)));
+    internal static Acknowledgement Sign(
+        DealingCeremony ceremony,
+        PartyIndex me,
+        IReadOnlyList<(PartyIndex Dealer, Hash256 Digest)> held,
+        IStatementSigner signer
+    ) => new(me, held, signer.Sign(Statement(ceremony, me, held)));
 
     internal bool IsSigned(DealingCeremony ceremony) =>
-        ceremony.Receivers.Parameters.Has(From) && ceremony.Receivers.Verifier.Verify(From, Statement(ceremony, From, Held), Signature.Span);
+        ceremony.Receivers.Parameters.Has(From)
+        && ceremony.Receivers.Verifier.Verify(From, Statement(ceremony, From, Held), Signature.Span);
 
     internal bool Covers(PartyIndex dealer, Hash256 digest) => Held.Contains((dealer, digest));
 

@@ -17,9 +17,16 @@ public sealed record CertifiedList
         ArgumentNullException.ThrowIfNull(ceremony);
         ArgumentNullException.ThrowIfNull(list);
         ArgumentNullException.ThrowIfNull(certificate);
-        if (list.Check(ceremony) is { } refusal) return refusal;
-        return certificate.Digest == list.Digest(ceremony)
-            && certificate.Holds(DealingCeremony.ListKind, ceremony.Binding, ceremony.Receivers, ceremony.Receivers.Parameters.CertificateQuorum)
+        if (list.Check(ceremony) is { } refusal)
+            return refusal;
+        return
+            certificate.Digest == list.Digest(ceremony)
+            && certificate.Holds(
+                DealingCeremony.ListKind,
+                ceremony.Binding,
+                ceremony.Receivers,
+                ceremony.Receivers.Parameters.CertificateQuorum
+            )
             ? new CertifiedList(list, certificate)
             : new Refusal(RefusalCode.InputMalformed, "a quorum has not voted for this list of commitments");
     }

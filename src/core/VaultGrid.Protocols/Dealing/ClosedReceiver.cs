@@ -6,7 +6,8 @@ public sealed class ClosedReceiver : IDisposable
     private readonly DealingCeremony _ceremony;
     private readonly Once<KeyShare> _share;
 
-    internal ClosedReceiver(DealingCeremony ceremony, KeyShare share, Vote vote) => (_ceremony, _share, Vote, Key) = (ceremony, new(share), vote, share.Key);
+    internal ClosedReceiver(DealingCeremony ceremony, KeyShare share, Vote vote) =>
+        (_ceremony, _share, Vote, Key) = (ceremony, new(share), vote, share.Key);
 
     /// <summary>The vote, for whoever collects them.</summary>
     public Vote Vote { get; }

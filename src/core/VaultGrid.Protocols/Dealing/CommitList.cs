@@ -2,7 +2,9 @@ using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols;
 
-/// <summary>The signed commitments of the dealers of a new key, ascending. Once a quorum has voted for a list, nobody else can become a dealer.</summary>
+/// <summary>
+/// The signed commitments of the dealers of a new key, ascending. Once a quorum has voted for a list, nobody else can become a dealer.
+/// </summary>
 public sealed record CommitList
 {
     private CommitList(IReadOnlyList<SignedMessage> commits) => Commits = commits;
@@ -26,7 +28,10 @@ public sealed record CommitList
 
     /// <summary>The hash that is voted for: who committed to what, without the signatures.</summary>
     internal Hash256 Digest(DealingCeremony ceremony) =>
-        Tagged.Hash(DealingCeremony.ListKind, new CanonicalWriter().Hash(ceremony.Binding).List(Commits, (w, m) => w.Party(m.From).Bytes(m.Body.Span)).Written);
+        Tagged.Hash(
+            DealingCeremony.ListKind,
+            new CanonicalWriter().Hash(ceremony.Binding).List(Commits, (w, m) => w.Party(m.From).Bytes(m.Body.Span)).Written
+        );
 
     internal Hash256? Find(PartyIndex dealer) =>
         Commits.FirstOrDefault(m => m.From == dealer) is { } message ? new Hash256(message.Body.Span) : null;
@@ -37,8 +42,13 @@ public sealed record CommitList
             if (Commits[i - 1].From >= Commits[i].From)
                 return new Refusal(RefusalCode.InputMalformed, "a list of commitments names its dealers once each, ascending");
         if (Commits.Count < ceremony.DealerQuorum)
-            return new Refusal(RefusalCode.InputMalformed, $"a list of commitments needs {ceremony.DealerQuorum} dealers, not {Commits.Count}");
-        return Commits.All(m => m.Body.Length == Hash256.Length && m.IsSigned(DealingCeremony.CommitKind, ceremony.Binding, ceremony.Dealers))
+            return new Refusal(
+                RefusalCode.InputMalformed,
+                $"a list of commitments needs {ceremony.DealerQuorum} dealers, not {Commits.Count}"
+            );
+        return Commits.All(m =>
+            m.Body.Length == Hash256.Length && m.IsSigned(DealingCeremony.CommitKind, ceremony.Binding, ceremony.Dealers)
+        )
             ? null
             : new Refusal(RefusalCode.InputMalformed, "a commitment in the list is not one of its dealer");
     }

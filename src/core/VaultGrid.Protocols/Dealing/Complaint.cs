@@ -9,7 +9,8 @@ internal static class Complaint
         SignedMessage.Sign(DealingCeremony.ComplaintKind, ceremony.Binding, me, Body(dealer, digest), signer);
 
     public static bool Is(DealingCeremony ceremony, SignedMessage message, PartyIndex dealer, Hash256 digest) =>
-        PublicBytes.Equal(message.Body.Span, Body(dealer, digest)) && message.IsSigned(DealingCeremony.ComplaintKind, ceremony.Binding, ceremony.Receivers);
+        PublicBytes.Equal(message.Body.Span, Body(dealer, digest))
+        && message.IsSigned(DealingCeremony.ComplaintKind, ceremony.Binding, ceremony.Receivers);
 
     private static byte[] Body(PartyIndex dealer, Hash256 digest) => new CanonicalWriter().Party(dealer).Hash(digest).ToArray();
 }

@@ -11,8 +11,11 @@ internal sealed record DealingBody(FeldmanCommitment Commitment, PossessionProof
         var commitment = polynomial.Commit();
 
         // The constant term of a refresh is 0 by construction: it has no encoding, and needs none.
-        var writer = new CanonicalWriter().List([.. commitment.Elements.Skip(ceremony.Kind == DealingKind.Refresh ? 1 : 0)], (w, element) => w.Element(element));
-        if (ceremony.Kind != DealingKind.Generate) return writer.ToArray();
+        var writer = new CanonicalWriter().List([.. commitment.Elements.Skip(ceremony.Kind == DealingKind.Refresh ? 1 : 0)], (w, element) =>
+            w.Element(element)
+        );
+        if (ceremony.Kind != DealingKind.Generate)
+            return writer.ToArray();
         using var random = RandomNumberGenerator.Create();
         var proof = PossessionProof.Make(ceremony.Binding, dealer, polynomial.Constant, commitment.Constant, random);
         return writer.Element(proof.R).Scalar(proof.Mu).ToArray();
@@ -23,14 +26,21 @@ internal sealed record DealingBody(FeldmanCommitment Commitment, PossessionProof
     {
         var reader = new CanonicalReader(body);
         var elements = reader.List((ref CanonicalReader r) => r.Element(ceremony.Group));
-        var proof = ceremony.Kind == DealingKind.Generate ? new PossessionProof(reader.Element(ceremony.Group), reader.Scalar(ceremony.Group)) : null;
-        if (!reader.Ended) return new ProtocolFault.Cheated(dealer, ProtocolCheck.Encoding);
+        var proof =
+            ceremony.Kind == DealingKind.Generate
+                ? new PossessionProof(reader.Element(ceremony.Group), reader.Scalar(ceremony.Group))
+                : null;
+        if (!reader.Ended)
+            return new ProtocolFault.Cheated(dealer, ProtocolCheck.Encoding);
 
-        if (ceremony.Kind == DealingKind.Refresh) elements = [ceremony.Group.Identity, .. elements];
-        if (elements.Count != ceremony.Degree + 1) return new ProtocolFault.Cheated(dealer, ProtocolCheck.CommitmentLength);
+        if (ceremony.Kind == DealingKind.Refresh)
+            elements = [ceremony.Group.Identity, .. elements];
+        if (elements.Count != ceremony.Degree + 1)
+            return new ProtocolFault.Cheated(dealer, ProtocolCheck.CommitmentLength);
         if (ceremony.Kind == DealingKind.Reshare && !elements[0].Equals(ceremony.Previous!.PublicShare(dealer)))
             return new ProtocolFault.Cheated(dealer, ProtocolCheck.ConstantTerm);
-        if (proof is not null && !proof.Holds(ceremony.Binding, dealer, elements[0])) return new ProtocolFault.Cheated(dealer, ProtocolCheck.Proof);
+        if (proof is not null && !proof.Holds(ceremony.Binding, dealer, elements[0]))
+            return new ProtocolFault.Cheated(dealer, ProtocolCheck.Proof);
         return new DealingBody(new FeldmanCommitment(ceremony.Group, elements), proof);
     }
 
@@ -47,7 +57,8 @@ internal sealed record DealingBody(FeldmanCommitment Commitment, PossessionProof
         {
             if (list?.List.Find(message.From) is not { } committed)
                 return new Refusal(RefusalCode.InputMalformed, $"party {message.From} is no dealer of the certified list");
-            if (committed != Digest(ceremony, message.From, message.Body.Span)) return new ProtocolFault.Cheated(message.From, ProtocolCheck.CommitmentOpening);
+            if (committed != Digest(ceremony, message.From, message.Body.Span))
+                return new ProtocolFault.Cheated(message.From, ProtocolCheck.CommitmentOpening);
         }
         return Read(ceremony, message.From, message.Body.Span);
     }

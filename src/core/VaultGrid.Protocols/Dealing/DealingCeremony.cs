@@ -19,10 +19,19 @@ public sealed class DealingCeremony
     private DealingCeremony(DealingKind kind, PrimeGroup group, Hash256 session, Roster dealers, Roster receivers, SharedKey? previous)
     {
         (Kind, Group, Session, Dealers, Receivers, Previous) = (kind, group, session, dealers, receivers, previous);
-        Binding = Tagged.Hash("dealing-ceremony", new CanonicalWriter()
-            .Byte((int)kind).Text(group.Name).Hash(session)
-            .Byte(dealers.Parameters.Parties).Byte(dealers.Parameters.Faulty).Byte(receivers.Parameters.Parties).Byte(receivers.Parameters.Faulty)
-            .Bytes(previous?.ToBytes()).Written);
+        Binding = Tagged.Hash(
+            "dealing-ceremony",
+            new CanonicalWriter()
+                .Byte((int)kind)
+                .Text(group.Name)
+                .Hash(session)
+                .Byte(dealers.Parameters.Parties)
+                .Byte(dealers.Parameters.Faulty)
+                .Byte(receivers.Parameters.Parties)
+                .Byte(receivers.Parameters.Faulty)
+                .Bytes(previous?.ToBytes())
+                .Written
+        );
     }
 
     /// <summary>What for.</summary>
@@ -47,13 +56,15 @@ public sealed class DealingCeremony
     public Hash256 Binding { get; }
 
     /// <summary>
-    /// How many dealings make a version: f + 1, an honest dealer's among them, so that nobody knows the new polynomial; below n ≥ 3f + 1, where anyone may stop a ceremony, all.
+    /// How many dealings make a version: f + 1, an honest dealer's among them, so that nobody knows the new polynomial; below n ≥ 3f + 1,
+    /// where anyone may stop a ceremony, all.
     /// </summary>
     public int MinimumDealers => Dealers.Parameters.SurvivesFaults ? Dealers.Parameters.Signers : Dealers.Parameters.Parties;
 
     /// <summary>
-    /// How many must have committed to a dealing before a list is voted for, and how many old holders must have dealt before a resharing is concluded, even if fewer dealings count
-    /// in the end: two quorums share an honest dealer, it deals in one resharing of a version, so no two to different receivers come out.
+    /// How many must have committed to a dealing before a list is voted for, and how many old holders must have dealt before a resharing is
+    /// concluded, even if fewer dealings count in the end: two quorums share an honest dealer, it deals in one resharing of a version, so
+    /// no two to different receivers come out.
     /// </summary>
     public int DealerQuorum => Dealers.Parameters.CertificateQuorum;
 
@@ -90,6 +101,7 @@ public sealed class DealingCeremony
     private static void Require(SharedKey current, Roster holders)
     {
         ArgumentNullException.ThrowIfNull(holders);
-        if (holders.Parameters != current.Parameters) throw new ArgumentException("The holders are not those of the key.", nameof(holders));
+        if (holders.Parameters != current.Parameters)
+            throw new ArgumentException("The holders are not those of the key.", nameof(holders));
     }
 }

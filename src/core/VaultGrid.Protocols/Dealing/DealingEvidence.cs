@@ -17,7 +17,8 @@ public static class DealingEvidence
         ArgumentNullException.ThrowIfNull(ceremony);
         ArgumentNullException.ThrowIfNull(first);
         ArgumentNullException.ThrowIfNull(second);
-        if (first.From != second.From || first.SaysTheSameAs(second)) return null;
+        if (first.From != second.From || first.SaysTheSameAs(second))
+            return null;
         foreach (var kind in (string[])[DealingCeremony.CommitKind, DealingCeremony.DealingMessageKind])
             if (first.IsSigned(kind, ceremony.Binding, ceremony.Dealers) && second.IsSigned(kind, ceremony.Binding, ceremony.Dealers))
                 return new ProtocolFault.Equivocated(first.From, first, second);
@@ -30,11 +31,14 @@ public static class DealingEvidence
         ArgumentNullException.ThrowIfNull(ceremony);
         ArgumentNullException.ThrowIfNull(dealing);
         ArgumentNullException.ThrowIfNull(opening);
-        if (dealing.From != opening.From || !opening.IsSigned(DealingCeremony.OpeningKind, ceremony.Binding, ceremony.Dealers)) return null;
-        if (!DealingBody.Open(ceremony, list, dealing).Is(out var body, out var fault)) return fault.Culprits.Count > 0 ? fault : null;
+        if (dealing.From != opening.From || !opening.IsSigned(DealingCeremony.OpeningKind, ceremony.Binding, ceremony.Dealers))
+            return null;
+        if (!DealingBody.Open(ceremony, list, dealing).Is(out var body, out var fault))
+            return fault.Culprits.Count > 0 ? fault : null;
         if (ShareOpening.Read(ceremony.Group, opening.Body.Span) is not { } read || !ceremony.Receivers.Parameters.Has(read.Receiver))
             return new ProtocolFault.Cheated(opening.From, ProtocolCheck.Encoding);
-        if (read.Digest != DealingBody.Digest(ceremony, dealing.From, dealing.Body.Span)) return null;
+        if (read.Digest != DealingBody.Digest(ceremony, dealing.From, dealing.Body.Span))
+            return null;
         return ceremony.Group.Generator.MultiplyVarTime(read.Share).Equals(body.Commitment.Evaluate(read.Receiver))
             ? null
             : new ProtocolFault.Cheated(opening.From, ProtocolCheck.OpenedShare);

@@ -15,7 +15,14 @@ public sealed partial class DealingMember
     public void ReceiveShare(PartyIndex dealer, SecretBytes share)
     {
         ArgumentNullException.ThrowIfNull(share);
-        if (Receiver is null || Result is not null || _receiver?.Holds(dealer) == true || !_ceremony.Dealers.Parameters.Has(dealer) || !_shares.TryAdd(dealer, share)) share.Dispose();
+        if (
+            Receiver is null
+            || Result is not null
+            || _receiver?.Holds(dealer) == true
+            || !_ceremony.Dealers.Parameters.Has(dealer)
+            || !_shares.TryAdd(dealer, share)
+        )
+            share.Dispose();
     }
 
     /// <summary>Takes the share of the version that this receiver was starved of, as others repaired it.</summary>
@@ -24,7 +31,14 @@ public sealed partial class DealingMember
     public bool TakeRepaired(KeyShare share)
     {
         ArgumentNullException.ThrowIfNull(share);
-        if (Result is not null || Starved is not { } key || !share.Key.Equals(key) || share.Index != Receiver || !_receiver!.Decide(key.Transcript)) return false;
+        if (
+            Result is not null
+            || Starved is not { } key
+            || !share.Key.Equals(key)
+            || share.Index != Receiver
+            || !_receiver!.Decide(key.Transcript)
+        )
+            return false;
         (Result, Starved, _progress) = (share.Clone(), null, DealingProgress.Decided);
         return true;
     }

@@ -3,14 +3,16 @@ using System.Diagnostics;
 namespace VaultGrid.Protocols;
 
 /// <summary>
-/// One party's whole part of a dealing ceremony, as dealer, receiver or both: messages go in, in any order and more than once; what follows from them comes out. While everybody
-/// answers it needs no proposals: all commitments make the list, all dealings that all receivers acknowledged make the version.
+/// One party's whole part of a dealing ceremony, as dealer, receiver or both: messages go in, in any order and more than once; what follows
+/// from them comes out. While everybody answers it needs no proposals: all commitments make the list, all dealings that all receivers
+/// acknowledged make the version.
 /// </summary>
 /// <remarks>After each step that says so (<see cref="Progress"/>) the caller seals <see cref="Save"/> before anything leaves.</remarks>
 [DebuggerDisplay("DealingMember(redacted)")]
 public sealed partial class DealingMember : IDisposable
 {
-    // Of what can't be verified yet the newest are kept for each sender: what a carrier made up gives way once another brings what was said.
+    // Of what can't be verified yet the newest are kept for each sender: what a carrier made up gives way once another brings what was
+    // said.
     private const int Variants = 4;
 
     private readonly DealingCeremony _ceremony;
@@ -47,7 +49,10 @@ public sealed partial class DealingMember : IDisposable
     /// <summary>Who was caught, with the evidence.</summary>
     public IReadOnlyDictionary<PartyIndex, ProtocolFault> Faults => _faults;
 
-    /// <summary>The dealers that signed this receiver a bad share and have opened no good one: this party's word, for what was sealed to it convicts nobody before others.</summary>
+    /// <summary>
+    /// The dealers that signed this receiver a bad share and have opened no good one: this party's word, for what was sealed to it convicts
+    /// nobody before others.
+    /// </summary>
     public IReadOnlyList<PartyIndex> Spoilers => [.. _complained.Where(dealer => _receiver?.Holds(dealer) == false)];
 
     /// <summary>The dealer's own signed messages that convict it of its fault before everybody.</summary>
@@ -58,8 +63,8 @@ public sealed partial class DealingMember : IDisposable
     public KeyShare? Result { get; private set; }
 
     /// <summary>
-    /// The version that was proposed last, where this receiver agrees with it and lacks shares of its dealings: a dealer starved it. Others who hold theirs can repair its share of it
-    /// (<see cref="TakeRepaired"/>), so that it votes. Null else.
+    /// The version that was proposed last, where this receiver agrees with it and lacks shares of its dealings: a dealer starved it. Others
+    /// who hold theirs can repair its share of it (<see cref="TakeRepaired"/>), so that it votes. Null else.
     /// </summary>
     public SharedKey? Starved { get; private set; }
 
@@ -75,24 +80,39 @@ public sealed partial class DealingMember : IDisposable
     /// <summary>True once this receiver has acknowledged something.</summary>
     public bool HasAcknowledged => _acknowledged > 0;
 
-    /// <summary>True once more others than can lie have signed something in this refresh or resharing, of the dealers or of the receivers: an honest one of them has found that it may be held.</summary>
+    /// <summary>
+    /// True once more others than can lie have signed something in this refresh or resharing, of the dealers or of the receivers: an honest
+    /// one of them has found that it may be held.
+    /// </summary>
     public bool IsUnderWay =>
         HeardDealers().Where(dealer => dealer != Dealer).Distinct().Count() > _ceremony.Dealers.Parameters.Faulty
-        || _acknowledgements.Select(ack => ack.From).Where(receiver => receiver != Receiver).Distinct().Count() > _ceremony.Receivers.Parameters.Faulty;
+        || _acknowledgements.Select(ack => ack.From).Where(receiver => receiver != Receiver).Distinct().Count()
+            > _ceremony.Receivers.Parameters.Faulty;
 
     /// <summary>All that was said to everybody so far.</summary>
     public IReadOnlyList<DealingOutput> Said => _said;
 
     /// <summary>Begins. A refresh needs the share of the version in force, a dealer of a resharing too; it is copied.</summary>
-    public static DealingMember Start(DealingCeremony ceremony, PartyIndex? dealer, PartyIndex? receiver, KeyShare? old, IStatementSigner signer)
+    public static DealingMember Start(
+        DealingCeremony ceremony,
+        PartyIndex? dealer,
+        PartyIndex? receiver,
+        KeyShare? old,
+        IStatementSigner signer
+    )
     {
         ArgumentNullException.ThrowIfNull(ceremony);
         ArgumentNullException.ThrowIfNull(signer);
         var member = new DealingMember(ceremony, dealer, receiver, old, signer) { _progress = DealingProgress.Decided };
         if (dealer is { } me)
         {
-            if (ceremony.Kind == DealingKind.Generate) member._committed = CommittedDealer.Start(ceremony, me, signer);
-            else member._revealed = ceremony.Kind == DealingKind.Refresh ? RevealedDealer.Refresh(ceremony, me, signer) : RevealedDealer.Reshare(ceremony, old!, signer);
+            if (ceremony.Kind == DealingKind.Generate)
+                member._committed = CommittedDealer.Start(ceremony, me, signer);
+            else
+                member._revealed =
+                    ceremony.Kind == DealingKind.Refresh
+                        ? RevealedDealer.Refresh(ceremony, me, signer)
+                        : RevealedDealer.Reshare(ceremony, old!, signer);
         }
 
         member.Begin();
@@ -100,7 +120,12 @@ public sealed partial class DealingMember : IDisposable
     }
 
     /// <summary>Begins a new key whose polynomial comes from a given generator.</summary>
-    internal static DealingMember Generate(DealingCeremony ceremony, PartyIndex me, IStatementSigner signer, System.Security.Cryptography.RandomNumberGenerator random)
+    internal static DealingMember Generate(
+        DealingCeremony ceremony,
+        PartyIndex me,
+        IStatementSigner signer,
+        System.Security.Cryptography.RandomNumberGenerator random
+    )
     {
         var member = new DealingMember(ceremony, me, me, null, signer)
         {
@@ -116,16 +141,20 @@ public sealed partial class DealingMember : IDisposable
     public void DealShare(KeyShare old)
     {
         ArgumentNullException.ThrowIfNull(old);
-        if (_revealed is not null) throw new InvalidOperationException("A party deals once.");
+        if (_revealed is not null)
+            throw new InvalidOperationException("A party deals once.");
         (_revealed, _progress) = (RevealedDealer.Reshare(_ceremony, old, _signer), DealingProgress.Decided);
         Deal();
     }
 
     /// <summary>The share of one receiver, to be sealed to it; the caller disposes of it. Only once <see cref="HasDealt"/>.</summary>
-    public SecretBytes ShareFor(PartyIndex receiver) => (_revealed ?? throw new InvalidOperationException("Nothing is dealt yet.")).ShareFor(receiver);
+    public SecretBytes ShareFor(PartyIndex receiver) =>
+        (_revealed ?? throw new InvalidOperationException("Nothing is dealt yet.")).ShareFor(receiver);
 
     /// <summary>Takes what a party said to all; what can't be verified is no message, nor is what one says in another's name.</summary>
-    /// <param name="from">Who said it, by whatever carried it: its place among the dealers for what dealers say, else among the receivers.</param>
+    /// <param name="from">
+    /// Who said it, by whatever carried it: its place among the dealers for what dealers say, else among the receivers.
+    /// </param>
     /// <param name="kind">What it is.</param>
     /// <param name="body">The message.</param>
     public void Receive(PartyIndex from, DealingOutputKind kind, ReadOnlySpan<byte> body)
@@ -139,17 +168,21 @@ public sealed partial class DealingMember : IDisposable
                 Keep(_listVotes, vote.From, vote);
                 break;
             case DealingOutputKind.Dealing when SignedMessage.Parse(body).Is(out var dealing, out _) && dealing.From == from:
-                if (_receiver is null) Keep(_early, dealing.From, dealing);
-                else AddDealing(dealing);
+                if (_receiver is null)
+                    Keep(_early, dealing.From, dealing);
+                else
+                    AddDealing(dealing);
                 break;
             case DealingOutputKind.Acknowledgement when Acknowledgement.Parse(body).Is(out var ack, out _) && ack.From == from:
                 AddAcknowledgement(ack);
                 break;
             case DealingOutputKind.Complaint when SignedMessage.Parse(body).Is(out var complaint, out _) && complaint.From == from:
-                if (_revealed is { } dealer && dealer.Open(complaint, _signer).Is(out var opened, out _)) Say(DealingOutputKind.Opening, opened.ToBytes());
+                if (_revealed is { } dealer && dealer.Open(complaint, _signer).Is(out var opened, out _))
+                    Say(DealingOutputKind.Opening, opened.ToBytes());
                 break;
             case DealingOutputKind.Opening when SignedMessage.Parse(body).Is(out var opening, out _) && opening.From == from:
-                if (_receiver is { } receiver && !receiver.ReceiveOpening(opening, _signer).Is(out _, out var fault)) Blame(fault, receiver.DealingOf(opening.From), opening);
+                if (_receiver is { } receiver && !receiver.ReceiveOpening(opening, _signer).Is(out _, out var fault))
+                    Blame(fault, receiver.DealingOf(opening.From), opening);
                 break;
         }
     }
@@ -162,7 +195,8 @@ public sealed partial class DealingMember : IDisposable
         if (_ceremony.Kind == DealingKind.Generate && _certified is null)
         {
             var candidates = Candidates(proposal);
-            if (_list is null && candidates.Count > 0) VoteFor(candidates[0]);
+            if (_list is null && candidates.Count > 0)
+                VoteFor(candidates[0]);
             Certify(candidates);
         }
 
@@ -181,11 +215,22 @@ public sealed partial class DealingMember : IDisposable
     /// <summary>The dealers whose commitment, dealing or share, or the receivers whose acknowledgement this party waits for.</summary>
     public (IReadOnlyList<PartyIndex> Dealers, IReadOnlyList<PartyIndex> Receivers) Awaited()
     {
-        if (Result is not null) return ([], []);
-        if (!HasList) return ([.. _ceremony.Dealers.Parameters.Indices.Where(i => _list is null ? !_commits.ContainsKey(i) : !_listVotes.ContainsKey(i))], []);
-        if (_receiver is null) return ([], []);
+        if (Result is not null)
+            return ([], []);
+        if (!HasList)
+            return (
+                [.. _ceremony.Dealers.Parameters.Indices.Where(i => _list is null ? !_commits.ContainsKey(i) : !_listVotes.ContainsKey(i))],
+                []
+            );
+        if (_receiver is null)
+            return ([], []);
         PartyIndex[] dealers = [.. Expected.Where(dealer => !_receiver.Holds(dealer))];
-        return (dealers, HasAcknowledged || dealers.Length == 0 ? [.. _ceremony.Receivers.Parameters.Indices.Where(i => !_acknowledgements.Any(ack => ack.From == i))] : []);
+        return (
+            dealers,
+            HasAcknowledged || dealers.Length == 0
+                ? [.. _ceremony.Receivers.Parameters.Indices.Where(i => !_acknowledgements.Any(ack => ack.From == i))]
+                : []
+        );
     }
 
     /// <summary>What has to be done with the state before anything leaves; the same until it was done.</summary>
@@ -194,18 +239,35 @@ public sealed partial class DealingMember : IDisposable
     /// <summary>It was done: <see cref="Save"/> is written down.</summary>
     public void Kept() => _progress = DealingProgress.None;
 
-    /// <summary>The state, for sealing: the polynomial, the list and the version that were voted for, the shares that were acknowledged, the new share.</summary>
-    public SavedState Save() => DealingMemberState.Save(
-        _committed?.Save() ?? _revealed?.Save(), _list, _certified?.Certificate, _acknowledged > 0 && Result is null ? _receiver!.Save() : null, Result, _said);
+    /// <summary>
+    /// The state, for sealing: the polynomial, the list and the version that were voted for, the shares that were acknowledged, the new
+    /// share.
+    /// </summary>
+    public SavedState Save() =>
+        DealingMemberState.Save(
+            _committed?.Save() ?? _revealed?.Save(),
+            _list,
+            _certified?.Certificate,
+            _acknowledged > 0 && Result is null ? _receiver!.Save() : null,
+            Result,
+            _said
+        );
 
     /// <summary>Goes on from a saved state; the other arguments as for <see cref="Start"/>.</summary>
     public static Outcome<DealingMember> Restore(
-        DealingCeremony ceremony, PartyIndex? dealer, PartyIndex? receiver, KeyShare? old, SavedState state, IStatementSigner signer)
+        DealingCeremony ceremony,
+        PartyIndex? dealer,
+        PartyIndex? receiver,
+        KeyShare? old,
+        SavedState state,
+        IStatementSigner signer
+    )
     {
         ArgumentNullException.ThrowIfNull(ceremony);
         ArgumentNullException.ThrowIfNull(state);
         ArgumentNullException.ThrowIfNull(signer);
-        if (!DealingMemberState.Read(state).Is(out var saved, out var refusal)) return refusal;
+        if (!DealingMemberState.Read(state).Is(out var saved, out var refusal))
+            return refusal;
         using (saved)
         {
             var member = new DealingMember(ceremony, dealer, receiver, old, signer) { _isRestoring = true };
@@ -228,7 +290,8 @@ public sealed partial class DealingMember : IDisposable
         _committed?.Dispose();
         _revealed?.Dispose();
         _receiver?.Dispose();
-        foreach (var share in _shares.Values) share.Dispose();
+        foreach (var share in _shares.Values)
+            share.Dispose();
         Result?.Dispose();
         _old?.Dispose();
     }
@@ -236,48 +299,72 @@ public sealed partial class DealingMember : IDisposable
     /// <summary>Always the same text.</summary>
     public override string ToString() => "DealingMember(redacted)";
 
-    private IReadOnlyList<PartyIndex> Expected => _certified is { } certified ? [.. certified.List.Commits.Select(m => m.From)] : _ceremony.Dealers.Parameters.Indices;
+    private IReadOnlyList<PartyIndex> Expected =>
+        _certified is { } certified ? [.. certified.List.Commits.Select(m => m.From)] : _ceremony.Dealers.Parameters.Indices;
 
     // In the order in which it came about.
     private Outcome<Done> Restore(DealingMemberState saved)
     {
         if (saved.Share is { } share)
         {
-            if (Receiver is not { } me) return new Refusal(RefusalCode.StoreTampered, "a ceremony's state holds a share for nobody");
-            if (!SharedKey.Parse(_ceremony.Group, share.Key).Then(key => KeyShare.Of(me, key, share.Secret.Clone())).Is(out var result, out var refusal)) return refusal;
+            if (Receiver is not { } me)
+                return new Refusal(RefusalCode.StoreTampered, "a ceremony's state holds a share for nobody");
+            if (
+                !SharedKey
+                    .Parse(_ceremony.Group, share.Key)
+                    .Then(key => KeyShare.Of(me, key, share.Secret.Clone()))
+                    .Is(out var result, out var refusal)
+            )
+                return refusal;
             Result = result;
         }
 
         if (saved.Dealer is { } dealer)
         {
             // Before it is revealed, a new key's dealing stands behind its dealer; later, and in other ceremonies, it is a signed message.
-            if (_ceremony.Kind == DealingKind.Generate && CommittedDealer.Restore(_ceremony, dealer).Is(out var committed, out _)) _committed = committed;
-            else if (RevealedDealer.Restore(_ceremony, dealer).Is(out var revealed, out var refusal)) _revealed = revealed;
-            else return refusal;
+            if (_ceremony.Kind == DealingKind.Generate && CommittedDealer.Restore(_ceremony, dealer).Is(out var committed, out _))
+                _committed = committed;
+            else if (RevealedDealer.Restore(_ceremony, dealer).Is(out var revealed, out var refusal))
+                _revealed = revealed;
+            else
+                return refusal;
         }
 
         Begin();
-        if (_ceremony.Kind != DealingKind.Generate && Result is null) return Gathered(saved);
-        if (saved.List is not { } list) return default(Done);
-        foreach (var commit in list.Commits) AddCommit(commit);
+        if (_ceremony.Kind != DealingKind.Generate && Result is null)
+            return Gathered(saved);
+        if (saved.List is not { } list)
+            return default(Done);
+        foreach (var commit in list.Commits)
+            AddCommit(commit);
         VoteFor(list);
         (_list, _progress) = (list, DealingProgress.None);
-        if (saved.Certificate is not { } certificate || Result is not null) return default(Done);
+        if (saved.Certificate is not { } certificate || Result is not null)
+            return default(Done);
 
         // Who voted stands in the certificate; a vote of a device that doesn't count any more is asked for again.
-        foreach (var vote in certificate.Votes) Keep(_listVotes, vote.From, vote);
+        foreach (var vote in certificate.Votes)
+            Keep(_listVotes, vote.From, vote);
         Certify([list]);
         return Gathered(saved);
     }
 
     private Outcome<Done> Gathered(DealingMemberState saved)
     {
-        if (saved.Received is not { } received || Receiver is null || !HasList) return default(Done);
-        if (!DealingReceiver.Restore(_ceremony, received, _certified, _ceremony.Kind == DealingKind.Refresh ? _old : null).Is(out var receiver, out _)) return default(Done);
+        if (saved.Received is not { } received || Receiver is null || !HasList)
+            return default(Done);
+        if (
+            !DealingReceiver
+                .Restore(_ceremony, received, _certified, _ceremony.Kind == DealingKind.Refresh ? _old : null)
+                .Is(out var receiver, out _)
+        )
+            return default(Done);
         _receiver?.Dispose();
         _receiver = receiver;
         _acknowledged = receiver.Holding.Count;
-        _acknowledgements.AddRange(saved.Said.Where(said => said.Kind == DealingOutputKind.Acknowledgement).Select(said => Acknowledgement.Parse(said.Body).Value));
+        _acknowledgements.AddRange(
+            saved.Said.Where(said => said.Kind == DealingOutputKind.Acknowledgement).Select(said => Acknowledgement.Parse(said.Body).Value)
+        );
         return default(Done);
     }
 
@@ -291,12 +378,14 @@ public sealed partial class DealingMember : IDisposable
 
         if (_ceremony.Kind != DealingKind.Generate && Receiver is { } me)
             _receiver = new DealingReceiver(_ceremony, me, null, _ceremony.Kind == DealingKind.Refresh ? _old : null);
-        if (_revealed is not null && (_ceremony.Kind != DealingKind.Generate || Result is not null)) Deal();
+        if (_revealed is not null && (_ceremony.Kind != DealingKind.Generate || Result is not null))
+            Deal();
     }
 
     private void Say(DealingOutputKind kind, byte[] body)
     {
-        if (_isRestoring) return;
+        if (_isRestoring)
+            return;
         var output = new DealingOutput(kind, body);
         _said.Add(output);
         _toSay.Add(output);
@@ -304,43 +393,61 @@ public sealed partial class DealingMember : IDisposable
 
     private void Blame(ProtocolFault fault, params ReadOnlySpan<SignedMessage?> evidence)
     {
-        if (fault is not (ProtocolFault.Cheated or ProtocolFault.Equivocated) || !_faults.TryAdd(fault.Culprits[0], fault)) return;
-        _evidence[fault.Culprits[0]] = fault is ProtocolFault.Equivocated twice ? [twice.First, twice.Second] : [.. evidence.ToArray().OfType<SignedMessage>()];
+        if (fault is not (ProtocolFault.Cheated or ProtocolFault.Equivocated) || !_faults.TryAdd(fault.Culprits[0], fault))
+            return;
+        _evidence[fault.Culprits[0]] = fault is ProtocolFault.Equivocated twice
+            ? [twice.First, twice.Second]
+            : [.. evidence.ToArray().OfType<SignedMessage>()];
     }
 
-    private IEnumerable<PartyIndex> HeardDealers() => _receiver is { } receiver
-        ? _ceremony.Dealers.Parameters.Indices.Where(receiver.Knows)
-        : _early.Values.SelectMany(dealings => dealings)
-            .Where(dealing => dealing.IsSigned(DealingCeremony.DealingMessageKind, _ceremony.Binding, _ceremony.Dealers)).Select(dealing => dealing.From);
+    private IEnumerable<PartyIndex> HeardDealers() =>
+        _receiver is { } receiver
+            ? _ceremony.Dealers.Parameters.Indices.Where(receiver.Knows)
+            : _early
+                .Values.SelectMany(dealings => dealings)
+                .Where(dealing => dealing.IsSigned(DealingCeremony.DealingMessageKind, _ceremony.Binding, _ceremony.Dealers))
+                .Select(dealing => dealing.From);
 
     private static void Keep<T>(Dictionary<PartyIndex, List<T>> kept, PartyIndex from, T item)
     {
-        if (!kept.TryGetValue(from, out var items)) kept[from] = items = [];
-        if (items.Count == Variants) items.RemoveAt(0);
+        if (!kept.TryGetValue(from, out var items))
+            kept[from] = items = [];
+        if (items.Count == Variants)
+            items.RemoveAt(0);
         items.Add(item);
     }
 
     private void AddCommit(SignedMessage commit)
     {
-        if (_commits.TryGetValue(commit.From, out var known) && known.SaysTheSameAs(commit)) return;
-        if (commit.Body.Length != Hash256.Length || !commit.IsSigned(DealingCeremony.CommitKind, _ceremony.Binding, _ceremony.Dealers)) return;
-        if (!_commits.TryAdd(commit.From, commit)) Blame(new ProtocolFault.Equivocated(commit.From, _commits[commit.From], commit));
+        if (_commits.TryGetValue(commit.From, out var known) && known.SaysTheSameAs(commit))
+            return;
+        if (commit.Body.Length != Hash256.Length || !commit.IsSigned(DealingCeremony.CommitKind, _ceremony.Binding, _ceremony.Dealers))
+            return;
+        if (!_commits.TryAdd(commit.From, commit))
+            Blame(new ProtocolFault.Equivocated(commit.From, _commits[commit.From], commit));
     }
 
     // The lists that a quorum may have voted for: the own one, the proposed one, that of everybody.
     private List<CommitList> Candidates(DealingProposal? proposal)
     {
         var lists = new List<CommitList>();
-        if (_list is not null) lists.Add(_list);
-        if (proposal is DealingProposal.List { Dealers: var dealers } && dealers.Distinct().Count() >= _ceremony.DealerQuorum && dealers.All(_commits.ContainsKey))
+        if (_list is not null)
+            lists.Add(_list);
+        if (
+            proposal is DealingProposal.List { Dealers: var dealers }
+            && dealers.Distinct().Count() >= _ceremony.DealerQuorum
+            && dealers.All(_commits.ContainsKey)
+        )
             lists.Add(CommitList.Of(dealers.Select(dealer => _commits[dealer])));
-        if (_commits.Count == _ceremony.Dealers.Parameters.Parties && _faults.Count == 0) lists.Add(CommitList.Of(_commits.Values));
+        if (_commits.Count == _ceremony.Dealers.Parameters.Parties && _faults.Count == 0)
+            lists.Add(CommitList.Of(_commits.Values));
         return lists;
     }
 
     private void VoteFor(CommitList list)
     {
-        if (_committed is not { } dealer || !dealer.VoteFor(list, _signer).Is(out var vote, out _)) return;
+        if (_committed is not { } dealer || !dealer.VoteFor(list, _signer).Is(out var vote, out _))
+            return;
         (_list, _progress) = (list, DealingProgress.Decided);
         Keep(_listVotes, vote.From, vote);
         Say(DealingOutputKind.ListVote, vote.ToBytes());
@@ -350,13 +457,20 @@ public sealed partial class DealingMember : IDisposable
     {
         foreach (var list in candidates.Where(_ => _listVotes.Count >= _ceremony.Receivers.Parameters.CertificateQuorum))
         {
-            var votes = _listVotes.Values.SelectMany(votes => votes).Where(vote => vote.IsFor(DealingCeremony.ListKind, _ceremony.Binding, list.Digest(_ceremony), _ceremony.Receivers));
-            if (!CertifiedList.Of(_ceremony, list, QuorumCertificate.Of(list.Digest(_ceremony), votes)).Is(out var certified, out _)) continue;
+            var votes = _listVotes
+                .Values.SelectMany(votes => votes)
+                .Where(vote => vote.IsFor(DealingCeremony.ListKind, _ceremony.Binding, list.Digest(_ceremony), _ceremony.Receivers));
+            if (!CertifiedList.Of(_ceremony, list, QuorumCertificate.Of(list.Digest(_ceremony), votes)).Is(out var certified, out _))
+                continue;
             _certified = certified;
-            if (Receiver is { } me) _receiver = new DealingReceiver(_ceremony, me, certified);
-            if (_committed is { } dealer && dealer.Reveal(certified, _signer).Is(out var revealed, out _)) _revealed = revealed;
-            if (_revealed is not null) Deal();
-            foreach (var dealing in _early.Values.SelectMany(dealings => dealings)) AddDealing(dealing);
+            if (Receiver is { } me)
+                _receiver = new DealingReceiver(_ceremony, me, certified);
+            if (_committed is { } dealer && dealer.Reveal(certified, _signer).Is(out var revealed, out _))
+                _revealed = revealed;
+            if (_revealed is not null)
+                Deal();
+            foreach (var dealing in _early.Values.SelectMany(dealings => dealings))
+                AddDealing(dealing);
             _early.Clear();
             return;
         }
@@ -365,7 +479,8 @@ public sealed partial class DealingMember : IDisposable
     private void Deal()
     {
         Say(DealingOutputKind.Dealing, _revealed!.Dealing.ToBytes());
-        if (_receiver is not { } receiver || Result is not null) return;
+        if (_receiver is not { } receiver || Result is not null)
+            return;
         AddDealing(_revealed.Dealing);
         using var own = _revealed.ShareFor(receiver.Index);
         receiver.TakeShare(_revealed.Index, own);
@@ -373,17 +488,20 @@ public sealed partial class DealingMember : IDisposable
 
     private void AddDealing(SignedMessage dealing)
     {
-        if (!_receiver!.Take(dealing).Is(out _, out var fault)) Blame(fault, _commits.GetValueOrDefault(dealing.From), dealing);
+        if (!_receiver!.Take(dealing).Is(out _, out var fault))
+            Blame(fault, _commits.GetValueOrDefault(dealing.From), dealing);
     }
 
     private void TakeShares()
     {
         foreach (var dealer in _shares.Keys.Where(_receiver!.Knows).ToArray())
         {
-            if (!_shares.Remove(dealer, out var share)) continue;
+            if (!_shares.Remove(dealer, out var share))
+                continue;
             using (share)
             {
-                if (!_receiver.TakeShare(dealer, share) && _complained.Add(dealer)) Say(DealingOutputKind.Complaint, _receiver.Complain(dealer, _signer).ToBytes());
+                if (!_receiver.TakeShare(dealer, share) && _complained.Add(dealer))
+                    Say(DealingOutputKind.Complaint, _receiver.Complain(dealer, _signer).ToBytes());
             }
         }
     }

@@ -3,15 +3,33 @@ using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols;
 
-/// <summary>What a <see cref="DealingMember"/> keeps over a restart: the dealer's part, the list it voted for and its certificate, what it acknowledged, the new share, what it said.</summary>
+/// <summary>
+/// What a <see cref="DealingMember"/> keeps over a restart: the dealer's part, the list it voted for and its certificate, what it
+/// acknowledged, the new share, what it said.
+/// </summary>
 internal sealed record DealingMemberState(
-    SavedState? Dealer, CommitList? List, QuorumCertificate? Certificate, SavedState? Received, (byte[] Key, SecretBytes Secret)? Share,
-    IReadOnlyList<DealingOutput> Said) : IDisposable
+    SavedState? Dealer,
+    CommitList? List,
+    QuorumCertificate? Certificate,
+    SavedState? Received,
+    (byte[] Key, SecretBytes Secret)? Share,
+    IReadOnlyList<DealingOutput> Said
+) : IDisposable
 {
     private const int Limit = 1 << 20;
 
-    /// <summary>Public: the parts, each behind its length, with the lengths of what is secret in them; empty for none. Secret: a byte, so that it is never empty, then the secret parts.</summary>
-    public static SavedState Save(SavedState? dealer, CommitList? list, QuorumCertificate? certificate, SavedState? received, KeyShare? share, IReadOnlyList<DealingOutput> said)
+    /// <summary>
+    /// Public: the parts, each behind its length, with the lengths of what is secret in them; empty for none. Secret: a byte, so that it is
+    /// never empty, then the secret parts.
+    /// </summary>
+    public static SavedState Save(
+        SavedState? dealer,
+        CommitList? list,
+        QuorumCertificate? certificate,
+        SavedState? received,
+        KeyShare? share,
+        IReadOnlyList<DealingOutput> said
+    )
     {
         var writer = new CanonicalWriter();
         using var secrets = new SecretBuffer();
@@ -21,7 +39,8 @@ internal sealed record DealingMemberState(
         Add(writer, secrets, received);
         writer.Bytes(share?.Key.ToBytes()).List(said, (w, output) => w.Byte((int)output.Kind).Bytes(output.Body));
         using var scalar = share?.ToSecret();
-        if (scalar is not null) secrets.Write(scalar);
+        if (scalar is not null)
+            secrets.Write(scalar);
         return new SavedState(writer.ToArray(), secrets.ToSecret());
     }
 
@@ -36,25 +55,30 @@ internal sealed record DealingMemberState(
         var key = reader.Bytes(Limit);
         var said = reader.List((ref CanonicalReader r) => new DealingOutput((DealingOutputKind)r.Byte(), r.Bytes(Limit)));
         var shareLength = key.Length > 0 ? PrimeGroup.ScalarLength : 0u;
-        if (!reader.Ended || state.SecretPart.Length != 1L + dealerLength + receivedLength + shareLength) return unreadable;
+        if (!reader.Ended || state.SecretPart.Length != 1L + dealerLength + receivedLength + shareLength)
+            return unreadable;
 
         var restored = new DealingMemberState(null, null, null, null, null, said);
         if (list.Length > 0)
         {
-            if (!CommitList.Parse(list).Is(out var parsed, out _)) return unreadable;
+            if (!CommitList.Parse(list).Is(out var parsed, out _))
+                return unreadable;
             restored = restored with { List = parsed };
         }
 
         if (certificate.Length > 0)
         {
-            if (!QuorumCertificate.Parse(certificate).Is(out var parsed, out _)) return unreadable;
+            if (!QuorumCertificate.Parse(certificate).Is(out var parsed, out _))
+                return unreadable;
             restored = restored with { Certificate = parsed };
         }
 
         var at = 1;
-        if (dealer.Length > 0) restored = restored with { Dealer = new SavedState(dealer, state.SecretPart.Slice(at, (int)dealerLength)) };
+        if (dealer.Length > 0)
+            restored = restored with { Dealer = new SavedState(dealer, state.SecretPart.Slice(at, (int)dealerLength)) };
         at += (int)dealerLength;
-        if (received.Length > 0) restored = restored with { Received = new SavedState(received, state.SecretPart.Slice(at, (int)receivedLength)) };
+        if (received.Length > 0)
+            restored = restored with { Received = new SavedState(received, state.SecretPart.Slice(at, (int)receivedLength)) };
         at += (int)receivedLength;
         return shareLength > 0 ? restored with { Share = (key, state.SecretPart.Slice(at, (int)shareLength)) } : restored;
     }
@@ -69,7 +93,8 @@ internal sealed record DealingMemberState(
     private static void Add(CanonicalWriter writer, SecretBuffer secrets, SavedState? part)
     {
         writer.Bytes(part is null ? [] : part.PublicPart.Span).UInt32((uint)(part?.SecretPart.Length ?? 0));
-        if (part is not null) secrets.Write(part.SecretPart);
+        if (part is not null)
+            secrets.Write(part.SecretPart);
         part?.Dispose();
     }
 }

@@ -5,7 +5,10 @@ namespace VaultGrid.Protocols;
 /// <param name="Body">The message, signed by the member.</param>
 public sealed record DealingOutput(DealingOutputKind Kind, byte[] Body);
 
-/// <summary>The kinds of what is said to all: <see cref="Commit"/>, <see cref="Dealing"/> and <see cref="Opening"/> by dealers, the others by receivers.</summary>
+/// <summary>
+/// The kinds of what is said to all: <see cref="Commit"/>, <see cref="Dealing"/> and <see cref="Opening"/> by dealers, the others by
+/// receivers.
+/// </summary>
 public enum DealingOutputKind
 {
     /// <summary>A dealer's commitment (new keys).</summary>

@@ -1,11 +1,12 @@
 namespace VaultGrid.Protocols;
 
-/// <summary>What whoever carries the messages proposes after a deadline. Nobody trusts it: a party votes for one list and one version, and for neither with too few dealers.</summary>
+/// <summary>
+/// What whoever carries the messages proposes after a deadline. Nobody trusts it: a party votes for one list and one version, and for
+/// neither with too few dealers.
+/// </summary>
 public abstract record DealingProposal
 {
-    private DealingProposal()
-    {
-    }
+    private DealingProposal() { }
 
     /// <summary>To vote for the list of these dealers' commitments (new keys).</summary>
     public sealed record List(IReadOnlyList<PartyIndex> Dealers) : DealingProposal;

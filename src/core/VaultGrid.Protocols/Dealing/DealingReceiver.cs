@@ -19,9 +19,14 @@ public sealed class DealingReceiver : IDisposable
     public DealingReceiver(DealingCeremony ceremony, PartyIndex me, CertifiedList? list = null, KeyShare? previous = null)
     {
         ArgumentNullException.ThrowIfNull(ceremony);
-        if (!ceremony.Receivers.Parameters.Has(me)) throw new ArgumentOutOfRangeException(nameof(me), me, "Not a receiver.");
-        if ((list is not null) != (ceremony.Kind == DealingKind.Generate)) throw new ArgumentException("A new key, and only that, has a certified list.", nameof(list));
-        if ((previous is not null) != (ceremony.Kind == DealingKind.Refresh) || (previous is not null && (previous.Index != me || !previous.Key.Equals(ceremony.Previous))))
+        if (!ceremony.Receivers.Parameters.Has(me))
+            throw new ArgumentOutOfRangeException(nameof(me), me, "Not a receiver.");
+        if ((list is not null) != (ceremony.Kind == DealingKind.Generate))
+            throw new ArgumentException("A new key, and only that, has a certified list.", nameof(list));
+        if (
+            (previous is not null) != (ceremony.Kind == DealingKind.Refresh)
+            || (previous is not null && (previous.Index != me || !previous.Key.Equals(ceremony.Previous)))
+        )
             throw new ArgumentException("A refresh, and only that, needs this party's share of the version in force.", nameof(previous));
         (_ceremony, Index, _list, _previous) = (ceremony, me, list, previous?.Clone());
     }
@@ -43,8 +48,10 @@ public sealed class DealingReceiver : IDisposable
         ArgumentNullException.ThrowIfNull(signer);
         using (share)
         {
-            if (!Take(dealing).Is(out _, out var fault)) return fault;
-            if (share is not null) TakeShare(dealing.From, share);
+            if (!Take(dealing).Is(out _, out var fault))
+                return fault;
+            if (share is not null)
+                TakeShare(dealing.From, share);
             var digest = _dealings[dealing.From].Digest;
             return Holds(dealing.From)
                 ? new DealingAnswer.Acknowledged(dealing.From, digest, Acknowledge(digest, signer))
@@ -57,10 +64,16 @@ public sealed class DealingReceiver : IDisposable
     public StepResult<Done> Take(SignedMessage dealing)
     {
         ArgumentNullException.ThrowIfNull(dealing);
-        if (_dealings.TryGetValue(dealing.From, out var known) && known.Dealing.SaysTheSameAs(dealing)) return new Done();
-        if (!DealingBody.Open(_ceremony, _list, dealing).Is(out var body, out var fault)) return fault;
-        if (known is not null) return new ProtocolFault.Equivocated(dealing.From, known.Dealing, dealing);
-        _dealings.Add(dealing.From, new ReceivedDealing(dealing, body.Commitment, DealingBody.Digest(_ceremony, dealing.From, dealing.Body.Span)));
+        if (_dealings.TryGetValue(dealing.From, out var known) && known.Dealing.SaysTheSameAs(dealing))
+            return new Done();
+        if (!DealingBody.Open(_ceremony, _list, dealing).Is(out var body, out var fault))
+            return fault;
+        if (known is not null)
+            return new ProtocolFault.Equivocated(dealing.From, known.Dealing, dealing);
+        _dealings.Add(
+            dealing.From,
+            new ReceivedDealing(dealing, body.Commitment, DealingBody.Digest(_ceremony, dealing.From, dealing.Body.Span))
+        );
         return new Done();
     }
 
@@ -71,13 +84,15 @@ public sealed class DealingReceiver : IDisposable
     public bool TakeShare(PartyIndex dealer, SecretBytes share)
     {
         ArgumentNullException.ThrowIfNull(share);
-        if (!_dealings.TryGetValue(dealer, out var known)) return false;
+        if (!_dealings.TryGetValue(dealer, out var known))
+            return false;
         known.Share ??= Fitting(share, known.Commitment);
         return known.Share is not null;
     }
 
     /// <summary>
-    /// True once a quorum of the old holders has dealt, where there are old holders: of two refreshes or resharings of one version only one gets there after members have voted in the other.
+    /// True once a quorum of the old holders has dealt, where there are old holders: of two refreshes or resharings of one version only one
+    /// gets there after members have voted in the other.
     /// </summary>
     internal bool HaveEnoughDealt => _ceremony.Kind == DealingKind.Generate || _dealings.Count >= _ceremony.DealerQuorum;
 
@@ -91,51 +106,83 @@ public sealed class DealingReceiver : IDisposable
     public bool Holds(PartyIndex dealer) => _dealings.TryGetValue(dealer, out var known) && known.Share is not null;
 
     /// <summary>Complains about the share that came with a dealing that is here.</summary>
-    internal SignedMessage Complain(PartyIndex dealer, IStatementSigner signer) => Complaint.Make(_ceremony, Index, dealer, _dealings[dealer].Digest, signer);
+    internal SignedMessage Complain(PartyIndex dealer, IStatementSigner signer) =>
+        Complaint.Make(_ceremony, Index, dealer, _dealings[dealer].Digest, signer);
 
     /// <summary>Acknowledges all dealings whose shares are here.</summary>
     public Acknowledgement Acknowledge(IStatementSigner signer)
     {
         ArgumentNullException.ThrowIfNull(signer);
-        return Acknowledgement.Sign(_ceremony, Index, [.. _dealings.Where(pair => pair.Value.Share is not null).Select(pair => (pair.Key, pair.Value.Digest))], signer);
+        return Acknowledgement.Sign(
+            _ceremony,
+            Index,
+            [.. _dealings.Where(pair => pair.Value.Share is not null).Select(pair => (pair.Key, pair.Value.Digest))],
+            signer
+        );
     }
 
     /// <summary>
-    /// True if so many receivers have acknowledged the dealing that is here, and none has said before that it lacks it: others may have been told since to go on without this dealer, and have voted.
+    /// True if so many receivers have acknowledged the dealing that is here, and none has said before that it lacks it: others may have
+    /// been told since to go on without this dealer, and have voted.
     /// </summary>
     internal bool IsAcknowledged(PartyIndex dealer, IReadOnlyCollection<Acknowledgement> acknowledgements, int receivers) =>
         _dealings.TryGetValue(dealer, out var known)
-        && acknowledgements.All(ack => ack.Covers(dealer, known.Digest)) && acknowledgements.Select(ack => ack.From).Distinct().Count() >= receivers;
+        && acknowledgements.All(ack => ack.Covers(dealer, known.Digest))
+        && acknowledgements.Select(ack => ack.From).Distinct().Count() >= receivers;
 
-    /// <summary>The public side of the version that these dealers' dealings make, if one quorum of receivers has acknowledged all of them: f + 1 honest ones hold every share then.</summary>
-    /// <returns>Refused: too few dealers, dealings that are not here, no such quorum, or another set than this party has voted for (<see cref="RefusalCode.StateConflict"/>).</returns>
+    /// <summary>
+    /// The public side of the version that these dealers' dealings make, if one quorum of receivers has acknowledged all of them: f + 1
+    /// honest ones hold every share then.
+    /// </summary>
+    /// <returns>
+    /// Refused: too few dealers, dealings that are not here, no such quorum, or another set than this party has voted for
+    /// (<see cref="RefusalCode.StateConflict"/>).
+    /// </returns>
     internal StepResult<SharedKey> Agree(IReadOnlyCollection<PartyIndex> dealers, IReadOnlyCollection<Acknowledgement> acknowledgements)
     {
         PartyIndex[] chosen = [.. dealers.Distinct().Order()];
         if (chosen.Length < _ceremony.MinimumDealers || !chosen.All(_dealings.ContainsKey))
-            return new Refusal(RefusalCode.InputMalformed, $"a version needs {_ceremony.MinimumDealers} dealings that are here, not {chosen.Count(_dealings.ContainsKey)}");
-        if (HaveNotDealt() is { } few) return few;
-        var echoed = acknowledgements.GroupBy(ack => ack.From).Count(said => chosen.All(dealer => said.Any(ack => ack.Covers(dealer, _dealings[dealer].Digest))));
+            return new Refusal(
+                RefusalCode.InputMalformed,
+                $"a version needs {_ceremony.MinimumDealers} dealings that are here, not {chosen.Count(_dealings.ContainsKey)}"
+            );
+        if (HaveNotDealt() is { } few)
+            return few;
+        var echoed = acknowledgements
+            .GroupBy(ack => ack.From)
+            .Count(said => chosen.All(dealer => said.Any(ack => ack.Covers(dealer, _dealings[dealer].Digest))));
         if (echoed < _ceremony.Receivers.Parameters.CertificateQuorum)
-            return new Refusal(RefusalCode.InputMalformed, $"{echoed} receivers have acknowledged all of these dealings, and they are no quorum");
+            return new Refusal(
+                RefusalCode.InputMalformed,
+                $"{echoed} receivers have acknowledged all of these dealings, and they are no quorum"
+            );
         var hash = DealingTranscript.HashOf(_ceremony, [.. chosen.Select(dealer => (dealer, _dealings[dealer].Digest))]);
-        return _voted is null || _voted == hash ? KeyOf(hash, chosen) : new Refusal(RefusalCode.StateConflict, "this party has voted for another version");
+        return _voted is null || _voted == hash
+            ? KeyOf(hash, chosen)
+            : new Refusal(RefusalCode.StateConflict, "this party has voted for another version");
     }
 
-    /// <summary>Computes the new share from these dealers' dealings, if a quorum agrees with them; for one set of dealings only, however often it is asked.</summary>
+    /// <summary>
+    /// Computes the new share from these dealers' dealings, if a quorum agrees with them; for one set of dealings only, however often it is
+    /// asked.
+    /// </summary>
     /// <param name="dealers">Whose dealings count.</param>
     /// <param name="acknowledgements">The receivers' acknowledgements, their signatures verified.</param>
     /// <returns>
-    /// The share, which the caller seals before it tells anybody; refused: too few dealers, dealings without a quorum's acknowledgements, or a second set
-    /// (<see cref="RefusalCode.StateConflict"/>); <see cref="ProtocolFault.Missing"/>: dealers whose share has not arrived here.
+    /// The share, which the caller seals before it tells anybody; refused: too few dealers, dealings without a quorum's acknowledgements,
+    /// or a second set (<see cref="RefusalCode.StateConflict"/>); <see cref="ProtocolFault.Missing"/>: dealers whose share has not arrived
+    /// here.
     /// </returns>
     internal StepResult<KeyShare> Conclude(IReadOnlyCollection<PartyIndex> dealers, IReadOnlyCollection<Acknowledgement> acknowledgements)
     {
-        if (!Agree(dealers, acknowledgements).Is(out var key, out var fault)) return fault;
+        if (!Agree(dealers, acknowledgements).Is(out var key, out var fault))
+            return fault;
         PartyIndex[] chosen = [.. dealers.Distinct().Order()];
         var missing = chosen.Where(dealer => !Holds(dealer)).ToArray();
-        if (missing.Length > 0) return new ProtocolFault.Missing(missing);
-        if (!KeyShare.Of(Index, key, Combine(chosen)).Is(out var share, out var wrong)) return wrong;
+        if (missing.Length > 0)
+            return new ProtocolFault.Missing(missing);
+        if (!KeyShare.Of(Index, key, Combine(chosen)).Is(out var share, out var wrong))
+            return wrong;
         _voted = key.Transcript;
         return share;
     }
@@ -143,22 +190,31 @@ public sealed class DealingReceiver : IDisposable
     /// <summary>True if this party may vote for a version whose share others repaired for it; from then on for no other.</summary>
     internal bool Decide(Hash256 transcript)
     {
-        if (_voted is { } earlier && earlier != transcript) return false;
+        if (_voted is { } earlier && earlier != transcript)
+            return false;
         _voted = transcript;
         return true;
     }
 
     /// <summary>Checks a share that its dealer opened to everybody, and takes it if it is this party's.</summary>
-    /// <returns>The vote for a dealing that was disputed by us; a fault that names a dealer who opened something else than a share.</returns>
+    /// <returns>
+    /// The vote for a dealing that was disputed by us; a fault that names a dealer who opened something else than a share.
+    /// </returns>
     public StepResult<DealingAnswer> ReceiveOpening(SignedMessage opening, IStatementSigner signer)
     {
         ArgumentNullException.ThrowIfNull(opening);
         ArgumentNullException.ThrowIfNull(signer);
-        if (!_dealings.TryGetValue(opening.From, out var known)) return new ProtocolFault.Missing([opening.From]);
-        if (DealingEvidence.OfOpening(_ceremony, _list, known.Dealing, opening) is { } fault) return fault;
+        if (!_dealings.TryGetValue(opening.From, out var known))
+            return new ProtocolFault.Missing([opening.From]);
+        if (DealingEvidence.OfOpening(_ceremony, _list, known.Dealing, opening) is { } fault)
+            return fault;
         var digest = DealingBody.Digest(_ceremony, opening.From, known.Dealing.Body.Span);
-        if (!opening.IsSigned(DealingCeremony.OpeningKind, _ceremony.Binding, _ceremony.Dealers)
-            || ShareOpening.Read(_ceremony.Group, opening.Body.Span) is not { } read || read.Receiver != Index || read.Digest != digest)
+        if (
+            !opening.IsSigned(DealingCeremony.OpeningKind, _ceremony.Binding, _ceremony.Dealers)
+            || ShareOpening.Read(_ceremony.Group, opening.Body.Span) is not { } read
+            || read.Receiver != Index
+            || read.Digest != digest
+        )
             return new Refusal(RefusalCode.InputMalformed, "this does not open this party's share of a dealing that it knows");
         known.Share ??= _ceremony.Group.DecodeSecret(SecretBytes.Take(read.Share.Bytes.ToArray())).Value;
         return new DealingAnswer.Acknowledged(opening.From, digest, Acknowledge(digest, signer));
@@ -167,24 +223,33 @@ public sealed class DealingReceiver : IDisposable
     /// <summary>Votes for the transcript, for one only, and computes the new share from its dealings.</summary>
     /// <returns>
     /// The closed state; refused: a transcript that is not valid, or a second one (<see cref="RefusalCode.StateConflict"/>);
-    /// <see cref="ProtocolFault.Missing"/>: dealers whose share has not arrived here, so this party can't vote (it may repair its share afterwards).
+    /// <see cref="ProtocolFault.Missing"/>: dealers whose share has not arrived here, so this party can't vote (it may repair its share
+    /// afterwards).
     /// </returns>
     public StepResult<ClosedReceiver> Close(DealingTranscript transcript, IStatementSigner signer)
     {
         ArgumentNullException.ThrowIfNull(transcript);
         ArgumentNullException.ThrowIfNull(signer);
-        if (transcript.Check(_ceremony) is { } refusal) return refusal;
+        if (transcript.Check(_ceremony) is { } refusal)
+            return refusal;
         var hash = transcript.Hash(_ceremony);
-        if (_voted is { } earlier && earlier != hash) return new Refusal(RefusalCode.StateConflict, "this party has voted for another transcript");
+        if (_voted is { } earlier && earlier != hash)
+            return new Refusal(RefusalCode.StateConflict, "this party has voted for another transcript");
 
-        if (HaveNotDealt() is { } few) return few;
-        var missing = transcript.Dealings.Select(d => d.Dealing.From).Where(dealer => !_dealings.TryGetValue(dealer, out var known) || known.Share is null).ToArray();
-        if (missing.Length > 0) return new ProtocolFault.Missing(missing);
+        if (HaveNotDealt() is { } few)
+            return few;
+        var missing = transcript
+            .Dealings.Select(d => d.Dealing.From)
+            .Where(dealer => !_dealings.TryGetValue(dealer, out var known) || known.Share is null)
+            .ToArray();
+        if (missing.Length > 0)
+            return new ProtocolFault.Missing(missing);
         foreach (var (dealing, _) in transcript.Dealings)
             if (!_dealings[dealing.From].Dealing.SaysTheSameAs(dealing))
                 return new ProtocolFault.Equivocated(dealing.From, _dealings[dealing.From].Dealing, dealing);
 
-        if (!Compute(hash, [.. transcript.Dealings.Select(d => d.Dealing.From)]).Is(out var share, out var wrong)) return wrong;
+        if (!Compute(hash, [.. transcript.Dealings.Select(d => d.Dealing.From)]).Is(out var share, out var wrong))
+            return wrong;
         _voted = hash;
         return new ClosedReceiver(_ceremony, share, Vote.Sign(DealingCeremony.TranscriptKind, _ceremony.Binding, Index, hash, signer));
     }
@@ -199,12 +264,18 @@ public sealed class DealingReceiver : IDisposable
             w.Byte(received.Share is null ? 0 : 1);
         });
         using var secrets = new SecretBuffer();
-        foreach (var received in _dealings.Values) received.Share?.WriteTo(secrets);
+        foreach (var received in _dealings.Values)
+            received.Share?.WriteTo(secrets);
         return new SavedState(writer.ToArray(), secrets.ToSecret());
     }
 
     /// <summary>Goes on from a saved state; the other arguments as for a new receiver.</summary>
-    public static Outcome<DealingReceiver> Restore(DealingCeremony ceremony, SavedState state, CertifiedList? list = null, KeyShare? previous = null)
+    public static Outcome<DealingReceiver> Restore(
+        DealingCeremony ceremony,
+        SavedState state,
+        CertifiedList? list = null,
+        KeyShare? previous = null
+    )
     {
         ArgumentNullException.ThrowIfNull(ceremony);
         ArgumentNullException.ThrowIfNull(state);
@@ -212,19 +283,22 @@ public sealed class DealingReceiver : IDisposable
         var reader = new CanonicalReader(state.PublicPart.Span);
         var (me, hasVoted, voted) = (reader.Party(), reader.Byte(), reader.Hash());
         var saved = reader.List((ref CanonicalReader r) => (Dealing: SignedMessage.Read(ref r), HasShare: r.Byte() == 1));
-        if (!reader.Ended || saved.Count(item => item.HasShare) * PrimeGroup.ScalarLength != state.SecretPart.Length) return unreadable;
+        if (!reader.Ended || saved.Count(item => item.HasShare) * PrimeGroup.ScalarLength != state.SecretPart.Length)
+            return unreadable;
 
         var receiver = new DealingReceiver(ceremony, me, list, previous) { _voted = hasVoted == 1 ? voted : null };
         var at = 0;
         foreach (var (dealing, hasShare) in saved)
         {
-            if (!DealingBody.Open(ceremony, list, dealing).Is(out var body, out _)) return unreadable;
+            if (!DealingBody.Open(ceremony, list, dealing).Is(out var body, out _))
+                return unreadable;
             var received = new ReceivedDealing(dealing, body.Commitment, DealingBody.Digest(ceremony, dealing.From, dealing.Body.Span));
             if (hasShare)
             {
                 using var bytes = state.SecretPart.Slice(at, PrimeGroup.ScalarLength);
                 at += PrimeGroup.ScalarLength;
-                if ((received.Share = receiver.Fitting(bytes, body.Commitment)) is null) return unreadable;
+                if ((received.Share = receiver.Fitting(bytes, body.Commitment)) is null)
+                    return unreadable;
             }
             receiver._dealings.Add(dealing.From, received);
         }
@@ -234,26 +308,34 @@ public sealed class DealingReceiver : IDisposable
     /// <summary>Wipes the shares.</summary>
     public void Dispose()
     {
-        foreach (var received in _dealings.Values) received.Share?.Dispose();
+        foreach (var received in _dealings.Values)
+            received.Share?.Dispose();
         _previous?.Dispose();
     }
 
     /// <summary>Always the same text.</summary>
     public override string ToString() => "DealingReceiver(redacted)";
 
-    private Vote Acknowledge(Hash256 digest, IStatementSigner signer) => Vote.Sign(DealingCeremony.AckKind, _ceremony.Binding, Index, digest, signer);
+    private Vote Acknowledge(Hash256 digest, IStatementSigner signer) =>
+        Vote.Sign(DealingCeremony.AckKind, _ceremony.Binding, Index, digest, signer);
 
     private SecretScalar? Fitting(SecretBytes bytes, FeldmanCommitment commitment)
     {
-        if (!_ceremony.Group.DecodeSecret(bytes.Clone()).Is(out var share, out _)) return null;
-        if (commitment.Holds(Index, share)) return share;
+        if (!_ceremony.Group.DecodeSecret(bytes.Clone()).Is(out var share, out _))
+            return null;
+        if (commitment.Holds(Index, share))
+            return share;
         share.Dispose();
         return null;
     }
 
-    private Refusal? HaveNotDealt() => HaveEnoughDealt
-        ? null
-        : new Refusal(RefusalCode.InputMalformed, $"{_dealings.Count} old holders have dealt, of {_ceremony.DealerQuorum} that have to");
+    private Refusal? HaveNotDealt() =>
+        HaveEnoughDealt
+            ? null
+            : new Refusal(
+                RefusalCode.InputMalformed,
+                $"{_dealings.Count} old holders have dealt, of {_ceremony.DealerQuorum} that have to"
+            );
 
     private SharedKey KeyOf(Hash256 transcript, PartyIndex[] dealers) =>
         DealtKey.Of(_ceremony, transcript, dealers.ToDictionary(dealer => dealer, dealer => _dealings[dealer].Commitment));

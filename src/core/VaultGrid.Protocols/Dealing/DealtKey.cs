@@ -9,13 +9,21 @@ internal static class DealtKey
     public static SharedKey Of(DealingCeremony ceremony, Hash256 transcript, IReadOnlyDictionary<PartyIndex, FeldmanCommitment> dealings)
     {
         PartyIndex[] dealers = [.. dealings.Keys];
-        var sum = FeldmanCommitment.Sum([.. dealings.Select(pair => ceremony.Kind == DealingKind.Reshare
-            ? pair.Value.MultiplyVarTime(Factor(ceremony, dealers, pair.Key))
-            : pair.Value)]);
+        var sum = FeldmanCommitment.Sum([
+            .. dealings.Select(pair =>
+                ceremony.Kind == DealingKind.Reshare ? pair.Value.MultiplyVarTime(Factor(ceremony, dealers, pair.Key)) : pair.Value
+            ),
+        ]);
 
         // A refresh adds to the polynomial in force; a resharing replaces it.
         var commitment = ceremony.Kind == DealingKind.Refresh ? FeldmanCommitment.Sum([ceremony.Previous!.Commitment, sum]) : sum;
-        return new SharedKey(ceremony.Receivers.Parameters, ceremony.NextVersion, commitment, ceremony.Previous?.ChainCode ?? ChainCode(transcript), transcript);
+        return new SharedKey(
+            ceremony.Receivers.Parameters,
+            ceremony.NextVersion,
+            commitment,
+            ceremony.Previous?.ChainCode ?? ChainCode(transcript),
+            transcript
+        );
     }
 
     /// <summary>The factor of a dealer's polynomial: λ_i at 0 among the dealers of a resharing, else 1.</summary>

@@ -2,7 +2,10 @@ using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Dise;
 
-/// <summary>A threshold-encrypted byte string: the input (j ‖ α) and AES-256-GCM of ρ ‖ m under the key that the holders derive for it. Independent of the key's version.</summary>
+/// <summary>
+/// A threshold-encrypted byte string: the input (j ‖ α) and AES-256-GCM of ρ ‖ m under the key that the holders derive for it. Independent
+/// of the key's version.
+/// </summary>
 public sealed record DiseCiphertext
 {
     /// <summary>The longest message; longer ones go into an envelope (<see cref="DiseEnvelope"/>).</summary>
@@ -24,7 +27,8 @@ public sealed record DiseCiphertext
     {
         var malformed = new Refusal(RefusalCode.InputMalformed, "this is not a ciphertext of DiSE");
         var reader = new CanonicalReader(bytes);
-        if (reader.Byte() != Version) reader.Fail();
+        if (reader.Byte() != Version)
+            reader.Fail();
         var input = reader.Bytes(sizeof(uint) + DiseInput.MaximumIdentity + Hash256.Length);
         var sealedMessage = reader.Bytes(MaximumMessage + RandomnessLength + Aes256Gcm.Overhead);
         return reader.Ended && DiseInput.Parse(input).Is(out var read, out _) ? new DiseCiphertext(read, sealedMessage) : malformed;

@@ -24,7 +24,10 @@ public sealed class DiseCombiner : IDisposable
     /// <summary>Whose evaluations don't verify.</summary>
     public IReadOnlyCollection<ProtocolFault> Faults => _faults.Values;
 
-    /// <summary>Checks an evaluation, which belongs to this combiner from now on. The first good one of each holder counts. Several threads may add at a time.</summary>
+    /// <summary>
+    /// Checks an evaluation, which belongs to this combiner from now on. The first good one of each holder counts. Several threads may add
+    /// at a time.
+    /// </summary>
     /// <returns>A fault that names a holder whose proof does not hold.</returns>
     public StepResult<Done> Add(DiseEvaluation evaluation)
     {
@@ -33,22 +36,26 @@ public sealed class DiseCombiner : IDisposable
         {
             lock (_gate)
             {
-                if (!_good.TryAdd(evaluation.Party, evaluation)) evaluation.Dispose();
+                if (!_good.TryAdd(evaluation.Party, evaluation))
+                    evaluation.Dispose();
             }
 
             return new Done();
         }
         evaluation.Dispose();
-        if (!_key.Parameters.Has(evaluation.Party)) return new Refusal(RefusalCode.InputMalformed, $"party {evaluation.Party} holds no share");
+        if (!_key.Parameters.Has(evaluation.Party))
+            return new Refusal(RefusalCode.InputMalformed, $"party {evaluation.Party} holds no share");
         var fault = new ProtocolFault.Cheated(evaluation.Party, ProtocolCheck.Evaluation);
-        lock (_gate) _faults.TryAdd(evaluation.Party, fault);
+        lock (_gate)
+            _faults.TryAdd(evaluation.Party, fault);
         return fault;
     }
 
     /// <summary>Wipes the evaluations.</summary>
     public void Dispose()
     {
-        foreach (var evaluation in _good.Values) evaluation.Dispose();
+        foreach (var evaluation in _good.Values)
+            evaluation.Dispose();
     }
 
     /// <summary>Always the same text.</summary>

@@ -21,10 +21,12 @@ public sealed class DiseDecryption : IDisposable
     /// <returns>m; refused: a ciphertext that was changed, or whose content is not what its input commits to.</returns>
     public StepResult<SecretBytes> Finish()
     {
-        if (!Combiner.DeriveKey().Is(out var key, out var fault)) return fault;
+        if (!Combiner.DeriveKey().Is(out var key, out var fault))
+            return fault;
         using (key)
         {
-            if (!Aes256Gcm.Open(key, _ciphertext.Sealed, _ciphertext.Input.ToBytes()).Is(out var opened, out var refusal)) return refusal;
+            if (!Aes256Gcm.Open(key, _ciphertext.Sealed, _ciphertext.Input.ToBytes()).Is(out var opened, out var refusal))
+                return refusal;
             using (opened)
             {
                 // Com: whoever had the key evaluated for one α can't seal anything else under it.

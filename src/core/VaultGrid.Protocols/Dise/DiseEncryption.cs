@@ -25,7 +25,8 @@ public sealed class DiseEncryption : IDisposable
         buffer.Write(rho);
         buffer.Write(message);
         var opened = buffer.ToSecret();
-        if (DiseInput.Of(identity, DiseCiphertext.Commit(opened)).Is(out var input, out var refusal)) return new DiseEncryption(opened, new DiseCombiner(key, input));
+        if (DiseInput.Of(identity, DiseCiphertext.Commit(opened)).Is(out var input, out var refusal))
+            return new DiseEncryption(opened, new DiseCombiner(key, input));
         opened.Dispose();
         return refusal;
     }
@@ -33,8 +34,10 @@ public sealed class DiseEncryption : IDisposable
     /// <summary>Seals ρ ‖ m, as soon as f + 1 good evaluations are there.</summary>
     public StepResult<DiseCiphertext> Finish()
     {
-        if (!Combiner.DeriveKey().Is(out var key, out var fault)) return fault;
-        using (key) return new DiseCiphertext(Combiner.Input, Aes256Gcm.Seal(key, _opened, Combiner.Input.ToBytes()));
+        if (!Combiner.DeriveKey().Is(out var key, out var fault))
+            return fault;
+        using (key)
+            return new DiseCiphertext(Combiner.Input, Aes256Gcm.Seal(key, _opened, Combiner.Input.ToBytes()));
     }
 
     /// <summary>Wipes message and evaluations.</summary>

@@ -5,14 +5,15 @@ using VaultGrid.Protocols.Encoding;
 namespace VaultGrid.Protocols.Dise;
 
 /// <summary>
-/// One holder's partial evaluation W_i = s_i·H₂C(x), secret, with a proof (c, z) that log_G Y_i = log_{H₂C(x)} W_i (Chaum and Pedersen). Only the
-/// requester reads it: the enclave seals it to the call's answer key.
+/// One holder's partial evaluation W_i = s_i·H₂C(x), secret, with a proof (c, z) that log_G Y_i = log_{H₂C(x)} W_i (Chaum and Pedersen).
+/// Only the requester reads it: the enclave seals it to the call's answer key.
 /// </summary>
 public sealed class DiseEvaluation : IDisposable
 {
     private const int Length = 1 + 32 + (2 * PrimeGroup.ScalarLength);
 
-    private DiseEvaluation(PartyIndex party, SecretElement value, PublicScalar c, PublicScalar z) => (Party, Value, C, Z) = (party, value, c, z);
+    private DiseEvaluation(PartyIndex party, SecretElement value, PublicScalar c, PublicScalar z) =>
+        (Party, Value, C, Z) = (party, value, c, z);
 
     /// <summary>Who evaluated.</summary>
     public PartyIndex Party { get; }
@@ -23,7 +24,9 @@ public sealed class DiseEvaluation : IDisposable
 
     private PublicScalar Z { get; }
 
-    /// <summary>The enclave's half: evaluates and proves. The caller has checked the identity, the permission and that both uses are logged.</summary>
+    /// <summary>
+    /// The enclave's half: evaluates and proves. The caller has checked the identity, the permission and that both uses are logged.
+    /// </summary>
     public static DiseEvaluation Of(KeyShare share, DiseInput input)
     {
         using var random = RandomNumberGenerator.Create();
@@ -41,7 +44,12 @@ public sealed class DiseEvaluation : IDisposable
         var value = SecretElement.Of(h, share.Secret);
 
         // A_1 = k·G, A_2 = k·H; c = H(…, A_1, A_2); z = k + c·s_i
-        using var k = HedgedScalars.Draw("dise-nonce", share.Secret, new CanonicalWriter().Hash(share.Key.Transcript).Party(share.Index).Bytes(input.ToBytes()).Written, random);
+        using var k = HedgedScalars.Draw(
+            "dise-nonce",
+            share.Secret,
+            new CanonicalWriter().Hash(share.Key.Transcript).Party(share.Index).Bytes(input.ToBytes()).Written,
+            random
+        );
         var c = Challenge(share.Key, share.Index, input, value, k.TimesGenerator(), h.Multiply(k));
         using var scaled = share.Secret.Multiply(c);
         using var z = k.Add(scaled);
@@ -55,9 +63,12 @@ public sealed class DiseEvaluation : IDisposable
         using (bytes)
         {
             var malformed = new Refusal(RefusalCode.InputMalformed, "this is not a partial evaluation of DiSE");
-            if (bytes.Length != Length || bytes.Span[0] == 0) return malformed;
+            if (bytes.Length != Length || bytes.Span[0] == 0)
+                return malformed;
             var group = PrimeGroup.Ristretto255;
-            return group.DecodeScalar(bytes.Span[33..65]).Is(out var c, out _) && group.DecodeScalar(bytes.Span[65..]).Is(out var z, out _)
+            return
+                group.DecodeScalar(bytes.Span[33..65]).Is(out var c, out _)
+                && group.DecodeScalar(bytes.Span[65..]).Is(out var z, out _)
                 && SecretElement.From(bytes.Slice(1, 32)).Is(out var value, out _)
                 ? new DiseEvaluation(new PartyIndex(bytes.Span[0]), value, c, z)
                 : malformed;
@@ -84,7 +95,8 @@ public sealed class DiseEvaluation : IDisposable
     /// <summary>c = H(…, z·G − c·Y_i, z·H − c·W_i).</summary>
     internal bool Holds(SharedKey key, DiseInput input, GroupElement h)
     {
-        if (!key.Parameters.Has(Party) || C.IsZero) return false;
+        if (!key.Parameters.Has(Party) || C.IsZero)
+            return false;
         var a1 = h.Group.CombineVarTime(Z, key.PublicShare(Party), -C);
         using var scaled = Value.Multiply(C);
         var a2 = scaled.RevealDifference(h.MultiplyVarTime(Z));
@@ -92,11 +104,27 @@ public sealed class DiseEvaluation : IDisposable
     }
 
     // Version and public share are in it: the proof is about this share, not about the key in general.
-    private static PublicScalar Challenge(SharedKey key, PartyIndex party, DiseInput input, SecretElement value, GroupElement a1, GroupElement a2)
+    private static PublicScalar Challenge(
+        SharedKey key,
+        PartyIndex party,
+        DiseInput input,
+        SecretElement value,
+        GroupElement a1,
+        GroupElement a2
+    )
     {
         using var encoded = value.ToSecret();
         using var hidden = new SecretBuffer();
-        hidden.Write(new CanonicalWriter().Hash(key.Transcript).Party(party).Element(key.PublicShare(party)).Bytes(input.ToBytes()).Element(a1).Element(a2).Written);
+        hidden.Write(
+            new CanonicalWriter()
+                .Hash(key.Transcript)
+                .Party(party)
+                .Element(key.PublicShare(party))
+                .Bytes(input.ToBytes())
+                .Element(a1)
+                .Element(a2)
+                .Written
+        );
         hidden.Write(encoded);
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA512);
         hash.AppendData(Tagged.Statement("dise-equality", []));

@@ -22,9 +22,10 @@ public sealed record DiseInput
 
     /// <summary>Makes an input.</summary>
     /// <returns>The input, or <see cref="RefusalCode.InputMalformed"/>: no identity, or one too long.</returns>
-    public static Outcome<DiseInput> Of(ReadOnlySpan<byte> identity, Hash256 commitment) => identity.Length is > 0 and <= MaximumIdentity
-        ? new DiseInput(identity.ToArray(), commitment)
-        : new Refusal(RefusalCode.InputMalformed, $"an identity has 1 to {MaximumIdentity} bytes");
+    public static Outcome<DiseInput> Of(ReadOnlySpan<byte> identity, Hash256 commitment) =>
+        identity.Length is > 0 and <= MaximumIdentity
+            ? new DiseInput(identity.ToArray(), commitment)
+            : new Refusal(RefusalCode.InputMalformed, $"an identity has 1 to {MaximumIdentity} bytes");
 
     /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>
     public static Outcome<DiseInput> Parse(ReadOnlySpan<byte> bytes)
@@ -37,7 +38,9 @@ public sealed record DiseInput
     /// <summary>Identity behind its length, commitment.</summary>
     public byte[] ToBytes() => new CanonicalWriter().Bytes(Identity.Span).Hash(Commitment).ToArray();
 
-    /// <summary>H₂C(x): 64 uniform bytes by expand_message_xmd, mapped to the group (the construction of RFC 9380, appendix B, with SHA-256).</summary>
+    /// <summary>
+    /// H₂C(x): 64 uniform bytes by expand_message_xmd, mapped to the group (the construction of RFC 9380, appendix B, with SHA-256).
+    /// </summary>
     internal GroupElement ToElement()
     {
         Span<byte> uniform = stackalloc byte[Ristretto255Group.UniformLength];

@@ -3,7 +3,10 @@ using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Protocols.Encoding;
 
-/// <summary>Reads what <see cref="CanonicalWriter"/> wrote. The first fault sticks; nothing that was read may be used before <see cref="Ended"/> said yes.</summary>
+/// <summary>
+/// Reads what <see cref="CanonicalWriter"/> wrote. The first fault sticks; nothing that was read may be used before <see cref="Ended"/>
+/// said yes.
+/// </summary>
 internal ref struct CanonicalReader(ReadOnlySpan<byte> source)
 {
     private ReadOnlySpan<byte> _rest = source;
@@ -18,7 +21,8 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> source)
     public PartyIndex Party()
     {
         var value = Byte();
-        if (value != 0) return new PartyIndex(value);
+        if (value != 0)
+            return new PartyIndex(value);
         Fail();
         return new PartyIndex(1);
     }
@@ -30,7 +34,8 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> source)
     public byte[] Bytes(int limit)
     {
         var length = UInt32();
-        if (length <= limit) return Fixed((int)length).ToArray();
+        if (length <= limit)
+            return Fixed((int)length).ToArray();
         Fail();
         return [];
     }
@@ -38,7 +43,8 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> source)
     /// <summary>An element; the identity after a fault.</summary>
     public GroupElement Element(PrimeGroup group)
     {
-        if (group.Decode(Fixed(group.ElementLength)).Is(out var element, out _)) return element;
+        if (group.Decode(Fixed(group.ElementLength)).Is(out var element, out _))
+            return element;
         Fail();
         return group.Identity;
     }
@@ -46,7 +52,8 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> source)
     /// <summary>A scalar; 0 after a fault.</summary>
     public PublicScalar Scalar(PrimeGroup group)
     {
-        if (group.DecodeScalar(Fixed(PrimeGroup.ScalarLength)).Is(out var scalar, out _)) return scalar;
+        if (group.DecodeScalar(Fixed(PrimeGroup.ScalarLength)).Is(out var scalar, out _))
+            return scalar;
         Fail();
         return group.Zero;
     }
@@ -57,7 +64,8 @@ internal ref struct CanonicalReader(ReadOnlySpan<byte> source)
     {
         var count = Byte();
         var items = new List<T>(Math.Min((int)count, 64));
-        for (var i = 0; i < count && !_failed; i++) items.Add(read(ref this));
+        for (var i = 0; i < count && !_failed; i++)
+            items.Add(read(ref this));
         return items;
     }
 

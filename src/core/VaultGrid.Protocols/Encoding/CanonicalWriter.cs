@@ -50,7 +50,8 @@ internal sealed class CanonicalWriter
     public CanonicalWriter List<T>(IReadOnlyCollection<T> items, Action<CanonicalWriter, T> write)
     {
         Byte(items.Count);
-        foreach (var item in items) write(this, item);
+        foreach (var item in items)
+            write(this, item);
         return this;
     }
 }

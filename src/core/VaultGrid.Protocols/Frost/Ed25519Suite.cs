@@ -7,9 +7,7 @@ namespace VaultGrid.Protocols.Frost;
 internal sealed class Ed25519Suite : FrostSuite
 {
     public Ed25519Suite()
-        : base("ed25519", PrimeGroup.Ed25519, "FROST-ED25519-SHA512-v1")
-    {
-    }
+        : base("ed25519", PrimeGroup.Ed25519, "FROST-ED25519-SHA512-v1") { }
 
     public override bool Verify(GroupElement key, ReadOnlySpan<byte> message, ReadOnlySpan<byte> signature)
     {

@@ -3,9 +3,10 @@ using VaultGrid.Protocols.Sessions;
 namespace VaultGrid.Protocols.Frost;
 
 /// <summary>
-/// FROST as a session of the enclaves: the participants are f + 1 or more holders. Round 1: everybody's commitment, to all, by way of the coordinator. Round 2: the coordinator brings the
-/// commitments of those who are to sign, f + 1 or more, and everybody of them answers with its share. Whoever checks and adds the shares (<see cref="SigningSession"/>) names whose is bad, and
-/// another session with others follows. A session that is opened before there is a request is a stock of nonces: signing is then one round.
+/// FROST as a session of the enclaves: the participants are f + 1 or more holders. Round 1: everybody's commitment, to all, by way of the
+/// coordinator. Round 2: the coordinator brings the commitments of those who are to sign, f + 1 or more, and everybody of them answers with
+/// its share. Whoever checks and adds the shares (<see cref="SigningSession"/>) names whose is bad, and another session with others
+/// follows. A session that is opened before there is a request is a stock of nonces: signing is then one round.
 /// </summary>
 public static class FrostProtocol
 {
@@ -22,8 +23,8 @@ public static class FrostProtocol
     public const byte ShareRound = 2;
 
     /// <summary>
-    /// Opens this enclave's part with its commitment. The enclave has checked before that header, key and share version fit, that every participant is the holder that
-    /// <paramref name="holders"/> says, and request and approvals, where there is a request.
+    /// Opens this enclave's part with its commitment. The enclave has checked before that header, key and share version fit, that every
+    /// participant is the holder that <paramref name="holders"/> says, and request and approvals, where there is a request.
     /// </summary>
     /// <param name="pool">This signer's nonces, of the key's version.</param>
     /// <param name="shared">The key, in the version of the header.</param>
@@ -34,7 +35,14 @@ public static class FrostProtocol
     /// <param name="approved">What may be signed; null for a session that is prepared.</param>
     /// <returns>The first step, or a refusal before a nonce is at stake.</returns>
     public static Outcome<SessionStep> Open(
-        NoncePool pool, SharedKey shared, Func<ApprovedMessage, Outcome<SigningKey>> derive, SessionHeader header, int place, IReadOnlyList<PartyIndex> holders, ApprovedMessage? approved)
+        NoncePool pool,
+        SharedKey shared,
+        Func<ApprovedMessage, Outcome<SigningKey>> derive,
+        SessionHeader header,
+        int place,
+        IReadOnlyList<PartyIndex> holders,
+        ApprovedMessage? approved
+    )
     {
         ArgumentNullException.ThrowIfNull(pool);
         ArgumentNullException.ThrowIfNull(shared);
@@ -45,13 +53,24 @@ public static class FrostProtocol
             return new Refusal(RefusalCode.StateConflict, "the header is of another protocol, or another version of the key");
         if (header.Subject.Approval != approved?.Approval)
             return new Refusal(RefusalCode.RequestConflict, "the session is held for another request than the one that was approved");
-        if (holders.Count != header.Participants.Count || place < 0 || place >= holders.Count || holders.Distinct().Count() != holders.Count
-            || holders.Count < shared.Parameters.Signers || !holders.All(shared.Parameters.Has))
+        if (
+            holders.Count != header.Participants.Count
+            || place < 0
+            || place >= holders.Count
+            || holders.Distinct().Count() != holders.Count
+            || holders.Count < shared.Parameters.Signers
+            || !holders.All(shared.Parameters.Has)
+        )
             return new Refusal(RefusalCode.InputMalformed, "the participants are f + 1 or more holders of the key, each once");
-        if (approved is not null && derive(approved).Refusal is { } underivable) return underivable;
-        if (!pool.Prepare().Is(out var commitment, out var refusal)) return refusal;
+        if (approved is not null && derive(approved).Refusal is { } underivable)
+            return underivable;
+        if (!pool.Prepare().Is(out var commitment, out var refusal))
+            return refusal;
 
         var party = new FrostSigner(pool, shared, derive, header, place, holders, commitment, approved);
-        return new SessionStep.Continues(party, [new RoundMessage(header, CommitmentRound, (byte)place, RoundMessage.Coordinator, header.Hash, commitment.ToBytes())]);
+        return new SessionStep.Continues(
+            party,
+            [new RoundMessage(header, CommitmentRound, (byte)place, RoundMessage.Coordinator, header.Hash, commitment.ToBytes())]
+        );
     }
 }

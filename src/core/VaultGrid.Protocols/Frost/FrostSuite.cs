@@ -59,7 +59,10 @@ public abstract class FrostSuite
     /// <summary>H5, of the commitments.</summary>
     internal abstract byte[] H5(ReadOnlySpan<byte> message);
 
-    /// <summary>nonce_generate (section 4.1): H3(random_bytes(32) ‖ secret), so that neither a weak generator nor a known share alone gives a nonce away.</summary>
+    /// <summary>
+    /// nonce_generate (section 4.1): H3(random_bytes(32) ‖ secret), so that neither a weak generator nor a known share alone gives a nonce
+    /// away.
+    /// </summary>
     internal SecretScalar GenerateNonce(SecretScalar secret, ReadOnlySpan<byte> random32)
     {
         Span<byte> input = stackalloc byte[32 + PrimeGroup.ScalarLength];

@@ -26,5 +26,6 @@ public sealed record NonceCommitment(PartyIndex Party, GroupElement Hiding, Grou
     internal static void Write(CanonicalWriter writer, NonceCommitment commitment) =>
         writer.Party(commitment.Party).Element(commitment.Hiding).Element(commitment.Binding);
 
-    internal static NonceCommitment Read(ref CanonicalReader reader, PrimeGroup group) => new(reader.Party(), reader.Element(group), reader.Element(group));
+    internal static NonceCommitment Read(ref CanonicalReader reader, PrimeGroup group) =>
+        new(reader.Party(), reader.Element(group), reader.Element(group));
 }

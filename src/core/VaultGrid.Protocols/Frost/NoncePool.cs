@@ -3,8 +3,9 @@ using System.Security.Cryptography;
 namespace VaultGrid.Protocols.Frost;
 
 /// <summary>
-/// One signer's stock of nonces for one version of a key: prepared when idle, so that signing takes one round. A commitment is consumed by the first
-/// package that names it, whatever becomes of that package. The stock lives in memory and dies with the process, or with the version.
+/// One signer's stock of nonces for one version of a key: prepared when idle, so that signing takes one round. A commitment is consumed by
+/// the first package that names it, whatever becomes of that package. The stock lives in memory and dies with the process, or with the
+/// version.
 /// </summary>
 public sealed class NoncePool : IDisposable
 {
@@ -32,7 +33,8 @@ public sealed class NoncePool : IDisposable
     {
         get
         {
-            lock (_gate) return _unused.Count;
+            lock (_gate)
+                return _unused.Count;
         }
     }
 
@@ -57,7 +59,10 @@ public sealed class NoncePool : IDisposable
     /// <summary>Signs (round 2). The nonces are taken before the first check that can fail, and wiped.</summary>
     /// <param name="key">The key: this version, its child or its output. The caller has derived it from the request itself.</param>
     /// <param name="package">Message and commitments, one of ours among them.</param>
-    /// <returns>The share; refused: a commitment that is unknown or used (<see cref="RefusalCode.StateConflict"/>), another version, a package that is not valid.</returns>
+    /// <returns>
+    /// The share; refused: a commitment that is unknown or used (<see cref="RefusalCode.StateConflict"/>), another version, a package that
+    /// is not valid.
+    /// </returns>
     public StepResult<SignatureShare> Sign(SigningKey key, SigningPackage package) =>
         SignPart(key, package).Is(out var part, out var fault) ? part.Share : fault;
 
@@ -74,13 +79,18 @@ public sealed class NoncePool : IDisposable
             if (named.Length != 1 || package.Commitments.Count(c => c.Party == _share.Index) != 1)
                 return new Refusal(RefusalCode.StateConflict, "the package names no commitment of ours that is unused, or more than one");
             if (key.Suite != _suite || !key.Shared.Equals(_share.Key))
-                return new Refusal(RefusalCode.StateConflict, "the signature is for another key, or another version of it, than the nonces");
-            if (!SigningSession.Of(key, package).Is(out var session, out var refusal)) return refusal;
+                return new Refusal(
+                    RefusalCode.StateConflict,
+                    "the signature is for another key, or another version of it, than the nonces"
+                );
+            if (!SigningSession.Of(key, package).Is(out var session, out var refusal))
+                return refusal;
             return new SigningPart(session.Sign(_share, named[0]), session.Commitment, key.Encoded);
         }
         finally
         {
-            foreach (var nonces in named) nonces.Dispose();
+            foreach (var nonces in named)
+                nonces.Dispose();
         }
     }
 
@@ -97,7 +107,8 @@ public sealed class NoncePool : IDisposable
         lock (_gate)
         {
             _disposed = true;
-            foreach (var nonces in _unused.Values) nonces.Dispose();
+            foreach (var nonces in _unused.Values)
+                nonces.Dispose();
             _unused.Clear();
         }
         _share.Dispose();
@@ -108,8 +119,10 @@ public sealed class NoncePool : IDisposable
 
     private SigningNonces? Take(NonceCommitment commitment)
     {
-        if (commitment.Hiding.IsIdentity || commitment.Binding.IsIdentity) return null;
-        lock (_gate) return _unused.Remove(IdOf(commitment), out var nonces) ? nonces : null;
+        if (commitment.Hiding.IsIdentity || commitment.Binding.IsIdentity)
+            return null;
+        lock (_gate)
+            return _unused.Remove(IdOf(commitment), out var nonces) ? nonces : null;
     }
 
     private static Hash256 IdOf(NonceCommitment commitment) => new(SHA256.HashData(commitment.ToBytes()));

@@ -3,9 +3,7 @@ namespace VaultGrid.Protocols.Frost;
 /// <summary>What the coordinator wants done next.</summary>
 public abstract record SigningAction
 {
-    private SigningAction()
-    {
-    }
+    private SigningAction() { }
 
     /// <summary>Ask this party for a fresh commitment to nonces (or take one of its pool).</summary>
     public sealed record AskForCommitment(PartyIndex Party) : SigningAction;

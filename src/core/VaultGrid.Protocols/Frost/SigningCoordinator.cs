@@ -1,12 +1,14 @@
 namespace VaultGrid.Protocols.Frost;
 
 /// <summary>
-/// Gets one signature out of n parties of which f + 1 are honest and answer, whatever the others do (after ROAST: Ruffing, Ronge, Jin, Schneider-Bensch, Schröder,
-/// 2022). Pure: what happened goes in, what to do next comes out. Not trusted: it holds no secret and can forge nothing.
+/// Gets one signature out of n parties of which f + 1 are honest and answer, whatever the others do (after ROAST: Ruffing, Ronge, Jin,
+/// Schneider-Bensch, Schröder, 2022). Pure: what happened goes in, what to do next comes out. Not trusted: it holds no secret and can forge
+/// nothing.
 /// </summary>
 /// <remarks>
-/// A party has one unanswered package at a time; whoever answers with a good share and a fresh commitment may be used again. So a party that stays silent
-/// blocks one session only, and there are at most n − f of them before one finishes. Asking begins with f + 1 parties; the first silence or bad share widens it to all.
+/// A party has one unanswered package at a time; whoever answers with a good share and a fresh commitment may be used again. So a party
+/// that stays silent blocks one session only, and there are at most n − f of them before one finishes. Asking begins with f + 1 parties;
+/// the first silence or bad share widens it to all.
 /// </remarks>
 public sealed class SigningCoordinator
 {
@@ -47,11 +49,13 @@ public sealed class SigningCoordinator
     {
         ArgumentNullException.ThrowIfNull(commitment);
         var party = commitment.Party;
-        if (_finished || !_key.Shared.Parameters.Has(party) || _faults.ContainsKey(party) || _busy.ContainsKey(party)) return [];
+        if (_finished || !_key.Shared.Parameters.Has(party) || _faults.ContainsKey(party) || _busy.ContainsKey(party))
+            return [];
         if (commitment.Hiding.IsIdentity || commitment.Binding.IsIdentity || commitment.Hiding.Group != _key.Suite.Group)
             return Exclude(new ProtocolFault.Cheated(party, ProtocolCheck.Encoding), party);
         // A message that arrives once more would put a used nonce into a package, which its owner has to refuse.
-        if (!_seen.Add(commitment)) return [];
+        if (!_seen.Add(commitment))
+            return [];
         Admit(party);
         _ready[party] = commitment;
         return Open();
@@ -64,9 +68,11 @@ public sealed class SigningCoordinator
     public IReadOnlyList<SigningAction> Signed(int session, SignatureShare share, NonceCommitment? next = null)
     {
         ArgumentNullException.ThrowIfNull(share);
-        if (_finished || _faults.ContainsKey(share.Party) || !_busy.TryGetValue(share.Party, out var current) || current != session) return [];
+        if (_finished || _faults.ContainsKey(share.Party) || !_busy.TryGetValue(share.Party, out var current) || current != session)
+            return [];
         var (signing, shares) = _sessions[session];
-        if (signing.Check(share) is { } fault) return Exclude(fault, share.Party);
+        if (signing.Check(share) is { } fault)
+            return Exclude(fault, share.Party);
 
         _busy.Remove(share.Party);
         shares.Add(share.Party, share);
@@ -77,8 +83,11 @@ public sealed class SigningCoordinator
                 ? [new SigningAction.Finished(signature)]
                 : [new SigningAction.Impossible([withheld])];
         }
-        if (next is not null && next.Party == share.Party) return Committed(next);
-        var isStuck = signing.Package.Signers.Any(signer => _faults.ContainsKey(signer) || (_slow.Contains(signer) && !shares.ContainsKey(signer)));
+        if (next is not null && next.Party == share.Party)
+            return Committed(next);
+        var isStuck = signing.Package.Signers.Any(signer =>
+            _faults.ContainsKey(signer) || (_slow.Contains(signer) && !shares.ContainsKey(signer))
+        );
         return isStuck ? [new SigningAction.AskForCommitment(share.Party)] : [];
     }
 
@@ -92,7 +101,8 @@ public sealed class SigningCoordinator
     /// <summary>A party has not answered in time. It stays welcome; meanwhile everybody else is asked.</summary>
     public IReadOnlyList<SigningAction> TimedOut(PartyIndex party)
     {
-        if (_finished) return [];
+        if (_finished)
+            return [];
         _slow.Add(party);
         return [.. Ask(int.MaxValue), .. Wanted()];
     }
@@ -100,14 +110,23 @@ public sealed class SigningCoordinator
     private SigningAction[] Ask(int count)
     {
         var next = _notAsked.Take(count).ToArray();
-        foreach (var party in next) Admit(party);
+        foreach (var party in next)
+            Admit(party);
         return [.. next.Select(party => new SigningAction.AskForCommitment(party))];
     }
 
     // Whoever gave a share to a session that now waits for somebody silent is asked for a new commitment, if it offered none.
-    private IEnumerable<SigningAction> Wanted() => _asked
-        .Where(party => !_slow.Contains(party) && !_busy.ContainsKey(party) && !_ready.ContainsKey(party) && !_faults.ContainsKey(party) && HasSigned(party))
-        .Order().Select(party => new SigningAction.AskForCommitment(party));
+    private IEnumerable<SigningAction> Wanted() =>
+        _asked
+            .Where(party =>
+                !_slow.Contains(party)
+                && !_busy.ContainsKey(party)
+                && !_ready.ContainsKey(party)
+                && !_faults.ContainsKey(party)
+                && HasSigned(party)
+            )
+            .Order()
+            .Select(party => new SigningAction.AskForCommitment(party));
 
     private bool HasSigned(PartyIndex party) => _sessions.Any(s => s.Shares.ContainsKey(party));
 
@@ -123,14 +142,16 @@ public sealed class SigningCoordinator
         _busy.Remove(party);
         _ready.Remove(party);
         Admit(party);
-        if (_key.Shared.Parameters.Parties - _faults.Count >= _key.Shared.Parameters.Signers) return [.. Ask(int.MaxValue), .. Wanted()];
+        if (_key.Shared.Parameters.Parties - _faults.Count >= _key.Shared.Parameters.Signers)
+            return [.. Ask(int.MaxValue), .. Wanted()];
         _finished = true;
         return [new SigningAction.Impossible([.. _faults.Values])];
     }
 
     private SigningAction[] Open()
     {
-        if (_ready.Count < _key.Shared.Parameters.Signers) return [];
+        if (_ready.Count < _key.Shared.Parameters.Signers)
+            return [];
         var chosen = _ready.Values.ToArray();
         _ready.Clear();
 
@@ -138,7 +159,8 @@ public sealed class SigningCoordinator
         if (!SigningSession.Of(_key, SigningPackage.Of(_message, chosen)).Is(out var session, out _))
             return [.. chosen.Select(c => new SigningAction.AskForCommitment(c.Party))];
         _sessions.Add((session, []));
-        foreach (var commitment in chosen) _busy.Add(commitment.Party, _sessions.Count - 1);
+        foreach (var commitment in chosen)
+            _busy.Add(commitment.Party, _sessions.Count - 1);
         return [.. chosen.Select(c => new SigningAction.AskForShare(_sessions.Count - 1, c.Party, session.Package))];
     }
 }

@@ -6,8 +6,8 @@ using VaultGrid.Crypto.Groups;
 namespace VaultGrid.Protocols.Frost;
 
 /// <summary>
-/// The key that a signature is for: a shared key, or a child of it, or its taproot output. Its secret is a·x + b with public a = ±1 and b, so everybody's
-/// share of it is a·s_i + b (the Lagrange factors add up to 1), and binding factors and challenge see only the final key.
+/// The key that a signature is for: a shared key, or a child of it, or its taproot output. Its secret is a·x + b with public a = ±1 and b,
+/// so everybody's share of it is a·s_i + b (the Lagrange factors add up to 1), and binding factors and challenge see only the final key.
 /// </summary>
 public sealed class SigningKey
 {
@@ -19,7 +19,15 @@ public sealed class SigningKey
     private readonly byte[] _chainCode;
     private readonly bool _isFinal;
 
-    private SigningKey(FrostSuite suite, SharedKey shared, PublicScalar factor, PublicScalar offset, GroupElement point, byte[] chainCode, bool isFinal)
+    private SigningKey(
+        FrostSuite suite,
+        SharedKey shared,
+        PublicScalar factor,
+        PublicScalar offset,
+        GroupElement point,
+        byte[] chainCode,
+        bool isFinal
+    )
     {
         (Suite, Shared, _factor, _offset, _point, _chainCode, _isFinal) = (suite, shared, factor, offset, point, chainCode, isFinal);
         _isNegated = suite.EvenY && point.Bytes[0] == 0x03;
@@ -49,27 +57,35 @@ public sealed class SigningKey
     }
 
     /// <summary>
-    /// A child (not hardened). On secp256k1 it is that of BIP-32, CKDpub, so every wallet derives the same from key and chain code. On Ed25519 there is no such
-    /// standard: τ = HMAC-SHA512(c, 01 ‖ A ‖ i) modulo the order, and the next chain code is the first half of HMAC-SHA512(c, 02 ‖ A ‖ i).
+    /// A child (not hardened). On secp256k1 it is that of BIP-32, CKDpub, so every wallet derives the same from key and chain code. On
+    /// Ed25519 there is no such standard: τ = HMAC-SHA512(c, 01 ‖ A ‖ i) modulo the order, and the next chain code is the first half of
+    /// HMAC-SHA512(c, 02 ‖ A ‖ i).
     /// </summary>
     /// <param name="steps">Below 2^31 each; i is written in 4 bytes, big-endian.</param>
     /// <returns>The child; refused: a hardened step, a key that is tweaked already, or (1 in 2^127) no such child.</returns>
     public Outcome<SigningKey> Derive(params ReadOnlySpan<uint> steps)
     {
-        if (_isFinal) return new Refusal(RefusalCode.InputUnsupported, "children are derived before the tweak of an output, not after it");
+        if (_isFinal)
+            return new Refusal(RefusalCode.InputUnsupported, "children are derived before the tweak of an output, not after it");
         var key = this;
         foreach (var step in steps)
-            if (!key.Child(step).Is(out key, out var refusal)) return refusal;
+            if (!key.Child(step).Is(out key, out var refusal))
+                return refusal;
         return key;
     }
 
-    /// <summary>The key of a taproot output (BIP-341), for its key path: Q = P + H(P ‖ root)·G. Without a root no script can spend it (BIP-86).</summary>
+    /// <summary>
+    /// The key of a taproot output (BIP-341), for its key path: Q = P + H(P ‖ root)·G. Without a root no script can spend it (BIP-86).
+    /// </summary>
     public Outcome<SigningKey> TaprootOutput(Hash256? merkleRoot = null)
     {
-        if (!Suite.EvenY || _isFinal) return new Refusal(RefusalCode.InputUnsupported, "only a taproot key that is not tweaked yet has an output");
-        if (!XOnlyPublicKey.Parse(Encoded).Is(out var internalKey, out var refusal)) return refusal;
+        if (!Suite.EvenY || _isFinal)
+            return new Refusal(RefusalCode.InputUnsupported, "only a taproot key that is not tweaked yet has an output");
+        if (!XOnlyPublicKey.Parse(Encoded).Is(out var internalKey, out var refusal))
+            return refusal;
         var tweak = merkleRoot is { } root ? TapHash.Tweak(internalKey, root) : TapHash.Tweak(internalKey);
-        if (!Suite.Group.DecodeScalar(tweak.AsSpan()).Is(out var t, out refusal)) return refusal;
+        if (!Suite.Group.DecodeScalar(tweak.AsSpan()).Is(out var t, out refusal))
+            return refusal;
         var (factor, offset) = (Signed(_factor), Signed(_offset) + t);
         var output = PublicKey + Suite.Group.Generator.MultiplyVarTime(t);
         return output.IsIdentity
@@ -88,7 +104,8 @@ public sealed class SigningKey
     internal GroupElement PublicShare(PartyIndex party)
     {
         var share = Shared.PublicShare(party);
-        if (!Signed(_factor).Equals(Suite.Group.One)) share = -share;
+        if (!Signed(_factor).Equals(Suite.Group.One))
+            share = -share;
         return _offset.IsZero ? share : share + Suite.Group.Generator.MultiplyVarTime(Signed(_offset));
     }
 
@@ -96,7 +113,8 @@ public sealed class SigningKey
 
     private Outcome<SigningKey> Child(uint step)
     {
-        if (step >= 0x8000_0000) return new Refusal(RefusalCode.InputUnsupported, "a hardened child needs the secret key, which nobody has");
+        if (step >= 0x8000_0000)
+            return new Refusal(RefusalCode.InputUnsupported, "a hardened child needs the secret key, which nobody has");
         var group = Suite.Group;
         Span<byte> number = stackalloc byte[sizeof(uint)];
         BinaryPrimitives.WriteUInt32BigEndian(number, step);
@@ -105,7 +123,8 @@ public sealed class SigningKey
         if (group == PrimeGroup.Secp256k1)
         {
             var i = HMACSHA512.HashData(_chainCode, (byte[])[.. _point.Bytes, .. number]);
-            if (!group.DecodeScalar(i.AsSpan(0, 32)).Is(out tau!, out _)) return NoChild(step);
+            if (!group.DecodeScalar(i.AsSpan(0, 32)).Is(out tau!, out _))
+                return NoChild(step);
             chainCode = i[32..];
         }
         else

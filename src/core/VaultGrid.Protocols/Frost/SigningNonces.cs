@@ -4,7 +4,9 @@ using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Protocols.Frost;
 
-/// <summary>A pair of nonces, for one signature share. Lives in memory only: there is no way to save it, and whoever uses it takes it.</summary>
+/// <summary>
+/// A pair of nonces, for one signature share. Lives in memory only: there is no way to save it, and whoever uses it takes it.
+/// </summary>
 [DebuggerDisplay("SigningNonces(redacted)")]
 internal sealed class SigningNonces : IDisposable
 {
@@ -37,7 +39,9 @@ internal sealed class SigningNonces : IDisposable
         }
     }
 
-    /// <summary>The same from given randomness, 2 · 32 bytes: for test vectors, and for an isolated node, which is off between the rounds.</summary>
+    /// <summary>
+    /// The same from given randomness, 2 · 32 bytes: for test vectors, and for an isolated node, which is off between the rounds.
+    /// </summary>
     internal static SigningNonces Generate(FrostSuite suite, KeyShare share, ReadOnlySpan<byte> random64) =>
         new(share.Index, suite.GenerateNonce(share.Secret, random64[..32]), suite.GenerateNonce(share.Secret, random64[32..]));
 

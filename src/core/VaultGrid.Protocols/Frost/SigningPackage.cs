@@ -28,7 +28,10 @@ public sealed record SigningPackage
     {
         ArgumentNullException.ThrowIfNull(group);
         var reader = new CanonicalReader(bytes);
-        var package = new SigningPackage(reader.Bytes(MaximumMessage), reader.List((ref CanonicalReader r) => NonceCommitment.Read(ref r, group)));
+        var package = new SigningPackage(
+            reader.Bytes(MaximumMessage),
+            reader.List((ref CanonicalReader r) => NonceCommitment.Read(ref r, group))
+        );
         return reader.Ended ? package : new Refusal(RefusalCode.InputMalformed, "this is not a signing package");
     }
 
@@ -40,13 +43,19 @@ public sealed record SigningPackage
     {
         var parameters = key.Parameters;
         if (Commitments.Count < parameters.Signers || Commitments.Count > parameters.Parties)
-            return new Refusal(RefusalCode.InputMalformed, $"a signing session has {parameters.Signers} to {parameters.Parties} signers, not {Commitments.Count}");
+            return new Refusal(
+                RefusalCode.InputMalformed,
+                $"a signing session has {parameters.Signers} to {parameters.Parties} signers, not {Commitments.Count}"
+            );
         for (var i = 0; i < Commitments.Count; i++)
         {
             if (!parameters.Has(Commitments[i].Party) || (i > 0 && Commitments[i - 1].Party >= Commitments[i].Party))
                 return new Refusal(RefusalCode.InputMalformed, "a signing package names holders of the key once each, ascending");
             if (Commitments[i].Hiding.IsIdentity || Commitments[i].Binding.IsIdentity || Commitments[i].Hiding.Group != key.Group)
-                return new Refusal(RefusalCode.InputMalformed, "a commitment to nonces is not two elements of the key's group other than the identity");
+                return new Refusal(
+                    RefusalCode.InputMalformed,
+                    "a commitment to nonces is not two elements of the key's group other than the identity"
+                );
         }
         return null;
     }

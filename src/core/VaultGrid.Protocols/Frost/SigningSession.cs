@@ -2,7 +2,9 @@ using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Protocols.Frost;
 
-/// <summary>The public values of one signature, the same for every signer and for whoever aggregates: binding factors, R and challenge.</summary>
+/// <summary>
+/// The public values of one signature, the same for every signer and for whoever aggregates: binding factors, R and challenge.
+/// </summary>
 public sealed class SigningSession
 {
     private readonly Dictionary<PartyIndex, PublicScalar> _bindingFactors = [];
@@ -15,8 +17,12 @@ public sealed class SigningSession
         (Key, Package) = (key, package);
         var (suite, group) = (key.Suite, key.Suite.Group);
 
-        // compute_binding_factors (section 4.4), over the final group key: "rho_input_prefix = group_public_key_enc || msg_hash || encoded_commitment_hash"
-        byte[] encoded = [.. package.Commitments.SelectMany(c => (byte[])[.. group.Scalar(c.Party.Value).Bytes, .. c.Hiding.Bytes, .. c.Binding.Bytes])];
+        // compute_binding_factors (section 4.4), over the final group key: "rho_input_prefix = group_public_key_enc || msg_hash ||
+        // encoded_commitment_hash"
+        byte[] encoded =
+        [
+            .. package.Commitments.SelectMany(c => (byte[])[.. group.Scalar(c.Party.Value).Bytes, .. c.Hiding.Bytes, .. c.Binding.Bytes]),
+        ];
         byte[] prefix = [.. key.PublicKey.Bytes, .. suite.H4(package.Message.Span), .. suite.H5(encoded)];
         foreach (var commitment in package.Commitments)
         {
@@ -50,7 +56,8 @@ public sealed class SigningSession
     {
         ArgumentNullException.ThrowIfNull(key);
         ArgumentNullException.ThrowIfNull(package);
-        if (package.Check(key.Shared) is { } refusal) return refusal;
+        if (package.Check(key.Shared) is { } refusal)
+            return refusal;
         var session = new SigningSession(key, package);
         return session._r.IsIdentity ? new Refusal(RefusalCode.InputMalformed, "the commitments to nonces cancel out") : session;
     }
@@ -62,28 +69,36 @@ public sealed class SigningSession
         ArgumentNullException.ThrowIfNull(share);
         if (!_commitmentShares.TryGetValue(share.Party, out var ri))
             return new ProtocolFault.Refused(new Refusal(RefusalCode.InputMalformed, $"party {share.Party} is not one of the signers"));
-        if (share.Z.Group != Key.Suite.Group) return new ProtocolFault.Cheated(share.Party, ProtocolCheck.Encoding);
+        if (share.Z.Group != Key.Suite.Group)
+            return new ProtocolFault.Cheated(share.Party, ProtocolCheck.Encoding);
         var own = Key.Suite.Group.CombineVarTime(share.Z, Key.PublicShare(share.Party), -ChallengeFactor(share.Party));
         return own.Equals(IsNegated ? -ri : ri) ? null : new ProtocolFault.Cheated(share.Party, ProtocolCheck.SignatureShare);
     }
 
     /// <summary>
-    /// aggregate (section 5.3): the signature is verified as an ordinary verifier does before it is handed out; where it does not verify, the shares are verified
-    /// one by one, to name whose is bad.
+    /// aggregate (section 5.3): the signature is verified as an ordinary verifier does before it is handed out; where it does not verify,
+    /// the shares are verified one by one, to name whose is bad.
     /// </summary>
-    /// <returns>The signature: 65 bytes on secp256k1, else 64; a fault that names the first bad share, or the signers without one.</returns>
+    /// <returns>
+    /// The signature: 65 bytes on secp256k1, else 64; a fault that names the first bad share, or the signers without one.
+    /// </returns>
     public StepResult<byte[]> Aggregate(IReadOnlyCollection<SignatureShare> shares)
     {
         ArgumentNullException.ThrowIfNull(shares);
         var missing = Package.Signers.Except(shares.Select(s => s.Party)).ToArray();
-        if (missing.Length > 0) return new ProtocolFault.Missing(missing);
-        if (shares.Count != Package.Commitments.Count) return new Refusal(RefusalCode.InputMalformed, "a signer has more than one share, or a share no signer");
-        if (shares.FirstOrDefault(share => share.Z.Group != Key.Suite.Group) is { } foreign) return new ProtocolFault.Cheated(foreign.Party, ProtocolCheck.Encoding);
+        if (missing.Length > 0)
+            return new ProtocolFault.Missing(missing);
+        if (shares.Count != Package.Commitments.Count)
+            return new Refusal(RefusalCode.InputMalformed, "a signer has more than one share, or a share no signer");
+        if (shares.FirstOrDefault(share => share.Z.Group != Key.Suite.Group) is { } foreign)
+            return new ProtocolFault.Cheated(foreign.Party, ProtocolCheck.Encoding);
         var signature = Key.Suite.EncodeSignature(_r, shares.Aggregate(Key.Suite.Group.Zero, (z, share) => z + share.Z));
-        if (Key.Suite.Verify(Key.PublicKey, Package.Message.Span, signature)) return signature;
+        if (Key.Suite.Verify(Key.PublicKey, Package.Message.Span, signature))
+            return signature;
         foreach (var share in shares)
         {
-            if (Check(share) is { } fault) return fault;
+            if (Check(share) is { } fault)
+                return fault;
         }
         return new Refusal(RefusalCode.EnclaveFault, "a signature of good shares does not verify, so it is withheld");
     }

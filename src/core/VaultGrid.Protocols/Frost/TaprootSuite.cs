@@ -4,7 +4,8 @@ using VaultGrid.Crypto.Groups;
 namespace VaultGrid.Protocols.Frost;
 
 /// <summary>
-/// Signatures of BIP-340 by FROST over secp256k1: the challenge is BIP-340's tagged hash over x coordinates; key and nonce are negated where their y is odd.
+/// Signatures of BIP-340 by FROST over secp256k1: the challenge is BIP-340's tagged hash over x coordinates; key and nonce are negated
+/// where their y is odd.
 /// Everything else as in RFC 9591, section 6.5, under a context of its own.
 /// </summary>
 internal sealed class TaprootSuite : Secp256k1Suite
@@ -12,9 +13,7 @@ internal sealed class TaprootSuite : Secp256k1Suite
     private static readonly byte[] ChallengeTag = SHA256.HashData("BIP0340/challenge"u8);
 
     public TaprootSuite()
-        : base("taproot", "FROST-secp256k1-SHA256-TR-v1")
-    {
-    }
+        : base("taproot", "FROST-secp256k1-SHA256-TR-v1") { }
 
     internal override bool EvenY => true;
 

@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace VaultGrid.Protocols;
 
-/// <summary>A party's place in a sharing: 1 to 255, the point at which its polynomial is evaluated. 0 is the secret's own place and belongs to nobody.</summary>
+/// <summary>
+/// A party's place in a sharing: 1 to 255, the point at which its polynomial is evaluated. 0 is the secret's own place and belongs to
+/// nobody.
+/// </summary>
 public readonly record struct PartyIndex : IComparable<PartyIndex>
 {
     /// <param name="value">1 to 255.</param>

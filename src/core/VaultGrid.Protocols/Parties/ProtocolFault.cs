@@ -3,9 +3,7 @@ namespace VaultGrid.Protocols;
 /// <summary>Why a step of a protocol did not go on. Says who caused it, where that can be said.</summary>
 public abstract record ProtocolFault
 {
-    private ProtocolFault()
-    {
-    }
+    private ProtocolFault() { }
 
     /// <summary>Who broke the protocol, ascending; empty where nobody can be named.</summary>
     public abstract IReadOnlyList<PartyIndex> Culprits { get; }
@@ -31,7 +29,9 @@ public abstract record ProtocolFault
         public override IReadOnlyList<PartyIndex> Culprits => Parties;
     }
 
-    /// <summary>What came is not a valid step, and no party is to blame for it: whoever carries the messages made it up, or mixed it up.</summary>
+    /// <summary>
+    /// What came is not a valid step, and no party is to blame for it: whoever carries the messages made it up, or mixed it up.
+    /// </summary>
     public sealed record Refused(Refusal Refusal) : ProtocolFault
     {
         /// <inheritdoc/>

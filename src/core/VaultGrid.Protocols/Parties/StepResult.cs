@@ -22,7 +22,8 @@ public readonly struct StepResult<T>
     public bool Is([NotNullWhen(true)] out T? value, [NotNullWhen(false)] out ProtocolFault? fault)
     {
         (value, fault) = (_value, _fault);
-        if (_fault is null && _value is null) throw new InvalidOperationException("This result was never set.");
+        if (_fault is null && _value is null)
+            throw new InvalidOperationException("This result was never set.");
         return _fault is null;
     }
 

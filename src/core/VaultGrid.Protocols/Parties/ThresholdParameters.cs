@@ -19,10 +19,14 @@ public sealed record ThresholdParameters
     /// <summary>f + 1: how many act together.</summary>
     public int Signers => Faulty + 1;
 
-    /// <summary>True for n ≥ 3f + 1: ceremonies finish in spite of f malicious parties. Below, they are safe but may have to abort.</summary>
+    /// <summary>
+    /// True for n ≥ 3f + 1: ceremonies finish in spite of f malicious parties. Below, they are safe but may have to abort.
+    /// </summary>
     public bool SurvivesFaults => Parties >= (3 * Faulty) + 1;
 
-    /// <summary>How many signatures certify one statement of a ceremony: n − f for n ≥ 3f + 1, else all n. Two certificates share an honest signer.</summary>
+    /// <summary>
+    /// How many signatures certify one statement of a ceremony: n − f for n ≥ 3f + 1, else all n. Two certificates share an honest signer.
+    /// </summary>
     public int CertificateQuorum => SurvivesFaults ? Parties - Faulty : Parties;
 
     /// <summary>2f + 1: how many must have sealed a new version before it counts, so that f + 1 honest parties hold it.</summary>
@@ -32,7 +36,9 @@ public sealed record ThresholdParameters
     public IReadOnlyList<PartyIndex> Indices => [.. Enumerable.Range(1, Parties).Select(i => new PartyIndex(i))];
 
     /// <summary>Checks n and f.</summary>
-    /// <returns>The parameters, or <see cref="RefusalCode.InputUnsupported"/>: f below 1, n below 2f + 1 or above <see cref="MaximumParties"/>.</returns>
+    /// <returns>
+    /// The parameters, or <see cref="RefusalCode.InputUnsupported"/>: f below 1, n below 2f + 1 or above <see cref="MaximumParties"/>.
+    /// </returns>
     public static Outcome<ThresholdParameters> Of(int parties, int faulty) =>
         faulty >= 1 && parties >= (2 * (long)faulty) + 1 && parties <= MaximumParties
             ? new ThresholdParameters(parties, faulty)

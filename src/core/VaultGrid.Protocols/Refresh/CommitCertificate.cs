@@ -1,6 +1,9 @@
 namespace VaultGrid.Protocols.Refresh;
 
-/// <summary>2f + 1 receivers' signed statements "I have sealed my share of this version": from here on it is in force, and old shares are to be destroyed.</summary>
+/// <summary>
+/// 2f + 1 receivers' signed statements "I have sealed my share of this version": from here on it is in force, and old shares are to be
+/// destroyed.
+/// </summary>
 public static class CommitCertificate
 {
     /// <summary>The statement of one receiver. The caller has sealed the share durably before it asks for this.</summary>
@@ -33,6 +36,11 @@ public static class CommitCertificate
         ArgumentNullException.ThrowIfNull(statements);
         return TranscriptCertificate.Holds(ceremony, key, transcript)
             && statements.Digest == key.Transcript
-            && statements.Holds(DealingCeremony.SealedKind, ceremony.Binding, ceremony.Receivers, ceremony.Receivers.Parameters.CommitQuorum);
+            && statements.Holds(
+                DealingCeremony.SealedKind,
+                ceremony.Binding,
+                ceremony.Receivers,
+                ceremony.Receivers.Parameters.CommitQuorum
+            );
     }
 }

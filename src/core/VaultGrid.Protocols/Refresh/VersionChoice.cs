@@ -1,6 +1,9 @@
 namespace VaultGrid.Protocols.Refresh;
 
-/// <summary>What a receiver of a refresh or resharing may do by what the receivers have said, so that they never divide for good (SPEC.md, "Nobody is held for ever"). Pure.</summary>
+/// <summary>
+/// What a receiver of a refresh or resharing may do by what the receivers have said, so that they never divide for good (SPEC.md, "Nobody
+/// is held for ever"). Pure.
+/// </summary>
 public static class VersionChoice
 {
     /// <summary>True where it may vote for the version that it has sealed its share of: a quorum has sealed theirs of the same.</summary>
@@ -12,7 +15,10 @@ public static class VersionChoice
         return sealers >= receivers.CertificateQuorum;
     }
 
-    /// <summary>True where it may withdraw although its share is sealed: so many others have sealed another version, or withdrawn, that no quorum is left for this one.</summary>
+    /// <summary>
+    /// True where it may withdraw although its share is sealed: so many others have sealed another version, or withdrawn, that no quorum is
+    /// left for this one.
+    /// </summary>
     /// <param name="receivers">n and f of the receivers.</param>
     /// <param name="others">How many of them say so.</param>
     public static bool MayWithdraw(ThresholdParameters receivers, int others)
@@ -21,7 +27,9 @@ public static class VersionChoice
         return others > receivers.Parties - receivers.CertificateQuorum;
     }
 
-    /// <summary>True where no version can come of it any more: two quorums share an honest receiver, and it doesn't both vote and withdraw.</summary>
+    /// <summary>
+    /// True where no version can come of it any more: two quorums share an honest receiver, and it doesn't both vote and withdraw.
+    /// </summary>
     /// <param name="receivers">n and f of the receivers.</param>
     /// <param name="withdrawn">How many have withdrawn.</param>
     public static bool IsOver(ThresholdParameters receivers, int withdrawn)

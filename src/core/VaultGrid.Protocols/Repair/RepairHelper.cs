@@ -5,8 +5,8 @@ using VaultGrid.Protocols.Encoding;
 namespace VaultGrid.Protocols.Repair;
 
 /// <summary>
-/// A helper: splits λ_i·s_i into random parts, one for each helper (round 1), and adds the parts that it gets (round 2). Its sum says nothing about any share,
-/// to the others or to the party that is helped, beyond the share that is repaired.
+/// A helper: splits λ_i·s_i into random parts, one for each helper (round 1), and adds the parts that it gets (round 2). Its sum says
+/// nothing about any share, to the others or to the party that is helped, beyond the share that is repaired.
 /// </summary>
 public sealed class RepairHelper : IDisposable
 {
@@ -36,13 +36,19 @@ public sealed class RepairHelper : IDisposable
         ArgumentNullException.ThrowIfNull(share);
         ArgumentNullException.ThrowIfNull(signer);
         ArgumentNullException.ThrowIfNull(random);
-        if (!share.Key.Equals(session.Key) || !session.Helpers.Contains(share.Index)) throw new ArgumentException("The share is not a helper's of this session.", nameof(share));
+        if (!share.Key.Equals(session.Key) || !session.Helpers.Contains(share.Index))
+            throw new ArgumentException("The share is not a helper's of this session.", nameof(share));
 
         var helper = new RepairHelper(session, share.Index);
         var rest = share.Secret.Multiply(session.Factor(share.Index));
         foreach (var other in session.Helpers.SkipLast(1))
         {
-            var part = HedgedScalars.Draw("repair-part", share.Secret, new CanonicalWriter().Hash(session.Binding).Party(share.Index).Party(other).Written, random);
+            var part = HedgedScalars.Draw(
+                "repair-part",
+                share.Secret,
+                new CanonicalWriter().Hash(session.Binding).Party(share.Index).Party(other).Written,
+                random
+            );
             helper._parts.Add(other, part);
             using var negated = part.Negate();
             using var before = rest;
@@ -62,7 +68,10 @@ public sealed class RepairHelper : IDisposable
     /// <param name="commitments">What that helper told everybody.</param>
     /// <param name="part">What it sealed to us; belongs to this helper from now on.</param>
     /// <param name="verifier">Knows the holders' keys.</param>
-    /// <returns>A fault that names that helper if its commitments are wrong. A wrong part convinces us alone: it is reported the same way, and other helpers are tried.</returns>
+    /// <returns>
+    /// A fault that names that helper if its commitments are wrong. A wrong part convinces us alone: it is reported the same way, and other
+    /// helpers are tried.
+    /// </returns>
     public StepResult<Done> Receive(SignedMessage commitments, SecretBytes part, IStatementVerifier verifier)
     {
         ArgumentNullException.ThrowIfNull(commitments);
@@ -72,13 +81,15 @@ public sealed class RepairHelper : IDisposable
             part.Dispose();
             return fault;
         }
-        if (!_session.Key.Group.DecodeSecret(part).Is(out var scalar, out _)) return new ProtocolFault.Cheated(commitments.From, ProtocolCheck.Encoding);
+        if (!_session.Key.Group.DecodeSecret(part).Is(out var scalar, out _))
+            return new ProtocolFault.Cheated(commitments.From, ProtocolCheck.Encoding);
         if (!scalar.TimesGenerator().Equals(elements[Place(Index)]))
         {
             scalar.Dispose();
             return new ProtocolFault.Cheated(commitments.From, ProtocolCheck.RepairPart);
         }
-        if (!_received.TryAdd(commitments.From, scalar)) scalar.Dispose();
+        if (!_received.TryAdd(commitments.From, scalar))
+            scalar.Dispose();
         return new Done();
     }
 
@@ -86,20 +97,23 @@ public sealed class RepairHelper : IDisposable
     public StepResult<SecretBytes> Sum()
     {
         var missing = _session.Helpers.Except(_received.Keys).ToArray();
-        if (missing.Length > 0) return new ProtocolFault.Missing(missing);
+        if (missing.Length > 0)
+            return new ProtocolFault.Missing(missing);
         var sum = _received[_session.Helpers[0]].Clone();
         foreach (var other in _session.Helpers.Skip(1))
         {
             using var before = sum;
             sum = before.Add(_received[other]);
         }
-        using (sum) return sum.ToSecret();
+        using (sum)
+            return sum.ToSecret();
     }
 
     /// <summary>Wipes the parts.</summary>
     public void Dispose()
     {
-        foreach (var part in _parts.Values.Concat(_received.Values)) part.Dispose();
+        foreach (var part in _parts.Values.Concat(_received.Values))
+            part.Dispose();
     }
 
     /// <summary>Always the same text.</summary>

@@ -12,7 +12,8 @@ public sealed class RepairReceiver(RepairSession session) : IDisposable
     public StepResult<Done> Receive(SignedMessage commitments, IStatementVerifier verifier)
     {
         ArgumentNullException.ThrowIfNull(commitments);
-        if (!session.Open(commitments, verifier).Is(out var elements, out var fault)) return fault;
+        if (!session.Open(commitments, verifier).Is(out var elements, out var fault))
+            return fault;
         _commitments.TryAdd(commitments.From, elements);
         return new Done();
     }
@@ -28,16 +29,20 @@ public sealed class RepairReceiver(RepairSession session) : IDisposable
         if (missing.Length > 0 || !session.Helpers.Contains(helper))
         {
             sum.Dispose();
-            return missing.Length > 0 ? new ProtocolFault.Missing(missing) : new Refusal(RefusalCode.InputMalformed, $"party {helper} is no helper of this repair");
+            return missing.Length > 0
+                ? new ProtocolFault.Missing(missing)
+                : new Refusal(RefusalCode.InputMalformed, $"party {helper} is no helper of this repair");
         }
-        if (!session.Key.Group.DecodeSecret(sum).Is(out var scalar, out _)) return new ProtocolFault.Cheated(helper, ProtocolCheck.Encoding);
+        if (!session.Key.Group.DecodeSecret(sum).Is(out var scalar, out _))
+            return new ProtocolFault.Cheated(helper, ProtocolCheck.Encoding);
         var place = session.Helpers.Count(h => h < helper);
         if (!scalar.TimesGenerator().Equals(GroupElement.Sum([.. _commitments.Values.Select(parts => parts[place])])))
         {
             scalar.Dispose();
             return new ProtocolFault.Cheated(helper, ProtocolCheck.RepairPart);
         }
-        if (!_sums.TryAdd(helper, scalar)) scalar.Dispose();
+        if (!_sums.TryAdd(helper, scalar))
+            scalar.Dispose();
         return new Done();
     }
 
@@ -45,7 +50,8 @@ public sealed class RepairReceiver(RepairSession session) : IDisposable
     public StepResult<KeyShare> Finish()
     {
         var missing = session.Helpers.Except(_sums.Keys).ToArray();
-        if (missing.Length > 0) return new ProtocolFault.Missing(missing);
+        if (missing.Length > 0)
+            return new ProtocolFault.Missing(missing);
         var total = _sums[session.Helpers[0]].Clone();
         foreach (var helper in session.Helpers.Skip(1))
         {
@@ -58,7 +64,8 @@ public sealed class RepairReceiver(RepairSession session) : IDisposable
     /// <summary>Wipes the sums.</summary>
     public void Dispose()
     {
-        foreach (var sum in _sums.Values) sum.Dispose();
+        foreach (var sum in _sums.Values)
+            sum.Dispose();
     }
 
     /// <summary>Always the same text.</summary>

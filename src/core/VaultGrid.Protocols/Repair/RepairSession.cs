@@ -3,7 +3,10 @@ using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Repair;
 
-/// <summary>What all parties of one repair agree on: which share of which version, and the f + 1 helpers (Stinson and Wei's repairable threshold scheme).</summary>
+/// <summary>
+/// What all parties of one repair agree on: which share of which version, and the f + 1 helpers (Stinson and Wei's repairable threshold
+/// scheme).
+/// </summary>
 public sealed class RepairSession
 {
     internal const string MessageKind = "repair-commitment";
@@ -11,7 +14,10 @@ public sealed class RepairSession
     private RepairSession(SharedKey key, PartyIndex lost, IReadOnlyList<PartyIndex> helpers, Hash256 session)
     {
         (Key, Lost, Helpers) = (key, lost, helpers);
-        Binding = Tagged.Hash("repair-session", new CanonicalWriter().Hash(session).Bytes(key.ToBytes()).Party(lost).List(helpers, (w, h) => w.Party(h)).Written);
+        Binding = Tagged.Hash(
+            "repair-session",
+            new CanonicalWriter().Hash(session).Bytes(key.ToBytes()).Party(lost).List(helpers, (w, h) => w.Party(h)).Written
+        );
     }
 
     /// <summary>The version whose share is repaired: the one in force.</summary>
@@ -33,7 +39,11 @@ public sealed class RepairSession
         ArgumentNullException.ThrowIfNull(key);
         ArgumentNullException.ThrowIfNull(helpers);
         var ascending = helpers.Zip(helpers.Skip(1)).All(pair => pair.First < pair.Second);
-        return key.Parameters.Has(lost) && helpers.Count == key.Parameters.Signers && ascending && helpers.All(h => key.Parameters.Has(h) && h != lost)
+        return
+            key.Parameters.Has(lost)
+            && helpers.Count == key.Parameters.Signers
+            && ascending
+            && helpers.All(h => key.Parameters.Has(h) && h != lost)
             ? new RepairSession(key, lost, [.. helpers], session)
             : new Refusal(RefusalCode.InputMalformed, "a repair has one lost share and exactly f + 1 other holders as helpers, ascending");
     }
@@ -48,8 +58,10 @@ public sealed class RepairSession
             return new Refusal(RefusalCode.InputMalformed, "the commitments are not signed by a helper of this repair");
         var reader = new CanonicalReader(message.Body.Span);
         var parts = reader.List((ref CanonicalReader r) => r.Element(Key.Group));
-        if (!reader.Ended) return new ProtocolFault.Cheated(message.From, ProtocolCheck.Encoding);
-        if (parts.Count != Helpers.Count) return new ProtocolFault.Cheated(message.From, ProtocolCheck.CommitmentLength);
+        if (!reader.Ended)
+            return new ProtocolFault.Cheated(message.From, ProtocolCheck.Encoding);
+        if (parts.Count != Helpers.Count)
+            return new ProtocolFault.Cheated(message.From, ProtocolCheck.CommitmentLength);
         return GroupElement.Sum([.. parts]).Equals(Key.PublicShare(message.From).MultiplyVarTime(Factor(message.From)))
             ? parts.ToArray()
             : new ProtocolFault.Cheated(message.From, ProtocolCheck.RepairPart);

@@ -2,7 +2,9 @@ using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Sessions;
 
-/// <summary>What the enclave has verified that it may sign: it checked request and approvals itself, and computed digest and path from the request.</summary>
+/// <summary>
+/// What the enclave has verified that it may sign: it checked request and approvals itself, and computed digest and path from the request.
+/// </summary>
 public sealed record ApprovedMessage
 {
     private readonly byte[] _message;
@@ -31,7 +33,14 @@ public sealed record ApprovedMessage
     public string Variant { get; }
 
     /// <summary>One hash over all of it.</summary>
-    internal Hash256 Hash => Hash256.Of(
-        "approved-message",
-        new CanonicalWriter().Hash(Approval).Bytes(_message).Bytes(System.Text.Encoding.ASCII.GetBytes(Path.ToString())).Fixed(System.Text.Encoding.ASCII.GetBytes(Variant)).ToArray());
+    internal Hash256 Hash =>
+        Hash256.Of(
+            "approved-message",
+            new CanonicalWriter()
+                .Hash(Approval)
+                .Bytes(_message)
+                .Bytes(System.Text.Encoding.ASCII.GetBytes(Path.ToString()))
+                .Fixed(System.Text.Encoding.ASCII.GetBytes(Variant))
+                .ToArray()
+        );
 }

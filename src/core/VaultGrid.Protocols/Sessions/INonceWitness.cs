@@ -1,8 +1,8 @@
 namespace VaultGrid.Protocols.Sessions;
 
 /// <summary>
-/// Told of every nonce at the moment it is spent, before anything made with it leaves its enclave. Enclaves in service have none: tests run their own with one that keeps a record
-/// across kills, and prove by it that no nonce serves twice.
+/// Told of every nonce at the moment it is spent, before anything made with it leaves its enclave. Enclaves in service have none: tests run
+/// their own with one that keeps a record across kills, and prove by it that no nonce serves twice.
 /// </summary>
 public interface INonceWitness
 {

@@ -3,8 +3,8 @@ using VaultGrid.Protocols.Encoding;
 namespace VaultGrid.Protocols.Sessions;
 
 /// <summary>
-/// One message of a session, in the clear. The enclave signs its bytes with the sender's D key and seals them to the receiver's session key; what it
-/// hands to a party it has opened and verified so, that <see cref="From"/> really sent it.
+/// One message of a session, in the clear. The enclave signs its bytes with the sender's D key and seals them to the receiver's session
+/// key; what it hands to a party it has opened and verified so, that <see cref="From"/> really sent it.
 /// </summary>
 public sealed class RoundMessage
 {
@@ -29,8 +29,10 @@ public sealed class RoundMessage
     {
         ArgumentNullException.ThrowIfNull(header);
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(sender, header.Participants.Count);
-        if (receiver != Coordinator) ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(receiver, header.Participants.Count);
-        if (body.Length > MaximumBodyLength) throw new ArgumentException($"A body has at most {MaximumBodyLength} bytes.", nameof(body));
+        if (receiver != Coordinator)
+            ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(receiver, header.Participants.Count);
+        if (body.Length > MaximumBodyLength)
+            throw new ArgumentException($"A body has at most {MaximumBodyLength} bytes.", nameof(body));
         (Header, Round, Sender, Receiver, Answers) = (header, round, sender, receiver, answers);
         _body = body.ToArray();
         _bytes = new CanonicalWriter().Bytes(header.Bytes).Byte(round).Byte(sender).Byte(receiver).Hash(answers).Bytes(body).ToArray();
@@ -73,9 +75,12 @@ public sealed class RoundMessage
         var headerBytes = reader.Bytes(MaximumHeaderLength);
         var (round, sender, receiver, answers) = (reader.Byte(), reader.Byte(), reader.Byte(), reader.Hash());
         var body = reader.Bytes(MaximumBodyLength);
-        if (!reader.Ended) return malformed;
-        if (!SessionHeader.Parse(headerBytes).Is(out var header, out var refusal)) return refusal;
-        if (sender >= header.Participants.Count || (receiver != Coordinator && receiver >= header.Participants.Count)) return malformed;
+        if (!reader.Ended)
+            return malformed;
+        if (!SessionHeader.Parse(headerBytes).Is(out var header, out var refusal))
+            return refusal;
+        if (sender >= header.Participants.Count || (receiver != Coordinator && receiver >= header.Participants.Count))
+            return malformed;
         return new RoundMessage(header, round, sender, receiver, answers, body);
     }
 

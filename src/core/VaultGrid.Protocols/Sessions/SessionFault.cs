@@ -3,24 +3,30 @@ namespace VaultGrid.Protocols.Sessions;
 /// <summary>Why a session ended without a result. Who is to blame is data; nothing decides by text.</summary>
 public abstract record SessionFault
 {
-    private SessionFault()
-    {
-    }
+    private SessionFault() { }
 
-    /// <summary>The smallest set that surely contains who caused it, in the order of the session; empty where nobody can be named.</summary>
+    /// <summary>
+    /// The smallest set that surely contains who caused it, in the order of the session; empty where nobody can be named.
+    /// </summary>
     public abstract IReadOnlyList<Participant> Culprits { get; }
 
-    /// <summary>The other nodes that a failed check of received values points at: what the enclave counts as an alarm. Empty for every other fault.</summary>
+    /// <summary>
+    /// The other nodes that a failed check of received values points at: what the enclave counts as an alarm. Empty for every other fault.
+    /// </summary>
     public virtual IReadOnlyList<Participant> Alarm => [];
 
-    /// <summary>A body that can't be read, or values out of their range: points off the curve, ciphertexts sharing a factor with the modulus.</summary>
+    /// <summary>
+    /// A body that can't be read, or values out of their range: points off the curve, ciphertexts sharing a factor with the modulus.
+    /// </summary>
     public sealed record Malformed(Participant From, byte Round) : SessionFault
     {
         /// <inheritdoc/>
         public override IReadOnlyList<Participant> Culprits => [From];
     }
 
-    /// <summary>A message that does not belong here: of another session, round, sender or receiver, or the answer to something else.</summary>
+    /// <summary>
+    /// A message that does not belong here: of another session, round, sender or receiver, or the answer to something else.
+    /// </summary>
     public sealed record Misplaced(Participant From, byte Round) : SessionFault
     {
         /// <inheritdoc/>
@@ -47,14 +53,19 @@ public abstract record SessionFault
         public override IReadOnlyList<Participant> Alarm => Accused;
     }
 
-    /// <summary>What the coordinator brought together does not make a step: too few messages, approvals for different requests, a session that has ended.</summary>
+    /// <summary>
+    /// What the coordinator brought together does not make a step: too few messages, approvals for different requests, a session that has
+    /// ended.
+    /// </summary>
     public sealed record Refused(Refusal Refusal) : SessionFault
     {
         /// <inheritdoc/>
         public override IReadOnlyList<Participant> Culprits => [];
     }
 
-    /// <summary>A result that fails its last verification although every check passed: this enclave's own fault. It is withheld and names nobody.</summary>
+    /// <summary>
+    /// A result that fails its last verification although every check passed: this enclave's own fault. It is withheld and names nobody.
+    /// </summary>
     public sealed record Enclave : SessionFault
     {
         /// <inheritdoc/>

@@ -3,7 +3,8 @@ using VaultGrid.Protocols.Encoding;
 namespace VaultGrid.Protocols.Sessions;
 
 /// <summary>
-/// What all participants of a session must agree on, and every message of it carries. Two headers are the same session only if every byte is equal.
+/// What all participants of a session must agree on, and every message of it carries. Two headers are the same session only if every byte
+/// is equal.
 /// </summary>
 public sealed class SessionHeader : IEquatable<SessionHeader>
 {
@@ -25,13 +26,22 @@ public sealed class SessionHeader : IEquatable<SessionHeader>
     /// <param name="subject">What the session is for.</param>
     /// <param name="participants">In the order of the protocol; no two alike.</param>
     public SessionHeader(
-        string protocol, byte protocolVersion, Hash256 session, Hash256 key, uint shareVersion, SessionSubject subject, IReadOnlyList<Participant> participants)
+        string protocol,
+        byte protocolVersion,
+        Hash256 session,
+        Hash256 key,
+        uint shareVersion,
+        SessionSubject subject,
+        IReadOnlyList<Participant> participants
+    )
     {
         ArgumentNullException.ThrowIfNull(protocol);
         ArgumentNullException.ThrowIfNull(subject);
         ArgumentNullException.ThrowIfNull(participants);
-        if (!IsName(protocol)) throw new ArgumentException("This is not the name of a protocol.", nameof(protocol));
-        if (!AreParticipants(participants)) throw new ArgumentException("Participants are distinct, 1 to 64, and numbered from 1.", nameof(participants));
+        if (!IsName(protocol))
+            throw new ArgumentException("This is not the name of a protocol.", nameof(protocol));
+        if (!AreParticipants(participants))
+            throw new ArgumentException("Participants are distinct, 1 to 64, and numbered from 1.", nameof(participants));
         (Protocol, ProtocolVersion, Session, Key, ShareVersion, Subject) = (protocol, protocolVersion, session, key, shareVersion, subject);
         Participants = [.. participants];
         _bytes = Write();
@@ -70,13 +80,15 @@ public sealed class SessionHeader : IEquatable<SessionHeader>
     public static Outcome<SessionHeader> Parse(ReadOnlySpan<byte> bytes)
     {
         var reader = new CanonicalReader(bytes);
-        if (reader.Byte() != Version) reader.Fail();
+        if (reader.Byte() != Version)
+            reader.Fail();
         var protocol = System.Text.Encoding.ASCII.GetString(reader.Bytes(MaximumNameLength));
         var protocolVersion = reader.Byte();
         var (session, key, shareVersion) = (reader.Hash(), reader.Hash(), reader.UInt32());
         var subject = ReadSubject(ref reader);
         var participants = new Participant[Math.Min((int)reader.Byte(), MaximumParticipants + 1)];
-        for (var i = 0; i < participants.Length; i++) participants[i] = new(reader.UInt32(), reader.UInt32(), reader.Hash());
+        for (var i = 0; i < participants.Length; i++)
+            participants[i] = new(reader.UInt32(), reader.UInt32(), reader.Hash());
         if (!reader.Ended || !IsName(protocol) || !AreParticipants(participants))
             return new Refusal(RefusalCode.InputMalformed, "this is not the header of a session");
         return new SessionHeader(protocol, protocolVersion, session, key, shareVersion, subject, participants);
@@ -106,9 +118,12 @@ public sealed class SessionHeader : IEquatable<SessionHeader>
     {
         switch (reader.Byte())
         {
-            case 1: return new SessionSubject.Request(reader.Hash());
-            case 2: return new SessionSubject.Presign();
-            case 3: return new SessionSubject.Audit(reader.Bytes(SessionSubject.MaximumAuditLength));
+            case 1:
+                return new SessionSubject.Request(reader.Hash());
+            case 2:
+                return new SessionSubject.Presign();
+            case 3:
+                return new SessionSubject.Audit(reader.Bytes(SessionSubject.MaximumAuditLength));
             default:
                 reader.Fail();
                 return new SessionSubject.Presign();
@@ -117,8 +132,13 @@ public sealed class SessionHeader : IEquatable<SessionHeader>
 
     private byte[] Write()
     {
-        var writer = new CanonicalWriter().Byte(Version).Bytes(System.Text.Encoding.ASCII.GetBytes(Protocol)).Byte(ProtocolVersion)
-            .Hash(Session).Hash(Key).UInt32(ShareVersion);
+        var writer = new CanonicalWriter()
+            .Byte(Version)
+            .Bytes(System.Text.Encoding.ASCII.GetBytes(Protocol))
+            .Byte(ProtocolVersion)
+            .Hash(Session)
+            .Hash(Key)
+            .UInt32(ShareVersion);
         _ = Subject switch
         {
             SessionSubject.Request request => writer.Byte(1).Hash(request.Hash),
@@ -127,7 +147,8 @@ public sealed class SessionHeader : IEquatable<SessionHeader>
             _ => throw new InvalidOperationException("An unlisted subject."),
         };
         writer.Byte(Participants.Count);
-        foreach (var participant in Participants) writer.UInt32(participant.Cluster).UInt32(participant.Node).Hash(participant.SessionKey);
+        foreach (var participant in Participants)
+            writer.UInt32(participant.Cluster).UInt32(participant.Node).Hash(participant.SessionKey);
         return writer.ToArray();
     }
 }

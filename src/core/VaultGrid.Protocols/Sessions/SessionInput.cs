@@ -26,8 +26,10 @@ public sealed record SessionInput(byte Round, IReadOnlyList<RoundMessage> Messag
         get
         {
             var writer = new CanonicalWriter().Byte(Round).UInt32((uint)Messages.Count);
-            foreach (var message in Messages.OrderBy(m => m.Sender)) writer.Hash(message.Hash);
-            if (Approved is not null) writer.Hash(Approved.Hash);
+            foreach (var message in Messages.OrderBy(m => m.Sender))
+                writer.Hash(message.Hash);
+            if (Approved is not null)
+                writer.Hash(Approved.Hash);
             return Hash256.Of("session-input", writer.ToArray());
         }
     }

@@ -3,8 +3,9 @@ using System.Diagnostics;
 namespace VaultGrid.Protocols.Sessions;
 
 /// <summary>
-/// One participant's part of one session, from its opening to its end, for any protocol: keeps the state, answers the same input again with the same
-/// messages, and ends the session at any other input for a round that was answered. Any thread may call; calls wait for one another.
+/// One participant's part of one session, from its opening to its end, for any protocol: keeps the state, answers the same input again with
+/// the same messages, and ends the session at any other input for a round that was answered. Any thread may call; calls wait for one
+/// another.
 /// </summary>
 [DebuggerDisplay("SessionRun(redacted)")]
 public sealed class SessionRun : IDisposable
@@ -39,7 +40,8 @@ public sealed class SessionRun : IDisposable
     {
         get
         {
-            lock (_gate) return _party is null;
+            lock (_gate)
+                return _party is null;
         }
     }
 
@@ -48,7 +50,8 @@ public sealed class SessionRun : IDisposable
     {
         get
         {
-            lock (_gate) return _fault;
+            lock (_gate)
+                return _fault;
         }
     }
 
@@ -61,10 +64,13 @@ public sealed class SessionRun : IDisposable
         {
             if (_answered.TryGetValue(input.Round, out var earlier))
             {
-                if (earlier.Input == input.Hash) return Answer(earlier.Step);
-                End(input.Messages is [var message, ..]
-                    ? new SessionFault.Equivocated(message.From, input.Round)
-                    : new SessionFault.Refused(new(RefusalCode.RequestConflict, "this session serves another request")));
+                if (earlier.Input == input.Hash)
+                    return Answer(earlier.Step);
+                End(
+                    input.Messages is [var message, ..]
+                        ? new SessionFault.Equivocated(message.From, input.Round)
+                        : new SessionFault.Refused(new(RefusalCode.RequestConflict, "this session serves another request"))
+                );
                 return ([], _fault);
             }
             if (_party is null)
@@ -73,7 +79,8 @@ public sealed class SessionRun : IDisposable
             var party = _party;
             _party = null;
             SessionStep step;
-            using (party) step = party.Receive(input);
+            using (party)
+                step = party.Receive(input);
             _answered[input.Round] = (input.Hash, step);
             Settle(step);
             return Answer(step);
@@ -85,25 +92,29 @@ public sealed class SessionRun : IDisposable
     {
         lock (_gate)
         {
-            if (_party is not null) End(new SessionFault.Refused(new(RefusalCode.RequestUnknown, "this session was given up")));
+            if (_party is not null)
+                End(new SessionFault.Refused(new(RefusalCode.RequestUnknown, "this session was given up")));
         }
     }
 
     /// <summary>Always the same text.</summary>
     public override string ToString() => "SessionRun(redacted)";
 
-    private static (IReadOnlyList<RoundMessage>, SessionFault?) Answer(SessionStep step) => step switch
-    {
-        SessionStep.Continues continues => (continues.Send, null),
-        SessionStep.Ends ends => (ends.Send, null),
-        SessionStep.Aborts aborts => ([], aborts.Fault),
-        _ => throw new InvalidOperationException("An unlisted step."),
-    };
+    private static (IReadOnlyList<RoundMessage>, SessionFault?) Answer(SessionStep step) =>
+        step switch
+        {
+            SessionStep.Continues continues => (continues.Send, null),
+            SessionStep.Ends ends => (ends.Send, null),
+            SessionStep.Aborts aborts => ([], aborts.Fault),
+            _ => throw new InvalidOperationException("An unlisted step."),
+        };
 
     private void Settle(SessionStep step)
     {
-        if (step is SessionStep.Continues continues) _party = continues.Next;
-        if (step is SessionStep.Aborts aborts) _fault = aborts.Fault;
+        if (step is SessionStep.Continues continues)
+            _party = continues.Next;
+        if (step is SessionStep.Aborts aborts)
+            _fault = aborts.Fault;
     }
 
     // A session that had ended well before keeps its answers but not its good name.

@@ -3,9 +3,7 @@ namespace VaultGrid.Protocols.Sessions;
 /// <summary>What a step gave. A closed list.</summary>
 public abstract record SessionStep
 {
-    private SessionStep()
-    {
-    }
+    private SessionStep() { }
 
     /// <summary>The party goes on.</summary>
     /// <param name="Next">The state that takes the next input; it owns secrets.</param>

@@ -6,11 +6,11 @@ public abstract record SessionSubject
     /// <summary>The most bytes that an audit signs: too few for a digest of anything else.</summary>
     public const int MaximumAuditLength = 8;
 
-    private SessionSubject()
-    {
-    }
+    private SessionSubject() { }
 
-    /// <summary>What every participant's approval must be for; null where the session is prepared for a request that is not known yet.</summary>
+    /// <summary>
+    /// What every participant's approval must be for; null where the session is prepared for a request that is not known yet.
+    /// </summary>
     public abstract Hash256? Approval { get; }
 
     /// <summary>One request.</summary>
@@ -36,7 +36,8 @@ public abstract record SessionSubject
         /// <param name="bytes">At most 8.</param>
         public Audit(ReadOnlySpan<byte> bytes)
         {
-            if (bytes.Length > MaximumAuditLength) throw new ArgumentException($"An audit signs at most {MaximumAuditLength} bytes.", nameof(bytes));
+            if (bytes.Length > MaximumAuditLength)
+                throw new ArgumentException($"An audit signs at most {MaximumAuditLength} bytes.", nameof(bytes));
             _bytes = bytes.ToArray();
         }
 

@@ -25,7 +25,8 @@ public sealed class FeldmanCommitment : IEquatable<FeldmanCommitment>
         // Horner's rule: indices are small, so every step is a short multiplication.
         var x = Group.Scalar(index.Value);
         var value = Elements[^1];
-        for (var k = Degree - 1; k >= 0; k--) value = (index.Value == 1 ? value : value.MultiplyVarTime(x)) + Elements[k];
+        for (var k = Degree - 1; k >= 0; k--)
+            value = (index.Value == 1 ? value : value.MultiplyVarTime(x)) + Elements[k];
         return value;
     }
 
@@ -41,11 +42,15 @@ public sealed class FeldmanCommitment : IEquatable<FeldmanCommitment>
     {
         ArgumentNullException.ThrowIfNull(commitments);
         var first = commitments[0];
-        return new(first.Group, [.. Enumerable.Range(0, first.Elements.Count).Select(k => GroupElement.Sum([.. commitments.Select(c => c.Elements[k])]))]);
+        return new(
+            first.Group,
+            [.. Enumerable.Range(0, first.Elements.Count).Select(k => GroupElement.Sum([.. commitments.Select(c => c.Elements[k])]))]
+        );
     }
 
     /// <summary>The commitment to the polynomial times a factor.</summary>
-    public FeldmanCommitment MultiplyVarTime(PublicScalar factor) => new(Group, [.. Elements.Select(element => element.MultiplyVarTime(factor))]);
+    public FeldmanCommitment MultiplyVarTime(PublicScalar factor) =>
+        new(Group, [.. Elements.Select(element => element.MultiplyVarTime(factor))]);
 
     /// <inheritdoc/>
     public bool Equals(FeldmanCommitment? other) => other is not null && Elements.SequenceEqual(other.Elements);

@@ -4,8 +4,9 @@ using VaultGrid.Crypto.Groups;
 namespace VaultGrid.Protocols;
 
 /// <summary>
-/// Scalars that stay unpredictable if the generator is broken and never repeat if only the state is: HKDF over 32 fresh bytes and a secret, bound to
-/// what they are for; 512 bits modulo q. So of two copies of a memory that go on with the same generator neither uses a nonce of the other's for something else.
+/// Scalars that stay unpredictable if the generator is broken and never repeat if only the state is: HKDF over 32 fresh bytes and a secret,
+/// bound to what they are for; 512 bits modulo q. So of two copies of a memory that go on with the same generator neither uses a nonce of
+/// the other's for something else.
 /// </summary>
 internal static class HedgedScalars
 {
@@ -27,7 +28,8 @@ internal static class HedgedScalars
             using var input = material.ToSecret();
             using var wide = HkdfSha256.Derive(input, [], Tagged.Statement(what, context), 2 * PrimeGroup.ScalarLength);
             var scalar = secret.Group.ReduceSecret(wide.Span);
-            if (!scalar.IsZero()) return scalar; // else one in 2^252
+            if (!scalar.IsZero())
+                return scalar; // else one in 2^252
             scalar.Dispose();
         }
     }

@@ -27,7 +27,8 @@ public sealed class KeyShare : IDisposable
     {
         ArgumentNullException.ThrowIfNull(key);
         ArgumentNullException.ThrowIfNull(secret);
-        if (key.Parameters.Has(index) && secret.TimesGenerator().Equals(key.PublicShare(index))) return new KeyShare(index, key, secret);
+        if (key.Parameters.Has(index) && secret.TimesGenerator().Equals(key.PublicShare(index)))
+            return new KeyShare(index, key, secret);
         secret.Dispose();
         return new Refusal(RefusalCode.StoreTampered, $"the secret is not share {index} of version {key.Version} of its key");
     }

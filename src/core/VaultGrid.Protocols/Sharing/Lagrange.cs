@@ -24,8 +24,10 @@ public static class Lagrange
         if (!indices.Contains(index) || indices.Distinct().Count() != indices.Count)
             throw new ArgumentException("Interpolation needs distinct indices, the one asked for among them.", nameof(indices));
         var name = (group, string.Concat(indices.Select(one => (char)one.Value).Order()), index.Value, at);
-        if (Known.TryGetValue(name, out var known)) return known;
-        if (Known.Count >= MostKept) Known.Clear();
+        if (Known.TryGetValue(name, out var known))
+            return known;
+        if (Known.Count >= MostKept)
+            Known.Clear();
         return Known[name] = Compute(group, indices, index, at);
     }
 
@@ -35,7 +37,10 @@ public static class Lagrange
         ArgumentNullException.ThrowIfNull(group);
         ArgumentNullException.ThrowIfNull(values);
         PartyIndex[] indices = [.. values.Keys];
-        return GroupElement.Sum([group.Identity, .. values.Select(pair => pair.Value.MultiplyVarTime(Coefficient(group, indices, pair.Key, at)))]);
+        return GroupElement.Sum([
+            group.Identity,
+            .. values.Select(pair => pair.Value.MultiplyVarTime(Coefficient(group, indices, pair.Key, at))),
+        ]);
     }
 
     private static PublicScalar Compute(PrimeGroup group, IReadOnlyCollection<PartyIndex> indices, PartyIndex index, byte at)
@@ -45,7 +50,8 @@ public static class Lagrange
         var (numerator, denominator) = (group.One, group.One);
         foreach (var other in indices)
         {
-            if (other == index) continue;
+            if (other == index)
+                continue;
             var j = group.Scalar(other.Value);
             numerator *= x - j;
             denominator *= i - j;

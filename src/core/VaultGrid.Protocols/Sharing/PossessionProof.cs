@@ -15,10 +15,21 @@ internal sealed record PossessionProof(GroupElement R, PublicScalar Mu)
     /// <param name="secret">a_0.</param>
     /// <param name="constant">φ_0 = a_0·G, as the dealer's commitment has it.</param>
     /// <param name="random">Where the nonce's fresh part comes from.</param>
-    public static PossessionProof Make(Hash256 binding, PartyIndex dealer, SecretScalar secret, GroupElement constant, RandomNumberGenerator random)
+    public static PossessionProof Make(
+        Hash256 binding,
+        PartyIndex dealer,
+        SecretScalar secret,
+        GroupElement constant,
+        RandomNumberGenerator random
+    )
     {
         // R = k·G, c = H(binding, i, φ_0, R), μ = k + c·a_0
-        using var k = HedgedScalars.Draw("dealing-possession-nonce", secret, new CanonicalWriter().Hash(binding).Party(dealer).Written, random);
+        using var k = HedgedScalars.Draw(
+            "dealing-possession-nonce",
+            secret,
+            new CanonicalWriter().Hash(binding).Party(dealer).Written,
+            random
+        );
         var r = k.TimesGenerator();
         using var scaled = secret.Multiply(Challenge(binding, dealer, constant, r));
         using var mu = k.Add(scaled);
@@ -30,5 +41,9 @@ internal sealed record PossessionProof(GroupElement R, PublicScalar Mu)
         constant.Group.CombineVarTime(Mu, constant, -Challenge(binding, dealer, constant, R)).Equals(R);
 
     private static PublicScalar Challenge(Hash256 binding, PartyIndex dealer, GroupElement constant, GroupElement r) =>
-        TranscriptScalar.Challenge(constant.Group, "dealing-possession", new CanonicalWriter().Hash(binding).Party(dealer).Element(constant).Element(r).Written);
+        TranscriptScalar.Challenge(
+            constant.Group,
+            "dealing-possession",
+            new CanonicalWriter().Hash(binding).Party(dealer).Element(constant).Element(r).Written
+        );
 }

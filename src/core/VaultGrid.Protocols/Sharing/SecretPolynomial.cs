@@ -48,13 +48,19 @@ public sealed class SecretPolynomial : IDisposable
     {
         ArgumentNullException.ThrowIfNull(group);
         ArgumentNullException.ThrowIfNull(bytes);
-        if (bytes.Length != (degree + 1) * PrimeGroup.ScalarLength) return new Refusal(RefusalCode.InputMalformed, $"a polynomial of degree {degree} has {degree + 1} coefficients");
+        if (bytes.Length != (degree + 1) * PrimeGroup.ScalarLength)
+            return new Refusal(RefusalCode.InputMalformed, $"a polynomial of degree {degree} has {degree + 1} coefficients");
         var coefficients = new List<SecretScalar>();
         for (var k = 0; k <= degree; k++)
         {
-            if (!group.DecodeSecret(bytes.Slice(k * PrimeGroup.ScalarLength, PrimeGroup.ScalarLength)).Is(out var coefficient, out var refusal))
+            if (
+                !group
+                    .DecodeSecret(bytes.Slice(k * PrimeGroup.ScalarLength, PrimeGroup.ScalarLength))
+                    .Is(out var coefficient, out var refusal)
+            )
             {
-                foreach (var read in coefficients) read.Dispose();
+                foreach (var read in coefficients)
+                    read.Dispose();
                 return refusal;
             }
             coefficients.Add(coefficient);
@@ -66,7 +72,8 @@ public sealed class SecretPolynomial : IDisposable
     public SecretBytes ToSecret()
     {
         using var buffer = new SecretBuffer(_coefficients.Count * PrimeGroup.ScalarLength);
-        foreach (var coefficient in _coefficients) coefficient.WriteTo(buffer);
+        foreach (var coefficient in _coefficients)
+            coefficient.WriteTo(buffer);
         return buffer.ToSecret();
     }
 
@@ -90,7 +97,8 @@ public sealed class SecretPolynomial : IDisposable
     /// <summary>Wipes the coefficients.</summary>
     public void Dispose()
     {
-        foreach (var coefficient in _coefficients) coefficient.Dispose();
+        foreach (var coefficient in _coefficients)
+            coefficient.Dispose();
     }
 
     /// <summary>Always the same text.</summary>

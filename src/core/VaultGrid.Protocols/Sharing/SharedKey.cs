@@ -3,7 +3,9 @@ using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols;
 
-/// <summary>The public side of one version of a shared key: the key, everybody's public share, and the transcript that it came from.</summary>
+/// <summary>
+/// The public side of one version of a shared key: the key, everybody's public share, and the transcript that it came from.
+/// </summary>
 public sealed class SharedKey : IEquatable<SharedKey>
 {
     private const byte EncodingVersion = 1;
@@ -38,17 +40,25 @@ public sealed class SharedKey : IEquatable<SharedKey>
     /// <summary>The public key.</summary>
     public GroupElement PublicKey => Commitment.Constant;
 
-    /// <summary>The key as root of a BIP-32 tree, as wallets take it; null in other groups than secp256k1. Its y is the key's own, whatever signs.</summary>
-    public ExtendedPublicKey? ExtendedPublicKey => Group == PrimeGroup.Secp256k1 ? new(Crypto.PublicKey.Parse(PublicKey.Bytes).Value, ChainCode.ToArray(), default) : null;
+    /// <summary>
+    /// The key as root of a BIP-32 tree, as wallets take it; null in other groups than secp256k1. Its y is the key's own, whatever signs.
+    /// </summary>
+    public ExtendedPublicKey? ExtendedPublicKey =>
+        Group == PrimeGroup.Secp256k1 ? new(Crypto.PublicKey.Parse(PublicKey.Bytes).Value, ChainCode.ToArray(), default) : null;
 
     /// <summary>What names the key in its birth record, the same in all its versions: public key and chain code.</summary>
     public Hash256 Fingerprint => Tagged.Hash("shared-key", [.. PublicKey.Bytes, .. ChainCode.AsSpan()]);
 
     /// <summary>s_i·G.</summary>
     public GroupElement PublicShare(PartyIndex party) =>
-        Parameters.Has(party) ? _shares[party.Value - 1] ??= Commitment.Evaluate(party) : throw new ArgumentOutOfRangeException(nameof(party), party, "Not a holder.");
+        Parameters.Has(party)
+            ? _shares[party.Value - 1] ??= Commitment.Evaluate(party)
+            : throw new ArgumentOutOfRangeException(nameof(party), party, "Not a holder.");
 
-    /// <summary>True for the public side of one version of one key: whoever is told of a version compares all of it with what its holders have signed.</summary>
+    /// <summary>
+    /// True for the public side of one version of one key: whoever is told of a version compares all of it with what its holders have
+    /// signed.
+    /// </summary>
     /// <param name="fingerprint">The key's, by its birth record.</param>
     /// <param name="version">The version's number.</param>
     /// <param name="holders">How many hold it.</param>
@@ -61,7 +71,8 @@ public sealed class SharedKey : IEquatable<SharedKey>
     {
         ArgumentNullException.ThrowIfNull(group);
         var reader = new CanonicalReader(bytes);
-        if (reader.Byte() != EncodingVersion || !PublicBytes.Equal(reader.Bytes(64), System.Text.Encoding.ASCII.GetBytes(group.Name))) reader.Fail();
+        if (reader.Byte() != EncodingVersion || !PublicBytes.Equal(reader.Bytes(64), System.Text.Encoding.ASCII.GetBytes(group.Name)))
+            reader.Fail();
         var (n, f, version) = (reader.Byte(), reader.Byte(), reader.UInt32());
         var (chainCode, transcript) = (reader.Hash(), reader.Hash());
         var elements = reader.List((ref CanonicalReader r) => r.Element(group));
@@ -71,9 +82,17 @@ public sealed class SharedKey : IEquatable<SharedKey>
     }
 
     /// <summary>Encoding version, group, n, f, version, chain code, transcript, commitment.</summary>
-    public byte[] ToBytes() => new CanonicalWriter()
-        .Byte(EncodingVersion).Text(Group.Name).Byte(Parameters.Parties).Byte(Parameters.Faulty).UInt32(Version).Hash(ChainCode).Hash(Transcript)
-        .List(Commitment.Elements, (w, element) => w.Element(element)).ToArray();
+    public byte[] ToBytes() =>
+        new CanonicalWriter()
+            .Byte(EncodingVersion)
+            .Text(Group.Name)
+            .Byte(Parameters.Parties)
+            .Byte(Parameters.Faulty)
+            .UInt32(Version)
+            .Hash(ChainCode)
+            .Hash(Transcript)
+            .List(Commitment.Elements, (w, element) => w.Element(element))
+            .ToArray();
 
     /// <inheritdoc/>
     public bool Equals(SharedKey? other) => other is not null && Group == other.Group && PublicBytes.Equal(ToBytes(), other.ToBytes());

@@ -4,7 +4,9 @@ using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Protocols.ThresholdBls;
 
-/// <summary>Checks parts of a signature and puts f + 1 good ones together. Holds no secret; asks for replacements until there are enough.</summary>
+/// <summary>
+/// Checks parts of a signature and puts f + 1 good ones together. Holds no secret; asks for replacements until there are enough.
+/// </summary>
 public sealed class BlsCombiner
 {
     private readonly SharedKey _key;
@@ -38,7 +40,10 @@ public sealed class BlsCombiner
     public bool Add(PartialBlsSignature part)
     {
         ArgumentNullException.ThrowIfNull(part);
-        return _key.Parameters.Has(part.Party) && !_faults.ContainsKey(part.Party) && !_good.ContainsKey(part.Party) && _unchecked.TryAdd(part.Party, part.Signature);
+        return _key.Parameters.Has(part.Party)
+            && !_faults.ContainsKey(part.Party)
+            && !_good.ContainsKey(part.Party)
+            && _unchecked.TryAdd(part.Party, part.Signature);
     }
 
     /// <summary>Checks every part under its public share, and combines f + 1 good ones.</summary>
@@ -50,27 +55,33 @@ public sealed class BlsCombiner
         {
             var chosen = _good.Concat(_unchecked).Take(needed).ToArray();
             var combined = Interpolate(chosen);
-            if (AllHold(chosen, combined)) return combined;
+            if (AllHold(chosen, combined))
+                return combined;
 
             // Something is wrong: one by one, to name whose it is. What is good so far is kept.
             foreach (var (party, signature) in _unchecked)
             {
-                if (Share(party).Verify(_message, signature)) _good.Add(party, signature);
-                else _faults.Add(party, new ProtocolFault.Cheated(party, ProtocolCheck.SignatureShare));
+                if (Share(party).Verify(_message, signature))
+                    _good.Add(party, signature);
+                else
+                    _faults.Add(party, new ProtocolFault.Cheated(party, ProtocolCheck.SignatureShare));
             }
             _unchecked.Clear();
             if (_good.Count >= needed)
             {
                 combined = Interpolate([.. _good.Take(needed)]);
-                if (PublicKey(_key).Verify(_message, combined)) return combined;
+                if (PublicKey(_key).Verify(_message, combined))
+                    return combined;
                 return new Refusal(RefusalCode.EnclaveFault, "a signature of good parts does not verify, so it is withheld");
             }
         }
-        return new ProtocolFault.Missing([.. _key.Parameters.Indices.Where(i => !_good.ContainsKey(i) && !_unchecked.ContainsKey(i) && !_faults.ContainsKey(i))]);
+        return new ProtocolFault.Missing([
+            .. _key.Parameters.Indices.Where(i => !_good.ContainsKey(i) && !_unchecked.ContainsKey(i) && !_faults.ContainsKey(i)),
+        ]);
     }
 
-    // Every part under its public share, and the result under the key, in one equation with random factors c (128 bits each, fresh, so a set with a bad one passes
-    // with a chance of 2^-127): e(Σ c_i·Y_i + c_0·X, H(m)) = e(G, Σ c_i·σ_i + c_0·σ).
+    // Every part under its public share, and the result under the key, in one equation with random factors c (128 bits each, fresh, so a
+    // set with a bad one passes with a chance of 2^-127): e(Σ c_i·Y_i + c_0·X, H(m)) = e(G, Σ c_i·σ_i + c_0·σ).
     private bool AllHold(KeyValuePair<PartyIndex, BlsSignature>[] parts, BlsSignature combined)
     {
         Span<byte> wide = stackalloc byte[PrimeGroup.ScalarLength];

@@ -14,9 +14,11 @@ internal sealed record CiphertextPair(PaillierCiphertext A, PaillierCiphertext B
     {
         pair = null!;
         var paillier = session.Share.Paillier;
-        if (message.Body.Length != 2 * paillier.CiphertextLength
+        if (
+            message.Body.Length != 2 * paillier.CiphertextLength
             || !paillier.Read(message.Body[..paillier.CiphertextLength]).Is(out var a, out _)
-            || !paillier.Read(message.Body[paillier.CiphertextLength..]).Is(out var b, out _))
+            || !paillier.Read(message.Body[paillier.CiphertextLength..]).Is(out var b, out _)
+        )
             return new SessionFault.Malformed(message.From, message.Round);
         pair = new CiphertextPair(a, b);
         return null;
@@ -40,7 +42,10 @@ internal sealed record CiphertextPair(PaillierCiphertext A, PaillierCiphertext B
 
         // Two independent powers: on an idle machine they take the time of one.
         var (a, b) = (A, B);
-        Parallel.Invoke(() => a = session.Share.Paillier.Multiply(A, z, noiseA), () => b = session.Share.Paillier.Multiply(B, product, noiseB));
+        Parallel.Invoke(
+            () => a = session.Share.Paillier.Multiply(A, z, noiseA),
+            () => b = session.Share.Paillier.Multiply(B, product, noiseB)
+        );
         return new(a, b);
     }
 

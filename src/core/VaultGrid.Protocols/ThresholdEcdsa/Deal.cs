@@ -18,7 +18,8 @@ public sealed class Deal : IDisposable
     /// <summary>Forgets: wipes all shares.</summary>
     public void Dispose()
     {
-        foreach (var set in Shares) set.Dispose();
+        foreach (var set in Shares)
+            set.Dispose();
     }
 
     /// <summary>Always the same text.</summary>

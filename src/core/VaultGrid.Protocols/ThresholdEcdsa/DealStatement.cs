@@ -4,8 +4,8 @@ using VaultGrid.Protocols.Encoding;
 namespace VaultGrid.Protocols.ThresholdEcdsa;
 
 /// <summary>
-/// All that a dealer publishes about a key, for the manifest that the admins approve: clusters and threshold, chain code, Paillier modulus, X_F = x_F·G
-/// for every share, and the chain Y_i = x_{F_i}·Y_{i−1} from Y_0 = G to Y_last = X, each step proven. Nothing in it is secret.
+/// All that a dealer publishes about a key, for the manifest that the admins approve: clusters and threshold, chain code, Paillier modulus,
+/// X_F = x_F·G for every share, and the chain Y_i = x_{F_i}·Y_{i−1} from Y_0 = G to Y_last = X, each step proven. Nothing in it is secret.
 /// </summary>
 public sealed class DealStatement
 {
@@ -25,8 +25,13 @@ public sealed class DealStatement
     private readonly IReadOnlyList<EqualityProof> _proofs;
 
     internal DealStatement(
-        ShareTable table, ReadOnlySpan<byte> chainCode, ReadOnlySpan<byte> modulus,
-        IReadOnlyList<GroupElement> publicShares, IReadOnlyList<GroupElement> chain, IReadOnlyList<EqualityProof> proofs)
+        ShareTable table,
+        ReadOnlySpan<byte> chainCode,
+        ReadOnlySpan<byte> modulus,
+        IReadOnlyList<GroupElement> publicShares,
+        IReadOnlyList<GroupElement> chain,
+        IReadOnlyList<EqualityProof> proofs
+    )
     {
         (Table, PublicShares, Chain, _proofs) = (table, publicShares, chain, proofs);
         (_chainCode, _modulus) = (chainCode.ToArray(), modulus.ToArray());
@@ -68,24 +73,30 @@ public sealed class DealStatement
     {
         var malformed = new Refusal(RefusalCode.InputMalformed, "this is not the statement of a dealer");
         var reader = new CanonicalReader(bytes);
-        if (reader.Byte() != Version) return malformed;
+        if (reader.Byte() != Version)
+            return malformed;
         var clusters = new uint[reader.Byte()];
-        for (var i = 0; i < clusters.Length; i++) clusters[i] = reader.UInt32();
+        for (var i = 0; i < clusters.Length; i++)
+            clusters[i] = reader.UInt32();
         var threshold = reader.Byte();
         var chainCode = reader.Fixed(ChainCodeLength);
         var modulus = reader.Bytes(MaximumModulusLength);
-        if (chainCode.Length != ChainCodeLength) return malformed;
-        if (!ShareTable.Of(clusters, threshold).Is(out var table, out var refusal)) return refusal;
+        if (chainCode.Length != ChainCodeLength)
+            return malformed;
+        if (!ShareTable.Of(clusters, threshold).Is(out var table, out var refusal))
+            return refusal;
 
         var publicShares = new GroupElement[table.ShareCount];
         var chain = new GroupElement[table.ShareCount];
         var proofs = new EqualityProof[table.ShareCount];
         for (var i = 0; i < table.ShareCount; i++)
         {
-            if (!Group.Decode(reader.Fixed(Group.ElementLength)).Is(out publicShares[i]!, out _)
+            if (
+                !Group.Decode(reader.Fixed(Group.ElementLength)).Is(out publicShares[i]!, out _)
                 || !Group.Decode(reader.Fixed(Group.ElementLength)).Is(out chain[i]!, out _)
                 || !Group.DecodeScalar(reader.Fixed(PrimeGroup.ScalarLength)).Is(out var challenge, out _)
-                || !Group.DecodeScalar(reader.Fixed(PrimeGroup.ScalarLength)).Is(out var response, out _))
+                || !Group.DecodeScalar(reader.Fixed(PrimeGroup.ScalarLength)).Is(out var response, out _)
+            )
                 return malformed;
             proofs[i] = new(challenge, response);
         }
@@ -100,7 +111,10 @@ public sealed class DealStatement
         {
             var before = i == 0 ? Group.Generator : Chain[i - 1];
             if (!_proofs[i].Verifies(PublicShares[i], before, Chain[i], Context(Table, _chainCode, _modulus, i)))
-                return new Refusal(RefusalCode.InputMalformed, $"the proof of the share that clusters {string.Join(", ", Table.Lacking(i))} lack does not hold");
+                return new Refusal(
+                    RefusalCode.InputMalformed,
+                    $"the proof of the share that clusters {string.Join(", ", Table.Lacking(i))} lack does not hold"
+                );
         }
         return default(Done);
     }
@@ -112,7 +126,8 @@ public sealed class DealStatement
     private static CanonicalWriter WriteTerms(ShareTable table, ReadOnlySpan<byte> chainCode, ReadOnlySpan<byte> modulus)
     {
         var writer = new CanonicalWriter().Byte(Version).Byte(table.Clusters.Count);
-        foreach (var cluster in table.Clusters) writer.UInt32(cluster);
+        foreach (var cluster in table.Clusters)
+            writer.UInt32(cluster);
         return writer.Byte(table.Threshold).Fixed(chainCode).Bytes(modulus);
     }
 

@@ -32,34 +32,54 @@ public static class Dealer
     /// <param name="random">A cryptographic generator.</param>
     /// <returns>The deal, or <see cref="RefusalCode.InputUnsupported"/>: the modulus is too short for the threshold.</returns>
     public static Outcome<Deal> Shard(
-        ShareTable table, PaillierPrivateKey paillier, PrivateKey key, ReadOnlySpan<byte> chainCode, RandomNumberGenerator random)
+        ShareTable table,
+        PaillierPrivateKey paillier,
+        PrivateKey key,
+        ReadOnlySpan<byte> chainCode,
+        RandomNumberGenerator random
+    )
     {
         ArgumentNullException.ThrowIfNull(key);
         ArgumentNullException.ThrowIfNull(random);
-        if (chainCode.Length != DealStatement.ChainCodeLength) throw new ArgumentException("A chain code has 32 bytes.", nameof(chainCode));
+        if (chainCode.Length != DealStatement.ChainCodeLength)
+            throw new ArgumentException("A chain code has 32 bytes.", nameof(chainCode));
         using var scalar = Group.DecodeSecret(key.Scalar.Clone()).Value;
         return DealKey(table, paillier, scalar, chainCode, random);
     }
 
     private static Outcome<Deal> DealKey(
-        ShareTable table, PaillierPrivateKey paillier, SecretScalar key, ReadOnlySpan<byte> chainCode, RandomNumberGenerator random)
+        ShareTable table,
+        PaillierPrivateKey paillier,
+        SecretScalar key,
+        ReadOnlySpan<byte> chainCode,
+        RandomNumberGenerator random
+    )
     {
         ArgumentNullException.ThrowIfNull(table);
         ArgumentNullException.ThrowIfNull(paillier);
         if (!paillier.Supports(PlaintextBound.Of(table.Threshold - 1)))
-            return new Refusal(RefusalCode.InputUnsupported, $"a modulus of {(int)paillier.Size} bits is too short for a threshold of {table.Threshold}");
+            return new Refusal(
+                RefusalCode.InputUnsupported,
+                $"a modulus of {(int)paillier.Size} bits is too short for a threshold of {table.Threshold}"
+            );
 
         var shares = DrawShares(table.ShareCount, key, random);
         try
         {
             return new Deal(
                 Publish(table, paillier, shares, chainCode, random),
-                [.. table.Clusters.Select(cluster => new ShareSet(
-                    cluster, [.. shares.Select((share, i) => table.Holds(cluster, i) ? share.Clone() : null)]))]);
+                [
+                    .. table.Clusters.Select(cluster => new ShareSet(
+                        cluster,
+                        [.. shares.Select((share, i) => table.Holds(cluster, i) ? share.Clone() : null)]
+                    )),
+                ]
+            );
         }
         finally
         {
-            foreach (var share in shares) share.Dispose();
+            foreach (var share in shares)
+                share.Dispose();
         }
     }
 
@@ -81,7 +101,12 @@ public static class Dealer
     }
 
     private static DealStatement Publish(
-        ShareTable table, PaillierPrivateKey paillier, SecretScalar[] shares, ReadOnlySpan<byte> chainCode, RandomNumberGenerator random)
+        ShareTable table,
+        PaillierPrivateKey paillier,
+        SecretScalar[] shares,
+        ReadOnlySpan<byte> chainCode,
+        RandomNumberGenerator random
+    )
     {
         var publicShares = new GroupElement[shares.Length];
         var chain = new GroupElement[shares.Length];
@@ -92,7 +117,13 @@ public static class Dealer
             publicShares[i] = shares[i].TimesGenerator();
             chain[i] = before.Multiply(shares[i]);
             proofs[i] = EqualityProof.Make(
-                shares[i], publicShares[i], before, chain[i], DealStatement.Context(table, chainCode, paillier.Modulus, i), random);
+                shares[i],
+                publicShares[i],
+                before,
+                chain[i],
+                DealStatement.Context(table, chainCode, paillier.Modulus, i),
+                random
+            );
         }
         return new DealStatement(table, chainCode, paillier.Modulus, publicShares, chain, proofs);
     }

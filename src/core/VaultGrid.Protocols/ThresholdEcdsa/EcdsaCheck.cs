@@ -1,6 +1,8 @@
 namespace VaultGrid.Protocols.ThresholdEcdsa;
 
-/// <summary>The checks of the last participant whose failure accuses all others (<see cref="Sessions.SessionFault.Inconsistent"/>).</summary>
+/// <summary>
+/// The checks of the last participant whose failure accuses all others (<see cref="Sessions.SessionFault.Inconsistent"/>).
+/// </summary>
 public enum EcdsaCheck
 {
     /// <summary>0 &lt; a &lt; q^(t−1), a ≢ 0 mod q.</summary>

@@ -16,5 +16,8 @@ public static class EcdsaResult
     }
 
     internal static byte[] Body(EcdsaSignature signature) =>
-        [.. signature.Compact, (byte)(signature.RecoveryId ?? throw new ArgumentException("The signature has no recovery id.", nameof(signature)))];
+        [
+            .. signature.Compact,
+            (byte)(signature.RecoveryId ?? throw new ArgumentException("The signature has no recovery id.", nameof(signature))),
+        ];
 }

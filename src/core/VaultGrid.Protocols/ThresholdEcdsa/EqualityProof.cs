@@ -5,8 +5,8 @@ using VaultGrid.Protocols.Encoding;
 namespace VaultGrid.Protocols.ThresholdEcdsa;
 
 /// <summary>
-/// A proof that two points have the same logarithm to two bases, log_G X = log_B Y (Chaum and Pedersen 1992, made non-interactive by Fiat and
-/// Shamir): challenge and response, 32 bytes each.
+/// A proof that two points have the same logarithm to two bases, log_G X = log_B Y (Chaum and Pedersen 1992, made non-interactive by Fiat
+/// and Shamir): challenge and response, 32 bytes each.
 /// </summary>
 internal sealed record EqualityProof(PublicScalar Challenge, PublicScalar Response)
 {
@@ -17,7 +17,13 @@ internal sealed record EqualityProof(PublicScalar Challenge, PublicScalar Respon
 
     /// <summary>Proves that X = secret·G and Y = secret·B, bound to a context: whose key, which share.</summary>
     public static EqualityProof Make(
-        SecretScalar secret, GroupElement x, GroupElement b, GroupElement y, ReadOnlySpan<byte> context, RandomNumberGenerator random)
+        SecretScalar secret,
+        GroupElement x,
+        GroupElement b,
+        GroupElement y,
+        ReadOnlySpan<byte> context,
+        RandomNumberGenerator random
+    )
     {
         using var nonce = HedgedScalars.Draw("threshold-ecdsa-proof-nonce", secret, context, random);
         var challenge = ChallengeOf(x, b, y, nonce.TimesGenerator(), b.Multiply(nonce), context);
@@ -36,9 +42,22 @@ internal sealed record EqualityProof(PublicScalar Challenge, PublicScalar Respon
     }
 
     private static PublicScalar ChallengeOf(
-        GroupElement x, GroupElement b, GroupElement y, GroupElement t1, GroupElement t2, ReadOnlySpan<byte> context)
+        GroupElement x,
+        GroupElement b,
+        GroupElement y,
+        GroupElement t1,
+        GroupElement t2,
+        ReadOnlySpan<byte> context
+    )
     {
-        var body = new CanonicalWriter().Bytes(context).Fixed(x.Bytes).Fixed(b.Bytes).Fixed(y.Bytes).Fixed(t1.Bytes).Fixed(t2.Bytes).ToArray();
+        var body = new CanonicalWriter()
+            .Bytes(context)
+            .Fixed(x.Bytes)
+            .Fixed(b.Bytes)
+            .Fixed(y.Bytes)
+            .Fixed(t1.Bytes)
+            .Fixed(t2.Bytes)
+            .ToArray();
         return Group.Reduce(Hash256.Of("threshold-ecdsa-equality", body).AsSpan());
     }
 }

@@ -29,8 +29,10 @@ internal sealed class FirstAwaitsPoint : ISessionParty
 
         // For t = 2, R_2 answers the ciphertexts; for more, a message that c_1 has not seen.
         Hash256? answers = _session.Last == 1 ? _sent : null;
-        if (_session.Single(input, EcdsaRound.NoncePoint, 1, answers, out var message) is { } misplaced) return new SessionStep.Aborts(misplaced);
-        if (SigningSession.ReadPoint(message, message.Body, out var point) is { } malformed) return new SessionStep.Aborts(malformed);
+        if (_session.Single(input, EcdsaRound.NoncePoint, 1, answers, out var message) is { } misplaced)
+            return new SessionStep.Aborts(misplaced);
+        if (SigningSession.ReadPoint(message, message.Body, out var point) is { } malformed)
+            return new SessionStep.Aborts(malformed);
 
         if (_session.IsPrepared)
         {

@@ -11,7 +11,8 @@ internal sealed class FirstPrepared(SigningSession session, SecretScalar k, Grou
     public SessionStep Receive(SessionInput input)
     {
         using var k = _k.Take();
-        if (GoMessage.Accept(session, input, out var task) is { } fault) return new SessionStep.Aborts(fault);
+        if (GoMessage.Accept(session, input, out var task) is { } fault)
+            return new SessionStep.Aborts(fault);
 
         // "c_1 does its getR only now and sends R_1 with its go, so R leaves the enclaves only when the message is fixed"
         session.Spend(input, k, task.Approval);

@@ -15,23 +15,33 @@ internal static class GoMessage
         return session.Accept(approved).Is(out task!, out var refusal) ? null : new SessionFault.Refused(refusal);
     }
 
-    public static RoundMessage Of(SigningSession session, SigningTask task, GroupElement? point) => session.Message(
-        EcdsaRound.Go, session.Last, session.Header.Hash, point is null ? task.Approval.AsSpan() : [.. task.Approval.AsSpan(), .. point.Bytes]);
+    public static RoundMessage Of(SigningSession session, SigningTask task, GroupElement? point) =>
+        session.Message(
+            EcdsaRound.Go,
+            session.Last,
+            session.Header.Hash,
+            point is null ? task.Approval.AsSpan() : [.. task.Approval.AsSpan(), .. point.Bytes]
+        );
 
     /// <summary>Reads what c_t was sent: exactly one go of every other participant, all for its own request; then R_1.</summary>
     public static SessionFault? Read(SigningSession session, IReadOnlyList<RoundMessage> messages, SigningTask task, out GroupElement point)
     {
         point = null!;
-        if (messages.Count != session.Last) return SigningSession.Refused("every other participant has to say go");
+        if (messages.Count != session.Last)
+            return SigningSession.Refused("every other participant has to say go");
         foreach (var (message, place) in messages.OrderBy(m => m.Sender).Select((message, place) => (message, place)))
         {
-            if (session.Check(message, EcdsaRound.Go, place, session.Header.Hash) is { } misplaced) return misplaced;
+            if (session.Check(message, EcdsaRound.Go, place, session.Header.Hash) is { } misplaced)
+                return misplaced;
             var length = Hash256.Length + (place == 0 ? PrimeGroup.Secp256k1.ElementLength : 0);
-            if (message.Body.Length != length) return new SessionFault.Malformed(message.From, message.Round);
-            if (place == 0 && SigningSession.ReadPoint(message, message.Body[Hash256.Length..], out point) is { } malformed) return malformed;
+            if (message.Body.Length != length)
+                return new SessionFault.Malformed(message.From, message.Round);
+            if (place == 0 && SigningSession.ReadPoint(message, message.Body[Hash256.Length..], out point) is { } malformed)
+                return malformed;
 
             // Whoever brought two requests to one session is the coordinator, which signs nothing.
-            if (new Hash256(message.Body[..Hash256.Length]) != task.Approval) return SigningSession.Refused("the participants were asked for different requests");
+            if (new Hash256(message.Body[..Hash256.Length]) != task.Approval)
+                return SigningSession.Refused("the participants were asked for different requests");
         }
         return null;
     }

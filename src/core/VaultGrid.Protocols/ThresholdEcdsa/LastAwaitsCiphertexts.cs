@@ -10,7 +10,8 @@ internal sealed class LastAwaitsCiphertexts(SigningSession session, SigningTask?
         Hash256? answers = session.Place == 1 ? session.Header.Hash : null;
         if (session.Single(input, EcdsaRound.Ciphertexts, session.Place - 1, answers, out var message) is { } misplaced)
             return new SessionStep.Aborts(misplaced);
-        if (CiphertextPair.Read(session, message, out var pair) is { } malformed) return new SessionStep.Aborts(malformed);
+        if (CiphertextPair.Read(session, message, out var pair) is { } malformed)
+            return new SessionStep.Aborts(malformed);
 
         // "refuses unless 0 < a, b < q^{t−1}, a, b ≢ 0 mod q and (b·x_t mod q)·G = a·X": before a nonce of c_t exists
         var (decryptedA, decryptedB) = pair.Decrypt(session);
@@ -39,10 +40,10 @@ internal sealed class LastAwaitsCiphertexts(SigningSession session, SigningTask?
         var answer = session.Message(EcdsaRound.NoncePoint, session.Place - 1, message.Hash, point.Bytes);
         var secrets = new LastSecrets(a, b, z);
         return new SessionStep.Continues(
-            task is null ? new LastPrepared(session, secrets, point) : new LastAwaitsPoint(session, task, secrets, point, answer.Hash), [answer]);
+            task is null ? new LastPrepared(session, secrets, point) : new LastAwaitsPoint(session, task, secrets, point, answer.Hash),
+            [answer]
+        );
     }
 
-    public void Dispose()
-    {
-    }
+    public void Dispose() { }
 }

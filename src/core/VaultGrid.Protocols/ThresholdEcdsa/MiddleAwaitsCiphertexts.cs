@@ -10,7 +10,8 @@ internal sealed class MiddleAwaitsCiphertexts(SigningSession session) : ISession
         Hash256? answers = session.Place == 1 ? session.Header.Hash : null;
         if (session.Single(input, EcdsaRound.Ciphertexts, session.Place - 1, answers, out var message) is { } misplaced)
             return new SessionStep.Aborts(misplaced);
-        if (CiphertextPair.Read(session, message, out var before) is { } malformed) return new SessionStep.Aborts(malformed);
+        if (CiphertextPair.Read(session, message, out var before) is { } malformed)
+            return new SessionStep.Aborts(malformed);
 
         using var x = session.KeyFactor();
         using var z = session.DrawNonce(x, input.Random);
@@ -19,7 +20,5 @@ internal sealed class MiddleAwaitsCiphertexts(SigningSession session) : ISession
         return new SessionStep.Continues(new MiddleAwaitsPoint(session, z.Invert(), answer.Hash), [answer]);
     }
 
-    public void Dispose()
-    {
-    }
+    public void Dispose() { }
 }

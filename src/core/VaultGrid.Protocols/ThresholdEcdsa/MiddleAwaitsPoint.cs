@@ -16,14 +16,13 @@ internal sealed class MiddleAwaitsPoint(SigningSession session, SecretScalar k, 
         Hash256? answers = session.Place == session.Last - 1 ? sent : null;
         if (session.Single(input, EcdsaRound.NoncePoint, session.Place + 1, answers, out var message) is { } misplaced)
             return new SessionStep.Aborts(misplaced);
-        if (SigningSession.ReadPoint(message, message.Body, out var point) is { } malformed) return new SessionStep.Aborts(malformed);
+        if (SigningSession.ReadPoint(message, message.Body, out var point) is { } malformed)
+            return new SessionStep.Aborts(malformed);
 
         // R_j = k_j·R_{j+1}
         session.Spend(input, k, session.Header.Subject.Approval);
         var answer = session.Message(EcdsaRound.NoncePoint, session.Place - 1, message.Hash, point.Multiply(k).Bytes);
-        return session.IsPrepared
-            ? new SessionStep.Continues(new MiddlePrepared(session), [answer])
-            : new SessionStep.Ends([answer]);
+        return session.IsPrepared ? new SessionStep.Continues(new MiddlePrepared(session), [answer]) : new SessionStep.Ends([answer]);
     }
 
     public void Dispose() => _k.Dispose();

@@ -10,7 +10,5 @@ internal sealed class MiddlePrepared(SigningSession session) : ISessionParty
             ? new SessionStep.Aborts(fault)
             : new SessionStep.Ends([GoMessage.Of(session, task, null)]);
 
-    public void Dispose()
-    {
-    }
+    public void Dispose() { }
 }

@@ -16,7 +16,9 @@ public sealed class ShareSet : IDisposable
     public uint Cluster { get; }
 
     /// <summary>Reads what <see cref="Export"/> wrote; it stays the caller's.</summary>
-    /// <returns>The set, or <see cref="RefusalCode.InputMalformed"/>: a cluster without shares, another number of them, or a share out of range.</returns>
+    /// <returns>
+    /// The set, or <see cref="RefusalCode.InputMalformed"/>: a cluster without shares, another number of them, or a share out of range.
+    /// </returns>
     public static Outcome<ShareSet> Import(ShareTable table, uint cluster, SecretBytes bytes)
     {
         ArgumentNullException.ThrowIfNull(table);
@@ -27,10 +29,15 @@ public sealed class ShareSet : IDisposable
         var set = new ShareSet(cluster, new SecretScalar?[table.ShareCount]);
         for (var i = 0; i < held.Count; i++)
         {
-            if (PrimeGroup.Secp256k1.DecodeSecret(bytes.Slice(i * PrimeGroup.ScalarLength, PrimeGroup.ScalarLength)).Is(out var share, out _))
+            if (
+                PrimeGroup
+                    .Secp256k1.DecodeSecret(bytes.Slice(i * PrimeGroup.ScalarLength, PrimeGroup.ScalarLength))
+                    .Is(out var share, out _)
+            )
             {
                 set._shares[held[i]] = share;
-                if (!share.IsZero()) continue;
+                if (!share.IsZero())
+                    continue;
             }
             set.Dispose();
             return new Refusal(RefusalCode.InputMalformed, "a share is zero or not below the group order");
@@ -42,21 +49,24 @@ public sealed class ShareSet : IDisposable
     public SecretBytes Export()
     {
         using var buffer = new SecretBuffer(Math.Max(1, _shares.Length * PrimeGroup.ScalarLength));
-        foreach (var share in _shares) share?.WriteTo(buffer);
+        foreach (var share in _shares)
+            share?.WriteTo(buffer);
         return buffer.ToSecret();
     }
 
     /// <summary>Wipes the shares.</summary>
     public void Dispose()
     {
-        foreach (var share in _shares) share?.Dispose();
+        foreach (var share in _shares)
+            share?.Dispose();
     }
 
     /// <summary>Always the same text.</summary>
     public override string ToString() => "ShareSet(redacted)";
 
     /// <summary>One share; the cluster holds it.</summary>
-    internal SecretScalar Share(int share) => _shares[share] ?? throw new InvalidOperationException($"Cluster {Cluster} does not hold share {share}.");
+    internal SecretScalar Share(int share) =>
+        _shares[share] ?? throw new InvalidOperationException($"Cluster {Cluster} does not hold share {share}.");
 
     /// <summary>The product of given shares; 1 of none.</summary>
     internal SecretScalar Product(IReadOnlyList<int> shares)

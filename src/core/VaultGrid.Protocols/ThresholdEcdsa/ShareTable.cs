@@ -3,7 +3,8 @@ using System.Numerics;
 namespace VaultGrid.Protocols.ThresholdEcdsa;
 
 /// <summary>
-/// Which cluster holds which share (protocols.md, section 4): one share x_F for every set F of t − 1 clusters, held by every cluster that is not in F.
+/// Which cluster holds which share (protocols.md, section 4): one share x_F for every set F of t − 1 clusters, held by every cluster that
+/// is not in F.
 /// Any t clusters hold all shares; any t − 1 lack exactly the one that is named after them.
 /// </summary>
 public sealed class ShareTable
@@ -35,8 +36,10 @@ public sealed class ShareTable
     public static Outcome<ShareTable> Of(IReadOnlyList<uint> clusters, int threshold)
     {
         ArgumentNullException.ThrowIfNull(clusters);
-        if (clusters.Count > MaximumClusters) return Unsupported($"at most {MaximumClusters} clusters share a key, not {clusters.Count}");
-        if (threshold < 2 || threshold > clusters.Count) return Unsupported($"the threshold is 2 to {clusters.Count}, the number of clusters, not {threshold}");
+        if (clusters.Count > MaximumClusters)
+            return Unsupported($"at most {MaximumClusters} clusters share a key, not {clusters.Count}");
+        if (threshold < 2 || threshold > clusters.Count)
+            return Unsupported($"the threshold is 2 to {clusters.Count}, the number of clusters, not {threshold}");
         for (var i = 0; i < clusters.Count; i++)
             if (clusters[i] <= (i == 0 ? 0 : clusters[i - 1]))
                 return Unsupported("clusters are numbered from 1 and named in ascending order, each once");
@@ -46,16 +49,20 @@ public sealed class ShareTable
             if (BitOperations.PopCount((uint)mask) == threshold - 1)
                 sets.Add((ushort)mask);
         if (sets.Count > MaximumShares)
-            return Unsupported($"{threshold} of {clusters.Count} clusters need {sets.Count} shares; at most {MaximumShares} are dealt (10 clusters never need more)");
+            return Unsupported(
+                $"{threshold} of {clusters.Count} clusters need {sets.Count} shares; at most {MaximumShares} are dealt (10 clusters never need more)"
+            );
 
-        // In lexicographic order of the sets written ascending: {1,2} {1,3} {2,3}. With the first cluster as the highest bit that is descending.
+        // In lexicographic order of the sets written ascending: {1,2} {1,3} {2,3}. With the first cluster as the highest bit that is
+        // descending.
         var table = new ShareTable([.. clusters], threshold, [.. sets]);
         Array.Sort(table._sets, (left, right) => Reversed(right).CompareTo(Reversed(left)));
         return table;
     }
 
     /// <summary>The clusters that lack a share: its F, ascending.</summary>
-    public IReadOnlyList<uint> Lacking(int share) => [.. Enumerable.Range(0, _clusters.Length).Where(i => IsIn(i, share)).Select(i => _clusters[i])];
+    public IReadOnlyList<uint> Lacking(int share) =>
+        [.. Enumerable.Range(0, _clusters.Length).Where(i => IsIn(i, share)).Select(i => _clusters[i])];
 
     /// <summary>True if the cluster holds the share.</summary>
     public bool Holds(uint cluster, int share)
@@ -73,13 +80,18 @@ public sealed class ShareTable
     public Outcome<ShareCombination> Combination(IReadOnlyList<uint> participants)
     {
         ArgumentNullException.ThrowIfNull(participants);
-        if (participants.Count != Threshold || participants.Distinct().Count() != Threshold || participants.Any(c => Array.IndexOf(_clusters, c) < 0))
+        if (
+            participants.Count != Threshold
+            || participants.Distinct().Count() != Threshold
+            || participants.Any(c => Array.IndexOf(_clusters, c) < 0)
+        )
             return new Refusal(RefusalCode.InputMalformed, $"{Threshold} different clusters of the key sign");
         var given = participants.Select(_ => new List<int>()).ToArray();
         for (var share = 0; share < ShareCount; share++)
         {
             var first = 0;
-            while (!Holds(participants[first], share)) first++; // any t clusters hold every share
+            while (!Holds(participants[first], share))
+                first++; // any t clusters hold every share
             given[first].Add(share);
         }
         return new ShareCombination(given);

@@ -10,10 +10,18 @@ internal static class SignatureStep
     private static readonly PrimeGroup Group = PrimeGroup.Secp256k1;
 
     public static SessionStep Take(
-        SigningSession session, SigningTask task, LastSecrets secrets, GroupElement sentPoint, GroupElement point, Hash256 answers, SessionInput input)
+        SigningSession session,
+        SigningTask task,
+        LastSecrets secrets,
+        GroupElement sentPoint,
+        GroupElement point,
+        Hash256 answers,
+        SessionInput input
+    )
     {
         // "refuses unless a·R = R_t": R is then made of every participant's nonce
-        if (!point.Multiply(secrets.A).Equals(sentPoint)) return new SessionStep.Aborts(session.Accuse(EcdsaCheck.NoncePoint));
+        if (!point.Multiply(secrets.A).Equals(sentPoint))
+            return new SessionStep.Aborts(session.Accuse(EcdsaCheck.NoncePoint));
 
         using var x = session.KeyFactor();
         using var delta = DrawDelta(session, task, x, point, input.Random);
@@ -49,17 +57,29 @@ internal static class SignatureStep
     // r, s ≠ 0, low s, and valid under X' with this recovery id; FromCompact refuses zero.
     private static EcdsaSignature? Verified(SigningTask task, PublicScalar r, PublicScalar s, int recoveryId)
     {
-        if (!EcdsaSignature.FromCompact([.. r.Bytes, .. s.Bytes], recoveryId).Is(out var signature, out _)) return null;
+        if (!EcdsaSignature.FromCompact([.. r.Bytes, .. s.Bytes], recoveryId).Is(out var signature, out _))
+            return null;
         signature = signature.ToLowS();
-        return task.Child.PublicKey.Verify(task.Digest.AsSpan(), signature)
-            && signature.Recover(task.Digest.AsSpan()).Is(out var signer, out _) && signer.Equals(task.Child.PublicKey)
+        return
+            task.Child.PublicKey.Verify(task.Digest.AsSpan(), signature)
+            && signature.Recover(task.Digest.AsSpan()).Is(out var signer, out _)
+            && signer.Equals(task.Child.PublicKey)
             ? signature
             : null;
     }
 
     // "HKDF(32 fresh bytes ‖ x_t ‖ header ‖ request hash ‖ X' ‖ R)"
-    private static SecretScalar DrawDelta(SigningSession session, SigningTask task, SecretScalar x, GroupElement point, RandomNumberGenerator random) =>
+    private static SecretScalar DrawDelta(
+        SigningSession session,
+        SigningTask task,
+        SecretScalar x,
+        GroupElement point,
+        RandomNumberGenerator random
+    ) =>
         HedgedScalars.Draw(
-            "threshold-ecdsa-delta", x,
-            [.. session.Header.Bytes, .. task.Approval.AsSpan(), .. task.Child.PublicKey.Compressed, .. point.Bytes], random);
+            "threshold-ecdsa-delta",
+            x,
+            [.. session.Header.Bytes, .. task.Approval.AsSpan(), .. task.Child.PublicKey.Compressed, .. point.Bytes],
+            random
+        );
 }

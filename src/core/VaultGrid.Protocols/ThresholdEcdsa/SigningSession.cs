@@ -4,7 +4,9 @@ using VaultGrid.Protocols.Sessions;
 
 namespace VaultGrid.Protocols.ThresholdEcdsa;
 
-/// <summary>What does not change during one participant's part: key, header, place, and which shares are its own to multiply. Owns nothing.</summary>
+/// <summary>
+/// What does not change during one participant's part: key, header, place, and which shares are its own to multiply. Owns nothing.
+/// </summary>
 internal sealed class SigningSession
 {
     private readonly ShareCombination _combination;
@@ -36,8 +38,12 @@ internal sealed class SigningSession
         ArgumentNullException.ThrowIfNull(header);
         ArgumentNullException.ThrowIfNull(noise);
         if (header.Protocol != ThresholdEcdsaProtocol.Name || header.ProtocolVersion != ThresholdEcdsaProtocol.Version)
-            return new Refusal(RefusalCode.InputUnsupported, $"this is version {ThresholdEcdsaProtocol.Version} of {ThresholdEcdsaProtocol.Name}");
-        if (!share.Statement.Table.Combination([.. header.Participants.Select(p => p.Cluster)]).Is(out var combination, out var refusal)) return refusal;
+            return new Refusal(
+                RefusalCode.InputUnsupported,
+                $"this is version {ThresholdEcdsaProtocol.Version} of {ThresholdEcdsaProtocol.Name}"
+            );
+        if (!share.Statement.Table.Combination([.. header.Participants.Select(p => p.Cluster)]).Is(out var combination, out var refusal))
+            return refusal;
         if (place < 0 || place >= header.Participants.Count || header.Participants[place].Cluster != share.Cluster)
             return new Refusal(RefusalCode.InputMalformed, "another cluster has this place in the session");
         return new SigningSession(share, header, place, noise, combination);
@@ -46,8 +52,10 @@ internal sealed class SigningSession
     /// <summary>Works out what an approved message means for this key.</summary>
     public Outcome<SigningTask> Accept(ApprovedMessage approved)
     {
-        if (approved.Message.Length != Hash256.Length) return new Refusal(RefusalCode.InputMalformed, "ECDSA signs a digest of 32 bytes");
-        if (!Share.Children.Derive(approved.Path).Is(out var child, out var refusal)) return refusal;
+        if (approved.Message.Length != Hash256.Length)
+            return new Refusal(RefusalCode.InputMalformed, "ECDSA signs a digest of 32 bytes");
+        if (!Share.Children.Derive(approved.Path).Is(out var child, out var refusal))
+            return refusal;
         return new SigningTask(approved.Approval, new Hash256(approved.Message), child);
     }
 
@@ -71,7 +79,8 @@ internal sealed class SigningSession
     public SessionFault? Single(SessionInput input, byte round, int sender, Hash256? answers, out RoundMessage message)
     {
         message = null!;
-        if (input.Messages is not [var only] || input.Round != only.Round || input.Approved is not null) return Refused("this step takes one message and no approval");
+        if (input.Messages is not [var only] || input.Round != only.Round || input.Approved is not null)
+            return Refused("this step takes one message and no approval");
         message = only;
         return Check(only, round, sender, answers);
     }
@@ -89,7 +98,8 @@ internal sealed class SigningSession
     /// <summary>Tells a witness, where there is one, that this participant's k is spent.</summary>
     public void Spend(SessionInput input, SecretScalar k, Hash256? approval)
     {
-        if (input.Witness is { } witness) witness.Spent(Header, Place, k.TimesGenerator().Bytes, approval);
+        if (input.Witness is { } witness)
+            witness.Spent(Header, Place, k.TimesGenerator().Bytes, approval);
     }
 
     /// <summary>Reads a point of a body.</summary>
@@ -97,8 +107,12 @@ internal sealed class SigningSession
         PrimeGroup.Secp256k1.Decode(bytes).Is(out point!, out _) ? null : new SessionFault.Malformed(message.From, message.Round);
 
     /// <summary>Everybody else accused by this participant.</summary>
-    public SessionFault Accuse(EcdsaCheck check) => new SessionFault.Inconsistent(
-        (byte)check, Header.Participants[Place], [.. Header.Participants.Where((_, place) => place != Place)]);
+    public SessionFault Accuse(EcdsaCheck check) =>
+        new SessionFault.Inconsistent(
+            (byte)check,
+            Header.Participants[Place],
+            [.. Header.Participants.Where((_, place) => place != Place)]
+        );
 
     public static SessionFault Refused(string why) => new SessionFault.Refused(new(RefusalCode.RequestConflict, why));
 }

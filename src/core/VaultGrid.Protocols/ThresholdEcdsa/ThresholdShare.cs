@@ -46,11 +46,19 @@ public sealed class ThresholdShare : IDisposable
     /// <param name="random">Where the bases of primality tests come from.</param>
     /// <returns>The part, or <see cref="RefusalCode.InputMalformed"/> with what is wrong: a broken share is named.</returns>
     public static Outcome<ThresholdShare> Import(
-        DealStatement statement, uint cluster, SecretBytes shares, SecretBytes primes, PaillierModulusSize minimum, RandomNumberGenerator random)
+        DealStatement statement,
+        uint cluster,
+        SecretBytes shares,
+        SecretBytes primes,
+        PaillierModulusSize minimum,
+        RandomNumberGenerator random
+    )
     {
         ArgumentNullException.ThrowIfNull(statement);
-        if (!statement.Verify().Is(out _, out var refusal)) return refusal;
-        if (!ShareSet.Import(statement.Table, cluster, shares).Is(out var set, out refusal)) return refusal;
+        if (!statement.Verify().Is(out _, out var refusal))
+            return refusal;
+        if (!ShareSet.Import(statement.Table, cluster, shares).Is(out var set, out refusal))
+            return refusal;
         if (Broken(statement, set) is { } broken)
         {
             set.Dispose();
@@ -62,7 +70,8 @@ public sealed class ThresholdShare : IDisposable
             return refusal;
         }
         var part = new ThresholdShare(statement, set, paillier);
-        if (paillier.Supports(part.Bound)) return part;
+        if (paillier.Supports(part.Bound))
+            return part;
         part.Dispose();
         return new Refusal(RefusalCode.InputMalformed, "the modulus is too short for the threshold");
     }
@@ -70,7 +79,8 @@ public sealed class ThresholdShare : IDisposable
     /// <summary>Checks everything again, at start and on audit.</summary>
     public Outcome<Done> Check(RandomNumberGenerator random)
     {
-        if (!Statement.Verify().Is(out _, out var refusal)) return refusal;
+        if (!Statement.Verify().Is(out _, out var refusal))
+            return refusal;
         return Broken(Statement, _shares) is { } broken ? broken : Paillier.Check(random);
     }
 
@@ -92,7 +102,9 @@ public sealed class ThresholdShare : IDisposable
         foreach (var share in statement.Table.HeldBy(shares.Cluster))
             if (!shares.Share(share).TimesGenerator().Equals(statement.PublicShares[share]))
                 return new Refusal(
-                    RefusalCode.InputMalformed, $"the share that clusters {string.Join(", ", statement.Table.Lacking(share))} lack is not the one that was published");
+                    RefusalCode.InputMalformed,
+                    $"the share that clusters {string.Join(", ", statement.Table.Lacking(share))} lack is not the one that was published"
+                );
         return null;
     }
 }

@@ -5,7 +5,8 @@ namespace VaultGrid.Tunnels;
 /// <summary>Whole messages, and the fields that many of them have.</summary>
 public static class Wired
 {
-    private const int NameLimit = 64, DetailLimit = 500;
+    private const int NameLimit = 64,
+        DetailLimit = 500;
 
     public static byte[] ToBytes<T>(this T value)
         where T : IWired<T> => new WireWriter().Put(value).ToArray();
@@ -40,9 +41,14 @@ public static class Wired
 
     /// <summary>Names of keys, users and parties are safe in paths, on displays and in spreadsheets.</summary>
     public static Outcome<string> CheckName(string name) =>
-        name.Length is > 0 and <= NameLimit && char.IsAsciiLetterOrDigit(name[0]) && name.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c is '-' or '.' or '_')
+        name.Length is > 0 and <= NameLimit
+        && char.IsAsciiLetterOrDigit(name[0])
+        && name.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c is '-' or '.' or '_')
             ? name
-            : new Refusal(RefusalCode.InputMalformed, $"a name has 1 to {NameLimit} lower-case letters, digits, '-', '.' and '_', and begins with a letter or digit");
+            : new Refusal(
+                RefusalCode.InputMalformed,
+                $"a name has 1 to {NameLimit} lower-case letters, digits, '-', '.' and '_', and begins with a letter or digit"
+            );
 
     public static string Name(this ref WireReader reader) => reader.Valid(CheckName(reader.Text(NameLimit)));
 
@@ -50,7 +56,8 @@ public static class Wired
     public static string Sentence(this ref WireReader reader)
     {
         var text = reader.Text(4 * DetailLimit);
-        if (!PlainText.IsPlain(text)) reader.Fail("a text has control characters");
+        if (!PlainText.IsPlain(text))
+            reader.Fail("a text has control characters");
         return text;
     }
 
@@ -61,19 +68,23 @@ public static class Wired
     public static T Valid<T>(this ref WireReader reader, Outcome<T> parsed)
         where T : notnull
     {
-        if (!parsed.Is(out var value, out var refusal)) reader.Fail(refusal.Detail);
+        if (!parsed.Is(out var value, out var refusal))
+            reader.Fail(refusal.Detail);
         return value!;
     }
 
     internal static SigningAlgorithm Algorithm(this ref WireReader reader)
     {
-        if (!SigningAlgorithms.TryParse(reader.Text(NameLimit), out var algorithm)) reader.Fail("its algorithm is unknown");
+        if (!SigningAlgorithms.TryParse(reader.Text(NameLimit), out var algorithm))
+            reader.Fail("its algorithm is unknown");
         return algorithm;
     }
 
-    internal static DerivationPath Path(this ref WireReader reader) => new([.. reader.List(DerivationPath.MaximumDepth, (ref from) => from.U32())]);
+    internal static DerivationPath Path(this ref WireReader reader) =>
+        new([.. reader.List(DerivationPath.MaximumDepth, (ref from) => from.U32())]);
 
-    internal static WireWriter Path(this WireWriter writer, DerivationPath path) => writer.List(path.Steps.ToArray(), (to, step) => to.U32(step));
+    internal static WireWriter Path(this WireWriter writer, DerivationPath path) =>
+        writer.List(path.Steps.ToArray(), (to, step) => to.U32(step));
 
     internal static T Unknown<T>(this ref WireReader reader, string what)
     {

@@ -6,9 +6,18 @@ public sealed class CardFolder<T>(string path, int limit)
 {
     /// <summary>All cards, by name.</summary>
     /// <exception cref="IOException">A file there is no such card.</exception>
-    public IReadOnlyList<T> All() => Directory.Exists(path)
-        ? [.. Directory.GetFiles(path, "*.card").Order(StringComparer.Ordinal).Select(Read).DistinctBy(card => card.Identity).Take(limit)]
-        : [];
+    public IReadOnlyList<T> All() =>
+        Directory.Exists(path)
+            ?
+            [
+                .. Directory
+                    .GetFiles(path, "*.card")
+                    .Order(StringComparer.Ordinal)
+                    .Select(Read)
+                    .DistinctBy(card => card.Identity)
+                    .Take(limit),
+            ]
+            : [];
 
     /// <summary>Adds a card. A platform may move to another address; keys that were pinned are never replaced.</summary>
     public Outcome<T> Add(T card)
@@ -16,11 +25,16 @@ public sealed class CardFolder<T>(string path, int limit)
         var (known, file) = (All(), Path.Combine(path, $"{card.Name}.card"));
         var before = known.FirstOrDefault(other => other.Name == card.Name || other.Identity == card.Identity);
         if (before is not null && before != card && !(card is PlatformCard && (before.Name, before.Identity) == (card.Name, card.Identity)))
-            return new Refusal(RefusalCode.StateConflict, $"another card of the {card.Kind} '{before.Name}' is in {path}; delete that file if this one is to replace it");
-        if (before is null && known.Count >= limit) return new Refusal(RefusalCode.InputTooLarge, $"{path} holds at most {limit} cards");
+            return new Refusal(
+                RefusalCode.StateConflict,
+                $"another card of the {card.Kind} '{before.Name}' is in {path}; delete that file if this one is to replace it"
+            );
+        if (before is null && known.Count >= limit)
+            return new Refusal(RefusalCode.InputTooLarge, $"{path} holds at most {limit} cards");
         OwnFiles.Write(file, card.ToText());
         return card;
     }
 
-    private static T Read(string file) => OwnFiles.ReadCard<T>(file).Is(out var card, out var refusal) ? card : throw new IOException(refusal.Detail);
+    private static T Read(string file) =>
+        OwnFiles.ReadCard<T>(file).Is(out var card, out var refusal) ? card : throw new IOException(refusal.Detail);
 }

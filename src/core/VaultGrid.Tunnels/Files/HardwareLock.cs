@@ -4,7 +4,10 @@ using System.Diagnostics;
 namespace VaultGrid.Tunnels;
 
 /// <summary>Gets the passphrase of an <see cref="IdentityFile"/> from a PKCS#11 token or a TPM.</summary>
-/// <remarks><c>vaultgrid-node unseal</c> does that with the enclave's adapters and hands it over in a pipe, so that no vendor's library runs beside a network.</remarks>
+/// <remarks>
+/// <c>vaultgrid-node unseal</c> does that with the enclave's adapters and hands it over in a pipe, so that no vendor's library runs beside
+/// a network.
+/// </remarks>
 public static class HardwareLock
 {
     public const int Length = 32;
@@ -29,22 +32,41 @@ public static class HardwareLock
     /// <summary>Writes down which of <see cref="Options"/> were given for a new identity; false for none.</summary>
     public static bool Choose(string directory, Func<string, string?> given)
     {
-        string[] words = [.. Options.SelectMany(option => given(option.Name) is { } value ? (string[])[option.Name, option.Value == "FILE" ? Path.GetFullPath(value) : value] : [])];
-        if (words.Length > 0) OwnFiles.Write(OptionsIn(directory), string.Join('\n', ["--adapter", words[0].Split('-')[2], .. words]));
-        else if (IsIn(directory)) File.Delete(OptionsIn(directory));
+        string[] words =
+        [
+            .. Options.SelectMany(option =>
+                given(option.Name) is { } value ? (string[])[option.Name, option.Value == "FILE" ? Path.GetFullPath(value) : value] : []
+            ),
+        ];
+        if (words.Length > 0)
+            OwnFiles.Write(OptionsIn(directory), string.Join('\n', ["--adapter", words[0].Split('-')[2], .. words]));
+        else if (IsIn(directory))
+            File.Delete(OptionsIn(directory));
         return words.Length > 0;
     }
 
     /// <summary>The passphrase, which the first call makes; <c>store.sealed</c>.</summary>
     public static Outcome<SecretBytes> Open(string directory, string program)
     {
-        string[] command = [.. program.EndsWith(".dll", StringComparison.Ordinal) ? (string[])["dotnet"] : [], program, "unseal", "--dir", Path.Combine(directory, "hardware")];
+        string[] command =
+        [
+            .. program.EndsWith(".dll", StringComparison.Ordinal) ? (string[])["dotnet"] : [],
+            program,
+            "unseal",
+            "--dir",
+            Path.Combine(directory, "hardware"),
+        ];
         try
         {
-            var start = new ProcessStartInfo(command[0], [.. command[1..], .. File.ReadAllLines(OptionsIn(directory))]) { RedirectStandardOutput = true, RedirectStandardError = true };
+            var start = new ProcessStartInfo(command[0], [.. command[1..], .. File.ReadAllLines(OptionsIn(directory))])
+            {
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            };
             using var helper = Process.Start(start)!;
             var complaint = helper.StandardError.ReadToEndAsync();
-            if (!helper.WaitForExit(Patience)) helper.Kill();
+            if (!helper.WaitForExit(Patience))
+                helper.Kill();
             using var passphrase = new SecretBytes(Length);
             return helper.StandardOutput.BaseStream.ReadAtLeast(passphrase.Span, Length, throwOnEndOfStream: false) == Length
                 ? passphrase.Clone()
@@ -52,7 +74,10 @@ public static class HardwareLock
         }
         catch (Win32Exception)
         {
-            return new Refusal(RefusalCode.StoreSealed, $"{program}, which talks to the hardware, can't be started: install it, or add its directory to PATH");
+            return new Refusal(
+                RefusalCode.StoreSealed,
+                $"{program}, which talks to the hardware, can't be started: install it, or add its directory to PATH"
+            );
         }
     }
 

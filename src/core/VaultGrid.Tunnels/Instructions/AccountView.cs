@@ -6,7 +6,8 @@ public sealed record AccountView(Target Target, DeviceSet Devices, IReadOnlyList
     /// <summary>The most keys of one account; each is the root of any number of addresses.</summary>
     public const int KeyLimit = 50;
 
-    public static AccountView Read(ref WireReader reader) => new(Target.Read(ref reader), DeviceSet.Read(ref reader), reader.All<KeyView>(KeyLimit));
+    public static AccountView Read(ref WireReader reader) =>
+        new(Target.Read(ref reader), DeviceSet.Read(ref reader), reader.All<KeyView>(KeyLimit));
 
     public void Write(WireWriter writer) => writer.Put(Target).Put(Devices).All(Keys);
 
@@ -20,14 +21,29 @@ public sealed record AccountView(Target Target, DeviceSet Devices, IReadOnlyList
 /// <param name="Holders">The nodes with a share, in order; none for a BIP-32 root.</param>
 /// <param name="Public">The root's public key, or the commitments to all shares; empty while those are being made.</param>
 /// <param name="HasRules">Whether rules bind it.</param>
-public sealed record KeyView(string Name, Hash256 Id, SigningAlgorithm Algorithm, IReadOnlyList<Hash256> Holders, byte[] Public, bool HasRules = false) : IWired<KeyView>
+public sealed record KeyView(
+    string Name,
+    Hash256 Id,
+    SigningAlgorithm Algorithm,
+    IReadOnlyList<Hash256> Holders,
+    byte[] Public,
+    bool HasRules = false
+) : IWired<KeyView>
 {
     public bool IsShared => Holders.Count > 0;
 
     public bool IsReady => Public.Length > 0;
 
     public static KeyView Read(ref WireReader reader) =>
-        new(reader.Name(), reader.Hash(), reader.Algorithm(), reader.List(Instruction.NodeLimit, (ref from) => from.Hash()), reader.Bytes(1024).ToArray(), reader.Flag());
+        new(
+            reader.Name(),
+            reader.Hash(),
+            reader.Algorithm(),
+            reader.List(Instruction.NodeLimit, (ref from) => from.Hash()),
+            reader.Bytes(1024).ToArray(),
+            reader.Flag()
+        );
 
-    public void Write(WireWriter writer) => writer.Text(Name).Hash(Id).Text(Algorithm.Name()).List(Holders, (to, holder) => to.Hash(holder)).Bytes(Public).Flag(HasRules);
+    public void Write(WireWriter writer) =>
+        writer.Text(Name).Hash(Id).Text(Algorithm.Name()).List(Holders, (to, holder) => to.Hash(holder)).Bytes(Public).Flag(HasRules);
 }

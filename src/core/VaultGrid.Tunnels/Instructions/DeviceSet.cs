@@ -16,14 +16,24 @@ public sealed record DeviceSet(int Quorum, IReadOnlyList<DeviceMember> Members) 
     public DeviceMember? Find(Hash256 device) => Members.FirstOrDefault(member => member.Card.Identity.Id == device);
 
     /// <summary>With one more device, under the next number.</summary>
-    public DeviceSet With(DeviceCard card) => this with { Members = [.. Members, new DeviceMember(Members.Select(member => member.Number).DefaultIfEmpty().Max() + 1, card)] };
+    public DeviceSet With(DeviceCard card) =>
+        this with
+        {
+            Members = [.. Members, new DeviceMember(Members.Select(member => member.Number).DefaultIfEmpty().Max() + 1, card)],
+        };
 
     /// <summary>The set, or why it can't be one: <c>policy.malformed</c>.</summary>
     public Outcome<DeviceSet> Checked()
     {
         if (Members.Count > Limit || Quorum < 1 || Quorum > Members.Count)
-            return new Refusal(RefusalCode.PolicyMalformed, $"{Quorum} of {Members.Count} devices can't approve: a user has 1 to {Limit}, and the quorum is at most their number");
-        return Members.All(member => member.Number > 0) && AreDistinct(member => member.Number) && AreDistinct(member => member.Card.Name)
+            return new Refusal(
+                RefusalCode.PolicyMalformed,
+                $"{Quorum} of {Members.Count} devices can't approve: a user has 1 to {Limit}, and the quorum is at most their number"
+            );
+        return
+            Members.All(member => member.Number > 0)
+            && AreDistinct(member => member.Number)
+            && AreDistinct(member => member.Card.Name)
             && AreDistinct(member => Hex.Encode(member.Card.Identity.ToBytes().AsSpan(X25519.Length)))
             ? this
             : new Refusal(RefusalCode.PolicyMalformed, "each device has a number, a name and a signing key of its own");

@@ -7,8 +7,10 @@ public sealed record FrostPart(DerivationPath Path, byte[] Message, TaprootTweak
 {
     public static Outcome<FrostPart[]> Of(KeyView key, Signable subject, SigningReading reading)
     {
-        if (subject.Algorithm == key.Algorithm) return new[] { new FrostPart(subject.Path, subject.Content, subject.Tweak) };
-        if (key.Algorithm != SigningAlgorithm.Taproot) return Unsigned("messages with ed25519");
+        if (subject.Algorithm == key.Algorithm)
+            return new[] { new FrostPart(subject.Path, subject.Content, subject.Tweak) };
+        if (key.Algorithm != SigningAlgorithm.Taproot)
+            return Unsigned("messages with ed25519");
         return subject.Account is not null && reading.Parts.All(part => part.Tweak is not null)
             ? reading.Parts.Select(part => new FrostPart(part.Path, part.Digest.ToArray(), part.Tweak)).ToArray()
             : Unsigned("for Bitcoin's taproot accounts, such as m/86/0/0");

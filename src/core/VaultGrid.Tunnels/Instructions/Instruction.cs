@@ -1,6 +1,9 @@
 namespace VaultGrid.Tunnels;
 
-/// <summary>What devices approve: a command, the nodes that are to carry it out, and until when. Sent again, it has the same result and no second effect.</summary>
+/// <summary>
+/// What devices approve: a command, the nodes that are to carry it out, and until when. Sent again, it has the same result and no second
+/// effect.
+/// </summary>
 public sealed record Instruction(IReadOnlyList<Target> Targets, DateTimeOffset Expires, UserCommand Command) : IWired<Instruction>
 {
     /// <summary>The most nodes that one names.</summary>
@@ -14,14 +17,18 @@ public sealed record Instruction(IReadOnlyList<Target> Targets, DateTimeOffset E
     public static Instruction Read(ref WireReader reader)
     {
         var targets = reader.All<Target>(NodeLimit);
-        if (targets.Count == 0 || targets.DistinctBy(target => target.Node).Count() != targets.Count) reader.Fail("it names no node, or one twice");
+        if (targets.Count == 0 || targets.DistinctBy(target => target.Node).Count() != targets.Count)
+            reader.Fail("it names no node, or one twice");
         return new(targets, reader.Time(), UserCommand.Read(ref reader));
     }
 
     public void Write(WireWriter writer) => writer.All(Targets).Time(Expires).Put(Command);
 }
 
-/// <summary>A user's account at a node as the device last saw it. A change holds for that revision alone, so none that was held back undoes a later one.</summary>
+/// <summary>
+/// A user's account at a node as the device last saw it. A change holds for that revision alone, so none that was held back undoes a later
+/// one.
+/// </summary>
 public sealed record Target(Hash256 Node, Hash256 Account, uint Revision) : IWired<Target>
 {
     public static Target Read(ref WireReader reader) => new(reader.Hash(), reader.Hash(), reader.U32());

@@ -17,7 +17,14 @@ public sealed record Proposal(Instruction Instruction, IReadOnlyList<DeviceAppro
     public IReadOnlyList<DeviceMember> Approvers(DeviceSet devices)
     {
         var statement = Instruction.ApprovalStatement;
-        return [.. devices.Members.Where(member => Approvals.Any(approval => approval.Device == member.Card.Identity.Id && member.Card.Identity.Verifies(statement, approval.Signature)))];
+        return
+        [
+            .. devices.Members.Where(member =>
+                Approvals.Any(approval =>
+                    approval.Device == member.Card.Identity.Id && member.Card.Identity.Verifies(statement, approval.Signature)
+                )
+            ),
+        ];
     }
 }
 

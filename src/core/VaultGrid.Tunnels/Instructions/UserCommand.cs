@@ -3,37 +3,40 @@ namespace VaultGrid.Tunnels;
 /// <summary>What a user can ask of a node.</summary>
 public abstract record UserCommand : IWired<UserCommand>
 {
-    private UserCommand()
-    {
-    }
+    private UserCommand() { }
 
     /// <summary>Its name on the wire and in the audit log.</summary>
     public abstract string Action { get; }
 
-    public static UserCommand Read(ref WireReader reader) => reader.Text(16) switch
-    {
-        "list" => new ListKeys(),
-        "derive" => new Derive(reader.Name(), reader.Path()),
-        "show-rules" => new ShowRules(reader.Name()),
-        "sign" => new Sign(reader.Name(), Signable.Read(ref reader)),
-        "create-key" => new CreateKey(reader.Name()),
-        "generate-key" => new GenerateKey(reader.Name(), reader.Algorithm(), (int)reader.U32(), reader.All<PublicIdentity>(Instruction.NodeLimit)),
-        "delete-key" => new DestroyKey(reader.Name()),
-        "change-rules" => new ChangeRules(reader.Name(), reader.Optional<KeyRules>()),
-        "change-devices" => new ChangeDevices(DeviceSet.Read(ref reader)),
-        _ => reader.Unknown<UserCommand>("a command"),
-    };
+    public static UserCommand Read(ref WireReader reader) =>
+        reader.Text(16) switch
+        {
+            "list" => new ListKeys(),
+            "derive" => new Derive(reader.Name(), reader.Path()),
+            "show-rules" => new ShowRules(reader.Name()),
+            "sign" => new Sign(reader.Name(), Signable.Read(ref reader)),
+            "create-key" => new CreateKey(reader.Name()),
+            "generate-key" => new GenerateKey(
+                reader.Name(),
+                reader.Algorithm(),
+                (int)reader.U32(),
+                reader.All<PublicIdentity>(Instruction.NodeLimit)
+            ),
+            "delete-key" => new DestroyKey(reader.Name()),
+            "change-rules" => new ChangeRules(reader.Name(), reader.Optional<KeyRules>()),
+            "change-devices" => new ChangeDevices(DeviceSet.Read(ref reader)),
+            _ => reader.Unknown<UserCommand>("a command"),
+        };
 
     public void Write(WireWriter writer)
     {
         writer.Text(Action);
-        if (this is OfKey named) writer.Text(named.Key);
+        if (this is OfKey named)
+            writer.Text(named.Key);
         WriteTerms(writer);
     }
 
-    private protected virtual void WriteTerms(WireWriter writer)
-    {
-    }
+    private protected virtual void WriteTerms(WireWriter writer) { }
 
     /// <summary>A command about one key.</summary>
     public abstract record OfKey(string Key) : UserCommand;
@@ -72,8 +75,11 @@ public abstract record UserCommand : IWired<UserCommand>
         public override string Action => "create-key";
     }
 
-    /// <summary>Makes a key in shares, without a dealer. Answered with <see cref="CeremonyLetter"/>s, and with none once the share is stored.</summary>
-    public sealed record GenerateKey(string Key, SigningAlgorithm Algorithm, int Signers, IReadOnlyList<PublicIdentity> Holders) : OfKey(Key)
+    /// <summary>
+    /// Makes a key in shares, without a dealer. Answered with <see cref="CeremonyLetter"/>s, and with none once the share is stored.
+    /// </summary>
+    public sealed record GenerateKey(string Key, SigningAlgorithm Algorithm, int Signers, IReadOnlyList<PublicIdentity> Holders)
+        : OfKey(Key)
     {
         public override string Action => "generate-key";
 

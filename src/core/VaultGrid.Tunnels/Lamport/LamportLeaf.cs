@@ -4,13 +4,18 @@ using VaultGrid.Crypto.Merkle;
 
 namespace VaultGrid.Tunnels;
 
-/// <summary>One Lamport key, at a place in the trees: 256 pairs of secrets, of which a signature shows one each. It signs one digest, ever.</summary>
+/// <summary>
+/// One Lamport key, at a place in the trees: 256 pairs of secrets, of which a signature shows one each. It signs one digest, ever.
+/// </summary>
 internal readonly record struct LamportLeaf(int Level, uint Index)
 {
     public const int SignatureLength = Values * Size;
 
-    private const int Size = Hash256.Length, Values = 2 * 8 * Size, Prefix = 8;
-    private const byte SecretStep = 0, ImageStep = 1;
+    private const int Size = Hash256.Length,
+        Values = 2 * 8 * Size,
+        Prefix = 8;
+    private const byte SecretStep = 0,
+        ImageStep = 1;
 
     /// <summary>The hash of its public key.</summary>
     public Hash256 Hash(SecretBytes seed) => MerkleHash.Leaf(Expand(seed, _ => false));
@@ -25,7 +30,8 @@ internal readonly record struct LamportLeaf(int Level, uint Index)
         var key = signature.ToArray();
         for (var value = 0; value < Values; value++)
         {
-            if (IsShown(digest, value)) Step(sha, ImageStep, value, signature.Slice(value * Size, Size), key.AsSpan(value * Size, Size));
+            if (IsShown(digest, value))
+                Step(sha, ImageStep, value, signature.Slice(value * Size, Size), key.AsSpan(value * Size, Size));
         }
 
         return MerkleHash.Leaf(key);
@@ -41,8 +47,10 @@ internal readonly record struct LamportLeaf(int Level, uint Index)
         for (var value = 0; value < Values; value++)
         {
             Step(sha, SecretStep, value, seed.Span, secret.Span);
-            if (isShown(value)) secret.CopyTo(values.AsSpan(value * Size, Size));
-            else Step(sha, ImageStep, value, secret.Span, values.AsSpan(value * Size, Size));
+            if (isShown(value))
+                secret.CopyTo(values.AsSpan(value * Size, Size));
+            else
+                Step(sha, ImageStep, value, secret.Span, values.AsSpan(value * Size, Size));
         }
 
         GC.KeepAlive(seed);

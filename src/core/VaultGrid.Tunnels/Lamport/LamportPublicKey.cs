@@ -2,10 +2,14 @@ using VaultGrid.Crypto.Merkle;
 
 namespace VaultGrid.Tunnels;
 
-/// <summary>The root over three levels of Merkle trees of Lamport keys: a key of the lowest signs a digest, a key of each other the root below it.</summary>
+/// <summary>
+/// The root over three levels of Merkle trees of Lamport keys: a key of the lowest signs a digest, a key of each other the root below it.
+/// </summary>
 public sealed record LamportPublicKey(Hash256 Root, int Height) : IWired<LamportPublicKey>
 {
-    public const int Levels = 3, UsualHeight = 8, GreatestHeight = 10;
+    public const int Levels = 3,
+        UsualHeight = 8,
+        GreatestHeight = 10;
 
     /// <summary>Bytes of the longest signature.</summary>
     public const int SignatureLimit = Levels * (LamportLeaf.SignatureLength + (GreatestHeight * Hash256.Length));
@@ -16,7 +20,8 @@ public sealed record LamportPublicKey(Hash256 Root, int Height) : IWired<Lamport
     public static LamportPublicKey Read(ref WireReader reader)
     {
         var key = new LamportPublicKey(reader.Hash(), reader.U8());
-        if (key.Height is < 1 or > GreatestHeight) reader.Fail("the height of its trees is out of range");
+        if (key.Height is < 1 or > GreatestHeight)
+            reader.Fail("the height of its trees is out of range");
         return key;
     }
 
@@ -25,7 +30,8 @@ public sealed record LamportPublicKey(Hash256 Root, int Height) : IWired<Lamport
     /// <summary>True where the key with this number signed the digest.</summary>
     public bool Verifies(uint number, Hash256 digest, ReadOnlySpan<byte> signature)
     {
-        if (number >= Capacity || signature.Length != Levels * (LamportLeaf.SignatureLength + (Height * Hash256.Length))) return false;
+        if (number >= Capacity || signature.Length != Levels * (LamportLeaf.SignatureLength + (Height * Hash256.Length)))
+            return false;
         var reader = new WireReader(signature);
         for (var level = 0; level < Levels; level++)
         {

@@ -8,7 +8,8 @@ public sealed class LamportSigner : IWired<LamportSigner>
 {
     private readonly IReadOnlyList<Hash256>[] _leaves;
 
-    private LamportSigner(LamportPublicKey key, uint next, IReadOnlyList<Hash256>[] leaves) => (PublicKey, Next, _leaves) = (key, next, leaves);
+    private LamportSigner(LamportPublicKey key, uint next, IReadOnlyList<Hash256>[] leaves) =>
+        (PublicKey, Next, _leaves) = (key, next, leaves);
 
     public LamportPublicKey PublicKey { get; }
 
@@ -24,22 +25,31 @@ public sealed class LamportSigner : IWired<LamportSigner>
         return new(new LamportPublicKey(Climb(leaves[^1], 0, new WireWriter()), height), 0, leaves);
     }
 
-    public static LamportSigner Read(ref WireReader reader) => new(
-        LamportPublicKey.Read(ref reader),
-        reader.U32(),
-        [.. reader.List(LamportPublicKey.Levels, (ref level) => level.List(1 << LamportPublicKey.GreatestHeight, (ref from) => from.Hash()))]);
+    public static LamportSigner Read(ref WireReader reader) =>
+        new(
+            LamportPublicKey.Read(ref reader),
+            reader.U32(),
+            [
+                .. reader.List(LamportPublicKey.Levels, (ref level) =>
+                    level.List(1 << LamportPublicKey.GreatestHeight, (ref from) => from.Hash())
+                ),
+            ]
+        );
 
-    public void Write(WireWriter writer) => writer.Put(PublicKey).U32(Next).List(_leaves, (level, leaves) => level.List(leaves, (to, leaf) => to.Hash(leaf)));
+    public void Write(WireWriter writer) =>
+        writer.Put(PublicKey).U32(Next).List(_leaves, (level, leaves) => level.List(leaves, (to, leaf) => to.Hash(leaf)));
 
     /// <summary>Spends the key <see cref="Next"/>.</summary>
     public byte[] Sign(SecretBytes seed, Hash256 digest)
     {
-        if (Left == 0) throw new InvalidOperationException("Every Lamport key is spent.");
+        if (Left == 0)
+            throw new InvalidOperationException("Every Lamport key is spent.");
         var (number, height, signature) = (Next++, PublicKey.Height, new WireWriter(LamportPublicKey.SignatureLimit));
         for (var level = 0; level < LamportPublicKey.Levels; level++)
         {
             var index = number >> (level * height);
-            if (number > 0 && number % (1u << ((level + 1) * height)) == 0) _leaves[level] = Grow(seed, level, index, height);
+            if (number > 0 && number % (1u << ((level + 1) * height)) == 0)
+                _leaves[level] = Grow(seed, level, index, height);
             signature.Fixed(new LamportLeaf(level, index).Sign(seed, digest));
             digest = Climb(_leaves[level], (int)(index % (1u << height)), signature);
         }
@@ -53,7 +63,8 @@ public sealed class LamportSigner : IWired<LamportSigner>
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(count, Left);
         Next += count;
         var height = PublicKey.Height;
-        for (var level = 0; level < LamportPublicKey.Levels - 1; level++) _leaves[level] = Grow(seed, level, Next >> ((level + 1) * height) << height, height);
+        for (var level = 0; level < LamportPublicKey.Levels - 1; level++)
+            _leaves[level] = Grow(seed, level, Next >> ((level + 1) * height) << height, height);
     }
 
     private static Hash256[] Grow(SecretBytes seed, int level, uint first, int height) =>

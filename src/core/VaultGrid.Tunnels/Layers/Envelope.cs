@@ -12,15 +12,30 @@ public sealed record Envelope(NonceId Nonce, PublicIdentity Device, byte[] Ephem
     public int Size => Head + Packet.Length;
 
     /// <summary>Seals for a node; the tunnel opens its answer.</summary>
-    public static Outcome<(Envelope Envelope, Tunnel Tunnel)> Seal(SecretIdentity device, SecretBytes ephemeral, PublicIdentity node, NonceId nonce, byte[] nonceKey, byte[] content)
+    public static Outcome<(Envelope Envelope, Tunnel Tunnel)> Seal(
+        SecretIdentity device,
+        SecretBytes ephemeral,
+        PublicIdentity node,
+        NonceId nonce,
+        byte[] nonceKey,
+        byte[] content
+    )
     {
         var handshake = new Handshake(TunnelLayer.Inner, device.Public, node, X25519.PublicKey(ephemeral), nonceKey);
-        return Tunnel.Initiate(handshake, device, ephemeral)
-            .Then<(Envelope, Tunnel)>(tunnel => (new Envelope(nonce, device.Public, handshake.InitiatorEphemeral, tunnel.Seal(content, isLast: true)), tunnel));
+        return Tunnel
+            .Initiate(handshake, device, ephemeral)
+            .Then<(Envelope, Tunnel)>(tunnel =>
+                (new Envelope(nonce, device.Public, handshake.InitiatorEphemeral, tunnel.Seal(content, isLast: true)), tunnel)
+            );
     }
 
     public static Envelope Read(ref WireReader reader) =>
-        new(NonceId.Read(ref reader), PublicIdentity.Read(ref reader), reader.Fixed(X25519.Length).ToArray(), reader.Bytes(ContentLimit + Tunnel.Overhead).ToArray());
+        new(
+            NonceId.Read(ref reader),
+            PublicIdentity.Read(ref reader),
+            reader.Fixed(X25519.Length).ToArray(),
+            reader.Bytes(ContentLimit + Tunnel.Overhead).ToArray()
+        );
 
     /// <summary>The node's end, from the nonce's private key.</summary>
     public Outcome<Tunnel> Accept(SecretIdentity node, SecretBytes nonce) =>

@@ -1,9 +1,19 @@
 namespace VaultGrid.Tunnels;
 
 /// <summary>The public side of a tunnel: its layer, both parties and their one-time keys.</summary>
-public sealed record Handshake(TunnelLayer Layer, PublicIdentity Initiator, PublicIdentity Responder, byte[] InitiatorEphemeral, byte[] ResponderEphemeral)
+public sealed record Handshake(
+    TunnelLayer Layer,
+    PublicIdentity Initiator,
+    PublicIdentity Responder,
+    byte[] InitiatorEphemeral,
+    byte[] ResponderEphemeral
+)
 {
-    public Hash256 Transcript => Hash256.Of("tunnel", new WireWriter().U8((byte)Layer).Put(Initiator).Put(Responder).Fixed(InitiatorEphemeral).Fixed(ResponderEphemeral).Written);
+    public Hash256 Transcript =>
+        Hash256.Of(
+            "tunnel",
+            new WireWriter().U8((byte)Layer).Put(Initiator).Put(Responder).Fixed(InitiatorEphemeral).Fixed(ResponderEphemeral).Written
+        );
 }
 
 /// <summary>Where a tunnel ends.</summary>

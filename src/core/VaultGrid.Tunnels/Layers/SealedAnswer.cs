@@ -1,6 +1,9 @@
 namespace VaultGrid.Tunnels;
 
-/// <summary>A node's answer to an envelope. Without a packet where it could not open that: the nonce is spent or expired, or the envelope was changed.</summary>
+/// <summary>
+/// A node's answer to an envelope. Without a packet where it could not open that: the nonce is spent or expired, or the envelope was
+/// changed.
+/// </summary>
 public sealed record SealedAnswer(NonceId Nonce, byte[] Packet, Meter Meter = default) : IWired<SealedAnswer>
 {
     /// <summary>The most bytes of an encoding.</summary>
@@ -11,7 +14,8 @@ public sealed record SealedAnswer(NonceId Nonce, byte[] Packet, Meter Meter = de
     /// <summary>Bytes of its encoding.</summary>
     public int Size => Head + Packet.Length;
 
-    public static SealedAnswer Read(ref WireReader reader) => new(NonceId.Read(ref reader), reader.Bytes(Limit - Head).ToArray(), new Meter(reader.U8(), reader.U32(), reader.Flag()));
+    public static SealedAnswer Read(ref WireReader reader) =>
+        new(NonceId.Read(ref reader), reader.Bytes(Limit - Head).ToArray(), new Meter(reader.U8(), reader.U32(), reader.Flag()));
 
     public void Write(WireWriter writer) => writer.Put(Nonce).Bytes(Packet).U8(Meter.Keys).U32(Meter.Signatures).Flag(Meter.IsRefused);
 }

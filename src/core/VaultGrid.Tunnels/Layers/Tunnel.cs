@@ -2,7 +2,9 @@ using System.Buffers.Binary;
 
 namespace VaultGrid.Tunnels;
 
-/// <summary>One end of a tunnel (SPEC.md): a key for each direction, packets counted, the last one marked. One caller at a time in each direction.</summary>
+/// <summary>
+/// One end of a tunnel (SPEC.md): a key for each direction, packets counted, the last one marked. One caller at a time in each direction.
+/// </summary>
 public sealed class Tunnel : IDisposable
 {
     /// <summary>Bytes that a packet has more than its content.</summary>
@@ -22,26 +24,31 @@ public sealed class Tunnel : IDisposable
     public bool HasEnded { get; private set; }
 
     /// <summary>The end of whoever asks. The ephemeral key stays the caller's, who uses it for nothing else.</summary>
-    public static Outcome<Tunnel> Initiate(Handshake handshake, SecretIdentity own, SecretBytes ephemeral) => Derive(
-        handshake,
-        isInitiator: true,
-        X25519.Agree(ephemeral, handshake.ResponderEphemeral),
-        X25519.Agree(ephemeral, handshake.Responder.AgreementKey),
-        own.Agree(handshake.ResponderEphemeral),
-        own.Agree(handshake.Responder.AgreementKey));
+    public static Outcome<Tunnel> Initiate(Handshake handshake, SecretIdentity own, SecretBytes ephemeral) =>
+        Derive(
+            handshake,
+            isInitiator: true,
+            X25519.Agree(ephemeral, handshake.ResponderEphemeral),
+            X25519.Agree(ephemeral, handshake.Responder.AgreementKey),
+            own.Agree(handshake.ResponderEphemeral),
+            own.Agree(handshake.Responder.AgreementKey)
+        );
 
     /// <summary>The end of whoever answers.</summary>
-    public static Outcome<Tunnel> Respond(Handshake handshake, SecretIdentity own, SecretBytes ephemeral) => Derive(
-        handshake,
-        isInitiator: false,
-        X25519.Agree(ephemeral, handshake.InitiatorEphemeral),
-        own.Agree(handshake.InitiatorEphemeral),
-        X25519.Agree(ephemeral, handshake.Initiator.AgreementKey),
-        own.Agree(handshake.Initiator.AgreementKey));
+    public static Outcome<Tunnel> Respond(Handshake handshake, SecretIdentity own, SecretBytes ephemeral) =>
+        Derive(
+            handshake,
+            isInitiator: false,
+            X25519.Agree(ephemeral, handshake.InitiatorEphemeral),
+            own.Agree(handshake.InitiatorEphemeral),
+            X25519.Agree(ephemeral, handshake.Initiator.AgreementKey),
+            own.Agree(handshake.Initiator.AgreementKey)
+        );
 
     public byte[] Seal(ReadOnlySpan<byte> content, bool isLast = false)
     {
-        if (_hasSentLast) throw new InvalidOperationException("The last packet was sent.");
+        if (_hasSentLast)
+            throw new InvalidOperationException("The last packet was sent.");
         _hasSentLast = isLast;
         var mark = (byte)(isLast ? 1 : 0);
         return [mark, .. XSalsa20Poly1305.Seal(_sending, NonceOf(_sent++, mark), content)];
@@ -50,8 +57,15 @@ public sealed class Tunnel : IDisposable
     /// <summary>Opens the next packet; <c>call.invalid</c> for any other.</summary>
     public Outcome<byte[]> Open(ReadOnlySpan<byte> packet)
     {
-        if (HasEnded || packet is not [0 or 1, ..] || XSalsa20Poly1305.Open(_receiving, NonceOf(_received, packet[0]), packet[1..]) is not { } content)
-            return new Refusal(RefusalCode.CallInvalid, "a packet is not the next of this tunnel: it was changed, repeated, or sealed by somebody else");
+        if (
+            HasEnded
+            || packet is not [0 or 1, ..]
+            || XSalsa20Poly1305.Open(_receiving, NonceOf(_received, packet[0]), packet[1..]) is not { } content
+        )
+            return new Refusal(
+                RefusalCode.CallInvalid,
+                "a packet is not the next of this tunnel: it was changed, repeated, or sealed by somebody else"
+            );
         (_received, HasEnded) = (_received + 1, packet[0] == 1);
         return content;
     }
@@ -71,7 +85,8 @@ public sealed class Tunnel : IDisposable
             joined.Write(shared);
         }
 
-        if (agreed.Any(each => each.Refusal is not null)) return new Refusal(RefusalCode.CallInvalid, "a key of the handshake has small order");
+        if (agreed.Any(each => each.Refusal is not null))
+            return new Refusal(RefusalCode.CallInvalid, "a key of the handshake has small order");
         using var material = joined.ToSecret();
         using var keys = HkdfSha256.Derive(material, handshake.Transcript.ToArray(), "VaultGrid/v1/tunnel-keys\0"u8, 2 * KeyLength);
         var (forth, back) = (keys.Slice(0, KeyLength), keys.Slice(KeyLength, KeyLength));

@@ -3,11 +3,14 @@ using System.Net.Sockets;
 
 namespace VaultGrid.Tunnels;
 
-/// <summary>The outer tunnel on a TCP connection: numbered messages, each one packet behind its length. Any number of senders, one receiver.</summary>
+/// <summary>
+/// The outer tunnel on a TCP connection: numbered messages, each one packet behind its length. Any number of senders, one receiver.
+/// </summary>
 /// <remarks>Whatever does not fit ends it with an <see cref="IOException"/>.</remarks>
 public sealed class Link : IDisposable
 {
-    private const int PacketLimit = 132 * 1024, HelloLength = 100;
+    private const int PacketLimit = 132 * 1024,
+        HelloLength = 100;
     private const uint Magic = 0x56475431; // "VGT1"
 
     private readonly NetworkStream _stream;
@@ -25,7 +28,8 @@ public sealed class Link : IDisposable
     public PublicIdentity Peer { get; }
 
     /// <summary>True for the ways in which a connection ends.</summary>
-    public static bool IsLoss(Exception fault) => fault is IOException or SocketException or ObjectDisposedException or OperationCanceledException;
+    public static bool IsLoss(Exception fault) =>
+        fault is IOException or SocketException or ObjectDisposedException or OperationCanceledException;
 
     public static async Task<Link> ConnectAsync(PlatformCard platform, SecretIdentity own, CancellationToken cancellationToken)
     {
@@ -38,7 +42,11 @@ public sealed class Link : IDisposable
             var (ours, theirs) = (X25519.PublicKey(ephemeral), new byte[X25519.Length]);
             await stream.WriteAsync(new WireWriter().U32(Magic).Put(own.Public).Fixed(ours).ToArray(), cancellationToken);
             await stream.ReadExactlyAsync(theirs, cancellationToken);
-            return new Link(stream, Tunnel.Initiate(new Handshake(TunnelLayer.Outer, own.Public, platform.Identity, ours, theirs), own, ephemeral), platform.Identity);
+            return new Link(
+                stream,
+                Tunnel.Initiate(new Handshake(TunnelLayer.Outer, own.Public, platform.Identity, ours, theirs), own, ephemeral),
+                platform.Identity
+            );
         }
         catch
         {
@@ -54,9 +62,16 @@ public sealed class Link : IDisposable
         var (stream, hello) = (new NetworkStream(socket, ownsSocket: true), new byte[HelloLength]);
         await stream.ReadExactlyAsync(hello, cancellationToken);
         var reader = new WireReader(hello);
-        if (reader.U32() != Magic) throw new IOException("the peer speaks another protocol");
+        if (reader.U32() != Magic)
+            throw new IOException("the peer speaks another protocol");
         using var ephemeral = SecretBytes.Random(X25519.Length);
-        var handshake = new Handshake(TunnelLayer.Outer, PublicIdentity.Read(ref reader), own.Public, reader.Rest().ToArray(), X25519.PublicKey(ephemeral));
+        var handshake = new Handshake(
+            TunnelLayer.Outer,
+            PublicIdentity.Read(ref reader),
+            own.Public,
+            reader.Rest().ToArray(),
+            X25519.PublicKey(ephemeral)
+        );
         await stream.WriteAsync(handshake.ResponderEphemeral, cancellationToken);
         return new Link(stream, Tunnel.Respond(handshake, own, ephemeral), handshake.Initiator);
     }
@@ -67,7 +82,10 @@ public sealed class Link : IDisposable
         try
         {
             // Half a packet would spoil the link for all: a write that hangs is ended by closing it.
-            await _stream.WriteAsync(new WireWriter().Bytes(_tunnel.Seal(new WireWriter().U32(number).Fixed(message).Written)).ToArray(), CancellationToken.None);
+            await _stream.WriteAsync(
+                new WireWriter().Bytes(_tunnel.Seal(new WireWriter().U32(number).Fixed(message).Written)).ToArray(),
+                CancellationToken.None
+            );
         }
         finally
         {
@@ -80,10 +98,13 @@ public sealed class Link : IDisposable
         var prefix = new byte[sizeof(uint)];
         await _input.ReadExactlyAsync(prefix, cancellationToken);
         var length = BinaryPrimitives.ReadUInt32BigEndian(prefix);
-        if (length is < Tunnel.Overhead + sizeof(uint) or > PacketLimit) throw new IOException("a packet has an impossible length");
+        if (length is < Tunnel.Overhead + sizeof(uint) or > PacketLimit)
+            throw new IOException("a packet has an impossible length");
         var packet = new byte[length];
         await _input.ReadExactlyAsync(packet, cancellationToken);
-        return _tunnel.Open(packet).Is(out var content, out var refusal) ? (BinaryPrimitives.ReadUInt32BigEndian(content), content[sizeof(uint)..]) : throw new IOException(refusal.Detail);
+        return _tunnel.Open(packet).Is(out var content, out var refusal)
+            ? (BinaryPrimitives.ReadUInt32BigEndian(content), content[sizeof(uint)..])
+            : throw new IOException(refusal.Detail);
     }
 
     public void Dispose()

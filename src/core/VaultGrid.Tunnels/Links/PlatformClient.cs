@@ -2,7 +2,9 @@ using System.Collections.Concurrent;
 
 namespace VaultGrid.Tunnels;
 
-/// <summary>Calls one platform, any number at a time over one link, which is made when it is needed. Silence and loss are <c>grid.unavailable</c>.</summary>
+/// <summary>
+/// Calls one platform, any number at a time over one link, which is made when it is needed. Silence and loss are <c>grid.unavailable</c>.
+/// </summary>
 public sealed class PlatformClient(PlatformCard card, SecretIdentity own, TimeSpan silence) : IDisposable
 {
     private readonly Lock _gate = new();
@@ -17,10 +19,13 @@ public sealed class PlatformClient(PlatformCard card, SecretIdentity own, TimeSp
     {
         cancellationToken.ThrowIfCancellationRequested();
         Connection connection;
-        lock (_gate) connection = _connection is { IsLost: false } open ? open : _connection = new Connection(card, own);
+        lock (_gate)
+            connection = _connection is { IsLost: false } open ? open : _connection = new Connection(card, own);
         try
         {
-            return Wired.Parse<Reply>(await connection.AskAsync(call.ToBytes()).WaitAsync(silence, cancellationToken)).Then(reply => reply.Outcome);
+            return Wired
+                .Parse<Reply>(await connection.AskAsync(call.ToBytes()).WaitAsync(silence, cancellationToken))
+                .Then(reply => reply.Outcome);
         }
         catch (Exception fault) when (fault is TimeoutException || Link.IsLoss(fault))
         {
@@ -32,7 +37,8 @@ public sealed class PlatformClient(PlatformCard card, SecretIdentity own, TimeSp
 
     public void Dispose()
     {
-        lock (_gate) _connection?.Dispose();
+        lock (_gate)
+            _connection?.Dispose();
     }
 
     private sealed class Connection : IDisposable
@@ -68,7 +74,8 @@ public sealed class PlatformClient(PlatformCard card, SecretIdentity own, TimeSp
                 while (true)
                 {
                     var (number, message) = await link.ReceiveAsync(_lost.Token);
-                    if (_asked.TryRemove(number, out var reply)) reply.SetResult(message);
+                    if (_asked.TryRemove(number, out var reply))
+                        reply.SetResult(message);
                 }
             }
             catch (Exception fault) when (Link.IsLoss(fault))

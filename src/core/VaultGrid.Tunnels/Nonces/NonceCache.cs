@@ -1,6 +1,8 @@
 namespace VaultGrid.Tunnels;
 
-/// <summary>A platform's stock of one node's nonces: dealt out oldest first, each once, none that is about to expire. One caller at a time.</summary>
+/// <summary>
+/// A platform's stock of one node's nonces: dealt out oldest first, each once, none that is about to expire. One caller at a time.
+/// </summary>
 public sealed class NonceCache
 {
     /// <summary>How many batches a node keeps alive for one platform.</summary>
@@ -15,8 +17,10 @@ public sealed class NonceCache
     /// <summary>Takes a verified batch, unless it has come before.</summary>
     public void Add(NonceBatch batch)
     {
-        if (_batches is [.., var newest] && batch.Number <= newest.Number) return;
-        if (_batches.Count == Batches) _batches.RemoveAt(0);
+        if (_batches is [.., var newest] && batch.Number <= newest.Number)
+            return;
+        if (_batches.Count == Batches)
+            _batches.RemoveAt(0);
         _batches.Add(batch);
     }
 
@@ -29,7 +33,8 @@ public sealed class NonceCache
 
     public NonceId? Take(DateTimeOffset now)
     {
-        if (_batches.Find(batch => Left(batch, now) > 0) is not { } oldest) return null;
+        if (_batches.Find(batch => Left(batch, now) > 0) is not { } oldest)
+            return null;
         var nonce = new NonceId(oldest.Number, (uint)(oldest.Count - Left(oldest, now)));
         _next = nonce with { Index = nonce.Index + 1 };
         return nonce;
@@ -38,9 +43,12 @@ public sealed class NonceCache
     /// <summary>Gives up the batches that the node knows no more.</summary>
     public void DropBefore(uint number)
     {
-        if (number > _next.Batch) _next = new NonceId(number, 0);
+        if (number > _next.Batch)
+            _next = new NonceId(number, 0);
     }
 
     private int Left(NonceBatch batch, DateTimeOffset now) =>
-        batch.Number < _next.Batch || batch.Expires <= now + Margin ? 0 : batch.Count - (batch.Number == _next.Batch ? (int)_next.Index : 0);
+        batch.Number < _next.Batch || batch.Expires <= now + Margin
+            ? 0
+            : batch.Count - (batch.Number == _next.Batch ? (int)_next.Index : 0);
 }

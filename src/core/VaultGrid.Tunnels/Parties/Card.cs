@@ -27,8 +27,17 @@ public abstract record Card(string Name, PublicIdentity Identity) : IWired<Card>
         where T : Card => Read(ref reader) as T ?? reader.Unknown<T>("a card");
 
     public static Outcome<T> FromText<T>(string text)
-        where T : Card => Armor.Open<Card>(Label, text)
-        .Then<T>(card => card is T wanted ? wanted : new Refusal(RefusalCode.InputMalformed, $"this is the card of the {card.Kind} '{card.Name}'; one of another kind is needed here"));
+        where T : Card =>
+        Armor
+            .Open<Card>(Label, text)
+            .Then<T>(card =>
+                card is T wanted
+                    ? wanted
+                    : new Refusal(
+                        RefusalCode.InputMalformed,
+                        $"this is the card of the {card.Kind} '{card.Name}'; one of another kind is needed here"
+                    )
+            );
 
     public string ToText() => Armor.Write(Label, this);
 
@@ -49,7 +58,9 @@ public sealed record PlatformCard(string Name, PublicIdentity Identity, string A
     public Uri Endpoint => new($"tcp://{Address}");
 
     public static Outcome<string> CheckAddress(string address) =>
-        Uri.TryCreate($"tcp://{address}", UriKind.Absolute, out var uri) && uri.Port > 0 && uri.Authority.Equals(address, StringComparison.OrdinalIgnoreCase)
+        Uri.TryCreate($"tcp://{address}", UriKind.Absolute, out var uri)
+        && uri.Port > 0
+        && uri.Authority.Equals(address, StringComparison.OrdinalIgnoreCase)
             ? address
             : new Refusal(RefusalCode.InputMalformed, "an address is host:port, such as platform.example.com:7450");
 
@@ -60,8 +71,11 @@ public sealed record PlatformCard(string Name, PublicIdentity Identity, string A
     }
 }
 
-/// <summary>An isolated node: the keys of its inner part, those of its outer part, and whether it tells platforms a <see cref="Meter"/>.</summary>
-public sealed record NodeCard(string Name, PublicIdentity Identity, LamportPublicKey Lamport, PublicIdentity Outer, bool IsMetered) : Card(Name, Identity)
+/// <summary>
+/// An isolated node: the keys of its inner part, those of its outer part, and whether it tells platforms a <see cref="Meter"/>.
+/// </summary>
+public sealed record NodeCard(string Name, PublicIdentity Identity, LamportPublicKey Lamport, PublicIdentity Outer, bool IsMetered)
+    : Card(Name, Identity)
 {
     public override string Kind => "node";
 

@@ -15,7 +15,8 @@ public sealed record PublicIdentity : IWired<PublicIdentity>
 
     public void Write(WireWriter writer) => writer.Fixed(_keys);
 
-    public bool Verifies(ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) => Ed25519.Verify(_keys.AsSpan(X25519.Length), statement, signature);
+    public bool Verifies(ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>
+        Ed25519.Verify(_keys.AsSpan(X25519.Length), statement, signature);
 
     public bool Equals(PublicIdentity? other) => Id == other?.Id;
 

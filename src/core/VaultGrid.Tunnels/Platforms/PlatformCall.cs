@@ -3,25 +3,24 @@ namespace VaultGrid.Tunnels;
 /// <summary>What devices and outer parts ask of a platform, in the outer layer.</summary>
 public abstract record PlatformCall : IWired<PlatformCall>
 {
-    private PlatformCall()
-    {
-    }
+    private PlatformCall() { }
 
-    public static PlatformCall Read(ref WireReader reader) => reader.U8() switch
-    {
-        1 => new Enrol(Invitation.Read(ref reader)),
-        2 => new ListNodes(),
-        3 => new TakeNonce(reader.Hash()),
-        4 => new GetBatch(reader.Hash(), reader.U32()),
-        5 => new Submit(reader.Hash(), Envelope.Read(ref reader)),
-        6 => new Collect(reader.Hash(), NonceId.Read(ref reader)),
-        7 => new Admit(reader.Hash(), reader.Flag()),
-        8 => new Record(reader.Sentence(), reader.Rest().ToArray()),
-        9 => new GetStatement(reader.Time()),
-        10 => new Deliver(Delivery.Read(ref reader), reader.Sentence()),
-        11 => new Fetch(),
-        _ => reader.Unknown<PlatformCall>("a call"),
-    };
+    public static PlatformCall Read(ref WireReader reader) =>
+        reader.U8() switch
+        {
+            1 => new Enrol(Invitation.Read(ref reader)),
+            2 => new ListNodes(),
+            3 => new TakeNonce(reader.Hash()),
+            4 => new GetBatch(reader.Hash(), reader.U32()),
+            5 => new Submit(reader.Hash(), Envelope.Read(ref reader)),
+            6 => new Collect(reader.Hash(), NonceId.Read(ref reader)),
+            7 => new Admit(reader.Hash(), reader.Flag()),
+            8 => new Record(reader.Sentence(), reader.Rest().ToArray()),
+            9 => new GetStatement(reader.Time()),
+            10 => new Deliver(Delivery.Read(ref reader), reader.Sentence()),
+            11 => new Fetch(),
+            _ => reader.Unknown<PlatformCall>("a call"),
+        };
 
     public abstract void Write(WireWriter writer);
 
@@ -67,7 +66,10 @@ public abstract record PlatformCall : IWired<PlatformCall>
         public override void Write(WireWriter writer) => writer.U8(7).Hash(Device).Flag(IsAdmitted);
     }
 
-    /// <summary>Brings a signed transaction to a chain (<c>eip155:1</c>, <c>bitcoin:mainnet</c>); answered with a <see cref="ChainReceipt"/>, as often as it is asked.</summary>
+    /// <summary>
+    /// Brings a signed transaction to a chain (<c>eip155:1</c>, <c>bitcoin:mainnet</c>); answered with a <see cref="ChainReceipt"/>, as
+    /// often as it is asked.
+    /// </summary>
     public sealed record Record(string Chain, byte[] Transaction) : PlatformCall
     {
         public override void Write(WireWriter writer) => writer.U8(8).Sentence(Chain).Fixed(Transaction);
@@ -79,7 +81,10 @@ public abstract record PlatformCall : IWired<PlatformCall>
         public override void Write(WireWriter writer) => writer.U8(9).Time(Month);
     }
 
-    /// <summary>An outer part's first call: what the last cycle gave, and what ails the node. Answered at once with a <see cref="Parcel"/>, in which all that is unanswered is offered again.</summary>
+    /// <summary>
+    /// An outer part's first call: what the last cycle gave, and what ails the node. Answered at once with a <see cref="Parcel"/>, in which
+    /// all that is unanswered is offered again.
+    /// </summary>
     public sealed record Deliver(Delivery Delivery, string Fault) : PlatformCall
     {
         public override void Write(WireWriter writer) => writer.U8(10).Put(Delivery).Sentence(Fault);

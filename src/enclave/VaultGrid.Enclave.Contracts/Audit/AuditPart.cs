@@ -8,7 +8,13 @@ namespace VaultGrid.Enclave.Contracts;
 /// <param name="TreeSize">The size of the last checkpoint of the merged log that it has seen; 0 for none.</param>
 /// <param name="TreeRoot">That checkpoint's root.</param>
 /// <param name="Batches">The entries from the batch that holds the first one wanted; none where there are none yet.</param>
-public sealed record AuditPart(ReadOnlyMemory<byte> Certificate, ulong Last, ulong TreeSize, Hash256 TreeRoot, IReadOnlyList<AuditBatch> Batches)
+public sealed record AuditPart(
+    ReadOnlyMemory<byte> Certificate,
+    ulong Last,
+    ulong TreeSize,
+    Hash256 TreeRoot,
+    IReadOnlyList<AuditBatch> Batches
+)
 {
     private const int MostBatches = 65_536;
 
@@ -21,6 +27,6 @@ public sealed record AuditPart(ReadOnlyMemory<byte> Certificate, ulong Last, ulo
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static AuditPart Read(ref WireReader reader) => new(
-        reader.Memory(EnclaveLimits.Certificate), reader.U64(), reader.U64(), reader.Hash(), reader.List(MostBatches, AuditBatch.Read));
+    public static AuditPart Read(ref WireReader reader) =>
+        new(reader.Memory(EnclaveLimits.Certificate), reader.U64(), reader.U64(), reader.Hash(), reader.List(MostBatches, AuditBatch.Read));
 }

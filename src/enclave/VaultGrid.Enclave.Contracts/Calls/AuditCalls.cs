@@ -24,7 +24,8 @@ public sealed record AuditHeadCall(ReadOnlyMemory<byte> Nonce) : EnclaveCall<Sig
     public static AuditHeadCall Read(ref WireReader reader)
     {
         var nonce = reader.Memory(AuditHead.LongestNonce);
-        if (nonce.Length < AuditHead.ShortestNonce) reader.Fail($"a nonce has {AuditHead.ShortestNonce} to {AuditHead.LongestNonce} bytes");
+        if (nonce.Length < AuditHead.ShortestNonce)
+            reader.Fail($"a nonce has {AuditHead.ShortestNonce} to {AuditHead.LongestNonce} bytes");
         return new AuditHeadCall(nonce);
     }
 }
@@ -54,12 +55,14 @@ public sealed record AuditEntriesCall(ulong From) : EnclaveCall<AuditPart>
 }
 
 /// <summary>
-/// Brings a checkpoint of the grid's merged log. The enclave compares it with the last that it has seen and notes in its own log that it extends it; one
-/// that doesn't is refused with <c>audit.tampered</c>: the merged log was changed.
+/// Brings a checkpoint of the grid's merged log. The enclave compares it with the last that it has seen and notes in its own log that it
+/// extends it; one that doesn't is refused with <c>audit.tampered</c>: the merged log was changed.
 /// </summary>
 /// <param name="Size">How many entries the merged log has.</param>
 /// <param name="Root">Their Merkle root (RFC 6962).</param>
-/// <param name="From">The size of the checkpoint that the enclave knows (<see cref="AuditPart.TreeSize"/>); else <c>state.stale</c>.</param>
+/// <param name="From">
+/// The size of the checkpoint that the enclave knows (<see cref="AuditPart.TreeSize"/>); else <c>state.stale</c>.
+/// </param>
 /// <param name="Proof">The consistency proof between the two.</param>
 public sealed record AuditCheckpointCall(ulong Size, Hash256 Root, ulong From, IReadOnlyList<Hash256> Proof) : EnclaveCall<Done>
 {
@@ -82,8 +85,8 @@ public sealed record AuditCheckpointCall(ulong Size, Hash256 Root, ulong From, I
 }
 
 /// <summary>
-/// Shows that the merged log has an entry of this enclave, whose hash covers all before it. Where the enclave was given a limit (<c>--audit-limit</c>), its oldest files may go as far as
-/// that. One that isn't there is refused with <c>audit.tampered</c>.
+/// Shows that the merged log has an entry of this enclave, whose hash covers all before it. Where the enclave was given a limit
+/// (<c>--audit-limit</c>), its oldest files may go as far as that. One that isn't there is refused with <c>audit.tampered</c>.
 /// </summary>
 /// <param name="Number">The entry's number.</param>
 /// <param name="Position">Where it stands in the merged log of the last checkpoint.</param>
@@ -104,5 +107,6 @@ public sealed record AuditMergedCall(ulong Number, ulong Position, IReadOnlyList
     public override Done ReadAnswer(ref WireReader reader) => default;
 
     /// <summary>Reads the call's body.</summary>
-    public static AuditMergedCall Read(ref WireReader reader) => new(reader.U64(), reader.U64(), reader.List(MerkleProof.Longest, (ref WireReader from) => from.Hash()));
+    public static AuditMergedCall Read(ref WireReader reader) =>
+        new(reader.U64(), reader.U64(), reader.List(MerkleProof.Longest, (ref WireReader from) => from.Hash()));
 }

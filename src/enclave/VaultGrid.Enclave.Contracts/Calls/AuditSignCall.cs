@@ -2,7 +2,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>Asks for an audit signature: proof that a node holds a key that works. No approval; rate-limited; at the root path only.</summary>
+/// <summary>
+/// Asks for an audit signature: proof that a node holds a key that works. No approval; rate-limited; at the root path only.
+/// </summary>
 /// <param name="Key">The hash of the key's birth record.</param>
 /// <param name="Message">At most <see cref="EnclaveLimits.AuditMessage"/> bytes, hashed under a tag of their own.</param>
 public sealed record AuditSignCall(Hash256 Key, ReadOnlyMemory<byte> Message) : EnclaveCall<EcdsaAnswer>

@@ -2,7 +2,10 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>Asks for what is public about a key that several clusters hold; <c>key.unknown</c> where the enclave holds none of that name, or one of another kind.</summary>
+/// <summary>
+/// Asks for what is public about a key that several clusters hold; <c>key.unknown</c> where the enclave holds none of that name, or one of
+/// another kind.
+/// </summary>
 /// <param name="Key">The hash of the key's birth record.</param>
 public sealed record DescribeThresholdCall(Hash256 Key) : EnclaveCall<ThresholdDescription>
 {
@@ -31,30 +34,49 @@ public sealed record DescribeThresholdCall(Hash256 Key) : EnclaveCall<ThresholdD
 /// <param name="ShareVersion">The version of the shares.</param>
 /// <param name="Manifest">The hash of the dealer's manifest.</param>
 public sealed record ThresholdDescription(
-    ReadOnlyMemory<byte> PublicKey, ReadOnlyMemory<byte> ChainCode, byte Threshold, IReadOnlyList<ClusterId> Clusters, uint ShareVersion, Hash256 Manifest)
+    ReadOnlyMemory<byte> PublicKey,
+    ReadOnlyMemory<byte> ChainCode,
+    byte Threshold,
+    IReadOnlyList<ClusterId> Clusters,
+    uint ShareVersion,
+    Hash256 Manifest
+)
 {
     /// <summary>Writes it in VaultGrid's binary encoding.</summary>
     public static void Write(WireWriter writer, ThresholdDescription key)
     {
         ArgumentNullException.ThrowIfNull(writer);
         ArgumentNullException.ThrowIfNull(key);
-        writer.Fixed(key.PublicKey.Span).Fixed(key.ChainCode.Span).U8(key.Threshold)
-            .List(key.Clusters, (to, cluster) => to.U32(cluster.Number)).U32(key.ShareVersion).Hash(key.Manifest);
+        writer
+            .Fixed(key.PublicKey.Span)
+            .Fixed(key.ChainCode.Span)
+            .U8(key.Threshold)
+            .List(key.Clusters, (to, cluster) => to.U32(cluster.Number))
+            .U32(key.ShareVersion)
+            .Hash(key.Manifest);
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
     public static ThresholdDescription Read(ref WireReader reader)
     {
         var read = new ThresholdDescription(
-            reader.Fixed(33).ToArray(), reader.Fixed(32).ToArray(), reader.U8(), reader.List(ClusterSet.Limit, ReadCluster), reader.U32(), reader.Hash());
-        if (!ClusterSet.TryCreate(read.Clusters, out _) || read.Threshold < 2 || read.Threshold > read.Clusters.Count) reader.Fail("a threshold key's clusters don't fit");
+            reader.Fixed(33).ToArray(),
+            reader.Fixed(32).ToArray(),
+            reader.U8(),
+            reader.List(ClusterSet.Limit, ReadCluster),
+            reader.U32(),
+            reader.Hash()
+        );
+        if (!ClusterSet.TryCreate(read.Clusters, out _) || read.Threshold < 2 || read.Threshold > read.Clusters.Count)
+            reader.Fail("a threshold key's clusters don't fit");
         return read;
     }
 
     private static ClusterId ReadCluster(ref WireReader reader)
     {
         var number = reader.U32();
-        if (number != 0) return new ClusterId(number);
+        if (number != 0)
+            return new ClusterId(number);
         reader.Fail("there is no cluster 0");
         return default;
     }

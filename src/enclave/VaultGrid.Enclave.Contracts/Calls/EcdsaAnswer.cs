@@ -11,17 +11,36 @@ namespace VaultGrid.Enclave.Contracts;
 /// <param name="PublicKey">The signing account's compressed public key, 33 bytes.</param>
 /// <param name="Transaction">The signed transaction in the form that a network takes, if one was asked for; else empty.</param>
 public sealed record EcdsaAnswer(
-    Hash256 Digest, ReadOnlyMemory<byte> R, ReadOnlyMemory<byte> S, byte RecoveryId, ReadOnlyMemory<byte> PublicKey, ReadOnlyMemory<byte> Transaction)
+    Hash256 Digest,
+    ReadOnlyMemory<byte> R,
+    ReadOnlyMemory<byte> S,
+    byte RecoveryId,
+    ReadOnlyMemory<byte> PublicKey,
+    ReadOnlyMemory<byte> Transaction
+)
 {
     /// <summary>Writes it in VaultGrid's binary encoding.</summary>
     public static void Write(WireWriter writer, EcdsaAnswer answer)
     {
         ArgumentNullException.ThrowIfNull(writer);
         ArgumentNullException.ThrowIfNull(answer);
-        writer.Hash(answer.Digest).Fixed(answer.R.Span).Fixed(answer.S.Span).U8(answer.RecoveryId).Fixed(answer.PublicKey.Span).Bytes(answer.Transaction.Span);
+        writer
+            .Hash(answer.Digest)
+            .Fixed(answer.R.Span)
+            .Fixed(answer.S.Span)
+            .U8(answer.RecoveryId)
+            .Fixed(answer.PublicKey.Span)
+            .Bytes(answer.Transaction.Span);
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static EcdsaAnswer Read(ref WireReader reader) => new(
-        reader.Hash(), reader.Fixed(32).ToArray(), reader.Fixed(32).ToArray(), reader.U8(), reader.Fixed(33).ToArray(), reader.Memory(EthereumTransaction.MaxLength + EnclaveLimits.Text));
+    public static EcdsaAnswer Read(ref WireReader reader) =>
+        new(
+            reader.Hash(),
+            reader.Fixed(32).ToArray(),
+            reader.Fixed(32).ToArray(),
+            reader.U8(),
+            reader.Fixed(33).ToArray(),
+            reader.Memory(EthereumTransaction.MaxLength + EnclaveLimits.Text)
+        );
 }

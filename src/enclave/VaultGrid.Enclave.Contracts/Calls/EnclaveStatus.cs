@@ -72,32 +72,34 @@ public sealed record EnclaveStatus
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static EnclaveStatus Read(ref WireReader reader) => new()
-    {
-        SoftwareVersion = reader.Text(EnclaveLimits.Text),
-        Adapter = reader.Text(EnclaveLimits.Text),
-        Phase = ReadPhase(ref reader),
-        Node = reader.List(1, (ref WireReader from) => from.NodeId()) is [var node] ? node : null,
-        Certificate = reader.Memory(EnclaveLimits.Certificate),
-        DeviceKey = reader.Hash(),
-        StoreVersion = reader.U64(),
-        VersionedPart = reader.Hash(),
-        Admins = reader.Hash(),
-        AdminsNumber = reader.U64(),
-        Membership = reader.Hash(),
-        MembershipNumber = reader.U64(),
-        RevocationLists = reader.List(EnclaveLimits.Authorities, KnownRevocationList.Read),
-        Time = reader.Time(),
-        Keys = reader.List(EnclaveLimits.Keys, HeldKey.Read),
-        AlarmsHash = reader.Hash(),
-        Alarms = reader.List(KnownAlarm.Told, KnownAlarm.Read),
-        Sessions = reader.U32(),
-    };
+    public static EnclaveStatus Read(ref WireReader reader) =>
+        new()
+        {
+            SoftwareVersion = reader.Text(EnclaveLimits.Text),
+            Adapter = reader.Text(EnclaveLimits.Text),
+            Phase = ReadPhase(ref reader),
+            Node = reader.List(1, (ref WireReader from) => from.NodeId()) is [var node] ? node : null,
+            Certificate = reader.Memory(EnclaveLimits.Certificate),
+            DeviceKey = reader.Hash(),
+            StoreVersion = reader.U64(),
+            VersionedPart = reader.Hash(),
+            Admins = reader.Hash(),
+            AdminsNumber = reader.U64(),
+            Membership = reader.Hash(),
+            MembershipNumber = reader.U64(),
+            RevocationLists = reader.List(EnclaveLimits.Authorities, KnownRevocationList.Read),
+            Time = reader.Time(),
+            Keys = reader.List(EnclaveLimits.Keys, HeldKey.Read),
+            AlarmsHash = reader.Hash(),
+            Alarms = reader.List(KnownAlarm.Told, KnownAlarm.Read),
+            Sessions = reader.U32(),
+        };
 
     private static EnclavePhase ReadPhase(ref WireReader reader)
     {
         var phase = (EnclavePhase)reader.U8();
-        if (!Enum.IsDefined(phase)) reader.Fail("a phase is unknown");
+        if (!Enum.IsDefined(phase))
+            reader.Fail("a phase is unknown");
         return phase;
     }
 }

@@ -3,12 +3,13 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// Asks for a partial evaluation of a DiSE key, for encryption or decryption, by a signed call of the client that gets it. The evaluation is sealed to the call's answer
-/// key: nobody else sees it.
+/// Asks for a partial evaluation of a DiSE key, for encryption or decryption, by a signed call of the client that gets it. The evaluation
+/// is sealed to the call's answer key: nobody else sees it.
 /// </summary>
 /// <remarks>
-/// Refuses: whatever <see cref="CallCheck"/> refuses (<c>call.*</c>, <c>certificate.*</c>, <c>request.cluster</c>), a caller whom the policy does not permit it (<c>call.denied</c>), for
-/// encryption another identity in the input than the caller's (<c>call.denied</c>), <c>key.unknown</c>, a share that isn't here (<c>state.conflict</c>). A call is answered once.
+/// Refuses: whatever <see cref="CallCheck"/> refuses (<c>call.*</c>, <c>certificate.*</c>, <c>request.cluster</c>), a caller whom the
+/// policy does not permit it (<c>call.denied</c>), for encryption another identity in the input than the caller's (<c>call.denied</c>),
+/// <c>key.unknown</c>, a share that isn't here (<c>state.conflict</c>). A call is answered once.
 /// </remarks>
 /// <param name="Call">The call: action <c>key-encrypt</c> or <c>key-decrypt</c>, its target the key.</param>
 /// <param name="Input">The call's parameters: the input of DiSE, identity and commitment (<c>DiseInput</c> of VaultGrid.Protocols).</param>
@@ -35,7 +36,10 @@ public sealed record EvaluateCall(SignedCall Call, ReadOnlyMemory<byte> Input) :
 /// <summary>A partial evaluation, for the caller alone.</summary>
 /// <param name="Version">The hash of the version that it is of; evaluations of different versions do not fit together.</param>
 /// <param name="Share">The number of the share.</param>
-/// <param name="Sealed">The evaluation with its proof (<c>DiseEvaluation</c> of VaultGrid.Protocols), sealed to the answer key with <see cref="Header"/> as header and additional data.</param>
+/// <param name="Sealed">
+/// The evaluation with its proof (<c>DiseEvaluation</c> of VaultGrid.Protocols), sealed to the answer key with <see cref="Header"/> as
+/// header and additional data.
+/// </param>
 public sealed record EvaluateAnswer(Hash256 Version, byte Share, ReadOnlyMemory<byte> Sealed)
 {
     /// <summary>What the box is bound to.</summary>

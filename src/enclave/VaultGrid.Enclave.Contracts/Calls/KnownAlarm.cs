@@ -2,7 +2,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>How often checks of what a set of other nodes sent have failed in sessions of a key. An enclave's word, for people to look into.</summary>
+/// <summary>
+/// How often checks of what a set of other nodes sent have failed in sessions of a key. An enclave's word, for people to look into.
+/// </summary>
 /// <param name="Key">The key: the hash of its birth record.</param>
 /// <param name="Nodes">The set, ascending; for two clusters of a key it is one node.</param>
 /// <param name="Count">How often.</param>

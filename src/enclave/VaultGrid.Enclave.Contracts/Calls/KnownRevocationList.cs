@@ -3,7 +3,9 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>A revocation list that an enclave has taken.</summary>
-/// <param name="Issuer">The issuing CA's role and, for a Cluster CA, its number: <c>root</c>, <c>admin-ca</c>, <c>cluster-ca/1</c> …</param>
+/// <param name="Issuer">
+/// The issuing CA's role and, for a Cluster CA, its number: <c>root</c>, <c>admin-ca</c>, <c>cluster-ca/1</c> …
+/// </param>
 /// <param name="Number">The list's number.</param>
 /// <param name="NextUpdate">When it is overdue.</param>
 public sealed record KnownRevocationList(string Issuer, ulong Number, DateTimeOffset NextUpdate)

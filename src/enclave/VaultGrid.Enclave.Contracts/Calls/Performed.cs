@@ -33,7 +33,9 @@ public abstract record Performed
     /// <summary>The node destroyed its keys (<c>retire-node</c>), or goes on with the store it has (<c>restore-node</c>).</summary>
     public sealed record Moved(EnclavePhase Phase) : Performed;
 
-    /// <summary>A Trust was sealed (<c>bootstrap-trust</c>): the Trust with the approval and the seal (<see cref="Trust.ToBytes"/>).</summary>
+    /// <summary>
+    /// A Trust was sealed (<c>bootstrap-trust</c>): the Trust with the approval and the seal (<see cref="Trust.ToBytes"/>).
+    /// </summary>
     public sealed record TrustSealed(ReadOnlyMemory<byte> Trust) : Performed;
 
     /// <summary>Alarms were forgotten (<c>alarm-clear</c>).</summary>
@@ -89,21 +91,32 @@ public abstract record Performed
     {
         switch (reader.U8())
         {
-            case 1: return new Signed(EcdsaAnswer.Read(ref reader));
-            case 2: return new KeyCreated(KeyEvidence.Read(ref reader));
-            case 3: return new Recorded(ApprovedRecord.Read(ref reader));
-            case 4: return new Moved((EnclavePhase)reader.U8());
-            case 5: return new MessageSigned(reader.Memory(XOnlyPublicKey.Length), reader.Memory(SchnorrKeyPair.SignatureLength));
-            case 6: return new PartsSigned(reader.List(SigningReading.PartLimit, ReadSignature));
-            case 7: return new KeyBackedUp(SignedStatement.Read(ref reader));
-            case 8: return new Endorsed();
-            case 10: return new TrustSealed(reader.Memory(Trust.ByteLimit));
-            case 20: return new AlarmsCleared(reader.Hash());
+            case 1:
+                return new Signed(EcdsaAnswer.Read(ref reader));
+            case 2:
+                return new KeyCreated(KeyEvidence.Read(ref reader));
+            case 3:
+                return new Recorded(ApprovedRecord.Read(ref reader));
+            case 4:
+                return new Moved((EnclavePhase)reader.U8());
+            case 5:
+                return new MessageSigned(reader.Memory(XOnlyPublicKey.Length), reader.Memory(SchnorrKeyPair.SignatureLength));
+            case 6:
+                return new PartsSigned(reader.List(SigningReading.PartLimit, ReadSignature));
+            case 7:
+                return new KeyBackedUp(SignedStatement.Read(ref reader));
+            case 8:
+                return new Endorsed();
+            case 10:
+                return new TrustSealed(reader.Memory(Trust.ByteLimit));
+            case 20:
+                return new AlarmsCleared(reader.Hash());
             default:
                 reader.Fail("an unknown kind of result");
                 return new Moved(default);
         }
     }
 
-    private static KeySignature ReadSignature(ref WireReader reader) => new(reader.Memory(PublicKey.CompressedLength), reader.Memory(SchnorrKeyPair.SignatureLength));
+    private static KeySignature ReadSignature(ref WireReader reader) =>
+        new(reader.Memory(PublicKey.CompressedLength), reader.Memory(SchnorrKeyPair.SignatureLength));
 }

@@ -19,7 +19,9 @@ public sealed record RecordsCall : EnclaveCall<IReadOnlyList<ApprovedRecord>>
     public static RecordsCall Read(ref WireReader reader) => new();
 }
 
-/// <summary>Brings approved records that the enclave may have missed; it verifies each against what it has, and ignores what it already knows.</summary>
+/// <summary>
+/// Brings approved records that the enclave may have missed; it verifies each against what it has, and ignores what it already knows.
+/// </summary>
 /// <param name="Records">The records, each chain in order.</param>
 public sealed record LearnCall(IReadOnlyList<ApprovedRecord> Records) : EnclaveCall<Done>
 {

@@ -3,8 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// Asks for the approved records that the enclave holds, part by part: the administrators' policies, the memberships, and its keys' policies. The next part begins behind the records that have
-/// come; the last is the one with which all have.
+/// Asks for the approved records that the enclave holds, part by part: the administrators' policies, the memberships, and its keys'
+/// policies. The next part begins behind the records that have come; the last is the one with which all have.
 /// </summary>
 /// <param name="From">How many have come.</param>
 public sealed record RecordsFromCall(uint From) : EnclaveCall<RecordsPart>

@@ -3,8 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// Asks an enclave what it waits for, and brings what witnesses said. A step that is refused with <c>witness.pending</c> is stored and takes effect once enough of them
-/// have recorded it: whoever carries their words gets the step's answer here.
+/// Asks an enclave what it waits for, and brings what witnesses said. A step that is refused with <c>witness.pending</c> is stored and
+/// takes effect once enough of them have recorded it: whoever carries their words gets the step's answer here.
 /// </summary>
 /// <param name="Said">Witnesses' statements; none to ask only.</param>
 public sealed record WitnessesCall(IReadOnlyList<SignedStatement> Said) : EnclaveCall<WitnessNeed>
@@ -28,7 +28,10 @@ public sealed record WitnessesCall(IReadOnlyList<SignedStatement> Said) : Enclav
     public static WitnessesCall Read(ref WireReader reader) => new(reader.List(Most, SignedStatement.Read));
 }
 
-/// <summary>Asks an enclave to be another's witness: it records what is newer, durably, and signs what it holds. Answered before its own start is complete.</summary>
+/// <summary>
+/// Asks an enclave to be another's witness: it records what is newer, durably, and signs what it holds. Answered before its own start is
+/// complete.
+/// </summary>
 /// <param name="Request">The other's <see cref="WitnessRequest"/>.</param>
 public sealed record WitnessCall(SignedStatement Request) : EnclaveCall<SignedStatement>
 {

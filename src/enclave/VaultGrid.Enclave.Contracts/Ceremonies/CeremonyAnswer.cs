@@ -6,19 +6,30 @@ namespace VaultGrid.Enclave.Contracts;
 /// <param name="Stage">Where it is.</param>
 /// <param name="Messages">What to carry; all that it has said so far, to a status call.</param>
 /// <param name="Awaited">The places of the members whose messages it waits for.</param>
-/// <param name="Faults">Who broke the protocol, with the evidence. An enclave's word where there is no evidence: it may be the one that lies.</param>
+/// <param name="Faults">
+/// Who broke the protocol, with the evidence. An enclave's word where there is no evidence: it may be the one that lies.
+/// </param>
 /// <param name="Certified">The version that came out, once its certificate is there; null before.</param>
 /// <param name="Evidence">The key's evidence, with <paramref name="Certified"/>; null before, and for a repair.</param>
 public sealed record CeremonyAnswer(
-    CeremonyStage Stage, IReadOnlyList<CeremonyMessage> Messages, IReadOnlyList<byte> Awaited, IReadOnlyList<CeremonyFault> Faults,
-    CertifiedVersion? Certified, KeyEvidence? Evidence)
+    CeremonyStage Stage,
+    IReadOnlyList<CeremonyMessage> Messages,
+    IReadOnlyList<byte> Awaited,
+    IReadOnlyList<CeremonyFault> Faults,
+    CertifiedVersion? Certified,
+    KeyEvidence? Evidence
+)
 {
     /// <summary>Writes it in VaultGrid's binary encoding.</summary>
     public static void Write(WireWriter writer, CeremonyAnswer answer)
     {
         ArgumentNullException.ThrowIfNull(writer);
         ArgumentNullException.ThrowIfNull(answer);
-        writer.U8((byte)answer.Stage).List(answer.Messages, CeremonyMessage.Write).Bytes([.. answer.Awaited]).List(answer.Faults, CeremonyFault.Write)
+        writer
+            .U8((byte)answer.Stage)
+            .List(answer.Messages, CeremonyMessage.Write)
+            .Bytes([.. answer.Awaited])
+            .List(answer.Faults, CeremonyFault.Write)
             .List<CertifiedVersion>(answer.Certified is { } certified ? [certified] : [], CertifiedVersion.Write)
             .List<KeyEvidence>(answer.Evidence is { } evidence ? [evidence] : [], KeyEvidence.Write);
     }
@@ -27,11 +38,16 @@ public sealed record CeremonyAnswer(
     public static CeremonyAnswer Read(ref WireReader reader)
     {
         var stage = (CeremonyStage)reader.U8();
-        if (!Enum.IsDefined(stage)) reader.Fail("a ceremony's stage is unknown");
+        if (!Enum.IsDefined(stage))
+            reader.Fail("a ceremony's stage is unknown");
         return new CeremonyAnswer(
-            stage, reader.List(16 * CeremonyPlan.MemberLimit, CeremonyMessage.Read), reader.Memory(CeremonyPlan.MemberLimit).ToArray(),
+            stage,
+            reader.List(16 * CeremonyPlan.MemberLimit, CeremonyMessage.Read),
+            reader.Memory(CeremonyPlan.MemberLimit).ToArray(),
             reader.List(CeremonyPlan.MemberLimit, CeremonyFault.Read),
-            reader.List(1, CertifiedVersion.Read) is [var certified] ? certified : null, reader.List(1, KeyEvidence.Read) is [var evidence] ? evidence : null);
+            reader.List(1, CertifiedVersion.Read) is [var certified] ? certified : null,
+            reader.List(1, KeyEvidence.Read) is [var evidence] ? evidence : null
+        );
     }
 }
 
@@ -72,6 +88,6 @@ public sealed record CeremonyFault(byte Place, string Check, IReadOnlyList<ReadO
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static CeremonyFault Read(ref WireReader reader) => new(
-        reader.U8(), reader.Text(64), reader.List(4, (ref WireReader from) => from.Memory(CeremonyMessage.Limit)));
+    public static CeremonyFault Read(ref WireReader reader) =>
+        new(reader.U8(), reader.Text(64), reader.List(4, (ref WireReader from) => from.Memory(CeremonyMessage.Limit)));
 }

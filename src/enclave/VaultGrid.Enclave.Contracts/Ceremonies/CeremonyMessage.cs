@@ -3,8 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// One message of a ceremony on its way. Whoever carries it can lose it or be slow, nothing else: what is inside is signed by the sender's D key, and what is secret
-/// is sealed to the receiver's session key. Messages may come in any order, late, and more than once.
+/// One message of a ceremony on its way. Whoever carries it can lose it or be slow, nothing else: what is inside is signed by the sender's
+/// D key, and what is secret is sealed to the receiver's session key. Messages may come in any order, late, and more than once.
 /// </summary>
 /// <param name="Kind">What it is.</param>
 /// <param name="From">The sender's place among the plan's members.</param>
@@ -30,12 +30,15 @@ public sealed record CeremonyMessage(CeremonyMessageKind Kind, byte From, byte T
     public static CeremonyMessage Read(ref WireReader reader)
     {
         var kind = (CeremonyMessageKind)reader.U8();
-        if (!Enum.IsDefined(kind)) reader.Fail("a ceremony's message is of an unknown kind");
+        if (!Enum.IsDefined(kind))
+            reader.Fail("a ceremony's message is of an unknown kind");
         return new CeremonyMessage(kind, reader.U8(), reader.U8(), reader.Memory(Limit));
     }
 }
 
-/// <summary>The kinds of messages. Numbers are wire format. A coordinator needs none of them: it carries what it is given to whom it is for.</summary>
+/// <summary>
+/// The kinds of messages. Numbers are wire format. A coordinator needs none of them: it carries what it is given to whom it is for.
+/// </summary>
 public enum CeremonyMessageKind : byte
 {
     /// <summary>A dealer's commitment to its dealing.</summary>
@@ -59,7 +62,9 @@ public enum CeremonyMessageKind : byte
     /// <summary>A disputed share, opened by its dealer.</summary>
     Opening = 7,
 
-    /// <summary>That a receiver has sealed its share of the version that came out, then its vote for it (<see cref="VersionVote"/>).</summary>
+    /// <summary>
+    /// That a receiver has sealed its share of the version that came out, then its vote for it (<see cref="VersionVote"/>).
+    /// </summary>
     Vote = 8,
 
     /// <summary>A helper's commitments to the parts of a repair.</summary>

@@ -3,8 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// What a coordinator proposes after a deadline, where not everybody has answered. It decides nothing: an enclave votes once for a list and once for a version, and for
-/// what has too few parties never. Without a proposal enclaves wait for everybody.
+/// What a coordinator proposes after a deadline, where not everybody has answered. It decides nothing: an enclave votes once for a list and
+/// once for a version, and for what has too few parties never. Without a proposal enclaves wait for everybody.
 /// </summary>
 /// <param name="Kind">What is proposed.</param>
 /// <param name="Dealers">The places of the dealers that are to count.</param>
@@ -25,7 +25,8 @@ public sealed record CeremonyProposal(CeremonyProposalKind Kind, IReadOnlyList<b
     public static CeremonyProposal Read(ref WireReader reader)
     {
         var kind = (CeremonyProposalKind)reader.U8();
-        if (!Enum.IsDefined(kind)) reader.Fail("a ceremony's proposal is of an unknown kind");
+        if (!Enum.IsDefined(kind))
+            reader.Fail("a ceremony's proposal is of an unknown kind");
         return new CeremonyProposal(kind, reader.Memory(HolderSet.Limit).ToArray());
     }
 }

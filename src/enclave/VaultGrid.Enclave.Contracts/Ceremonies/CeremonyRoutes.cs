@@ -1,12 +1,13 @@
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// What a coordinator of a ceremony does, without the carrying: messages to whom they are for, and after a deadline what to propose to whom. It holds no secret and decides nothing; all of
-/// it can be put together anew from the members' status.
+/// What a coordinator of a ceremony does, without the carrying: messages to whom they are for, and after a deadline what to propose to
+/// whom. It holds no secret and decides nothing; all of it can be put together anew from the members' status.
 /// </summary>
 /// <remarks>
-/// Open every member's part and <see cref="Take"/> the answers; then, as long as <see cref="IsQuiet"/> is false, bring each member what is <see cref="For"/> it and take the answer. Where it has
-/// become quiet before all are done and no more answers can be waited for, step each member that isn't with its <see cref="Proposal"/>. Hand <see cref="Certified"/> to whoever is not done in the end.
+/// Open every member's part and <see cref="Take"/> the answers; then, as long as <see cref="IsQuiet"/> is false, bring each member what is
+/// <see cref="For"/> it and take the answer. Where it has become quiet before all are done and no more answers can be waited for, step each
+/// member that isn't with its <see cref="Proposal"/>. Hand <see cref="Certified"/> to whoever is not done in the end.
 /// </remarks>
 public sealed class CeremonyRoutes
 {
@@ -26,7 +27,8 @@ public sealed class CeremonyRoutes
     {
         ArgumentNullException.ThrowIfNull(plan);
         (_plan, _dealersFaulty) = (plan, dealersFaulty ?? plan.Faulty);
-        for (byte place = 0; place < plan.Members.Count; place++) _waiting[place] = [];
+        for (byte place = 0; place < plan.Members.Count; place++)
+            _waiting[place] = [];
     }
 
     /// <summary>True where no message waits to be carried.</summary>
@@ -55,15 +57,20 @@ public sealed class CeremonyRoutes
         ArgumentNullException.ThrowIfNull(answer);
         _stages[from] = answer.Stage;
         (Certified, Evidence) = (Certified ?? answer.Certified, Evidence ?? answer.Evidence);
-        foreach (var fault in answer.Faults) _faults.TryAdd((fault.Place, fault.Check), fault);
+        foreach (var fault in answer.Faults)
+            _faults.TryAdd((fault.Place, fault.Check), fault);
         foreach (var message in answer.Messages)
         {
-            if (message.From != from) continue;
-            if (message.Kind == CeremonyMessageKind.Commit) _committed.Add(from);
-            if (message.Kind == CeremonyMessageKind.Acknowledgement) Note(message);
+            if (message.From != from)
+                continue;
+            if (message.Kind == CeremonyMessageKind.Commit)
+                _committed.Add(from);
+            if (message.Kind == CeremonyMessageKind.Acknowledgement)
+                Note(message);
             foreach (var (place, messages) in _waiting)
             {
-                if (place != from && (message.To == place || message.To == CeremonyMessage.All)) messages.Add(message);
+                if (place != from && (message.To == place || message.To == CeremonyMessage.All))
+                    messages.Add(message);
             }
         }
     }
@@ -77,19 +84,27 @@ public sealed class CeremonyRoutes
     }
 
     /// <summary>What to propose to a member after a deadline, by where it is.</summary>
-    public CeremonyProposal Proposal(byte to) => _stages.GetValueOrDefault(to) switch
-    {
-        CeremonyStage.Committing => new CeremonyProposal(CeremonyProposalKind.List, [.. _plan.Dealers.Where(dealer => _committed.Contains(dealer) && !IsAccused(dealer))]),
-        CeremonyStage.Dealing => new CeremonyProposal(CeremonyProposalKind.Acknowledge, []),
-        CeremonyStage.Acknowledging => new CeremonyProposal(CeremonyProposalKind.Version, Dealers()),
-        _ => CeremonyProposal.None,
-    };
+    public CeremonyProposal Proposal(byte to) =>
+        _stages.GetValueOrDefault(to) switch
+        {
+            CeremonyStage.Committing => new CeremonyProposal(
+                CeremonyProposalKind.List,
+                [.. _plan.Dealers.Where(dealer => _committed.Contains(dealer) && !IsAccused(dealer))]
+            ),
+            CeremonyStage.Dealing => new CeremonyProposal(CeremonyProposalKind.Acknowledge, []),
+            CeremonyStage.Acknowledging => new CeremonyProposal(CeremonyProposalKind.Version, Dealers()),
+            _ => CeremonyProposal.None,
+        };
 
     // What one member may have voted for stays what is proposed to all: an enclave votes once.
     private IReadOnlyList<byte> Dealers()
     {
-        if (_stages.Values.Any(stage => stage >= CeremonyStage.Voting) && _dealers.Count > 0) return _dealers;
-        var acknowledged = _acknowledged.ToDictionary(pair => pair.Key, pair => (IReadOnlySet<byte>)pair.Value.Where(dealer => !IsAccused(dealer)).ToHashSet());
+        if (_stages.Values.Any(stage => stage >= CeremonyStage.Voting) && _dealers.Count > 0)
+            return _dealers;
+        var acknowledged = _acknowledged.ToDictionary(
+            pair => pair.Key,
+            pair => (IReadOnlySet<byte>)pair.Value.Where(dealer => !IsAccused(dealer)).ToHashSet()
+        );
         return _dealers = DealerChoice.Of(_plan, acknowledged, DealerChoice.MinimumOf(_plan.Dealers.Count, _dealersFaulty), 0);
     }
 
@@ -99,12 +114,14 @@ public sealed class CeremonyRoutes
     private void Note(CeremonyMessage message)
     {
         var body = message.Body.Span;
-        if (body.Length < 2 || body.Length < 2 + (body[1] * (1 + Hash256.Length))) return;
+        if (body.Length < 2 || body.Length < 2 + (body[1] * (1 + Hash256.Length)))
+            return;
         var held = _acknowledged.TryGetValue(message.From, out var known) ? known : _acknowledged[message.From] = [];
         for (var i = 0; i < body[1]; i++)
         {
             var dealer = body[2 + (i * (1 + Hash256.Length))];
-            if (dealer >= 1 && dealer <= _plan.Dealers.Count) held.Add(_plan.Dealers[dealer - 1]);
+            if (dealer >= 1 && dealer <= _plan.Dealers.Count)
+                held.Add(_plan.Dealers[dealer - 1]);
         }
     }
 }

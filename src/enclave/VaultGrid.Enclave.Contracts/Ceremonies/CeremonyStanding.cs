@@ -3,8 +3,9 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// Where a receiver stands in the refreshes or resharings of one request: for which version it has sealed its share, or that it has withdrawn and takes part in none any more. Signed with its D key. It
-/// seals one version of a request, ever, and where it has withdrawn it votes for none.
+/// Where a receiver stands in the refreshes or resharings of one request: for which version it has sealed its share, or that it has
+/// withdrawn and takes part in none any more. Signed with its D key. It seals one version of a request, ever, and where it has withdrawn it
+/// votes for none.
 /// </summary>
 /// <param name="Key">The hash of the key's birth record.</param>
 /// <param name="Version">The hash of the version that is replaced.</param>

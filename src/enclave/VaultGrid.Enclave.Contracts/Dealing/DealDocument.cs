@@ -2,7 +2,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>What stands beside a request to import a dealt key: the two documents that it names by hash, and the part of one cluster.</summary>
+/// <summary>
+/// What stands beside a request to import a dealt key: the two documents that it names by hash, and the part of one cluster.
+/// </summary>
 /// <param name="FirstPolicy">The key's first policy, canonical bytes.</param>
 /// <param name="Manifest">The dealer's manifest.</param>
 /// <param name="Wrap">The cluster's part, sealed to the wrap key: for <c>threshold-ecdsa</c> T behind its length (32 bits), then P.</param>

@@ -3,8 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// What a dealer hands over for approval: the key's name, what the protocol publishes about it, and to whom each cluster's part is wrapped. The
-/// administrators approve its hash; it travels with every copy of the key.
+/// What a dealer hands over for approval: the key's name, what the protocol publishes about it, and to whom each cluster's part is wrapped.
+/// The administrators approve its hash; it travels with every copy of the key.
 /// </summary>
 /// <param name="KeyId">The key's name, the same in every cluster.</param>
 /// <param name="Kind">The kind of key.</param>
@@ -20,8 +20,14 @@ public sealed record DealManifest(KeyId KeyId, KeyKind Kind, ReadOnlyMemory<byte
     private static ReadOnlySpan<byte> WrapTag => "VaultGrid/v1/deal-wrap\0"u8;
 
     /// <summary>The manifest in canonical encoding.</summary>
-    public byte[] ToBytes() => new WireWriter().Fixed(Tag).Text(KeyId.ToString()).Text(Kind.Name()).Bytes(Statement.Span)
-        .List(Recipients, (to, recipient) => to.Node(recipient.Node).Hash(recipient.WrapKey)).ToArray();
+    public byte[] ToBytes() =>
+        new WireWriter()
+            .Fixed(Tag)
+            .Text(KeyId.ToString())
+            .Text(Kind.Name())
+            .Bytes(Statement.Span)
+            .List(Recipients, (to, recipient) => to.Node(recipient.Node).Hash(recipient.WrapKey))
+            .ToArray();
 
     /// <summary>The hash that administrators approve.</summary>
     public static Hash256 HashOf(ReadOnlySpan<byte> manifest) => Hash256.Of("deal-manifest", manifest);
@@ -40,9 +46,13 @@ public sealed record DealManifest(KeyId KeyId, KeyKind Kind, ReadOnlyMemory<byte
         var reader = new WireReader(bytes);
         reader.Tag(Tag);
         var manifest = new DealManifest(
-            reader.KeyId(), reader.KeyKind(), reader.Memory(Limit),
-            reader.List(ClusterSet.Limit, (ref WireReader from) => new DealRecipient(from.NodeId(), from.Hash())));
-        if (!reader.End("a deal's manifest", out var refusal)) return refusal;
+            reader.KeyId(),
+            reader.KeyKind(),
+            reader.Memory(Limit),
+            reader.List(ClusterSet.Limit, (ref WireReader from) => new DealRecipient(from.NodeId(), from.Hash()))
+        );
+        if (!reader.End("a deal's manifest", out var refusal))
+            return refusal;
         return ClusterSet.TryCreate(manifest.Recipients.Select(recipient => recipient.Node.Cluster), out _)
             ? manifest
             : new Refusal(RefusalCode.InputMalformed, "a deal's manifest names a node of each of two or more clusters, ascending");

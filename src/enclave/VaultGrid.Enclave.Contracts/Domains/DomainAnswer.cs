@@ -4,7 +4,9 @@ namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>What came of a use of a Domain.</summary>
 /// <param name="Master">The version of the master key that was used.</param>
-/// <param name="Result">As <see cref="DomainParameters"/> says for each use: a wrapped file key, a secret sealed to the answer key, or a signature.</param>
+/// <param name="Result">
+/// As <see cref="DomainParameters"/> says for each use: a wrapped file key, a secret sealed to the answer key, or a signature.
+/// </param>
 public sealed record DomainAnswer(uint Master, ReadOnlyMemory<byte> Result)
 {
     /// <summary>The longest result, in bytes.</summary>

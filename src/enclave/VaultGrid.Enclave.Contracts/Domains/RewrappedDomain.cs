@@ -36,8 +36,10 @@ public abstract record RewrappedDomain
     {
         switch (reader.U8())
         {
-            case 1: return new Next(reader.Memory(SealedKeys.ByteLimit));
-            case 2: return new Refused(RefusalCodec.Read(ref reader));
+            case 1:
+                return new Next(reader.Memory(SealedKeys.ByteLimit));
+            case 2:
+                return new Refused(RefusalCodec.Read(ref reader));
             default:
                 reader.Fail("an unknown kind of result");
                 return new Next(default);

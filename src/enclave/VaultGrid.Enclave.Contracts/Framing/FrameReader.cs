@@ -4,7 +4,10 @@ using System.Net.Sockets;
 
 namespace VaultGrid.Enclave.Contracts.Framing;
 
-/// <summary>Reads the frames of one connection, strictly: what is no frame ends it, and so does a frame that takes too long from its first byte to its last.</summary>
+/// <summary>
+/// Reads the frames of one connection, strictly: what is no frame ends it, and so does a frame that takes too long from its first byte to
+/// its last.
+/// </summary>
 /// <param name="socket">The connection; stays the caller's.</param>
 /// <param name="frameTime">How long one frame may take.</param>
 internal sealed class FrameReader(Socket socket, TimeSpan frameTime)
@@ -26,7 +29,10 @@ internal sealed class FrameReader(Socket socket, TimeSpan frameTime)
         var stream = new NetworkStream(socket, ownsSocket: false);
         await using (stream.ConfigureAwait(false))
         {
-            var reader = PipeReader.Create(stream, new StreamPipeReaderOptions(bufferSize: BufferSize, minimumReadSize: 4096, leaveOpen: true));
+            var reader = PipeReader.Create(
+                stream,
+                new StreamPipeReaderOptions(bufferSize: BufferSize, minimumReadSize: 4096, leaveOpen: true)
+            );
             try
             {
                 return await ReadAsync(reader, take, cancellationToken).ConfigureAwait(false);
@@ -52,9 +58,11 @@ internal sealed class FrameReader(Socket socket, TimeSpan frameTime)
                 var read = await reader.ReadAsync(patience?.Token ?? cancellationToken).ConfigureAwait(false);
                 var rest = read.Buffer;
                 var length = rest.Length;
-                if (Take(ref rest, take) is { } refusal) return refusal;
+                if (Take(ref rest, take) is { } refusal)
+                    return refusal;
                 reader.AdvanceTo(rest.Start, rest.End);
-                if (read.IsCompleted) return rest.IsEmpty ? null : new Refusal(RefusalCode.FrameMalformed, "the connection ended within a frame");
+                if (read.IsCompleted)
+                    return rest.IsEmpty ? null : new Refusal(RefusalCode.FrameMalformed, "the connection ended within a frame");
 
                 // Part of a frame is there: the rest has to follow in time, however slowly it drips; every frame gets its own time.
                 if (patience is not null && (rest.IsEmpty || rest.Length < length))
@@ -82,8 +90,10 @@ internal sealed class FrameReader(Socket socket, TimeSpan frameTime)
         while (rest.Length >= FrameHeader.Size)
         {
             rest.Slice(0, FrameHeader.Size).CopyTo(head);
-            if (!FrameHeader.Read(head).Is(out var header, out var refusal)) return refusal;
-            if (rest.Length < FrameHeader.Size + header.BodyLength) return null;
+            if (!FrameHeader.Read(head).Is(out var header, out var refusal))
+                return refusal;
+            if (rest.Length < FrameHeader.Size + header.BodyLength)
+                return null;
 
             HasMore = rest.Length > FrameHeader.Size + header.BodyLength;
             take(header, rest.Slice(FrameHeader.Size, header.BodyLength));

@@ -3,7 +3,10 @@ using System.Net.Sockets;
 
 namespace VaultGrid.Enclave.Contracts.Framing;
 
-/// <summary>Frames of one connection on their way out: whoever has one appends it; who finds nobody sending sends all that gathers meanwhile, many frames in one write.</summary>
+/// <summary>
+/// Frames of one connection on their way out: whoever has one appends it; who finds nobody sending sends all that gathers meanwhile, many
+/// frames in one write.
+/// </summary>
 /// <param name="socket">The connection; stays the caller's.</param>
 /// <param name="backlog">The most bytes that may wait: a peer that doesn't read is given up before it costs more.</param>
 /// <param name="stall">The longest that one write may take.</param>
@@ -25,18 +28,24 @@ internal sealed class FrameSender(Socket socket, int backlog, TimeSpan stall) : 
     /// <summary>Ends when the connection can't be written to any more.</summary>
     public Task Failed => _failed.Task;
 
-    /// <summary>Until it is disposed of, nothing that this thread appends leaves: then each connection sends all of it in one write. For a moment, never across an await.</summary>
+    /// <summary>
+    /// Until it is disposed of, nothing that this thread appends leaves: then each connection sends all of it in one write. For a moment,
+    /// never across an await.
+    /// </summary>
     public static Gathering Gather() => new(_held ??= []);
 
     /// <summary>Appends a frame; false where the connection is dead.</summary>
     /// <param name="header">Its head.</param>
     /// <param name="body">Its body.</param>
-    /// <param name="crowded">Others are about to append as well: what they bring until a thread of the pool comes to it leaves in the same write.</param>
+    /// <param name="crowded">
+    /// Others are about to append as well: what they bring until a thread of the pool comes to it leaves in the same write.
+    /// </param>
     public bool TryAppend(FrameHeader header, ReadOnlySpan<byte> body, bool crowded = false)
     {
         lock (_gate)
         {
-            if (_dead) return false;
+            if (_dead)
+                return false;
             if (_gathering.WrittenCount + FrameHeader.Size + body.Length > backlog)
             {
                 Die();
@@ -47,13 +56,17 @@ internal sealed class FrameSender(Socket socket, int backlog, TimeSpan stall) : 
             header.Write(frame);
             body.CopyTo(frame[FrameHeader.Size..]);
             _gathering.Advance(FrameHeader.Size + body.Length);
-            if (_sending) return true;
+            if (_sending)
+                return true;
             _sending = true;
         }
 
-        if (_held is { } held) held.Add(this);
-        else if (crowded) ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
-        else _ = SendAsync();
+        if (_held is { } held)
+            held.Add(this);
+        else if (crowded)
+            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
+        else
+            _ = SendAsync();
         return true;
     }
 
@@ -62,7 +75,8 @@ internal sealed class FrameSender(Socket socket, int backlog, TimeSpan stall) : 
     {
         lock (_gate)
         {
-            if (_dead || !_sending) return Task.CompletedTask;
+            if (_dead || !_sending)
+                return Task.CompletedTask;
             _drained ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             return _drained.Task;
         }
@@ -73,7 +87,8 @@ internal sealed class FrameSender(Socket socket, int backlog, TimeSpan stall) : 
     private static void Release(List<FrameSender> held)
     {
         _held = null;
-        foreach (var sender in held) _ = sender.SendAsync();
+        foreach (var sender in held)
+            _ = sender.SendAsync();
     }
 
     private async Task SendAsync()
@@ -83,7 +98,7 @@ internal sealed class FrameSender(Socket socket, int backlog, TimeSpan stall) : 
             using var patience = new CancellationTokenSource();
             while (TrySwap())
             {
-                for (var rest = _leaving.WrittenMemory; rest.Length > 0;)
+                for (var rest = _leaving.WrittenMemory; rest.Length > 0; )
                 {
                     patience.CancelAfter(stall);
                     rest = rest[await socket.SendAsync(rest, SocketFlags.None, patience.Token).ConfigureAwait(false)..];
@@ -94,7 +109,8 @@ internal sealed class FrameSender(Socket socket, int backlog, TimeSpan stall) : 
         }
         catch (Exception gone) when (gone is SocketException or OperationCanceledException or ObjectDisposedException)
         {
-            lock (_gate) Die();
+            lock (_gate)
+                Die();
         }
     }
 
@@ -102,8 +118,10 @@ internal sealed class FrameSender(Socket socket, int backlog, TimeSpan stall) : 
     {
         lock (_gate)
         {
-            if (_leaving.Capacity > KeptCapacity) _leaving = new ArrayBufferWriter<byte>(4096);
-            else _leaving.ResetWrittenCount();
+            if (_leaving.Capacity > KeptCapacity)
+                _leaving = new ArrayBufferWriter<byte>(4096);
+            else
+                _leaving.ResetWrittenCount();
 
             if (_gathering.WrittenCount == 0 || _dead)
             {

@@ -3,14 +3,14 @@ using System.Buffers.Binary;
 namespace VaultGrid.Enclave.Contracts.Framing;
 
 /// <summary>
-/// A call with the id of the trace it belongs to, and its answer with the time it took. The id is opaque to the enclave, which neither trusts it nor
-/// derives anything from it: it says it in its own notice of a fault and nowhere else. A frame of its own, so that an enclave which doesn't know it
-/// refuses it like any unknown call, before anything is done.
+/// A call with the id of the trace it belongs to, and its answer with the time it took. The id is opaque to the enclave, which neither
+/// trusts it nor derives anything from it: it says it in its own notice of a fault and nowhere else. A frame of its own, so that an enclave
+/// which doesn't know it refuses it like any unknown call, before anything is done.
 /// </summary>
 /// <remarks>
-/// Call: <c>trace (16) ‖ span (8) ‖ kind (1) ‖ body</c> in a frame of the kind <see cref="Kind"/>. Answer: <c>waited (4) ‖ handled (4) ‖ body</c> in a frame
-/// of the kind <see cref="AnswerKind.TracedAnswer"/> or <see cref="AnswerKind.TracedRefusal"/>; both times in tenths of a millisecond, rounded up: no
-/// finer than what whoever holds the socket sees anyway.
+/// Call: <c>trace (16) ‖ span (8) ‖ kind (1) ‖ body</c> in a frame of the kind <see cref="Kind"/>. Answer: <c>waited (4) ‖ handled (4) ‖
+/// body</c> in a frame of the kind <see cref="AnswerKind.TracedAnswer"/> or <see cref="AnswerKind.TracedRefusal"/>; both times in tenths of
+/// a millisecond, rounded up: no finer than what whoever holds the socket sees anyway.
 /// </remarks>
 public static class TracedFrame
 {
@@ -56,7 +56,8 @@ public static class TracedFrame
     public static bool TryReadTimes(ReadOnlySpan<byte> frame, out TimeSpan waited, out TimeSpan handled)
     {
         (waited, handled) = (default, default);
-        if (frame.Length < AnswerHead) return false;
+        if (frame.Length < AnswerHead)
+            return false;
         waited = BinaryPrimitives.ReadUInt32BigEndian(frame) * Unit;
         handled = BinaryPrimitives.ReadUInt32BigEndian(frame[4..]) * Unit;
         return true;

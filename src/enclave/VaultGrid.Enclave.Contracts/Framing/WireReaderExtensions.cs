@@ -8,7 +8,8 @@ public static class WireReaderExtensions
     /// <summary>A key id.</summary>
     public static KeyId KeyId(this ref WireReader reader)
     {
-        if (Model.KeyId.TryParse(reader.Text(64), out var id)) return id;
+        if (Model.KeyId.TryParse(reader.Text(64), out var id))
+            return id;
         reader.Fail("a key id is not one");
         return default;
     }
@@ -16,7 +17,8 @@ public static class WireReaderExtensions
     /// <summary>A kind of key.</summary>
     public static KeyKind KeyKind(this ref WireReader reader)
     {
-        if (KeyKinds.TryParse(reader.Text(32), out var kind)) return kind;
+        if (KeyKinds.TryParse(reader.Text(32), out var kind))
+            return kind;
         reader.Fail("a kind of key is unknown");
         return default;
     }
@@ -25,7 +27,8 @@ public static class WireReaderExtensions
     public static NodeId NodeId(this ref WireReader reader)
     {
         var (cluster, index) = (reader.U32(), reader.U32());
-        if (cluster != 0 && index != 0) return new NodeId(new ClusterId(cluster), index);
+        if (cluster != 0 && index != 0)
+            return new NodeId(new ClusterId(cluster), index);
         reader.Fail("a node's number is 0");
         return default;
     }
@@ -33,7 +36,8 @@ public static class WireReaderExtensions
     /// <summary>A derivation path.</summary>
     public static DerivationPath DerivationPath(this ref WireReader reader)
     {
-        if (Crypto.DerivationPath.Parse(reader.Text(256)).Is(out var path, out _)) return path;
+        if (Crypto.DerivationPath.Parse(reader.Text(256)).Is(out var path, out _))
+            return path;
         reader.Fail("a derivation path is not one");
         return Crypto.DerivationPath.Master;
     }
@@ -41,7 +45,8 @@ public static class WireReaderExtensions
     /// <summary>The tag that a statement starts with.</summary>
     public static void Tag(this ref WireReader reader, ReadOnlySpan<byte> tag)
     {
-        if (!PublicBytes.Equal(reader.Fixed(tag.Length), tag)) reader.Fail("it does not start with its tag");
+        if (!PublicBytes.Equal(reader.Fixed(tag.Length), tag))
+            reader.Fail("it does not start with its tag");
     }
 
     /// <summary>Copied bytes behind their length.</summary>

@@ -7,8 +7,16 @@ namespace VaultGrid.Enclave.Contracts;
 /// <param name="Nonce">nonce_J, 32 random bytes; the joiner takes one answer for it.</param>
 /// <param name="KeyId">The key that is asked for.</param>
 /// <param name="Session">The joiner's session key statement.</param>
-/// <param name="Attestation">An <see cref="Model.Attestation"/> with nonce_J, where the membership record demands one; else empty, and nothing is written.</param>
-public sealed record JoinStatement(NodeId Joiner, Hash256 Nonce, KeyId KeyId, SessionKeyStatement Session, ReadOnlyMemory<byte> Attestation = default)
+/// <param name="Attestation">
+/// An <see cref="Model.Attestation"/> with nonce_J, where the membership record demands one; else empty, and nothing is written.
+/// </param>
+public sealed record JoinStatement(
+    NodeId Joiner,
+    Hash256 Nonce,
+    KeyId KeyId,
+    SessionKeyStatement Session,
+    ReadOnlyMemory<byte> Attestation = default
+)
 {
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/join\0"u8;
 
@@ -17,7 +25,8 @@ public sealed record JoinStatement(NodeId Joiner, Hash256 Nonce, KeyId KeyId, Se
     {
         var writer = new WireWriter().Fixed(Tag).Node(Joiner).Hash(Nonce).Text(KeyId.ToString());
         SessionKeyStatement.Write(writer, Session);
-        if (!Attestation.IsEmpty) writer.Bytes(Attestation.Span);
+        if (!Attestation.IsEmpty)
+            writer.Bytes(Attestation.Span);
         return writer.ToArray();
     }
 
@@ -30,7 +39,8 @@ public sealed record JoinStatement(NodeId Joiner, Hash256 Nonce, KeyId KeyId, Se
         if (!reader.AtEnd && !reader.Failed)
         {
             statement = statement with { Attestation = reader.Memory(EnclaveLimits.Statement) };
-            if (statement.Attestation.IsEmpty) reader.Fail("an empty attestation is written out");
+            if (statement.Attestation.IsEmpty)
+                reader.Fail("an empty attestation is written out");
         }
 
         return reader.End("a join statement", out var refusal) ? statement : refusal;

@@ -2,7 +2,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>What a release is about. Its bytes are signed and are the additional data of the sealed key, so nothing of it can be exchanged.</summary>
+/// <summary>
+/// What a release is about. Its bytes are signed and are the additional data of the sealed key, so nothing of it can be exchanged.
+/// </summary>
 /// <param name="Suite">The fixed suite of this protocol version; never negotiated.</param>
 /// <param name="Holder">Who releases.</param>
 /// <param name="Joiner">Who is meant.</param>
@@ -18,8 +20,21 @@ namespace VaultGrid.Enclave.Contracts;
 /// <param name="Evidence">SHA-256 of the evidence as it travels with this.</param>
 /// <param name="Policy">The hash of the policy in force.</param>
 public sealed record ReleaseHeader(
-    byte Suite, NodeId Holder, NodeId Joiner, Hash256 JoinerNonce, Hash256 HolderNonce, Hash256 JoinerCertificate, Hash256 HolderCertificate,
-    Hash256 SessionKey, KeyId KeyId, KeyKind Kind, ulong KeyVersion, Hash256 Birth, Hash256 Evidence, Hash256 Policy)
+    byte Suite,
+    NodeId Holder,
+    NodeId Joiner,
+    Hash256 JoinerNonce,
+    Hash256 HolderNonce,
+    Hash256 JoinerCertificate,
+    Hash256 HolderCertificate,
+    Hash256 SessionKey,
+    KeyId KeyId,
+    KeyKind Kind,
+    ulong KeyVersion,
+    Hash256 Birth,
+    Hash256 Evidence,
+    Hash256 Policy
+)
 {
     /// <summary>ECDH P-256, HKDF-SHA256, AES-256-GCM.</summary>
     public const byte P256HkdfSha256Aes256Gcm = 1;
@@ -27,9 +42,24 @@ public sealed record ReleaseHeader(
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/release-header\0"u8;
 
     /// <summary>The header in canonical encoding.</summary>
-    public byte[] ToBytes() => new WireWriter().Fixed(Tag).U8(Suite).Node(Holder).Node(Joiner)
-        .Hash(JoinerNonce).Hash(HolderNonce).Hash(JoinerCertificate).Hash(HolderCertificate).Hash(SessionKey)
-        .Text(KeyId.ToString()).Text(Kind.Name()).U64(KeyVersion).Hash(Birth).Hash(Evidence).Hash(Policy).ToArray();
+    public byte[] ToBytes() =>
+        new WireWriter()
+            .Fixed(Tag)
+            .U8(Suite)
+            .Node(Holder)
+            .Node(Joiner)
+            .Hash(JoinerNonce)
+            .Hash(HolderNonce)
+            .Hash(JoinerCertificate)
+            .Hash(HolderCertificate)
+            .Hash(SessionKey)
+            .Text(KeyId.ToString())
+            .Text(Kind.Name())
+            .U64(KeyVersion)
+            .Hash(Birth)
+            .Hash(Evidence)
+            .Hash(Policy)
+            .ToArray();
 
     /// <summary>Reads a header.</summary>
     public static Outcome<ReleaseHeader> Parse(ReadOnlySpan<byte> bytes)
@@ -37,8 +67,21 @@ public sealed record ReleaseHeader(
         var reader = new WireReader(bytes);
         reader.Tag(Tag);
         var header = new ReleaseHeader(
-            reader.U8(), reader.NodeId(), reader.NodeId(), reader.Hash(), reader.Hash(), reader.Hash(), reader.Hash(),
-            reader.Hash(), reader.KeyId(), reader.KeyKind(), reader.U64(), reader.Hash(), reader.Hash(), reader.Hash());
+            reader.U8(),
+            reader.NodeId(),
+            reader.NodeId(),
+            reader.Hash(),
+            reader.Hash(),
+            reader.Hash(),
+            reader.Hash(),
+            reader.Hash(),
+            reader.KeyId(),
+            reader.KeyKind(),
+            reader.U64(),
+            reader.Hash(),
+            reader.Hash(),
+            reader.Hash()
+        );
         return reader.End("a release header", out var refusal) ? header : refusal;
     }
 }

@@ -29,7 +29,8 @@ public sealed record ReleaseStatement(ReleaseHeader Header, KeyEvidence Evidence
         var header = reader.Bytes(EnclaveLimits.Document);
         var evidence = KeyEvidence.Read(ref reader);
         var sealedKey = reader.Memory(SealedKeyLimit);
-        if (!reader.End("a release statement", out var refusal)) return refusal;
+        if (!reader.End("a release statement", out var refusal))
+            return refusal;
         return ReleaseHeader.Parse(header).Is(out var parsed, out refusal) ? new ReleaseStatement(parsed, evidence, sealedKey) : refusal;
     }
 }

@@ -2,14 +2,21 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>A session key and its period, signed by the D key: what is secret between enclaves is sealed to it, never to D (protocols §2).</summary>
+/// <summary>
+/// A session key and its period, signed by the D key: what is secret between enclaves is sealed to it, never to D (protocols §2).
+/// </summary>
 /// <param name="Node">Whose it is.</param>
 /// <param name="PublicKey">P-256 public key, uncompressed point, 65 bytes.</param>
 /// <param name="From">When it starts to count.</param>
 /// <param name="To">When no new message is sealed to it any more.</param>
 /// <param name="Signature">The D key's signature over <see cref="ToBytes"/>.</param>
 public sealed record SessionKeyStatement(
-    NodeId Node, ReadOnlyMemory<byte> PublicKey, DateTimeOffset From, DateTimeOffset To, ReadOnlyMemory<byte> Signature)
+    NodeId Node,
+    ReadOnlyMemory<byte> PublicKey,
+    DateTimeOffset From,
+    DateTimeOffset To,
+    ReadOnlyMemory<byte> Signature
+)
 {
     /// <summary>The size of the public key, in bytes.</summary>
     public const int PublicKeySize = 65;
@@ -42,6 +49,6 @@ public sealed record SessionKeyStatement(
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static SessionKeyStatement Read(ref WireReader reader) => new(
-        reader.NodeId(), reader.Fixed(PublicKeySize).ToArray(), reader.Time(), reader.Time(), reader.Memory(EnclaveLimits.Statement));
+    public static SessionKeyStatement Read(ref WireReader reader) =>
+        new(reader.NodeId(), reader.Fixed(PublicKeySize).ToArray(), reader.Time(), reader.Time(), reader.Memory(EnclaveLimits.Statement));
 }

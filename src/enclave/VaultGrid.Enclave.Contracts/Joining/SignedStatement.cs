@@ -17,6 +17,6 @@ public sealed record SignedStatement(ReadOnlyMemory<byte> Statement, ReadOnlyMem
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static SignedStatement Read(ref WireReader reader) => new(
-        reader.Memory(EnclaveLimits.Frame), reader.Memory(EnclaveLimits.Certificate), reader.Memory(EnclaveLimits.Statement));
+    public static SignedStatement Read(ref WireReader reader) =>
+        new(reader.Memory(EnclaveLimits.Frame), reader.Memory(EnclaveLimits.Certificate), reader.Memory(EnclaveLimits.Statement));
 }

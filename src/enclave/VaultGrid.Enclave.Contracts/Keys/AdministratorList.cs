@@ -2,7 +2,10 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>The document beside a request to back a key up (<see cref="PerformCall.Document"/>): the certificates of the administrators of its policy. The request names that policy by hash.</summary>
+/// <summary>
+/// The document beside a request to back a key up (<see cref="PerformCall.Document"/>): the certificates of the administrators of its
+/// policy. The request names that policy by hash.
+/// </summary>
 public static class AdministratorList
 {
     /// <summary>Writes it.</summary>

@@ -18,7 +18,8 @@ public sealed record ApprovedRecord(
     ReadOnlyMemory<byte> Document,
     DateTimeOffset Time,
     ReadOnlyMemory<byte> Witness,
-    ReadOnlyMemory<byte> Signature)
+    ReadOnlyMemory<byte> Signature
+)
 {
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/approved-record\0"u8;
 
@@ -31,7 +32,8 @@ public sealed record ApprovedRecord(
     {
         ArgumentNullException.ThrowIfNull(writer);
         ArgumentNullException.ThrowIfNull(record);
-        writer.Bytes(record.Request.Span)
+        writer
+            .Bytes(record.Request.Span)
             .List(record.Approvals, Approval.Write)
             .Bytes(record.Document.Span)
             .Time(record.Time)
@@ -40,11 +42,13 @@ public sealed record ApprovedRecord(
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static ApprovedRecord Read(ref WireReader reader) => new(
-        reader.Bytes(EnclaveLimits.Document).ToArray(),
-        reader.List(Approval.Limit, Approval.Read),
-        reader.Bytes(EnclaveLimits.Document).ToArray(),
-        reader.Time(),
-        reader.Bytes(EnclaveLimits.Certificate).ToArray(),
-        reader.Bytes(EnclaveLimits.Statement).ToArray());
+    public static ApprovedRecord Read(ref WireReader reader) =>
+        new(
+            reader.Bytes(EnclaveLimits.Document).ToArray(),
+            reader.List(Approval.Limit, Approval.Read),
+            reader.Bytes(EnclaveLimits.Document).ToArray(),
+            reader.Time(),
+            reader.Bytes(EnclaveLimits.Certificate).ToArray(),
+            reader.Bytes(EnclaveLimits.Statement).ToArray()
+        );
 }

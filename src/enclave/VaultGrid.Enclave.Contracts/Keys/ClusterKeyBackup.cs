@@ -3,8 +3,9 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// A cluster's key, or its part of a dealt one, encrypted in an enclave under a fresh key that is split among the administrators of the key's policy, as many of whom as its quorum put it together
-/// again: two at least. D-signed by the enclave. With the key's evidence it brings the key back into its cluster after all nodes have lost it.
+/// A cluster's key, or its part of a dealt one, encrypted in an enclave under a fresh key that is split among the administrators of the
+/// key's policy, as many of whom as its quorum put it together again: two at least. D-signed by the enclave. With the key's evidence it
+/// brings the key back into its cluster after all nodes have lost it.
 /// </summary>
 /// <param name="Node">Who made it.</param>
 /// <param name="Time">When, by its clock.</param>
@@ -13,7 +14,13 @@ namespace VaultGrid.Enclave.Contracts;
 /// <param name="Pieces">A piece for each administrator, in the order of the policy; the first has number 1.</param>
 /// <param name="Box">What enclaves store of the key, AES-256-GCM, with <see cref="Header()"/> as additional data.</param>
 public sealed record ClusterKeyBackup(
-    NodeId Node, DateTimeOffset Time, KeyEvidence Evidence, byte Quorum, IReadOnlyList<BackupPiece> Pieces, ReadOnlyMemory<byte> Box)
+    NodeId Node,
+    DateTimeOffset Time,
+    KeyEvidence Evidence,
+    byte Quorum,
+    IReadOnlyList<BackupPiece> Pieces,
+    ReadOnlyMemory<byte> Box
+)
 {
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/key-backup\0"u8;
 
@@ -47,7 +54,13 @@ public sealed record ClusterKeyBackup(
         var reader = new WireReader(bytes);
         reader.Tag(Tag);
         var backup = new ClusterKeyBackup(
-            reader.NodeId(), reader.Time(), KeyEvidence.Read(ref reader), reader.U8(), reader.List(KeyPolicy.AdminLimit, BackupPiece.Read), reader.Memory(EnclaveLimits.Frame));
+            reader.NodeId(),
+            reader.Time(),
+            KeyEvidence.Read(ref reader),
+            reader.U8(),
+            reader.List(KeyPolicy.AdminLimit, BackupPiece.Read),
+            reader.Memory(EnclaveLimits.Frame)
+        );
         return reader.End("a backup of a key", out var refusal) ? backup : refusal;
     }
 }

@@ -20,6 +20,6 @@ public sealed record HeldKey(KeyId KeyId, KeyKind Kind, Hash256 Key, Hash256 Fin
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static HeldKey Read(ref WireReader reader) => new(
-        reader.KeyId(), reader.KeyKind(), reader.Hash(), reader.Hash(), reader.Hash(), reader.U64());
+    public static HeldKey Read(ref WireReader reader) =>
+        new(reader.KeyId(), reader.KeyKind(), reader.Hash(), reader.Hash(), reader.Hash(), reader.U64());
 }

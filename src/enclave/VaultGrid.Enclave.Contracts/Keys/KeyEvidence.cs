@@ -20,8 +20,10 @@ public sealed record KeyEvidence(ApprovedRecord Birth, ReadOnlyMemory<byte> Firs
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static KeyEvidence Read(ref WireReader reader) => new(
-        ApprovedRecord.Read(ref reader),
-        reader.Bytes(EnclaveLimits.Document).ToArray(),
-        reader.List(EnclaveLimits.Records, ApprovedRecord.Read));
+    public static KeyEvidence Read(ref WireReader reader) =>
+        new(
+            ApprovedRecord.Read(ref reader),
+            reader.Bytes(EnclaveLimits.Document).ToArray(),
+            reader.List(EnclaveLimits.Records, ApprovedRecord.Read)
+        );
 }

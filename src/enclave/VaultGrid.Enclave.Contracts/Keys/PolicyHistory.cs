@@ -48,22 +48,26 @@ public static class PolicyHistory
         while (firstRecent > 0 && FollowsDirectly(firstRecent))
         {
             bytes += SizeOf(changes[firstRecent - 1]);
-            if (bytes > RecentBytes && firstRecent < changes.Count - 1) break;
+            if (bytes > RecentBytes && firstRecent < changes.Count - 1)
+                break;
             firstRecent--;
         }
 
         var older = Enumerable.Range(0, firstRecent).Where(change => IsHandover(change) || IsHandover(change + 1)).ToList();
         var recent = Enumerable.Range(firstRecent, changes.Count - firstRecent);
-        if (isShared) return [.. older, .. recent];
+        if (isShared)
+            return [.. older, .. recent];
 
         var excess = older.Sum(change => SizeOf(changes[change])) - HandoverBytes;
         var dropped = 0;
-        while (dropped < older.Count && excess > 0) excess -= SizeOf(changes[older[dropped++]]);
+        while (dropped < older.Count && excess > 0)
+            excess -= SizeOf(changes[older[dropped++]]);
 
         // The gap that dropping leaves needs its two consecutive changes as well.
         List<int> kept = [.. older.Skip(dropped), .. recent];
         ulong NumberAt(int place) => policies[kept[place] + 1].Number;
-        while (NumberAt(0) > 2 && NumberAt(1) != NumberAt(0) + 1) kept.RemoveAt(0);
+        while (NumberAt(0) > 2 && NumberAt(1) != NumberAt(0) + 1)
+            kept.RemoveAt(0);
         return kept;
     }
 
@@ -75,10 +79,14 @@ public static class PolicyHistory
         var policies = new List<KeyPolicy>();
         foreach (var document in changes.Select(record => record.Document).Prepend(evidence.FirstPolicy))
         {
-            if (!KeyPolicy.Parse(document.Span).Is(out var policy, out var refusal)) return refusal;
+            if (!KeyPolicy.Parse(document.Span).Is(out var policy, out var refusal))
+                return refusal;
             policies.Add(policy);
         }
 
-        return evidence with { Changes = [.. Select(changes, policies, isShared: true).Select(index => changes[index])] };
+        return evidence with
+        {
+            Changes = [.. Select(changes, policies, isShared: true).Select(index => changes[index])],
+        };
     }
 }

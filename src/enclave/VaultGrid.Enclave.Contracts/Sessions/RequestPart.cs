@@ -3,8 +3,9 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// One signature of those that an approved request takes, in the place of the request where a session signs (<see cref="OpenSessionCall"/>, <see cref="StepSessionCall"/>). The document that the
-/// request names comes with it: each enclave reads for itself what it signs. In a session's plan SHA-256 of these bytes stands for the request's.
+/// One signature of those that an approved request takes, in the place of the request where a session signs (<see cref="OpenSessionCall"/>,
+/// <see cref="StepSessionCall"/>). The document that the request names comes with it: each enclave reads for itself what it signs. In a
+/// session's plan SHA-256 of these bytes stands for the request's.
 /// </summary>
 /// <param name="Request">The request's exact bytes.</param>
 /// <param name="Document">The document that it names.</param>
@@ -17,13 +18,24 @@ public sealed record RequestPart(ReadOnlyMemory<byte> Request, ReadOnlyMemory<by
     public static bool Is(ReadOnlySpan<byte> bytes) => bytes.StartsWith(Tag);
 
     /// <summary>The bytes that stand in the place of a request's.</summary>
-    public byte[] ToBytes() => new WireWriter(Tag.Length + Request.Length + Document.Length + 16).Fixed(Tag).Bytes(Request.Span).Bytes(Document.Span).U32((uint)Number).ToArray();
+    public byte[] ToBytes() =>
+        new WireWriter(Tag.Length + Request.Length + Document.Length + 16)
+            .Fixed(Tag)
+            .Bytes(Request.Span)
+            .Bytes(Document.Span)
+            .U32((uint)Number)
+            .ToArray();
 
     /// <summary>The hash of the approved request in bytes that are one, hold one, or are a part of one.</summary>
     public static Hash256 RequestOf(ReadOnlySpan<byte> asked)
     {
-        if (Is(asked) && Parse(asked).Is(out var part, out _)) return RequestOf(part.Request.Span);
-        return Hash256.Sha256(ReplacementDocument.Is(asked) && ReplacementDocument.Parse(asked).Is(out var replacement, out _) ? replacement.Request.Span : asked);
+        if (Is(asked) && Parse(asked).Is(out var part, out _))
+            return RequestOf(part.Request.Span);
+        return Hash256.Sha256(
+            ReplacementDocument.Is(asked) && ReplacementDocument.Parse(asked).Is(out var replacement, out _)
+                ? replacement.Request.Span
+                : asked
+        );
     }
 
     /// <summary>Reads the part.</summary>
@@ -31,8 +43,13 @@ public sealed record RequestPart(ReadOnlyMemory<byte> Request, ReadOnlyMemory<by
     {
         var reader = new WireReader(bytes);
         reader.Tag(Tag);
-        var (request, document, number) = (reader.Memory(EnclaveLimits.Request), reader.Memory(SigningSubject.Document.Limit), reader.U32());
-        if (number >= Model.Effects.SigningReading.PartLimit) reader.Fail("no document takes so many signatures");
+        var (request, document, number) = (
+            reader.Memory(EnclaveLimits.Request),
+            reader.Memory(SigningSubject.Document.Limit),
+            reader.U32()
+        );
+        if (number >= Model.Effects.SigningReading.PartLimit)
+            reader.Fail("no document takes so many signatures");
         return reader.End("a part of a request", out var refusal) ? new RequestPart(request, document, (int)number) : refusal;
     }
 }

@@ -13,11 +13,17 @@ public sealed record SessionAnswer(IReadOnlyList<SessionPacket> Packets, bool Ha
     {
         ArgumentNullException.ThrowIfNull(writer);
         ArgumentNullException.ThrowIfNull(answer);
-        writer.List(answer.Packets, SessionPacket.Write).Flag(answer.HasEnded)
+        writer
+            .List(answer.Packets, SessionPacket.Write)
+            .Flag(answer.HasEnded)
             .List<SessionFailure>(answer.Failure is { } failure ? [failure] : [], SessionFailure.Write);
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static SessionAnswer Read(ref WireReader reader) => new(
-        reader.List(byte.MaxValue, SessionPacket.Read), reader.Flag(), reader.List(1, SessionFailure.Read) is [var failure] ? failure : null);
+    public static SessionAnswer Read(ref WireReader reader) =>
+        new(
+            reader.List(byte.MaxValue, SessionPacket.Read),
+            reader.Flag(),
+            reader.List(1, SessionFailure.Read) is [var failure] ? failure : null
+        );
 }

@@ -4,7 +4,9 @@ namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>Why an enclave's part of a session is over without a result. An enclave's word: it may be the one that lies.</summary>
 /// <param name="Kind">What went wrong.</param>
-/// <param name="Detail">The round in which it was found, or for <see cref="SessionFailureKind.Inconsistent"/> the protocol's number of the check.</param>
+/// <param name="Detail">
+/// The round in which it was found, or for <see cref="SessionFailureKind.Inconsistent"/> the protocol's number of the check.
+/// </param>
 /// <param name="Culprits">The smallest set of nodes that surely contains who caused it; empty where nobody can be named.</param>
 /// <param name="Why">One sentence.</param>
 public sealed record SessionFailure(SessionFailureKind Kind, byte Detail, IReadOnlyList<NodeId> Culprits, string Why)
@@ -21,8 +23,14 @@ public sealed record SessionFailure(SessionFailureKind Kind, byte Detail, IReadO
     public static SessionFailure Read(ref WireReader reader)
     {
         var kind = (SessionFailureKind)reader.U8();
-        if (!Enum.IsDefined(kind)) reader.Fail("a failure's kind is unknown");
-        return new(kind, reader.U8(), reader.List(HolderSet.Limit, (ref WireReader from) => from.NodeId()), reader.Text(EnclaveLimits.Text));
+        if (!Enum.IsDefined(kind))
+            reader.Fail("a failure's kind is unknown");
+        return new(
+            kind,
+            reader.U8(),
+            reader.List(HolderSet.Limit, (ref WireReader from) => from.NodeId()),
+            reader.Text(EnclaveLimits.Text)
+        );
     }
 }
 

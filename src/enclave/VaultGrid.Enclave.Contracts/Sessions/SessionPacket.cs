@@ -3,8 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// One message of a session on its way. Between enclaves it is sealed to the receiver's session key, with the sender's signature inside; what is for
-/// the coordinator is in the clear. The numbers outside tell where it goes; they are authenticated with what is inside.
+/// One message of a session on its way. Between enclaves it is sealed to the receiver's session key, with the sender's signature inside;
+/// what is for the coordinator is in the clear. The numbers outside tell where it goes; they are authenticated with what is inside.
 /// </summary>
 /// <param name="Session">The session's id.</param>
 /// <param name="Round">The round, numbered by the protocol.</param>
@@ -19,7 +19,9 @@ public sealed record SessionPacket(Hash256 Session, byte Round, byte Sender, byt
     /// <summary>The largest body, in bytes.</summary>
     public const int Limit = 48 * 1024;
 
-    /// <summary>What the protocol says to the coordinator: for <c>threshold-ecdsa</c> the signature r ‖ s ‖ v (65 bytes), or nothing for "ready".</summary>
+    /// <summary>
+    /// What the protocol says to the coordinator: for <c>threshold-ecdsa</c> the signature r ‖ s ‖ v (65 bytes), or nothing for "ready".
+    /// </summary>
     /// <returns>The bytes, or <c>input.malformed</c>: a packet that is not for the coordinator, or can't be read.</returns>
     public Outcome<ReadOnlyMemory<byte>> Result()
     {
@@ -27,7 +29,8 @@ public sealed record SessionPacket(Hash256 Session, byte Round, byte Sender, byt
         var reader = new WireReader(Receiver == Coordinator ? Body.Span : default);
         var message = new WireReader(reader.Bytes(Limit));
         reader.Bytes(EnclaveLimits.Statement);
-        if (!reader.End("a packet for the coordinator", out var refusal)) return refusal;
+        if (!reader.End("a packet for the coordinator", out var refusal))
+            return refusal;
         message.Bytes(Limit);
         message.Fixed(3);
         message.Hash();
@@ -44,5 +47,6 @@ public sealed record SessionPacket(Hash256 Session, byte Round, byte Sender, byt
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static SessionPacket Read(ref WireReader reader) => new(reader.Hash(), reader.U8(), reader.U8(), reader.U8(), reader.Memory(Limit));
+    public static SessionPacket Read(ref WireReader reader) =>
+        new(reader.Hash(), reader.U8(), reader.U8(), reader.U8(), reader.Memory(Limit));
 }

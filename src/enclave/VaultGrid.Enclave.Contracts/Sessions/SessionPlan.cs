@@ -3,8 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// What a coordinator asks the enclaves of several clusters to do together. Every enclave makes the session's header of it by itself, after it has
-/// checked all of it; two plans that differ are two sessions.
+/// What a coordinator asks the enclaves of several clusters to do together. Every enclave makes the session's header of it by itself, after
+/// it has checked all of it; two plans that differ are two sessions.
 /// </summary>
 /// <param name="Protocol">The protocol's name, such as <c>threshold-ecdsa</c>.</param>
 /// <param name="ProtocolVersion">Its version.</param>
@@ -14,12 +14,19 @@ namespace VaultGrid.Enclave.Contracts;
 /// <param name="Purpose">What it is for.</param>
 /// <param name="Subject">The request's hash (32 bytes), nothing, or what is audited (at most 8 bytes), by purpose.</param>
 /// <param name="Participants">
-/// The session-key statement of each (<see cref="SessionKeyCall"/>): for <c>threshold-ecdsa</c> of one node of each cluster, in the protocol's order; for <c>frost</c> and <c>bls</c> of
-/// the holders that may sign, f + 1 or more, ascending by node.
+/// The session-key statement of each (<see cref="SessionKeyCall"/>): for <c>threshold-ecdsa</c> of one node of each cluster, in the
+/// protocol's order; for <c>frost</c> and <c>bls</c> of the holders that may sign, f + 1 or more, ascending by node.
 /// </param>
 public sealed record SessionPlan(
-    string Protocol, byte ProtocolVersion, Hash256 Session, Hash256 Key, uint ShareVersion,
-    SessionPurpose Purpose, ReadOnlyMemory<byte> Subject, IReadOnlyList<SignedStatement> Participants)
+    string Protocol,
+    byte ProtocolVersion,
+    Hash256 Session,
+    Hash256 Key,
+    uint ShareVersion,
+    SessionPurpose Purpose,
+    ReadOnlyMemory<byte> Subject,
+    IReadOnlyList<SignedStatement> Participants
+)
 {
     private const int NameLimit = 32;
 
@@ -28,19 +35,35 @@ public sealed record SessionPlan(
     {
         ArgumentNullException.ThrowIfNull(writer);
         ArgumentNullException.ThrowIfNull(plan);
-        writer.Text(plan.Protocol).U8(plan.ProtocolVersion).Hash(plan.Session).Hash(plan.Key).U32(plan.ShareVersion)
-            .U8((byte)plan.Purpose).Bytes(plan.Subject.Span).List(plan.Participants, SignedStatement.Write);
+        writer
+            .Text(plan.Protocol)
+            .U8(plan.ProtocolVersion)
+            .Hash(plan.Session)
+            .Hash(plan.Key)
+            .U32(plan.ShareVersion)
+            .U8((byte)plan.Purpose)
+            .Bytes(plan.Subject.Span)
+            .List(plan.Participants, SignedStatement.Write);
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static SessionPlan Read(ref WireReader reader) => new(
-        reader.Text(NameLimit), reader.U8(), reader.Hash(), reader.Hash(), reader.U32(),
-        ReadPurpose(ref reader), reader.Memory(Hash256.Length), reader.List(HolderSet.Limit, SignedStatement.Read));
+    public static SessionPlan Read(ref WireReader reader) =>
+        new(
+            reader.Text(NameLimit),
+            reader.U8(),
+            reader.Hash(),
+            reader.Hash(),
+            reader.U32(),
+            ReadPurpose(ref reader),
+            reader.Memory(Hash256.Length),
+            reader.List(HolderSet.Limit, SignedStatement.Read)
+        );
 
     private static SessionPurpose ReadPurpose(ref WireReader reader)
     {
         var purpose = (SessionPurpose)reader.U8();
-        if (!Enum.IsDefined(purpose)) reader.Fail("a session's purpose is unknown");
+        if (!Enum.IsDefined(purpose))
+            reader.Fail("a session's purpose is unknown");
         return purpose;
     }
 }

@@ -3,8 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// A version with the votes of a quorum of its holders (n - f where n is at least 3f + 1, else all n). Each voter has sealed its share before it signed, so from here
-/// on the version is in force, whoever has seen this and whoever has not. Every enclave checks it by itself.
+/// A version with the votes of a quorum of its holders (n - f where n is at least 3f + 1, else all n). Each voter has sealed its share
+/// before it signed, so from here on the version is in force, whoever has seen this and whoever has not. Every enclave checks it by itself.
 /// </summary>
 /// <param name="Version">The version.</param>
 /// <param name="Votes">The votes, in order of the holders.</param>
@@ -23,15 +23,20 @@ public sealed record CertifiedVersion(KeyVersion Version, IReadOnlyList<VersionV
     {
         var inner = new WireReader(reader.Bytes(4 * KeyVersion.SharedLimit));
         var version = KeyVersion.Read(ref inner);
-        if (!inner.End("a version of a shared key", out var refusal)) reader.Fail(refusal.Detail);
+        if (!inner.End("a version of a shared key", out var refusal))
+            reader.Fail(refusal.Detail);
         return new CertifiedVersion(version, reader.List(HolderSet.Limit, VersionVote.Read));
     }
 }
 
 /// <summary>One holder's vote for a version; in a refresh or resharing also its word before that, that its share is sealed.</summary>
-/// <param name="Share">The number of the share that the voter holds, from 1; with <see cref="SealedOnly"/> for the word before the vote.</param>
+/// <param name="Share">
+/// The number of the share that the voter holds, from 1; with <see cref="SealedOnly"/> for the word before the vote.
+/// </param>
 /// <param name="Certificate">The voter's device certificate, DER.</param>
-/// <param name="Signature">The D key's signature over <see cref="Statement"/>; of the word before the vote over <see cref="CeremonyStanding"/>.</param>
+/// <param name="Signature">
+/// The D key's signature over <see cref="Statement"/>; of the word before the vote over <see cref="CeremonyStanding"/>.
+/// </param>
 public sealed record VersionVote(byte Share, ReadOnlyMemory<byte> Certificate, ReadOnlyMemory<byte> Signature)
 {
     /// <summary>Stands beside the share's number where this is no vote yet.</summary>

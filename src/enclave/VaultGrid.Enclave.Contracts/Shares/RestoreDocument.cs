@@ -2,7 +2,10 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>What stands beside a request to restore a share: the backup that it names, and a quorum's opened pieces, each sealed to the enclave's session key.</summary>
+/// <summary>
+/// What stands beside a request to restore a share: the backup that it names, and a quorum's opened pieces, each sealed to the enclave's
+/// session key.
+/// </summary>
 /// <param name="Backup">The backup, as its enclave signed it.</param>
 /// <param name="Pieces">The pieces.</param>
 public sealed record RestoreDocument(SignedStatement Backup, IReadOnlyList<OpenedPiece> Pieces)
@@ -24,7 +27,10 @@ public sealed record RestoreDocument(SignedStatement Backup, IReadOnlyList<Opene
         reader.Tag(Tag);
         var document = new RestoreDocument(
             SignedStatement.Read(ref reader),
-            reader.List(KeyPolicy.AdminLimit, (ref WireReader from) => new OpenedPiece(from.U8(), from.Hash(), from.Memory(EnclaveLimits.Statement))));
+            reader.List(KeyPolicy.AdminLimit, (ref WireReader from) =>
+                new OpenedPiece(from.U8(), from.Hash(), from.Memory(EnclaveLimits.Statement))
+            )
+        );
         return reader.End("a restore's document", out var refusal) ? document : refusal;
     }
 }

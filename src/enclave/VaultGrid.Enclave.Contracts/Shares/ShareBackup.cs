@@ -3,8 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// One share, encrypted in its enclave under a fresh key that is split among the administrators of the key's policy, as many of whom as its quorum put it together
-/// again. D-signed by the enclave. It counts only as long as its version is in force.
+/// One share, encrypted in its enclave under a fresh key that is split among the administrators of the key's policy, as many of whom as its
+/// quorum put it together again. D-signed by the enclave. It counts only as long as its version is in force.
 /// </summary>
 /// <param name="Node">Whose share it is.</param>
 /// <param name="Share">The share's number.</param>
@@ -13,7 +13,13 @@ namespace VaultGrid.Enclave.Contracts;
 /// <param name="Pieces">A piece for each administrator, in the order of the policy; the first has number 1.</param>
 /// <param name="Box">The share (32 bytes), AES-256-GCM, with <see cref="Header"/> as additional data.</param>
 public sealed record ShareBackup(
-    NodeId Node, byte Share, CertifiedVersion Certified, byte Quorum, IReadOnlyList<BackupPiece> Pieces, ReadOnlyMemory<byte> Box)
+    NodeId Node,
+    byte Share,
+    CertifiedVersion Certified,
+    byte Quorum,
+    IReadOnlyList<BackupPiece> Pieces,
+    ReadOnlyMemory<byte> Box
+)
 {
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/share-backup\0"u8;
 
@@ -41,7 +47,13 @@ public sealed record ShareBackup(
         var reader = new WireReader(bytes);
         reader.Tag(Tag);
         var backup = new ShareBackup(
-            reader.NodeId(), reader.U8(), CertifiedVersion.Read(ref reader), reader.U8(), reader.List(KeyPolicy.AdminLimit, BackupPiece.Read), reader.Memory(EnclaveLimits.Statement));
+            reader.NodeId(),
+            reader.U8(),
+            CertifiedVersion.Read(ref reader),
+            reader.U8(),
+            reader.List(KeyPolicy.AdminLimit, BackupPiece.Read),
+            reader.Memory(EnclaveLimits.Statement)
+        );
         return reader.End("a backup of a share", out var refusal) ? backup : refusal;
     }
 }
@@ -49,7 +61,8 @@ public sealed record ShareBackup(
 /// <summary>One administrator's piece of a backup's key.</summary>
 /// <param name="Admin">The administrator's key: SHA-256 of its SubjectPublicKeyInfo (DER).</param>
 /// <param name="Sealed">
-/// The piece (32 bytes): to a P-256 key ephemeral ECDH, HKDF-SHA256 and AES-256-GCM with the backup's header as additional data; to an RSA key OAEP with SHA-256.
+/// The piece (32 bytes): to a P-256 key ephemeral ECDH, HKDF-SHA256 and AES-256-GCM with the backup's header as additional data; to an RSA
+/// key OAEP with SHA-256.
 /// </param>
 public sealed record BackupPiece(Hash256 Admin, ReadOnlyMemory<byte> Sealed)
 {

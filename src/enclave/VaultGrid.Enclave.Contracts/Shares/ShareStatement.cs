@@ -3,8 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// What an enclave says, D-signed, about its share of a key. Whoever encrypts to a key, or trusts a silo's word for a public key as little as for anything else, asks
-/// f + 1 holders.
+/// What an enclave says, D-signed, about its share of a key. Whoever encrypts to a key, or trusts a silo's word for a public key as little
+/// as for anything else, asks f + 1 holders.
 /// </summary>
 /// <param name="Node">Who says it.</param>
 /// <param name="Time">When, by its clock.</param>
@@ -12,7 +12,14 @@ namespace VaultGrid.Enclave.Contracts;
 /// <param name="Share">The number of this enclave's share in that version, or 0: it is no holder.</param>
 /// <param name="State">What became of the share.</param>
 /// <param name="IsRefreshDue">True where the key's policy asks for a refresh now: a ceremony needs no request then.</param>
-public sealed record ShareStatement(NodeId Node, DateTimeOffset Time, CertifiedVersion Certified, byte Share, ShareState State, bool IsRefreshDue)
+public sealed record ShareStatement(
+    NodeId Node,
+    DateTimeOffset Time,
+    CertifiedVersion Certified,
+    byte Share,
+    ShareState State,
+    bool IsRefreshDue
+)
 {
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/share-statement\0"u8;
 
@@ -29,8 +36,16 @@ public sealed record ShareStatement(NodeId Node, DateTimeOffset Time, CertifiedV
     {
         var reader = new WireReader(bytes);
         reader.Tag(Tag);
-        var statement = new ShareStatement(reader.NodeId(), reader.Time(), CertifiedVersion.Read(ref reader), reader.U8(), (ShareState)reader.U8(), reader.Flag());
-        if (!Enum.IsDefined(statement.State)) reader.Fail("the state of a share is unknown");
+        var statement = new ShareStatement(
+            reader.NodeId(),
+            reader.Time(),
+            CertifiedVersion.Read(ref reader),
+            reader.U8(),
+            (ShareState)reader.U8(),
+            reader.Flag()
+        );
+        if (!Enum.IsDefined(statement.State))
+            reader.Fail("the state of a share is unknown");
         return reader.End("a statement about a share", out var refusal) ? statement : refusal;
     }
 }

@@ -3,12 +3,13 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// Asks for the enclave's wrap key for one chain of Trusts, signed by its D key: its entry in a Trust's body (<see cref="TrustHsm.Parse"/>). Made at the first
-/// call and stored; the same until the enclave retires from the chain.
+/// Asks for the enclave's wrap key for one chain of Trusts, signed by its D key: its entry in a Trust's body
+/// (<see cref="TrustHsm.Parse"/>). Made at the first call and stored; the same until the enclave retires from the chain.
 /// </summary>
 /// <remarks>
-/// Refused: <c>node.not-member</c> and <c>certificate.*</c> (this node's standing), <c>state.conflict</c> (a wrap key of another kind was made), <c>trust.retired</c>
-/// (retired from this chain for good), <c>enclave.busy</c> (<see cref="EnclaveLimits.Chains"/> chains are known). A key that no Trust has named for 30 days gives way when there is no room.
+/// Refused: <c>node.not-member</c> and <c>certificate.*</c> (this node's standing), <c>state.conflict</c> (a wrap key of another kind was
+/// made), <c>trust.retired</c> (retired from this chain for good), <c>enclave.busy</c> (<see cref="EnclaveLimits.Chains"/> chains are
+/// known). A key that no Trust has named for 30 days gives way when there is no room.
 /// </remarks>
 /// <param name="Chain">The chain's id; of a new chain, drawn by whoever begins it.</param>
 /// <param name="WrapKey">How tokens shall be encrypted.</param>

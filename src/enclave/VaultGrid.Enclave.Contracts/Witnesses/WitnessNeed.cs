@@ -9,14 +9,18 @@ namespace VaultGrid.Enclave.Contracts;
 public sealed record WitnessNeed(SignedStatement? Request, Hash256 Call, ReadOnlyMemory<byte> Answer)
 {
     /// <summary>The hash that names a call.</summary>
-    public static Hash256 CallHash(EnclaveCallKind kind, ReadOnlySpan<byte> body) => Hash256.Sha256(new WireWriter().U8((byte)kind).Fixed(body).Written);
+    public static Hash256 CallHash(EnclaveCallKind kind, ReadOnlySpan<byte> body) =>
+        Hash256.Sha256(new WireWriter().U8((byte)kind).Fixed(body).Written);
 
     /// <summary>Writes it in VaultGrid's binary encoding.</summary>
     public static void Write(WireWriter writer, WitnessNeed need)
     {
         ArgumentNullException.ThrowIfNull(writer);
         ArgumentNullException.ThrowIfNull(need);
-        writer.List<SignedStatement>(need.Request is { } request ? [request] : [], SignedStatement.Write).Hash(need.Call).Bytes(need.Answer.Span);
+        writer
+            .List<SignedStatement>(need.Request is { } request ? [request] : [], SignedStatement.Write)
+            .Hash(need.Call)
+            .Bytes(need.Answer.Span);
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>

@@ -2,7 +2,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>An enclave to its witnesses: "record this version of my store, and sign what you hold" (protocols §2, rollback). Signed by its D key.</summary>
+/// <summary>
+/// An enclave to its witnesses: "record this version of my store, and sign what you hold" (protocols §2, rollback). Signed by its D key.
+/// </summary>
 /// <param name="Node">The enclave's node.</param>
 /// <param name="Version">The version of its store's versioned part.</param>
 /// <param name="Part">The hash of that part.</param>

@@ -2,7 +2,10 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>A witness: "this is the highest version of that enclave's store that I have durably recorded", signed by its D key with the asker's nonce.</summary>
+/// <summary>
+/// A witness: "this is the highest version of that enclave's store that I have durably recorded", signed by its D key with the asker's
+/// nonce.
+/// </summary>
 /// <param name="Witness">The witness's node.</param>
 /// <param name="DeviceKey">SHA-256 of the asker's D key: a node that was replaced begins anew.</param>
 /// <param name="Version">The version recorded.</param>

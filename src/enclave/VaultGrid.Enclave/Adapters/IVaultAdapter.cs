@@ -9,7 +9,9 @@ internal interface IVaultAdapter : IDisposable
     /// <summary>Its name in the store's header and in the status: <c>software</c>, <c>pkcs11</c>, <c>tpm</c>.</summary>
     string Kind { get; }
 
-    /// <summary>Public parameters for a new store, kept in its header: a salt and costs, or what the hardware wrapped. At most 4 KiB.</summary>
+    /// <summary>
+    /// Public parameters for a new store, kept in its header: a salt and costs, or what the hardware wrapped. At most 4 KiB.
+    /// </summary>
     byte[] NewParameters();
 
     /// <summary>The key that seals a store with these parameters.</summary>
@@ -24,7 +26,9 @@ internal interface IVaultAdapter : IDisposable
     /// <returns>The key, or <c>store.sealed</c> where it isn't this adapter's.</returns>
     Outcome<IDeviceKey> OpenDeviceKey(DeviceKeyAlgorithm algorithm, SecretBytes handle);
 
-    /// <summary>A quote of what this host has measured, over 32 bytes of the enclave's choice; null where there is nothing that could make one.</summary>
+    /// <summary>
+    /// A quote of what this host has measured, over 32 bytes of the enclave's choice; null where there is nothing that could make one.
+    /// </summary>
     TpmQuote? Quote(Hash256 data) => null;
 
     /// <summary>Bytes of the hardware's own generator; null where there is no hardware.</summary>

@@ -8,7 +8,8 @@ internal sealed class AuditFile : IDisposable
     // A reader finds its place from here on in at most this many bytes.
     private const long IndexEvery = 1024 * 1024;
 
-    // A file grows by so many zeros at once: what overwrites them needs no new record of the file system to be durable, which takes a disk a quarter of the time.
+    // A file grows by so many zeros at once: what overwrites them needs no new record of the file system to be durable, which takes a disk
+    // a quarter of the time.
     private static readonly byte[] Extent = new byte[256 * 1024];
 
     private readonly AuditFolder _folder;
@@ -24,15 +25,18 @@ internal sealed class AuditFile : IDisposable
     public AuditFile(AuditFolder folder, CertificateKey chain) => (_folder, _chain) = (folder, chain);
 
     /// <summary>Goes on behind what was found in the last file, over the zeros that follow it.</summary>
-    public void Continue(SafeFileHandle handle, ulong first, long length, long room) => (_handle, _first, _length, _room) = (handle, first, length, room);
+    public void Continue(SafeFileHandle handle, ulong first, long length, long room) =>
+        (_handle, _first, _length, _room) = (handle, first, length, room);
 
     /// <summary>Remembers where a batch stands.</summary>
     public void Note(ulong file, ulong first, long at)
     {
         lock (_gate)
         {
-            if (!_index.TryGetValue(file, out var places)) _index[file] = places = [];
-            if (places.Count == 0 || at - places[^1].At >= IndexEvery) places.Add((first, at));
+            if (!_index.TryGetValue(file, out var places))
+                _index[file] = places = [];
+            if (places.Count == 0 || at - places[^1].At >= IndexEvery)
+                places.Add((first, at));
         }
     }
 
@@ -40,7 +44,8 @@ internal sealed class AuditFile : IDisposable
     public void Append(AuditBatch batch, AuditHead head)
     {
         var first = head.Number - (ulong)batch.Entries.Count + 1;
-        if (_handle is null || _length >= _folder.Space.FileBytes) Roll(first, AuditEntry.Parse(batch.Entries[0].Span).Value.Previous);
+        if (_handle is null || _length >= _folder.Space.FileBytes)
+            Roll(first, AuditEntry.Parse(batch.Entries[0].Span).Value.Previous);
         var bytes = AuditFrame.Batch(batch, head.Number);
         Note(_first, first, _length);
         _hasAppended = true;
@@ -67,22 +72,27 @@ internal sealed class AuditFile : IDisposable
         var batches = new List<AuditBatch>();
         var firsts = _folder.Firsts(_chain);
         var start = firsts.FindLastIndex(first => first <= from);
-        if (start < 0) return Gone(from);
+        if (start < 0)
+            return Gone(from);
         var next = from;
         for (var i = start; i < firsts.Count && firsts[i] <= to && bytes > 0; i++)
         {
             using var file = TryOpen(firsts[i]);
-            if (file is null) return Gone(from);
+            if (file is null)
+                return Gone(from);
             var at = Place(firsts[i], from);
             var prefix = new byte[AuditFrame.Prefix];
             while (bytes > 0 && next <= to && RandomAccess.Read(file, prefix, at) == prefix.Length)
             {
                 var (length, last) = AuditFrame.ReadPrefix(prefix);
-                if (length is 0 or > AuditFrame.Longest || last > to) break;
+                if (length is 0 or > AuditFrame.Longest || last > to)
+                    break;
                 if (last >= from)
                 {
-                    if (!Batch(file, at, length).Is(out var batch, out var refusal)) return refusal;
-                    if (batches.Count > 0 && bytes < (int)length) return batches;
+                    if (!Batch(file, at, length).Is(out var batch, out var refusal))
+                        return refusal;
+                    if (batches.Count > 0 && bytes < (int)length)
+                        return batches;
                     batches.Add(batch);
                     bytes -= (int)length;
                 }
@@ -99,7 +109,8 @@ internal sealed class AuditFile : IDisposable
     /// <summary>Has the oldest files go while the log is longer than it may be, as far as they hold nothing newer than an entry.</summary>
     public void Forget(ulong number)
     {
-        if (_folder.Space.Limit is not { } limit) return;
+        if (_folder.Space.Limit is not { } limit)
+            return;
         var firsts = _folder.Firsts(_chain);
         var length = firsts.Sum(first => new FileInfo(_folder.FileOf(_chain, first)).Length);
         for (var i = 0; i + 1 < firsts.Count && length > limit && firsts[i + 1] <= number; i++)
@@ -107,18 +118,21 @@ internal sealed class AuditFile : IDisposable
             var file = _folder.FileOf(_chain, firsts[i]);
             length -= new FileInfo(file).Length;
             File.Delete(file);
-            lock (_gate) _index.Remove(firsts[i]);
+            lock (_gate)
+                _index.Remove(firsts[i]);
         }
     }
 
     /// <summary>Closes the file, and cuts off the zeros behind what was appended.</summary>
     public void Dispose()
     {
-        if (_hasAppended && _handle is { IsClosed: false }) RandomAccess.SetLength(_handle, _length);
+        if (_hasAppended && _handle is { IsClosed: false })
+            RandomAccess.SetLength(_handle, _length);
         _handle?.Dispose();
     }
 
-    private static Refusal Gone(ulong entry) => new(RefusalCode.AuditUnknown, $"entry {entry} isn't here any more: its file went, or was moved away");
+    private static Refusal Gone(ulong entry) =>
+        new(RefusalCode.AuditUnknown, $"entry {entry} isn't here any more: its file went, or was moved away");
 
     // Null where the file went while it was looked for.
     private SafeFileHandle? TryOpen(ulong first)
@@ -147,7 +161,8 @@ internal sealed class AuditFile : IDisposable
     {
         lock (_gate)
         {
-            if (!_index.TryGetValue(file, out var places)) return AuditFrame.HeadLength;
+            if (!_index.TryGetValue(file, out var places))
+                return AuditFrame.HeadLength;
             var known = places.FindLastIndex(place => place.First <= number);
             return known < 0 ? AuditFrame.HeadLength : places[known].At;
         }

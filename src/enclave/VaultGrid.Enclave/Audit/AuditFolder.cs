@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>The folder of the log's files, beside the store. A file is named by its chain (the D key's hash, 8 bytes) and its first entry's number; an operator may move old ones away.</summary>
+/// <summary>
+/// The folder of the log's files, beside the store. A file is named by its chain (the D key's hash, 8 bytes) and its first entry's number;
+/// an operator may move old ones away.
+/// </summary>
 internal sealed class AuditFolder(string path, AuditSpace space)
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
@@ -27,12 +30,21 @@ internal sealed class AuditFolder(string path, AuditSpace space)
     /// <summary>The numbers with which a chain's files begin, ascending.</summary>
     public List<ulong> Firsts(CertificateKey chain)
     {
-        if (!Directory.Exists(path)) return [];
+        if (!Directory.Exists(path))
+            return [];
         var prefix = chain.Fingerprint[..ChainDigits] + "-";
         var firsts = new List<ulong>();
         foreach (var file in Directory.EnumerateFiles(path, prefix + "*.log"))
         {
-            if (ulong.TryParse(Path.GetFileNameWithoutExtension(file).AsSpan(prefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var first)) firsts.Add(first);
+            if (
+                ulong.TryParse(
+                    Path.GetFileNameWithoutExtension(file).AsSpan(prefix.Length),
+                    NumberStyles.None,
+                    CultureInfo.InvariantCulture,
+                    out var first
+                )
+            )
+                firsts.Add(first);
         }
 
         firsts.Sort();
@@ -44,9 +56,12 @@ internal sealed class AuditFolder(string path, AuditSpace space)
     {
         var volume = new DriveInfo(path);
         var free = volume.AvailableFreeSpace;
-        if (free >= Math.Min(volume.TotalSize / FullPart, Plenty) || free > _told / 2) return;
+        if (free >= Math.Min(volume.TotalSize / FullPart, Plenty) || free > _told / 2)
+            return;
         _told = free;
-        Notices.Say($"warning: the store's volume has {free >> 20} MiB left of {volume.TotalSize >> 20}: make it larger, or let the log's old files go (--audit-limit)");
+        Notices.Say(
+            $"warning: the store's volume has {free >> 20} MiB left of {volume.TotalSize >> 20}: make it larger, or let the log's old files go (--audit-limit)"
+        );
     }
 
     /// <summary>Makes a file's name durable.</summary>

@@ -2,7 +2,10 @@ using System.Buffers.Binary;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>How batches stand in a file of the log: <c>"VGAUDIT1" ‖ first number (8) ‖ hash before it (32)</c>, then for each batch <c>length (4) ‖ last number (8) ‖ batch</c>.</summary>
+/// <summary>
+/// How batches stand in a file of the log: <c>"VGAUDIT1" ‖ first number (8) ‖ hash before it (32)</c>, then for each batch <c>length (4) ‖
+/// last number (8) ‖ batch</c>.
+/// </summary>
 internal static class AuditFrame
 {
     /// <summary>Bytes of a file's head.</summary>

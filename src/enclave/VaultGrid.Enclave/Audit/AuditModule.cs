@@ -7,11 +7,16 @@ internal sealed class AuditModule(EnclaveServices services) : IEnclaveModule
     public void Register(CallTable calls)
     {
         var vault = services.Vault;
-        calls.Add(EnclaveCallKind.AuditHead, AuditHeadCall.Read, (call, context) => vault.Trail.Head(call.Nonce, context.State), SignedStatement.Write);
-        calls.Add(EnclaveCallKind.AuditEntries, AuditEntriesCall.Read, (call, _) => AuditReading.Part(call, vault), AuditPart.Write);
         calls.Add(
-            EnclaveCallKind.AuditCheckpoint, AuditCheckpointCall.Read,
-            (call, context) => context.Change(state => AuditReading.Checkpoint(call, state), _ => AuditReading.Note(call)));
+            EnclaveCallKind.AuditHead,
+            AuditHeadCall.Read,
+            (call, context) => vault.Trail.Head(call.Nonce, context.State),
+            SignedStatement.Write
+        );
+        calls.Add(EnclaveCallKind.AuditEntries, AuditEntriesCall.Read, (call, _) => AuditReading.Part(call, vault), AuditPart.Write);
+        calls.Add(EnclaveCallKind.AuditCheckpoint, AuditCheckpointCall.Read, (call, context) =>
+            context.Change(state => AuditReading.Checkpoint(call, state), _ => AuditReading.Note(call))
+        );
         calls.Add(EnclaveCallKind.AuditMerged, AuditMergedCall.Read, (call, _) => AuditReading.Merged(call, vault));
     }
 }

@@ -15,5 +15,6 @@ internal sealed record AuditSpace(long FileBytes, long? Limit = null)
     public static readonly AuditSpace Unlimited = new(64 * Mebibyte);
 
     /// <summary>A limit of so many MiB, in files short enough that one of them can go.</summary>
-    public static AuditSpace Within(int mebibytes) => new(Math.Min(mebibytes * Mebibyte / FilesWithin, Unlimited.FileBytes), mebibytes * Mebibyte);
+    public static AuditSpace Within(int mebibytes) =>
+        new(Math.Min(mebibytes * Mebibyte / FilesWithin, Unlimited.FileBytes), mebibytes * Mebibyte);
 }

@@ -8,9 +8,7 @@ internal sealed partial class AuditTrail
 {
     private void WriteBatches()
     {
-        while (Take() is { } batch && Bring(batch))
-        {
-        }
+        while (Take() is { } batch && Bring(batch)) { }
     }
 
     private bool Bring(Batch batch)
@@ -25,7 +23,8 @@ internal sealed partial class AuditTrail
         {
             Notices.Failed("the audit log could not be written", failed);
             Break();
-            if (failed is OutOfMemoryException) throw;
+            if (failed is OutOfMemoryException)
+                throw;
             return false;
         }
     }
@@ -44,15 +43,18 @@ internal sealed partial class AuditTrail
 
                 // Entries that nobody waits for lie for a moment: the next batch takes them along, or this thread brings them then.
                 _ticking = !_writing && _queue.Count > 0;
-                if (!_ticking) Monitor.Wait(_gate);
-                else if (!Monitor.Wait(_gate, Soon)) _hurry = _queue.Count > 0;
+                if (!_ticking)
+                    Monitor.Wait(_gate);
+                else if (!Monitor.Wait(_gate, Soon))
+                    _hurry = _queue.Count > 0;
             }
 
             return null;
         }
     }
 
-    // Where nobody else has come, the thread of a call brings its entry to disk: it is awake already, and the log's own would have to be woken.
+    // Where nobody else has come, the thread of a call brings its entry to disk: it is awake already, and the log's own would have to be
+    // woken.
     private Batch? TakeAloneNeedsLock() =>
         !_writing && !_gathering && !_stopping && _before <= Crowd && Volatile.Read(ref _expected) == 0 ? TakeNeedsLock() : null;
 
@@ -60,12 +62,14 @@ internal sealed partial class AuditTrail
     private void WakeNeedsLock()
     {
         _hurry = true;
-        if (!_writing && _queue.Count >= _wanted) Monitor.PulseAll(_gate);
+        if (!_writing && _queue.Count >= _wanted)
+            Monitor.PulseAll(_gate);
     }
 
     private void TickNeedsLock()
     {
-        if (_ticking || _writing || _gathering) return;
+        if (_ticking || _writing || _gathering)
+            return;
         _ticking = true;
         Monitor.PulseAll(_gate);
     }
@@ -85,7 +89,8 @@ internal sealed partial class AuditTrail
     // One batch is on its way at a time, whichever thread brings it.
     private Batch? TakeNeedsLock()
     {
-        if (_queue.Count == 0 || _key is null) return null;
+        if (_queue.Count == 0 || _key is null)
+            return null;
         var entries = new List<ReadOnlyMemory<byte>>(Math.Min(_queue.Count, AuditBatch.Most));
         var bytes = 0;
         while (entries.Count < AuditBatch.Most && bytes < BatchBytes && _queue.TryDequeue(out var entry))
@@ -115,7 +120,8 @@ internal sealed partial class AuditTrail
         while ((Volatile.Read(ref _expected) > 0 || _queue.Count < _wanted) && _queue.Count < AuditBatch.Most && !_stopping)
         {
             var left = Patience - Stopwatch.GetElapsedTime(since);
-            if (left <= TimeSpan.Zero || !Monitor.Wait(_gate, left)) break;
+            if (left <= TimeSpan.Zero || !Monitor.Wait(_gate, left))
+                break;
         }
 
         (_gathering, _wanted) = (false, 1);
@@ -123,8 +129,10 @@ internal sealed partial class AuditTrail
 
     private void Arrived()
     {
-        if (Interlocked.Decrement(ref _expected) > 0 || !_gathering) return;
-        lock (_gate) Monitor.PulseAll(_gate);
+        if (Interlocked.Decrement(ref _expected) > 0 || !_gathering)
+            return;
+        lock (_gate)
+            Monitor.PulseAll(_gate);
     }
 
     private void Keep(ulong number, Hash256 hash)
@@ -135,17 +143,20 @@ internal sealed partial class AuditTrail
             (_kept, _keptHash, _writing) = (number, hash, false);
             _waiting.RemoveAll(waiting =>
             {
-                if (waiting.Number > number) return false;
+                if (waiting.Number > number)
+                    return false;
                 done.Add(waiting.Done);
                 return true;
             });
-            if (_sleepers > 0 || _queue.Count > 0 || _stopping) Monitor.PulseAll(_gate);
+            if (_sleepers > 0 || _queue.Count > 0 || _stopping)
+                Monitor.PulseAll(_gate);
         }
 
         // Answers to many calls, in one write to each caller.
         using (FrameSender.Gather())
         {
-            foreach (var each in done) each(true);
+            foreach (var each in done)
+                each(true);
         }
     }
 
@@ -160,7 +171,8 @@ internal sealed partial class AuditTrail
             Monitor.PulseAll(_gate);
         }
 
-        foreach (var each in done) each(false);
+        foreach (var each in done)
+            each(false);
     }
 
     [DebuggerDisplay("Batch(redacted)")]

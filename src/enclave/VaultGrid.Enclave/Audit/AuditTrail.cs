@@ -1,10 +1,11 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The enclave's audit log (protocols §9). <see cref="Write"/> numbers and chains an entry at once; a thread of its own signs and writes what has gathered, one signature and one
-/// fsync for all of it, and only then the answers of those calls leave; who came alone does it without that thread. While the D key signs or the disk writes, the next batch gathers: a slow
-/// D key makes batches longer, not calls fewer. A batch also waits a moment for calls that have come and will write (<see cref="Expect"/>), and behind a long batch for callers who come again: so that many share one
-/// signature and one fsync. A few callers never wait for each other.
+/// The enclave's audit log (protocols §9). <see cref="Write"/> numbers and chains an entry at once; a thread of its own signs and writes
+/// what has gathered, one signature and one fsync for all of it, and only then the answers of those calls leave; who came alone does it
+/// without that thread. While the D key signs or the disk writes, the next batch gathers: a slow D key makes batches longer, not calls
+/// fewer. A batch also waits a moment for calls that have come and will write (<see cref="Expect"/>), and behind a long batch for callers
+/// who come again: so that many share one signature and one fsync. A few callers never wait for each other.
 /// </summary>
 internal sealed partial class AuditTrail : IDisposable
 {
@@ -60,11 +61,15 @@ internal sealed partial class AuditTrail : IDisposable
     {
         get
         {
-            lock (_gate) return (_kept, _keptHash);
+            lock (_gate)
+                return (_kept, _keptHash);
         }
     }
 
-    /// <summary>Opens the log that belongs to a state, and writes what the store's last change had left to say. <c>audit.truncated</c>, <c>audit.tampered</c>.</summary>
+    /// <summary>
+    /// Opens the log that belongs to a state, and writes what the store's last change had left to say. <c>audit.truncated</c>,
+    /// <c>audit.tampered</c>.
+    /// </summary>
     /// <param name="path">The folder of the log.</param>
     /// <param name="state">The store's state.</param>
     /// <param name="clock">The enclave's clock.</param>
@@ -72,10 +77,13 @@ internal sealed partial class AuditTrail : IDisposable
     public static Outcome<AuditTrail> Open(string path, VaultState state, EnclaveClock clock, AuditSpace space)
     {
         var trail = new AuditTrail(new AuditFolder(path, space), clock, state.Audit.Steps);
-        if (state.Identity is not { } identity) return trail;
-        if (!trail.Begin(identity, state.Audit).Is(out var found, out var refusal)) return refusal;
+        if (state.Identity is not { } identity)
+            return trail;
+        if (!trail.Begin(identity, state.Audit).Is(out var found, out var refusal))
+            return refusal;
         trail.Steps = Math.Max(trail.Steps, found.LastStep);
-        if (found.LastStep >= state.Audit.Steps || state.Audit.Pending is not { } pending || identity.Key is null) return trail;
+        if (found.LastStep >= state.Audit.Steps || state.Audit.Pending is not { } pending || identity.Key is null)
+            return trail;
         trail.Wait(trail.Write(pending, step: state.Audit.Steps));
         return trail;
     }
@@ -83,35 +91,52 @@ internal sealed partial class AuditTrail : IDisposable
     /// <summary>Takes on the identity that provisioning made: entries are written from now on.</summary>
     public void Begin(DeviceIdentity identity)
     {
-        if (!Begin(identity, AuditMark.None).Is(out _, out var refusal)) throw new IOException(refusal.Detail);
+        if (!Begin(identity, AuditMark.None).Is(out _, out var refusal))
+            throw new IOException(refusal.Detail);
     }
 
     /// <summary>
     /// Writes an entry: it has its place at once. Before provisioning, and once the D key is destroyed, nothing is written.
     /// </summary>
     /// <param name="note">What it says.</param>
-    /// <param name="call">The call whose answer waits until it is on disk, which then wakes nobody yet (<see cref="Announce"/>); null where none does.</param>
+    /// <param name="call">
+    /// The call whose answer waits until it is on disk, which then wakes nobody yet (<see cref="Announce"/>); null where none does.
+    /// </param>
     /// <param name="step">For changes of the store, which the vault notes itself: which one; else 0.</param>
     /// <returns>The entry's number; 0 where nothing is written.</returns>
     public ulong Write(AuditNote note, CallEntries? call = null, ulong step = 0)
     {
         lock (_gate)
         {
-            if (_key is null || _broken || _stopping) return 0;
+            if (_key is null || _broken || _stopping)
+                return 0;
             var time = _clock.NowInSeconds;
-            if (time < _lastTime) time = _lastTime;
+            if (time < _lastTime)
+                time = _lastTime;
             var entry = new AuditEntry
             {
-                Node = _node, Number = _last + 1, Previous = _lastHash, Time = time, Step = step, Action = note.Action, Outcome = note.Outcome,
-                Key = note.Key, Request = note.Request, Approvals = note.Approvals, Subject = note.Subject,
+                Node = _node,
+                Number = _last + 1,
+                Previous = _lastHash,
+                Time = time,
+                Step = step,
+                Action = note.Action,
+                Outcome = note.Outcome,
+                Key = note.Key,
+                Request = note.Request,
+                Approvals = note.Approvals,
+                Subject = note.Subject,
             };
-            if (entry.Fault() is { } fault) throw new InvalidOperationException($"An audit entry can't be written: {fault}.");
+            if (entry.Fault() is { } fault)
+                throw new InvalidOperationException($"An audit entry can't be written: {fault}.");
             var bytes = entry.ToBytes();
             (_last, _lastHash, _lastTime) = (entry.Number, AuditEntry.HashOf(bytes), time);
             Steps = Math.Max(Steps, step);
             _queue.Enqueue(bytes);
-            if (call is null) WakeNeedsLock();
-            else call.Add(_last);
+            if (call is null)
+                WakeNeedsLock();
+            else
+                call.Add(_last);
             return _last;
         }
     }
@@ -119,18 +144,25 @@ internal sealed partial class AuditTrail : IDisposable
     /// <summary>Writes an entry for a call that still has work to do: the log's own thread brings it to disk meanwhile.</summary>
     public void WriteAhead(AuditNote note, CallEntries call)
     {
-        if (Write(note, call) == 0) return;
-        lock (_gate) WakeNeedsLock();
+        if (Write(note, call) == 0)
+            return;
+        lock (_gate)
+            WakeNeedsLock();
     }
 
-    /// <summary>A call has come that will write an entry soon, unless it is refused: a batch that gathers waits for it until what this returns is disposed of.</summary>
+    /// <summary>
+    /// A call has come that will write an entry soon, unless it is refused: a batch that gathers waits for it until what this returns is
+    /// disposed of.
+    /// </summary>
     public ExpectedEntry Expect()
     {
         Interlocked.Increment(ref _expected);
         return new ExpectedEntry(this);
     }
 
-    /// <summary>What a call wrote that nobody waits for comes to disk: at once by this thread where nobody else has come, else by the log's own.</summary>
+    /// <summary>
+    /// What a call wrote that nobody waits for comes to disk: at once by this thread where nobody else has come, else by the log's own.
+    /// </summary>
     /// <param name="urgency">When (<see cref="CallEntries.Urgency"/>).</param>
     /// <param name="mayBring">False where this thread has something better to do.</param>
     public void Announce(Urgency urgency, bool mayBring = true)
@@ -138,12 +170,16 @@ internal sealed partial class AuditTrail : IDisposable
         Batch? alone = null;
         lock (_gate)
         {
-            if (urgency == Urgency.None || _queue.Count == 0) return;
-            if (urgency == Urgency.Soon) TickNeedsLock();
-            else if (!mayBring || (alone = TakeAloneNeedsLock()) is null) WakeNeedsLock();
+            if (urgency == Urgency.None || _queue.Count == 0)
+                return;
+            if (urgency == Urgency.Soon)
+                TickNeedsLock();
+            else if (!mayBring || (alone = TakeAloneNeedsLock()) is null)
+                WakeNeedsLock();
         }
 
-        if (alone is not null) Bring(alone);
+        if (alone is not null)
+            Bring(alone);
     }
 
     /// <summary>Calls back once an entry is on disk (true), or can't be brought there (false); at once where that is known.</summary>
@@ -161,13 +197,16 @@ internal sealed partial class AuditTrail : IDisposable
                 if (number > _leaving)
                 {
                     alone = TakeAloneNeedsLock();
-                    if (alone is null) WakeNeedsLock();
+                    if (alone is null)
+                        WakeNeedsLock();
                 }
             }
         }
 
-        if (isKnown) done(number <= Kept.Number);
-        else if (alone is not null) Bring(alone);
+        if (isKnown)
+            done(number <= Kept.Number);
+        else if (alone is not null)
+            Bring(alone);
     }
 
     /// <summary>Waits until an entry is on disk.</summary>
@@ -188,7 +227,8 @@ internal sealed partial class AuditTrail : IDisposable
         AuditHead head;
         lock (_gate)
         {
-            if (_key is null) return new Refusal(RefusalCode.PhaseRefused, "this enclave has no D key that could sign its log's head");
+            if (_key is null)
+                return new Refusal(RefusalCode.PhaseRefused, "this enclave has no D key that could sign its log's head");
             (key, head) = (_key, new AuditHead(_node, _kept, _keptHash, _clock.NowInSeconds, nonce));
         }
 
@@ -196,11 +236,14 @@ internal sealed partial class AuditTrail : IDisposable
         return new SignedStatement(statement, state.Certificate?.Der ?? default, key.Sign(statement));
     }
 
-    /// <summary>Entries from a number on, as they were signed; none where there are none yet. <c>audit.unknown</c> where they were moved away.</summary>
+    /// <summary>
+    /// Entries from a number on, as they were signed; none where there are none yet. <c>audit.unknown</c> where they were moved away.
+    /// </summary>
     public Outcome<IReadOnlyList<AuditBatch>> Read(ulong from, int bytes)
     {
         var kept = Kept.Number;
-        if (from > kept || _file is not { } file) return (Outcome<IReadOnlyList<AuditBatch>>)Array.Empty<AuditBatch>();
+        if (from > kept || _file is not { } file)
+            return (Outcome<IReadOnlyList<AuditBatch>>)Array.Empty<AuditBatch>();
         return file.Read(from, kept, bytes);
     }
 
@@ -232,13 +275,15 @@ internal sealed partial class AuditTrail : IDisposable
 
     private Outcome<AuditFound> Begin(DeviceIdentity identity, AuditMark mark)
     {
-        if (!AuditRecovery.Open(_folder, identity.Node, identity.PublicKey, mark).Is(out var found, out var refusal)) return refusal;
+        if (!AuditRecovery.Open(_folder, identity.Node, identity.PublicKey, mark).Is(out var found, out var refusal))
+            return refusal;
         lock (_gate)
         {
             (_node, _key, _file) = (identity.Node, identity.Key, found.File);
             (_last, _lastHash, _lastTime) = (found.Number, found.Hash, found.Time);
             (_kept, _keptHash) = (_last, _lastHash);
-            if (_key is null) return found;
+            if (_key is null)
+                return found;
             _writer = new Thread(WriteBatches) { IsBackground = true, Name = "audit" };
             _writer.Start();
             return found;

@@ -19,10 +19,29 @@ internal sealed class ActionModule : IEnclaveModule
     /// <param name="ceremonies">Likewise.</param>
     /// <param name="shares">Repairs, restores, deletes.</param>
     /// <param name="deletion">Deletes keys of clusters.</param>
-    public ActionModule(EnclaveServices services, KeyModule keys, TrustModule trusts, SessionModule sessions, CeremonyModule ceremonies, ShareModule shares, KeyDeletion deletion)
+    public ActionModule(
+        EnclaveServices services,
+        KeyModule keys,
+        TrustModule trusts,
+        SessionModule sessions,
+        CeremonyModule ceremonies,
+        ShareModule shares,
+        KeyDeletion deletion
+    )
     {
         (_keys, _trusts, _sessions, _ceremonies) = (keys, trusts, sessions, ceremonies);
-        _actions = new ApprovedActions(services.Standing, services.Requests, services.Maker, keys.Imports, keys.Backups, keys.Restoring, trusts.Sealing, shares.Actions, deletion, DestroyKeys);
+        _actions = new ApprovedActions(
+            services.Standing,
+            services.Requests,
+            services.Maker,
+            keys.Imports,
+            keys.Backups,
+            keys.Restoring,
+            trusts.Sealing,
+            shares.Actions,
+            deletion,
+            DestroyKeys
+        );
         _refusals = new TokenBucket(services.Time, CallNotes.RefusalBurst, CallNotes.RefusalsPerSecond);
     }
 
@@ -34,43 +53,59 @@ internal sealed class ActionModule : IEnclaveModule
     }
 
     // Other actions may take a second. A body begins with its request, behind the length; a canonical request with its action.
-    private static bool IsShortSignature(ReadOnlySpan<byte> body) => body.Length is > sizeof(uint) and <= ShortCall && body[sizeof(uint)..].StartsWith("{\"action\":\"sign\""u8);
+    private static bool IsShortSignature(ReadOnlySpan<byte> body) =>
+        body.Length is > sizeof(uint) and <= ShortCall && body[sizeof(uint)..].StartsWith("{\"action\":\"sign\""u8);
 
     private Outcome<Performed> Perform(PerformCall call, CallContext context)
     {
         if (CallDocument.Is(call.Request.Span))
-            return PhaseTable.Carries(context.State.Phase, PhaseTable.Sign) ? _keys.Calls.Sign(call, context) : PhaseTable.Refused(context.State.Phase, $"'{PhaseTable.Sign}'");
-        if (!ApprovedRequest.Parse(call.Request).Is(out var approved, out var refusal)) return refusal;
+            return PhaseTable.Carries(context.State.Phase, PhaseTable.Sign)
+                ? _keys.Calls.Sign(call, context)
+                : PhaseTable.Refused(context.State.Phase, $"'{PhaseTable.Sign}'");
+        if (!ApprovedRequest.Parse(call.Request).Is(out var approved, out var refusal))
+            return refusal;
         var document = approved.Document;
-        var performed = document.Request is SignRequest
-            ? context.Noted(Sign(approved, call, context), _ => AuditNote.Of(document, call.Approvals).Instead(approved.Instead))
-            : Act(document, call, context);
-        if (performed.Refusal is null && context.State.Phase == EnclavePhase.Retired) _ceremonies.Table.Destroy();
-        if (performed.Refusal is null && document.Request is DeleteKeyRequest) _ceremonies.Table.EndOver();
-        if (performed.Refusal is { } refused && CallNotes.IsNoted(refused) && _refusals.TryTake()) context.Note(AuditNote.Of(document, call.Approvals, refused));
+        var performed =
+            document.Request is SignRequest
+                ? context.Noted(Sign(approved, call, context), _ => AuditNote.Of(document, call.Approvals).Instead(approved.Instead))
+                : Act(document, call, context);
+        if (performed.Refusal is null && context.State.Phase == EnclavePhase.Retired)
+            _ceremonies.Table.Destroy();
+        if (performed.Refusal is null && document.Request is DeleteKeyRequest)
+            _ceremonies.Table.EndOver();
+        if (performed.Refusal is { } refused && CallNotes.IsNoted(refused) && _refusals.TryTake())
+            context.Note(AuditNote.Of(document, call.Approvals, refused));
         return performed;
     }
 
     private Outcome<Performed> Sign(ApprovedRequest approved, PerformCall call, CallContext context) =>
-        PhaseTable.Carries(context.State.Phase, PhaseTable.Sign) ? _keys.Use.Sign(approved, call, context) : PhaseTable.Refused(context.State.Phase, $"'{PhaseTable.Sign}'");
+        PhaseTable.Carries(context.State.Phase, PhaseTable.Sign)
+            ? _keys.Use.Sign(approved, call, context)
+            : PhaseTable.Refused(context.State.Phase, $"'{PhaseTable.Sign}'");
 
     private Outcome<Performed> Act(RequestDocument document, PerformCall call, CallContext context)
     {
-        // A held enclave has not read its journals, and may be let go at any moment: a new key comes only of a call that found it a member, once the names that ceremonies wait for are claimed.
+        // A held enclave has not read its journals, and may be let go at any moment: a new key comes only of a call that found it a member,
+        // once the names that ceremonies wait for are claimed.
         var seen = context.State;
         _ceremonies.Table.Recall();
-        if (seen.IsHeld && document.Request is CreateKeyRequest && Repetition.Find(document, seen) is null) return PhaseTable.Refused(seen.Phase, $"'{document.Request.Action}'");
+        if (seen.IsHeld && document.Request is CreateKeyRequest && Repetition.Find(document, seen) is null)
+            return PhaseTable.Refused(seen.Phase, $"'{document.Request.Action}'");
 
         CheckedKey? key = null;
-        if (_actions.Check(document, call, seen) is { } outcome && !outcome.Is(out key, out var refusal)) return refusal;
-        using (key) return context.Change(state => _actions.Carry(document, call, key, state), _ => AuditNote.Of(document, call.Approvals));
+        if (_actions.Check(document, call, seen) is { } outcome && !outcome.Is(out key, out var refusal))
+            return refusal;
+        using (key)
+            return context.Change(state => _actions.Carry(document, call, key, state), _ => AuditNote.Of(document, call.Approvals));
     }
 
     // At retirement, under the vault's gate; the vault sees to the D key itself.
     private void DestroyKeys(VaultState state)
     {
-        foreach (var key in state.Keys.All) key.Close();
-        foreach (var wrap in state.WrapKeys) wrap.Scalar.Close();
+        foreach (var key in state.Keys.All)
+            key.Close();
+        foreach (var wrap in state.WrapKeys)
+            wrap.Scalar.Close();
         state.Chains.Close();
         state.Identity?.Key?.Dispose();
         _sessions.Dispose();

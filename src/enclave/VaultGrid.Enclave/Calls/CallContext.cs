@@ -1,7 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// A call on its way through the enclave. Whatever changes the state, uses a key or leaves work for later does it through this, so that the answer waits for what has to be on disk, and for witnesses. One thread at a time.
+/// A call on its way through the enclave. Whatever changes the state, uses a key or leaves work for later does it through this, so that the
+/// answer waits for what has to be on disk, and for witnesses. One thread at a time.
 /// </summary>
 /// <param name="kind">Which call.</param>
 /// <param name="vault">The state and the audit log.</param>
@@ -18,18 +19,29 @@ internal sealed class CallContext(EnclaveCallKind kind, SealedVault vault)
     /// <summary>The step that the call took and that waits for witnesses; null for none.</summary>
     public WaitingVersion? LeftWaiting { get; set; }
 
-    /// <summary>Takes a step of the state. The phase is asked again under the vault's gate: it may have moved since the call came.</summary>
+    /// <summary>
+    /// Takes a step of the state. The phase is asked again under the vault's gate: it may have moved since the call came.
+    /// </summary>
     /// <param name="decide">The next state and the answer.</param>
     /// <param name="note">What the audit log says of a change where the step doesn't say it: no change goes without.</param>
     public Outcome<T> Change<T>(Func<VaultState, Outcome<Step<T>>> decide, Func<T, AuditNote>? note = null)
-        where T : notnull => vault.Change<T>(
+        where T : notnull =>
+        vault.Change<T>(
             state =>
             {
-                if (!PhaseTable.Answers(state.Phase, kind)) return PhaseTable.Refused(state.Phase, $"{kind} calls");
-                if (!decide(state).Is(out var step, out var refusal)) return refusal;
-                return ReferenceEquals(step.Next, state) || step.Note is not null ? step : step with { Note = note?.Invoke(step.Answer) ?? new AuditNote($"call.{(byte)kind}") };
+                if (!PhaseTable.Answers(state.Phase, kind))
+                    return PhaseTable.Refused(state.Phase, $"{kind} calls");
+                if (!decide(state).Is(out var step, out var refusal))
+                    return refusal;
+                return ReferenceEquals(step.Next, state) || step.Note is not null
+                    ? step
+                    : step with
+                    {
+                        Note = note?.Invoke(step.Answer) ?? new AuditNote($"call.{(byte)kind}"),
+                    };
             },
-            this);
+            this
+        );
 
     /// <summary>Answers under the vault's gate, without a change.</summary>
     public Outcome<T> Exclusive<T>(Func<VaultState, Outcome<T>> answer)
@@ -45,20 +57,27 @@ internal sealed class CallContext(EnclaveCallKind kind, SealedVault vault)
     public Outcome<T> Noted<T>(Outcome<T> outcome, Func<T, AuditNote?> note)
         where T : notnull
     {
-        if (outcome.Is(out var answer, out _) && note(answer) is { } written) Note(written);
+        if (outcome.Is(out var answer, out _) && note(answer) is { } written)
+            Note(written);
         return outcome;
     }
 
-    /// <summary>Leaves work that is neither waited for nor allowed to fail until the answer has gone: begun at once, it would take a processor from whom the answer is for.</summary>
+    /// <summary>
+    /// Leaves work that is neither waited for nor allowed to fail until the answer has gone: begun at once, it would take a processor from
+    /// whom the answer is for.
+    /// </summary>
     public void DoLater(Action work) => _later += work;
 
     /// <summary>Does what was left.</summary>
     /// <param name="elsewhere">True where this thread has the answer to go on with: another does it.</param>
     public void Finish(bool elsewhere)
     {
-        if (_later is not { } work) return;
+        if (_later is not { } work)
+            return;
         _later = null;
-        if (elsewhere) ThreadPool.UnsafeQueueUserWorkItem(static work => work(), work, preferLocal: false);
-        else work();
+        if (elsewhere)
+            ThreadPool.UnsafeQueueUserWorkItem(static work => work(), work, preferLocal: false);
+        else
+            work();
     }
 }

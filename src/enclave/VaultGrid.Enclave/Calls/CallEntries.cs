@@ -1,6 +1,9 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>What one call wrote into the audit log: for which of it the answer waits, and how soon the rest has to come to disk. Used by the thread that answers the call.</summary>
+/// <summary>
+/// What one call wrote into the audit log: for which of it the answer waits, and how soon the rest has to come to disk. Used by the thread
+/// that answers the call.
+/// </summary>
 internal sealed class CallEntries
 {
     /// <summary>The entry that the answer waits for, with all before it; 0 for none.</summary>
@@ -15,8 +18,10 @@ internal sealed class CallEntries
     /// <summary>The answer waits for the entries before the last; that one goes with the next batch, or in a moment.</summary>
     public void WaitForThoseBefore()
     {
-        if (Awaited > 0) Awaited--;
-        if (Urgency == AuditTrail.Urgency.Now) Urgency = AuditTrail.Urgency.Soon;
+        if (Awaited > 0)
+            Awaited--;
+        if (Urgency == AuditTrail.Urgency.Now)
+            Urgency = AuditTrail.Urgency.Soon;
     }
 
     /// <summary>The answer waits for no entry.</summary>
@@ -24,6 +29,7 @@ internal sealed class CallEntries
     public void WaitForNone(bool isNeeded)
     {
         Awaited = 0;
-        if (!isNeeded && Urgency == AuditTrail.Urgency.Now) Urgency = AuditTrail.Urgency.Soon;
+        if (!isNeeded && Urgency == AuditTrail.Urgency.Now)
+            Urgency = AuditTrail.Urgency.Soon;
     }
 }

@@ -1,4 +1,3 @@
-
 namespace VaultGrid.Enclave;
 
 /// <summary>Admits clients' calls, each once: the checks of <see cref="CallCheck.Admit"/> by what this enclave knows. Any thread.</summary>
@@ -14,18 +13,29 @@ internal sealed class CallGate(EnclaveClock clock, CertificateGate certificates)
     /// <param name="parameters">What came beside it.</param>
     /// <param name="state">What the enclave knows.</param>
     /// <param name="permit">Whether this caller may do this.</param>
-    public Outcome<AdmittedCall> Admit(SignedCall call, ReadOnlySpan<byte> parameters, VaultState state, Func<CallBody, RoleCertificate, Outcome<Done>> permit) =>
-        CallCheck.Admit(call, parameters, state.Node.Cluster, clock.Now, state.Authorities!, certificates.Cache, permit, _window);
+    public Outcome<AdmittedCall> Admit(
+        SignedCall call,
+        ReadOnlySpan<byte> parameters,
+        VaultState state,
+        Func<CallBody, RoleCertificate, Outcome<Done>> permit
+    ) => CallCheck.Admit(call, parameters, state.Node.Cluster, clock.Now, state.Authorities!, certificates.Cache, permit, _window);
 
     /// <summary>Admits a call that does the same however often it is answered.</summary>
     /// <param name="call">The call.</param>
     /// <param name="parameters">What came beside it.</param>
     /// <param name="state">What the enclave knows.</param>
     /// <param name="permit">Whether this caller may do this.</param>
-    public Outcome<Done> Authorise(SignedCall call, ReadOnlySpan<byte> parameters, VaultState state, Func<CallBody, RoleCertificate, Outcome<Done>> permit) =>
-        CallCheck.Authorise(call, parameters, state.Node.Cluster, clock.Now, state.Authorities!, certificates.Cache, permit);
+    public Outcome<Done> Authorise(
+        SignedCall call,
+        ReadOnlySpan<byte> parameters,
+        VaultState state,
+        Func<CallBody, RoleCertificate, Outcome<Done>> permit
+    ) => CallCheck.Authorise(call, parameters, state.Node.Cluster, clock.Now, state.Authorities!, certificates.Cache, permit);
 
-    /// <summary>Admits a client's call to sign without people: only with a key whose rules say what clients may have signed. The rules are still to be asked.</summary>
+    /// <summary>
+    /// Admits a client's call to sign without people: only with a key whose rules say what clients may have signed. The rules are still to
+    /// be asked.
+    /// </summary>
     /// <param name="document">The call.</param>
     /// <param name="key">The key that is to sign.</param>
     /// <param name="state">What the enclave knows.</param>
@@ -33,11 +43,15 @@ internal sealed class CallGate(EnclaveClock clock, CertificateGate certificates)
     {
         RoleCertificate? client = null;
         return Authorise(document.Call, document.Parameters.Span, state, (body, caller) =>
-        {
-            client = caller;
-            return key.Policies.Current.Rules is null
-                ? new Refusal(RefusalCode.CallDenied, $"'{key.Birth.KeyId}' signs nothing that nobody approved: its policy has no rules")
-                : KeyCalls.Permit(body, caller, key, SignParameters.Action);
-        }).Then<RuleAsker>(_ => new RuleAsker(document.Hash(), [], client));
+            {
+                client = caller;
+                return key.Policies.Current.Rules is null
+                    ? new Refusal(
+                        RefusalCode.CallDenied,
+                        $"'{key.Birth.KeyId}' signs nothing that nobody approved: its policy has no rules"
+                    )
+                    : KeyCalls.Permit(body, caller, key, SignParameters.Action);
+            })
+            .Then<RuleAsker>(_ => new RuleAsker(document.Hash(), [], client));
     }
 }

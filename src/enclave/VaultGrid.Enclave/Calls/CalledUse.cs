@@ -1,28 +1,51 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>Signs with a cluster's key for a client's own call, without people: only where the key's rules have a permit that names the client.</summary>
+/// <summary>
+/// Signs with a cluster's key for a client's own call, without people: only where the key's rules have a permit that names the client.
+/// </summary>
 internal sealed class CalledUse(Standing standing, CallGate calls, KeySigner signer, RuleGate rules)
 {
     /// <summary>What the audit log calls such a signature.</summary>
     private const string Signed = "key.sign";
 
-    /// <summary>Answers a call that stands in a request's place. Like a request it authorises its bytes until it expires: the same again costs nothing of any limit.</summary>
+    /// <summary>
+    /// Answers a call that stands in a request's place. Like a request it authorises its bytes until it expires: the same again costs
+    /// nothing of any limit.
+    /// </summary>
     public Outcome<Performed> Sign(PerformCall call, CallContext context)
     {
         var state = context.State;
-        if (call.Approvals.Count > 0) return new Refusal(RefusalCode.CallInvalid, "a client's call comes without approvals");
-        if (!CallDocument.Parse(call.Request.Span).Is(out var document, out var refusal)) return refusal;
-        if (!CallBody.Parse(document.Call.Body.Span).Is(out var body, out refusal)) return refusal;
-        if (!SubjectParameters.Parse(document.Parameters.Span).Is(out var asked, out refusal)) return refusal;
-        if (!standing.Member(state).Is(out _, out refusal)) return refusal;
-        if (body.Target is not CallTarget.Key target) return new Refusal(RefusalCode.CallDenied, "the call is for no key");
-        if (!state.Keys.Find(target.Birth).Is(out var key, out refusal)) return refusal;
-        if (key.Threshold is not null || key.Shared is not null) return KeyUse.InSessions(key);
-        if (!calls.Asker(document, key, state).Is(out var asker, out refusal)) return refusal;
-        if (!SubjectReading.Of(asked.Subject, asked.Path, call.Document, key.Policies.Current, path => signer.ExtendedPublic(key, path)).Is(out var reading, out refusal)) return refusal;
-        if (!rules.Admit(key, reading, asker, context).Is(out _, out refusal)) return refusal;
-        return context.Noted(
-            signer.SignDocument(key, asked.Subject, reading, call.Document),
-            _ => new AuditNote(Signed) { Key = key.Hash, Request = document.Hash(), Subject = asker.Caller!.Identity.Uri });
+        if (call.Approvals.Count > 0)
+            return new Refusal(RefusalCode.CallInvalid, "a client's call comes without approvals");
+        if (!CallDocument.Parse(call.Request.Span).Is(out var document, out var refusal))
+            return refusal;
+        if (!CallBody.Parse(document.Call.Body.Span).Is(out var body, out refusal))
+            return refusal;
+        if (!SubjectParameters.Parse(document.Parameters.Span).Is(out var asked, out refusal))
+            return refusal;
+        if (!standing.Member(state).Is(out _, out refusal))
+            return refusal;
+        if (body.Target is not CallTarget.Key target)
+            return new Refusal(RefusalCode.CallDenied, "the call is for no key");
+        if (!state.Keys.Find(target.Birth).Is(out var key, out refusal))
+            return refusal;
+        if (key.Threshold is not null || key.Shared is not null)
+            return KeyUse.InSessions(key);
+        if (!calls.Asker(document, key, state).Is(out var asker, out refusal))
+            return refusal;
+        if (
+            !SubjectReading
+                .Of(asked.Subject, asked.Path, call.Document, key.Policies.Current, path => signer.ExtendedPublic(key, path))
+                .Is(out var reading, out refusal)
+        )
+            return refusal;
+        if (!rules.Admit(key, reading, asker, context).Is(out _, out refusal))
+            return refusal;
+        return context.Noted(signer.SignDocument(key, asked.Subject, reading, call.Document), _ => new AuditNote(Signed)
+        {
+            Key = key.Hash,
+            Request = document.Hash(),
+            Subject = asker.Caller!.Identity.Uri,
+        });
     }
 }

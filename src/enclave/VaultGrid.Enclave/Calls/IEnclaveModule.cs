@@ -1,18 +1,16 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>One subject of the enclave, with the calls about it. Disposing of it wipes what it has in memory, for good; more than once does no harm.</summary>
+/// <summary>
+/// One subject of the enclave, with the calls about it. Disposing of it wipes what it has in memory, for good; more than once does no harm.
+/// </summary>
 internal interface IEnclaveModule : IDisposable
 {
     /// <summary>Names its calls.</summary>
     void Register(CallTable calls);
 
     /// <summary>Gives up what has lived too long. On a timer.</summary>
-    void Sweep()
-    {
-    }
+    void Sweep() { }
 
     /// <inheritdoc/>
-    void IDisposable.Dispose()
-    {
-    }
+    void IDisposable.Dispose() { }
 }

@@ -3,7 +3,10 @@ using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>Everything that uses a key and changes nothing: approved signatures, audit signatures, extended public keys. Runs on snapshots, in parallel.</summary>
+/// <summary>
+/// Everything that uses a key and changes nothing: approved signatures, audit signatures, extended public keys. Runs on snapshots, in
+/// parallel.
+/// </summary>
 internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner signer, RuleGate rules, TokenBucket audits)
 {
     /// <summary>Signs what administrators approved.</summary>
@@ -15,15 +18,24 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
         if (request.Clusters is { } several)
             return new Refusal(RefusalCode.RequestCluster, $"the request is for clusters {several} together: it is signed in a session");
         if (request.Cluster != state.Node.Cluster)
-            return new Refusal(RefusalCode.RequestCluster, $"the request is for cluster {request.Cluster}, this enclave is of {state.Node.Cluster}");
-        if (!state.Keys.Find(request.Key).Is(out var key, out var refusal)) return refusal;
-        if (key.Threshold is not null || key.Shared is not null) return InSessions(key);
-        if (!standing.Member(state).Is(out _, out refusal)) return refusal;
-        if (!Permitted(approved, call, key, context).Is(out var permitted, out refusal)) return refusal;
+            return new Refusal(
+                RefusalCode.RequestCluster,
+                $"the request is for cluster {request.Cluster}, this enclave is of {state.Node.Cluster}"
+            );
+        if (!state.Keys.Find(request.Key).Is(out var key, out var refusal))
+            return refusal;
+        if (key.Threshold is not null || key.Shared is not null)
+            return InSessions(key);
+        if (!standing.Member(state).Is(out _, out refusal))
+            return refusal;
+        if (!Permitted(approved, call, key, context).Is(out var permitted, out refusal))
+            return refusal;
         return asked switch
         {
             SigningSubject.Document subject => signer.SignDocument(key, subject, permitted.Reading!, call.Document),
-            SigningSubject.Message message => signer.SignMessage(key, request.Path, message).Then<Performed>(signed => new Performed.MessageSigned(signed.PublicKey, signed.Signature)),
+            SigningSubject.Message message => signer
+                .SignMessage(key, request.Path, message)
+                .Then<Performed>(signed => new Performed.MessageSigned(signed.PublicKey, signed.Signature)),
             _ => signer.Sign(key, request.Path, asked).Then<Performed>(answer => new Performed.Signed(answer)),
         };
     }
@@ -32,19 +44,28 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
     public Outcome<EcdsaAnswer> Audit(AuditSignCall call, VaultState state)
     {
         if (call.Message.Length > EnclaveLimits.AuditMessage)
-            return new Refusal(RefusalCode.AuditTooLong, $"an audit message has at most {EnclaveLimits.AuditMessage} bytes, not {call.Message.Length}");
-        if (!state.Keys.Find(call.Key).Is(out var key, out var refusal)) return refusal;
-        if (key.Threshold is not null || key.Shared is not null) return InSessions(key);
-        if (!standing.Member(state, OverdueLists.Tolerated).Is(out _, out refusal)) return refusal;
-        if (!audits.TryTake()) return new Refusal(RefusalCode.AuditRate, "audit signatures are asked for too often; wait a second");
+            return new Refusal(
+                RefusalCode.AuditTooLong,
+                $"an audit message has at most {EnclaveLimits.AuditMessage} bytes, not {call.Message.Length}"
+            );
+        if (!state.Keys.Find(call.Key).Is(out var key, out var refusal))
+            return refusal;
+        if (key.Threshold is not null || key.Shared is not null)
+            return InSessions(key);
+        if (!standing.Member(state, OverdueLists.Tolerated).Is(out _, out refusal))
+            return refusal;
+        if (!audits.TryTake())
+            return new Refusal(RefusalCode.AuditRate, "audit signatures are asked for too often; wait a second");
         return signer.SignDigest(key, DerivationPath.Master, AuditSignCall.DigestOf(call.Message.Span));
     }
 
     /// <summary>The extended public key of an account that the key's policy leads to.</summary>
     public Outcome<ReadOnlyMemory<byte>> Account(DeriveAccountCall call, VaultState state)
     {
-        if (!state.Keys.Find(call.Key).Is(out var key, out var refusal)) return refusal;
-        if (!standing.Member(state).Is(out _, out refusal)) return refusal;
+        if (!state.Keys.Find(call.Key).Is(out var key, out var refusal))
+            return refusal;
+        if (!standing.Member(state).Is(out _, out refusal))
+            return refusal;
         return key.Policies.Current.Paths.Any(pattern => pattern.AllowsAbove(call.Path))
             ? signer.ExtendedPublic(key, call.Path).Then<ReadOnlyMemory<byte>>(account => (ReadOnlyMemory<byte>)account.ToBytes())
             : new Refusal(RefusalCode.PolicyPath, $"the policy of '{key.Birth.KeyId}' does not lead to the path {call.Path}");
@@ -53,12 +74,19 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
     /// <summary>The public side of a key that several clusters hold.</summary>
     public static Outcome<ThresholdDescription> Describe(DescribeThresholdCall call, VaultState state)
     {
-        if (!state.Keys.Find(call.Key).Is(out var key, out var refusal)) return refusal;
-        if (key.Threshold is not { } part) return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is a key of this cluster alone");
+        if (!state.Keys.Find(call.Key).Is(out var key, out var refusal))
+            return refusal;
+        if (key.Threshold is not { } part)
+            return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is a key of this cluster alone");
         var statement = part.Statement;
         return new ThresholdDescription(
-            statement.PublicKey.Compressed.ToArray(), statement.ChainCode.ToArray(), (byte)statement.Table.Threshold,
-            [.. statement.Table.Clusters.Select(number => new ClusterId(number))], VaultKey.ShareVersion, part.Manifest);
+            statement.PublicKey.Compressed.ToArray(),
+            statement.ChainCode.ToArray(),
+            (byte)statement.Table.Threshold,
+            [.. statement.Table.Clusters.Select(number => new ClusterId(number))],
+            VaultKey.ShareVersion,
+            part.Manifest
+        );
     }
 
     // The quorum, or what rules ask for; then algorithm and paths; what nobody asked about isn't read.
@@ -66,22 +94,31 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
     {
         var (document, request, policy) = (approved.Document, (SignRequest)approved.Document.Request, key.Policies.Current);
         ImmutableArray<PolicyAdmin> approvers = [];
-        if (policy.Rules is null ? !requests.Approved(document, call.Approvals, key.Policies, context.State).Is(out _, out var refusal)
-            : !requests.Approvers(document, call.Approvals, key.Policies, context.State).Is(out approvers, out refusal)) return refusal;
+        if (
+            policy.Rules is null
+                ? !requests.Approved(document, call.Approvals, key.Policies, context.State).Is(out _, out var refusal)
+                : !requests.Approvers(document, call.Approvals, key.Policies, context.State).Is(out approvers, out refusal)
+        )
+            return refusal;
 
         SigningReading? reading = null;
         if (approved.Subject is SigningSubject.Document)
         {
-            if (!approved.Read(call.Document, policy, path => signer.ExtendedPublic(key, path)).Is(out reading, out refusal)) return refusal;
+            if (!approved.Read(call.Document, policy, path => signer.ExtendedPublic(key, path)).Is(out reading, out refusal))
+                return refusal;
         }
         else if (!policy.CheckUse(request).Is(out _, out refusal))
         {
             return refusal;
         }
 
-        if (policy.Rules is null) return new Permission(reading);
-        if (reading is null && !SigningReader.Read(request.Subject, request.Path, default, policy.Rules.Book).Is(out reading, out refusal)) return refusal;
-        return rules.Admit(key, reading, new RuleAsker(document.Hash, approvers), context).Is(out _, out refusal) ? new Permission(reading) : refusal;
+        if (policy.Rules is null)
+            return new Permission(reading);
+        if (reading is null && !SigningReader.Read(request.Subject, request.Path, default, policy.Rules.Book).Is(out reading, out refusal))
+            return refusal;
+        return rules.Admit(key, reading, new RuleAsker(document.Hash, approvers), context).Is(out _, out refusal)
+            ? new Permission(reading)
+            : refusal;
     }
 
     /// <summary>What a cluster answers alone for a key of several.</summary>

@@ -1,19 +1,30 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>Takes approved records that other nodes carried out: all of a call or none. What is known is skipped. Runs under the vault's gate.</summary>
+/// <summary>
+/// Takes approved records that other nodes carried out: all of a call or none. What is known is skipped. Runs under the vault's gate.
+/// </summary>
 internal sealed class Learning(RecordCheck records, PolicyChangeCheck policies, KeyDeletion deletion)
 {
     private const int AnswerBytes = EnclaveLimits.Frame / 2;
 
-    /// <summary>What this enclave could teach, from a place on: as much as one answer holds. Administrators come first, since they approve the rest.</summary>
+    /// <summary>
+    /// What this enclave could teach, from a place on: as much as one answer holds. Administrators come first, since they approve the rest.
+    /// </summary>
     public static RecordsPart Known(uint from, VaultState state)
     {
-        List<ApprovedRecord> all = [.. state.AdminChanges, .. state.Memberships, .. state.Deleted.Records, .. state.Keys.All.SelectMany(key => key.Evidence.Changes)];
+        List<ApprovedRecord> all =
+        [
+            .. state.AdminChanges,
+            .. state.Memberships,
+            .. state.Deleted.Records,
+            .. state.Keys.All.SelectMany(key => key.Evidence.Changes),
+        ];
         var (part, size) = (new List<ApprovedRecord>(), new WireWriter());
         foreach (var record in all.Skip((int)Math.Min(from, all.Count)).Take(EnclaveLimits.Records))
         {
             ApprovedRecord.Write(size, record);
-            if (part.Count > 0 && size.Written.Length > AnswerBytes) break;
+            if (part.Count > 0 && size.Written.Length > AnswerBytes)
+                break;
             part.Add(record);
         }
 
@@ -29,13 +40,15 @@ internal sealed class Learning(RecordCheck records, PolicyChangeCheck policies, 
         {
             if (RequestDocument.Parse(record.Request.Span).Is(out var document, out _) && document.Request is ChangePolicyRequest change)
                 changes.Add((change.Key, record));
-            else if (!Learn(record, next).Is(out next, out var refusal)) return refusal;
+            else if (!Learn(record, next).Is(out next, out var refusal))
+                return refusal;
         }
 
         // A key's changes are verified together, since a gap is crossed by two of them.
         foreach (var ofKey in changes.GroupBy(change => change.Key, change => change.Record))
         {
-            if (!Policies(ofKey.Key, ofKey, next).Is(out next, out var refusal)) return refusal;
+            if (!Policies(ofKey.Key, ofKey, next).Is(out next, out var refusal))
+                return refusal;
         }
 
         return new Step<Done>(next, default, deletion.Destroying(state, next));
@@ -43,7 +56,8 @@ internal sealed class Learning(RecordCheck records, PolicyChangeCheck policies, 
 
     private Outcome<VaultState> Learn(ApprovedRecord record, VaultState state)
     {
-        if (!RecordCheck.Read(record, state).Is(out var document, out var refusal)) return refusal;
+        if (!RecordCheck.Read(record, state).Is(out var document, out var refusal))
+            return refusal;
         return document.Request switch
         {
             ChangeAdminsRequest request => Admins(record, document, request, state),
@@ -57,28 +71,46 @@ internal sealed class Learning(RecordCheck records, PolicyChangeCheck policies, 
     {
         var admins = state.Admins!;
         var hash = Documents.PolicyHash(record.Document.Span);
-        if (admins.Knows(hash)) return state;
+        if (admins.Knows(hash))
+            return state;
         if (request.Replaces != admins.CurrentHash || request.Policy != request.Replaces)
-            return new Refusal(RefusalCode.StateConflict, $"a record replaces another administrators' policy than number {admins.Current.Number}");
-        if (!Documents.Check(hash, request.NextPolicy, "policy").Is(out _, out var refusal)) return refusal;
-        if (!records.Verify(record, document, admins, state).Is(out _, out refusal)) return refusal;
-        if (!KeyPolicy.Parse(record.Document.Span).Then(policy => admins.Add(policy, record.Time)).Is(out var next, out refusal)) return refusal;
+            return new Refusal(
+                RefusalCode.StateConflict,
+                $"a record replaces another administrators' policy than number {admins.Current.Number}"
+            );
+        if (!Documents.Check(hash, request.NextPolicy, "policy").Is(out _, out var refusal))
+            return refusal;
+        if (!records.Verify(record, document, admins, state).Is(out _, out refusal))
+            return refusal;
+        if (!KeyPolicy.Parse(record.Document.Span).Then(policy => admins.Add(policy, record.Time)).Is(out var next, out refusal))
+            return refusal;
         return state with { Admins = next, AdminChanges = state.AdminChanges.Add(record) };
     }
 
-    private Outcome<VaultState> Membership(ApprovedRecord record, RequestDocument document, ChangeMembershipRequest request, VaultState state)
+    private Outcome<VaultState> Membership(
+        ApprovedRecord record,
+        RequestDocument document,
+        ChangeMembershipRequest request,
+        VaultState state
+    )
     {
         var hash = Documents.MembershipHash(record.Document.Span);
-        if (state.Memberships.Any(known => Documents.MembershipHash(known.Document.Span) == hash)) return state;
-        if (!Memberships.Next(state, request, record.Document.Span).Is(out var membership, out var refusal)) return refusal;
-        return records.Verify(record, document, state.Admins!, state).Is(out _, out refusal) ? Memberships.Take(state, membership, record) : refusal;
+        if (state.Memberships.Any(known => Documents.MembershipHash(known.Document.Span) == hash))
+            return state;
+        if (!Memberships.Next(state, request, record.Document.Span).Is(out var membership, out var refusal))
+            return refusal;
+        return records.Verify(record, document, state.Admins!, state).Is(out _, out refusal)
+            ? Memberships.Take(state, membership, record)
+            : refusal;
     }
 
     private Outcome<VaultState> Policies(Hash256 name, IEnumerable<ApprovedRecord> changes, VaultState state)
     {
         // A key that isn't here comes with its policies when it comes.
-        if (!state.Keys.Find(name).Is(out var key, out _)) return state;
-        if (!policies.Learn(key, changes, state).Is(out var changed, out var refusal)) return refusal;
+        if (!state.Keys.Find(name).Is(out var key, out _))
+            return state;
+        if (!policies.Learn(key, changes, state).Is(out var changed, out var refusal))
+            return refusal;
         return ReferenceEquals(changed, key) ? state : state with { Keys = state.Keys.With(changed) };
     }
 }

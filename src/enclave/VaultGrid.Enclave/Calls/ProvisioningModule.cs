@@ -15,19 +15,42 @@ internal sealed class ProvisioningModule(EnclaveServices services, Func<int> ses
         calls.Add(EnclaveCallKind.Ping, PingCall.Read, (_, _) => default(Done));
         calls.Add(EnclaveCallKind.Status, StatusCall.Read, (_, context) => Status(context.State), (writer, status) => status.Write(writer));
         calls.Add(
-            EnclaveCallKind.Provision, ProvisionCall.Read,
-            (call, context) => context.Change(state => _provisioning.Provision(call, state), Says<ProvisionAnswer>(AuditActions.Provision)), (writer, answer) => answer.Write(writer));
-        calls.Add(EnclaveCallKind.Certify, CertifyCall.Read, (call, context) => context.Change(state => _provisioning.Certify(call, state), Says<Done>(AuditActions.Certify)));
+            EnclaveCallKind.Provision,
+            ProvisionCall.Read,
+            (call, context) => context.Change(state => _provisioning.Provision(call, state), Says<ProvisionAnswer>(AuditActions.Provision)),
+            (writer, answer) => answer.Write(writer)
+        );
+        calls.Add(EnclaveCallKind.Certify, CertifyCall.Read, (call, context) =>
+            context.Change(state => _provisioning.Certify(call, state), Says<Done>(AuditActions.Certify))
+        );
+        calls.Add(EnclaveCallKind.AddAuthorities, AddAuthoritiesCall.Read, (call, context) =>
+            context.Change(state => _provisioning.AddAuthorities(call, state), Says<Done>(AuditActions.Authorities))
+        );
         calls.Add(
-            EnclaveCallKind.AddAuthorities, AddAuthoritiesCall.Read,
-            (call, context) => context.Change(state => _provisioning.AddAuthorities(call, state), Says<Done>(AuditActions.Authorities)));
-        calls.Add(EnclaveCallKind.Records, RecordsCall.Read, (_, context) => (Outcome<RecordsPart>)Learning.Known(0, context.State), (writer, part) => writer.List(part.Records, ApprovedRecord.Write));
-        calls.Add(EnclaveCallKind.RecordsFrom, RecordsFromCall.Read, (call, context) => (Outcome<RecordsPart>)Learning.Known(call.From, context.State), RecordsPart.Write);
-        calls.Add(EnclaveCallKind.Learn, LearnCall.Read, (call, context) => context.Change(state => _learning.Learn(call, state), Says<Done>(AuditActions.Learn)));
-        calls.Add(EnclaveCallKind.Attest, AttestCall.Read, (call, context) => services.Attesting.Say(call, context.State), SignedStatement.Write);
+            EnclaveCallKind.Records,
+            RecordsCall.Read,
+            (_, context) => (Outcome<RecordsPart>)Learning.Known(0, context.State),
+            (writer, part) => writer.List(part.Records, ApprovedRecord.Write)
+        );
+        calls.Add(
+            EnclaveCallKind.RecordsFrom,
+            RecordsFromCall.Read,
+            (call, context) => (Outcome<RecordsPart>)Learning.Known(call.From, context.State),
+            RecordsPart.Write
+        );
+        calls.Add(EnclaveCallKind.Learn, LearnCall.Read, (call, context) =>
+            context.Change(state => _learning.Learn(call, state), Says<Done>(AuditActions.Learn))
+        );
+        calls.Add(
+            EnclaveCallKind.Attest,
+            AttestCall.Read,
+            (call, context) => services.Attesting.Say(call, context.State),
+            SignedStatement.Write
+        );
     }
 
     private static Func<T, AuditNote> Says<T>(string action) => _ => new AuditNote(action);
 
-    private Outcome<EnclaveStatus> Status(VaultState state) => StatusReport.Of(state, services.Adapter.Kind, EnclaveCore.Software, services.Clock.NowInSeconds, sessions());
+    private Outcome<EnclaveStatus> Status(VaultState state) =>
+        StatusReport.Of(state, services.Adapter.Kind, EnclaveCore.Software, services.Clock.NowInSeconds, sessions());
 }

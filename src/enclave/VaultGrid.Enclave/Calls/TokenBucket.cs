@@ -15,7 +15,8 @@ internal sealed class TokenBucket(TimeProvider time, int burst, double perSecond
             var now = time.GetTimestamp();
             _tokens = Math.Min(burst, _tokens + (time.GetElapsedTime(_filled, now).TotalSeconds * perSecond));
             _filled = now;
-            if (_tokens < 1) return false;
+            if (_tokens < 1)
+                return false;
             _tokens--;
             return true;
         }

@@ -3,21 +3,24 @@ using VaultGrid.Protocols;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Whether a ceremony may be held, checked by every member for itself: places, this enclave's own, then what its kind asks for: the request and its approvals, the key, the version in
-/// force and its holders.
+/// Whether a ceremony may be held, checked by every member for itself: places, this enclave's own, then what its kind asks for: the request
+/// and its approvals, the key, the version in force and its holders.
 /// </summary>
 internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, SharedEvidenceCheck evidence)
 {
     /// <summary>Checks a plan.</summary>
     /// <param name="call">The call that opens it.</param>
     /// <param name="isApproved">
-    /// True where all was found good before, and written into the ceremony's journal. Certificates may have run out since, and devices been replaced: that takes nobody's vote back.
+    /// True where all was found good before, and written into the ceremony's journal. Certificates may have run out since, and devices been
+    /// replaced: that takes nobody's vote back.
     /// </param>
     /// <param name="state">What is known.</param>
     public Outcome<CeremonyOpening> Check(OpenCeremonyCall call, bool isApproved, VaultState state)
     {
-        if (!CeremonyPlan.Parse(call.Plan.Span).Is(out var plan, out var refusal)) return refusal;
-        if (!Places(plan, state).Is(out var place, out refusal)) return refusal;
+        if (!CeremonyPlan.Parse(call.Plan.Span).Is(out var plan, out var refusal))
+            return refusal;
+        if (!Places(plan, state).Is(out var place, out refusal))
+            return refusal;
         return plan.Kind switch
         {
             CeremonyKind.Generate => Generate(plan, place, call, isApproved, state),
@@ -29,7 +32,8 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
     }
 
     /// <inheritdoc cref="SharedEvidenceCheck.Standings"/>
-    public IReadOnlyDictionary<byte, Hash256> Standings(CeremonyPlan plan, IReadOnlyList<SignedStatement> said, VaultState state) => evidence.Standings(plan, said, state);
+    public IReadOnlyDictionary<byte, Hash256> Standings(CeremonyPlan plan, IReadOnlyList<SignedStatement> said, VaultState state) =>
+        evidence.Standings(plan, said, state);
 
     /// <summary>True where a key's policy asks for new shares now.</summary>
     public bool IsDue(VaultKey key) => key is { Shared: { } part, Policies.Current.Refresh: { } every } && clock.Now >= part.Since + every;
@@ -38,49 +42,81 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
     public static Outcome<byte> Places(CeremonyPlan plan, VaultState state)
     {
         var nodes = plan.Members.Select(member => member.Node).ToArray();
-        if (nodes.Distinct().Count() != nodes.Length) return Mismatch("a node stands twice among the members");
-        if (!AreOf(plan.Dealers, nodes.Length) || !AreOf(plan.Receivers, nodes.Length)) return Mismatch("a place is none, or stands twice");
+        if (nodes.Distinct().Count() != nodes.Length)
+            return Mismatch("a node stands twice among the members");
+        if (!AreOf(plan.Dealers, nodes.Length) || !AreOf(plan.Receivers, nodes.Length))
+            return Mismatch("a place is none, or stands twice");
         var place = Array.IndexOf(nodes, state.Node);
-        if (place < 0) return Mismatch($"this enclave, {state.Node}, is not in it");
-        if (!plan.Dealers.Contains((byte)place) && !plan.Receivers.Contains((byte)place)) return Mismatch("this enclave neither deals nor receives");
-        return plan.Members[place].Device == state.Identity!.KeyHash ? (byte)place : Mismatch($"the plan means another device than this one of {state.Node}");
+        if (place < 0)
+            return Mismatch($"this enclave, {state.Node}, is not in it");
+        if (!plan.Dealers.Contains((byte)place) && !plan.Receivers.Contains((byte)place))
+            return Mismatch("this enclave neither deals nor receives");
+        return plan.Members[place].Device == state.Identity!.KeyHash
+            ? (byte)place
+            : Mismatch($"the plan means another device than this one of {state.Node}");
     }
 
-    private static bool AreOf(IReadOnlyList<byte> places, int members) => places.Count > 0 && places.All(place => place < members) && places.Distinct().Count() == places.Count;
+    private static bool AreOf(IReadOnlyList<byte> places, int members) =>
+        places.Count > 0 && places.All(place => place < members) && places.Distinct().Count() == places.Count;
 
     private Outcome<CeremonyOpening> Generate(CeremonyPlan plan, byte place, OpenCeremonyCall call, bool isApproved, VaultState state)
     {
-        if (!RequestDocument.Parse(call.Request.Span).Is(out var document, out var refusal)) return refusal;
-        if (document.Request is not GenerateKeyRequest request) return Action(document);
-        if (!Approved(plan, document, call, isApproved, state).Is(out _, out refusal)) return refusal;
+        if (!RequestDocument.Parse(call.Request.Span).Is(out var document, out var refusal))
+            return refusal;
+        if (document.Request is not GenerateKeyRequest request)
+            return Action(document);
+        if (!Approved(plan, document, call, isApproved, state).Is(out _, out refusal))
+            return refusal;
         var everybody = Enumerable.Range(0, plan.Members.Count).Select(i => (byte)i);
-        if (plan.Key != default || plan.Version != default || !plan.Members.Select(member => member.Node).SequenceEqual(request.Holders.Nodes)
-            || !plan.Dealers.SequenceEqual(everybody) || !plan.Receivers.SequenceEqual(everybody) || plan.Faulty != request.Holders.Faulty)
+        if (
+            plan.Key != default
+            || plan.Version != default
+            || !plan.Members.Select(member => member.Node).SequenceEqual(request.Holders.Nodes)
+            || !plan.Dealers.SequenceEqual(everybody)
+            || !plan.Receivers.SequenceEqual(everybody)
+            || plan.Faulty != request.Holders.Faulty
+        )
             return Mismatch("its members are not the nodes of the request, in their order");
-        if (!Room(request.KeyId, isApproved, state).Is(out _, out refusal)) return refusal;
-        if (!Births.FirstPolicy(call.Document.Span, request.FirstPolicy, request.KeyId).Is(out var policies, out refusal)) return refusal;
+        if (!Room(request.KeyId, isApproved, state).Is(out _, out refusal))
+            return refusal;
+        if (!Births.FirstPolicy(call.Document.Span, request.FirstPolicy, request.KeyId).Is(out var policies, out refusal))
+            return refusal;
         return new CeremonyOpening(plan, place, request.Kind, null, null, null, policies, null, document);
     }
 
     private Outcome<CeremonyOpening> Refresh(CeremonyPlan plan, byte place, OpenCeremonyCall call, bool isApproved, VaultState state)
     {
-        if (!InForce(plan, state).Is(out var key, out var refusal)) return refusal;
+        if (!InForce(plan, state).Is(out var key, out var refusal))
+            return refusal;
         var part = key.Shared!;
         var everybody = Enumerable.Range(0, plan.Members.Count).Select(i => (byte)i);
-        if ((!isApproved && !plan.Members.SequenceEqual(part.Holders)) || !plan.Dealers.SequenceEqual(everybody) || !plan.Receivers.SequenceEqual(everybody) || plan.Faulty != part.Key.Parameters.Faulty)
+        if (
+            (!isApproved && !plan.Members.SequenceEqual(part.Holders))
+            || !plan.Dealers.SequenceEqual(everybody)
+            || !plan.Receivers.SequenceEqual(everybody)
+            || plan.Faulty != part.Key.Parameters.Faulty
+        )
             return Mismatch("its members are not the holders of the key, in their order");
-        if (part.State != ShareState.Held) return NoShare(key.Birth);
+        if (part.State != ShareState.Held)
+            return NoShare(key.Birth);
         if (call.Request.IsEmpty)
         {
-            if (plan.Request != default) return Mismatch("it names a request that didn't come");
+            if (plan.Request != default)
+                return Mismatch("it names a request that didn't come");
             return isApproved || IsDue(key)
                 ? new CeremonyOpening(plan, place, key.Birth.Kind, key, key.Birth, null, key.Policies, part.Key, null)
-                : new Refusal(RefusalCode.StateConflict, $"the shares of '{key.Birth.KeyId}' are not due for a refresh: administrators may approve one");
+                : new Refusal(
+                    RefusalCode.StateConflict,
+                    $"the shares of '{key.Birth.KeyId}' are not due for a refresh: administrators may approve one"
+                );
         }
 
-        if (!RequestDocument.Parse(call.Request.Span).Is(out var document, out refusal)) return refusal;
-        if (document.Request is not RefreshKeyRequest request) return Action(document);
-        if (!IsLate(plan, document, call, isApproved, state).Is(out var isLate, out refusal)) return refusal;
+        if (!RequestDocument.Parse(call.Request.Span).Is(out var document, out refusal))
+            return refusal;
+        if (document.Request is not RefreshKeyRequest request)
+            return Action(document);
+        if (!IsLate(plan, document, call, isApproved, state).Is(out var isLate, out refusal))
+            return refusal;
         return request.Key == key.Hash && request.Replaces == part.VersionHash
             ? new CeremonyOpening(plan, place, key.Birth.Kind, key, key.Birth, null, key.Policies, part.Key, document) { IsLate = isLate }
             : Replaces(key);
@@ -88,56 +124,95 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
 
     private Outcome<CeremonyOpening> Reshare(CeremonyPlan plan, byte place, OpenCeremonyCall call, bool isApproved, VaultState state)
     {
-        if (!RequestDocument.Parse(call.Request.Span).Is(out var document, out var refusal)) return refusal;
-        if (document.Request is not ReshareKeyRequest request) return Action(document);
-        if (!IsLate(plan, document, call, isApproved, state).Is(out var isLate, out refusal)) return refusal;
-        if (!Known(plan, call, isApproved, state).Is(out var known, out refusal)) return refusal;
-        if (request.Key != plan.Key || request.Replaces != plan.Version) return Mismatch("the request is for another key, or replaces another version");
+        if (!RequestDocument.Parse(call.Request.Span).Is(out var document, out var refusal))
+            return refusal;
+        if (document.Request is not ReshareKeyRequest request)
+            return Action(document);
+        if (!IsLate(plan, document, call, isApproved, state).Is(out var isLate, out refusal))
+            return refusal;
+        if (!Known(plan, call, isApproved, state).Is(out var known, out refusal))
+            return refusal;
+        if (request.Key != plan.Key || request.Replaces != plan.Version)
+            return Mismatch("the request is for another key, or replaces another version");
 
         // Old holders first, in the order of their shares, then who is new; a node with another device than it had is new.
         var old = known.Holders;
-        if ((!isApproved && !plan.Members.Take(old.Count).SequenceEqual(old)) || !plan.Dealers.SequenceEqual(Enumerable.Range(0, old.Count).Select(i => (byte)i)))
+        if (
+            (!isApproved && !plan.Members.Take(old.Count).SequenceEqual(old))
+            || !plan.Dealers.SequenceEqual(Enumerable.Range(0, old.Count).Select(i => (byte)i))
+        )
             return Mismatch("its dealers are not the holders of the key, in their order");
-        if (!plan.Receivers.Select(receiver => plan.Members[receiver].Node).SequenceEqual(request.Holders.Nodes) || plan.Faulty != request.Holders.Faulty
-            || plan.Members.Count != old.Count + plan.Receivers.Count(receiver => receiver >= old.Count))
+        if (
+            !plan.Receivers.Select(receiver => plan.Members[receiver].Node).SequenceEqual(request.Holders.Nodes)
+            || plan.Faulty != request.Holders.Faulty
+            || plan.Members.Count != old.Count + plan.Receivers.Count(receiver => receiver >= old.Count)
+        )
             return Mismatch("its receivers are not the nodes of the request, in their order");
-        if (place < old.Count && known.Key?.Shared is not { State: ShareState.Held } && !plan.Receivers.Contains(place)) return NoShare(known.Birth);
-        return new CeremonyOpening(plan, place, known.Birth.Kind, known.Key, known.Birth, known.Evidence, known.Policies, known.Current, document) { IsLate = isLate };
+        if (place < old.Count && known.Key?.Shared is not { State: ShareState.Held } && !plan.Receivers.Contains(place))
+            return NoShare(known.Birth);
+        return new CeremonyOpening(
+            plan,
+            place,
+            known.Birth.Kind,
+            known.Key,
+            known.Birth,
+            known.Evidence,
+            known.Policies,
+            known.Current,
+            document
+        )
+        {
+            IsLate = isLate,
+        };
     }
 
     private static Outcome<CeremonyOpening> Repair(CeremonyPlan plan, byte place, OpenCeremonyCall call, VaultState state)
     {
-        if (!InForce(plan, state).Is(out var key, out var refusal)) return refusal;
+        if (!InForce(plan, state).Is(out var key, out var refusal))
+            return refusal;
         var part = key.Shared!;
-        if (!call.Request.IsEmpty) return Mismatch("a repair needs no request");
-        if (!RepairSubject.Fits(plan, part.Key, part.Holders).Is(out _, out refusal)) return refusal;
-        if (place == 0 ? part.State != ShareState.Missing : part.State != ShareState.Held) return NoShare(key.Birth);
+        if (!call.Request.IsEmpty)
+            return Mismatch("a repair needs no request");
+        if (!RepairSubject.Fits(plan, part.Key, part.Holders).Is(out _, out refusal))
+            return refusal;
+        if (place == 0 ? part.State != ShareState.Missing : part.State != ShareState.Held)
+            return NoShare(key.Birth);
         return new CeremonyOpening(plan, place, key.Birth.Kind, key, key.Birth, null, key.Policies, part.Key, null);
     }
 
     private Outcome<Done> Approved(CeremonyPlan plan, RequestDocument document, OpenCeremonyCall call, bool isApproved, VaultState state)
     {
-        if (plan.Request != document.Hash) return Mismatch("it is for another request");
+        if (plan.Request != document.Hash)
+            return Mismatch("it is for another request");
         if (!document.Request.IsFor(state.Node.Cluster))
-            return new Refusal(RefusalCode.RequestCluster, $"the request is for cluster {document.Request.Cluster}, this enclave is of {state.Node.Cluster}");
+            return new Refusal(
+                RefusalCode.RequestCluster,
+                $"the request is for cluster {document.Request.Cluster}, this enclave is of {state.Node.Cluster}"
+            );
         return isApproved ? default(Done) : requests.Approved(document, call.Approvals, state.Admins!, state);
     }
 
-    // An expiry binds whoever begins: a holder that was away comes later to what others are bound by. A new key's birth record has to be made in time.
+    // An expiry binds whoever begins: a holder that was away comes later to what others are bound by. A new key's birth record has to be
+    // made in time.
     private Outcome<bool> IsLate(CeremonyPlan plan, RequestDocument document, OpenCeremonyCall call, bool isApproved, VaultState state)
     {
-        if (Approved(plan, document, call, isApproved, state).Is(out _, out var refusal)) return false;
-        if (refusal.Code is not (RefusalCode.RequestExpired or RefusalCode.PolicySuperseded)) return refusal;
+        if (Approved(plan, document, call, isApproved, state).Is(out _, out var refusal))
+            return false;
+        if (refusal.Code is not (RefusalCode.RequestExpired or RefusalCode.PolicySuperseded))
+            return refusal;
         return requests.Quorum(document, call.Approvals, state.Admins!, state).Is(out _, out refusal) ? true : refusal;
     }
 
     // Where others took the last room since, the vote stays until there is some.
-    private static Outcome<Done> Room(KeyId keyId, bool isApproved, VaultState state) => isApproved ? Births.IsFree(keyId, state) : Births.Room(keyId, state);
+    private static Outcome<Done> Room(KeyId keyId, bool isApproved, VaultState state) =>
+        isApproved ? Births.IsFree(keyId, state) : Births.Room(keyId, state);
 
     private static Outcome<VaultKey> InForce(CeremonyPlan plan, VaultState state)
     {
-        if (!state.Keys.Find(plan.Key).Is(out var key, out var refusal)) return refusal;
-        if (key.Shared is not { State: not ShareState.Deleted } part) return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key, or was deleted");
+        if (!state.Keys.Find(plan.Key).Is(out var key, out var refusal))
+            return refusal;
+        if (key.Shared is not { State: not ShareState.Deleted } part)
+            return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key, or was deleted");
         return plan.Version == part.VersionHash ? key : Replaces(key);
     }
 
@@ -146,33 +221,53 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
     {
         if (state.Keys.Find(plan.Key).Refusal is null)
         {
-            if (!InForce(plan, state).Is(out var key, out var refused)) return refused;
+            if (!InForce(plan, state).Is(out var key, out var refused))
+                return refused;
             return new KnownKey(key, key.Birth, null, key.Policies, key.Shared!.Key, key.Shared.Holders);
         }
 
         var reader = new WireReader(call.Document.Span);
         var (brought, version) = (KeyEvidence.Read(ref reader), CertifiedVersion.Read(ref reader));
-        if (!reader.End("what comes to a new holder", out var refusal)) return refusal;
-        if (!(isApproved ? Read(brought) : evidence.Verify(brought, state)).Is(out var verified, out refusal)) return refusal;
-        if (verified.Birth.Hash() != plan.Key || version.Version.Hash() != plan.Version) return Mismatch("another key or version came than the plan names");
-        if (!Room(verified.Birth.KeyId, isApproved, state).Is(out _, out refusal)) return refusal;
-        return (isApproved ? SharedEvidenceCheck.Public(version.Version, verified.Birth) : evidence.Verify(version, verified.Birth, state)).Is(out var current, out refusal)
+        if (!reader.End("what comes to a new holder", out var refusal))
+            return refusal;
+        if (!(isApproved ? Read(brought) : evidence.Verify(brought, state)).Is(out var verified, out refusal))
+            return refusal;
+        if (verified.Birth.Hash() != plan.Key || version.Version.Hash() != plan.Version)
+            return Mismatch("another key or version came than the plan names");
+        if (!Room(verified.Birth.KeyId, isApproved, state).Is(out _, out refusal))
+            return refusal;
+        return (
+            isApproved ? SharedEvidenceCheck.Public(version.Version, verified.Birth) : evidence.Verify(version, verified.Birth, state)
+        ).Is(out var current, out refusal)
             ? new KnownKey(null, verified.Birth, brought, verified.Policies, current, version.Version.Holders)
             : refusal;
     }
 
     private static Outcome<(BirthRecord Birth, PolicyChain Policies)> Read(KeyEvidence brought) =>
-        BirthRecord.Parse(brought.Birth.Document.Span).Then(birth => PolicyChain.Of(brought).Then<(BirthRecord, PolicyChain)>(policies => (birth, policies)));
+        BirthRecord
+            .Parse(brought.Birth.Document.Span)
+            .Then(birth => PolicyChain.Of(brought).Then<(BirthRecord, PolicyChain)>(policies => (birth, policies)));
 
-    private static Refusal Action(RequestDocument document) => new(RefusalCode.RequestAction, $"this kind of ceremony does not carry out '{document.Request.Action}'");
+    private static Refusal Action(RequestDocument document) =>
+        new(RefusalCode.RequestAction, $"this kind of ceremony does not carry out '{document.Request.Action}'");
 
     private static Refusal Replaces(VaultKey key) =>
-        new(RefusalCode.StateConflict, $"the ceremony is for another version of '{key.Birth.KeyId}' than number {key.Shared!.Number}, which is in force here");
+        new(
+            RefusalCode.StateConflict,
+            $"the ceremony is for another version of '{key.Birth.KeyId}' than number {key.Shared!.Number}, which is in force here"
+        );
 
-    private static Refusal NoShare(BirthRecord birth) => new(RefusalCode.StateConflict, $"what this enclave has of '{birth.KeyId}' does not fit its part in the ceremony");
+    private static Refusal NoShare(BirthRecord birth) =>
+        new(RefusalCode.StateConflict, $"what this enclave has of '{birth.KeyId}' does not fit its part in the ceremony");
 
     private static Refusal Mismatch(string why) => new(RefusalCode.SessionMismatch, $"the ceremony's plan does not fit: {why}");
 
     private sealed record KnownKey(
-        VaultKey? Key, BirthRecord Birth, KeyEvidence? Evidence, PolicyChain Policies, SharedKey Current, IReadOnlyList<KeyHolder> Holders);
+        VaultKey? Key,
+        BirthRecord Birth,
+        KeyEvidence? Evidence,
+        PolicyChain Policies,
+        SharedKey Current,
+        IReadOnlyList<KeyHolder> Holders
+    );
 }

@@ -4,12 +4,14 @@ using Microsoft.Win32.SafeHandles;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The state of one ceremony on disk: <c>epoch (32)</c>, then snapshots, each <c>length (4) ‖ AES-256-GCM</c>, the last of which counts. Each is bound to its epoch, its number and
-/// the one before it. A snapshot that a crash cut off was never followed by a message, so it counts as not written.
+/// The state of one ceremony on disk: <c>epoch (32)</c>, then snapshots, each <c>length (4) ‖ AES-256-GCM</c>, the last of which counts.
+/// Each is bound to its epoch, its number and the one before it. A snapshot that a crash cut off was never followed by a message, so it
+/// counts as not written.
 /// </summary>
 /// <remarks>
-/// The file keeps its length from one ceremony to the next, so that a snapshot comes to disk without a change of the file system's own records, in a quarter of the time. What an
-/// earlier ceremony left behind the last snapshot opens under no other epoch's key; an epoch of zeros is none, and without it nobody derives the key again.
+/// The file keeps its length from one ceremony to the next, so that a snapshot comes to disk without a change of the file system's own
+/// records, in a quarter of the time. What an earlier ceremony left behind the last snapshot opens under no other epoch's key; an epoch of
+/// zeros is none, and without it nobody derives the key again.
 /// </remarks>
 internal sealed class CeremonyJournal : IDisposable
 {
@@ -34,7 +36,10 @@ internal sealed class CeremonyJournal : IDisposable
 
     /// <summary>Seals a snapshot and appends it.</summary>
     /// <param name="snapshot">The state; stays the caller's.</param>
-    /// <param name="isDurable">True where it must be on disk when this returns, whatever happens to the machine; else a killed process loses nothing, and the next durable one keeps it too.</param>
+    /// <param name="isDurable">
+    /// True where it must be on disk when this returns, whatever happens to the machine; else a killed process loses nothing, and the next
+    /// durable one keeps it too.
+    /// </param>
     /// <exception cref="IOException">It may or may not be on disk.</exception>
     public void Append(SecretBytes snapshot, bool isDurable)
     {
@@ -54,7 +59,8 @@ internal sealed class CeremonyJournal : IDisposable
         box.CopyTo(frame, sizeof(uint));
         Lengthen(_end + frame.Length);
         RandomAccess.Write(_file, frame, _end);
-        if (isDurable) DurableFile.SyncData(_file);
+        if (isDurable)
+            DurableFile.SyncData(_file);
         (_end, _previous) = (_end + sizeof(uint) + box.Length, Hash256.Sha256(box));
         _number++;
     }
@@ -62,31 +68,38 @@ internal sealed class CeremonyJournal : IDisposable
     /// <summary>The last whole snapshot, or null where there is none; the caller disposes of it.</summary>
     public SecretBytes? ReadLast()
     {
-        if (_length < Hash256.Length || new Hash256(Read(0, Hash256.Length)) is var epoch && epoch == default) return null;
+        if (_length < Hash256.Length || new Hash256(Read(0, Hash256.Length)) is var epoch && epoch == default)
+            return null;
         Begin(epoch);
         SecretBytes? last = null;
         while (_length - _end >= sizeof(uint))
         {
             var length = BinaryPrimitives.ReadUInt32BigEndian(Read(_end, sizeof(uint)));
-            if (length == 0 || length > _length - _end - sizeof(uint) || length > Array.MaxLength) break;
+            if (length == 0 || length > _length - _end - sizeof(uint) || length > Array.MaxLength)
+                break;
             var box = Read(_end + sizeof(uint), (int)length);
-            if (!Aes256Gcm.Open(_key!, box, AdditionalData()).Is(out var snapshot, out _)) break;
+            if (!Aes256Gcm.Open(_key!, box, AdditionalData()).Is(out var snapshot, out _))
+                break;
             last?.Dispose();
             (last, _previous) = (snapshot, Hash256.Sha256(box));
             _number++;
             _end += sizeof(uint) + box.Length;
         }
 
-        if (last is null) Clear();
+        if (last is null)
+            Clear();
         return last;
     }
 
     /// <summary>Empties the slot, for the next ceremony.</summary>
-    /// <param name="isDurable">True where nothing may come back, whatever happens to the machine; else the next start empties it again.</param>
+    /// <param name="isDurable">
+    /// True where nothing may come back, whatever happens to the machine; else the next start empties it again.
+    /// </param>
     public void Release(bool isDurable = false)
     {
         Clear();
-        if (isDurable) DurableFile.SyncData(_file);
+        if (isDurable)
+            DurableFile.SyncData(_file);
         _free(this);
     }
 
@@ -99,7 +112,8 @@ internal sealed class CeremonyJournal : IDisposable
 
     private void Clear()
     {
-        if (_length > 0) RandomAccess.Write(_file, default(Hash256).AsSpan(), 0);
+        if (_length > 0)
+            RandomAccess.Write(_file, default(Hash256).AsSpan(), 0);
         _key?.Dispose();
         _key = null;
     }
@@ -107,7 +121,8 @@ internal sealed class CeremonyJournal : IDisposable
     // Zeros, written and not only promised: blocks that were never written would be a change of the file system's records again.
     private void Lengthen(long needed)
     {
-        if (needed <= _length) return;
+        if (needed <= _length)
+            return;
         var zeros = new byte[((needed - _length + Step - 1) / Step) * Step];
         RandomAccess.Write(_file, zeros, _length);
         _length += zeros.Length;
@@ -124,5 +139,6 @@ internal sealed class CeremonyJournal : IDisposable
         return RandomAccess.Read(_file, bytes, offset) == length ? bytes : throw new IOException("a journal is shorter than it was");
     }
 
-    private byte[] AdditionalData() => new WireWriter().Fixed("VaultGrid/v1/ceremony-snapshot\0"u8).Hash(_epoch).U32(_number).Hash(_previous).ToArray();
+    private byte[] AdditionalData() =>
+        new WireWriter().Fixed("VaultGrid/v1/ceremony-snapshot\0"u8).Hash(_epoch).U32(_number).Hash(_previous).ToArray();
 }

@@ -10,7 +10,14 @@ internal sealed class CeremonyModule : IEnclaveModule
         Evidence = new SharedEvidenceCheck(services.Certificates, services.Records);
         Keeper = new ShareKeeper(services.Clock, sessions.EndOf);
         Gate = new CeremonyGate(services.Clock, services.Requests, Evidence);
-        Table = new CeremonyTable(services.Vault, services.Clock, services.Peers, services.Standing, Gate, new CeremonyParts(services.Clock, services.SessionKeys, Keeper, services.Vault));
+        Table = new CeremonyTable(
+            services.Vault,
+            services.Clock,
+            services.Peers,
+            services.Standing,
+            Gate,
+            new CeremonyParts(services.Clock, services.SessionKeys, Keeper, services.Vault)
+        );
     }
 
     public SharedEvidenceCheck Evidence { get; }
@@ -27,10 +34,18 @@ internal sealed class CeremonyModule : IEnclaveModule
         calls.Add(EnclaveCallKind.OpenCeremony, OpenCeremonyCall.Read, Open, CeremonyAnswer.Write);
         calls.Add(EnclaveCallKind.StepCeremony, StepCeremonyCall.Read, Table.Step, CeremonyAnswer.Write);
         calls.Add(EnclaveCallKind.CeremonyStatus, CeremonyStatusCall.Read, Table.Status, CeremonyAnswer.Write);
-        calls.Add(EnclaveCallKind.BindingCeremony, BindingCeremonyCall.Read, (call, context) => Table.Binding(call, context.State), (writer, opening) => opening.Write(writer));
         calls.Add(
-            EnclaveCallKind.WithdrawCeremony, WithdrawCeremonyCall.Read,
-            (call, context) => context.Noted(Table.Withdraw(call, context), said => CeremonyNotes.Withdrawn(said)), SignedStatement.Write);
+            EnclaveCallKind.BindingCeremony,
+            BindingCeremonyCall.Read,
+            (call, context) => Table.Binding(call, context.State),
+            (writer, opening) => opening.Write(writer)
+        );
+        calls.Add(
+            EnclaveCallKind.WithdrawCeremony,
+            WithdrawCeremonyCall.Read,
+            (call, context) => context.Noted(Table.Withdraw(call, context), said => CeremonyNotes.Withdrawn(said)),
+            SignedStatement.Write
+        );
         calls.Add(EnclaveCallKind.CloseCeremony, CloseCeremonyCall.Read, (call, context) => Table.Close(call, context.State));
         calls.Urge(EnclaveCallKind.OpenCeremony);
         calls.Urge(EnclaveCallKind.StepCeremony);

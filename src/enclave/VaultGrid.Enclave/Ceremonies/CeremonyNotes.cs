@@ -7,12 +7,20 @@ internal static class CeremonyNotes
     public const string Open = "ceremony.open";
 
     /// <summary>This enclave has withdrawn from a request; null where it has not.</summary>
-    public static AuditNote? Withdrawn(SignedStatement said) => CeremonyStanding.Parse(said.Statement.Span).Is(out var stands, out _) && stands.IsWithdrawn
-        ? new AuditNote("ceremony.withdraw") { Key = stands.Key, Request = stands.Request }
-        : null;
+    public static AuditNote? Withdrawn(SignedStatement said) =>
+        CeremonyStanding.Parse(said.Statement.Span).Is(out var stands, out _) && stands.IsWithdrawn
+            ? new AuditNote("ceremony.withdraw") { Key = stands.Key, Request = stands.Request }
+            : null;
 
     /// <summary>A ceremony was opened.</summary>
-    public static AuditNote? Opened(OpenCeremonyCall call) => CeremonyPlan.Parse(call.Plan.Span).Is(out var plan, out _)
-        ? new AuditNote(Open) { Key = plan.Key, Request = plan.Request, Approvals = AuditNote.Fingerprints(call.Approvals), Subject = $"{plan.Kind} {plan.Id}".ToLowerInvariant() }
-        : null;
+    public static AuditNote? Opened(OpenCeremonyCall call) =>
+        CeremonyPlan.Parse(call.Plan.Span).Is(out var plan, out _)
+            ? new AuditNote(Open)
+            {
+                Key = plan.Key,
+                Request = plan.Request,
+                Approvals = AuditNote.Fingerprints(call.Approvals),
+                Subject = $"{plan.Kind} {plan.Id}".ToLowerInvariant(),
+            }
+            : null;
 }

@@ -13,9 +13,20 @@ namespace VaultGrid.Enclave;
 /// <param name="Current">The public side of the version in force; null for a new key.</param>
 /// <param name="Document">The approved request; null where none is needed.</param>
 internal sealed record CeremonyOpening(
-    CeremonyPlan Plan, byte Place, KeyKind Kind, VaultKey? Key, BirthRecord? Birth, KeyEvidence? Evidence, PolicyChain Policies, SharedKey? Current, RequestDocument? Document)
+    CeremonyPlan Plan,
+    byte Place,
+    KeyKind Kind,
+    VaultKey? Key,
+    BirthRecord? Birth,
+    KeyEvidence? Evidence,
+    PolicyChain Policies,
+    SharedKey? Current,
+    RequestDocument? Document
+)
 {
-    /// <summary>True where the approvals have run out: this enclave takes part in what others have begun in time, and begins nothing.</summary>
+    /// <summary>
+    /// True where the approvals have run out: this enclave takes part in what others have begun in time, and begins nothing.
+    /// </summary>
     public bool IsLate { get; init; }
 
     /// <summary>What it makes the next version of.</summary>
@@ -31,7 +42,8 @@ internal sealed record CeremonyOpening(
     {
         for (var i = 0; i < places.Count; i++)
         {
-            if (places[i] == Place) return new PartyIndex(i + 1);
+            if (places[i] == Place)
+                return new PartyIndex(i + 1);
         }
 
         return null;

@@ -2,17 +2,27 @@ using VaultGrid.Protocols;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>A ceremony's state as its journal has it: how it was opened, who the members were then, and the protocol's own state. <c>length (4) ‖ public ‖ secret</c>.</summary>
+/// <summary>
+/// A ceremony's state as its journal has it: how it was opened, who the members were then, and the protocol's own state. <c>length (4) ‖
+/// public ‖ secret</c>.
+/// </summary>
 internal sealed record CeremonySnapshot(OpenCeremonyCall Call, DateTimeOffset OpenedAt, ReadOnlyMemory<byte> Public)
 {
     // What is in the second differs in its meaning alone: the share is sealed, and this enclave has not voted.
-    private const byte Version = 1, BeforeVote = 2;
+    private const byte Version = 1,
+        BeforeVote = 2;
 
     /// <summary>True where the share of the next version is sealed and the vote for it has yet to be decided.</summary>
     public bool IsBeforeVote { get; private init; }
 
     /// <summary>Writes it; the caller disposes of it.</summary>
-    public static SecretBytes Write(OpenCeremonyCall call, DateTimeOffset openedAt, IReadOnlyList<SignedStatement> directory, SavedState state, bool isBeforeVote = false)
+    public static SecretBytes Write(
+        OpenCeremonyCall call,
+        DateTimeOffset openedAt,
+        IReadOnlyList<SignedStatement> directory,
+        SavedState state,
+        bool isBeforeVote = false
+    )
     {
         var writer = new WireWriter().U8(isBeforeVote ? BeforeVote : Version).Time(openedAt);
         (call with { Directory = directory }).Write(writer);
@@ -29,13 +39,16 @@ internal sealed record CeremonySnapshot(OpenCeremonyCall Call, DateTimeOffset Op
     public static Outcome<(CeremonySnapshot Snapshot, SavedState State)> Read(SecretBytes snapshot)
     {
         var length = snapshot.Length < sizeof(uint) ? 0 : System.Buffers.Binary.BinaryPrimitives.ReadUInt32BigEndian(snapshot.Span);
-        if (length == 0 || length >= snapshot.Length - sizeof(uint)) return new Refusal(RefusalCode.StoreTampered, "the journal of a ceremony can't be read");
+        if (length == 0 || length >= snapshot.Length - sizeof(uint))
+            return new Refusal(RefusalCode.StoreTampered, "the journal of a ceremony can't be read");
         var reader = new WireReader(snapshot.Span.Slice(sizeof(uint), (int)length));
         var version = reader.U8();
-        if (version is not (Version or BeforeVote)) reader.Fail("its version is unknown");
+        if (version is not (Version or BeforeVote))
+            reader.Fail("its version is unknown");
         var read = new CeremonySnapshot(null!, reader.Time(), default) { IsBeforeVote = version == BeforeVote };
         read = read with { Call = OpenCeremonyCall.Read(ref reader), Public = reader.Memory(EnclaveLimits.Frame) };
-        if (!reader.End("the journal of a ceremony", out var refusal, RefusalCode.StoreTampered)) return refusal;
+        if (!reader.End("the journal of a ceremony", out var refusal, RefusalCode.StoreTampered))
+            return refusal;
         var secretStart = sizeof(uint) + (int)length;
         return (read, new SavedState(read.Public.ToArray(), snapshot.Slice(secretStart, snapshot.Length - secretStart)));
     }

@@ -1,13 +1,20 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>What a ceremony makes the next version of: in one dealing ceremony at a time an enclave takes part, and in one it votes.</summary>
+/// <summary>
+/// What a ceremony makes the next version of: in one dealing ceremony at a time an enclave takes part, and in one it votes.
+/// </summary>
 /// <param name="Key">The hash of the key's birth record; zeros for a new key.</param>
 /// <param name="Version">The hash of the version in force; zeros for a new key.</param>
 /// <param name="Name">The name that a new key will have; null for a key that there is.</param>
 internal readonly record struct CeremonySubject(Hash256 Key, Hash256 Version, KeyId? Name)
 {
-    /// <summary>True once the key was deleted, has its next version, or is there under that name: no ceremony can bring anything more. A key that a new holder does not know yet says nothing.</summary>
-    public bool IsOver(VaultState state) => Name is { } name
-        ? state.IsTaken(name)
-        : state.Keys.Find(Key).Is(out var key, out _) && (key.Shared is not { State: not ShareState.Deleted } part || part.VersionHash != Version);
+    /// <summary>
+    /// True once the key was deleted, has its next version, or is there under that name: no ceremony can bring anything more. A key that a
+    /// new holder does not know yet says nothing.
+    /// </summary>
+    public bool IsOver(VaultState state) =>
+        Name is { } name
+            ? state.IsTaken(name)
+            : state.Keys.Find(Key).Is(out var key, out _)
+                && (key.Shared is not { State: not ShareState.Deleted } part || part.VersionHash != Version);
 }

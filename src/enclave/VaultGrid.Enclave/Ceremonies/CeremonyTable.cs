@@ -1,12 +1,18 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The ceremonies that this enclave takes part in: one at a time for each key and each new name, so that no two versions can both get its vote. One that it is not bound by gives way to
-/// another and is set aside: where others have voted in it meanwhile it can be opened again, and ends as it would have. They live as long as it takes; a restart goes on with what the
-/// journals have. Any thread may call.
+/// The ceremonies that this enclave takes part in: one at a time for each key and each new name, so that no two versions can both get its
+/// vote. One that it is not bound by gives way to another and is set aside: where others have voted in it meanwhile it can be opened again,
+/// and ends as it would have. They live as long as it takes; a restart goes on with what the journals have. Any thread may call.
 /// </summary>
 internal sealed partial class CeremonyTable(
-    SealedVault vault, EnclaveClock clock, KnownPeers peers, Standing standing, CeremonyGate gate, CeremonyParts parts) : IDisposable
+    SealedVault vault,
+    EnclaveClock clock,
+    KnownPeers peers,
+    Standing standing,
+    CeremonyGate gate,
+    CeremonyParts parts
+) : IDisposable
 {
     /// <summary>How many ceremonies that are over are kept, for repetitions.</summary>
     public const int MostKept = 256;
@@ -24,15 +30,19 @@ internal sealed partial class CeremonyTable(
     private volatile bool _isRecalled;
 
     /// <summary>The refusal of a ceremony that isn't here.</summary>
-    public static Refusal Unknown(Hash256 ceremony) => new(RefusalCode.SessionUnknown, $"this enclave has no ceremony {ceremony}: it was not opened here, or is over");
+    public static Refusal Unknown(Hash256 ceremony) =>
+        new(RefusalCode.SessionUnknown, $"this enclave has no ceremony {ceremony}: it was not opened here, or is over");
 
     /// <summary>Knows again what a restart interrupted, before anything happens that it stands against.</summary>
     public void Recall()
     {
-        if (_isRecalled || vault.State is not { Phase: EnclavePhase.Member } state) return;
+        if (_isRecalled || vault.State is not { Phase: EnclavePhase.Member } state)
+            return;
 
-        // Not before all journals are read: a call that comes meanwhile waits here, or it could take a name that one of them is about to claim.
-        lock (_gate) Wake(state);
+        // Not before all journals are read: a call that comes meanwhile waits here, or it could take a name that one of them is about to
+        // claim.
+        lock (_gate)
+            Wake(state);
         _isRecalled = true;
     }
 
@@ -40,16 +50,20 @@ internal sealed partial class CeremonyTable(
     public Outcome<CeremonyAnswer> Open(OpenCeremonyCall call, CallContext context)
     {
         var state = context.State;
-        if (!standing.Member(state).Is(out _, out var refusal)) return refusal;
-        if (!CeremonyPlan.Parse(call.Plan.Span).Is(out var plan, out refusal)) return refusal;
+        if (!standing.Member(state).Is(out _, out var refusal))
+            return refusal;
+        if (!CeremonyPlan.Parse(call.Plan.Span).Is(out var plan, out refusal))
+            return refusal;
         LiveCeremony? live;
         lock (_gate)
         {
             Wake(state);
             if (_ceremonies.TryGetValue(plan.Id, out live))
             {
-                if (live.Plan.Hash() != plan.Hash()) return new Refusal(RefusalCode.SessionConflict, "another ceremony has this id");
-                if (live is LiveDealing { IsSetAside: true } dealing && TakeTurn(dealing.Subject) is { } taken) return taken;
+                if (live.Plan.Hash() != plan.Hash())
+                    return new Refusal(RefusalCode.SessionConflict, "another ceremony has this id");
+                if (live is LiveDealing { IsSetAside: true } dealing && TakeTurn(dealing.Subject) is { } taken)
+                    return taken;
                 live.TrySetAside(false);
             }
             else if (!(plan.IsOfPending ? BeginPending(call, plan, vault.State) : Begin(call, vault.State)).Is(out live, out refusal))
@@ -65,16 +79,19 @@ internal sealed partial class CeremonyTable(
     public Outcome<CeremonyAnswer> Step(StepCeremonyCall call, CallContext context)
     {
         var state = context.State;
-        if (!Find(call.Ceremony, state).Is(out var live, out var refusal)) return refusal;
+        if (!Find(call.Ceremony, state).Is(out var live, out var refusal))
+            return refusal;
         long turn;
         lock (_gate)
         {
             turn = live.Turn;
             if (live is LiveDealing dealing && Rivals(dealing) is { Length: > 0 } rivals)
             {
-                // Others may vote for what was acknowledged: from here on there is no way back to those that were set aside. Under the gate, so that none is opened in between.
+                // Others may vote for what was acknowledged: from here on there is no way back to those that were set aside. Under the
+                // gate, so that none is opened in between.
                 var answer = live.Step(call, turn, state, context);
-                if (answer.Refusal is null && dealing.HasAcknowledged) Array.ForEach(rivals, Leave);
+                if (answer.Refusal is null && dealing.HasAcknowledged)
+                    Array.ForEach(rivals, Leave);
                 return answer;
             }
         }
@@ -96,19 +113,28 @@ internal sealed partial class CeremonyTable(
         lock (_gate)
         {
             Wake(state);
-            if (!_ceremonies.TryGetValue(call.Ceremony, out var live) || live is LeftCeremony) return default(Done);
-            if (live is LiveDealing { IsDone: false } ? live.TrySetAside() : TryDrop(live)) return default(Done);
-            return new Refusal(RefusalCode.StateConflict, "this enclave has voted, or dealt its share: the version may be in force elsewhere, and its certificate decides");
+            if (!_ceremonies.TryGetValue(call.Ceremony, out var live) || live is LeftCeremony)
+                return default(Done);
+            if (live is LiveDealing { IsDone: false } ? live.TrySetAside() : TryDrop(live))
+                return default(Done);
+            return new Refusal(
+                RefusalCode.StateConflict,
+                "this enclave has voted, or dealt its share: the version may be in force elsewhere, and its certificate decides"
+            );
         }
     }
 
-    /// <summary>The ceremony in which this enclave has sealed its share of exactly this version, with the key's birth record; null where there is none.</summary>
+    /// <summary>
+    /// The ceremony in which this enclave has sealed its share of exactly this version, with the key's birth record; null where there is
+    /// none.
+    /// </summary>
     public (LiveDealing Ceremony, BirthRecord Birth)? VotedFor(KeyVersion version, VaultState state)
     {
         var hash = version.Hash();
         foreach (var dealing in Dealings(state))
         {
-            if (dealing.VotedFor(hash, state) is { } birth) return (dealing, birth);
+            if (dealing.VotedFor(hash, state) is { } birth)
+                return (dealing, birth);
         }
 
         return null;
@@ -117,38 +143,59 @@ internal sealed partial class CeremonyTable(
     /// <summary>What opened the ceremony that this enclave is bound by.</summary>
     public Outcome<OpenCeremonyCall> Binding(BindingCeremonyCall call, VaultState state)
     {
-        if (!standing.Member(state).Is(out _, out var refusal)) return refusal;
-        var binding = Dealings(state).Where(live => live.Plan.Key == call.Key && live.Subject.Name == call.Name).Select(live => live.Binding).FirstOrDefault(opening => opening is not null);
+        if (!standing.Member(state).Is(out _, out var refusal))
+            return refusal;
+        var binding = Dealings(state)
+            .Where(live => live.Plan.Key == call.Key && live.Subject.Name == call.Name)
+            .Select(live => live.Binding)
+            .FirstOrDefault(opening => opening is not null);
         return binding is not null ? binding : new Refusal(RefusalCode.SessionUnknown, "no ceremony of this key binds this enclave");
     }
 
-    /// <summary>A version of a key came into force by another way than its ceremony here, or a key was deleted: what was under way for it is over, and leaves nothing.</summary>
+    /// <summary>
+    /// A version of a key came into force by another way than its ceremony here, or a key was deleted: what was under way for it is over,
+    /// and leaves nothing.
+    /// </summary>
     public void EndOver()
     {
         lock (_gate)
         {
-            if (vault.State is { Phase: EnclavePhase.Member } state) Wake(state);
+            if (vault.State is { Phase: EnclavePhase.Member } state)
+                Wake(state);
             var coming = vault.Coming;
             DropAll(live => live.IsOver(coming), evenIfBound: true);
             ForgetWithdrawn(subject => subject.IsOver(coming));
         }
     }
 
-    /// <summary>Goes on with what a restart interrupted; gives up what nobody has asked about for long and may be given up; of what is over, as much as is too many.</summary>
+    /// <summary>
+    /// Goes on with what a restart interrupted; gives up what nobody has asked about for long and may be given up; of what is over, as much
+    /// as is too many.
+    /// </summary>
     public void Sweep()
     {
         lock (_gate)
         {
             // A step may have waited for witnesses since whoever took it was here.
-            if (vault.State.Phase == EnclavePhase.Retired) Destroy();
+            if (vault.State.Phase == EnclavePhase.Retired)
+                Destroy();
             EndOver();
             foreach (var live in _ceremonies.Values.Where(live => live.Heard < clock.Now - Patience).ToArray())
             {
-                if (live is not LiveDealing { IsDone: false }) TryDrop(live);
-                else live.TrySetAside();
+                if (live is not LiveDealing { IsDone: false })
+                    TryDrop(live);
+                else
+                    live.TrySetAside();
             }
 
-            foreach (var live in _ceremonies.Values.Where(live => live.IsDone).OrderBy(live => live.Heard).Take(Math.Max(0, _ceremonies.Count - MostKept)).ToArray()) TryDrop(live);
+            foreach (
+                var live in _ceremonies
+                    .Values.Where(live => live.IsDone)
+                    .OrderBy(live => live.Heard)
+                    .Take(Math.Max(0, _ceremonies.Count - MostKept))
+                    .ToArray()
+            )
+                TryDrop(live);
         }
     }
 
@@ -159,7 +206,8 @@ internal sealed partial class CeremonyTable(
         {
             DropAll(_ => true, evenIfBound: true);
             ForgetWithdrawn(_ => true);
-            if (_awake) return;
+            if (_awake)
+                return;
             _awake = true;
             foreach (var (journal, last) in _journals.Open())
             {
@@ -174,8 +222,10 @@ internal sealed partial class CeremonyTable(
     {
         lock (_gate)
         {
-            foreach (var live in _ceremonies.Values) live.Dispose();
-            foreach (var journal in _withdrawn.Values) journal.Dispose();
+            foreach (var live in _ceremonies.Values)
+                live.Dispose();
+            foreach (var journal in _withdrawn.Values)
+                journal.Dispose();
             _ceremonies.Clear();
             _undone.Clear();
             _withdrawn.Clear();
@@ -201,7 +251,8 @@ internal sealed partial class CeremonyTable(
 
     private Outcome<LiveCeremony> Find(Hash256 ceremony, VaultState state)
     {
-        if (!standing.Member(state).Is(out _, out var refusal)) return refusal;
+        if (!standing.Member(state).Is(out _, out var refusal))
+            return refusal;
         lock (_gate)
         {
             Wake(state);
@@ -211,14 +262,16 @@ internal sealed partial class CeremonyTable(
 
     private void DropAll(Func<LiveCeremony, bool> which, bool evenIfBound = false)
     {
-        foreach (var live in _ceremonies.Values.Where(which).ToArray()) TryDrop(live, evenIfBound);
+        foreach (var live in _ceremonies.Values.Where(which).ToArray())
+            TryDrop(live, evenIfBound);
     }
 
     private LiveDealing[] Rivals(LiveDealing of) => [.. Competing(of.Subject).Where(other => other != of)];
 
     private void Leave(LiveDealing rival)
     {
-        if (!rival.TrySetAside()) return;
+        if (!rival.TrySetAside())
+            return;
         var left = rival.Leave(_journals);
         TryDrop(rival);
         _ceremonies[rival.Plan.Id] = left;
@@ -226,64 +279,90 @@ internal sealed partial class CeremonyTable(
 
     private bool TryDrop(LiveCeremony live, bool evenIfBound = false)
     {
-        if (!live.TryClose(evenIfBound)) return false;
+        if (!live.TryClose(evenIfBound))
+            return false;
         _ceremonies.Remove(live.Plan.Id);
         _undone.RemoveAll(other => other == live);
 
         // The repair of a share of a version that is about to be put in force ends with its ceremony.
-        if (live is LiveDealing) DropAll(repair => repair.Plan.IsOfPending && repair.Plan.Version == live.Plan.Hash());
+        if (live is LiveDealing)
+            DropAll(repair => repair.Plan.IsOfPending && repair.Plan.Version == live.Plan.Hash());
         return true;
     }
 
     private Outcome<LiveCeremony> Begin(OpenCeremonyCall call, VaultState state)
     {
-        if (!gate.Check(call, isApproved: false, state).Is(out var opening, out var refusal)) return refusal;
-        if (opening.Subject.IsOver(vault.Coming)) return new Refusal(RefusalCode.WitnessPending, "what ends this ceremony is stored, and takes effect once other members have recorded it");
+        if (!gate.Check(call, isApproved: false, state).Is(out var opening, out var refusal))
+            return refusal;
+        if (opening.Subject.IsOver(vault.Coming))
+            return new Refusal(
+                RefusalCode.WitnessPending,
+                "what ends this ceremony is stored, and takes effect once other members have recorded it"
+            );
         var directory = new CeremonyDirectory(peers, opening.Plan);
         directory.Take(call.Directory, state);
         if (opening.Plan.Kind == CeremonyKind.Repair)
         {
-            if (!LiveRepair.Open(opening.Plan, opening.Place, new RepairInForce(opening.Key!), directory, parts, state).Is(out var repair, out refusal)) return refusal;
+            if (
+                !LiveRepair
+                    .Open(opening.Plan, opening.Place, new RepairInForce(opening.Key!), directory, parts, state)
+                    .Is(out var repair, out refusal)
+            )
+                return refusal;
             return _ceremonies[opening.Plan.Id] = repair;
         }
 
-        if (_withdrawn.ContainsKey(NameOf(opening.Plan))) return Withdrawn();
-        if (TakeTurn(opening.Subject) is { } taken) return taken;
+        if (_withdrawn.ContainsKey(NameOf(opening.Plan)))
+            return Withdrawn();
+        if (TakeTurn(opening.Subject) is { } taken)
+            return taken;
         MakeRoom();
-        if (!_journals.Take().Is(out var journal, out refusal)) return refusal;
+        if (!_journals.Take().Is(out var journal, out refusal))
+            return refusal;
         LiveDealing? began = null;
         try
         {
-            if (!LiveDealing.Open(opening, call, directory, journal, parts, state).Is(out began, out refusal)) return refusal;
+            if (!LiveDealing.Open(opening, call, directory, journal, parts, state).Is(out began, out refusal))
+                return refusal;
             _undone.Add(began);
             return _ceremonies[opening.Plan.Id] = began;
         }
         finally
         {
-            if (began is null) journal.Release();
+            if (began is null)
+                journal.Release();
         }
     }
 
     // A share of the version that a ceremony here is about to put in force.
     private Outcome<LiveCeremony> BeginPending(OpenCeremonyCall call, CeremonyPlan plan, VaultState state)
     {
-        if (_ceremonies.Values.OfType<LiveDealing>().FirstOrDefault(live => live.Plan.Hash() == plan.Version) is not { } dealing) return Unknown(plan.Version);
-        if (!CeremonyGate.Places(plan, state).Is(out var place, out var refusal)) return refusal;
-        if (!dealing.Pending(isStarved: place == 0).Is(out var subject, out refusal)) return refusal;
-        if (!RepairSubject.Fits(plan, subject.Key, subject.Holders).Is(out _, out refusal)) return refusal;
+        if (_ceremonies.Values.OfType<LiveDealing>().FirstOrDefault(live => live.Plan.Hash() == plan.Version) is not { } dealing)
+            return Unknown(plan.Version);
+        if (!CeremonyGate.Places(plan, state).Is(out var place, out var refusal))
+            return refusal;
+        if (!dealing.Pending(isStarved: place == 0).Is(out var subject, out refusal))
+            return refusal;
+        if (!RepairSubject.Fits(plan, subject.Key, subject.Holders).Is(out _, out refusal))
+            return refusal;
         var directory = new CeremonyDirectory(peers, plan);
         directory.Take(call.Directory, state);
-        if (!LiveRepair.Open(plan, place, subject, directory, parts, state).Is(out var repair, out refusal)) return refusal;
+        if (!LiveRepair.Open(plan, place, subject, directory, parts, state).Is(out var repair, out refusal))
+            return refusal;
         return _ceremonies[plan.Id] = repair;
     }
 
-    // One ceremony for each key and name: another gives way unless this enclave is bound by it. No approval overrules that: its version may be in force elsewhere.
+    // One ceremony for each key and name: another gives way unless this enclave is bound by it. No approval overrules that: its version may
+    // be in force elsewhere.
     private Refusal? TakeTurn(CeremonySubject subject)
     {
         foreach (var live in Competing(subject).Where(live => !live.IsSetAside))
         {
             if (!live.TrySetAside())
-                return new Refusal(RefusalCode.StateConflict, $"this enclave has voted, or dealt its share, in the ceremony {live.Plan.Id} of this key: it has to end first, and anybody may carry it on");
+                return new Refusal(
+                    RefusalCode.StateConflict,
+                    $"this enclave has voted, or dealt its share, in the ceremony {live.Plan.Id} of this key: it has to end first, and anybody may carry it on"
+                );
         }
 
         return null;
@@ -292,29 +371,43 @@ internal sealed partial class CeremonyTable(
     // What was set aside keeps its slot until another needs it, and then what was left.
     private void MakeRoom()
     {
-        if (_journals.Full() is null) return;
-        LiveCeremony[] idle = [.. _ceremonies.Values.Where(live => live is LiveDealing { IsSetAside: true, IsDone: false } or LeftCeremony).OrderBy(live => live is LeftCeremony).ThenBy(live => live.Heard)];
-        foreach (var oldest in idle.TakeWhile(_ => _journals.Full() is not null)) TryDrop(oldest, evenIfBound: oldest is LeftCeremony);
+        if (_journals.Full() is null)
+            return;
+        LiveCeremony[] idle =
+        [
+            .. _ceremonies
+                .Values.Where(live => live is LiveDealing { IsSetAside: true, IsDone: false } or LeftCeremony)
+                .OrderBy(live => live is LeftCeremony)
+                .ThenBy(live => live.Heard),
+        ];
+        foreach (var oldest in idle.TakeWhile(_ => _journals.Full() is not null))
+            TryDrop(oldest, evenIfBound: oldest is LeftCeremony);
     }
 
     // Once, at the first call: what was under way when the enclave stopped. What came to its end just then is over.
     private void Wake(VaultState state)
     {
-        if (_awake) return;
+        if (_awake)
+            return;
         _awake = true;
         foreach (var (journal, last) in _journals.Open())
         {
             using (last)
             {
-                if (TryRecallWithdrawn(journal, last)) continue;
+                if (TryRecallWithdrawn(journal, last))
+                    continue;
                 if (Resume(journal, last, state).Is(out var live, out var refusal))
                 {
                     // Killed while it left a ceremony an enclave finds both: it has left it.
                     var isTwice = _ceremonies.TryGetValue(live.Plan.Id, out var twin);
-                    if (isTwice && live is LeftCeremony) TryDrop(twin!, evenIfBound: true);
-                    else if (isTwice) live.TryClose(evenIfBound: true);
-                    else if (live is LiveDealing dealing) _undone.Add(dealing);
-                    if (!isTwice || live is LeftCeremony) _ceremonies[live.Plan.Id] = live;
+                    if (isTwice && live is LeftCeremony)
+                        TryDrop(twin!, evenIfBound: true);
+                    else if (isTwice)
+                        live.TryClose(evenIfBound: true);
+                    else if (live is LiveDealing dealing)
+                        _undone.Add(dealing);
+                    if (!isTwice || live is LeftCeremony)
+                        _ceremonies[live.Plan.Id] = live;
                     continue;
                 }
 
@@ -323,24 +416,30 @@ internal sealed partial class CeremonyTable(
             }
         }
 
-        foreach (var live in _ceremonies.Values.OfType<LiveDealing>().Where(live => _withdrawn.ContainsKey(NameOf(live.Plan)))) live.Withdraw(_ => int.MaxValue);
+        foreach (var live in _ceremonies.Values.OfType<LiveDealing>().Where(live => _withdrawn.ContainsKey(NameOf(live.Plan))))
+            live.Withdraw(_ => int.MaxValue);
 
-        // Of several for one version the one goes on that this enclave is bound by, else the one that it has acknowledged something in, else the newest.
+        // Of several for one version the one goes on that this enclave is bound by, else the one that it has acknowledged something in,
+        // else the newest.
         foreach (var same in _ceremonies.Values.OfType<LiveDealing>().GroupBy(live => live.Subject))
         {
             LiveDealing[] order = [.. same.OrderByDescending(live => live.HasAcknowledged).ThenByDescending(live => live.OpenedAt)];
-            if (Array.FindAll(order, live => live.TrySetAside()).Length == order.Length) order[0].TrySetAside(false);
+            if (Array.FindAll(order, live => live.TrySetAside()).Length == order.Length)
+                order[0].TrySetAside(false);
         }
     }
 
     private Outcome<LiveCeremony> Resume(CeremonyJournal journal, SecretBytes last, VaultState state)
     {
-        if (!CeremonySnapshot.Read(last).Is(out var read, out var refusal)) return refusal;
+        if (!CeremonySnapshot.Read(last).Is(out var read, out var refusal))
+            return refusal;
         var (snapshot, saved) = read;
         using (saved)
         {
-            if (!gate.Check(snapshot.Call, isApproved: true, state).Is(out var opening, out refusal)) return refusal;
-            if (snapshot.Public.IsEmpty) return new LeftCeremony(opening.Plan, opening.Subject, clock, journal);
+            if (!gate.Check(snapshot.Call, isApproved: true, state).Is(out var opening, out refusal))
+                return refusal;
+            if (snapshot.Public.IsEmpty)
+                return new LeftCeremony(opening.Plan, opening.Subject, clock, journal);
             var directory = new CeremonyDirectory(peers, opening.Plan);
             directory.Take(snapshot.Call.Directory, state, fromJournal: true);
             return LiveDealing.Resume(opening, snapshot, saved, directory, journal, parts, state).Then<LiveCeremony>(live => live);

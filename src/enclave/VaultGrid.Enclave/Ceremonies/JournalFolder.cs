@@ -3,8 +3,8 @@ using System.Globalization;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Slots for the journals of ceremonies: files that stay, so that a ceremony's state is on disk after one flush and without a write of the whole store. A slot is emptied
-/// when its ceremony is over, and used again.
+/// Slots for the journals of ceremonies: files that stay, so that a ceremony's state is on disk after one flush and without a write of the
+/// whole store. A slot is emptied when its ceremony is over, and used again.
 /// </summary>
 internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys) : IDisposable
 {
@@ -17,15 +17,19 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
     private readonly Stack<CeremonyJournal> _free = [];
     private int _made;
 
-    /// <summary>Opens all slots; what a kill left in them is found, and whatever was changed by others is passed over, with a notice.</summary>
+    /// <summary>
+    /// Opens all slots; what a kill left in them is found, and whatever was changed by others is passed over, with a notice.
+    /// </summary>
     public IReadOnlyList<(CeremonyJournal Journal, SecretBytes Last)> Open()
     {
         var found = new List<(CeremonyJournal, SecretBytes)>();
         while (File.Exists(PathOf(_made)))
         {
             var journal = new CeremonyJournal(PathOf(_made++), keys, Free);
-            if (journal.ReadLast() is { } last) found.Add((journal, last));
-            else _free.Push(journal);
+            if (journal.ReadLast() is { } last)
+                found.Add((journal, last));
+            else
+                _free.Push(journal);
         }
 
         return found;
@@ -34,17 +38,20 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
     /// <summary>Null where there is room for something new; else <c>enclave.busy</c>.</summary>
     public Refusal? Full()
     {
-        lock (_gate) return _made - _free.Count < Capacity ? null : new Refusal(RefusalCode.EnclaveBusy, $"{Capacity} ceremonies are under way");
+        lock (_gate)
+            return _made - _free.Count < Capacity ? null : new Refusal(RefusalCode.EnclaveBusy, $"{Capacity} ceremonies are under way");
     }
 
     /// <summary>A slot for a new ceremony; <c>enclave.busy</c>.</summary>
     public Outcome<CeremonyJournal> Take()
     {
-        lock (_gate) return Full() is { } full ? full : Next();
+        lock (_gate)
+            return Full() is { } full ? full : Next();
     }
 
     /// <summary>
-    /// Writes durably what stays of a ceremony, beyond the capacity if need be: a full table must be able to end what it holds. Not into the ceremony's own journal, where its secrets would stay readable.
+    /// Writes durably what stays of a ceremony, beyond the capacity if need be: a full table must be able to end what it holds. Not into
+    /// the ceremony's own journal, where its secrets would stay readable.
     /// </summary>
     public CeremonyJournal Keep(SecretBytes snapshot)
     {
@@ -57,7 +64,8 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
         }
         finally
         {
-            if (!isKept) journal.Release();
+            if (!isKept)
+                journal.Release();
         }
     }
 
@@ -66,7 +74,8 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
     {
         lock (_gate)
         {
-            while (_free.TryPop(out var journal)) journal.Dispose();
+            while (_free.TryPop(out var journal))
+                journal.Dispose();
         }
     }
 
@@ -74,7 +83,8 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
     {
         lock (_gate)
         {
-            if (_free.TryPop(out var journal)) return journal;
+            if (_free.TryPop(out var journal))
+                return journal;
             Directory.CreateDirectory(path, OwnerOnly);
             journal = new CeremonyJournal(PathOf(_made), keys, Free);
 
@@ -89,6 +99,7 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
 
     private void Free(CeremonyJournal journal)
     {
-        lock (_gate) _free.Push(journal);
+        lock (_gate)
+            _free.Push(journal);
     }
 }

@@ -1,10 +1,11 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// A ceremony that this enclave has left for good, since it has acknowledged something in another one of the same version. Nothing is kept of it but that it was here: begun anew it would deal anew,
-/// and its own signatures would convict it of dealing twice.
+/// A ceremony that this enclave has left for good, since it has acknowledged something in another one of the same version. Nothing is kept
+/// of it but that it was here: begun anew it would deal anew, and its own signatures would convict it of dealing twice.
 /// </summary>
-internal sealed class LeftCeremony(CeremonyPlan plan, CeremonySubject subject, EnclaveClock clock, CeremonyJournal journal) : LiveCeremony(plan, clock)
+internal sealed class LeftCeremony(CeremonyPlan plan, CeremonySubject subject, EnclaveClock clock, CeremonyJournal journal)
+    : LiveCeremony(plan, clock)
 {
     public override CeremonySubject Subject => subject;
 
@@ -19,10 +20,15 @@ internal sealed class LeftCeremony(CeremonyPlan plan, CeremonySubject subject, E
 
     protected override void Wipe(bool isForGood)
     {
-        if (isForGood) journal.Release();
-        else journal.Dispose();
+        if (isForGood)
+            journal.Release();
+        else
+            journal.Dispose();
     }
 
     private static Refusal Left() =>
-        new(RefusalCode.StateConflict, "this enclave has gone over to another ceremony of this version: carry that one on, or have a new one approved");
+        new(
+            RefusalCode.StateConflict,
+            "this enclave has gone over to another ceremony of this version: carry that one on, or have a new one approved"
+        );
 }

@@ -1,6 +1,9 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>This enclave's part of one ceremony. Any thread may call; calls wait for one another, so whether it may be given up is asked and answered in one step.</summary>
+/// <summary>
+/// This enclave's part of one ceremony. Any thread may call; calls wait for one another, so whether it may be given up is asked and
+/// answered in one step.
+/// </summary>
 internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : IDisposable
 {
     private bool _isClosed;
@@ -14,7 +17,10 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     /// <summary>When it was last heard of.</summary>
     public DateTimeOffset Heard { get; private set; } = clock.Now;
 
-    /// <summary>True while it takes no messages: it was given up, or gave way to another, before it had to be held to. Opened again it goes on where it was.</summary>
+    /// <summary>
+    /// True while it takes no messages: it was given up, or gave way to another, before it had to be held to. Opened again it goes on where
+    /// it was.
+    /// </summary>
     public bool IsSetAside { get; private set; }
 
     /// <summary>How often it was set aside, or went on again.</summary>
@@ -32,12 +38,15 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     /// <summary>True where others may build on what this enclave has said, so that nothing but a certificate ends its part.</summary>
     protected abstract bool IsBound { get; }
 
-    /// <summary>Takes what has come, and answers with what follows; not where it has given way since the caller found it in this <see cref="Turn"/>.</summary>
+    /// <summary>
+    /// Takes what has come, and answers with what follows; not where it has given way since the caller found it in this <see cref="Turn"/>.
+    /// </summary>
     public Outcome<CeremonyAnswer> Step(StepCeremonyCall call, long turn, VaultState state, CallContext context)
     {
         lock (Gate)
         {
-            if (!IsLive || turn != Turn) return CeremonyTable.Unknown(Plan.Id);
+            if (!IsLive || turn != Turn)
+                return CeremonyTable.Unknown(Plan.Id);
             Heard = clock.Now;
             return Take(call, state, context);
         }
@@ -46,7 +55,8 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     /// <summary>Where it is, with all that was said.</summary>
     public Outcome<CeremonyAnswer> Status(VaultState state, CallContext context)
     {
-        lock (Gate) return IsLive ? Repeat(state, context) : CeremonyTable.Unknown(Plan.Id);
+        lock (Gate)
+            return IsLive ? Repeat(state, context) : CeremonyTable.Unknown(Plan.Id);
     }
 
     /// <summary>Sets it aside, or lets it go on.</summary>
@@ -55,8 +65,10 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     {
         lock (Gate)
         {
-            if (isAside && IsBound) return false;
-            if (IsSetAside != isAside) Turn++;
+            if (isAside && IsBound)
+                return false;
+            if (IsSetAside != isAside)
+                Turn++;
             IsSetAside = isAside;
             return true;
         }
@@ -66,8 +78,10 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     /// <param name="coming">The state on disk: a step that is under way here has taken its own by then.</param>
     public bool IsOver(VaultState coming)
     {
-        if (!Subject.IsOver(coming)) return false;
-        lock (Gate) return !IsDone;
+        if (!Subject.IsOver(coming))
+            return false;
+        lock (Gate)
+            return !IsDone;
     }
 
     /// <summary>Destroys its state, on disk too.</summary>
@@ -77,7 +91,8 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     {
         lock (Gate)
         {
-            if (IsBound && !evenIfBound) return false;
+            if (IsBound && !evenIfBound)
+                return false;
             End(isForGood: true);
             return true;
         }
@@ -86,7 +101,8 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     /// <summary>Wipes what is in memory; what is on disk stays for the next start.</summary>
     public void Dispose()
     {
-        lock (Gate) End(isForGood: false);
+        lock (Gate)
+            End(isForGood: false);
     }
 
     /// <summary>What <see cref="Step"/> does, under the gate.</summary>
@@ -100,7 +116,8 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
 
     private void End(bool isForGood)
     {
-        if (_isClosed) return;
+        if (_isClosed)
+            return;
         _isClosed = true;
         Wipe(isForGood);
     }

@@ -3,7 +3,8 @@ using VaultGrid.Protocols.Refresh;
 
 namespace VaultGrid.Enclave;
 
-/// <content>How the version comes into force: all say that their shares are sealed, then vote; or a certificate that was made of votes elsewhere.</content>
+/// <content>How the version comes into force: all say that their shares are sealed, then vote; or a certificate that was made of votes
+/// elsewhere.</content>
 internal sealed partial class LiveDealing
 {
     /// <summary>The key's birth record, where this enclave has sealed its share of exactly this version; null else.</summary>
@@ -11,8 +12,10 @@ internal sealed partial class LiveDealing
     {
         lock (Gate)
         {
-            if (!IsLive || IsDone || _member.Result is null) return null;
-            if (_version is null && MakeVersion(state) is not null) return null;
+            if (!IsLive || IsDone || _member.Result is null)
+                return null;
+            if (_version is null && MakeVersion(state) is not null)
+                return null;
             return _version!.Hash() == version ? _birth : null;
         }
     }
@@ -24,7 +27,8 @@ internal sealed partial class LiveDealing
     {
         lock (Gate)
         {
-            if (!IsLive) return CeremonyTable.Unknown(Plan.Id);
+            if (!IsLive)
+                return CeremonyTable.Unknown(Plan.Id);
             return IsDone ? default(Done) : PutInForce(certified, context);
         }
     }
@@ -32,7 +36,8 @@ internal sealed partial class LiveDealing
     // What was sealed, and voted for, before a restart; with it the name of a new key.
     private LiveDealing Recall(CeremonySnapshot snapshot, VaultState state)
     {
-        if (_member.Result is null) return this;
+        if (_member.Result is null)
+            return this;
         _isVoting = _isVoteKept = !snapshot.IsBeforeVote;
         _ = MakeVersion(state);
         return this;
@@ -43,24 +48,41 @@ internal sealed partial class LiveDealing
     {
         var shared = _member.Result!.Key;
         var document = _opening.Document;
-        _birth = _opening.Birth ?? new BirthRecord
-        {
-            KeyId = _opening.Policies.Current.KeyId,
-            Kind = _opening.Kind,
-            Fingerprint = shared.Fingerprint,
-            Policy = _opening.Policies.CurrentHash,
-            Request = document!.Hash,
-        };
-        if (Plan.Kind == CeremonyKind.Generate && !_parts.Vault.TryClaim(_birth.KeyId, _birth.Hash())) return new Refusal(RefusalCode.KeyExists, $"the name '{_birth.KeyId}' was taken meanwhile");
+        _birth = _opening.Birth
+            ?? new BirthRecord
+            {
+                KeyId = _opening.Policies.Current.KeyId,
+                Kind = _opening.Kind,
+                Fingerprint = shared.Fingerprint,
+                Policy = _opening.Policies.CurrentHash,
+                Request = document!.Hash,
+            };
+        if (Plan.Kind == CeremonyKind.Generate && !_parts.Vault.TryClaim(_birth.KeyId, _birth.Hash()))
+            return new Refusal(RefusalCode.KeyExists, $"the name '{_birth.KeyId}' was taken meanwhile");
         _version = new KeyVersion(
-            _birth.Hash(), shared.Version, Plan.Kind == CeremonyKind.Generate ? null : Plan.Version, _header, [.. Plan.Receivers.Select(place => Plan.Members[place])],
-            Plan.Faulty, shared.ToBytes(), _opening.Kind.Encode(shared));
-        if (!_isVoting && Plan.Kind != CeremonyKind.Generate) Say(CeremonyStanding.Of(Plan, _version.Hash()).ToBytes(), VersionVote.SealedOnly, state);
+            _birth.Hash(),
+            shared.Version,
+            Plan.Kind == CeremonyKind.Generate ? null : Plan.Version,
+            _header,
+            [.. Plan.Receivers.Select(place => Plan.Members[place])],
+            Plan.Faulty,
+            shared.ToBytes(),
+            _opening.Kind.Encode(shared)
+        );
+        if (!_isVoting && Plan.Kind != CeremonyKind.Generate)
+            Say(CeremonyStanding.Of(Plan, _version.Hash()).ToBytes(), VersionVote.SealedOnly, state);
         return null;
     }
 
-    // A version gets no vote before a quorum has sealed its shares of it: whoever could not vote any more is no more then than can lie, and it comes to its end (Refresh/SPEC.md). Of a new key nobody holds anything yet.
-    private bool MayVote() => _isVoting || Plan.Kind == CeremonyKind.Generate || (_votes.Count >= Receivers.CertificateQuorum && VersionChoice.MayVote(Receivers, _votes.Count(said => HasSealed(Plan.Receivers[said.Key - 1], said.Value))));
+    // A version gets no vote before a quorum has sealed its shares of it: whoever could not vote any more is no more then than can lie, and
+    // it comes to its end (Refresh/SPEC.md). Of a new key nobody holds anything yet.
+    private bool MayVote() =>
+        _isVoting
+        || Plan.Kind == CeremonyKind.Generate
+        || (
+            _votes.Count >= Receivers.CertificateQuorum
+            && VersionChoice.MayVote(Receivers, _votes.Count(said => HasSealed(Plan.Receivers[said.Key - 1], said.Value)))
+        );
 
     private ThresholdParameters Receivers => _member.Result!.Key.Parameters;
 
@@ -73,7 +95,8 @@ internal sealed partial class LiveDealing
 
     private void Vote(VaultState state)
     {
-        if (_hasVoted) return;
+        if (_hasVoted)
+            return;
         Say(VersionVote.Statement(_version!), 0, state);
         _hasVoted = true;
     }
@@ -90,28 +113,43 @@ internal sealed partial class LiveDealing
 
     private void Unclaim()
     {
-        if (Plan.Kind == CeremonyKind.Generate && _birth is { } birth) _parts.Vault.Unclaim(birth.KeyId, birth.Hash());
+        if (Plan.Kind == CeremonyKind.Generate && _birth is { } birth)
+            _parts.Vault.Unclaim(birth.KeyId, birth.Hash());
     }
 
     private Outcome<Done> Finish(CallContext context)
     {
         var quorum = Receivers.CertificateQuorum;
-        if (_votes.Count < quorum) return default(Done);
+        if (_votes.Count < quorum)
+            return default(Done);
         var statement = VersionVote.Statement(_version!);
         var good = new List<VersionVote>();
         foreach (var (share, votes) in _votes.OrderBy(pair => pair.Key))
         {
             var place = Plan.Receivers[share - 1];
-            if (votes.Where(vote => vote.IsVote).Select(vote => place == _opening.Place ? vote : Signed(place, vote, statement)).FirstOrDefault(vote => vote is not null) is { } vote) good.Add(vote);
+            if (
+                votes
+                    .Where(vote => vote.IsVote)
+                    .Select(vote => place == _opening.Place ? vote : Signed(place, vote, statement))
+                    .FirstOrDefault(vote => vote is not null) is
+                { } vote
+            )
+                good.Add(vote);
         }
 
-        if (good.Count < quorum) return default(Done);
+        if (good.Count < quorum)
+            return default(Done);
         return PutInForce(new CertifiedVersion(_version!, good), context);
     }
 
     private Outcome<Done> PutInForce(CertifiedVersion certified, CallContext context)
     {
-        if (!_parts.Keeper.Take(_opening, _birth!, certified, _member.Result!, _openedAt, _call, context).Is(out var evidence, out var refusal)) return refusal;
+        if (
+            !_parts
+                .Keeper.Take(_opening, _birth!, certified, _member.Result!, _openedAt, _call, context)
+                .Is(out var evidence, out var refusal)
+        )
+            return refusal;
         (_certified, _evidence) = (certified, evidence);
         Unclaim();
         _journal.Release();
@@ -121,5 +159,10 @@ internal sealed partial class LiveDealing
 
     // Under the member's newest certificate: it may have been renewed since it voted.
     private VersionVote? Signed(byte place, VersionVote vote, byte[] statement) =>
-        _directory.Find(place) is { } member && _directory.Verify(place, statement, vote.Signature.Span) ? vote with { Certificate = member.Certificate } : null;
+        _directory.Find(place) is { } member && _directory.Verify(place, statement, vote.Signature.Span)
+            ? vote with
+            {
+                Certificate = member.Certificate,
+            }
+            : null;
 }

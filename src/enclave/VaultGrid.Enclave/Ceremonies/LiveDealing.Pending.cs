@@ -4,21 +4,30 @@ using VaultGrid.Protocols.Repair;
 namespace VaultGrid.Enclave;
 
 /// <content>
-/// The version that is about to be put in force, for the repair of a receiver's share of it: a dealer that starves an honest receiver must not cost the version its vote.
+/// The version that is about to be put in force, for the repair of a receiver's share of it: a dealer that starves an honest receiver must
+/// not cost the version its vote.
 /// </content>
 internal sealed partial class LiveDealing
 {
     /// <summary>The version as this enclave has it: one that has voted helps, one that was starved is helped.</summary>
     /// <param name="isStarved">True where this enclave's own share is to be repaired.</param>
-    /// <returns>Refuses: nothing to repair, or nothing to help with (<c>state.conflict</c>), a ceremony that is over (<c>session.unknown</c>).</returns>
+    /// <returns>
+    /// Refuses: nothing to repair, or nothing to help with (<c>state.conflict</c>), a ceremony that is over (<c>session.unknown</c>).
+    /// </returns>
     public Outcome<RepairSubject> Pending(bool isStarved)
     {
         lock (Gate)
         {
-            if (!IsLive || IsDone) return CeremonyTable.Unknown(Plan.Id);
+            if (!IsLive || IsDone)
+                return CeremonyTable.Unknown(Plan.Id);
             return (isStarved ? _member.Starved : _member.Result?.Key) is { } key
                 ? new PendingVersion(this, key)
-                : new Refusal(RefusalCode.StateConflict, isStarved ? "this enclave lacks no share of a version that it agrees with" : "this enclave has no share of the next version yet");
+                : new Refusal(
+                    RefusalCode.StateConflict,
+                    isStarved
+                        ? "this enclave lacks no share of a version that it agrees with"
+                        : "this enclave has no share of the next version yet"
+                );
         }
     }
 
@@ -26,7 +35,8 @@ internal sealed partial class LiveDealing
     {
         lock (Gate)
         {
-            if (!IsLive || IsDone || _member.Result is not { } share) return CeremonyTable.Unknown(Plan.Id);
+            if (!IsLive || IsDone || _member.Result is not { } share)
+                return CeremonyTable.Unknown(Plan.Id);
             return RepairHelper.Start(session, share, signer);
         }
     }
@@ -36,8 +46,11 @@ internal sealed partial class LiveDealing
     {
         lock (Gate)
         {
-            if (!IsLive || IsDone) return CeremonyTable.Unknown(Plan.Id);
-            return _member.TakeRepaired(share) ? default(Done) : new Refusal(RefusalCode.StateConflict, "this enclave lacks no share of that version any more");
+            if (!IsLive || IsDone)
+                return CeremonyTable.Unknown(Plan.Id);
+            return _member.TakeRepaired(share)
+                ? default(Done)
+                : new Refusal(RefusalCode.StateConflict, "this enclave lacks no share of that version any more");
         }
     }
 

@@ -12,7 +12,8 @@ internal sealed partial class LiveDealing
     {
         lock (Gate)
         {
-            if (_version is { } version && !_hasWithdrawn && (_isVoting || !VersionChoice.MayWithdraw(Receivers, others(version.Hash())))) return version.Hash();
+            if (_version is { } version && !_hasWithdrawn && (_isVoting || !VersionChoice.MayWithdraw(Receivers, others(version.Hash()))))
+                return version.Hash();
             _hasWithdrawn = true;
             return null;
         }

@@ -4,8 +4,9 @@ using VaultGrid.Protocols;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// This enclave's part of a new key, a refresh or a resharing. State is in the journal before any message that it made leaves; the new share is there before others hear of it, and a vote before it
-/// leaves; the store takes the share when a quorum's votes certify the version, and only then is an older share destroyed.
+/// This enclave's part of a new key, a refresh or a resharing. State is in the journal before any message that it made leaves; the new
+/// share is there before others hear of it, and a vote before it leaves; the store takes the share when a quorum's votes certify the
+/// version, and only then is an older share destroyed.
 /// </summary>
 [DebuggerDisplay("LiveDealing(redacted)")]
 internal sealed partial class LiveDealing : LiveCeremony
@@ -35,7 +36,14 @@ internal sealed partial class LiveDealing : LiveCeremony
     private bool _isLate;
 
     private LiveDealing(
-        CeremonyOpening opening, OpenCeremonyCall call, DateTimeOffset openedAt, CeremonyDirectory directory, CeremonyJournal journal, DealingMember member, CeremonyParts parts)
+        CeremonyOpening opening,
+        OpenCeremonyCall call,
+        DateTimeOffset openedAt,
+        CeremonyDirectory directory,
+        CeremonyJournal journal,
+        DealingMember member,
+        CeremonyParts parts
+    )
         : base(opening.Plan, parts.Clock)
     {
         (_opening, _call, _openedAt, _directory, _journal, _member, _parts) = (opening, call, openedAt, directory, journal, member, parts);
@@ -47,7 +55,9 @@ internal sealed partial class LiveDealing : LiveCeremony
     /// <summary>When it was opened.</summary>
     public DateTimeOffset OpenedAt => _openedAt;
 
-    /// <summary>True once others may vote for what this enclave has said that it holds: it can't go back to another ceremony of the same key.</summary>
+    /// <summary>
+    /// True once others may vote for what this enclave has said that it holds: it can't go back to another ceremony of the same key.
+    /// </summary>
     public bool HasAcknowledged => IsDone || _member.Result is not null || _member.HasAcknowledged;
 
     /// <summary>True where this enclave is to hold a share of the version that comes out.</summary>
@@ -58,38 +68,73 @@ internal sealed partial class LiveDealing : LiveCeremony
     {
         get
         {
-            lock (Gate) return IsLive && IsBound ? _call with { Directory = [] } : null;
+            lock (Gate)
+                return IsLive && IsBound ? _call with { Directory = [] } : null;
         }
     }
 
     public override bool IsDone => _certified is not null;
 
-    // Others vote because this enclave has sealed its share, and its own vote may be one of those that put the version in force elsewhere; and what was dealt of an old share may be used without us.
-    protected override bool IsBound => !IsDone && ((_member.Result is not null && !_hasWithdrawn) || (Plan.Kind == CeremonyKind.Reshare && _member.HasDealt));
+    // Others vote because this enclave has sealed its share, and its own vote may be one of those that put the version in force elsewhere;
+    // and what was dealt of an old share may be used without us.
+    protected override bool IsBound =>
+        !IsDone && ((_member.Result is not null && !_hasWithdrawn) || (Plan.Kind == CeremonyKind.Reshare && _member.HasDealt));
 
     /// <summary>Begins; the first snapshot is on disk when this returns, but for who comes late.</summary>
-    public static Outcome<LiveDealing> Open(CeremonyOpening opening, OpenCeremonyCall call, CeremonyDirectory directory, CeremonyJournal journal, CeremonyParts parts, VaultState state)
+    public static Outcome<LiveDealing> Open(
+        CeremonyOpening opening,
+        OpenCeremonyCall call,
+        CeremonyDirectory directory,
+        CeremonyJournal journal,
+        CeremonyParts parts,
+        VaultState state
+    )
     {
         var ceremony = Ceremony(opening, directory);
-        if (!OldShare(opening, out var old).Is(out _, out var refusal)) return refusal;
+        if (!OldShare(opening, out var old).Is(out _, out var refusal))
+            return refusal;
         using (old)
         {
-            var member = DealingMember.Start(ceremony, DealerOf(opening), opening.Receiver, old.Value?.Share, new DeviceSigner(state.Identity!.Key!, directory, opening.Place));
+            var member = DealingMember.Start(
+                ceremony,
+                DealerOf(opening),
+                opening.Receiver,
+                old.Value?.Share,
+                new DeviceSigner(state.Identity!.Key!, directory, opening.Place)
+            );
             var live = new LiveDealing(opening, call, parts.Clock.NowInSeconds, directory, journal, member, parts);
-            if (!opening.IsLate) live.Keep();
+            if (!opening.IsLate)
+                live.Keep();
             return live;
         }
     }
 
     /// <summary>Goes on after a restart.</summary>
     public static Outcome<LiveDealing> Resume(
-        CeremonyOpening opening, CeremonySnapshot snapshot, SavedState saved, CeremonyDirectory directory, CeremonyJournal journal, CeremonyParts parts, VaultState state)
+        CeremonyOpening opening,
+        CeremonySnapshot snapshot,
+        SavedState saved,
+        CeremonyDirectory directory,
+        CeremonyJournal journal,
+        CeremonyParts parts,
+        VaultState state
+    )
     {
         var ceremony = Ceremony(opening, directory);
-        if (!OldShare(opening, out var old).Is(out _, out var refusal)) return refusal;
+        if (!OldShare(opening, out var old).Is(out _, out var refusal))
+            return refusal;
         using (old)
         {
-            return DealingMember.Restore(ceremony, DealerOf(opening), opening.Receiver, old.Value?.Share, saved, new DeviceSigner(state.Identity!.Key!, directory, opening.Place)).Is(out var member, out refusal)
+            return DealingMember
+                .Restore(
+                    ceremony,
+                    DealerOf(opening),
+                    opening.Receiver,
+                    old.Value?.Share,
+                    saved,
+                    new DeviceSigner(state.Identity!.Key!, directory, opening.Place)
+                )
+                .Is(out var member, out refusal)
                 ? new LiveDealing(opening, snapshot.Call, snapshot.OpenedAt, directory, journal, member, parts).Recall(snapshot, state)
                 : refusal;
         }
@@ -105,23 +150,31 @@ internal sealed partial class LiveDealing : LiveCeremony
 
     protected override Outcome<CeremonyAnswer> Take(StepCeremonyCall call, VaultState state, CallContext context)
     {
-        if (IsDone) return Answer([]);
-        if (_hasWithdrawn) return CeremonyTable.Withdrawn();
+        if (IsDone)
+            return Answer([]);
+        if (_hasWithdrawn)
+            return CeremonyTable.Withdrawn();
         _directory.Take(call.Directory, state);
-        foreach (var message in call.Messages) Receive(message);
+        foreach (var message in call.Messages)
+            Receive(message);
         return Advance(call.Proposal, state, repeat: false, context);
     }
 
     protected override Outcome<CeremonyAnswer> Repeat(VaultState state, CallContext context) =>
-        IsDone ? Answer(_words) : _hasWithdrawn ? CeremonyTable.Withdrawn() : Advance(CeremonyProposal.None, state, repeat: true, context);
+        IsDone ? Answer(_words)
+        : _hasWithdrawn ? CeremonyTable.Withdrawn()
+        : Advance(CeremonyProposal.None, state, repeat: true, context);
 
     protected override void Wipe(bool isForGood)
     {
         _member.Dispose();
-        if (IsDone) return;
+        if (IsDone)
+            return;
         Unclaim();
-        if (isForGood) _journal.Release(isDurable: true);
-        else _journal.Dispose();
+        if (isForGood)
+            _journal.Release(isDurable: true);
+        else
+            _journal.Dispose();
     }
 
     public override string ToString() => "LiveDealing(redacted)";
@@ -140,7 +193,11 @@ internal sealed partial class LiveDealing : LiveCeremony
             CeremonyKind.Generate => DealingCeremony.Generate(group, plan.Hash(), directory.Roster(plan.Receivers, receivers)),
             CeremonyKind.Refresh => DealingCeremony.Refresh(opening.Current!, plan.Hash(), directory.Roster(plan.Receivers, receivers)),
             CeremonyKind.Reshare => DealingCeremony.Reshare(
-                opening.Current!, plan.Hash(), directory.Roster(plan.Dealers, opening.Current!.Parameters), directory.Roster(plan.Receivers, receivers)),
+                opening.Current!,
+                plan.Hash(),
+                directory.Roster(plan.Dealers, opening.Current!.Parameters),
+                directory.Roster(plan.Receivers, receivers)
+            ),
             CeremonyKind.Repair => throw new InvalidOperationException("A repair deals nothing."),
             _ => throw new InvalidOperationException("An unlisted kind of ceremony."),
         };
@@ -150,8 +207,10 @@ internal sealed partial class LiveDealing : LiveCeremony
     private static Outcome<Done> OldShare(CeremonyOpening opening, out OldShareLease lease)
     {
         lease = default;
-        if (opening.Plan.Kind != CeremonyKind.Refresh || opening.Key?.Shared?.Secret is not { } secret) return default(Done);
-        if (!secret.TryTake(out var taken)) return new Refusal(RefusalCode.StateConflict, "the share is just being replaced");
+        if (opening.Plan.Kind != CeremonyKind.Refresh || opening.Key?.Shared?.Secret is not { } secret)
+            return default(Done);
+        if (!secret.TryTake(out var taken))
+            return new Refusal(RefusalCode.StateConflict, "the share is just being replaced");
         lease = new OldShareLease(taken);
         return default(Done);
     }
@@ -159,9 +218,16 @@ internal sealed partial class LiveDealing : LiveCeremony
     // What could not be written is written the next time: until then nothing that follows from it leaves.
     private void Keep()
     {
-        if (_member.Progress == DealingProgress.None && _isVoting == _isVoteKept) return;
+        if (_member.Progress == DealingProgress.None && _isVoting == _isVoteKept)
+            return;
         using var saved = _member.Save();
-        using var snapshot = CeremonySnapshot.Write(_call, _openedAt, _directory.Statements, saved, isBeforeVote: _member.Result is not null && !_isVoting);
+        using var snapshot = CeremonySnapshot.Write(
+            _call,
+            _openedAt,
+            _directory.Statements,
+            saved,
+            isBeforeVote: _member.Result is not null && !_isVoting
+        );
         _journal.Append(snapshot, isDurable: _member.Progress == DealingProgress.Decided || _isVoting != _isVoteKept);
         _member.Kept();
         _isVoteKept = _isVoting;
@@ -169,61 +235,96 @@ internal sealed partial class LiveDealing : LiveCeremony
 
     private void Receive(CeremonyMessage message)
     {
-        if (message.From >= Plan.Members.Count || message.From == _opening.Place || (message.To != CeremonyMessage.All && message.To != _opening.Place)) return;
+        if (
+            message.From >= Plan.Members.Count
+            || message.From == _opening.Place
+            || (message.To != CeremonyMessage.All && message.To != _opening.Place)
+        )
+            return;
         switch (message.Kind)
         {
             case CeremonyMessageKind.Share:
                 var dealer = Index(Plan.Dealers, message.From);
-                if (dealer is not { } from) break;
+                if (dealer is not { } from)
+                    break;
 
                 // What fits the dealing that its dealer has signed needs no other signature; what does not may be anybody's.
-                if (CeremonyMail.Open(_header, message, _directory, _parts.SessionKeys, secret => _member.TakeFitting(from, secret)) is { } share) _member.ReceiveShare(from, share);
+                if (
+                    CeremonyMail.Open(_header, message, _directory, _parts.SessionKeys, secret => _member.TakeFitting(from, secret)) is
+                    { } share
+                )
+                    _member.ReceiveShare(from, share);
                 break;
             case CeremonyMessageKind.Vote:
                 var reader = new WireReader(message.Body.Span);
                 var vote = VersionVote.Read(ref reader);
                 var number = (byte)(vote.Share & ~VersionVote.SealedOnly);
-                if (!reader.End("a vote", out _) || number == 0 || number > Plan.Receivers.Count || Plan.Receivers[number - 1] != message.From) break;
-                if (!_votes.TryGetValue(number, out var votes)) _votes[number] = votes = [];
-                if (votes.Count == Variants) votes.RemoveAt(0);
+                if (
+                    !reader.End("a vote", out _)
+                    || number == 0
+                    || number > Plan.Receivers.Count
+                    || Plan.Receivers[number - 1] != message.From
+                )
+                    break;
+                if (!_votes.TryGetValue(number, out var votes))
+                    _votes[number] = votes = [];
+                if (votes.Count == Variants)
+                    votes.RemoveAt(0);
                 votes.Add(vote);
                 break;
             default:
-                if (Output(message.Kind) is { } kind && Index(SaidBy(kind), message.From) is { } sender) _member.Receive(sender, kind, message.Body.Span);
+                if (Output(message.Kind) is { } kind && Index(SaidBy(kind), message.From) is { } sender)
+                    _member.Receive(sender, kind, message.Body.Span);
                 break;
         }
     }
 
     private Outcome<CeremonyAnswer> Advance(CeremonyProposal proposal, VaultState state, bool repeat, CallContext context)
     {
-        // Who comes late says and keeps nothing before more others than can lie have said something here: an honest one of them found it approved in time.
-        if (_isLate && !_member.IsUnderWay) return Answer([]);
+        // Who comes late says and keeps nothing before more others than can lie have said something here: an honest one of them found it
+        // approved in time.
+        if (_isLate && !_member.IsUnderWay)
+            return Answer([]);
         (repeat, _isLate) = (repeat || _isLate, false);
         DealOldShare(state);
         var said = _member.Advance(Proposal(proposal));
-        if (_member.Result is not null && _version is null && MakeVersion(state) is { } taken) return taken;
+        if (_member.Result is not null && _version is null && MakeVersion(state) is { } taken)
+            return taken;
         _isVoting |= _version is not null && MayVote();
 
         // Nothing that follows from what was just decided leaves before it is on disk.
         Keep();
-        if (_isVoting) Vote(state);
+        if (_isVoting)
+            Vote(state);
         var messages = new List<CeremonyMessage>();
-        foreach (var output in repeat ? _member.Said : said) messages.Add(new CeremonyMessage(Kind(output.Kind), _opening.Place, CeremonyMessage.All, output.Body));
+        foreach (var output in repeat ? _member.Said : said)
+            messages.Add(new CeremonyMessage(Kind(output.Kind), _opening.Place, CeremonyMessage.All, output.Body));
         AddShares(messages, repeat, state);
         messages.AddRange(_words.Skip(repeat ? 0 : _told));
         _told = _words.Count;
-        if (_isVoting && Finish(context).Is(out _, out var refusal) is false) return refusal;
+        if (_isVoting && Finish(context).Is(out _, out var refusal) is false)
+            return refusal;
         return Answer(messages);
     }
 
-    // An old share is dealt in one resharing of its version: not before as many old and new holders have shown themselves as it takes to end it, and as soon as it is here where it was lost.
+    // An old share is dealt in one resharing of its version: not before as many old and new holders have shown themselves as it takes to
+    // end it, and as soon as it is here where it was lost.
     private void DealOldShare(VaultState state)
     {
-        if (Plan.Kind != CeremonyKind.Reshare || _opening.Dealer is null || _member.HasDealt || _member.Result is not null) return;
-        if (!AreThere(Plan.Receivers, Plan.Faulty) || !AreThere(Plan.Dealers, _opening.Current!.Parameters.Faulty)) return;
-        if (!state.Keys.Find(Plan.Key).Is(out var key, out _) || key.Shared is not { State: ShareState.Held, Secret: { } secret } part || part.VersionHash != Plan.Version) return;
-        if (!secret.TryTake(out var lease)) return;
-        using (lease) _member.DealShare(lease.Value.Share);
+        if (Plan.Kind != CeremonyKind.Reshare || _opening.Dealer is null || _member.HasDealt || _member.Result is not null)
+            return;
+        if (!AreThere(Plan.Receivers, Plan.Faulty) || !AreThere(Plan.Dealers, _opening.Current!.Parameters.Faulty))
+            return;
+        if (
+            !state.Keys.Find(Plan.Key).Is(out var key, out _)
+            || key.Shared is not { State: ShareState.Held, Secret: { } secret } part
+            || part.VersionHash != Plan.Version
+        )
+            return;
+        if (!secret.TryTake(out var lease))
+            return;
+        using (lease)
+            _member.DealShare(lease.Value.Share);
     }
 
     private bool AreThere(IReadOnlyList<byte> places, int faulty) =>
@@ -232,25 +333,36 @@ internal sealed partial class LiveDealing : LiveCeremony
     // Each receiver's share, once for each of its session keys.
     private void AddShares(List<CeremonyMessage> messages, bool repeat, VaultState state)
     {
-        if (!_member.HasDealt) return;
+        if (!_member.HasDealt)
+            return;
         for (var i = 0; i < Plan.Receivers.Count; i++)
         {
             var place = Plan.Receivers[i];
-            if (place == _opening.Place || _directory.Find(place) is not { } receiver) continue;
-            if (!repeat && _sharesSent.TryGetValue(place, out var sent) && sent == receiver.SessionKeyName) continue;
+            if (place == _opening.Place || _directory.Find(place) is not { } receiver)
+                continue;
+            if (!repeat && _sharesSent.TryGetValue(place, out var sent) && sent == receiver.SessionKeyName)
+                continue;
             using var share = _member.ShareFor(new PartyIndex(i + 1));
-            messages.Add(CeremonyMail.Pack(_header, CeremonyMessageKind.Share, _opening.Place, place, receiver, share, state.Identity!.Key!));
+            messages.Add(
+                CeremonyMail.Pack(_header, CeremonyMessageKind.Share, _opening.Place, place, receiver, share, state.Identity!.Key!)
+            );
             _sharesSent[place] = receiver.SessionKeyName;
         }
     }
 
     private CeremonyAnswer Answer(IReadOnlyList<CeremonyMessage> messages)
     {
-        if (_certified is not null) return new CeremonyAnswer(CeremonyStage.Done, messages, [], [], _certified, _evidence);
+        if (_certified is not null)
+            return new CeremonyAnswer(CeremonyStage.Done, messages, [], [], _certified, _evidence);
         var (dealers, receivers) = _member.Awaited();
         IEnumerable<byte> awaited = _version is not null
-            ? Enumerable.Range(1, Plan.Receivers.Count).Where(share => !_votes.ContainsKey((byte)share)).Select(share => Plan.Receivers[share - 1])
-            : dealers.Select(dealer => Plan.Dealers[dealer.Value - 1]).Concat(receivers.Select(receiver => Plan.Receivers[receiver.Value - 1]));
+            ? Enumerable
+                .Range(1, Plan.Receivers.Count)
+                .Where(share => !_votes.ContainsKey((byte)share))
+                .Select(share => Plan.Receivers[share - 1])
+            : dealers
+                .Select(dealer => Plan.Dealers[dealer.Value - 1])
+                .Concat(receivers.Select(receiver => Plan.Receivers[receiver.Value - 1]));
         return new CeremonyAnswer(Stage(), messages, [.. awaited.Distinct()], [.. Faults()], null, null);
     }
 
@@ -258,7 +370,8 @@ internal sealed partial class LiveDealing : LiveCeremony
         _version is not null ? CeremonyStage.Voting
         : _member.HasAcknowledged ? CeremonyStage.Acknowledging
         : _member.HasList ? CeremonyStage.Dealing
-        : _member.HasVotedForList ? CeremonyStage.Listing : CeremonyStage.Committing;
+        : _member.HasVotedForList ? CeremonyStage.Listing
+        : CeremonyStage.Committing;
 
     private DealingProposal? Proposal(CeremonyProposal proposal)
     {
@@ -280,33 +393,36 @@ internal sealed partial class LiveDealing : LiveCeremony
     {
         for (var i = 0; i < places.Count; i++)
         {
-            if (places[i] == place) return new PartyIndex(i + 1);
+            if (places[i] == place)
+                return new PartyIndex(i + 1);
         }
 
         return null;
     }
 
-    private static CeremonyMessageKind Kind(DealingOutputKind kind) => kind switch
-    {
-        DealingOutputKind.Commit => CeremonyMessageKind.Commit,
-        DealingOutputKind.ListVote => CeremonyMessageKind.ListVote,
-        DealingOutputKind.Dealing => CeremonyMessageKind.Dealing,
-        DealingOutputKind.Acknowledgement => CeremonyMessageKind.Acknowledgement,
-        DealingOutputKind.Complaint => CeremonyMessageKind.Complaint,
-        DealingOutputKind.Opening => CeremonyMessageKind.Opening,
-        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not something that is said to all."),
-    };
+    private static CeremonyMessageKind Kind(DealingOutputKind kind) =>
+        kind switch
+        {
+            DealingOutputKind.Commit => CeremonyMessageKind.Commit,
+            DealingOutputKind.ListVote => CeremonyMessageKind.ListVote,
+            DealingOutputKind.Dealing => CeremonyMessageKind.Dealing,
+            DealingOutputKind.Acknowledgement => CeremonyMessageKind.Acknowledgement,
+            DealingOutputKind.Complaint => CeremonyMessageKind.Complaint,
+            DealingOutputKind.Opening => CeremonyMessageKind.Opening,
+            _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not something that is said to all."),
+        };
 
-    private static DealingOutputKind? Output(CeremonyMessageKind kind) => kind switch
-    {
-        CeremonyMessageKind.Commit => DealingOutputKind.Commit,
-        CeremonyMessageKind.ListVote => DealingOutputKind.ListVote,
-        CeremonyMessageKind.Dealing => DealingOutputKind.Dealing,
-        CeremonyMessageKind.Acknowledgement => DealingOutputKind.Acknowledgement,
-        CeremonyMessageKind.Complaint => DealingOutputKind.Complaint,
-        CeremonyMessageKind.Opening => DealingOutputKind.Opening,
-        _ => null,
-    };
+    private static DealingOutputKind? Output(CeremonyMessageKind kind) =>
+        kind switch
+        {
+            CeremonyMessageKind.Commit => DealingOutputKind.Commit,
+            CeremonyMessageKind.ListVote => DealingOutputKind.ListVote,
+            CeremonyMessageKind.Dealing => DealingOutputKind.Dealing,
+            CeremonyMessageKind.Acknowledgement => DealingOutputKind.Acknowledgement,
+            CeremonyMessageKind.Complaint => DealingOutputKind.Complaint,
+            CeremonyMessageKind.Opening => DealingOutputKind.Opening,
+            _ => null,
+        };
 
     private readonly record struct OldShareLease(Leased<OpenSharedShare>.Lease? Lease) : IDisposable
     {

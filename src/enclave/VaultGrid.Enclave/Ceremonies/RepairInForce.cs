@@ -14,8 +14,10 @@ internal sealed class RepairInForce(VaultKey key) : RepairSubject
 
     public override Outcome<RepairHelper> Help(RepairSession session, IStatementSigner signer)
     {
-        if (key.Shared!.Secret is not { } secret || !secret.TryTake(out var lease)) return new Refusal(RefusalCode.StateConflict, "the share is just being replaced");
-        using (lease) return RepairHelper.Start(session, lease.Value.Share, signer);
+        if (key.Shared!.Secret is not { } secret || !secret.TryTake(out var lease))
+            return new Refusal(RefusalCode.StateConflict, "the share is just being replaced");
+        using (lease)
+            return RepairHelper.Start(session, lease.Value.Share, signer);
     }
 
     public override Outcome<Done> Take(KeyShare share, CallContext context) => ShareKeeper.Repaired(key.Hash, share, context);

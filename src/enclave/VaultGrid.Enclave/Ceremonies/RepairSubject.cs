@@ -3,7 +3,9 @@ using VaultGrid.Protocols.Repair;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>The version of which a share is repaired, as this enclave has it: the one in force, or one that a ceremony is about to put in force.</summary>
+/// <summary>
+/// The version of which a share is repaired, as this enclave has it: the one in force, or one that a ceremony is about to put in force.
+/// </summary>
 internal abstract class RepairSubject
 {
     /// <summary>Its public side.</summary>
@@ -25,11 +27,19 @@ internal abstract class RepairSubject
     public static Outcome<Done> Fits(CeremonyPlan plan, SharedKey key, IReadOnlyList<KeyHolder> holders)
     {
         var shares = plan.Members.Select(member => PlaceOf(member, holders)).ToArray();
-        return plan.Request == default && !shares.Contains(-1) && plan.Receivers is [0] && plan.Faulty == key.Parameters.Faulty
-            && plan.Dealers.SequenceEqual(Enumerable.Range(1, key.Parameters.Signers).Select(i => (byte)i)) && plan.Members.Count == key.Parameters.Signers + 1
+        return
+            plan.Request == default
+            && !shares.Contains(-1)
+            && plan.Receivers is [0]
+            && plan.Faulty == key.Parameters.Faulty
+            && plan.Dealers.SequenceEqual(Enumerable.Range(1, key.Parameters.Signers).Select(i => (byte)i))
+            && plan.Members.Count == key.Parameters.Signers + 1
             && shares.Skip(1).SequenceEqual(shares.Skip(1).Order())
             ? default(Done)
-            : new Refusal(RefusalCode.SessionMismatch, "the ceremony's plan does not fit: a repair has one holder and exactly f + 1 others, ascending");
+            : new Refusal(
+                RefusalCode.SessionMismatch,
+                "the ceremony's plan does not fit: a repair has one holder and exactly f + 1 others, ascending"
+            );
     }
 
     /// <summary>The number of a holder's share.</summary>
@@ -39,7 +49,8 @@ internal abstract class RepairSubject
     {
         for (var i = 0; i < holders.Count; i++)
         {
-            if (holders[i] == holder) return i;
+            if (holders[i] == holder)
+                return i;
         }
 
         return -1;

@@ -13,7 +13,15 @@ internal sealed class DomainModule : IEnclaveModule
     {
         _certificates = services.Certificates;
         var finding = new DomainFinding(services.Vault, services.Certificates, trusts.Learning, trusts.Library);
-        _use = new DomainUse(services.Vault, services.Clock, services.Standing, services.Calls, finding, new MasterKeyUse(services.SessionKeys), trusts.Masters);
+        _use = new DomainUse(
+            services.Vault,
+            services.Clock,
+            services.Standing,
+            services.Calls,
+            finding,
+            new MasterKeyUse(services.SessionKeys),
+            trusts.Masters
+        );
         _verifying = new DomainVerifying(services.Certificates, trusts.Learning, finding);
     }
 
@@ -24,7 +32,11 @@ internal sealed class DomainModule : IEnclaveModule
         calls.Add(EnclaveCallKind.UseDomain, UseDomainCall.Read, _use.Use, DomainAnswer.Write);
         calls.Add(EnclaveCallKind.RotateDomain, RotateDomainCall.Read, _use.Rotate);
         calls.Add(
-            EnclaveCallKind.RewrapDomains, RewrapDomainsCall.Read, (call, context) => _use.Rewrap(call, _certificates.Cache, context), (writer, done) => writer.List(done, RewrappedDomain.Write));
+            EnclaveCallKind.RewrapDomains,
+            RewrapDomainsCall.Read,
+            (call, context) => _use.Rewrap(call, _certificates.Cache, context),
+            (writer, done) => writer.List(done, RewrappedDomain.Write)
+        );
         calls.Add(EnclaveCallKind.VerifyDomain, VerifyDomainCall.Read, _verifying.Verify, KnownChain.Write);
     }
 }

@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Master keys that were opened lately, in locked memory, so that a use doesn't open its token again. Whether they may be used is asked every time. Bounded; what was not used for
-/// longest goes first, and everything goes when a chain changes.
+/// Master keys that were opened lately, in locked memory, so that a use doesn't open its token again. Whether they may be used is asked
+/// every time. Bounded; what was not used for longest goes first, and everything goes when a chain changes.
 /// </summary>
 internal sealed class MasterKeyCache : IDisposable
 {
@@ -54,9 +54,12 @@ internal sealed class MasterKeyCache : IDisposable
                 return lease;
             }
 
-            _entries[name] = _byUse.AddFirst(new Entry(name, kept, (int)System.Numerics.BitOperations.RoundUpToPowerOf2((uint)master.Secret.Length)));
+            _entries[name] = _byUse.AddFirst(
+                new Entry(name, kept, (int)System.Numerics.BitOperations.RoundUpToPowerOf2((uint)master.Secret.Length))
+            );
             _weight += _byUse.First!.Value.Weight;
-            while (_weight > Capacity) Drop(_byUse.Last!.Value);
+            while (_weight > Capacity)
+                Drop(_byUse.Last!.Value);
             return lease;
         }
     }
@@ -67,14 +70,16 @@ internal sealed class MasterKeyCache : IDisposable
         lock (_gate)
         {
             _epoch++;
-            while (_byUse.Last is { } last) Drop(last.Value);
+            while (_byUse.Last is { } last)
+                Drop(last.Value);
         }
     }
 
     /// <summary>Forgets everything, for good.</summary>
     public void Dispose()
     {
-        lock (_gate) _closed = true;
+        lock (_gate)
+            _closed = true;
         Clear();
     }
 

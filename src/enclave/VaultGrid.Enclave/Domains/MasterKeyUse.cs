@@ -12,9 +12,13 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
             case DomainParameters.Encrypt:
                 return kind == MasterKeyKind.Aes256 ? keys.Current.Version : NotFor(kind, "wrap file keys");
             case DomainParameters.DecryptFile decrypt:
-                if (kind != MasterKeyKind.Aes256) return NotFor(kind, "open file keys");
-                if (!FileHeader.Parse(decrypt.Header.Span).Is(out var header, out var refusal)) return refusal;
-                return header.Domain == keys.Id.Value ? header.MasterVersion : new Refusal(RefusalCode.FileTampered, "the file belongs to another Domain");
+                if (kind != MasterKeyKind.Aes256)
+                    return NotFor(kind, "open file keys");
+                if (!FileHeader.Parse(decrypt.Header.Span).Is(out var header, out var refusal))
+                    return refusal;
+                return header.Domain == keys.Id.Value
+                    ? header.MasterVersion
+                    : new Refusal(RefusalCode.FileTampered, "the file belongs to another Domain");
             case DomainParameters.DecryptData decrypt:
                 return kind == MasterKeyKind.Rsa3072 ? OrNewest(decrypt.Master, keys) : NotFor(kind, "decrypt data");
             case DomainParameters.Sign sign:
@@ -31,7 +35,14 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
     /// <param name="master">The master key.</param>
     /// <param name="call">The call, admitted.</param>
     /// <param name="body">Its body's bytes.</param>
-    public Outcome<DomainAnswer> Do(DomainParameters use, DomainId domain, uint version, OpenMaster master, AdmittedCall call, ReadOnlySpan<byte> body)
+    public Outcome<DomainAnswer> Do(
+        DomainParameters use,
+        DomainId domain,
+        uint version,
+        OpenMaster master,
+        AdmittedCall call,
+        ReadOnlySpan<byte> body
+    )
     {
         var result = use switch
         {
@@ -47,7 +58,10 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
     private Outcome<byte[]> Encrypt(DomainParameters.Encrypt encrypt, DomainId domain, uint version, MasterKey master, AdmittedCall call)
     {
         if (sessions.Find(encrypt.SessionKey) is not { } session || !session.TryHold(out var held))
-            return new Refusal(RefusalCode.CallInvalid, "the file key is sealed to another enclave's session key, or to one that is over: ask for the session key again");
+            return new Refusal(
+                RefusalCode.CallInvalid,
+                "the file key is sealed to another enclave's session key, or to one that is over: ask for the session key again"
+            );
         using (held)
         {
             var context = CallSecrets.InCall(call.Body.Action, call.Body.Target, call.Caller.Key, call.Body.Nonce.Span);
@@ -56,30 +70,51 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
             using (fileKey)
             {
                 var wrapped = FileKeyWrap.Wrap(master.Secret, encrypt.StreamPart.Span, domain.Value, version, fileKey);
-                return FileHeader.Create(encrypt.StreamPart.Span, domain.Value, version, wrapped).Is(out _, out var refusal) ? wrapped : refusal;
+                return FileHeader.Create(encrypt.StreamPart.Span, domain.Value, version, wrapped).Is(out _, out var refusal)
+                    ? wrapped
+                    : refusal;
             }
         }
     }
 
-    private static Outcome<byte[]> DecryptFile(DomainParameters.DecryptFile decrypt, MasterKey master, AdmittedCall call, ReadOnlySpan<byte> body)
+    private static Outcome<byte[]> DecryptFile(
+        DomainParameters.DecryptFile decrypt,
+        MasterKey master,
+        AdmittedCall call,
+        ReadOnlySpan<byte> body
+    )
     {
-        if (!FileKeyWrap.Unwrap(master.Secret, FileHeader.Parse(decrypt.Header.Span).Value).Is(out var fileKey, out var refusal)) return refusal;
-        using (fileKey) return SealedBox.Seal(call.AnswerKey, CallSecrets.InAnswer(body), [], fileKey);
+        if (!FileKeyWrap.Unwrap(master.Secret, FileHeader.Parse(decrypt.Header.Span).Value).Is(out var fileKey, out var refusal))
+            return refusal;
+        using (fileKey)
+            return SealedBox.Seal(call.AnswerKey, CallSecrets.InAnswer(body), [], fileKey);
     }
 
-    private static Outcome<byte[]> DecryptData(DomainParameters.DecryptData decrypt, MasterKey master, AdmittedCall call, ReadOnlySpan<byte> body)
+    private static Outcome<byte[]> DecryptData(
+        DomainParameters.DecryptData decrypt,
+        MasterKey master,
+        AdmittedCall call,
+        ReadOnlySpan<byte> body
+    )
     {
         using var rsa = RsaOaepPrivateKey.Import(master.Secret).Value;
-        if (!rsa.Decrypt(decrypt.Ciphertext.Span).Is(out var plaintext, out var refusal)) return refusal;
-        using (plaintext) return SealedBox.Seal(call.AnswerKey, CallSecrets.InAnswer(body), [], plaintext);
+        if (!rsa.Decrypt(decrypt.Ciphertext.Span).Is(out var plaintext, out var refusal))
+            return refusal;
+        using (plaintext)
+            return SealedBox.Seal(call.AnswerKey, CallSecrets.InAnswer(body), [], plaintext);
     }
 
     private static Outcome<byte[]> Sign(DomainParameters.Sign sign, OpenMaster open)
     {
         var master = open.Key;
         var message = sign.Message.Span;
-        if (master.Kind == MasterKeyKind.Ed25519) return Ed25519.Sign(master.Secret, message);
-        if (message.Length != Hash256.Length) return new Refusal(RefusalCode.InputMalformed, $"this Domain signs digests of {Hash256.Length} bytes (SHA-256), not {message.Length} bytes");
+        if (master.Kind == MasterKeyKind.Ed25519)
+            return Ed25519.Sign(master.Secret, message);
+        if (message.Length != Hash256.Length)
+            return new Refusal(
+                RefusalCode.InputMalformed,
+                $"this Domain signs digests of {Hash256.Length} bytes (SHA-256), not {message.Length} bytes"
+            );
 
         var digest = new Hash256(message);
         switch (master.Kind)
@@ -94,7 +129,8 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
                 }
 
             case MasterKeyKind.Rsa3072:
-                using (var rsa = RsaPssPrivateKey.Import(master.Secret).Value) return rsa.SignDigest(digest);
+                using (var rsa = RsaPssPrivateKey.Import(master.Secret).Value)
+                    return rsa.SignDigest(digest);
             default:
                 throw new InvalidOperationException("An unlisted kind of master key.");
         }
@@ -102,5 +138,6 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
 
     private static uint OrNewest(uint version, DomainKeys keys) => version == 0 ? keys.Current.Version : version;
 
-    private static Refusal NotFor(MasterKeyKind kind, string what) => new(RefusalCode.DomainUse, $"a master key of kind {kind} is not there to {what}");
+    private static Refusal NotFor(MasterKeyKind kind, string what) =>
+        new(RefusalCode.DomainUse, $"a master key of kind {kind} is not there to {what}");
 }

@@ -2,7 +2,9 @@ using System.Diagnostics;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>An opened master key, and the signing key that the platform made of it where it signs on P-256. Safe for use from any thread.</summary>
+/// <summary>
+/// An opened master key, and the signing key that the platform made of it where it signs on P-256. Safe for use from any thread.
+/// </summary>
 [DebuggerDisplay("OpenMaster(redacted)")]
 internal sealed class OpenMaster(MasterKey key) : IDisposable
 {

@@ -2,7 +2,9 @@ using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>A request that comes with approvals, or one with what replaces the transaction that was approved. Parsed, not verified.</summary>
+/// <summary>
+/// A request that comes with approvals, or one with what replaces the transaction that was approved. Parsed, not verified.
+/// </summary>
 /// <param name="document">The request: what approvals sign.</param>
 /// <param name="replaced">The approved transaction; null where nothing replaces it.</param>
 /// <param name="replacement">The hash of what does.</param>
@@ -15,15 +17,26 @@ internal sealed class ApprovedRequest(RequestDocument document, ApprovedTransact
     public Hash256? Instead => replaced is null ? null : replacement;
 
     /// <summary>What a request to sign has signed.</summary>
-    public SigningSubject Subject => replaced is null ? ((SignRequest)document.Request).Subject : replaced.Subject with { Hash = replacement };
+    public SigningSubject Subject =>
+        replaced is null ? ((SignRequest)document.Request).Subject : replaced.Subject with { Hash = replacement };
 
     /// <summary>Reads either.</summary>
-    public static Outcome<ApprovedRequest> Parse(ReadOnlyMemory<byte> bytes) => ReplacementDocument.Is(bytes.Span)
-        ? ReplacementDocument.Parse(bytes.Span).Then(asked => asked.Read().Then<ApprovedRequest>(transaction => new ApprovedRequest(transaction.Document, transaction, asked.Hash)))
-        : RequestDocument.Parse(bytes.Span).Then<ApprovedRequest>(request => new ApprovedRequest(request));
+    public static Outcome<ApprovedRequest> Parse(ReadOnlyMemory<byte> bytes) =>
+        ReplacementDocument.Is(bytes.Span)
+            ? ReplacementDocument
+                .Parse(bytes.Span)
+                .Then(asked =>
+                    asked.Read().Then<ApprovedRequest>(transaction => new ApprovedRequest(transaction.Document, transaction, asked.Hash))
+                )
+            : RequestDocument.Parse(bytes.Span).Then<ApprovedRequest>(request => new ApprovedRequest(request));
 
     /// <summary>Reads the document that is signed; see <see cref="SubjectReading"/>.</summary>
-    public Outcome<SigningReading> Read(ReadOnlyMemory<byte> bytes, KeyPolicy policy, Func<DerivationPath, Outcome<ExtendedPublicKey>> accountAt) => replaced is null
-        ? SubjectReading.Of((SigningSubject.Document)Subject, ((SignRequest)document.Request).Path, bytes, policy, accountAt)
-        : SubjectReading.OfReplacement(replaced, replacement, bytes, policy, accountAt);
+    public Outcome<SigningReading> Read(
+        ReadOnlyMemory<byte> bytes,
+        KeyPolicy policy,
+        Func<DerivationPath, Outcome<ExtendedPublicKey>> accountAt
+    ) =>
+        replaced is null
+            ? SubjectReading.Of((SigningSubject.Document)Subject, ((SignRequest)document.Request).Path, bytes, policy, accountAt)
+            : SubjectReading.OfReplacement(replaced, replacement, bytes, policy, accountAt);
 }

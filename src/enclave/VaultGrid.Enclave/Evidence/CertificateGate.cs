@@ -7,7 +7,12 @@ internal sealed class CertificateGate(EnclaveClock clock)
     public CertificateCache Cache { get; } = new();
 
     /// <summary>A certificate that counts now.</summary>
-    public Outcome<RoleCertificate> Now(RoleCertificate certificate, CertificateRole role, TrustedAuthorities authorities, OverdueLists overdue = OverdueLists.Refused)
+    public Outcome<RoleCertificate> Now(
+        RoleCertificate certificate,
+        CertificateRole role,
+        TrustedAuthorities authorities,
+        OverdueLists overdue = OverdueLists.Refused
+    )
     {
         // What begins later than the host's clock says is judged as of then: whether it counts, and so proves that it is later.
         var begins = certificate.NotBefore;
@@ -16,18 +21,25 @@ internal sealed class CertificateGate(EnclaveClock clock)
 
         // An overdue list may lack the revocation of a CA, whose word on time would be worth nothing.
         var isCurrent = overdue == OverdueLists.Refused || ChainVerifier.Verify(certificate, role, authorities, begins).Refusal is null;
-        if (outcome.Refusal is null && isCurrent) clock.Raise(begins);
+        if (outcome.Refusal is null && isCurrent)
+            clock.Raise(begins);
         return outcome;
     }
 
-    /// <summary>A certificate that counts now, or did when it ran out: of nodes that need others before theirs can be renewed. Lists may be overdue.</summary>
-    public Outcome<RoleCertificate> NowOrAtItsEnd(RoleCertificate certificate, CertificateRole role, TrustedAuthorities authorities) => certificate.NotAfter < clock.Now
-        ? ChainVerifier.Verify(certificate, role, authorities, certificate.NotAfter, OverdueLists.Tolerated)
-        : Now(certificate, role, authorities, OverdueLists.Tolerated);
+    /// <summary>
+    /// A certificate that counts now, or did when it ran out: of nodes that need others before theirs can be renewed. Lists may be overdue.
+    /// </summary>
+    public Outcome<RoleCertificate> NowOrAtItsEnd(RoleCertificate certificate, CertificateRole role, TrustedAuthorities authorities) =>
+        certificate.NotAfter < clock.Now
+            ? ChainVerifier.Verify(certificate, role, authorities, certificate.NotAfter, OverdueLists.Tolerated)
+            : Now(certificate, role, authorities, OverdueLists.Tolerated);
 
     /// <summary>A device of the given cluster whose certificate counts now.</summary>
     public Outcome<RoleCertificate> DeviceNow(ReadOnlySpan<byte> der, VaultState state) =>
-        Cache.Parse(der).Then(certificate => Now(certificate, CertificateRole.Device, state.Authorities!)).Then(certificate => OfCluster(certificate, state));
+        Cache
+            .Parse(der)
+            .Then(certificate => Now(certificate, CertificateRole.Device, state.Authorities!))
+            .Then(certificate => OfCluster(certificate, state));
 
     /// <summary>A device of any cluster whose certificate counts now.</summary>
     public Outcome<RoleCertificate> AnyDeviceNow(ReadOnlySpan<byte> der, VaultState state) =>
@@ -35,13 +47,20 @@ internal sealed class CertificateGate(EnclaveClock clock)
 
     /// <summary>A device of the own cluster whose certificate counted at a record's time.</summary>
     public Outcome<RoleCertificate> DeviceAsOf(ReadOnlySpan<byte> der, VaultState state, DateTimeOffset time) =>
-        Cache.Parse(der).Then(certificate => ChainVerifier.VerifyAsOf(certificate, CertificateRole.Device, state.Authorities!, time)).Then(certificate => OfCluster(certificate, state));
+        Cache
+            .Parse(der)
+            .Then(certificate => ChainVerifier.VerifyAsOf(certificate, CertificateRole.Device, state.Authorities!, time))
+            .Then(certificate => OfCluster(certificate, state));
 
     /// <summary>A device of any cluster whose certificate counted at a record's time.</summary>
     public Outcome<RoleCertificate> AnyDeviceAsOf(ReadOnlySpan<byte> der, VaultState state, DateTimeOffset time) =>
         Cache.Parse(der).Then(certificate => ChainVerifier.VerifyAsOf(certificate, CertificateRole.Device, state.Authorities!, time));
 
-    private static Outcome<RoleCertificate> OfCluster(RoleCertificate certificate, VaultState state) => certificate.Cluster == state.Node.Cluster
-        ? certificate
-        : new Refusal(RefusalCode.NodeForeign, $"{certificate} belongs to another cluster than this enclave's, which is {state.Node.Cluster}");
+    private static Outcome<RoleCertificate> OfCluster(RoleCertificate certificate, VaultState state) =>
+        certificate.Cluster == state.Node.Cluster
+            ? certificate
+            : new Refusal(
+                RefusalCode.NodeForeign,
+                $"{certificate} belongs to another cluster than this enclave's, which is {state.Node.Cluster}"
+            );
 }

@@ -10,7 +10,8 @@ internal static class Documents
     public static Hash256 MembershipHash(ReadOnlySpan<byte> utf8) => Hash256.Of("membership", utf8);
 
     /// <summary>Refuses a document that is not the one that the request names, before it is read.</summary>
-    public static Outcome<Done> Check(Hash256 hash, Hash256 named, string what) => hash == named
-        ? default(Done)
-        : new Refusal(RefusalCode.InputMalformed, $"the {what} that came with the request is not the one that it names");
+    public static Outcome<Done> Check(Hash256 hash, Hash256 named, string what) =>
+        hash == named
+            ? default(Done)
+            : new Refusal(RefusalCode.InputMalformed, $"the {what} that came with the request is not the one that it names");
 }

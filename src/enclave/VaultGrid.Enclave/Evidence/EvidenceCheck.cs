@@ -14,15 +14,19 @@ internal sealed class EvidenceCheck(RecordCheck records)
     /// <returns>The birth record and the chain of policies.</returns>
     public Outcome<(BirthRecord Birth, PolicyChain Policies)> Verify(KeyEvidence evidence, VaultState state)
     {
-        if (!Birth(evidence, state).Is(out var birth, out var refusal)) return refusal;
-        if (!KeyPolicy.Parse(evidence.FirstPolicy.Span).Then(PolicyChain.Start).Is(out var policies, out refusal)) return refusal;
+        if (!Birth(evidence, state).Is(out var birth, out var refusal))
+            return refusal;
+        if (!KeyPolicy.Parse(evidence.FirstPolicy.Span).Then(PolicyChain.Start).Is(out var policies, out refusal))
+            return refusal;
         if (policies.CurrentHash != birth.Policy || policies.Current.KeyId != birth.KeyId)
             return Mismatch("the first policy isn't the one that the birth record names");
 
         var changes = evidence.Changes;
-        if (changes is [var oldest, _, ..]
+        if (
+            changes is [var oldest, _, ..]
             && KeyPolicy.Parse(oldest.Document.Span).Is(out var vouched, out _)
-            && policies.IsFarAhead(vouched))
+            && policies.IsFarAhead(vouched)
+        )
         {
             (policies, changes) = (policies.SkipTo(vouched, oldest.Time), [.. changes.Skip(1)]);
         }
@@ -34,16 +38,20 @@ internal sealed class EvidenceCheck(RecordCheck records)
     {
         if (!RecordCheck.Read(evidence.Birth, state).Is(out var document, out var refusal))
             return refusal.Code == RefusalCode.RequestCluster ? new Refusal(RefusalCode.KeyForeign, refusal.Detail) : refusal;
-        if (!BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out refusal)) return refusal;
+        if (!BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out refusal))
+            return refusal;
         var asked = document.Request switch
         {
             CreateKeyRequest create => (create.KeyId, create.Kind, create.FirstPolicy),
             DealKeyRequest deal => (deal.KeyId, deal.Kind, deal.FirstPolicy),
             _ => default,
         };
-        if (asked == default) return Mismatch("the birth's request is for another action");
-        if (asked != (birth.KeyId, birth.Kind, birth.Policy) || document.Hash != birth.Request) return Mismatch("the birth record isn't what its request asked for");
-        if (!records.Verify(evidence.Birth, document, state.Admins!, state).Is(out var witness, out refusal)) return refusal;
+        if (asked == default)
+            return Mismatch("the birth's request is for another action");
+        if (asked != (birth.KeyId, birth.Kind, birth.Policy) || document.Hash != birth.Request)
+            return Mismatch("the birth record isn't what its request asked for");
+        if (!records.Verify(evidence.Birth, document, state.Admins!, state).Is(out var witness, out refusal))
+            return refusal;
 
         // Whom the dealer wrapped for stands in the manifest, which is checked with the secret that comes beside the evidence.
         return document.Request is not CreateKeyRequest made || witness.Identity.Node?.Index == made.Node

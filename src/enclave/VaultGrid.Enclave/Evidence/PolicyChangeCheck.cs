@@ -13,7 +13,8 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
     public Outcome<VaultKey> Learn(VaultKey key, IEnumerable<ApprovedRecord> changes, VaultState state)
     {
         List<ApprovedRecord> news = [.. changes.DistinctBy(HashOf).Where(change => !IsPast(change, key.Policies))];
-        if (news.Count == 0) return key;
+        if (news.Count == 0)
+            return key;
         return Follow(key.Policies, news, key.Birth, state, own: key.Policies).Then<VaultKey>(policies => key.After(news, policies));
     }
 
@@ -23,21 +24,30 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
     /// themselves need not ascend in time: clocks differ, and a node may have carried one out after others carried out its successors.
     /// </remarks>
     public Outcome<PolicyChain> Follow(
-        PolicyChain policies, IReadOnlyList<ApprovedRecord> changes, BirthRecord birth, VaultState state, PolicyChain? own = null)
+        PolicyChain policies,
+        IReadOnlyList<ApprovedRecord> changes,
+        BirthRecord birth,
+        VaultState state,
+        PolicyChain? own = null
+    )
     {
         for (var i = 0; i < changes.Count; i++)
         {
-            if (!Read(changes[i], birth, state).Is(out var change, out var refusal)) return refusal;
+            if (!Read(changes[i], birth, state).Is(out var change, out var refusal))
+                return refusal;
             if (policies.IsFarAhead(change.Policy) && i + 1 < changes.Count)
             {
-                if (!Read(changes[++i], birth, state).Is(out var following, out refusal)) return refusal;
-                if (!Skip(policies, change, birth, state).Is(out var skipped, out refusal)) return refusal;
+                if (!Read(changes[++i], birth, state).Is(out var following, out refusal))
+                    return refusal;
+                if (!Skip(policies, change, birth, state).Is(out var skipped, out refusal))
+                    return refusal;
                 if (own?.Since is { } since && (change.Record.Time < since || following.Record.Time < since))
                     return Older(change, own, birth);
                 (policies, change) = (skipped, following);
             }
 
-            if (!Step(policies, change, birth, state).Is(out var next, out refusal)) return refusal;
+            if (!Step(policies, change, birth, state).Is(out var next, out refusal))
+                return refusal;
             policies = next;
         }
 
@@ -49,7 +59,9 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
         var (request, current) = (change.Request, policies.Current);
         if (request.Replaces != policies.CurrentHash || request.Policy != request.Replaces)
             return new Refusal(
-                RefusalCode.StateConflict, $"a record replaces another policy of '{birth.KeyId}' than number {current.Number}");
+                RefusalCode.StateConflict,
+                $"a record replaces another policy of '{birth.KeyId}' than number {current.Number}"
+            );
         return Approved(change, current, birth, state).Then(_ => policies.Add(change.Policy, change.Record.Time));
     }
 
@@ -59,20 +71,25 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
         var later = $"policy {to.Policy.Number} of '{birth.KeyId}'";
         if (!PolicyHistory.HaveSameQuorum(to.Policy, current))
             return new Refusal(
-                RefusalCode.StateStale, $"{later} has another quorum than number {current.Number}; the change of it is missing");
+                RefusalCode.StateStale,
+                $"{later} has another quorum than number {current.Number}; the change of it is missing"
+            );
         return Approved(to, current, birth, state).Then<PolicyChain>(_ => policies.SkipTo(to.Policy, to.Record.Time));
     }
 
     // A higher number alone could be of a line of policies that the administrators have given up.
-    private static Refusal Older(Change change, PolicyChain own, BirthRecord birth) => new(
-        RefusalCode.StateConflict,
-        $"policy {change.Policy.Number} of '{birth.KeyId}' is older than number {own.Current.Number}, which is in force here");
+    private static Refusal Older(Change change, PolicyChain own, BirthRecord birth) =>
+        new(
+            RefusalCode.StateConflict,
+            $"policy {change.Policy.Number} of '{birth.KeyId}' is older than number {own.Current.Number}, which is in force here"
+        );
 
     // Any cluster that holds the key may have carried the change out. Shared keys move, so their clusters are not those of today.
     private Outcome<Done> Approved(Change change, KeyPolicy under, BirthRecord birth, VaultState state)
     {
         var verified = records.Verify(change.Record, change.Document, under, state, ofAnyCluster: birth.Kind != KeyKind.Bip32);
-        if (!verified.Is(out var witness, out var refusal)) return refusal;
+        if (!verified.Is(out var witness, out var refusal))
+            return refusal;
         return birth.Kind.IsShared() || (witness.Cluster is { } cluster && change.Request.IsFor(cluster))
             ? default(Done)
             : new Refusal(RefusalCode.NodeForeign, $"{witness} is of a cluster that was not asked to change the policy");
@@ -82,7 +99,8 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
     {
         var isShared = birth.Kind.IsShared();
         var read = isShared ? RequestDocument.Parse(record.Request.Span) : RecordCheck.Read(record, state);
-        if (!read.Is(out var document, out var refusal)) return refusal;
+        if (!read.Is(out var document, out var refusal))
+            return refusal;
         if (document.Request is not ChangePolicyRequest request || request.Key != birth.Hash() || request.NextPolicy != HashOf(record))
         {
             var code = isShared ? RefusalCode.SessionMismatch : RefusalCode.JoinMismatch;
@@ -93,10 +111,13 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
     }
 
     // An earlier policy that contradicts a known one is not passed over: it shows a fork, and is refused as one.
-    private static bool IsPast(ApprovedRecord change, PolicyChain policies) => policies.Knows(HashOf(change))
-        || (KeyPolicy.Parse(change.Document.Span).Is(out var policy, out _)
+    private static bool IsPast(ApprovedRecord change, PolicyChain policies) =>
+        policies.Knows(HashOf(change))
+        || (
+            KeyPolicy.Parse(change.Document.Span).Is(out var policy, out _)
             && policy.Number < policies.Current.Number
-            && policies.HashOf(policy.Number) is null);
+            && policies.HashOf(policy.Number) is null
+        );
 
     private static Hash256 HashOf(ApprovedRecord change) => Documents.PolicyHash(change.Document.Span);
 

@@ -1,15 +1,21 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>Verifies approved records that other enclaves of the cluster carried out, as of the time at which they did (protocols §2).</summary>
+/// <summary>
+/// Verifies approved records that other enclaves of the cluster carried out, as of the time at which they did (protocols §2).
+/// </summary>
 internal sealed class RecordCheck(CertificateGate certificates)
 {
     /// <summary>Reads the request of a record; it must be of the own cluster.</summary>
     public static Outcome<RequestDocument> Read(ApprovedRecord record, VaultState state)
     {
-        if (!RequestDocument.Parse(record.Request.Span).Is(out var document, out var refusal)) return refusal;
+        if (!RequestDocument.Parse(record.Request.Span).Is(out var document, out var refusal))
+            return refusal;
         return document.Request.IsFor(state.Node.Cluster)
             ? document
-            : new Refusal(RefusalCode.RequestCluster, $"the record is of cluster {document.Request.Cluster}, this enclave of {state.Node.Cluster}");
+            : new Refusal(
+                RefusalCode.RequestCluster,
+                $"the record is of cluster {document.Request.Cluster}, this enclave of {state.Node.Cluster}"
+            );
     }
 
     /// <summary>Witness, its signature, the request's time, its quorum: all as of the record's time.</summary>
@@ -17,28 +23,47 @@ internal sealed class RecordCheck(CertificateGate certificates)
     /// <param name="document">Its request, read.</param>
     /// <param name="policies">The policies that govern it.</param>
     /// <param name="state">Authorities and cluster.</param>
-    /// <param name="ofAnyCluster">True where a device of another cluster may have been the witness: for keys that several clusters share.</param>
+    /// <param name="ofAnyCluster">
+    /// True where a device of another cluster may have been the witness: for keys that several clusters share.
+    /// </param>
     /// <returns>The witness.</returns>
     public Outcome<RoleCertificate> Verify(
-        ApprovedRecord record, RequestDocument document, PolicyChain policies, VaultState state, bool ofAnyCluster = false) =>
-        Verify(record, document, policies.InForceAt(document.Request.Policy, record.Time), state, ofAnyCluster);
+        ApprovedRecord record,
+        RequestDocument document,
+        PolicyChain policies,
+        VaultState state,
+        bool ofAnyCluster = false
+    ) => Verify(record, document, policies.InForceAt(document.Request.Policy, record.Time), state, ofAnyCluster);
 
     /// <summary>The same under the policy whose quorum has to have approved, or the refusal for not knowing one.</summary>
     public Outcome<RoleCertificate> Verify(
-        ApprovedRecord record, RequestDocument document, Outcome<KeyPolicy> under, VaultState state, bool ofAnyCluster)
+        ApprovedRecord record,
+        RequestDocument document,
+        Outcome<KeyPolicy> under,
+        VaultState state,
+        bool ofAnyCluster
+    )
     {
-        var device = ofAnyCluster ? certificates.AnyDeviceAsOf(record.Witness.Span, state, record.Time) : certificates.DeviceAsOf(record.Witness.Span, state, record.Time);
-        if (!device.Is(out var witness, out var refusal)) return refusal;
+        var device = ofAnyCluster
+            ? certificates.AnyDeviceAsOf(record.Witness.Span, state, record.Time)
+            : certificates.DeviceAsOf(record.Witness.Span, state, record.Time);
+        if (!device.Is(out var witness, out var refusal))
+            return refusal;
         var statement = ApprovedRecord.Statement(record.Request.Span, record.Document.Span, record.Time);
         if (!witness.Key.VerifiesStatement(statement, record.Signature.Span))
             return new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {witness} is not over this record");
-        if (!document.CheckTime(record.Time).Is(out _, out refusal)) return refusal;
-        if (!under.Is(out var policy, out refusal)) return refusal;
+        if (!document.CheckTime(record.Time).Is(out _, out refusal))
+            return refusal;
+        if (!under.Is(out var policy, out refusal))
+            return refusal;
 
         var authorities = state.Authorities!;
-        return ApprovalCheck.Check(
-                document, record.Approvals, policy, certificates.Cache,
-                certificate => ChainVerifier.VerifyAsOf(certificate, CertificateRole.Admin, authorities, record.Time))
-            .Is(out _, out refusal) ? witness : refusal;
+        return ApprovalCheck
+            .Check(document, record.Approvals, policy, certificates.Cache, certificate =>
+                ChainVerifier.VerifyAsOf(certificate, CertificateRole.Admin, authorities, record.Time)
+            )
+            .Is(out _, out refusal)
+            ? witness
+            : refusal;
     }
 }

@@ -2,7 +2,10 @@ using VaultGrid.Protocols;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>Verifies what came from others about a shared key: its evidence under the own pins, and versions by the votes of their holders (protocols §5).</summary>
+/// <summary>
+/// Verifies what came from others about a shared key: its evidence under the own pins, and versions by the votes of their holders
+/// (protocols §5).
+/// </summary>
 internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCheck records)
 {
     /// <summary>Verifies changes of policies.</summary>
@@ -11,14 +14,26 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     /// <summary>The evidence: birth and policies, on nobody's word, whichever cluster's devices were the witnesses.</summary>
     public Outcome<(BirthRecord Birth, PolicyChain Policies)> Verify(KeyEvidence evidence, VaultState state)
     {
-        if (!RequestDocument.Parse(evidence.Birth.Request.Span).Is(out var document, out var refusal)) return refusal;
-        if (!BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out refusal)) return refusal;
-        if (document.Request is not GenerateKeyRequest request || request.KeyId != birth.KeyId || request.Kind != birth.Kind || request.FirstPolicy != birth.Policy || document.Hash != birth.Request)
+        if (!RequestDocument.Parse(evidence.Birth.Request.Span).Is(out var document, out var refusal))
+            return refusal;
+        if (!BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out refusal))
+            return refusal;
+        if (
+            document.Request is not GenerateKeyRequest request
+            || request.KeyId != birth.KeyId
+            || request.Kind != birth.Kind
+            || request.FirstPolicy != birth.Policy
+            || document.Hash != birth.Request
+        )
             return Mismatch("the birth record isn't what its request asked for");
-        if (!records.Verify(evidence.Birth, document, state.Admins!, state, ofAnyCluster: true).Is(out var witness, out refusal)) return refusal;
-        if (witness.Identity.Node is not { } node || !request.Holders.Contains(node)) return Mismatch("its witness was none of the nodes that generated the key");
-        if (!KeyPolicy.Parse(evidence.FirstPolicy.Span).Then(PolicyChain.Start).Is(out var policies, out refusal)) return refusal;
-        if (policies.CurrentHash != birth.Policy || policies.Current.KeyId != birth.KeyId) return Mismatch("the first policy isn't the one that the birth record names");
+        if (!records.Verify(evidence.Birth, document, state.Admins!, state, ofAnyCluster: true).Is(out var witness, out refusal))
+            return refusal;
+        if (witness.Identity.Node is not { } node || !request.Holders.Contains(node))
+            return Mismatch("its witness was none of the nodes that generated the key");
+        if (!KeyPolicy.Parse(evidence.FirstPolicy.Span).Then(PolicyChain.Start).Is(out var policies, out refusal))
+            return refusal;
+        if (policies.CurrentHash != birth.Policy || policies.Current.KeyId != birth.KeyId)
+            return Mismatch("the first policy isn't the one that the birth record names");
         return Changes.Follow(policies, evidence.Changes, birth, state).Then<(BirthRecord, PolicyChain)>(all => (birth, all));
     }
 
@@ -26,7 +41,8 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     /// <returns>The public side; <c>session.mismatch</c>.</returns>
     public Outcome<SharedKey> Verify(CertifiedVersion certified, BirthRecord birth, VaultState state)
     {
-        if (!Public(certified.Version, birth).Is(out var key, out var refusal)) return refusal;
+        if (!Public(certified.Version, birth).Is(out var key, out var refusal))
+            return refusal;
         return Voters(certified, state).Count >= key.Parameters.CertificateQuorum ? key : NoQuorum();
     }
 
@@ -37,28 +53,48 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
         var shares = new HashSet<byte>();
 
         // A vote that does not count spoils none that does: whoever brings them can add what it likes.
-        foreach (var vote in certified.Votes.Where(vote => vote.Share > 0 && vote.Share <= certified.Version.Holders.Count && !shares.Contains(vote.Share)))
+        foreach (
+            var vote in certified.Votes.Where(vote =>
+                vote.Share > 0 && vote.Share <= certified.Version.Holders.Count && !shares.Contains(vote.Share)
+            )
+        )
         {
             var holder = certified.Version.Holders[vote.Share - 1];
-            if (certificates.AnyDeviceNow(vote.Certificate.Span, state).Is(out var device, out _) && device.Identity.Node == holder.Node
-                && new Hash256(device.Key.SpkiHash.Span) == holder.Device && device.Key.VerifiesStatement(statement, vote.Signature.Span)) shares.Add(vote.Share);
+            if (
+                certificates.AnyDeviceNow(vote.Certificate.Span, state).Is(out var device, out _)
+                && device.Identity.Node == holder.Node
+                && new Hash256(device.Key.SpkiHash.Span) == holder.Device
+                && device.Key.VerifiesStatement(statement, vote.Signature.Span)
+            )
+                shares.Add(vote.Share);
         }
 
         return [.. shares.Select(share => certified.Version.Holders[share - 1])];
     }
 
-    /// <summary>Where receivers of a refresh or resharing stand, by their places: the version that each has sealed its share of, or zeros where it has withdrawn. What does not verify says nothing.</summary>
+    /// <summary>
+    /// Where receivers of a refresh or resharing stand, by their places: the version that each has sealed its share of, or zeros where it
+    /// has withdrawn. What does not verify says nothing.
+    /// </summary>
     public IReadOnlyDictionary<byte, Hash256> Standings(CeremonyPlan plan, IReadOnlyList<SignedStatement> said, VaultState state)
     {
         var standings = new Dictionary<byte, Hash256>();
         foreach (var each in said)
         {
-            if (!CeremonyStanding.Parse(each.Statement.Span).Is(out var stands, out _) || !stands.IsAbout(plan)) continue;
-            if (!certificates.AnyDeviceNow(each.Certificate.Span, state).Is(out var device, out _) || !device.Key.VerifiesStatement(each.Statement.Span, each.Signature.Span)) continue;
-            var places = plan.Receivers.Where(place => plan.Members[place].Node == device.Identity.Node && plan.Members[place].Device == new Hash256(device.Key.SpkiHash.Span));
+            if (!CeremonyStanding.Parse(each.Statement.Span).Is(out var stands, out _) || !stands.IsAbout(plan))
+                continue;
+            if (
+                !certificates.AnyDeviceNow(each.Certificate.Span, state).Is(out var device, out _)
+                || !device.Key.VerifiesStatement(each.Statement.Span, each.Signature.Span)
+            )
+                continue;
+            var places = plan.Receivers.Where(place =>
+                plan.Members[place].Node == device.Identity.Node && plan.Members[place].Device == new Hash256(device.Key.SpkiHash.Span)
+            );
 
             // Whoever has withdrawn has said its last word.
-            foreach (var place in places.Where(place => !standings.TryGetValue(place, out var before) || before != default)) standings[place] = stands.Sealed;
+            foreach (var place in places.Where(place => !standings.TryGetValue(place, out var before) || before != default))
+                standings[place] = stands.Sealed;
         }
 
         return standings;
@@ -67,16 +103,21 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     /// <summary>The public side of a version, if it is one of the key.</summary>
     public static Outcome<SharedKey> Public(KeyVersion version, BirthRecord birth)
     {
-        if (!birth.Kind.IsShared()) return Mismatch("nobody shares a key of this kind");
-        if (!SharedKey.Parse(birth.Kind.Group(), version.Shared.Span).Is(out var key, out var refusal)) return refusal;
-        return version.Key == birth.Hash() && key.IsVersion(birth.Fingerprint, version.Number, version.Holders.Count, version.Faulty)
+        if (!birth.Kind.IsShared())
+            return Mismatch("nobody shares a key of this kind");
+        if (!SharedKey.Parse(birth.Kind.Group(), version.Shared.Span).Is(out var key, out var refusal))
+            return refusal;
+        return
+            version.Key == birth.Hash()
+            && key.IsVersion(birth.Fingerprint, version.Number, version.Holders.Count, version.Faulty)
             && PublicBytes.Equal(birth.Kind.Encode(key), version.PublicKey.Span)
             && HolderSet.Of(version.Holders.Select(holder => holder.Node), version.Faulty).Refusal is null
             ? key
             : Mismatch("the version is not one of this key");
     }
 
-    private static Refusal NoQuorum() => new(RefusalCode.SessionMismatch, "the votes for the version are not those of a quorum of its holders");
+    private static Refusal NoQuorum() =>
+        new(RefusalCode.SessionMismatch, "the votes for the version are not those of a quorum of its holders");
 
     private static Refusal Mismatch(string why) => new(RefusalCode.SessionMismatch, $"what came with the key does not fit: {why}");
 }

@@ -2,7 +2,9 @@ using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>What a request or a call has signed, where that lies in the document beside it: read here, from the document's own bytes.</summary>
+/// <summary>
+/// What a request or a call has signed, where that lies in the document beside it: read here, from the document's own bytes.
+/// </summary>
 internal static class SubjectReading
 {
     private static readonly ReadingMemory Memory = new();
@@ -14,24 +16,37 @@ internal static class SubjectReading
     /// <param name="policy">The policy in force.</param>
     /// <param name="accountAt">The key's extended public key at a path.</param>
     public static Outcome<SigningReading> Of(
-        SigningSubject.Document asked, DerivationPath at, ReadOnlyMemory<byte> document, KeyPolicy policy, Func<DerivationPath, Outcome<ExtendedPublicKey>> accountAt)
+        SigningSubject.Document asked,
+        DerivationPath at,
+        ReadOnlyMemory<byte> document,
+        KeyPolicy policy,
+        Func<DerivationPath, Outcome<ExtendedPublicKey>> accountAt
+    )
     {
-        if (!Documents.Check(Hash256.Sha256(document.Span), asked.Hash, "document").Is(out _, out var refusal)) return refusal;
-        if (!policy.Allows(asked.Algorithm)) return policy.CheckUse(asked.Algorithm, at).Refusal!;
+        if (!Documents.Check(Hash256.Sha256(document.Span), asked.Hash, "document").Is(out _, out var refusal))
+            return refusal;
+        if (!policy.Allows(asked.Algorithm))
+            return policy.CheckUse(asked.Algorithm, at).Refusal!;
 
         // Approvers took change for change because of this account: it has to be the key's own.
         if (asked.Account is { } named)
         {
-            if (named.Depth > at.Depth || !accountAt(new DerivationPath(at.Steps[..named.Depth])).Is(out var own, out refusal) || !own.Equals(named))
+            if (
+                named.Depth > at.Depth
+                || !accountAt(new DerivationPath(at.Steps[..named.Depth])).Is(out var own, out refusal)
+                || !own.Equals(named)
+            )
                 return new Refusal(RefusalCode.RequestMalformed, $"what is asked names an account that isn't the key's own at {at}");
         }
 
-        if (!Memory.Read(asked, at, document.Span, policy.Rules?.Book ?? TokenBook.BuiltIn).Is(out var reading, out refusal)) return refusal;
+        if (!Memory.Read(asked, at, document.Span, policy.Rules?.Book ?? TokenBook.BuiltIn).Is(out var reading, out refusal))
+            return refusal;
 
         // Coins that return to where the key may not sign would be stuck.
         foreach (var path in reading.Parts.Select(part => part.Path).Concat(reading.Returns))
         {
-            if (!policy.CheckUse(asked.Algorithm, path).Is(out _, out refusal)) return refusal;
+            if (!policy.CheckUse(asked.Algorithm, path).Is(out _, out refusal))
+                return refusal;
         }
 
         return reading;
@@ -44,11 +59,18 @@ internal static class SubjectReading
     /// <param name="policy">The policy in force.</param>
     /// <param name="accountAt">The key's extended public key at a path.</param>
     public static Outcome<SigningReading> OfReplacement(
-        ApprovedTransaction approved, Hash256 hash, ReadOnlyMemory<byte> document, KeyPolicy policy, Func<DerivationPath, Outcome<ExtendedPublicKey>> accountAt)
+        ApprovedTransaction approved,
+        Hash256 hash,
+        ReadOnlyMemory<byte> document,
+        KeyPolicy policy,
+        Func<DerivationPath, Outcome<ExtendedPublicKey>> accountAt
+    )
     {
         var path = approved.Request.Path;
-        if (!Of(approved.Subject, path, approved.Bytes, policy, accountAt).Is(out var first, out var refusal)) return refusal;
-        if (!Of(approved.Subject with { Hash = hash }, path, document, policy, accountAt).Is(out var next, out refusal)) return refusal;
+        if (!Of(approved.Subject, path, approved.Bytes, policy, accountAt).Is(out var first, out var refusal))
+            return refusal;
+        if (!Of(approved.Subject with { Hash = hash }, path, document, policy, accountAt).Is(out var next, out refusal))
+            return refusal;
         return accountAt(path).Then(account => Replacement.Check(approved, first, document.Span, next, account.PublicKey));
     }
 }

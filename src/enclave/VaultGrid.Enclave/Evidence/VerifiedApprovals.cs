@@ -3,8 +3,9 @@ using System.Collections.Concurrent;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Approvals' signatures that were verified ahead of the step that needs them (<see cref="AnnounceRequestCall"/>), by key, statement and signature: that these three belong
-/// together does not change. Whether the approval counts is asked every time. Bounded: a flood starts it anew. Any thread may call.
+/// Approvals' signatures that were verified ahead of the step that needs them (<see cref="AnnounceRequestCall"/>), by key, statement and
+/// signature: that these three belong together does not change. Whether the approval counts is asked every time. Bounded: a flood starts it
+/// anew. Any thread may call.
 /// </summary>
 internal sealed class VerifiedApprovals
 {
@@ -19,8 +20,10 @@ internal sealed class VerifiedApprovals
     /// <summary>True for a signature that verifies; it is remembered.</summary>
     public bool VerifiesAhead(CertificateKey key, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature)
     {
-        if (!key.VerifiesStatement(statement, signature)) return false;
-        if (_known.Count >= Capacity) _known.Clear();
+        if (!key.VerifiesStatement(statement, signature))
+            return false;
+        if (_known.Count >= Capacity)
+            _known.Clear();
         _known[NameOf(key, statement, signature)] = 0;
         return true;
     }

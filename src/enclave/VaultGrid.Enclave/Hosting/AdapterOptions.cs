@@ -6,15 +6,18 @@ namespace VaultGrid.Enclave;
 internal static class AdapterOptions
 {
     /// <summary>The kind with a name; null where there is none.</summary>
-    public static AdapterKind? Kind(string name) => name switch
-    {
-        "software" => AdapterKind.Software,
-        "pkcs11" => AdapterKind.Pkcs11,
-        "tpm" => AdapterKind.Tpm,
-        _ => null,
-    };
+    public static AdapterKind? Kind(string name) =>
+        name switch
+        {
+            "software" => AdapterKind.Software,
+            "pkcs11" => AdapterKind.Pkcs11,
+            "tpm" => AdapterKind.Tpm,
+            _ => null,
+        };
 
-    /// <summary>What is wrong with the switches of the chosen adapter: one is missing, or one is another adapter's. Null where nothing is.</summary>
+    /// <summary>
+    /// What is wrong with the switches of the chosen adapter: one is missing, or one is another adapter's. Null where nothing is.
+    /// </summary>
     public static string? Check(EnclaveOptions options)
     {
         if (Given(options).FirstOrDefault(given => given.Value && given.Kind != options.Adapter) is { Name: { } foreign } other)
@@ -28,7 +31,8 @@ internal static class AdapterOptions
             AdapterKind.Pkcs11 => options is { Pkcs11Module: not null, Pkcs11Token: not null, Pkcs11PinFile: not null }
                 ? null
                 : "--adapter pkcs11 needs --pkcs11-module, --pkcs11-token and --pkcs11-pin-file",
-            AdapterKind.Tpm when options.VersionGuard is not null => "--version-guard is not for --adapter tpm, which guards the store with a counter of the TPM",
+            AdapterKind.Tpm when options.VersionGuard is not null =>
+                "--version-guard is not for --adapter tpm, which guards the store with a counter of the TPM",
             AdapterKind.Tpm => options is { TpmTcti: not null, TpmPcrs: not null } ? null : "--adapter tpm needs --tpm-tcti and --tpm-pcrs",
             _ => throw new ArgumentOutOfRangeException(nameof(options), options.Adapter, "Not an adapter."),
         };
@@ -45,16 +49,16 @@ internal static class AdapterOptions
     private static string Name(AdapterKind kind) => kind.ToString().ToLowerInvariant();
 
     private static (AdapterKind Kind, string Name, bool Value)[] Given(EnclaveOptions options) =>
-    [
-        (AdapterKind.Software, "--sealing-key-file", options.SealingKeyFile is not null),
-        (AdapterKind.Software, "--passphrase-file", options.PassphraseFile is not null),
-        (AdapterKind.Software, "--unsafe-fast-passphrase", options.UnsafeFastPassphrase),
-        (AdapterKind.Pkcs11, "--pkcs11-module", options.Pkcs11Module is not null),
-        (AdapterKind.Pkcs11, "--pkcs11-token", options.Pkcs11Token is not null),
-        (AdapterKind.Pkcs11, "--pkcs11-pin-file", options.Pkcs11PinFile is not null),
-        (AdapterKind.Pkcs11, "--pkcs11-network", options.IsNetworked),
-        (AdapterKind.Tpm, "--tpm-tcti", options.TpmTcti is not null),
-        (AdapterKind.Tpm, "--tpm-pcrs", options.TpmPcrs is not null),
-        (AdapterKind.Tpm, "--tpm-nv-index", options.TpmNvIndex is not null),
-    ];
+        [
+            (AdapterKind.Software, "--sealing-key-file", options.SealingKeyFile is not null),
+            (AdapterKind.Software, "--passphrase-file", options.PassphraseFile is not null),
+            (AdapterKind.Software, "--unsafe-fast-passphrase", options.UnsafeFastPassphrase),
+            (AdapterKind.Pkcs11, "--pkcs11-module", options.Pkcs11Module is not null),
+            (AdapterKind.Pkcs11, "--pkcs11-token", options.Pkcs11Token is not null),
+            (AdapterKind.Pkcs11, "--pkcs11-pin-file", options.Pkcs11PinFile is not null),
+            (AdapterKind.Pkcs11, "--pkcs11-network", options.IsNetworked),
+            (AdapterKind.Tpm, "--tpm-tcti", options.TpmTcti is not null),
+            (AdapterKind.Tpm, "--tpm-pcrs", options.TpmPcrs is not null),
+            (AdapterKind.Tpm, "--tpm-nv-index", options.TpmNvIndex is not null),
+        ];
 }

@@ -69,51 +69,72 @@ internal static class CommandLine
                 continue;
             }
 
-            if (i + 1 == arguments.Length) return Usage($"{name} is unknown or needs a value");
-            if (Take(options, name, arguments[++i]) is not { } next) return Usage($"{name} {arguments[i]} can't be understood");
+            if (i + 1 == arguments.Length)
+                return Usage($"{name} is unknown or needs a value");
+            if (Take(options, name, arguments[++i]) is not { } next)
+                return Usage($"{name} {arguments[i]} can't be understood");
             options = next;
         }
 
-        if (options.Store.Length == 0 || options.Socket.Length == 0) return Usage("--store and --socket are needed");
+        if (options.Store.Length == 0 || options.Socket.Length == 0)
+            return Usage("--store and --socket are needed");
         return AdapterOptions.Check(options) is { } wrong ? Usage(wrong) : options;
     }
 
-    private static EnclaveOptions? Switch(EnclaveOptions options, string name) => name switch
-    {
-        "--unsafe-fast-passphrase" => options with { UnsafeFastPassphrase = true },
-        "--without-witnesses" => options with { Witnesses = false },
-        "--unsafe-no-sandbox" => options with { UnsafeNoSandbox = true },
-        "--pkcs11-network" => options with { IsNetworked = true },
-        _ => null,
-    };
+    private static EnclaveOptions? Switch(EnclaveOptions options, string name) =>
+        name switch
+        {
+            "--unsafe-fast-passphrase" => options with { UnsafeFastPassphrase = true },
+            "--without-witnesses" => options with { Witnesses = false },
+            "--unsafe-no-sandbox" => options with { UnsafeNoSandbox = true },
+            "--pkcs11-network" => options with { IsNetworked = true },
+            _ => null,
+        };
 
-    private static EnclaveOptions? Take(EnclaveOptions options, string name, string value) => name switch
-    {
-        "--store" => options with { Store = value },
-        "--socket" => options with { Socket = value },
-        "--adapter" => AdapterOptions.Kind(value) is { } kind ? options with { Adapter = kind } : null,
-        "--pkcs11-module" => options with { Pkcs11Module = value },
-        "--pkcs11-token" => options with { Pkcs11Token = value },
-        "--pkcs11-pin-file" => options with { Pkcs11PinFile = value },
-        "--tpm-tcti" => options with { TpmTcti = value },
-        "--tpm-pcrs" => TpmPcrs.Parse(value) is { } pcrs ? options with { TpmPcrs = pcrs } : null,
-        "--tpm-nv-index" => AdapterOptions.NvIndex(value) is { } index ? options with { TpmNvIndex = index } : null,
-        "--sealing-key-file" => options with { SealingKeyFile = value },
-        "--passphrase-file" => options with { PassphraseFile = value },
-        "--version-guard" => options with { VersionGuard = value },
-        "--writable" => Directory.Exists(value) ? options with { Writable = options.Writable.Add(value) } : null,
-        "--allow-uid" => uint.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var user) ? options with { Users = options.Users.Add(user) } : null,
-        "--connections" => int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var most) && most is >= 1 and <= 4096
-            ? options with { Connections = most }
-            : null,
-        "--audit-limit" => int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var mebibytes) && mebibytes >= AuditSpace.LeastMebibytes
-            ? options with { Audit = AuditSpace.Within(mebibytes) }
-            : null,
-        "--unsafe-clock-offset" => int.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var seconds)
-            ? options with { UnsafeClockOffset = TimeSpan.FromSeconds(seconds) }
-            : null,
-        _ => null,
-    };
+    private static EnclaveOptions? Take(EnclaveOptions options, string name, string value) =>
+        name switch
+        {
+            "--store" => options with { Store = value },
+            "--socket" => options with { Socket = value },
+            "--adapter" => AdapterOptions.Kind(value) is { } kind ? options with { Adapter = kind } : null,
+            "--pkcs11-module" => options with { Pkcs11Module = value },
+            "--pkcs11-token" => options with { Pkcs11Token = value },
+            "--pkcs11-pin-file" => options with { Pkcs11PinFile = value },
+            "--tpm-tcti" => options with { TpmTcti = value },
+            "--tpm-pcrs" => TpmPcrs.Parse(value) is { } pcrs ? options with { TpmPcrs = pcrs } : null,
+            "--tpm-nv-index" => AdapterOptions.NvIndex(value) is { } index ? options with { TpmNvIndex = index } : null,
+            "--sealing-key-file" => options with { SealingKeyFile = value },
+            "--passphrase-file" => options with { PassphraseFile = value },
+            "--version-guard" => options with { VersionGuard = value },
+            "--writable" => Directory.Exists(value) ? options with { Writable = options.Writable.Add(value) } : null,
+            "--allow-uid" => uint.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var user)
+                ? options with
+                {
+                    Users = options.Users.Add(user),
+                }
+                : null,
+            "--connections" => int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var most)
+            && most is >= 1 and <= 4096
+                ? options with
+                {
+                    Connections = most,
+                }
+                : null,
+            "--audit-limit" => int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var mebibytes)
+            && mebibytes >= AuditSpace.LeastMebibytes
+                ? options with
+                {
+                    Audit = AuditSpace.Within(mebibytes),
+                }
+                : null,
+            "--unsafe-clock-offset" => int.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var seconds)
+                ? options with
+                {
+                    UnsafeClockOffset = TimeSpan.FromSeconds(seconds),
+                }
+                : null,
+            _ => null,
+        };
 
     private static Refusal Usage(string what) => new(RefusalCode.InputMalformed, what);
 }

@@ -14,16 +14,19 @@ internal static class EnclaveHost
     /// <param name="witness">Told of every nonce that is spent; null in service.</param>
     public static async Task<int> RunAsync(EnclaveOptions options, INonceWitness? witness = null)
     {
-        if (!TryLibraries().Then(_ => Compose(options, witness)).Is(out var core, out var refusal)) return Refuse(refusal);
+        if (!TryLibraries().Then(_ => Compose(options, witness)).Is(out var core, out var refusal))
+            return Refuse(refusal);
         using (core)
         {
             var limits = new ServerLimits { Connections = options.Connections };
             var users = options.Users.Add(Posix.EffectiveUser());
-            if (!EnclaveServer.Start(options.Socket, core, users, limits).Is(out var server, out refusal)) return Refuse(refusal);
+            if (!EnclaveServer.Start(options.Socket, core, users, limits).Is(out var server, out refusal))
+                return Refuse(refusal);
             await using (server)
             {
                 core.UseIdleTime();
-                if (options.UnsafeClockOffset != TimeSpan.Zero) Notices.Say($"warning: the clock is moved by {options.UnsafeClockOffset}: never with real keys");
+                if (options.UnsafeClockOffset != TimeSpan.Zero)
+                    Notices.Say($"warning: the clock is moved by {options.UnsafeClockOffset}: never with real keys");
                 Console.Out.WriteLine("ready");
                 return await StoppedAsync(core, server);
             }
@@ -34,13 +37,20 @@ internal static class EnclaveHost
     public static Outcome<EnclaveCore> Compose(EnclaveOptions options, INonceWitness? witness = null)
     {
         TimeProvider time = options.UnsafeClockOffset == TimeSpan.Zero ? TimeProvider.System : new OffsetTime(options.UnsafeClockOffset);
-        if (!StoreDirectory.Take(options.Store).Is(out var directory, out var refusal)) return refusal;
-        if (!AdapterComposition.Open(options, directory).Is(out var adapter, out refusal)) return Closed(refusal, directory);
+        if (!StoreDirectory.Take(options.Store).Is(out var directory, out var refusal))
+            return refusal;
+        if (!AdapterComposition.Open(options, directory).Is(out var adapter, out refusal))
+            return Closed(refusal, directory);
 
         var guard = AdapterComposition.Guard(adapter, directory, options);
         try
         {
-            if (!SealedVault.Open(directory, adapter, guard, time, witnesses: options.Witnesses, audit: options.Audit).Is(out var vault, out refusal)) return Closed(refusal, adapter, directory);
+            if (
+                !SealedVault
+                    .Open(directory, adapter, guard, time, witnesses: options.Witnesses, audit: options.Audit)
+                    .Is(out var vault, out refusal)
+            )
+                return Closed(refusal, adapter, directory);
             return new EnclaveCore(vault, adapter, time, witness);
         }
         catch (Exception failed) when (failed is AdapterException or CryptokiException or TssException)
@@ -86,7 +96,8 @@ internal static class EnclaveHost
 
     private static Refusal Closed(Refusal refusal, params ReadOnlySpan<IDisposable> opened)
     {
-        foreach (var each in opened) each.Dispose();
+        foreach (var each in opened)
+            each.Dispose();
         return refusal;
     }
 

@@ -6,13 +6,17 @@ using VaultGrid.Enclave.Native;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>What the process gives up before it reads its first secret: diagnostics port, core dumps, being traced, new privileges, files open to others.</summary>
+/// <summary>
+/// What the process gives up before it reads its first secret: diagnostics port, core dumps, being traced, new privileges, files open to
+/// others.
+/// </summary>
 internal static class Hardening
 {
     private const string Diagnostics = "DOTNET_EnableDiagnostics";
     private const string Hardened = "VAULTGRID_ENCLAVE_HARDENED";
 
-    // The thread that hears of a socket's data reads it and hands calls over itself: what it does there is short, and one wake-up less stands before each call.
+    // The thread that hears of a socket's data reads it and hands calls over itself: what it does there is short, and one wake-up less
+    // stands before each call.
     private const string InlineCompletions = "DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS";
     private const string Itself = "/proc/self/exe";
     private const nuint LockMemory = 14;
@@ -25,21 +29,26 @@ internal static class Hardening
     /// </summary>
     /// <remarks>In between the file system becomes read-only but for the enclave's own places, where the kernel can do that.</remarks>
     public static Outcome<Done> WithoutDiagnostics(EnclaveOptions options) =>
-        WithoutDiagnostics(options.UnsafeNoSandbox ? null : () => Landlock.Restrict(SandboxPlaces.Directories(options), SandboxPlaces.Devices(options)));
+        WithoutDiagnostics(
+            options.UnsafeNoSandbox ? null : () => Landlock.Restrict(SandboxPlaces.Directories(options), SandboxPlaces.Devices(options))
+        );
 
     /// <summary>The same for a program with other places than an enclave's.</summary>
     public static Outcome<Done> WithoutDiagnostics(Func<Outcome<Done>>? restrict)
     {
-        if (Environment.GetEnvironmentVariable(Diagnostics) == "0" && Environment.GetEnvironmentVariable(Hardened) == "1") return default(Done);
+        if (Environment.GetEnvironmentVariable(Diagnostics) == "0" && Environment.GetEnvironmentVariable(Hardened) == "1")
+            return default(Done);
 
         RemoveDiagnosticsPorts();
         DropCapabilities();
-        if (restrict is not null && Confine(restrict).Refusal is { } unconfined) return unconfined;
+        if (restrict is not null && Confine(restrict).Refusal is { } unconfined)
+            return unconfined;
         var arguments = File.ReadAllText("/proc/self/cmdline").Split('\0')[..^1];
         List<string> environment = [$"{Diagnostics}=0", $"{Hardened}=1", $"{InlineCompletions}=1"];
         foreach (DictionaryEntry variable in Environment.GetEnvironmentVariables())
         {
-            if ((string)variable.Key is not (Diagnostics or Hardened or InlineCompletions)) environment.Add($"{variable.Key}={variable.Value}");
+            if ((string)variable.Key is not (Diagnostics or Hardened or InlineCompletions))
+                environment.Add($"{variable.Key}={variable.Value}");
         }
 
         _ = Posix.Execute(Itself, Pointers(arguments), Pointers(environment));
@@ -50,11 +59,14 @@ internal static class Hardening
     public static Outcome<Done> Apply()
     {
         _ = Posix.SetFileMask(0b000_111_111);
-        if (Posix.SetLimit(Posix.ResourceCore, new Posix.ResourceLimit(0, 0)) != 0) return Refused("turn core dumps off");
+        if (Posix.SetLimit(Posix.ResourceCore, new Posix.ResourceLimit(0, 0)) != 0)
+            return Refused("turn core dumps off");
 
         // Not dumpable also means: no ptrace, and /proc/<pid>/mem belongs to root (prctl(2), proc(5)).
-        if (Posix.ProcessControl(Posix.SetDumpable, 0, 0, 0, 0) != 0) return Refused("forbid being traced and dumped");
-        if (Posix.ProcessControl(Posix.SetNoNewPrivileges, 1, 0, 0, 0) != 0) return Refused("give up gaining privileges");
+        if (Posix.ProcessControl(Posix.SetDumpable, 0, 0, 0, 0) != 0)
+            return Refused("forbid being traced and dumped");
+        if (Posix.ProcessControl(Posix.SetNoNewPrivileges, 1, 0, 0, 0) != 0)
+            return Refused("give up gaining privileges");
         RaiseLockedMemory();
         return default(Done);
     }
@@ -75,11 +87,14 @@ internal static class Hardening
     {
         if (!Landlock.IsThere)
         {
-            Notices.Say("warning: this kernel has no Landlock (5.13): the file system is as writable as the service's unit or the pod makes it");
+            Notices.Say(
+                "warning: this kernel has no Landlock (5.13): the file system is as writable as the service's unit or the pod makes it"
+            );
             return default(Done);
         }
 
-        if (Posix.ProcessControl(Posix.SetNoNewPrivileges, 1, 0, 0, 0) != 0) return Refused("give up gaining privileges");
+        if (Posix.ProcessControl(Posix.SetNoNewPrivileges, 1, 0, 0, 0) != 0)
+            return Refused("give up gaining privileges");
         try
         {
             return restrict();
@@ -104,7 +119,8 @@ internal static class Hardening
         foreach (var pattern in new[] { "dotnet-diagnostic-{0}-*-socket", "clr-debug-pipe-{0}-*-in", "clr-debug-pipe-{0}-*-out" })
         {
             var own = string.Format(CultureInfo.InvariantCulture, pattern, Environment.ProcessId);
-            foreach (var port in Directory.EnumerateFiles(folder, own)) TryDelete(port);
+            foreach (var port in Directory.EnumerateFiles(folder, own))
+                TryDelete(port);
         }
     }
 
@@ -126,7 +142,8 @@ internal static class Hardening
     {
         for (nuint capability = 0; capability < Capabilities; capability++)
         {
-            if (capability != LockMemory) _ = Posix.ProcessControl(Posix.DropFromBoundingSet, capability, 0, 0, 0);
+            if (capability != LockMemory)
+                _ = Posix.ProcessControl(Posix.DropFromBoundingSet, capability, 0, 0, 0);
         }
     }
 

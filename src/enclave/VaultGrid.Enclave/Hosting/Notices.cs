@@ -8,7 +8,9 @@ internal static class Notices
 
     /// <summary>Says what failed; of an exception its kind and place, and the operating system's words, which name paths only.</summary>
     public static void Failed(string what, Exception exception) =>
-        Say(exception is IOException or UnauthorizedAccessException or LockedMemoryException
-            ? $"error: {what}: {exception.Message}"
-            : $"error: {what}: {exception.GetType().Name} {exception.StackTrace?.Split('\n')[0].Trim()}");
+        Say(
+            exception is IOException or UnauthorizedAccessException or LockedMemoryException
+                ? $"error: {what}: {exception.Message}"
+                : $"error: {what}: {exception.GetType().Name} {exception.StackTrace?.Split('\n')[0].Trim()}"
+        );
 }

@@ -20,7 +20,8 @@ internal sealed class CheckedKey(VaultKey value) : IDisposable
     /// <inheritdoc/>
     public void Dispose()
     {
-        if (!_taken) value.Close();
+        if (!_taken)
+            value.Close();
     }
 
     /// <summary>Name only.</summary>

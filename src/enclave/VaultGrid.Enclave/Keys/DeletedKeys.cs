@@ -3,8 +3,9 @@ using System.Collections.Immutable;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Keys of this cluster, dealt ones too, that administrators had destroyed: of each what approved it, with the key's birth record as its document. Their names stay taken, and no copy, backup or
-/// repeated request brings one back. Shared keys remember it themselves (<see cref="SharedPart"/>). Immutable.
+/// Keys of this cluster, dealt ones too, that administrators had destroyed: of each what approved it, with the key's birth record as its
+/// document. Their names stay taken, and no copy, backup or repeated request brings one back. Shared keys remember it themselves
+/// (<see cref="SharedPart"/>). Immutable.
 /// </summary>
 internal sealed class DeletedKeys
 {
@@ -43,16 +44,20 @@ internal sealed class DeletedKeys
     /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>
     public static Outcome<DeletedKeys> Parse(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.IsEmpty) return None;
+        if (bytes.IsEmpty)
+            return None;
         var reader = new WireReader(bytes);
         reader.Tag(Tag);
         var records = reader.List(int.MaxValue, ApprovedRecord.Read);
-        if (records.Count == 0) reader.Fail("an empty list");
-        if (!reader.End("the store's deleted keys", out var refusal, RefusalCode.StoreTampered)) return refusal;
+        if (records.Count == 0)
+            reader.Fail("an empty list");
+        if (!reader.End("the store's deleted keys", out var refusal, RefusalCode.StoreTampered))
+            return refusal;
         var deleted = None;
         foreach (var record in records)
         {
-            if (!BirthRecord.Parse(record.Document.Span).Is(out var birth, out refusal)) return refusal;
+            if (!BirthRecord.Parse(record.Document.Span).Is(out var birth, out refusal))
+                return refusal;
             deleted = deleted.With(birth, record);
         }
 

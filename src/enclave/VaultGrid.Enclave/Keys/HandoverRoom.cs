@@ -21,14 +21,18 @@ internal static class HandoverRoom
     /// <param name="key">The key after the change.</param>
     public static Outcome<Done> Check(KeyPolicy before, VaultKey key)
     {
-        if (key.Shared is null || PolicyHistory.HaveSameQuorum(before, key.Policies.Current)) return default(Done);
+        if (key.Shared is null || PolicyHistory.HaveSameQuorum(before, key.Policies.Current))
+            return default(Done);
         var changes = key.Evidence.Changes;
         var isSmall = changes[^1].Document.Length <= SmallPolicy;
         var limit = isSmall ? Reserve : Limit;
-        if (changes.Sum(PolicyHistory.SizeOf) <= limit) return default(Done);
+        if (changes.Sum(PolicyHistory.SizeOf) <= limit)
+            return default(Done);
 
         var wayOut = isSmall ? "move to a new key" : "take its lists out first, and put them back after the change";
         return new Refusal(
-            RefusalCode.InputTooLarge, $"the changes of administrators of '{key.Birth.KeyId}' exceed {limit} bytes: {wayOut}");
+            RefusalCode.InputTooLarge,
+            $"the changes of administrators of '{key.Birth.KeyId}' exceed {limit} bytes: {wayOut}"
+        );
     }
 }

@@ -9,11 +9,18 @@ internal static class KeyClusters
         var holders = (key.Threshold, key.Shared) switch
         {
             ({ } dealt, _) => ClusterSet.Of(dealt.Statement.Table.Clusters),
-            (_, { } shared) when ClusterSet.TryCreate(shared.Holders.Select(holder => holder.Node.Cluster).Distinct().OrderBy(cluster => cluster.Number), out var several) => several,
+            (_, { } shared)
+                when ClusterSet.TryCreate(
+                    shared.Holders.Select(holder => holder.Node.Cluster).Distinct().OrderBy(cluster => cluster.Number),
+                    out var several
+                ) => several,
             _ => null,
         };
         return Equals(request.Clusters, holders)
             ? default(Done)
-            : new Refusal(RefusalCode.RequestCluster, $"'{key.Birth.KeyId}' is held by {(holders is null ? "one cluster" : $"clusters {holders}")}, and a '{request.Action}' request is for all of them");
+            : new Refusal(
+                RefusalCode.RequestCluster,
+                $"'{key.Birth.KeyId}' is held by {(holders is null ? "one cluster" : $"clusters {holders}")}, and a '{request.Action}' request is for all of them"
+            );
     }
 }

@@ -1,6 +1,9 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>What is asked about keys, audit signatures, and wrap keys for dealers. What administrators approve comes through <see cref="ActionModule"/>.</summary>
+/// <summary>
+/// What is asked about keys, audit signatures, and wrap keys for dealers. What administrators approve comes through
+/// <see cref="ActionModule"/>.
+/// </summary>
 internal sealed class KeyModule : IEnclaveModule
 {
     private readonly NodeCache _nodes = new();
@@ -15,7 +18,13 @@ internal sealed class KeyModule : IEnclaveModule
         Calls = new CalledUse(services.Standing, services.Calls, signer, Rules);
         Imports = new DealImport(services.Clock, services.Standing, services.Requests, services.Maker);
         Backups = new KeyBackups(services.Clock, services.Standing, services.Requests, new BackupSealing(services.Certificates));
-        Restoring = new KeyRestoring(services.Clock, services.Standing, services.Requests, services.Evidence, new BackupOpening(services.SessionKeys));
+        Restoring = new KeyRestoring(
+            services.Clock,
+            services.Standing,
+            services.Requests,
+            services.Evidence,
+            new BackupOpening(services.SessionKeys)
+        );
         _checks = new KeyCheck(services.Standing, services.Audits);
     }
 
@@ -43,14 +52,37 @@ internal sealed class KeyModule : IEnclaveModule
     /// <inheritdoc/>
     public void Register(CallTable calls)
     {
-        calls.Add(EnclaveCallKind.AuditSign, AuditSignCall.Read, (call, context) => context.Noted(Use.Audit(call, context.State), _ => CallNotes.Audit(call)), EcdsaAnswer.Write);
-        calls.Add(EnclaveCallKind.DescribeKey, DescribeKeyCall.Read, (call, context) => context.State.Keys.Find(call.Key).Then<KeyEvidence>(key => key.Evidence), KeyEvidence.Write);
-        calls.Add(EnclaveCallKind.DeriveAccount, DeriveAccountCall.Read, (call, context) => Use.Account(call, context.State), (writer, account) => writer.Fixed(account.Span));
-        calls.Add(EnclaveCallKind.CheckKey, CheckKeyCall.Read, (call, context) => _checks.Check(call, context.State));
-        calls.Add(EnclaveCallKind.DescribeThreshold, DescribeThresholdCall.Read, (call, context) => KeyUse.Describe(call, context.State), ThresholdDescription.Write);
         calls.Add(
-            EnclaveCallKind.WrapKey, WrapKeyCall.Read,
-            (call, context) => context.Change(state => Imports.Wrap(call, state), _ => new AuditNote(AuditActions.WrapKey)), SignedStatement.Write);
+            EnclaveCallKind.AuditSign,
+            AuditSignCall.Read,
+            (call, context) => context.Noted(Use.Audit(call, context.State), _ => CallNotes.Audit(call)),
+            EcdsaAnswer.Write
+        );
+        calls.Add(
+            EnclaveCallKind.DescribeKey,
+            DescribeKeyCall.Read,
+            (call, context) => context.State.Keys.Find(call.Key).Then<KeyEvidence>(key => key.Evidence),
+            KeyEvidence.Write
+        );
+        calls.Add(
+            EnclaveCallKind.DeriveAccount,
+            DeriveAccountCall.Read,
+            (call, context) => Use.Account(call, context.State),
+            (writer, account) => writer.Fixed(account.Span)
+        );
+        calls.Add(EnclaveCallKind.CheckKey, CheckKeyCall.Read, (call, context) => _checks.Check(call, context.State));
+        calls.Add(
+            EnclaveCallKind.DescribeThreshold,
+            DescribeThresholdCall.Read,
+            (call, context) => KeyUse.Describe(call, context.State),
+            ThresholdDescription.Write
+        );
+        calls.Add(
+            EnclaveCallKind.WrapKey,
+            WrapKeyCall.Read,
+            (call, context) => context.Change(state => Imports.Wrap(call, state), _ => new AuditNote(AuditActions.WrapKey)),
+            SignedStatement.Write
+        );
     }
 
     /// <inheritdoc/>

@@ -1,16 +1,23 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Takes a cluster's key, or its part of a dealt one, from a backup. It comes with its own evidence, which counts here as it does for a copy from another node. Under the vault's gate, but for
-/// <see cref="Check"/>.
+/// Takes a cluster's key, or its part of a dealt one, from a backup. It comes with its own evidence, which counts here as it does for a
+/// copy from another node. Under the vault's gate, but for <see cref="Check"/>.
 /// </summary>
-internal sealed class KeyRestoring(EnclaveClock clock, Standing standing, RequestCheck requests, EvidenceCheck evidence, BackupOpening opening)
+internal sealed class KeyRestoring(
+    EnclaveClock clock,
+    Standing standing,
+    RequestCheck requests,
+    EvidenceCheck evidence,
+    BackupOpening opening
+)
 {
     /// <summary>All of it that takes time, on a snapshot and outside the vault's gate.</summary>
     /// <returns>The key, ready to be taken; null where it is here already.</returns>
     public Outcome<CheckedKey>? Check(RequestDocument document, RestoreKeyRequest request, PerformCall call, VaultState state)
     {
-        if (!Admitted(document, request, call, state).Is(out _, out var refusal)) return refusal;
+        if (!Admitted(document, request, call, state).Is(out _, out var refusal))
+            return refusal;
         return state.Keys.Find(request.Key).Is(out _, out _) ? default(Outcome<CheckedKey>?) : Open(request, call.Document.Span, state);
     }
 
@@ -20,34 +27,63 @@ internal sealed class KeyRestoring(EnclaveClock clock, Standing standing, Reques
     /// <param name="call">The call.</param>
     /// <param name="key">What <see cref="Check"/> gave.</param>
     /// <param name="state">The state now.</param>
-    public Outcome<Step<Performed>> Restore(RequestDocument document, RestoreKeyRequest request, PerformCall call, CheckedKey? key, VaultState state)
+    public Outcome<Step<Performed>> Restore(
+        RequestDocument document,
+        RestoreKeyRequest request,
+        PerformCall call,
+        CheckedKey? key,
+        VaultState state
+    )
     {
-        if (!Admitted(document, request, call, state).Is(out _, out var refusal)) return refusal;
-        if (state.Keys.Find(request.Key).Is(out var known, out _)) return new Step<Performed>(state, new Performed.KeyCreated(known.Evidence));
-        if (key is null) return new Refusal(RefusalCode.EnclaveBusy, "the enclave's state moved while the backup was opened; try again");
-        if (!Births.Room(key.Value.Birth.KeyId, state).Is(out _, out refusal)) return refusal;
+        if (!Admitted(document, request, call, state).Is(out _, out var refusal))
+            return refusal;
+        if (state.Keys.Find(request.Key).Is(out var known, out _))
+            return new Step<Performed>(state, new Performed.KeyCreated(known.Evidence));
+        if (key is null)
+            return new Refusal(RefusalCode.EnclaveBusy, "the enclave's state moved while the backup was opened; try again");
+        if (!Births.Room(key.Value.Birth.KeyId, state).Is(out _, out refusal))
+            return refusal;
 
         // What was signed with it isn't known here, so it counts as all that limits allow.
         var taken = key.Take();
-        return new Step<Performed>(state with { Keys = state.Keys.With(taken), Limits = state.Limits.Forgot(taken.Hash, clock.NowInSeconds) }, new Performed.KeyCreated(taken.Evidence));
+        return new Step<Performed>(
+            state with
+            {
+                Keys = state.Keys.With(taken),
+                Limits = state.Limits.Forgot(taken.Hash, clock.NowInSeconds),
+            },
+            new Performed.KeyCreated(taken.Evidence)
+        );
     }
 
     private Outcome<Done> Admitted(RequestDocument document, RestoreKeyRequest request, PerformCall call, VaultState state)
     {
-        if (!standing.Member(state).Is(out _, out var refusal)) return refusal;
-        if (!requests.Approved(document, call.Approvals, state.Admins!, state).Is(out _, out refusal)) return refusal;
-        if (request.Node != state.Node.Index) return new Refusal(RefusalCode.NodeForeign, $"the request is for node {request.Node}, this is node {state.Node.Index}");
-        return state.Deleted.Find(request.Key) is null ? default(Done) : new Refusal(RefusalCode.KeyExists, "the key was deleted here, for good");
+        if (!standing.Member(state).Is(out _, out var refusal))
+            return refusal;
+        if (!requests.Approved(document, call.Approvals, state.Admins!, state).Is(out _, out refusal))
+            return refusal;
+        if (request.Node != state.Node.Index)
+            return new Refusal(RefusalCode.NodeForeign, $"the request is for node {request.Node}, this is node {state.Node.Index}");
+        return state.Deleted.Find(request.Key) is null
+            ? default(Done)
+            : new Refusal(RefusalCode.KeyExists, "the key was deleted here, for good");
     }
 
     private Outcome<CheckedKey> Open(RestoreKeyRequest request, ReadOnlySpan<byte> document, VaultState state)
     {
-        if (!RestoreDocument.Parse(document).Is(out var restore, out var refusal)) return refusal;
-        if (!ClusterKeyBackup.Parse(restore.Backup.Statement.Span).Is(out var backup, out refusal)) return refusal;
-        if (!Documents.Check(backup.Hash(), request.Backup, "backup").Is(out _, out refusal)) return refusal;
-        if (backup.Key != request.Key) return new Refusal(RefusalCode.InputMalformed, "the backup is of another key than the request");
-        if (!evidence.Verify(backup.Evidence, state).Is(out var verified, out refusal)) return refusal;
-        return opening.Open(restore.Pieces, backup.Quorum, backup.Pieces.Count, backup.Header(), backup.Box)
-            .Then(secret => VaultKey.Open(backup.Evidence, verified.Birth, verified.Policies, secret, state.Node.Cluster)).Then<CheckedKey>(key => new CheckedKey(key));
+        if (!RestoreDocument.Parse(document).Is(out var restore, out var refusal))
+            return refusal;
+        if (!ClusterKeyBackup.Parse(restore.Backup.Statement.Span).Is(out var backup, out refusal))
+            return refusal;
+        if (!Documents.Check(backup.Hash(), request.Backup, "backup").Is(out _, out refusal))
+            return refusal;
+        if (backup.Key != request.Key)
+            return new Refusal(RefusalCode.InputMalformed, "the backup is of another key than the request");
+        if (!evidence.Verify(backup.Evidence, state).Is(out var verified, out refusal))
+            return refusal;
+        return opening
+            .Open(restore.Pieces, backup.Quorum, backup.Pieces.Count, backup.Header(), backup.Box)
+            .Then(secret => VaultKey.Open(backup.Evidence, verified.Birth, verified.Policies, secret, state.Node.Cluster))
+            .Then<CheckedKey>(key => new CheckedKey(key));
     }
 }

@@ -7,7 +7,9 @@ internal sealed class KeyRing
 {
     /// <summary>No keys.</summary>
     public static readonly KeyRing Empty = new(
-        ImmutableSortedDictionary.Create<string, VaultKey>(StringComparer.Ordinal), ImmutableDictionary<Hash256, VaultKey>.Empty);
+        ImmutableSortedDictionary.Create<string, VaultKey>(StringComparer.Ordinal),
+        ImmutableDictionary<Hash256, VaultKey>.Empty
+    );
 
     private readonly ImmutableSortedDictionary<string, VaultKey> _byName;
     private readonly ImmutableDictionary<Hash256, VaultKey> _byHash;
@@ -27,9 +29,8 @@ internal sealed class KeyRing
     public int Count => _byName.Count;
 
     /// <summary>Finds a key by the hash of its birth record; <c>key.unknown</c>.</summary>
-    public Outcome<VaultKey> Find(Hash256 hash) => _byHash.TryGetValue(hash, out var key)
-        ? key
-        : new Refusal(RefusalCode.KeyUnknown, $"this enclave holds no key {hash}");
+    public Outcome<VaultKey> Find(Hash256 hash) =>
+        _byHash.TryGetValue(hash, out var key) ? key : new Refusal(RefusalCode.KeyUnknown, $"this enclave holds no key {hash}");
 
     /// <summary>Finds a key by its name, or null.</summary>
     public VaultKey? Find(KeyId id) => _byName.GetValueOrDefault(id.ToString());
@@ -39,12 +40,19 @@ internal sealed class KeyRing
     {
         var name = key.Birth.KeyId.ToString();
         var isNew = !_byName.ContainsKey(name) && !_byHash.ContainsKey(key.Hash);
-        return new(_byName.SetItem(name, key), _byHash.SetItem(key.Hash, key)) { _before = isNew ? _stamp : null, _added = isNew ? key : null };
+        return new(_byName.SetItem(name, key), _byHash.SetItem(key.Hash, key))
+        {
+            _before = isNew ? _stamp : null,
+            _added = isNew ? key : null,
+        };
     }
 
     /// <summary>The ring without a key; the same where it has none of this hash.</summary>
-    public KeyRing Without(Hash256 hash) => _byHash.TryGetValue(hash, out var key) ? new(_byName.Remove(key.Birth.KeyId.ToString()), _byHash.Remove(hash)) : this;
+    public KeyRing Without(Hash256 hash) =>
+        _byHash.TryGetValue(hash, out var key) ? new(_byName.Remove(key.Birth.KeyId.ToString()), _byHash.Remove(hash)) : this;
 
-    /// <summary>The key that this ring has and another one, which it was made of, has not; null where that is not all that tells them apart.</summary>
+    /// <summary>
+    /// The key that this ring has and another one, which it was made of, has not; null where that is not all that tells them apart.
+    /// </summary>
     public VaultKey? AddedTo(KeyRing before) => ReferenceEquals(_before, before._stamp) ? _added : null;
 }

@@ -37,7 +37,8 @@ internal sealed class Leased<T>(T value)
     /// <summary>No new leases; wiped when the last is given back. Repeating it does nothing.</summary>
     public void Close()
     {
-        if (Interlocked.Exchange(ref _closed, 1) == 0) Release();
+        if (Interlocked.Exchange(ref _closed, 1) == 0)
+            Release();
     }
 
     /// <summary>Always the same text.</summary>
@@ -45,7 +46,8 @@ internal sealed class Leased<T>(T value)
 
     private void Release()
     {
-        if (Interlocked.Decrement(ref _holders) == 0) value.Dispose();
+        if (Interlocked.Decrement(ref _holders) == 0)
+            value.Dispose();
     }
 
     /// <summary>A right to use the secret until it is disposed of.</summary>

@@ -17,8 +17,10 @@ internal sealed class NodeCache : IDisposable
     /// <summary>The node at a path, derived or found; a lease that the caller gives back.</summary>
     public Outcome<Leased<ExtendedPrivateKey>.Lease> Take(VaultKey key, DerivationPath path)
     {
-        if (TryFind((key.Hash, path), out var found)) return found;
-        if (!Derive(key, path).Is(out var derived, out var refusal)) return refusal;
+        if (TryFind((key.Hash, path), out var found))
+            return found;
+        if (!Derive(key, path).Is(out var derived, out var refusal))
+            return refusal;
 
         var kept = new Leased<ExtendedPrivateKey>(derived);
         kept.TryTake(out var lease);
@@ -46,7 +48,8 @@ internal sealed class NodeCache : IDisposable
         lock (_gate)
         {
             _closed = true;
-            foreach (var entry in _byUse) entry.Node.Close();
+            foreach (var entry in _byUse)
+                entry.Node.Close();
             _byUse.Clear();
             _entries.Clear();
         }
@@ -57,7 +60,8 @@ internal sealed class NodeCache : IDisposable
 
     private static Outcome<ExtendedPrivateKey> Derive(VaultKey key, DerivationPath path)
     {
-        if (!key.Seed.TryTake(out var seed)) return new Refusal(RefusalCode.PhaseRefused, "the key was destroyed");
+        if (!key.Seed.TryTake(out var seed))
+            return new Refusal(RefusalCode.PhaseRefused, "the key was destroyed");
         using (seed)
         {
             using var root = ExtendedPrivateKey.FromSeed(seed.Value).Value;
@@ -98,7 +102,8 @@ internal sealed class NodeCache : IDisposable
             }
 
             _entries[name] = _byUse.AddFirst(new Entry(name, node));
-            if (_byUse.Count <= Capacity) return;
+            if (_byUse.Count <= Capacity)
+                return;
             var last = _byUse.Last!.Value;
             _byUse.RemoveLast();
             _entries.Remove(last.Name);

@@ -45,23 +45,28 @@ internal sealed class PolicyChain
     public KeyPolicy? Find(Hash256 hash) => _links.FirstOrDefault(link => link.Hash == hash)?.Policy;
 
     /// <summary>The hash of the policy of a number; null where it lies in a gap or ahead.</summary>
-    public Hash256? HashOf(ulong number) => _links.FirstOrDefault(link => link.Policy.Number == number)?.Hash
+    public Hash256? HashOf(ulong number) =>
+        _links.FirstOrDefault(link => link.Policy.Number == number)?.Hash
         ?? _links.FirstOrDefault(link => link.Policy.Number - 1 == number)?.Policy.Predecessor;
 
     /// <summary>A chain that starts with the first policy of its subject.</summary>
-    public static Outcome<PolicyChain> Start(KeyPolicy first) => first.Number == 1
-        ? new PolicyChain([new Link(first, first.Hash(), null)], [])
-        : new Refusal(RefusalCode.StateConflict, $"policy {first.Number} of '{first.KeyId}' is not the first");
+    public static Outcome<PolicyChain> Start(KeyPolicy first) =>
+        first.Number == 1
+            ? new PolicyChain([new Link(first, first.Hash(), null)], [])
+            : new Refusal(RefusalCode.StateConflict, $"policy {first.Number} of '{first.KeyId}' is not the first");
 
     /// <summary>All policies of a key's evidence, as they follow each other; nothing else of it is verified.</summary>
     public static Outcome<PolicyChain> Of(KeyEvidence evidence)
     {
-        if (!KeyPolicy.Parse(evidence.FirstPolicy.Span).Then(Start).Is(out var policies, out var refusal)) return refusal;
+        if (!KeyPolicy.Parse(evidence.FirstPolicy.Span).Then(Start).Is(out var policies, out var refusal))
+            return refusal;
         foreach (var change in evidence.Changes)
         {
-            var next = KeyPolicy.Parse(change.Document.Span)
+            var next = KeyPolicy
+                .Parse(change.Document.Span)
                 .Then(policy => policies.IsFarAhead(policy) ? policies.SkipTo(policy, change.Time) : policies.Add(policy, change.Time));
-            if (!next.Is(out policies, out refusal)) return refusal;
+            if (!next.Is(out policies, out refusal))
+                return refusal;
         }
 
         return policies;
@@ -93,11 +98,18 @@ internal sealed class PolicyChain
     /// <summary>The policy that a new request names: it must be the one in force (<c>policy.superseded</c>, <c>state.stale</c>).</summary>
     public Outcome<KeyPolicy> InForce(Hash256 named)
     {
-        if (named == CurrentHash) return Current;
+        if (named == CurrentHash)
+            return Current;
         var orOld = HasGaps ? ", or the policy was replaced long ago and the request must be made anew" : "";
         return Knows(named)
-            ? new Refusal(RefusalCode.PolicySuperseded, $"the request is under a policy of '{Current.KeyId}' that policy {Current.Number} has replaced; make a new one")
-            : new Refusal(RefusalCode.StateStale, $"this enclave does not know the request's policy of '{Current.KeyId}'; it knows up to number {Current.Number} and must be synchronised{orOld}");
+            ? new Refusal(
+                RefusalCode.PolicySuperseded,
+                $"the request is under a policy of '{Current.KeyId}' that policy {Current.Number} has replaced; make a new one"
+            )
+            : new Refusal(
+                RefusalCode.StateStale,
+                $"this enclave does not know the request's policy of '{Current.KeyId}'; it knows up to number {Current.Number} and must be synchronised{orOld}"
+            );
     }
 
     /// <summary>The policy that a record names: one that was in force at the record's time, as far as this chain tells.</summary>
@@ -105,13 +117,20 @@ internal sealed class PolicyChain
     {
         for (var i = 0; i < _links.Length; i++)
         {
-            if (_links[i].Hash != named) continue;
+            if (_links[i].Hash != named)
+                continue;
             return i + 1 < _links.Length && _links[i + 1].Since is { } replaced && replaced < time
-                ? new Refusal(RefusalCode.PolicySuperseded, $"the record is under a policy of '{Current.KeyId}' that had been replaced before")
+                ? new Refusal(
+                    RefusalCode.PolicySuperseded,
+                    $"the record is under a policy of '{Current.KeyId}' that had been replaced before"
+                )
                 : _links[i].Policy;
         }
 
-        return new Refusal(RefusalCode.StateStale, $"this enclave does not know the record's policy of '{Current.KeyId}'; it knows up to number {Current.Number} and must be synchronised");
+        return new Refusal(
+            RefusalCode.StateStale,
+            $"this enclave does not know the record's policy of '{Current.KeyId}'; it knows up to number {Current.Number} and must be synchronised"
+        );
     }
 
     private sealed record Link(KeyPolicy Policy, Hash256 Hash, DateTimeOffset? Since);

@@ -16,7 +16,8 @@ internal static class RootSeed
     /// <summary>The fingerprint of the root that a seed leads to.</summary>
     public static Outcome<Hash256> Fingerprint(SecretBytes seed)
     {
-        if (seed.Length != Length) return new Refusal(RefusalCode.InputMalformed, $"a root seed has {Length} bytes");
+        if (seed.Length != Length)
+            return new Refusal(RefusalCode.InputMalformed, $"a root seed has {Length} bytes");
 
         // One seed in 2^127 leads to no root, and nobody can find it.
         using var root = ExtendedPrivateKey.FromSeed(seed).Value;

@@ -34,7 +34,10 @@ internal sealed class ThresholdPart
 
     /// <summary>The fingerprint that a manifest leads to, before anything of it is checked.</summary>
     public static Outcome<Hash256> PublicFingerprint(ReadOnlySpan<byte> manifest) =>
-        DealManifest.Parse(manifest).Then(parsed => DealStatement.Parse(parsed.Statement.Span)).Then<Hash256>(statement => FingerprintOf(statement));
+        DealManifest
+            .Parse(manifest)
+            .Then(parsed => DealStatement.Parse(parsed.Statement.Span))
+            .Then<Hash256>(statement => FingerprintOf(statement));
 
     /// <summary>Manifest and part, as they are stored.</summary>
     /// <param name="manifest">The manifest's bytes.</param>
@@ -48,24 +51,33 @@ internal sealed class ThresholdPart
         return buffer.ToSecret();
     }
 
-    /// <summary>Opens what was stored, and checks all of it: the manifest that the birth's request names, the proofs, every share, P. Half a second.</summary>
+    /// <summary>
+    /// Opens what was stored, and checks all of it: the manifest that the birth's request names, the proofs, every share, P. Half a second.
+    /// </summary>
     /// <param name="stored">As <see cref="Pack"/> made it; stays the caller's.</param>
     /// <param name="evidence">The key's evidence.</param>
     /// <param name="cluster">This cluster.</param>
     public static Outcome<ThresholdPart> Open(SecretBytes stored, KeyEvidence evidence, ClusterId cluster)
     {
-        if (!RequestDocument.Parse(evidence.Birth.Request.Span).Is(out var document, out var refusal)) return refusal;
-        if (document.Request is not DealKeyRequest request) return Malformed("the request of its birth is for another kind of key");
+        if (!RequestDocument.Parse(evidence.Birth.Request.Span).Is(out var document, out var refusal))
+            return refusal;
+        if (document.Request is not DealKeyRequest request)
+            return Malformed("the request of its birth is for another kind of key");
 
         var rest = (ReadOnlySpan<byte>)stored.Span;
-        if (!LengthPrefix.TryCut(ref rest, out var bytes) || !LengthPrefix.TryCut(ref rest, out var t) || t.IsEmpty || rest.IsEmpty) return Malformed("its parts do not fit");
-        if (DealManifest.HashOf(bytes) != request.Manifest) return Malformed("its manifest is not the one that was approved");
-        if (!ReadManifest(bytes, request).Is(out var statement, out refusal)) return refusal;
+        if (!LengthPrefix.TryCut(ref rest, out var bytes) || !LengthPrefix.TryCut(ref rest, out var t) || t.IsEmpty || rest.IsEmpty)
+            return Malformed("its parts do not fit");
+        if (DealManifest.HashOf(bytes) != request.Manifest)
+            return Malformed("its manifest is not the one that was approved");
+        if (!ReadManifest(bytes, request).Is(out var statement, out refusal))
+            return refusal;
 
         using var shares = stored.Slice(stored.Length - rest.Length - t.Length, t.Length);
         using var primes = stored.Slice(stored.Length - rest.Length, rest.Length);
         using var random = RandomNumberGenerator.Create();
-        return ThresholdShare.Import(statement, cluster.Number, shares, primes, PaillierModulusSize.Bits3072, random).Is(out var share, out refusal)
+        return ThresholdShare
+            .Import(statement, cluster.Number, shares, primes, PaillierModulusSize.Bits3072, random)
+            .Is(out var share, out refusal)
             ? new ThresholdPart(request.Manifest, statement, new OpenShare(share, NoiseCapacity))
             : refusal;
     }
@@ -73,15 +85,21 @@ internal sealed class ThresholdPart
     /// <summary>Always the same text.</summary>
     public override string ToString() => "ThresholdPart(redacted)";
 
-    private static Hash256 FingerprintOf(DealStatement statement) => BirthRecord.FingerprintOf(statement.PublicKey.Compressed, statement.ChainCode);
+    private static Hash256 FingerprintOf(DealStatement statement) =>
+        BirthRecord.FingerprintOf(statement.PublicKey.Compressed, statement.ChainCode);
 
     private static Outcome<DealStatement> ReadManifest(ReadOnlySpan<byte> bytes, DealKeyRequest request)
     {
-        if (!DealManifest.Parse(bytes).Is(out var manifest, out var refusal)) return refusal;
-        if (manifest.KeyId != request.KeyId || manifest.Kind != request.Kind) return Malformed("its manifest is of another key than the request");
-        if (!DealStatement.Parse(manifest.Statement.Span).Is(out var statement, out refusal)) return refusal;
-        return ClusterSet.Of(statement.Table.Clusters).Equals(request.Clusters)
-            && ClusterSet.TryCreate(manifest.Recipients.Select(recipient => recipient.Node.Cluster), out var wrapped) && wrapped.Equals(request.Clusters)
+        if (!DealManifest.Parse(bytes).Is(out var manifest, out var refusal))
+            return refusal;
+        if (manifest.KeyId != request.KeyId || manifest.Kind != request.Kind)
+            return Malformed("its manifest is of another key than the request");
+        if (!DealStatement.Parse(manifest.Statement.Span).Is(out var statement, out refusal))
+            return refusal;
+        return
+            ClusterSet.Of(statement.Table.Clusters).Equals(request.Clusters)
+            && ClusterSet.TryCreate(manifest.Recipients.Select(recipient => recipient.Node.Cluster), out var wrapped)
+            && wrapped.Equals(request.Clusters)
             ? statement
             : Malformed("manifest and request name different clusters");
     }

@@ -2,7 +2,9 @@ using System.Diagnostics;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>A key that this enclave holds: its evidence, its policies, its secret. Immutable; the secret is shared by all snapshots that have it.</summary>
+/// <summary>
+/// A key that this enclave holds: its evidence, its policies, its secret. Immutable; the secret is shared by all snapshots that have it.
+/// </summary>
 [DebuggerDisplay("VaultKey({Birth.KeyId}, redacted)")]
 internal sealed class VaultKey
 {
@@ -11,7 +13,13 @@ internal sealed class VaultKey
 
     private byte[]? _stored;
 
-    public VaultKey(KeyEvidence evidence, BirthRecord birth, PolicyChain policies, Leased<SecretBytes> seed, ThresholdPart? threshold = null)
+    public VaultKey(
+        KeyEvidence evidence,
+        BirthRecord birth,
+        PolicyChain policies,
+        Leased<SecretBytes> seed,
+        ThresholdPart? threshold = null
+    )
     {
         (Evidence, Birth, Policies, Seed, Threshold) = (evidence, birth, policies, seed, threshold);
         Hash = birth.Hash();
@@ -36,7 +44,9 @@ internal sealed class VaultKey
     /// <summary>The key as a status tells it.</summary>
     public HeldKey Held { get; }
 
-    /// <summary>What is stored and copied: the BIP-32 seed, 32 bytes; of a threshold key its manifest, T and P (<see cref="ThresholdPart"/>).</summary>
+    /// <summary>
+    /// What is stored and copied: the BIP-32 seed, 32 bytes; of a threshold key its manifest, T and P (<see cref="ThresholdPart"/>).
+    /// </summary>
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     public Leased<SecretBytes> Seed { get; }
 
@@ -46,7 +56,10 @@ internal sealed class VaultKey
     /// <summary>A threshold key's part, ready for use; null for a key of this cluster alone.</summary>
     public ThresholdPart? Threshold { get; }
 
-    /// <summary>What this enclave has of a key that nodes share; null for every other key. Its share is not in <see cref="Seed"/>, and is never copied.</summary>
+    /// <summary>
+    /// What this enclave has of a key that nodes share; null for every other key. Its share is not in <see cref="Seed"/>, and is never
+    /// copied.
+    /// </summary>
     public SharedPart? Shared { get; }
 
     /// <summary>False for a shared key that was deleted, or left to other holders: this enclave only remembers it.</summary>
@@ -64,18 +77,27 @@ internal sealed class VaultKey
     /// <param name="policies">Its policies.</param>
     /// <param name="secret">The secret; it belongs to the key, and is wiped where the key is refused.</param>
     /// <param name="cluster">This enclave's cluster.</param>
-    public static Outcome<VaultKey> Open(KeyEvidence evidence, BirthRecord birth, PolicyChain policies, SecretBytes secret, ClusterId cluster)
+    public static Outcome<VaultKey> Open(
+        KeyEvidence evidence,
+        BirthRecord birth,
+        PolicyChain policies,
+        SecretBytes secret,
+        ClusterId cluster
+    )
     {
         var opened = birth.Kind switch
         {
             KeyKind.Bip32 => RootSeed.Fingerprint(secret).Then<(Hash256, ThresholdPart?)>(fingerprint => (fingerprint, null)),
-            KeyKind.ThresholdEcdsa => ThresholdPart.Open(secret, evidence, cluster).Then<(Hash256, ThresholdPart?)>(part => (part.Fingerprint, part)),
+            KeyKind.ThresholdEcdsa => ThresholdPart
+                .Open(secret, evidence, cluster)
+                .Then<(Hash256, ThresholdPart?)>(part => (part.Fingerprint, part)),
             _ => throw new InvalidOperationException("An unlisted kind of key."),
         };
         if (opened.Is(out var found, out var refusal))
         {
             var (fingerprint, part) = found;
-            if (fingerprint == birth.Fingerprint) return new VaultKey(evidence, birth, policies, new Leased<SecretBytes>(secret), part);
+            if (fingerprint == birth.Fingerprint)
+                return new VaultKey(evidence, birth, policies, new Leased<SecretBytes>(secret), part);
             part?.Close();
             refusal = new Refusal(RefusalCode.InputMalformed, $"the secret of '{birth.KeyId}' isn't the one that its birth record names");
         }

@@ -18,7 +18,8 @@ internal static partial class Posix
     private const string Library = "libc";
 
     /// <summary>O_DIRECTORY (asm/fcntl.h): what it is on x86-64 is O_DIRECT on Arm, which no directory takes.</summary>
-    internal static int OpenDirectoryOn(Architecture architecture) => architecture is Architecture.Arm64 or Architecture.Arm ? 0x4000 : 0x10000;
+    internal static int OpenDirectoryOn(Architecture architecture) =>
+        architecture is Architecture.Arm64 or Architecture.Arm ? 0x4000 : 0x10000;
 
     // int prctl(int option, unsigned long arg2, unsigned long arg3, unsigned long arg4, unsigned long arg5); 0 = done
     [LibraryImport(Library, EntryPoint = "prctl", SetLastError = true)]
@@ -44,7 +45,8 @@ internal static partial class Posix
     [LibraryImport(Library, EntryPoint = "execve", StringMarshalling = StringMarshalling.Utf8, SetLastError = true)]
     internal static partial int Execute(string path, nint[] arguments, nint[] environment);
 
-    // long syscall(long number, ...); -1 = failed. Whole numbers are passed alike whether a C function is variadic or not, on x86-64 and on 64-bit Arm Linux.
+    // long syscall(long number, ...); -1 = failed. Whole numbers are passed alike whether a C function is variadic or not, on x86-64 and on
+    // 64-bit Arm Linux.
     [LibraryImport(Library, EntryPoint = "syscall", SetLastError = true)]
     internal static partial nint SystemCall(nint number, nint first, nint second, nint third, nint fourth);
 

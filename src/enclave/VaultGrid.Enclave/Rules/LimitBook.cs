@@ -4,8 +4,8 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// What the store knows of limits over time: what this enclave has drawn of each, and since when it has to answer for a key. Part of the versioned part, so that whoever puts an older store back
-/// gets nothing back. Immutable.
+/// What the store knows of limits over time: what this enclave has drawn of each, and since when it has to answer for a key. Part of the
+/// versioned part, so that whoever puts an older store back gets nothing back. Immutable.
 /// </summary>
 internal sealed class LimitBook
 {
@@ -13,18 +13,27 @@ internal sealed class LimitBook
     public const int Capacity = 4096;
 
     // Before what is made with it.
-    private static readonly Comparer<Hash256> ByBytes = Comparer<Hash256>.Create((one, other) => one.AsSpan().SequenceCompareTo(other.AsSpan()));
+    private static readonly Comparer<Hash256> ByBytes = Comparer<Hash256>.Create(
+        (one, other) => one.AsSpan().SequenceCompareTo(other.AsSpan())
+    );
 
     /// <summary>Nothing drawn.</summary>
-    public static readonly LimitBook None = new(ImmutableSortedDictionary<Hash256, ImmutableArray<Spent>>.Empty.WithComparers(ByBytes), ImmutableSortedDictionary<Hash256, DateTimeOffset>.Empty.WithComparers(ByBytes), DateTimeOffset.UnixEpoch);
+    public static readonly LimitBook None = new(
+        ImmutableSortedDictionary<Hash256, ImmutableArray<Spent>>.Empty.WithComparers(ByBytes),
+        ImmutableSortedDictionary<Hash256, DateTimeOffset>.Empty.WithComparers(ByBytes),
+        DateTimeOffset.UnixEpoch
+    );
 
     private static readonly TimeSpan LongestMemory = Model.Rules.RuleTotal.Longest + LimitPart.News + TimeSpan.FromDays(1);
 
     private readonly ImmutableSortedDictionary<Hash256, ImmutableArray<Spent>> _counts;
     private readonly ImmutableSortedDictionary<Hash256, DateTimeOffset> _since;
 
-    private LimitBook(ImmutableSortedDictionary<Hash256, ImmutableArray<Spent>> counts, ImmutableSortedDictionary<Hash256, DateTimeOffset> since, DateTimeOffset latest) =>
-        (_counts, _since, Latest) = (counts, since, latest);
+    private LimitBook(
+        ImmutableSortedDictionary<Hash256, ImmutableArray<Spent>> counts,
+        ImmutableSortedDictionary<Hash256, DateTimeOffset> since,
+        DateTimeOffset latest
+    ) => (_counts, _since, Latest) = (counts, since, latest);
 
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/limits\0"u8;
 
@@ -47,40 +56,54 @@ internal sealed class LimitBook
     /// <summary>The book with what was drawn; what counts no more goes. <c>policy.rules</c> where it is full.</summary>
     public Outcome<LimitBook> With(IEnumerable<KeyValuePair<Hash256, ImmutableArray<Spent>>> drawn, DateTimeOffset now)
     {
-        var counts = _counts.RemoveRange(_counts.Where(count => count.Value.All(spent => spent.Leaves < now)).Select(count => count.Key)).SetItems(drawn);
+        var counts = _counts
+            .RemoveRange(_counts.Where(count => count.Value.All(spent => spent.Leaves < now)).Select(count => count.Key))
+            .SetItems(drawn);
         return counts.Count <= Capacity
             ? new LimitBook(counts, Known(now), now)
             : new Refusal(RefusalCode.PolicyRules, $"an enclave counts at most {Capacity} limits at a time");
     }
 
-    /// <summary>The store was rolled back and goes on, or a key came that this node may have signed with before: what was signed until now isn't known.</summary>
+    /// <summary>
+    /// The store was rolled back and goes on, or a key came that this node may have signed with before: what was signed until now isn't
+    /// known.
+    /// </summary>
     /// <param name="key">The key; null for all.</param>
     /// <param name="now">Now.</param>
     public LimitBook Forgot(Hash256? key, DateTimeOffset now) => new(_counts, Known(now).SetItem(key ?? default, now), now);
 
     /// <summary>The store's section; empty where there is nothing to keep.</summary>
-    public byte[] ToBytes() => IsEmpty
-        ? []
-        : new WireWriter().Fixed(Tag).Time(Latest)
-            .List(_counts, (to, count) => to.Hash(count.Key).List(count.Value, Write))
-            .List(_since, (to, key) => to.Hash(key.Key).Time(key.Value)).ToArray();
+    public byte[] ToBytes() =>
+        IsEmpty
+            ? []
+            : new WireWriter()
+                .Fixed(Tag)
+                .Time(Latest)
+                .List(_counts, (to, count) => to.Hash(count.Key).List(count.Value, Write))
+                .List(_since, (to, key) => to.Hash(key.Key).Time(key.Value))
+                .ToArray();
 
     /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>
     public static Outcome<LimitBook> Parse(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.IsEmpty) return None;
+        if (bytes.IsEmpty)
+            return None;
         var reader = new WireReader(bytes);
         reader.Tag(Tag);
         var latest = reader.Time();
-        var counts = reader.List(Capacity, (ref WireReader from) => KeyValuePair.Create(from.Hash(), ImmutableArray.CreateRange(from.List(LimitCount.Kept + 1, Read))));
+        var counts = reader.List(Capacity, (ref WireReader from) =>
+            KeyValuePair.Create(from.Hash(), ImmutableArray.CreateRange(from.List(LimitCount.Kept + 1, Read)))
+        );
         var since = reader.List(EnclaveLimits.Names + 1, (ref WireReader from) => KeyValuePair.Create(from.Hash(), from.Time()));
-        if (counts.Count + since.Count == 0 || !Ascend(counts) || !Ascend(since)) reader.Fail("limits that are empty or out of order");
+        if (counts.Count + since.Count == 0 || !Ascend(counts) || !Ascend(since))
+            reader.Fail("limits that are empty or out of order");
         return reader.End("the store's limits", out var refusal, RefusalCode.StoreTampered)
             ? new LimitBook(None._counts.AddRange(counts), None._since.AddRange(since), latest)
             : refusal;
     }
 
-    private static bool Ascend<T>(IReadOnlyList<KeyValuePair<Hash256, T>> items) => items.Zip(items.Skip(1)).All(pair => ByBytes.Compare(pair.First.Key, pair.Second.Key) < 0);
+    private static bool Ascend<T>(IReadOnlyList<KeyValuePair<Hash256, T>> items) =>
+        items.Zip(items.Skip(1)).All(pair => ByBytes.Compare(pair.First.Key, pair.Second.Key) < 0);
 
     private static void Write(WireWriter writer, Spent spent)
     {
@@ -91,5 +114,6 @@ internal sealed class LimitBook
 
     private static Spent Read(ref WireReader reader) => new(UInt256.FromBigEndian(reader.Fixed(UInt256.Size)), reader.Time());
 
-    private ImmutableSortedDictionary<Hash256, DateTimeOffset> Known(DateTimeOffset now) => _since.RemoveRange(_since.Where(key => key.Value + LongestMemory < now).Select(key => key.Key));
+    private ImmutableSortedDictionary<Hash256, DateTimeOffset> Known(DateTimeOffset now) =>
+        _since.RemoveRange(_since.Where(key => key.Value + LongestMemory < now).Select(key => key.Key));
 }

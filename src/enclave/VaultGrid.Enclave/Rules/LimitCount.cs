@@ -7,9 +7,9 @@ namespace VaultGrid.Enclave;
 /// What this enclave has let out under one limit over time: what is past, and the slice that it signs from. Pure and immutable.
 /// </summary>
 /// <remarks>
-/// A slice is drawn ahead: it stands in the store, counted as spent in full until its end and one window more, before anything is signed from it. So a signature within it needs no step of the
-/// store, and a crash forgets nothing: every amount that was signed from a slice was signed by the slice's end. Whoever draws the next slice knows what the last one came to and writes that
-/// down instead.
+/// A slice is drawn ahead: it stands in the store, counted as spent in full until its end and one window more, before anything is signed
+/// from it. So a signature within it needs no step of the store, and a crash forgets nothing: every amount that was signed from a slice was
+/// signed by the slice's end. Whoever draws the next slice knows what the last one came to and writes that down instead.
 /// </remarks>
 internal sealed record LimitCount
 {
@@ -21,8 +21,10 @@ internal sealed record LimitCount
 
     private readonly ImmutableArray<Spent> _past;
     private readonly TimeSpan _window;
-    private readonly DateTimeOffset _end, _last;
-    private readonly UInt256 _drawn, _used;
+    private readonly DateTimeOffset _end,
+        _last;
+    private readonly UInt256 _drawn,
+        _used;
 
     private LimitCount(ImmutableArray<Spent> past, TimeSpan window, UInt256 drawn, DateTimeOffset end, UInt256 used, DateTimeOffset last) =>
         (_past, _window, _drawn, _end, _used, _last) = (past, window, drawn, end, used, last);
@@ -37,7 +39,10 @@ internal sealed record LimitCount
     public static LimitCount From(ImmutableArray<Spent> stored, TimeSpan window) => new(stored, window, default, default, default, default);
 
     /// <summary>What counts at a time: at least all that left in the window before it.</summary>
-    public UInt256 At(DateTimeOffset now) => _past.Where(spent => spent.Leaves >= now).Aggregate(_last + _window >= now ? _used : UInt256.Zero, (sum, spent) => Sum(sum, spent.Amount));
+    public UInt256 At(DateTimeOffset now) =>
+        _past
+            .Where(spent => spent.Leaves >= now)
+            .Aggregate(_last + _window >= now ? _used : UInt256.Zero, (sum, spent) => Sum(sum, spent.Amount));
 
     /// <summary>True where the slice has the amount.</summary>
     public bool Covers(UInt256 amount, DateTimeOffset now) => now <= _end && Sum(_used, amount) <= _drawn;
@@ -49,11 +54,13 @@ internal sealed record LimitCount
     public LimitCount Draw(UInt256 amount, UInt256 part, DateTimeOffset now)
     {
         var past = _past.RemoveAll(spent => spent.Leaves < now);
-        if (!_used.IsZero) past = past.Add(new Spent(_used, _last + _window));
+        if (!_used.IsZero)
+            past = past.Add(new Spent(_used, _last + _window));
         if (past.Length >= Kept)
         {
             var oldest = past.OrderBy(spent => spent.Leaves).Take(past.Length - Kept + 2).ToList();
-            past = past.RemoveRange(oldest).Add(new Spent(oldest.Aggregate(UInt256.Zero, (sum, spent) => Sum(sum, spent.Amount)), oldest[^1].Leaves));
+            past = past.RemoveRange(oldest)
+                .Add(new Spent(oldest.Aggregate(UInt256.Zero, (sum, spent) => Sum(sum, spent.Amount)), oldest[^1].Leaves));
         }
 
         var slice = part.Divide(Slices, out _);

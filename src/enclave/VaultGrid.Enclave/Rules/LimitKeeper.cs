@@ -5,8 +5,8 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Counts what this enclave lets out under limits over time, before it signs: parallel requests see each other's amounts, and what is signed after a failure was counted. Any thread; not under the
-/// vault's gate.
+/// Counts what this enclave lets out under limits over time, before it signs: parallel requests see each other's amounts, and what is
+/// signed after a failure was counted. Any thread; not under the vault's gate.
 /// </summary>
 internal sealed class LimitKeeper(EnclaveClock clock)
 {
@@ -25,7 +25,13 @@ internal sealed class LimitKeeper(EnclaveClock clock)
     /// <param name="settlement">What the rules say of it.</param>
     /// <param name="claim">Who asks.</param>
     /// <param name="context">The call; its answer waits where a slice is drawn for it.</param>
-    public Outcome<RuleVerdict> Reserve(VaultKey key, SigningReading reading, RuleSettlement settlement, RuleClaim claim, CallContext context)
+    public Outcome<RuleVerdict> Reserve(
+        VaultKey key,
+        SigningReading reading,
+        RuleSettlement settlement,
+        RuleClaim claim,
+        CallContext context
+    )
     {
         lock (_gate)
         {
@@ -38,10 +44,14 @@ internal sealed class LimitKeeper(EnclaveClock clock)
                 var (name, part) = (NameOf(key, use.Limit), LimitPart.Of(use.Limit, key, state, history, now));
                 return CountOf(name, use.Limit, state).At(now).TryAdd(payment.Cost(name, use.Amount), out var sum) && sum <= part;
             });
-            if (verdict is not RuleVerdict.Admitted admitted) return verdict;
+            if (verdict is not RuleVerdict.Admitted admitted)
+                return verdict;
 
-            var taken = admitted.Limits.Select(use => (Name: NameOf(key, use.Limit), use.Limit, use.Amount)).Select(use => (use.Name, use.Limit, use.Amount, Cost: payment.Cost(use.Name, use.Amount)))
-                .Where(use => !use.Cost.IsZero).ToList();
+            var taken = admitted
+                .Limits.Select(use => (Name: NameOf(key, use.Limit), use.Limit, use.Amount))
+                .Select(use => (use.Name, use.Limit, use.Amount, Cost: payment.Cost(use.Name, use.Amount)))
+                .Where(use => !use.Cost.IsZero)
+                .ToList();
             var drawn = new Dictionary<Hash256, LimitCount>();
             foreach (var use in taken)
             {
@@ -51,26 +61,35 @@ internal sealed class LimitKeeper(EnclaveClock clock)
                     drawn[use.Name] = count.Draw(use.Cost, LimitPart.Of(use.Limit, key, state, history, now), now);
             }
 
-            if (drawn.Count > 0 && !Draw(key, drawn, now, context).Is(out _, out var refusal)) return refusal;
-            foreach (var (name, count) in drawn) _counts[name] = count;
+            if (drawn.Count > 0 && !Draw(key, drawn, now, context).Is(out _, out var refusal))
+                return refusal;
+            foreach (var (name, count) in drawn)
+                _counts[name] = count;
             foreach (var use in taken)
             {
                 _counts[use.Name] = _counts[use.Name].Use(use.Cost, now);
                 payment.Charge(use.Name, use.Amount);
             }
 
-            if (taken.Count > 0) _payments.Keep(payment);
+            if (taken.Count > 0)
+                _payments.Keep(payment);
             return verdict;
         }
     }
 
-    private static Outcome<Done> Draw(VaultKey key, Dictionary<Hash256, LimitCount> drawn, DateTimeOffset now, CallContext context) => context.Change<Done>(
-        state => state.Limits.With(drawn.Select(count => KeyValuePair.Create(count.Key, count.Value.Stored)), now).Is(out var book, out var full)
-            ? new Step<Done>(state with { Limits = book }, default)
-            : full,
-        _ => new AuditNote(Drawn) { Key = key.Hash });
+    private static Outcome<Done> Draw(VaultKey key, Dictionary<Hash256, LimitCount> drawn, DateTimeOffset now, CallContext context) =>
+        context.Change<Done>(
+            state =>
+                state
+                    .Limits.With(drawn.Select(count => KeyValuePair.Create(count.Key, count.Value.Stored)), now)
+                    .Is(out var book, out var full)
+                    ? new Step<Done>(state with { Limits = book }, default)
+                    : full,
+            _ => new AuditNote(Drawn) { Key = key.Hash }
+        );
 
-    private static Hash256 NameOf(VaultKey key, RuleLimit limit) => Hash256.Of("limit", new WireWriter().Hash(key.Hash).Text(limit.Name).Written);
+    private static Hash256 NameOf(VaultKey key, RuleLimit limit) =>
+        Hash256.Of("limit", new WireWriter().Hash(key.Hash).Text(limit.Name).Written);
 
     private LimitCount CountOf(Hash256 name, RuleLimit limit, VaultState state) =>
         _counts.TryGetValue(name, out var count) ? count : _counts[name] = LimitCount.From(state.Limits.Of(name), limit.Window);
@@ -79,14 +98,18 @@ internal sealed class LimitKeeper(EnclaveClock clock)
     private DateTimeOffset Now(VaultState state)
     {
         var now = clock.NowInSeconds;
-        foreach (var known in (DateTimeOffset[])[_latest, state.Limits.Latest]) now = now > known ? now : known;
+        foreach (var known in (DateTimeOffset[])[_latest, state.Limits.Latest])
+            now = now > known ? now : known;
         return _latest = now;
     }
 
     private ImmutableArray<MemberSince> History(VaultState state)
     {
-        if (_memberships.Record == state.MembershipHash) return _memberships.All;
-        var all = state.Memberships.Select(record => (record.Time, Nodes: MembershipRecord.Parse(record.Document.Span).Value.Nodes)).Select(record => new MemberSince(record.Time, record.Nodes.Length, record.Nodes.Contains(state.Node.Index)));
+        if (_memberships.Record == state.MembershipHash)
+            return _memberships.All;
+        var all = state
+            .Memberships.Select(record => (record.Time, Nodes: MembershipRecord.Parse(record.Document.Span).Value.Nodes))
+            .Select(record => new MemberSince(record.Time, record.Nodes.Length, record.Nodes.Contains(state.Node.Index)));
         _memberships = (state.MembershipHash, [.. all]);
         return _memberships.All;
     }

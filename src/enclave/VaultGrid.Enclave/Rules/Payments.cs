@@ -4,16 +4,18 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// What signatures were charged, by what they use up, so that the same bytes again cost nothing and a replacement costs only what it pays more. In memory: after a restart both cost the whole.
+/// What signatures were charged, by what they use up, so that the same bytes again cost nothing and a replacement costs only what it pays
+/// more. In memory: after a restart both cost the whole.
 /// One caller at a time.
 /// </summary>
 /// <remarks>
-/// All versions of a payment spend everything that its first version did, so that at most one of them happens, and the dearest is all that counts. Less would not do: where B shares one input with A
-/// and another with C, A and C both happen.
+/// All versions of a payment spend everything that its first version did, so that at most one of them happens, and the dearest is all that
+/// counts. Less would not do: where B shares one input with A and another with C, A and C both happen.
 /// </remarks>
 internal sealed class Payments
 {
-    private const string Whole = "payment", First = "payment-first";
+    private const string Whole = "payment",
+        First = "payment-first";
 
     /// <summary>How many nonces and outputs are remembered, whatever number of payments uses them up.</summary>
     public const int Capacity = 100_000;
@@ -28,21 +30,29 @@ internal sealed class Payments
         return names.Select(_known.Find).FirstOrDefault(known => known?.Spends.IsSubsetOf(spends) == true) ?? new Payment(key, spends);
     }
 
-    /// <summary>Remembers a payment that was charged: by all that it spends, and by the first of it, which its versions have in common.</summary>
+    /// <summary>
+    /// Remembers a payment that was charged: by all that it spends, and by the first of it, which its versions have in common.
+    /// </summary>
     public void Keep(Payment payment)
     {
         _known.Add(NameOf(Whole, payment.Key, payment.Spends), payment);
         _known.Add(NameOf(First, payment.Key, [payment.Spends.Min!]), payment);
     }
 
-    // A nonce is used up for one account alone. What nothing keeps from happening again is known by what is signed: its signature is out, and a second one changes nothing.
-    private static SortedSet<string> Spends(SigningReading reading) => new(
-        reading.Spends.IsEmpty
-            ? [string.Join(' ', reading.Parts.Select(part => $"{part.Path} {part.Digest} {part.Tweak}"))]
-            : reading.Spends.Select(spend => spend.Contains("/nonce/", StringComparison.Ordinal) ? $"{reading.Parts[0].Path} {spend}" : spend),
-        StringComparer.Ordinal);
+    // A nonce is used up for one account alone. What nothing keeps from happening again is known by what is signed: its signature is out,
+    // and a second one changes nothing.
+    private static SortedSet<string> Spends(SigningReading reading) =>
+        new(
+            reading.Spends.IsEmpty
+                ? [string.Join(' ', reading.Parts.Select(part => $"{part.Path} {part.Digest} {part.Tweak}"))]
+                : reading.Spends.Select(spend =>
+                    spend.Contains("/nonce/", StringComparison.Ordinal) ? $"{reading.Parts[0].Path} {spend}" : spend
+                ),
+            StringComparer.Ordinal
+        );
 
-    private static Hash256 NameOf(string tag, Hash256 key, IReadOnlyCollection<string> spends) => Hash256.Of(tag, new WireWriter().Hash(key).List(spends, (to, spend) => to.Text(spend)).Written);
+    private static Hash256 NameOf(string tag, Hash256 key, IReadOnlyCollection<string> spends) =>
+        Hash256.Of(tag, new WireWriter().Hash(key).List(spends, (to, spend) => to.Text(spend)).Written);
 
     /// <summary>One payment in all its versions.</summary>
     /// <param name="Key">The key that signs.</param>
@@ -52,9 +62,11 @@ internal sealed class Payments
         private readonly Dictionary<Hash256, UInt256> _charged = [];
 
         /// <summary>What an amount costs of a limit beyond what was charged before.</summary>
-        public UInt256 Cost(Hash256 limit, UInt256 amount) => amount.TrySubtract(_charged.GetValueOrDefault(limit), out var more) ? more : UInt256.Zero;
+        public UInt256 Cost(Hash256 limit, UInt256 amount) =>
+            amount.TrySubtract(_charged.GetValueOrDefault(limit), out var more) ? more : UInt256.Zero;
 
         /// <summary>The amount was charged.</summary>
-        public void Charge(Hash256 limit, UInt256 amount) => _charged[limit] = amount > _charged.GetValueOrDefault(limit) ? amount : _charged[limit];
+        public void Charge(Hash256 limit, UInt256 amount) =>
+            _charged[limit] = amount > _charged.GetValueOrDefault(limit) ? amount : _charged[limit];
     }
 }

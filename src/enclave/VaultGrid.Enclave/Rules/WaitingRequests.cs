@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Since when approved requests wait for a permit's delay, by a name for both. Outside the versioned part: who puts an older store back makes them wait anew. A change of the policy ends
-/// them all, since they name the policy that they were approved under. Immutable.
+/// Since when approved requests wait for a permit's delay, by a name for both. Outside the versioned part: who puts an older store back
+/// makes them wait anew. A change of the policy ends them all, since they name the policy that they were approved under. Immutable.
 /// </summary>
 internal sealed class WaitingRequests
 {
@@ -24,7 +24,8 @@ internal sealed class WaitingRequests
     public bool IsEmpty => _all.IsEmpty;
 
     /// <summary>Since when a request waits; null where it doesn't.</summary>
-    public DateTimeOffset? Since(Hash256 request) => _all.FirstOrDefault(one => one.Request == request) is { Since: var since } && since != default ? since : null;
+    public DateTimeOffset? Since(Hash256 request) =>
+        _all.FirstOrDefault(one => one.Request == request) is { Since: var since } && since != default ? since : null;
 
     /// <summary>With one that waits from now on; those that have expired go.</summary>
     public WaitingRequests With(Hash256 request, DateTimeOffset now)
@@ -34,16 +35,21 @@ internal sealed class WaitingRequests
     }
 
     /// <summary>The store's section; empty where nothing waits.</summary>
-    public byte[] ToBytes() => IsEmpty ? [] : new WireWriter().Fixed(Tag).List(_all, (to, one) => to.Hash(one.Request).Time(one.Since)).ToArray();
+    public byte[] ToBytes() =>
+        IsEmpty ? [] : new WireWriter().Fixed(Tag).List(_all, (to, one) => to.Hash(one.Request).Time(one.Since)).ToArray();
 
     /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>
     public static Outcome<WaitingRequests> Parse(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.IsEmpty) return None;
+        if (bytes.IsEmpty)
+            return None;
         var reader = new WireReader(bytes);
         reader.Tag(Tag);
         var all = reader.List(Capacity, (ref WireReader from) => (from.Hash(), from.Time()));
-        if (all.Count == 0) reader.Fail("an empty list is written out");
-        return reader.End("the store's waiting requests", out var refusal, RefusalCode.StoreTampered) ? new WaitingRequests([.. all]) : refusal;
+        if (all.Count == 0)
+            reader.Fail("an empty list is written out");
+        return reader.End("the store's waiting requests", out var refusal, RefusalCode.StoreTampered)
+            ? new WaitingRequests([.. all])
+            : refusal;
     }
 }

@@ -1,9 +1,9 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// What a running enclave may ask of the kernel: files, memory, threads, waiting, Unix sockets. Everything else fails, among it starting programs, making
-/// processes, looking into other processes, mounting, namespaces, keys of the kernel, BPF, and sockets of any other kind. Packaged profiles (systemd, Kubernetes)
-/// are held to this table by a test.
+/// What a running enclave may ask of the kernel: files, memory, threads, waiting, Unix sockets. Everything else fails, among it starting
+/// programs, making processes, looking into other processes, mounting, namespaces, keys of the kernel, BPF, and sockets of any other kind.
+/// Packaged profiles (systemd, Kubernetes) are held to this table by a test.
 /// </summary>
 internal static class AllowedCalls
 {

@@ -1,14 +1,18 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>Where an enclave writes: its store, its socket's directory, its guard's, what its adapter needs. Nothing else is writable.</summary>
+/// <summary>
+/// Where an enclave writes: its store, its socket's directory, its guard's, what its adapter needs. Nothing else is writable.
+/// </summary>
 internal static class SandboxPlaces
 {
     /// <summary>The directories; the store's is made, the others have to be there.</summary>
     public static IReadOnlyList<string> Directories(EnclaveOptions options)
     {
-        if (!Directory.Exists(options.Store)) Directory.CreateDirectory(options.Store, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        if (!Directory.Exists(options.Store))
+            Directory.CreateDirectory(options.Store, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         List<string> all = [options.Store, Parent(options.Socket)];
-        if (options.VersionGuard is { } guard) all.Add(Parent(guard));
+        if (options.VersionGuard is { } guard)
+            all.Add(Parent(guard));
         all.AddRange(options.Writable);
         return all;
     }

@@ -24,7 +24,10 @@ internal static class Seccomp
             var number = architecture == Architecture.X64 ? 317 : 277;
             return Posix.SystemCall(number, SetFilter, AllThreads, (nint)(&filter), 0) == 0
                 ? default(Done)
-                : new Refusal(RefusalCode.EnclaveFault, $"the kernel did not take the system-call filter: {new Win32Exception(Marshal.GetLastPInvokeError()).Message}");
+                : new Refusal(
+                    RefusalCode.EnclaveFault,
+                    $"the kernel did not take the system-call filter: {new Win32Exception(Marshal.GetLastPInvokeError()).Message}"
+                );
         }
     }
 

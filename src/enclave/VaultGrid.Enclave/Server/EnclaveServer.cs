@@ -28,7 +28,9 @@ internal sealed class EnclaveServer : IAsyncDisposable
     /// <summary>What answers.</summary>
     public EnclaveCore Core { get; }
 
-    /// <summary>Listens; <c>input.malformed</c> for a path that is too long, <c>enclave.busy</c> where somebody else listens there.</summary>
+    /// <summary>
+    /// Listens; <c>input.malformed</c> for a path that is too long, <c>enclave.busy</c> where somebody else listens there.
+    /// </summary>
     /// <param name="path">The socket's path.</param>
     /// <param name="core">What answers; stays the caller's.</param>
     /// <param name="users">The users that may connect.</param>
@@ -36,10 +38,15 @@ internal sealed class EnclaveServer : IAsyncDisposable
     public static Outcome<EnclaveServer> Start(string path, EnclaveCore core, IReadOnlySet<uint> users, ServerLimits limits)
     {
         if (System.Text.Encoding.UTF8.GetByteCount(path) > LongestPath)
-            return new Refusal(RefusalCode.InputMalformed, $"the socket's path {path} is longer than {LongestPath} bytes, which a Unix socket can't have");
-        if (!TryClear(path)) return new Refusal(RefusalCode.EnclaveBusy, $"{path} is another program's socket, or no socket at all");
+            return new Refusal(
+                RefusalCode.InputMalformed,
+                $"the socket's path {path} is longer than {LongestPath} bytes, which a Unix socket can't have"
+            );
+        if (!TryClear(path))
+            return new Refusal(RefusalCode.EnclaveBusy, $"{path} is another program's socket, or no socket at all");
 
-        if (!Listen(path, users).Is(out var listener, out var refusal)) return refusal;
+        if (!Listen(path, users).Is(out var listener, out var refusal))
+            return refusal;
         var server = new EnclaveServer(listener, path, core, users, limits);
         server._accepting = server.AcceptAsync(listener);
         return server;
@@ -48,14 +55,16 @@ internal sealed class EnclaveServer : IAsyncDisposable
     /// <summary>Makes the socket anew where its file was taken away: connections that there are go on, new ones find it again.</summary>
     public async Task KeepSocketAsync()
     {
-        if (File.Exists(_path)) return;
+        if (File.Exists(_path))
+            return;
 
         // The old one first: closing a Unix socket removes the file under its name.
         var before = _listener;
         _listener = null;
         before?.Dispose();
         await _accepting;
-        if (!Listen(_path, _users).Is(out var listener, out _)) return;
+        if (!Listen(_path, _users).Is(out var listener, out _))
+            return;
         _listener = listener;
         _accepting = AcceptAsync(listener);
         Notices.Say($"warning: the socket {_path} was gone and has been made anew");
@@ -64,7 +73,8 @@ internal sealed class EnclaveServer : IAsyncDisposable
     /// <summary>Counts a call in, unless too many are under way.</summary>
     public bool TryBegin()
     {
-        if (Interlocked.Increment(ref _underWay) <= _limits.CallsUnderWay) return true;
+        if (Interlocked.Increment(ref _underWay) <= _limits.CallsUnderWay)
+            return true;
         End();
         return false;
     }
@@ -115,7 +125,8 @@ internal sealed class EnclaveServer : IAsyncDisposable
     // What a killed enclave left behind is removed; a socket that answers is somebody's.
     private static bool TryClear(string path)
     {
-        if (!File.Exists(path)) return true;
+        if (!File.Exists(path))
+            return true;
         using var probe = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         try
         {
@@ -165,18 +176,26 @@ internal sealed class EnclaveServer : IAsyncDisposable
         var user = PeerCredentials.UserOf(socket);
         if (!_users.Contains(user) || _served.Count >= _limits.Connections)
         {
-            Notices.Say(_users.Contains(user) ? $"refused a connection: {_limits.Connections} are open" : $"refused a connection of user {user}");
+            Notices.Say(
+                _users.Contains(user) ? $"refused a connection: {_limits.Connections} are open" : $"refused a connection of user {user}"
+            );
             socket.Dispose();
             return;
         }
 
         var serving = ServeAsync(socket);
         _served.TryAdd(serving, 0);
-        _ = serving.ContinueWith(done => _served.TryRemove(done, out _), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+        _ = serving.ContinueWith(
+            done => _served.TryRemove(done, out _),
+            CancellationToken.None,
+            TaskContinuationOptions.ExecuteSynchronously,
+            TaskScheduler.Default
+        );
     }
 
     private async Task ServeAsync(Socket socket)
     {
-        using (socket) await new ServedConnection(socket, this, _limits).ServeAsync(_stopping.Token);
+        using (socket)
+            await new ServedConnection(socket, this, _limits).ServeAsync(_stopping.Token);
     }
 }

@@ -16,8 +16,9 @@ internal sealed class ServedConnection(Socket socket, EnclaveServer server, Serv
     private readonly FrameReader _reader = new(socket, limits.FrameTime);
     private readonly TaskCompletionSource _idle = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    // An urgent call that comes alone after so long goes on where it was read: to wake another thread takes a tenth of a millisecond where the machine was idle. Of callers who
-    // come closer together none waits behind another's. Shorter than one caller's time from one step to the next, longer than a step.
+    // An urgent call that comes alone after so long goes on where it was read: to wake another thread takes a tenth of a millisecond where
+    // the machine was idle. Of callers who come closer together none waits behind another's. Shorter than one caller's time from one step
+    // to the next, longer than a step.
     private static readonly TimeSpan Lull = TimeSpan.FromMicroseconds(400);
 
     private long _came;
@@ -25,14 +26,22 @@ internal sealed class ServedConnection(Socket socket, EnclaveServer server, Serv
     // The reading loop counts as one.
     private int _underWay = 1;
 
-    /// <summary>Serves until the caller goes, misbehaves, or the enclave stops; calls under way are still answered where somebody is there.</summary>
+    /// <summary>
+    /// Serves until the caller goes, misbehaves, or the enclave stops; calls under way are still answered where somebody is there.
+    /// </summary>
     public async Task ServeAsync(CancellationToken stopping)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        _ = _answers.Failed.ContinueWith(_ => Cancel(ending), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+        _ = _answers.Failed.ContinueWith(
+            _ => Cancel(ending),
+            CancellationToken.None,
+            TaskContinuationOptions.ExecuteSynchronously,
+            TaskScheduler.Default
+        );
         try
         {
-            if (await _reader.ReadAsync(Take, ending.Token) is { } malformed) Answer(0, malformed);
+            if (await _reader.ReadAsync(Take, ending.Token) is { } malformed)
+                Answer(0, malformed);
         }
         catch (Exception gone) when (gone is SocketException or OperationCanceledException or ObjectDisposedException)
         {
@@ -41,7 +50,10 @@ internal sealed class ServedConnection(Socket socket, EnclaveServer server, Serv
 
         Left();
         await _idle.Task.WaitAsync(limits.StopTime, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await _answers.DrainAsync().WaitAsync(limits.FrameTime, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _answers
+            .DrainAsync()
+            .WaitAsync(limits.FrameTime, CancellationToken.None)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private static void Cancel(CancellationTokenSource source)
@@ -76,25 +88,38 @@ internal sealed class ServedConnection(Socket socket, EnclaveServer server, Serv
 
         Interlocked.Increment(ref _underWay);
         var call = body.ToArray();
-        IThreadPoolWorkItem item = header.Kind == TracedFrame.Kind
-            ? new TracedCall(this, header.Correlation, call)
-            : new QueuedCall(this, (EnclaveCallKind)header.Kind, header.Correlation, call, server.Core.Expect((EnclaveCallKind)header.Kind));
+        IThreadPoolWorkItem item =
+            header.Kind == TracedFrame.Kind
+                ? new TracedCall(this, header.Correlation, call)
+                : new QueuedCall(
+                    this,
+                    (EnclaveCallKind)header.Kind,
+                    header.Correlation,
+                    call,
+                    server.Core.Expect((EnclaveCallKind)header.Kind)
+                );
 
         var isAlone = !_reader.HasMore && server.HasOneCall && Stopwatch.GetElapsedTime(before, _came) >= Lull;
-        if (isAlone && server.Core.IsUrgent((EnclaveCallKind)header.Kind, call)) item.Execute();
-        else ThreadPool.UnsafeQueueUserWorkItem(item, preferLocal: false);
+        if (isAlone && server.Core.IsUrgent((EnclaveCallKind)header.Kind, call))
+            item.Execute();
+        else
+            ThreadPool.UnsafeQueueUserWorkItem(item, preferLocal: false);
     }
 
     private void Answer(ulong correlation, Outcome<ReadOnlyMemory<byte>> answer)
     {
-        if (answer.Is(out var body, out var refusal)) Send(AnswerKind.Answer, correlation, body.Span);
-        else Send(AnswerKind.Refusal, correlation, Written(refusal));
+        if (answer.Is(out var body, out var refusal))
+            Send(AnswerKind.Answer, correlation, body.Span);
+        else
+            Send(AnswerKind.Refusal, correlation, Written(refusal));
     }
 
     private void Answer(ulong correlation, Outcome<ReadOnlyMemory<byte>> answer, TimeSpan waited, TimeSpan handled)
     {
-        if (answer.Is(out var body, out var refusal)) Send(AnswerKind.TracedAnswer, correlation, TracedFrame.Answer(waited, handled, body.Span));
-        else Send(AnswerKind.TracedRefusal, correlation, TracedFrame.Answer(waited, handled, Written(refusal)));
+        if (answer.Is(out var body, out var refusal))
+            Send(AnswerKind.TracedAnswer, correlation, TracedFrame.Answer(waited, handled, body.Span));
+        else
+            Send(AnswerKind.TracedRefusal, correlation, TracedFrame.Answer(waited, handled, Written(refusal)));
     }
 
     private void Send(AnswerKind kind, ulong correlation, ReadOnlySpan<byte> body) =>
@@ -109,7 +134,8 @@ internal sealed class ServedConnection(Socket socket, EnclaveServer server, Serv
 
     private void Left()
     {
-        if (Interlocked.Decrement(ref _underWay) == 0) _idle.TrySetResult();
+        if (Interlocked.Decrement(ref _underWay) == 0)
+            _idle.TrySetResult();
     }
 
     private void Run(EnclaveCallKind kind, ulong correlation, byte[] body, AuditTrail.ExpectedEntry expected)
@@ -146,7 +172,8 @@ internal sealed class ServedConnection(Socket socket, EnclaveServer server, Serv
             Answer(correlation, answer, Stopwatch.GetElapsedTime(came, started), Stopwatch.GetElapsedTime(started));
 
             // The caller's number and nothing more, so that its trace and this enclave's log can be laid side by side.
-            if (answer.Refusal?.Code == RefusalCode.EnclaveFault) Notices.Say($"the fault was in trace {Hex.Encode(frame.AsSpan(0, TracedFrame.IdSize))[2..]}");
+            if (answer.Refusal?.Code == RefusalCode.EnclaveFault)
+                Notices.Say($"the fault was in trace {Hex.Encode(frame.AsSpan(0, TracedFrame.IdSize))[2..]}");
         }
         finally
         {
@@ -162,7 +189,13 @@ internal sealed class ServedConnection(Socket socket, EnclaveServer server, Serv
         public void Execute() => connection.RunTraced(correlation, frame, _came);
     }
 
-    private sealed class QueuedCall(ServedConnection connection, EnclaveCallKind kind, ulong correlation, byte[] body, AuditTrail.ExpectedEntry expected) : IThreadPoolWorkItem
+    private sealed class QueuedCall(
+        ServedConnection connection,
+        EnclaveCallKind kind,
+        ulong correlation,
+        byte[] body,
+        AuditTrail.ExpectedEntry expected
+    ) : IThreadPoolWorkItem
     {
         public void Execute() => connection.Run(kind, correlation, body, expected);
     }

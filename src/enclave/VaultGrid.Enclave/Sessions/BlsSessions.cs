@@ -5,7 +5,10 @@ using VaultGrid.Protocols.ThresholdBls;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>Sessions of <c>bls</c>: one round without nonces. Each holder that opens one answers with its part of the signature, and its part of the session is over.</summary>
+/// <summary>
+/// Sessions of <c>bls</c>: one round without nonces. Each holder that opens one answers with its part of the signature, and its part of the
+/// session is over.
+/// </summary>
 internal sealed class BlsSessions : ISessionProtocol
 {
     /// <summary>The name in session headers.</summary>
@@ -21,18 +24,35 @@ internal sealed class BlsSessions : ISessionProtocol
     public string Name => ProtocolName;
 
     /// <inheritdoc/>
-    public Outcome<SessionOpening> Open(VaultKey key, SessionHeader header, int place, ApprovedMessage? approved, RandomNumberGenerator random)
+    public Outcome<SessionOpening> Open(
+        VaultKey key,
+        SessionHeader header,
+        int place,
+        ApprovedMessage? approved,
+        RandomNumberGenerator random
+    )
     {
-        if (key.Shared is not { } part || key.Birth.Kind != KeyKind.Bls) return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no key of {Name}");
-        if (header.ProtocolVersion != ProtocolVersion) return new Refusal(RefusalCode.InputUnsupported, $"this enclave runs version {ProtocolVersion} of {Name}");
-        if (approved is null) return new Refusal(RefusalCode.SessionMismatch, "there is nothing to prepare for a signature without nonces");
-        if (approved.Path.Depth > 0) return new Refusal(RefusalCode.InputUnsupported, "a shared BLS key has no children");
-        if (!Shareholders.Of(part, header).Is(out _, out var refusal)) return refusal;
-        if (!Shareholders.Take(key, out var lease).Is(out _, out refusal)) return refusal;
+        if (key.Shared is not { } part || key.Birth.Kind != KeyKind.Bls)
+            return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no key of {Name}");
+        if (header.ProtocolVersion != ProtocolVersion)
+            return new Refusal(RefusalCode.InputUnsupported, $"this enclave runs version {ProtocolVersion} of {Name}");
+        if (approved is null)
+            return new Refusal(RefusalCode.SessionMismatch, "there is nothing to prepare for a signature without nonces");
+        if (approved.Path.Depth > 0)
+            return new Refusal(RefusalCode.InputUnsupported, "a shared BLS key has no children");
+        if (!Shareholders.Of(part, header).Is(out _, out var refusal))
+            return refusal;
+        if (!Shareholders.Take(key, out var lease).Is(out _, out refusal))
+            return refusal;
         using (lease)
         {
             var signature = BlsSigner.Sign(lease.Value.Share, new BlsMessagePoint(approved.Message));
-            return new SessionOpening(new SessionStep.Ends([new RoundMessage(header, ShareRound, (byte)place, RoundMessage.Coordinator, header.Hash, signature.ToBytes())]), Nothing.Held);
+            return new SessionOpening(
+                new SessionStep.Ends([
+                    new RoundMessage(header, ShareRound, (byte)place, RoundMessage.Coordinator, header.Hash, signature.ToBytes()),
+                ]),
+                Nothing.Held
+            );
         }
     }
 
@@ -41,8 +61,6 @@ internal sealed class BlsSessions : ISessionProtocol
     {
         public static readonly Nothing Held = new();
 
-        public void Dispose()
-        {
-        }
+        public void Dispose() { }
     }
 }

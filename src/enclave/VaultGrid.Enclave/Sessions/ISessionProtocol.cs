@@ -3,7 +3,9 @@ using VaultGrid.Protocols.Sessions;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>A protocol that runs in sessions: what the session table needs of it. All else it does through <see cref="ISessionParty"/>.</summary>
+/// <summary>
+/// A protocol that runs in sessions: what the session table needs of it. All else it does through <see cref="ISessionParty"/>.
+/// </summary>
 internal interface ISessionProtocol
 {
     /// <summary>Its name in headers.</summary>
@@ -15,10 +17,14 @@ internal interface ISessionProtocol
     /// <param name="place">This enclave's place.</param>
     /// <param name="approved">What may be signed; null for a session that is prepared.</param>
     /// <param name="random">A cryptographic generator.</param>
-    /// <returns>The first step and what it uses, which is kept until the part is over; or a refusal, before any secret is at stake.</returns>
+    /// <returns>
+    /// The first step and what it uses, which is kept until the part is over; or a refusal, before any secret is at stake.
+    /// </returns>
     Outcome<SessionOpening> Open(VaultKey key, SessionHeader header, int place, ApprovedMessage? approved, RandomNumberGenerator random);
 
-    /// <summary>The messages to other participants that a participant sends after its opening, if all goes well: boxes for them are made ahead.</summary>
+    /// <summary>
+    /// The messages to other participants that a participant sends after its opening, if all goes well: boxes for them are made ahead.
+    /// </summary>
     /// <param name="header">The session.</param>
     /// <param name="place">This enclave's place.</param>
     IReadOnlyList<(byte Round, byte Receiver)> Letters(SessionHeader header, int place) => [];

@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Session keys of other enclaves whose signature was verified once. Whether they count is asked every time: certificate, chain, revocation, period. Bounded: a flood of statements starts it
-/// anew. Boxes are not disposed of: sessions share them.
+/// Session keys of other enclaves whose signature was verified once. Whether they count is asked every time: certificate, chain,
+/// revocation, period. Bounded: a flood of statements starts it anew. Boxes are not disposed of: sessions share them.
 /// </summary>
 internal sealed class KnownPeers(EnclaveClock clock, CertificateGate certificates)
 {
@@ -19,28 +19,48 @@ internal sealed class KnownPeers(EnclaveClock clock, CertificateGate certificate
     /// <param name="said">The statement.</param>
     /// <param name="state">Authorities.</param>
     /// <param name="anyTime">True where its period doesn't matter: only the D key is wanted.</param>
-    public Outcome<(SessionPeer Peer, SessionKeyStatement Statement, Hash256 StatementHash)> Check(SignedStatement said, VaultState state, bool anyTime = false)
+    public Outcome<(SessionPeer Peer, SessionKeyStatement Statement, Hash256 StatementHash)> Check(
+        SignedStatement said,
+        VaultState state,
+        bool anyTime = false
+    )
     {
-        if (!certificates.AnyDeviceNow(said.Certificate.Span, state).Is(out var device, out var refusal)) return refusal;
+        if (!certificates.AnyDeviceNow(said.Certificate.Span, state).Is(out var device, out var refusal))
+            return refusal;
         var node = device.Identity.Node!.Value;
-        var name = Hash256.Of("known-peer", new WireWriter().Bytes(said.Statement.Span).Bytes(said.Signature.Span).Fixed(device.Thumbprint.Span).Written);
+        var name = Hash256.Of(
+            "known-peer",
+            new WireWriter().Bytes(said.Statement.Span).Bytes(said.Signature.Span).Fixed(device.Thumbprint.Span).Written
+        );
         if (!_known.TryGetValue(name, out var known))
         {
-            if (!SessionKeyStatement.Parse(said.Statement.Span, said.Signature).Is(out var parsed, out refusal)) return refusal;
-            if (parsed.Node != node || !device.Key.VerifiesStatement(said.Statement.Span, said.Signature.Span)) return Mismatch($"the session key is not that of {device}");
-            if (!P256PublicKey.Parse(parsed.PublicKey.Span).Is(out var key, out refusal)) return refusal;
-            if (_known.Count >= Capacity) _known.Clear();
+            if (!SessionKeyStatement.Parse(said.Statement.Span, said.Signature).Is(out var parsed, out refusal))
+                return refusal;
+            if (parsed.Node != node || !device.Key.VerifiesStatement(said.Statement.Span, said.Signature.Span))
+                return Mismatch($"the session key is not that of {device}");
+            if (!P256PublicKey.Parse(parsed.PublicKey.Span).Is(out var key, out refusal))
+                return refusal;
+            if (_known.Count >= Capacity)
+                _known.Clear();
             _known[name] = known = (parsed, parsed.Hash(), new BoxStock(key, BoxesKept));
         }
 
         var (statement, now) = (known.Statement, clock.Now);
-        if (anyTime) return (new SessionPeer(node, device.Key, known.Boxes), statement, known.Hash);
-        if (statement.To - statement.From > SessionKeys.Period || now < statement.From - SessionKeys.Skew || now > statement.To + SessionKeys.Skew)
+        if (anyTime)
+            return (new SessionPeer(node, device.Key, known.Boxes), statement, known.Hash);
+        if (
+            statement.To - statement.From > SessionKeys.Period
+            || now < statement.From - SessionKeys.Skew
+            || now > statement.To + SessionKeys.Skew
+        )
             return Mismatch($"the session key of {node} counts from {statement.From:u} to {statement.To:u}, not at {now:u}");
         return (new SessionPeer(node, device.Key, known.Boxes), statement, known.Hash);
     }
 
-    /// <summary>Makes one agreement ahead for a peer that was written to and whose session key is the current one; false where there is nothing to do.</summary>
+    /// <summary>
+    /// Makes one agreement ahead for a peer that was written to and whose session key is the current one; false where there is nothing to
+    /// do.
+    /// </summary>
     public bool FillOne()
     {
         var now = clock.Now;

@@ -5,7 +5,8 @@ using VaultGrid.Protocols.Sessions;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// This enclave's part of one session: the protocol's run, who takes part, and the packets that were made, so that a repetition gets the same bytes.
+/// This enclave's part of one session: the protocol's run, who takes part, and the packets that were made, so that a repetition gets the
+/// same bytes.
 /// Steps of one session wait for one another; sessions do not.
 /// </summary>
 [DebuggerDisplay("LiveSession(redacted)")]
@@ -37,11 +38,18 @@ internal sealed class LiveSession : IDisposable
     /// <param name="letters">The messages to others that follow the opening.</param>
     /// <param name="ended">Told once, when no secret is left.</param>
     public LiveSession(
-        SessionCast cast, SessionOpening opening, Leased<P256AgreementKey>.Lease own, DateTimeOffset until, IReadOnlyList<(byte Round, byte Receiver)> letters, Action ended)
+        SessionCast cast,
+        SessionOpening opening,
+        Leased<P256AgreementKey>.Lease own,
+        DateTimeOffset until,
+        IReadOnlyList<(byte Round, byte Receiver)> letters,
+        Action ended
+    )
     {
         (Cast, Until, _own, _uses, _letters, _ended) = (cast, until, own, opening.Uses, letters, ended);
         _run = new SessionRun(opening.First);
-        if (_run.HasEnded) GiveBack();
+        if (_run.HasEnded)
+            GiveBack();
     }
 
     public SessionCast Cast { get; }
@@ -56,11 +64,13 @@ internal sealed class LiveSession : IDisposable
     {
         lock (_gate)
         {
-            if (_disposed) return Unknown(Cast.Header.Session);
+            if (_disposed)
+                return Unknown(Cast.Header.Session);
             var answer = Answer(_run.Opening, _run.Opening.Count == 0 ? _run.Fault : null, device);
 
             // Boxes for the messages that follow are made while others are at work; whichever is not there when it is needed is made then.
-            if (_letters.Count > 0) context.DoLater(MakeBoxes);
+            if (_letters.Count > 0)
+                context.DoLater(MakeBoxes);
             return answer;
         }
     }
@@ -73,7 +83,14 @@ internal sealed class LiveSession : IDisposable
     {
         lock (_telling)
         {
-            if (_told is { } told && (isAhead || (told.Request == note.Request && told.Subject == note.Subject && told.Approvals.SequenceEqual(note.Approvals)))) return;
+            if (
+                _told is { } told
+                && (
+                    isAhead
+                    || (told.Request == note.Request && told.Subject == note.Subject && told.Approvals.SequenceEqual(note.Approvals))
+                )
+            )
+                return;
             write(note);
             _told = note;
         }
@@ -87,13 +104,20 @@ internal sealed class LiveSession : IDisposable
     /// <param name="witness">Told of nonces that are spent; null in service.</param>
     /// <param name="alarm">Told, once, which nodes a failed check points at; before any answer that tells of it leaves.</param>
     public Outcome<SessionAnswer> Step(
-        StepSessionCall call, ApprovedMessage? approved, IDeviceKey device, RandomNumberGenerator random, INonceWitness? witness, Func<IReadOnlyList<NodeId>, Refusal?> alarm)
+        StepSessionCall call,
+        ApprovedMessage? approved,
+        IDeviceKey device,
+        RandomNumberGenerator random,
+        INonceWitness? witness,
+        Func<IReadOnlyList<NodeId>, Refusal?> alarm
+    )
     {
         Outcome<SessionAnswer> answer;
         SessionFault? fault;
         lock (_gate)
         {
-            if (_disposed) return Unknown(call.Session);
+            if (_disposed)
+                return Unknown(call.Session);
             answer = Take(call, approved, device, random, witness, out fault);
         }
 
@@ -105,7 +129,8 @@ internal sealed class LiveSession : IDisposable
     {
         lock (_gate)
         {
-            if (_disposed) return;
+            if (_disposed)
+                return;
             _disposed = true;
             _run.Dispose();
             GiveBack();
@@ -120,37 +145,55 @@ internal sealed class LiveSession : IDisposable
 
     /// <summary>The refusal of a session that isn't here.</summary>
     public static Refusal Unknown(Hash256 session) =>
-        new(RefusalCode.SessionUnknown, $"this enclave has no session {session}: it was not opened here, is over, or was forgotten by a restart");
+        new(
+            RefusalCode.SessionUnknown,
+            $"this enclave has no session {session}: it was not opened here, is over, or was forgotten by a restart"
+        );
 
     private Outcome<SessionAnswer> Take(
-        StepSessionCall call, ApprovedMessage? approved, IDeviceKey device, RandomNumberGenerator random, INonceWitness? witness, out SessionFault? fault)
+        StepSessionCall call,
+        ApprovedMessage? approved,
+        IDeviceKey device,
+        RandomNumberGenerator random,
+        INonceWitness? witness,
+        out SessionFault? fault
+    )
     {
         fault = null;
         var messages = new List<RoundMessage>(call.Packets.Count);
         foreach (var packet in call.Packets)
         {
-            if (packet.Round != call.Round) return Mismatch("a packet is of another round than the step");
-            if (!SessionMail.Open(packet, Cast, _own.Value).Is(out var message, out var refusal)) return refusal;
+            if (packet.Round != call.Round)
+                return Mismatch("a packet is of another round than the step");
+            if (!SessionMail.Open(packet, Cast, _own.Value).Is(out var message, out var refusal))
+                return refusal;
             messages.Add(message);
         }
 
-        if (messages.DistinctBy(message => message.Sender).Count() != messages.Count) return Mismatch("one participant's message came twice in a step");
-        if (messages.Count == 0 && approved is null) return Mismatch("a step without messages and without a request is none");
+        if (messages.DistinctBy(message => message.Sender).Count() != messages.Count)
+            return Mismatch("one participant's message came twice in a step");
+        if (messages.Count == 0 && approved is null)
+            return Mismatch("a step without messages and without a request is none");
 
         (var send, fault) = _run.Receive(new SessionInput(call.Round, messages, approved, random) { Witness = witness });
-        if (_run.HasEnded) GiveBack();
+        if (_run.HasEnded)
+            GiveBack();
         var answer = Answer(send, fault, device);
-        if (_run.HasEnded) DropBoxes();
+        if (_run.HasEnded)
+            DropBoxes();
         return answer;
     }
 
     private Refusal? Told(SessionFault? fault, Func<IReadOnlyList<NodeId>, Refusal?> alarm)
     {
-        if (fault is not { Alarm.Count: > 0 }) return null;
+        if (fault is not { Alarm.Count: > 0 })
+            return null;
         lock (_alarms)
         {
-            if (_alarmed) return null;
-            if (alarm(SessionFailures.Nodes(fault.Alarm)) is { } broken) return broken;
+            if (_alarmed)
+                return null;
+            if (alarm(SessionFailures.Nodes(fault.Alarm)) is { } broken)
+                return broken;
             _alarmed = true;
             return null;
         }
@@ -161,13 +204,21 @@ internal sealed class LiveSession : IDisposable
     private Outcome<SessionAnswer> Answer(IReadOnlyList<RoundMessage> send, SessionFault? fault, IDeviceKey device)
     {
         if (fault is SessionFault.Enclave)
-            return new Refusal(RefusalCode.EnclaveFault, "the signature failed its last verification although every check had passed: it is withheld");
-        return new SessionAnswer([.. send.Select(message => Packet(message, device))], _run.HasEnded, fault is null ? null : SessionFailures.Of(fault));
+            return new Refusal(
+                RefusalCode.EnclaveFault,
+                "the signature failed its last verification although every check had passed: it is withheld"
+            );
+        return new SessionAnswer(
+            [.. send.Select(message => Packet(message, device))],
+            _run.HasEnded,
+            fault is null ? null : SessionFailures.Of(fault)
+        );
     }
 
     private SessionPacket Packet(RoundMessage message, IDeviceKey device)
     {
-        if (_packets.TryGetValue(message.Hash, out var packet)) return packet;
+        if (_packets.TryGetValue(message.Hash, out var packet))
+            return packet;
 
         // What has left needs no box any more, also where none was there in time.
         var place = (message.Round, message.Receiver);
@@ -181,19 +232,22 @@ internal sealed class LiveSession : IDisposable
         try
         {
             IReadOnlyList<(byte Round, byte Receiver)> letters;
-            lock (_gate) (letters, _letters) = (_letters, []);
+            lock (_gate)
+                (letters, _letters) = (_letters, []);
             foreach (var letter in letters)
             {
                 // Made outside the lock: a step that comes meanwhile doesn't wait for it.
                 lock (_gate)
                 {
-                    if (_disposed || _run.HasEnded || _boxes.ContainsKey(letter)) continue;
+                    if (_disposed || _run.HasEnded || _boxes.ContainsKey(letter))
+                        continue;
                 }
 
                 var box = SessionMail.Box(Cast, letter.Round, letter.Receiver);
                 lock (_gate)
                 {
-                    if (!_disposed && !_run.HasEnded && _boxes.TryAdd(letter, box)) continue;
+                    if (!_disposed && !_run.HasEnded && _boxes.TryAdd(letter, box))
+                        continue;
                 }
 
                 box.Dispose();
@@ -208,7 +262,8 @@ internal sealed class LiveSession : IDisposable
 
     private void DropBoxes()
     {
-        foreach (var box in _boxes.Values) box?.Dispose();
+        foreach (var box in _boxes.Values)
+            box?.Dispose();
         _boxes.Clear();
     }
 
@@ -216,7 +271,8 @@ internal sealed class LiveSession : IDisposable
     {
         _uses?.Dispose();
         _uses = null;
-        if (_over) return;
+        if (_over)
+            return;
         _over = true;
         _ended();
     }

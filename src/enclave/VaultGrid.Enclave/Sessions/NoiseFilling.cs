@@ -4,8 +4,8 @@ using VaultGrid.Enclave.Native;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Draws Paillier noise for the threshold keys, and makes agreements for boxes to peers, while the enclave has nothing else to do, one at a time, on a thread that gives way to
-/// every other: a signature that comes finds them ready, and is not made to wait for them.
+/// Draws Paillier noise for the threshold keys, and makes agreements for boxes to peers, while the enclave has nothing else to do, one at a
+/// time, on a thread that gives way to every other: a signature that comes finds them ready, and is not made to wait for them.
 /// </summary>
 internal sealed class NoiseFilling : IDisposable
 {
@@ -54,7 +54,8 @@ internal sealed class NoiseFilling : IDisposable
             EnclaveCallKind.Perform or EnclaveCallKind.Accept => !ReferenceEquals(_seen, _keys()),
             _ => false,
         };
-        if (isNeeded) _used.Set();
+        if (isNeeded)
+            _used.Set();
     }
 
     /// <inheritdoc/>
@@ -62,7 +63,8 @@ internal sealed class NoiseFilling : IDisposable
     {
         _stop.Set();
         _used.Set();
-        if (_thread.IsAlive) _thread.Join();
+        if (_thread.IsAlive)
+            _thread.Join();
         _used.Dispose();
         _stop.Dispose();
     }
@@ -76,8 +78,7 @@ internal sealed class NoiseFilling : IDisposable
             do
             {
                 while (!_stop.IsSet && HasShares() && (!WaitUntilQuiet() || FillOne(random))) { }
-            }
-            while (!_stop.IsSet && _used.WaitOne() && !_stop.IsSet);
+            } while (!_stop.IsSet && _used.WaitOne() && !_stop.IsSet);
         }
         catch (Exception fault) when (fault is not OutOfMemoryException)
         {
@@ -90,7 +91,8 @@ internal sealed class NoiseFilling : IDisposable
     private bool HasShares()
     {
         var keys = _keys();
-        if (ReferenceEquals(_seen, keys)) return _hasShares;
+        if (ReferenceEquals(_seen, keys))
+            return _hasShares;
         _seen = keys;
         return _hasShares = _shares().Any();
     }
@@ -98,13 +100,16 @@ internal sealed class NoiseFilling : IDisposable
     // False where every stock is full.
     private bool FillOne(RandomNumberGenerator random)
     {
-        if (_agree?.Invoke() == true) return true;
+        if (_agree?.Invoke() == true)
+            return true;
         foreach (var share in _shares())
         {
-            if (!share.TryTake(out var lease)) continue;
+            if (!share.TryTake(out var lease))
+                continue;
             using (lease)
             {
-                if (lease.Value.Noise.FillOne(random)) return true;
+                if (lease.Value.Noise.FillOne(random))
+                    return true;
             }
         }
 

@@ -18,14 +18,16 @@ internal sealed class PendingJoins(EnclaveClock clock)
     public Outcome<Hash256> Begin(KeyId keyId, Hash256 session)
     {
         var now = clock.Now;
-        lock (_gate) return Begin(keyId, session, now);
+        lock (_gate)
+            return Begin(keyId, session, now);
     }
 
     /// <summary>Takes a nonce out: before any check that can fail, so it is used once whatever comes of it. <c>join.replayed</c>.</summary>
     public Outcome<PendingJoin> Take(Hash256 nonce)
     {
         PendingJoin? join;
-        lock (_gate) _waiting.Remove(nonce, out join);
+        lock (_gate)
+            _waiting.Remove(nonce, out join);
         return join is not null && join.Until >= clock.Now
             ? join
             : new Refusal(RefusalCode.JoinReplayed, "this enclave did not ask for this answer, or has taken one, or asked too long ago");
@@ -33,8 +35,10 @@ internal sealed class PendingJoins(EnclaveClock clock)
 
     private Outcome<Hash256> Begin(KeyId keyId, Hash256 session, DateTimeOffset now)
     {
-        foreach (var (expired, _) in _waiting.Where(join => join.Value.Until < now).ToList()) _waiting.Remove(expired);
-        if (_waiting.Count >= Capacity) return new Refusal(RefusalCode.EnclaveBusy, $"{Capacity} copies of keys are under way; try again in a minute");
+        foreach (var (expired, _) in _waiting.Where(join => join.Value.Until < now).ToList())
+            _waiting.Remove(expired);
+        if (_waiting.Count >= Capacity)
+            return new Refusal(RefusalCode.EnclaveBusy, $"{Capacity} copies of keys are under way; try again in a minute");
 
         var nonce = new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length));
         _waiting.Add(nonce, new PendingJoin(keyId, session, now + Life));

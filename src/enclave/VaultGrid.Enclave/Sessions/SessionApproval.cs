@@ -3,7 +3,10 @@ using VaultGrid.Protocols.Sessions;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>Whether a session may sign: this enclave verifies request and approvals, computes what is signed, and asks the key's rules, by itself (protocols §4, rules).</summary>
+/// <summary>
+/// Whether a session may sign: this enclave verifies request and approvals, computes what is signed, and asks the key's rules, by itself
+/// (protocols §4, rules).
+/// </summary>
 internal sealed class SessionApproval(RequestCheck requests, CallGate calls, RuleGate rules, TokenBucket audits)
 {
     private readonly VerifiedApprovals _verified = new();
@@ -15,11 +18,13 @@ internal sealed class SessionApproval(RequestCheck requests, CallGate calls, Rul
         switch (header.Subject)
         {
             case SessionSubject.Request:
-                return Request(header, call.Request, call.Approvals, key, context).Then<IReadOnlyList<ApprovedMessage>>(approved => new[] { approved });
+                return Request(header, call.Request, call.Approvals, key, context)
+                    .Then<IReadOnlyList<ApprovedMessage>>(approved => new[] { approved });
             case SessionSubject.Presign when call.Request.IsEmpty:
                 return Array.Empty<ApprovedMessage>();
             case SessionSubject.Audit audit when call.Request.IsEmpty:
-                if (!audits.TryTake()) return new Refusal(RefusalCode.AuditRate, "audit signatures are asked for too often; wait a second");
+                if (!audits.TryTake())
+                    return new Refusal(RefusalCode.AuditRate, "audit signatures are asked for too often; wait a second");
                 return new[] { Audited(audit) };
             default:
                 return new Refusal(RefusalCode.SessionMismatch, "this session is opened without a request");
@@ -27,51 +32,102 @@ internal sealed class SessionApproval(RequestCheck requests, CallGate calls, Rul
     }
 
     /// <summary>What an audit signs: a digest that no request can ask for, with the key itself.</summary>
-    public static ApprovedMessage Audited(SessionSubject.Audit audit) => new(audit.Approval!.Value, AuditSignCall.DigestOf(audit.Bytes).AsSpan(), DerivationPath.Master);
+    public static ApprovedMessage Audited(SessionSubject.Audit audit) =>
+        new(audit.Approval!.Value, AuditSignCall.DigestOf(audit.Bytes).AsSpan(), DerivationPath.Master);
 
     /// <summary>What the participants are to sign together, and may. Under rules it counts from now on.</summary>
-    public Outcome<ApprovedMessage> Request(SessionHeader header, ReadOnlyMemory<byte> bytes, IReadOnlyList<Approval> approvals, VaultKey key, CallContext context)
+    public Outcome<ApprovedMessage> Request(
+        SessionHeader header,
+        ReadOnlyMemory<byte> bytes,
+        IReadOnlyList<Approval> approvals,
+        VaultKey key,
+        CallContext context
+    )
     {
-        if (!Check(header, bytes, approvals, key, context.State, _verified.Verifies).Is(out var check, out var refusal)) return refusal;
-        if (key.Policies.Current.Rules is not { } ruled) return check.Message;
+        if (!Check(header, bytes, approvals, key, context.State, _verified.Verifies).Is(out var check, out var refusal))
+            return refusal;
+        if (key.Policies.Current.Rules is not { } ruled)
+            return check.Message;
 
         // What came without a document was decoded to find its digest.
         var meaning = check.Meaning ?? SigningReader.Read(check.Wish.Subject, check.Wish.Path, default, ruled.Book).Value;
         return rules.Admit(key, meaning, check.Asker, context).Is(out _, out refusal) ? check.Message : refusal;
     }
 
-    /// <summary>Looks at a request that will be brought soon: the signatures of its approvals are remembered, if all is well with it. No limit is touched yet.</summary>
-    public Outcome<Done> Announced(SessionHeader header, ReadOnlyMemory<byte> bytes, IReadOnlyList<Approval> approvals, VaultKey key, VaultState state) =>
-        Check(header, bytes, approvals, key, state, _verified.VerifiesAhead).Then<Done>(_ => default(Done));
+    /// <summary>
+    /// Looks at a request that will be brought soon: the signatures of its approvals are remembered, if all is well with it. No limit is
+    /// touched yet.
+    /// </summary>
+    public Outcome<Done> Announced(
+        SessionHeader header,
+        ReadOnlyMemory<byte> bytes,
+        IReadOnlyList<Approval> approvals,
+        VaultKey key,
+        VaultState state
+    ) => Check(header, bytes, approvals, key, state, _verified.VerifiesAhead).Then<Done>(_ => default(Done));
 
-    /// <summary>What a request or call asks a shared key to sign, without asking whether it may: for who puts shares together that their signers have checked.</summary>
-    public static Outcome<ApprovedMessage> Asked(ReadOnlyMemory<byte> bytes, VaultKey key) => SessionWish.Parse(bytes).Then(wish => wish.Read(key)).Then<ApprovedMessage>(reading => reading.Message);
+    /// <summary>
+    /// What a request or call asks a shared key to sign, without asking whether it may: for who puts shares together that their signers
+    /// have checked.
+    /// </summary>
+    public static Outcome<ApprovedMessage> Asked(ReadOnlyMemory<byte> bytes, VaultKey key) =>
+        SessionWish.Parse(bytes).Then(wish => wish.Read(key)).Then<ApprovedMessage>(reading => reading.Message);
 
     // All but the rules.
-    private Outcome<CheckedWish> Check(SessionHeader header, ReadOnlyMemory<byte> bytes, IReadOnlyList<Approval> approvals, VaultKey key, VaultState state, StatementVerifier signatures)
+    private Outcome<CheckedWish> Check(
+        SessionHeader header,
+        ReadOnlyMemory<byte> bytes,
+        IReadOnlyList<Approval> approvals,
+        VaultKey key,
+        VaultState state,
+        StatementVerifier signatures
+    )
     {
-        if (!SessionWish.Parse(bytes).Is(out var wish, out var refusal)) return refusal;
-        if (!(wish.Call is { } call ? Call(call, wish, approvals, key, state) : Approved(header, wish.Request!.Document, approvals, key, state, signatures)).Is(out var asker, out refusal)) return refusal;
-        if (wish.Subject is not SigningSubject.Document && !key.Policies.Current.CheckUse(wish.Algorithm, wish.Path).Is(out _, out refusal)) return refusal;
+        if (!SessionWish.Parse(bytes).Is(out var wish, out var refusal))
+            return refusal;
+        if (
+            !(
+                wish.Call is { } call
+                    ? Call(call, wish, approvals, key, state)
+                    : Approved(header, wish.Request!.Document, approvals, key, state, signatures)
+            ).Is(out var asker, out refusal)
+        )
+            return refusal;
+        if (wish.Subject is not SigningSubject.Document && !key.Policies.Current.CheckUse(wish.Algorithm, wish.Path).Is(out _, out refusal))
+            return refusal;
         return wish.Read(key).Then<CheckedWish>(reading => new CheckedWish(wish, reading.Message, reading.Meaning, asker));
     }
 
     private Outcome<RuleAsker> Approved(
-        SessionHeader header, RequestDocument document, IReadOnlyList<Approval> approvals, VaultKey key, VaultState state, StatementVerifier signatures)
+        SessionHeader header,
+        RequestDocument document,
+        IReadOnlyList<Approval> approvals,
+        VaultKey key,
+        VaultState state,
+        StatementVerifier signatures
+    )
     {
         var request = (SignRequest)document.Request;
-        if (!header.Participants.All(p => request.IsFor(new ClusterId(p.Cluster)))) return new Refusal(RefusalCode.RequestCluster, "the request is not for all clusters of the session");
-        if (request.Key != key.Hash) return new Refusal(RefusalCode.SessionMismatch, "the request is for another key than the session");
+        if (!header.Participants.All(p => request.IsFor(new ClusterId(p.Cluster))))
+            return new Refusal(RefusalCode.RequestCluster, "the request is not for all clusters of the session");
+        if (request.Key != key.Hash)
+            return new Refusal(RefusalCode.SessionMismatch, "the request is for another key than the session");
         return key.Policies.Current.Rules is null
             ? requests.Approved(document, approvals, key.Policies, state, signatures).Then<RuleAsker>(_ => new RuleAsker(document.Hash, []))
-            : requests.Approvers(document, approvals, key.Policies, state, signatures).Then<RuleAsker>(approvers => new RuleAsker(document.Hash, approvers));
+            : requests
+                .Approvers(document, approvals, key.Policies, state, signatures)
+                .Then<RuleAsker>(approvers => new RuleAsker(document.Hash, approvers));
     }
 
     private Outcome<RuleAsker> Call(CallDocument call, SessionWish wish, IReadOnlyList<Approval> approvals, VaultKey key, VaultState state)
     {
-        if (approvals.Count > 0) return new Refusal(RefusalCode.CallInvalid, "a call comes without approvals");
-        if (wish.Subject is SigningSubject.Document) return calls.Asker(call, key, state);
-        return calls.Authorise(call.Call, call.Parameters.Span, state, (body, caller) => KeyCalls.Permit(body, caller, key, SignParameters.Action)).Then<RuleAsker>(_ => new RuleAsker(wish.Hash, []));
+        if (approvals.Count > 0)
+            return new Refusal(RefusalCode.CallInvalid, "a call comes without approvals");
+        if (wish.Subject is SigningSubject.Document)
+            return calls.Asker(call, key, state);
+        return calls
+            .Authorise(call.Call, call.Parameters.Span, state, (body, caller) => KeyCalls.Permit(body, caller, key, SignParameters.Action))
+            .Then<RuleAsker>(_ => new RuleAsker(wish.Hash, []));
     }
 
     private readonly record struct CheckedWish(SessionWish Wish, ApprovedMessage Message, SigningReading? Meaning, RuleAsker Asker);

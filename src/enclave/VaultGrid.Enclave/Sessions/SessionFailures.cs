@@ -11,11 +11,30 @@ internal static class SessionFailures
         var culprits = Nodes(fault.Culprits);
         return fault switch
         {
-            SessionFault.Malformed malformed => new(SessionFailureKind.Malformed, malformed.Round, culprits, $"a message of {malformed.From} in round {malformed.Round} can't be used"),
-            SessionFault.Misplaced misplaced => new(SessionFailureKind.Misplaced, misplaced.Round, culprits, $"a message of {misplaced.From} in round {misplaced.Round} does not belong there"),
-            SessionFault.Equivocated twice => new(SessionFailureKind.Equivocated, twice.Round, culprits, $"round {twice.Round} was answered, and another message of {twice.From} came"),
+            SessionFault.Malformed malformed => new(
+                SessionFailureKind.Malformed,
+                malformed.Round,
+                culprits,
+                $"a message of {malformed.From} in round {malformed.Round} can't be used"
+            ),
+            SessionFault.Misplaced misplaced => new(
+                SessionFailureKind.Misplaced,
+                misplaced.Round,
+                culprits,
+                $"a message of {misplaced.From} in round {misplaced.Round} does not belong there"
+            ),
+            SessionFault.Equivocated twice => new(
+                SessionFailureKind.Equivocated,
+                twice.Round,
+                culprits,
+                $"round {twice.Round} was answered, and another message of {twice.From} came"
+            ),
             SessionFault.Inconsistent wrong => new(
-                SessionFailureKind.Inconsistent, wrong.Check, culprits, $"{wrong.Accuser} found that what it was sent does not fit the key (check {wrong.Check})"),
+                SessionFailureKind.Inconsistent,
+                wrong.Check,
+                culprits,
+                $"{wrong.Accuser} found that what it was sent does not fit the key (check {wrong.Check})"
+            ),
             SessionFault.Refused refused => new(SessionFailureKind.Refused, 0, culprits, refused.Refusal.Detail),
             SessionFault.Enclave => null,
             _ => throw new InvalidOperationException("An unlisted fault."),
@@ -23,5 +42,6 @@ internal static class SessionFailures
     }
 
     /// <summary>The nodes of participants.</summary>
-    public static IReadOnlyList<NodeId> Nodes(IEnumerable<Participant> participants) => [.. participants.Select(p => new NodeId(new ClusterId(p.Cluster), p.Node))];
+    public static IReadOnlyList<NodeId> Nodes(IEnumerable<Participant> participants) =>
+        [.. participants.Select(p => new NodeId(new ClusterId(p.Cluster), p.Node))];
 }

@@ -23,14 +23,18 @@ internal sealed class SessionKey(P256AgreementKey key, SessionKeyStatement state
     /// <summary>Keeps the private half for a live session, beyond its hour if need be.</summary>
     public bool TryHold(out Leased<P256AgreementKey>.Lease lease) => _key.TryTake(out lease);
 
-    /// <summary>Takes a session's id for this key; ids are remembered as long as messages to the key can be opened by new sessions. Any thread.</summary>
+    /// <summary>
+    /// Takes a session's id for this key; ids are remembered as long as messages to the key can be opened by new sessions. Any thread.
+    /// </summary>
     /// <returns>Null, or why not: used before (<c>session.conflict</c>), or too many (<c>enclave.busy</c>).</returns>
     public Refusal? Claim(Hash256 session)
     {
         lock (_sessions)
         {
-            if (_sessions.Contains(session)) return new Refusal(RefusalCode.SessionConflict, $"the session {session} was opened before");
-            if (_sessions.Count >= MostSessions) return new Refusal(RefusalCode.EnclaveBusy, "too many sessions were opened in this hour");
+            if (_sessions.Contains(session))
+                return new Refusal(RefusalCode.SessionConflict, $"the session {session} was opened before");
+            if (_sessions.Count >= MostSessions)
+                return new Refusal(RefusalCode.EnclaveBusy, "too many sessions were opened in this hour");
             _sessions.Add(session);
             return null;
         }

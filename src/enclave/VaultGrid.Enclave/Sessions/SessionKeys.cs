@@ -22,7 +22,8 @@ internal sealed class SessionKeys(EnclaveClock clock) : IDisposable
         lock (_gate)
         {
             var now = clock.NowInSeconds;
-            if (_current is { } current && now < current.Statement.To && now >= current.Statement.From - Skew) return current;
+            if (_current is { } current && now < current.Statement.To && now >= current.Statement.From - Skew)
+                return current;
 
             _last?.Dispose();
             (_last, _current) = (_current, Make(identity, now));
@@ -49,7 +50,10 @@ internal sealed class SessionKeys(EnclaveClock clock) : IDisposable
 
     private SessionKey? Find(Func<SessionKey, bool> wanted)
     {
-        lock (_gate) return _current is { } current && wanted(current) ? current : _last is { } last && wanted(last) ? last : null;
+        lock (_gate)
+            return _current is { } current && wanted(current) ? current
+                : _last is { } last && wanted(last) ? last
+                : null;
     }
 
     private static SessionKey Make(DeviceIdentity identity, DateTimeOffset now)

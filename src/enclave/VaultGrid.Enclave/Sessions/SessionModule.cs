@@ -18,11 +18,21 @@ internal sealed class SessionModule : IEnclaveModule
         _services = services;
         var gate = new SessionGate(services.Peers, services.SessionKeys);
         _table = new SessionTable(
-            services.Clock, services.Standing, gate, new SessionApproval(services.Requests, services.Calls, rules, services.Audits), services.SessionKeys,
-            [new EcdsaSessions(), new FrostSessions(), new BlsSessions()], witness);
+            services.Clock,
+            services.Standing,
+            gate,
+            new SessionApproval(services.Requests, services.Calls, rules, services.Audits),
+            services.SessionKeys,
+            [new EcdsaSessions(), new FrostSessions(), new BlsSessions()],
+            witness
+        );
         _aggregation = new SharedAggregation(services.Standing, gate);
         var vault = services.Vault;
-        Filling = new NoiseFilling(() => vault.State.Keys.All.Select(key => key.Threshold?.Share).OfType<Leased<OpenShare>>(), () => vault.State.Keys, services.Peers.FillOne);
+        Filling = new NoiseFilling(
+            () => vault.State.Keys.All.Select(key => key.Threshold?.Share).OfType<Leased<OpenShare>>(),
+            () => vault.State.Keys,
+            services.Peers.FillOne
+        );
         _hourly = services.Time.CreateTimer(_ => TurnSessionKey(), null, TimeSpan.Zero, SessionKeys.Period);
     }
 
@@ -43,7 +53,12 @@ internal sealed class SessionModule : IEnclaveModule
         calls.Add(EnclaveCallKind.StepSession, StepSessionCall.Read, Step, SessionAnswer.Write);
         calls.Add(EnclaveCallKind.AnnounceRequest, AnnounceRequestCall.Read, _table.Announce);
         calls.Add(EnclaveCallKind.CloseSession, CloseSessionCall.Read, (call, _) => _table.Close(call));
-        calls.Add(EnclaveCallKind.Aggregate, AggregateCall.Read, (call, context) => _aggregation.Aggregate(call, context.State), AggregateAnswer.Write);
+        calls.Add(
+            EnclaveCallKind.Aggregate,
+            AggregateCall.Read,
+            (call, context) => _aggregation.Aggregate(call, context.State),
+            AggregateAnswer.Write
+        );
         calls.Urge(EnclaveCallKind.AnnounceRequest);
         calls.Urge(EnclaveCallKind.OpenSession, IsOpeningAwaited);
         calls.Urge(EnclaveCallKind.StepSession, IsStepAwaited);
@@ -74,20 +89,24 @@ internal sealed class SessionModule : IEnclaveModule
         return !step.Request.IsEmpty || !_table.IsPresigning(step.Session);
     }
 
-    // What an opening sends signs nothing yet: its entry goes before those of the steps that follow, and they wait for it; one that is the whole part waits itself.
+    // What an opening sends signs nothing yet: its entry goes before those of the steps that follow, and they wait for it; one that is the
+    // whole part waits itself.
     private Outcome<SessionAnswer> Open(OpenSessionCall call, CallContext context)
     {
         var opened = context.Noted(_table.Open(call, context), _ => CallNotes.Opened(call));
-        if (opened.Is(out var answer, out _) && !answer.HasEnded) context.Entries.WaitForNone(isNeeded: call.Plan.Purpose != SessionPurpose.Presign);
+        if (opened.Is(out var answer, out _) && !answer.HasEnded)
+            context.Entries.WaitForNone(isNeeded: call.Plan.Purpose != SessionPurpose.Presign);
         return opened;
     }
 
-    // A part's last step waits until the log tells of its opening or request; not for its own entry, which says that it is over. One that was spoiled waits for the entry that says so.
+    // A part's last step waits until the log tells of its opening or request; not for its own entry, which says that it is over. One that
+    // was spoiled waits for the entry that says so.
     private Outcome<SessionAnswer> Step(StepSessionCall call, CallContext context)
     {
         var (stepped, request) = (_table.Step(call, context), context.Entries.Awaited);
         _ = context.Noted(stepped, answer => CallNotes.Stepped(call, answer));
-        if (stepped.Is(out var answer, out _) && answer.Failure is null && context.Entries.Awaited > request) context.Entries.WaitForThoseBefore();
+        if (stepped.Is(out var answer, out _) && answer.Failure is null && context.Entries.Awaited > request)
+            context.Entries.WaitForThoseBefore();
         return stepped;
     }
 

@@ -5,12 +5,18 @@ using VaultGrid.Protocols.Sessions;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The sessions that this enclave takes part in, whatever their protocol: opened after every check, bounded, given up when their time is over, and
-/// never opened twice. In memory only: a restarted enclave knows none. Any thread may call.
+/// The sessions that this enclave takes part in, whatever their protocol: opened after every check, bounded, given up when their time is
+/// over, and never opened twice. In memory only: a restarted enclave knows none. Any thread may call.
 /// </summary>
 internal sealed class SessionTable(
-    EnclaveClock clock, Standing standing, SessionGate gate, SessionApproval approvals, SessionKeys keys, IReadOnlyList<ISessionProtocol> protocols,
-    INonceWitness? witness) : IDisposable
+    EnclaveClock clock,
+    Standing standing,
+    SessionGate gate,
+    SessionApproval approvals,
+    SessionKeys keys,
+    IReadOnlyList<ISessionProtocol> protocols,
+    INonceWitness? witness
+) : IDisposable
 {
     /// <summary>The most sessions that hold secrets; those that are over are kept besides, for repetitions.</summary>
     public const int Capacity = 1024;
@@ -34,12 +40,14 @@ internal sealed class SessionTable(
     public int Live => Volatile.Read(ref _live);
 
     /// <summary>True for a session that was opened without its request.</summary>
-    public bool IsPresigning(Hash256 id) => _sessions.TryGetValue(id, out var session) && session.Cast.Header.Subject is SessionSubject.Presign;
+    public bool IsPresigning(Hash256 id) =>
+        _sessions.TryGetValue(id, out var session) && session.Cast.Header.Subject is SessionSubject.Presign;
 
     /// <summary>The session key of this hour, signed.</summary>
     public Outcome<SignedStatement> SessionKey(VaultState state)
     {
-        if (!standing.Member(state).Is(out _, out var refusal)) return refusal;
+        if (!standing.Member(state).Is(out _, out var refusal))
+            return refusal;
         var statement = keys.Current(state.Identity!).Statement;
         return new SignedStatement(statement.ToBytes(), state.Certificate!.Der, statement.Signature);
     }
@@ -48,11 +56,15 @@ internal sealed class SessionTable(
     public Outcome<SessionAnswer> Open(OpenSessionCall call, CallContext context)
     {
         var state = context.State;
-        if (!standing.Member(state).Is(out _, out var refusal)) return refusal;
-        if (!gate.Check(call.Plan, state).Is(out var cast, out refusal)) return refusal;
+        if (!standing.Member(state).Is(out _, out var refusal))
+            return refusal;
+        if (!gate.Check(call.Plan, state).Is(out var cast, out refusal))
+            return refusal;
         if (_sessions.TryGetValue(call.Plan.Session, out var known))
         {
-            return known.Cast.Header.Equals(cast.Header) ? known.Open(state.Identity!.Key!, context) : new Refusal(RefusalCode.SessionConflict, "another session has this id");
+            return known.Cast.Header.Equals(cast.Header)
+                ? known.Open(state.Identity!.Key!, context)
+                : new Refusal(RefusalCode.SessionConflict, "another session has this id");
         }
 
         return Begin(call, cast, context).Is(out var session, out refusal) ? session.Open(state.Identity!.Key!, context) : refusal;
@@ -62,13 +74,16 @@ internal sealed class SessionTable(
     public Outcome<SessionAnswer> Step(StepSessionCall call, CallContext context)
     {
         var state = context.State;
-        if (!Find(call.Session, state).Is(out var session, out var refusal)) return refusal;
+        if (!Find(call.Session, state).Is(out var session, out var refusal))
+            return refusal;
         ApprovedMessage? approved = null;
         var header = session.Cast.Header;
         if (!call.Request.IsEmpty)
         {
-            if (!TakesRequest(session, state).Is(out var key, out refusal)) return refusal;
-            if (!approvals.Request(header, call.Request, call.Approvals, key, context).Is(out approved, out refusal)) return refusal;
+            if (!TakesRequest(session, state).Is(out var key, out refusal))
+                return refusal;
+            if (!approvals.Request(header, call.Request, call.Approvals, key, context).Is(out approved, out refusal))
+                return refusal;
 
             // It is on its way to disk while the step is taken.
             session.Tell(CallNotes.Requested(key.Hash, call.Session, call.Request, call.Approvals), isAhead: false, context.NoteAhead);
@@ -77,13 +92,19 @@ internal sealed class SessionTable(
         return session.Step(call, approved, state.Identity!.Key!, _random, witness, nodes => CountAlarm(header.Key, nodes, context));
     }
 
-    /// <summary>Looks at the request that a prepared session is about to be brought, and has the log tell of the first that is good. What the session may do does not change.</summary>
+    /// <summary>
+    /// Looks at the request that a prepared session is about to be brought, and has the log tell of the first that is good. What the
+    /// session may do does not change.
+    /// </summary>
     public Outcome<Done> Announce(AnnounceRequestCall call, CallContext context)
     {
         var state = context.State;
-        if (!Find(call.Session, state).Is(out var session, out var refusal)) return refusal;
-        if (!TakesRequest(session, state).Is(out var key, out refusal)) return refusal;
-        if (!approvals.Announced(session.Cast.Header, call.Request, call.Approvals, key, state).Is(out _, out refusal)) return refusal;
+        if (!Find(call.Session, state).Is(out var session, out var refusal))
+            return refusal;
+        if (!TakesRequest(session, state).Is(out var key, out refusal))
+            return refusal;
+        if (!approvals.Announced(session.Cast.Header, call.Request, call.Approvals, key, state).Is(out _, out refusal))
+            return refusal;
         session.Tell(CallNotes.Requested(key.Hash, call.Session, call.Request, call.Approvals), isAhead: true, context.Note);
 
         // Whoever brings the request next waits for the entry: it goes to disk now, once this is answered.
@@ -94,7 +115,8 @@ internal sealed class SessionTable(
     /// <summary>Gives a session up.</summary>
     public Outcome<Done> Close(CloseSessionCall call)
     {
-        if (_sessions.TryGetValue(call.Session, out var session)) Forget(session);
+        if (_sessions.TryGetValue(call.Session, out var session))
+            Forget(session);
         return default(Done);
     }
 
@@ -103,11 +125,14 @@ internal sealed class SessionTable(
     {
         foreach (var (_, session) in _sessions)
         {
-            if (session.Cast.Header.Key == key) Forget(session);
+            if (session.Cast.Header.Key == key)
+                Forget(session);
         }
     }
 
-    /// <summary>Gives up what has lived too long; then, of what is over, as much as is too many. On a timer, and where the table is full.</summary>
+    /// <summary>
+    /// Gives up what has lived too long; then, of what is over, as much as is too many. On a timer, and where the table is full.
+    /// </summary>
     public void Sweep() => Sweep(MostKept);
 
     // An opening that finds the table full makes room for many more at once, so that the walk over all sessions is rare.
@@ -116,30 +141,42 @@ internal sealed class SessionTable(
         var now = clock.Now;
         foreach (var (_, session) in _sessions)
         {
-            if (session.Until < now) Forget(session);
+            if (session.Until < now)
+                Forget(session);
         }
 
         var spare = Volatile.Read(ref _kept) - most;
-        if (spare <= 0) return;
-        foreach (var session in _sessions.Values.Where(session => session.HasEnded).OrderBy(session => session.Until).Take(spare)) Forget(session);
+        if (spare <= 0)
+            return;
+        foreach (var session in _sessions.Values.Where(session => session.HasEnded).OrderBy(session => session.Until).Take(spare))
+            Forget(session);
     }
 
     /// <summary>Wipes all sessions, for good.</summary>
     public void Dispose()
     {
         Volatile.Write(ref _disposed, 1);
-        foreach (var session in _sessions.Values) Forget(session);
+        foreach (var session in _sessions.Values)
+            Forget(session);
     }
 
     // Before the answer leaves: an alarm that could be undone by a restart would be none.
     private static Refusal? CountAlarm(Hash256 key, IReadOnlyList<NodeId> nodes, CallContext context) =>
-        context.Change(state => (Outcome<Step<Done>>)new Step<Done>(state with { Alarms = state.Alarms.Raise(key, nodes) }, default, Note: CallNotes.Alarm(key, nodes))).Refusal;
+        context
+            .Change(state =>
+                (Outcome<Step<Done>>)
+                    new Step<Done>(state with { Alarms = state.Alarms.Raise(key, nodes) }, default, Note: CallNotes.Alarm(key, nodes))
+            )
+            .Refusal;
 
     private Outcome<LiveSession> Find(Hash256 id, VaultState state)
     {
-        if (!standing.Member(state).Is(out _, out var refusal)) return refusal;
-        if (!_sessions.TryGetValue(id, out var session)) return LiveSession.Unknown(id);
-        if (session.Until >= clock.Now) return session;
+        if (!standing.Member(state).Is(out _, out var refusal))
+            return refusal;
+        if (!_sessions.TryGetValue(id, out var session))
+            return LiveSession.Unknown(id);
+        if (session.Until >= clock.Now)
+            return session;
         Forget(session);
         return LiveSession.Unknown(id);
     }
@@ -147,8 +184,10 @@ internal sealed class SessionTable(
     private static Outcome<VaultKey> TakesRequest(LiveSession session, VaultState state)
     {
         var header = session.Cast.Header;
-        if (header.Subject is not SessionSubject.Presign) return new Refusal(RefusalCode.SessionMismatch, "only a prepared session takes a request later");
-        if (!state.Keys.Find(header.Key).Is(out var key, out var refusal)) return refusal;
+        if (header.Subject is not SessionSubject.Presign)
+            return new Refusal(RefusalCode.SessionMismatch, "only a prepared session takes a request later");
+        if (!state.Keys.Find(header.Key).Is(out var key, out var refusal))
+            return refusal;
         return header.ShareVersion == key.Version ? key : LiveSession.Unknown(header.Session);
     }
 
@@ -158,29 +197,52 @@ internal sealed class SessionTable(
         var (header, state) = (cast.Header, context.State);
         if (protocols.FirstOrDefault(known => known.Name == header.Protocol) is not { } protocol)
             return new Refusal(RefusalCode.InputUnsupported, $"this enclave does not run the protocol '{header.Protocol}'");
-        if (!state.Keys.Find(header.Key).Is(out var key, out var refusal)) return refusal;
+        if (!state.Keys.Find(header.Key).Is(out var key, out var refusal))
+            return refusal;
         if (header.ShareVersion != key.Version)
-            return new Refusal(RefusalCode.SessionMismatch, $"'{key.Birth.KeyId}' has shares of version {key.Version}, not {header.ShareVersion}");
+            return new Refusal(
+                RefusalCode.SessionMismatch,
+                $"'{key.Birth.KeyId}' has shares of version {key.Version}, not {header.ShareVersion}"
+            );
         if (state.Alarms.Blocks(key.Hash, cast.Others))
-            return new Refusal(RefusalCode.SessionAlarmed, $"what {string.Join(", ", cast.Others)} sent failed checks too often: administrators have to look into it");
-        if (!TryTakePlace()) return new Refusal(RefusalCode.EnclaveBusy, $"{Capacity} sessions are under way");
+            return new Refusal(
+                RefusalCode.SessionAlarmed,
+                $"what {string.Join(", ", cast.Others)} sent failed checks too often: administrators have to look into it"
+            );
+        if (!TryTakePlace())
+            return new Refusal(RefusalCode.EnclaveBusy, $"{Capacity} sessions are under way");
         LiveSession? opened = null;
         try
         {
-            if (!approvals.Opening(header, call, key, context).Is(out var approved, out refusal)) return refusal;
-            if (cast.Own.Claim(header.Session) is { } claimed) return claimed;
-            if (!cast.Own.TryHold(out var own)) return new Refusal(RefusalCode.SessionUnknown, "the session key is gone");
-            if (!protocol.Open(key, header, cast.Place, approved is [var message] ? message : null, _random).Is(out var opening, out refusal))
+            if (!approvals.Opening(header, call, key, context).Is(out var approved, out refusal))
+                return refusal;
+            if (cast.Own.Claim(header.Session) is { } claimed)
+                return claimed;
+            if (!cast.Own.TryHold(out var own))
+                return new Refusal(RefusalCode.SessionUnknown, "the session key is gone");
+            if (
+                !protocol
+                    .Open(key, header, cast.Place, approved is [var message] ? message : null, _random)
+                    .Is(out var opening, out refusal)
+            )
             {
                 own.Dispose();
                 return refusal;
             }
 
-            opened = new LiveSession(cast, opening, own, clock.Now + (header.Subject is SessionSubject.Presign ? PreparedLife : Life), protocol.Letters(header, cast.Place), GiveBackPlace);
+            opened = new LiveSession(
+                cast,
+                opening,
+                own,
+                clock.Now + (header.Subject is SessionSubject.Presign ? PreparedLife : Life),
+                protocol.Letters(header, cast.Place),
+                GiveBackPlace
+            );
         }
         finally
         {
-            if (opened is null) GiveBackPlace();
+            if (opened is null)
+                GiveBackPlace();
         }
 
         if (!_sessions.TryAdd(header.Session, opened))
@@ -191,21 +253,25 @@ internal sealed class SessionTable(
         }
 
         Interlocked.Increment(ref _kept);
-        if (Volatile.Read(ref _kept) > MostKept) Sweep(MostKept - Capacity);
+        if (Volatile.Read(ref _kept) > MostKept)
+            Sweep(MostKept - Capacity);
 
         // Whoever ended the key's sessions since the state was looked at didn't see this one.
         var isCurrent = context.State.Keys.Find(header.Key).Is(out var current, out _) && current.Version == header.ShareVersion;
-        if (Volatile.Read(ref _disposed) != 0 || !isCurrent) Forget(opened);
+        if (Volatile.Read(ref _disposed) != 0 || !isCurrent)
+            Forget(opened);
         return opened;
     }
 
     // Taken before a session opens and given back when its last secret is gone: many openings at once can't pass the limit together.
     private bool TryTakePlace()
     {
-        if (Interlocked.Increment(ref _live) <= Capacity) return true;
+        if (Interlocked.Increment(ref _live) <= Capacity)
+            return true;
         GiveBackPlace();
         Sweep();
-        if (Interlocked.Increment(ref _live) <= Capacity) return true;
+        if (Interlocked.Increment(ref _live) <= Capacity)
+            return true;
         GiveBackPlace();
         return false;
     }
@@ -214,7 +280,8 @@ internal sealed class SessionTable(
 
     private void Forget(LiveSession session)
     {
-        if (_sessions.TryRemove(new(session.Cast.Header.Session, session))) Interlocked.Decrement(ref _kept);
+        if (_sessions.TryRemove(new(session.Cast.Header.Session, session)))
+            Interlocked.Decrement(ref _kept);
         session.Dispose();
     }
 }

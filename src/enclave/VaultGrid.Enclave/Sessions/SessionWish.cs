@@ -4,7 +4,8 @@ using VaultGrid.Protocols.Sessions;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// What stands in a request's place where a session signs: a request or a client's own call, alone or as a <see cref="RequestPart"/>. Read, not verified.
+/// What stands in a request's place where a session signs: a request or a client's own call, alone or as a <see cref="RequestPart"/>. Read,
+/// not verified.
 /// </summary>
 /// <param name="Subject">What is to be signed.</param>
 /// <param name="Algorithm">How.</param>
@@ -29,25 +30,36 @@ internal sealed record SessionWish(SigningSubject Subject, SigningAlgorithm Algo
     {
         var part = new RequestPart(bytes, default, 0);
         var isPart = RequestPart.Is(bytes.Span);
-        if (isPart && !RequestPart.Parse(bytes.Span).Is(out part, out var refusal)) return refusal;
-        if (!(CallDocument.Is(part!.Request.Span) ? OfCall(part.Request) : OfRequest(part.Request)).Is(out var wish, out refusal)) return refusal;
+        if (isPart && !RequestPart.Parse(bytes.Span).Is(out part, out var refusal))
+            return refusal;
+        if (!(CallDocument.Is(part!.Request.Span) ? OfCall(part.Request) : OfRequest(part.Request)).Is(out var wish, out refusal))
+            return refusal;
         return isPart && wish.Subject is not SigningSubject.Document
             ? new Refusal(RefusalCode.InputMalformed, "what is asked names no document, and one came with it")
-            : wish with { Hash = Hash256.Sha256(bytes.Span), Document = part.Document, Number = part.Number };
+            : wish with
+            {
+                Hash = Hash256.Sha256(bytes.Span),
+                Document = part.Document,
+                Number = part.Number,
+            };
     }
 
     /// <summary>What the key signs. A document is read for it, and its accounts are checked against the policy.</summary>
     public Outcome<SessionReading> Read(VaultKey key)
     {
-        if (Subject is not SigningSubject.Document subject) return Whole(key).Then<SessionReading>(message => new SessionReading(message, null));
+        if (Subject is not SigningSubject.Document subject)
+            return Whole(key).Then<SessionReading>(message => new SessionReading(message, null));
         var policy = key.Policies.Current;
         Outcome<ExtendedPublicKey> AccountAt(DerivationPath path) => SharedAccounts.ExtendedPublic(key, path);
-        return (Request?.Read(Document, policy, AccountAt) ?? SubjectReading.Of(subject, Path, Document, policy, AccountAt)).Then(reading => Part(reading, key).Then<SessionReading>(message => new SessionReading(message, reading)));
+        return (Request?.Read(Document, policy, AccountAt) ?? SubjectReading.Of(subject, Path, Document, policy, AccountAt)).Then(reading =>
+            Part(reading, key).Then<SessionReading>(message => new SessionReading(message, reading))
+        );
     }
 
     private static Outcome<SessionWish> OfRequest(ReadOnlyMemory<byte> bytes)
     {
-        if (!ApprovedRequest.Parse(bytes).Is(out var approved, out var refusal)) return refusal;
+        if (!ApprovedRequest.Parse(bytes).Is(out var approved, out var refusal))
+            return refusal;
         return approved.Document.Request is SignRequest request
             ? new SessionWish(approved.Subject, request.Algorithm, request.Path) { Request = approved }
             : new Refusal(RefusalCode.RequestAction, $"a session signs; it does not carry out '{approved.Document.Request.Action}'");
@@ -55,15 +67,21 @@ internal sealed record SessionWish(SigningSubject Subject, SigningAlgorithm Algo
 
     private static Outcome<SessionWish> OfCall(ReadOnlyMemory<byte> bytes)
     {
-        if (!CallDocument.Parse(bytes.Span).Is(out var call, out var refusal)) return refusal;
+        if (!CallDocument.Parse(bytes.Span).Is(out var call, out var refusal))
+            return refusal;
         return SubjectParameters.Is(call.Parameters.Span)
-            ? SubjectParameters.Parse(call.Parameters.Span).Then<SessionWish>(asked => new SessionWish(asked.Subject, asked.Subject.Algorithm, asked.Path) { Call = call })
-            : SignParameters.Parse(call.Parameters.Span).Then<SessionWish>(asked => new SessionWish(asked.Subject, asked.Subject.Algorithm, asked.Path) { Call = call });
+            ? SubjectParameters
+                .Parse(call.Parameters.Span)
+                .Then<SessionWish>(asked => new SessionWish(asked.Subject, asked.Subject.Algorithm, asked.Path) { Call = call })
+            : SignParameters
+                .Parse(call.Parameters.Span)
+                .Then<SessionWish>(asked => new SessionWish(asked.Subject, asked.Subject.Algorithm, asked.Path) { Call = call });
     }
 
     private Outcome<ApprovedMessage> Whole(VaultKey key)
     {
-        if (key.Threshold is not null) return KeySigner.DigestOf(Subject).Then<ApprovedMessage>(digest => new ApprovedMessage(Hash, digest.AsSpan(), Path));
+        if (key.Threshold is not null)
+            return KeySigner.DigestOf(Subject).Then<ApprovedMessage>(digest => new ApprovedMessage(Hash, digest.AsSpan(), Path));
         return Subject is SigningSubject.Message message && message.Algorithm == key.Birth.Kind.Algorithm()
             ? new ApprovedMessage(Hash, message.Bytes.Span, Path, message.Tweak?.ToString() ?? "")
             : new Refusal(RefusalCode.PolicyAlgorithm, $"a key of kind {key.Birth.Kind.Name()} does not sign with {Algorithm.Name()}");
@@ -72,12 +90,18 @@ internal sealed record SessionWish(SigningSubject Subject, SigningAlgorithm Algo
     private Outcome<ApprovedMessage> Part(SigningReading reading, VaultKey key)
     {
         if (Number >= reading.Parts.Length)
-            return new Refusal(RefusalCode.SessionMismatch, $"what is asked takes {reading.Parts.Length} signatures, and the session is for number {Number}, counted from 0");
+            return new Refusal(
+                RefusalCode.SessionMismatch,
+                $"what is asked takes {reading.Parts.Length} signatures, and the session is for number {Number}, counted from 0"
+            );
         var part = reading.Parts[Number];
         var signs = part.Tweak is null ? KeyKind.ThresholdEcdsa : KeyKind.Taproot;
         return key.Birth.Kind == signs
             ? new ApprovedMessage(Hash, part.Digest.AsSpan(), part.Path, part.Tweak?.ToString() ?? "")
-            : new Refusal(RefusalCode.PolicyAlgorithm, $"a key of kind {key.Birth.Kind.Name()} does not sign for {part.Path}: that takes one of kind {signs.Name()}");
+            : new Refusal(
+                RefusalCode.PolicyAlgorithm,
+                $"a key of kind {key.Birth.Kind.Name()} does not sign for {part.Path}: that takes one of kind {signs.Name()}"
+            );
     }
 }
 

@@ -14,8 +14,13 @@ internal static class Shareholders
         {
             var participant = header.Participants[i];
             var share = 0;
-            while (share < part.Holders.Length && (part.Holders[share].Node.Cluster.Number != participant.Cluster || part.Holders[share].Node.Index != participant.Node)) share++;
-            if (share == part.Holders.Length) return new Refusal(RefusalCode.SessionMismatch, $"{participant} holds no share of this version of the key");
+            while (
+                share < part.Holders.Length
+                && (part.Holders[share].Node.Cluster.Number != participant.Cluster || part.Holders[share].Node.Index != participant.Node)
+            )
+                share++;
+            if (share == part.Holders.Length)
+                return new Refusal(RefusalCode.SessionMismatch, $"{participant} holds no share of this version of the key");
             indices[i] = new PartyIndex(share + 1);
         }
 

@@ -3,7 +3,10 @@ using VaultGrid.Protocols;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>The key of a backup: a random scalar of secp256k1 in Shamir's shares, as many of which as the quorum put it together; the box's key is derived from it.</summary>
+/// <summary>
+/// The key of a backup: a random scalar of secp256k1 in Shamir's shares, as many of which as the quorum put it together; the box's key is
+/// derived from it.
+/// </summary>
 internal static class BackupKey
 {
     /// <summary>Draws a key and splits it.</summary>
@@ -37,7 +40,8 @@ internal static class BackupKey
         foreach (var (index, piece) in pieces)
         {
             using var before = sum;
-            if (!group.DecodeSecret(piece.Clone()).Is(out var scalar, out var refusal)) return refusal;
+            if (!group.DecodeSecret(piece.Clone()).Is(out var scalar, out var refusal))
+                return refusal;
             using (scalar)
             {
                 using var term = scalar.Multiply(Lagrange.Coefficient(group, indices, index));

@@ -2,7 +2,9 @@ using VaultGrid.Protocols;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>Opens what a backup holds with the pieces of a quorum of administrators, each of whom sealed theirs to this enclave's session key.</summary>
+/// <summary>
+/// Opens what a backup holds with the pieces of a quorum of administrators, each of whom sealed theirs to this enclave's session key.
+/// </summary>
 internal sealed class BackupOpening(SessionKeys sessions)
 {
     /// <summary>Opens it; <c>approval.quorum</c>, <c>input.malformed</c>.</summary>
@@ -18,26 +20,36 @@ internal sealed class BackupOpening(SessionKeys sessions)
         {
             foreach (var piece in opened.Take(quorum))
             {
-                if (piece.Number == 0 || piece.Number > count || !TryOpen(piece, header, out var secret)) return Unopened();
-                if (pieces.TryAdd(new PartyIndex(piece.Number), secret)) continue;
+                if (piece.Number == 0 || piece.Number > count || !TryOpen(piece, header, out var secret))
+                    return Unopened();
+                if (pieces.TryAdd(new PartyIndex(piece.Number), secret))
+                    continue;
                 secret.Dispose();
                 return Unopened();
             }
 
-            if (pieces.Count < quorum) return new Refusal(RefusalCode.ApprovalQuorum, $"the backup opens with the pieces of {quorum} administrators; {pieces.Count} came");
-            if (!BackupKey.Combine(pieces, header).Is(out var boxKey, out var refusal)) return refusal;
-            using (boxKey) return Aes256Gcm.Open(boxKey, box.Span, header).Is(out var content, out _) ? content : Unopened();
+            if (pieces.Count < quorum)
+                return new Refusal(
+                    RefusalCode.ApprovalQuorum,
+                    $"the backup opens with the pieces of {quorum} administrators; {pieces.Count} came"
+                );
+            if (!BackupKey.Combine(pieces, header).Is(out var boxKey, out var refusal))
+                return refusal;
+            using (boxKey)
+                return Aes256Gcm.Open(boxKey, box.Span, header).Is(out var content, out _) ? content : Unopened();
         }
         finally
         {
-            foreach (var piece in pieces.Values) piece.Dispose();
+            foreach (var piece in pieces.Values)
+                piece.Dispose();
         }
     }
 
     private bool TryOpen(OpenedPiece piece, byte[] header, out SecretBytes opened)
     {
         opened = null!;
-        if (sessions.Find(piece.SessionKey) is not { } own || !own.TryHold(out var held)) return false;
+        if (sessions.Find(piece.SessionKey) is not { } own || !own.TryHold(out var held))
+            return false;
         using (held)
         {
             return SealedBox.Open(held.Value, header, header, piece.Sealed.Span).Is(out opened!, out _);

@@ -3,14 +3,23 @@ namespace VaultGrid.Enclave;
 /// <summary>Encrypts what a backup holds, so that a quorum of the administrators of a key's policy opens it and nobody else.</summary>
 internal sealed class BackupSealing(CertificateGate certificates)
 {
-    /// <summary>All of the policy's administrators, in its order, by certificates that count now; <c>approval.stranger</c>, <c>certificate.*</c>.</summary>
+    /// <summary>
+    /// All of the policy's administrators, in its order, by certificates that count now; <c>approval.stranger</c>, <c>certificate.*</c>.
+    /// </summary>
     public Outcome<List<CertificateKey>> Administrators(IReadOnlyList<ReadOnlyMemory<byte>> given, KeyPolicy policy, VaultState state)
     {
         var keys = new List<CertificateKey>();
         foreach (var der in given)
         {
-            if (!certificates.Cache.Parse(der.Span).Then(parsed => certificates.Now(parsed, CertificateRole.Admin, state.Authorities!)).Is(out var admin, out var refusal)) return refusal;
-            if (keys.Count >= policy.Admins.Length || policy.Admins[keys.Count] != PolicyAdmin.Of(admin)) return Strangers(policy);
+            if (
+                !certificates
+                    .Cache.Parse(der.Span)
+                    .Then(parsed => certificates.Now(parsed, CertificateRole.Admin, state.Authorities!))
+                    .Is(out var admin, out var refusal)
+            )
+                return refusal;
+            if (keys.Count >= policy.Admins.Length || policy.Admins[keys.Count] != PolicyAdmin.Of(admin))
+                return Strangers(policy);
             keys.Add(admin.Key);
         }
 
@@ -22,17 +31,26 @@ internal sealed class BackupSealing(CertificateGate certificates)
     /// <param name="quorum">How many pieces open it.</param>
     /// <param name="administrators">Who gets one.</param>
     /// <param name="header">What all of it is bound to.</param>
-    public static (IReadOnlyList<BackupPiece> Pieces, byte[] Box) Seal(SecretBytes secret, int quorum, List<CertificateKey> administrators, byte[] header)
+    public static (IReadOnlyList<BackupPiece> Pieces, byte[] Box) Seal(
+        SecretBytes secret,
+        int quorum,
+        List<CertificateKey> administrators,
+        byte[] header
+    )
     {
         var (boxKey, pieces) = BackupKey.Split(quorum, administrators.Count, header);
         try
         {
-            return ([.. administrators.Select((admin, i) => new BackupPiece(new Hash256(admin.SpkiHash.Span), Seal(admin, header, pieces[i])))], Aes256Gcm.Seal(boxKey, secret.Span, header));
+            return (
+                [.. administrators.Select((admin, i) => new BackupPiece(new Hash256(admin.SpkiHash.Span), Seal(admin, header, pieces[i])))],
+                Aes256Gcm.Seal(boxKey, secret.Span, header)
+            );
         }
         finally
         {
             boxKey.Dispose();
-            foreach (var piece in pieces) piece.Dispose();
+            foreach (var piece in pieces)
+                piece.Dispose();
         }
     }
 
@@ -49,5 +67,8 @@ internal sealed class BackupSealing(CertificateGate certificates)
     }
 
     private static Refusal Strangers(KeyPolicy policy) =>
-        new(RefusalCode.ApprovalStranger, $"a backup is for all administrators of '{policy.KeyId}', in the order of its policy, and for nobody else");
+        new(
+            RefusalCode.ApprovalStranger,
+            $"a backup is for all administrators of '{policy.KeyId}', in the order of its policy, and for nobody else"
+        );
 }

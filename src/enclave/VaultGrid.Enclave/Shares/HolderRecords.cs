@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Whether other holders of a key carried an approved action out while it counted: an approval's expiry binds the act, not a holder's learning of it later. The witnesses are devices that this
-/// enclave knows as holders, more of them than can lie.
+/// Whether other holders of a key carried an approved action out while it counted: an approval's expiry binds the act, not a holder's
+/// learning of it later. The witnesses are devices that this enclave knows as holders, more of them than can lie.
 /// </summary>
 internal sealed class HolderRecords(RecordCheck records)
 {
@@ -14,17 +14,26 @@ internal sealed class HolderRecords(RecordCheck records)
     /// <returns>The record of one of them; <c>approval.quorum</c>.</returns>
     public Outcome<ApprovedRecord> Check(RequestDocument document, PerformCall call, SharedPart part, VaultState state)
     {
-        if (!CarriedOut.Read(call).Is(out var brought, out var refusal)) return refusal;
+        if (!CarriedOut.Read(call).Is(out var brought, out var refusal))
+            return refusal;
         var known = new Dictionary<KeyHolder, ApprovedRecord>();
         foreach (var record in brought)
         {
-            if (!records.Verify(record, document, state.Admins!, state, ofAnyCluster: true).Is(out var witness, out _) || witness.Identity.Node is not { } node) continue;
+            if (
+                !records.Verify(record, document, state.Admins!, state, ofAnyCluster: true).Is(out var witness, out _)
+                || witness.Identity.Node is not { } node
+            )
+                continue;
             var holder = new KeyHolder(node, new Hash256(witness.Key.SpkiHash.Span));
-            if (part.Holders.Contains(holder)) known.TryAdd(holder, record);
+            if (part.Holders.Contains(holder))
+                known.TryAdd(holder, record);
         }
 
         return known.Count > part.Key.Parameters.Faulty
             ? known.Values.First()
-            : new Refusal(RefusalCode.ApprovalQuorum, $"{known.Count} of the holders that this enclave knows show that they did this in time; it takes {part.Key.Parameters.Faulty + 1}");
+            : new Refusal(
+                RefusalCode.ApprovalQuorum,
+                $"{known.Count} of the holders that this enclave knows show that they did this in time; it takes {part.Key.Parameters.Faulty + 1}"
+            );
     }
 }

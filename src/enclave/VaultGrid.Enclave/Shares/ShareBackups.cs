@@ -6,16 +6,26 @@ internal sealed class ShareBackups(Standing standing, BackupSealing sealing)
     /// <summary>Makes a backup.</summary>
     public Outcome<SignedStatement> Make(BackupShareCall call, VaultState state)
     {
-        if (!standing.Member(state).Is(out _, out var refusal)) return refusal;
-        if (!state.Keys.Find(call.Key).Is(out var key, out refusal)) return refusal;
-        if (key.Shared is not { } part) return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key");
-        if (!sealing.Administrators(call.Administrators, key.Policies.Current, state).Is(out var administrators, out refusal)) return refusal;
-        if (!Shareholders.Take(key, out var lease).Is(out _, out refusal)) return refusal;
+        if (!standing.Member(state).Is(out _, out var refusal))
+            return refusal;
+        if (!state.Keys.Find(call.Key).Is(out var key, out refusal))
+            return refusal;
+        if (key.Shared is not { } part)
+            return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key");
+        if (!sealing.Administrators(call.Administrators, key.Policies.Current, state).Is(out var administrators, out refusal))
+            return refusal;
+        if (!Shareholders.Take(key, out var lease).Is(out _, out refusal))
+            return refusal;
         using (lease)
         {
             var quorum = key.Policies.Current.Quorum;
             using var share = lease.Value.Share.ToSecret();
-            var (pieces, box) = BackupSealing.Seal(share, quorum, administrators, ShareBackup.Header(part.Certified.Version, state.Node, part.Share));
+            var (pieces, box) = BackupSealing.Seal(
+                share,
+                quorum,
+                administrators,
+                ShareBackup.Header(part.Certified.Version, state.Node, part.Share)
+            );
             var backup = new ShareBackup(state.Node, part.Share, part.Certified, (byte)quorum, pieces, box).ToBytes();
             return new SignedStatement(backup, state.Certificate!.Der, state.Identity!.Key!.Sign(backup));
         }

@@ -3,8 +3,8 @@ using VaultGrid.Protocols;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Puts versions in force: the one place where a share of a shared key enters the store, and where an older one leaves it. The store has the new one, durably, before the old one
-/// is destroyed; sessions and nonces of the old one end with it.
+/// Puts versions in force: the one place where a share of a shared key enters the store, and where an older one leaves it. The store has
+/// the new one, durably, before the old one is destroyed; sessions and nonces of the old one end with it.
 /// </summary>
 internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSessions)
 {
@@ -16,15 +16,28 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
     /// <param name="openedAt">When the ceremony was opened here: as of then its request was approved.</param>
     /// <param name="call">The call that opened it.</param>
     /// <param name="context">The call that ends it.</param>
-    public Outcome<KeyEvidence> Take(CeremonyOpening opening, BirthRecord birth, CertifiedVersion certified, KeyShare share, DateTimeOffset openedAt, OpenCeremonyCall call, CallContext context) =>
+    public Outcome<KeyEvidence> Take(
+        CeremonyOpening opening,
+        BirthRecord birth,
+        CertifiedVersion certified,
+        KeyShare share,
+        DateTimeOffset openedAt,
+        OpenCeremonyCall call,
+        CallContext context
+    ) =>
         context.Change<KeyEvidence>(state =>
         {
             var name = $"{birth.KeyId} version {certified.Version.Number}";
-            SharedPart Part(SharedPart? before) => SharedPart.Of(certified, share.Key, birth.Kind, Self(state), share.Clone(), clock.NowInSeconds, before);
+            SharedPart Part(SharedPart? before) =>
+                SharedPart.Of(certified, share.Key, birth.Kind, Self(state), share.Clone(), clock.NowInSeconds, before);
             if (opening.Plan.Kind != CeremonyKind.Generate && state.Keys.Find(opening.Plan.Key).Is(out var known, out _))
-                return Follows(known, certified).Is(out var before, out var conflict) ? Step(known.With(Part(before)), state, before, name) : conflict;
-            if (!Births.Room(birth.KeyId, state).Is(out _, out var taken)) return taken;
-            if (opening.Evidence is { } brought) return Step(new VaultKey(brought, birth, opening.Policies, Part(null)), state, null, name);
+                return Follows(known, certified).Is(out var before, out var conflict)
+                    ? Step(known.With(Part(before)), state, before, name)
+                    : conflict;
+            if (!Births.Room(birth.KeyId, state).Is(out _, out var taken))
+                return taken;
+            if (opening.Evidence is { } brought)
+                return Step(new VaultKey(brought, birth, opening.Policies, Part(null)), state, null, name);
 
             var document = birth.ToUtf8();
             var signature = state.Identity!.Key!.Sign(ApprovedRecord.Statement(call.Request.Span, document, openedAt));
@@ -32,16 +45,21 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
             return Step(new VaultKey(new KeyEvidence(record, call.Document, []), birth, opening.Policies, Part(null)), state, null, name);
         });
 
-    /// <summary>A version came into force that this enclave took no share of: its older share is destroyed, and its own is to be repaired, or it is no holder any more.</summary>
-    public Outcome<Done> Learn(VaultKey key, CertifiedVersion certified, SharedKey version, CallContext context) => context.Change<Done>(state =>
-    {
-        if (!state.Keys.Find(key.Hash).Is(out var known, out var refusal)) return refusal;
-        if (known.Shared is not { State: not ShareState.Deleted } before || before.VersionHash != key.Shared!.VersionHash)
-            return new Refusal(RefusalCode.StateConflict, $"another version of '{known.Birth.KeyId}' came into force meanwhile");
-        var part = SharedPart.Of(certified, version, key.Birth.Kind, Self(state), null, clock.NowInSeconds, before);
-        var step = Step(known.With(part), state, before, $"{key.Birth.KeyId} version {certified.Version.Number} learned");
-        return new Step<Done>(step.Next, default, step.After, step.Note);
-    });
+    /// <summary>
+    /// A version came into force that this enclave took no share of: its older share is destroyed, and its own is to be repaired, or it is
+    /// no holder any more.
+    /// </summary>
+    public Outcome<Done> Learn(VaultKey key, CertifiedVersion certified, SharedKey version, CallContext context) =>
+        context.Change<Done>(state =>
+        {
+            if (!state.Keys.Find(key.Hash).Is(out var known, out var refusal))
+                return refusal;
+            if (known.Shared is not { State: not ShareState.Deleted } before || before.VersionHash != key.Shared!.VersionHash)
+                return new Refusal(RefusalCode.StateConflict, $"another version of '{known.Birth.KeyId}' came into force meanwhile");
+            var part = SharedPart.Of(certified, version, key.Birth.Kind, Self(state), null, clock.NowInSeconds, before);
+            var step = Step(known.With(part), state, before, $"{key.Birth.KeyId} version {certified.Version.Number} learned");
+            return new Step<Done>(step.Next, default, step.After, step.Note);
+        });
 
     /// <summary>The key's policies went on while this enclave was away.</summary>
     /// <param name="key">The hash of the key's birth record.</param>
@@ -49,35 +67,68 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
     /// <param name="check">Verifies them, from the policy in force here on.</param>
     /// <param name="context">The call that brought them.</param>
     public static Outcome<Done> LearnPolicies(
-        Hash256 key, IReadOnlyList<ApprovedRecord> changes, PolicyChangeCheck check, CallContext context) =>
+        Hash256 key,
+        IReadOnlyList<ApprovedRecord> changes,
+        PolicyChangeCheck check,
+        CallContext context
+    ) =>
         context.Change<Done>(state =>
         {
-            if (!state.Keys.Find(key).Is(out var known, out var refusal)) return refusal;
-            if (!check.Learn(known, changes, state).Is(out var next, out refusal)) return refusal;
-            if (ReferenceEquals(next, known)) return new Step<Done>(state, default);
-            var note =
-                new AuditNote(AuditActions.Learn) { Key = key, Subject = $"{known.Birth.KeyId} policy {next.Policies.Current.Number}" };
+            if (!state.Keys.Find(key).Is(out var known, out var refusal))
+                return refusal;
+            if (!check.Learn(known, changes, state).Is(out var next, out refusal))
+                return refusal;
+            if (ReferenceEquals(next, known))
+                return new Step<Done>(state, default);
+            var note = new AuditNote(AuditActions.Learn)
+            {
+                Key = key,
+                Subject = $"{known.Birth.KeyId} policy {next.Policies.Current.Number}",
+            };
             return new Step<Done>(state with { Keys = state.Keys.With(next) }, default, Note: note);
         });
 
     /// <summary>A key that this enclave is a holder of, but missed the birth or sharing of.</summary>
-    public Outcome<Done> Add(KeyEvidence evidence, BirthRecord birth, PolicyChain policies, CertifiedVersion certified, SharedKey version, CallContext context) => context.Change<Done>(state =>
-    {
-        if (!Births.Room(birth.KeyId, state).Is(out _, out var refusal)) return refusal;
-        var part = SharedPart.Of(certified, version, birth.Kind, Self(state), null, clock.NowInSeconds);
-        var step = Step(new VaultKey(evidence, birth, policies, part), state, null, $"{birth.KeyId} version {certified.Version.Number} learned");
-        return new Step<Done>(step.Next, default, null, step.Note);
-    });
+    public Outcome<Done> Add(
+        KeyEvidence evidence,
+        BirthRecord birth,
+        PolicyChain policies,
+        CertifiedVersion certified,
+        SharedKey version,
+        CallContext context
+    ) =>
+        context.Change<Done>(state =>
+        {
+            if (!Births.Room(birth.KeyId, state).Is(out _, out var refusal))
+                return refusal;
+            var part = SharedPart.Of(certified, version, birth.Kind, Self(state), null, clock.NowInSeconds);
+            var step = Step(
+                new VaultKey(evidence, birth, policies, part),
+                state,
+                null,
+                $"{birth.KeyId} version {certified.Version.Number} learned"
+            );
+            return new Step<Done>(step.Next, default, null, step.Note);
+        });
 
     /// <summary>The share of the version in force was repaired.</summary>
-    public static Outcome<Done> Repaired(Hash256 key, KeyShare share, CallContext context) => context.Change<Done>(state =>
-    {
-        if (!state.Keys.Find(key).Is(out var known, out var refusal)) return refusal;
-        if (known.Shared is not { State: ShareState.Missing } part || !part.Key.Equals(share.Key))
-            return new Refusal(RefusalCode.StateConflict, "another version came into force while the share was repaired");
-        var next = known.With(part.WithShare(share.Clone(), known.Birth.Kind, null));
-        return new Step<Done>(state with { Keys = state.Keys.With(next) }, default, Note: new AuditNote(RepairAction) { Key = key, Subject = $"{known.Birth.KeyId} version {part.Number}" });
-    });
+    public static Outcome<Done> Repaired(Hash256 key, KeyShare share, CallContext context) =>
+        context.Change<Done>(state =>
+        {
+            if (!state.Keys.Find(key).Is(out var known, out var refusal))
+                return refusal;
+            if (known.Shared is not { State: ShareState.Missing } part || !part.Key.Equals(share.Key))
+                return new Refusal(RefusalCode.StateConflict, "another version came into force while the share was repaired");
+            var next = known.With(part.WithShare(share.Clone(), known.Birth.Kind, null));
+            return new Step<Done>(
+                state with
+                {
+                    Keys = state.Keys.With(next),
+                },
+                default,
+                Note: new AuditNote(RepairAction) { Key = key, Subject = $"{known.Birth.KeyId} version {part.Number}" }
+            );
+        });
 
     /// <summary>What the audit log calls a version that came into force.</summary>
     public const string VersionAction = "share.version";
@@ -92,15 +143,21 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
             ? old
             : new Refusal(RefusalCode.StateConflict, $"the version does not follow the one of '{known.Birth.KeyId}' that is in force here");
 
-    private Step<KeyEvidence> Step(VaultKey key, VaultState state, SharedPart? old, string name) => new(
-        state with { Keys = state.Keys.With(key) },
-        key.Evidence,
-        () =>
-        {
-            // Of a new key there are no sessions to be looked for among thousands.
-            if (old is null) return;
-            old.Close();
-            endSessions(key.Hash);
-        },
-        new AuditNote(VersionAction) { Key = key.Hash, Subject = name });
+    private Step<KeyEvidence> Step(VaultKey key, VaultState state, SharedPart? old, string name) =>
+        new(
+            state with
+            {
+                Keys = state.Keys.With(key),
+            },
+            key.Evidence,
+            () =>
+            {
+                // Of a new key there are no sessions to be looked for among thousands.
+                if (old is null)
+                    return;
+                old.Close();
+                endSessions(key.Hash);
+            },
+            new AuditNote(VersionAction) { Key = key.Hash, Subject = name }
+        );
 }

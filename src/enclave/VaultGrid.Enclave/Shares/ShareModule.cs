@@ -12,10 +12,25 @@ internal sealed class ShareModule : IEnclaveModule
     /// <param name="ceremonies">What makes versions.</param>
     public ShareModule(EnclaveServices services, SessionModule sessions, CeremonyModule ceremonies)
     {
-        _shares = new ShareUse(services.Clock, services.Standing, services.Requests, ceremonies.Gate, ceremonies.Evidence, ceremonies.Keeper, ceremonies.Table);
+        _shares = new ShareUse(
+            services.Clock,
+            services.Standing,
+            services.Requests,
+            ceremonies.Gate,
+            ceremonies.Evidence,
+            ceremonies.Keeper,
+            ceremonies.Table
+        );
         _backups = new ShareBackups(services.Standing, new BackupSealing(services.Certificates));
         _dise = new DiseUse(services.Standing, services.Calls);
-        Actions = new ShareActions(services.Standing, services.Requests, services.Maker, new HolderRecords(services.Records), new ShareRestoring(new BackupOpening(services.SessionKeys)), sessions.EndOf);
+        Actions = new ShareActions(
+            services.Standing,
+            services.Requests,
+            services.Maker,
+            new HolderRecords(services.Records),
+            new ShareRestoring(new BackupOpening(services.SessionKeys)),
+            sessions.EndOf
+        );
     }
 
     /// <summary>What administrators approve about shares.</summary>
@@ -24,14 +39,25 @@ internal sealed class ShareModule : IEnclaveModule
     /// <inheritdoc/>
     public void Register(CallTable calls)
     {
-        calls.Add(EnclaveCallKind.DescribeShare, DescribeShareCall.Read, (call, context) => _shares.Describe(call, context.State), SignedStatement.Write);
+        calls.Add(
+            EnclaveCallKind.DescribeShare,
+            DescribeShareCall.Read,
+            (call, context) => _shares.Describe(call, context.State),
+            SignedStatement.Write
+        );
         calls.Add(EnclaveCallKind.LearnVersion, LearnVersionCall.Read, _shares.Learn);
         calls.Add(
-            EnclaveCallKind.BackupShare, BackupShareCall.Read,
-            (call, context) => context.Noted(_backups.Make(call, context.State), _ => new AuditNote("share.backup") { Key = call.Key }), SignedStatement.Write);
+            EnclaveCallKind.BackupShare,
+            BackupShareCall.Read,
+            (call, context) => context.Noted(_backups.Make(call, context.State), _ => new AuditNote("share.backup") { Key = call.Key }),
+            SignedStatement.Write
+        );
         calls.Add(
-            EnclaveCallKind.Evaluate, EvaluateCall.Read,
-            (call, context) => context.Noted(_dise.Evaluate(call, context.State), made => made.Note), (writer, made) => EvaluateAnswer.Write(writer, made.Answer));
+            EnclaveCallKind.Evaluate,
+            EvaluateCall.Read,
+            (call, context) => context.Noted(_dise.Evaluate(call, context.State), made => made.Note),
+            (writer, made) => EvaluateAnswer.Write(writer, made.Answer)
+        );
         calls.Urge(EnclaveCallKind.Evaluate);
     }
 }

@@ -12,14 +12,22 @@ internal sealed class ShareRestoring(BackupOpening opening)
     /// <param name="state">This enclave.</param>
     public Outcome<KeyShare> Open(RestoreShareRequest request, ReadOnlySpan<byte> document, VaultKey key, VaultState state)
     {
-        if (!RestoreDocument.Parse(document).Is(out var restore, out var refusal)) return refusal;
-        if (!ShareBackup.Parse(restore.Backup.Statement.Span).Is(out var backup, out refusal)) return refusal;
+        if (!RestoreDocument.Parse(document).Is(out var restore, out var refusal))
+            return refusal;
+        if (!ShareBackup.Parse(restore.Backup.Statement.Span).Is(out var backup, out refusal))
+            return refusal;
         var part = key.Shared!;
-        if (!Documents.Check(backup.Hash(), request.Backup, "backup").Is(out _, out refusal)) return refusal;
+        if (!Documents.Check(backup.Hash(), request.Backup, "backup").Is(out _, out refusal))
+            return refusal;
         if (backup.Certified.Version.Hash() != part.VersionHash || backup.Node != state.Node || backup.Share != part.Share)
-            return new Refusal(RefusalCode.StateConflict, "the backup is of another version, or another share, than this enclave's of the one in force");
+            return new Refusal(
+                RefusalCode.StateConflict,
+                "the backup is of another version, or another share, than this enclave's of the one in force"
+            );
 
         var header = ShareBackup.Header(backup.Certified.Version, backup.Node, backup.Share);
-        return opening.Open(restore.Pieces, backup.Quorum, backup.Pieces.Count, header, backup.Box).Then(share => KeyShare.Of(new PartyIndex(backup.Share), part.Key, share));
+        return opening
+            .Open(restore.Pieces, backup.Quorum, backup.Pieces.Count, header, backup.Box)
+            .Then(share => KeyShare.Of(new PartyIndex(backup.Share), part.Key, share));
     }
 }

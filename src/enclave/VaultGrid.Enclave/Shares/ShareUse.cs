@@ -1,15 +1,33 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>What is asked about versions and shares of a shared key, and versions that were missed.</summary>
-internal sealed class ShareUse(EnclaveClock clock, Standing standing, RequestCheck requests, CeremonyGate ceremonies, SharedEvidenceCheck evidence, ShareKeeper keeper, CeremonyTable table)
+internal sealed class ShareUse(
+    EnclaveClock clock,
+    Standing standing,
+    RequestCheck requests,
+    CeremonyGate ceremonies,
+    SharedEvidenceCheck evidence,
+    ShareKeeper keeper,
+    CeremonyTable table
+)
 {
     /// <summary>The statement about this enclave's share.</summary>
     public Outcome<SignedStatement> Describe(DescribeShareCall call, VaultState state)
     {
-        if (!standing.Member(state).Is(out _, out var refusal)) return refusal;
-        if (!state.Keys.Find(call.Key).Is(out var key, out refusal)) return refusal;
-        if (key.Shared is not { } part) return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key");
-        var statement = new ShareStatement(state.Node, clock.NowInSeconds, part.Certified, part.Share, part.State, part.State != ShareState.Deleted && ceremonies.IsDue(key)).ToBytes();
+        if (!standing.Member(state).Is(out _, out var refusal))
+            return refusal;
+        if (!state.Keys.Find(call.Key).Is(out var key, out refusal))
+            return refusal;
+        if (key.Shared is not { } part)
+            return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key");
+        var statement = new ShareStatement(
+            state.Node,
+            clock.NowInSeconds,
+            part.Certified,
+            part.Share,
+            part.State,
+            part.State != ShareState.Deleted && ceremonies.IsDue(key)
+        ).ToBytes();
         return new SignedStatement(statement, state.Certificate!.Der, state.Identity!.Key!.Sign(statement));
     }
 
@@ -17,49 +35,65 @@ internal sealed class ShareUse(EnclaveClock clock, Standing standing, RequestChe
     public Outcome<Done> Learn(LearnVersionCall call, CallContext context)
     {
         var state = context.State;
-        if (!standing.Member(state).Is(out _, out var refusal)) return refusal;
+        if (!standing.Member(state).Is(out _, out var refusal))
+            return refusal;
         var version = call.Certified.Version;
 
         // Where its share is sealed here the certificate finishes the ceremony: whoever voted has checked all the rest.
         if (table.VotedFor(version, state) is var (ceremony, birth))
         {
-            if (!evidence.Verify(call.Certified, birth, state).Is(out _, out refusal) || !ceremony.Finish(call.Certified, context).Is(out _, out refusal)) return refusal;
+            if (
+                !evidence.Verify(call.Certified, birth, state).Is(out _, out refusal)
+                || !ceremony.Finish(call.Certified, context).Is(out _, out refusal)
+            )
+                return refusal;
             table.EndOver();
             return default(Done);
         }
 
-        if (!state.Keys.Find(version.Key).Is(out var key, out refusal)) return call.Evidence is { } brought ? Add(call, brought, state, context) : refusal;
-        if (key.Shared is not { State: not ShareState.Deleted } part) return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key, or was deleted");
+        if (!state.Keys.Find(version.Key).Is(out var key, out refusal))
+            return call.Evidence is { } brought ? Add(call, brought, state, context) : refusal;
+        if (key.Shared is not { State: not ShareState.Deleted } part)
+            return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key, or was deleted");
         if (call.Evidence is { } told && IsAhead(told, key))
         {
-            if (!evidence.Verify(told, state).Is(out var verified, out refusal)) return refusal;
+            if (!evidence.Verify(told, state).Is(out var verified, out refusal))
+                return refusal;
             if (!ShareKeeper.LearnPolicies(verified.Birth.Hash(), told.Changes, evidence.Changes, context).Is(out _, out refusal))
                 return refusal;
         }
 
-        if (version.Number <= part.Number) return default(Done);
-        if (!evidence.Verify(call.Certified, key.Birth, state).Is(out var shared, out refusal)) return refusal;
-        if (!IsVouchedFor(call.Certified, part, state) && !Follows(call, key, part, state).Is(out _, out refusal)) return refusal;
-        if (!keeper.Learn(key, call.Certified, shared, context).Is(out _, out refusal)) return refusal;
+        if (version.Number <= part.Number)
+            return default(Done);
+        if (!evidence.Verify(call.Certified, key.Birth, state).Is(out var shared, out refusal))
+            return refusal;
+        if (!IsVouchedFor(call.Certified, part, state) && !Follows(call, key, part, state).Is(out _, out refusal))
+            return refusal;
+        if (!keeper.Learn(key, call.Certified, shared, context).Is(out _, out refusal))
+            return refusal;
         table.EndOver();
         return default(Done);
     }
 
-    private static bool IsAhead(KeyEvidence told, VaultKey key) => told.Changes is [.., var last]
+    private static bool IsAhead(KeyEvidence told, VaultKey key) =>
+        told.Changes is [.., var last]
         && KeyPolicy.Parse(last.Document.Span).Is(out var policy, out _)
         && policy.Number > key.Policies.Current.Number;
 
     private Outcome<Done> Add(LearnVersionCall call, KeyEvidence brought, VaultState state, CallContext context)
     {
-        if (!evidence.Verify(brought, state).Is(out var verified, out var refusal)) return refusal;
-        if (!evidence.Verify(call.Certified, verified.Birth, state).Is(out var shared, out refusal)) return refusal;
-        if (!keeper.Add(brought, verified.Birth, verified.Policies, call.Certified, shared, context).Is(out _, out refusal)) return refusal;
+        if (!evidence.Verify(brought, state).Is(out var verified, out var refusal))
+            return refusal;
+        if (!evidence.Verify(call.Certified, verified.Birth, state).Is(out var shared, out refusal))
+            return refusal;
+        if (!keeper.Add(brought, verified.Birth, verified.Policies, call.Certified, shared, context).Is(out _, out refusal))
+            return refusal;
         table.EndOver();
         return default(Done);
     }
 
-    // More voters that this enclave knows as holders than can lie: whoever is honest among them has checked who holds the version and who approved that, however long ago it was, and
-    // every version in between, whose votes may have run out by now.
+    // More voters that this enclave knows as holders than can lie: whoever is honest among them has checked who holds the version and who
+    // approved that, however long ago it was, and every version in between, whose votes may have run out by now.
     private bool IsVouchedFor(CertifiedVersion certified, SharedPart part, VaultState state) =>
         evidence.Voters(certified, state).Count(voter => part.Holders.Contains(voter)) > part.Key.Parameters.Faulty;
 
@@ -67,12 +101,25 @@ internal sealed class ShareUse(EnclaveClock clock, Standing standing, RequestChe
     private Outcome<Done> Follows(LearnVersionCall call, VaultKey key, SharedPart part, VaultState state)
     {
         if (call.Certified.Version.Previous != part.VersionHash)
-            return new Refusal(RefusalCode.StateStale, $"version {call.Certified.Version.Number} does not follow version {part.Number} of '{key.Birth.KeyId}', and too few known holders vouch for it: those in between come first");
-        var missing = new Refusal(RefusalCode.SessionMismatch, "the version has other holders than the one in force, and the request for that didn't come");
-        if (call.Request.IsEmpty) return missing;
-        if (!RequestDocument.Parse(call.Request.Span).Is(out var document, out var refusal)) return refusal;
-        if (document.Request is not ReshareKeyRequest request || request.Key != key.Hash || request.Replaces != part.VersionHash || request.Holders.Faulty != call.Certified.Version.Faulty
-            || !request.Holders.Nodes.SequenceEqual(call.Certified.Version.Holders.Select(holder => holder.Node)))
+            return new Refusal(
+                RefusalCode.StateStale,
+                $"version {call.Certified.Version.Number} does not follow version {part.Number} of '{key.Birth.KeyId}', and too few known holders vouch for it: those in between come first"
+            );
+        var missing = new Refusal(
+            RefusalCode.SessionMismatch,
+            "the version has other holders than the one in force, and the request for that didn't come"
+        );
+        if (call.Request.IsEmpty)
+            return missing;
+        if (!RequestDocument.Parse(call.Request.Span).Is(out var document, out var refusal))
+            return refusal;
+        if (
+            document.Request is not ReshareKeyRequest request
+            || request.Key != key.Hash
+            || request.Replaces != part.VersionHash
+            || request.Holders.Faulty != call.Certified.Version.Faulty
+            || !request.Holders.Nodes.SequenceEqual(call.Certified.Version.Holders.Select(holder => holder.Node))
+        )
             return missing;
         return requests.Quorum(document, call.Approvals, state.Admins!, state);
     }

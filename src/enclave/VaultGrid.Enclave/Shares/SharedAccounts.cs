@@ -13,16 +13,20 @@ internal static class SharedAccounts
     /// <param name="approved">Path, and for taproot the tweak.</param>
     public static Outcome<SigningKey> Derive(FrostSuite suite, SharedKey key, ApprovedMessage approved)
     {
-        if (!SigningKey.Of(suite, key).Derive([.. approved.Path.Steps]).Is(out var account, out var refusal)) return refusal;
-        if (approved.Variant.Length == 0) return account;
-        if (!TaprootTweak.TryParse(approved.Variant, out var tweak)) return new Refusal(RefusalCode.InputMalformed, "the tweak is none");
+        if (!SigningKey.Of(suite, key).Derive([.. approved.Path.Steps]).Is(out var account, out var refusal))
+            return refusal;
+        if (approved.Variant.Length == 0)
+            return account;
+        if (!TaprootTweak.TryParse(approved.Variant, out var tweak))
+            return new Refusal(RefusalCode.InputMalformed, "the tweak is none");
         return tweak.IsOutput ? account.TaprootOutput(tweak.MerkleRoot) : account;
     }
 
     /// <summary>The extended public key at a path, for keys of several holders on secp256k1: they have no hardened children.</summary>
     public static Outcome<ExtendedPublicKey> ExtendedPublic(VaultKey key, DerivationPath path)
     {
-        if (key.Threshold is { } part) return part.Statement.ExtendedPublicKey.Derive([.. path.Steps]);
+        if (key.Threshold is { } part)
+            return part.Statement.ExtendedPublicKey.Derive([.. path.Steps]);
         return key.Shared is { Key.ExtendedPublicKey: { } root }
             ? root.Derive([.. path.Steps])
             : new Refusal(RefusalCode.InputUnsupported, $"a key of kind {key.Birth.Kind.Name()} has no extended public keys");

@@ -4,14 +4,34 @@ using VaultGrid.Protocols;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>What this enclave has of a shared key: the version in force, who holds its shares, its own share. Immutable; the share is shared by all snapshots that have it.</summary>
+/// <summary>
+/// What this enclave has of a shared key: the version in force, who holds its shares, its own share. Immutable; the share is shared by all
+/// snapshots that have it.
+/// </summary>
 [DebuggerDisplay("SharedPart(redacted)")]
 internal sealed class SharedPart
 {
     private SharedPart(
-        CertifiedVersion certified, SharedKey key, ImmutableArray<KeyHolder> holders, byte share, ShareState state, DateTimeOffset since,
-        ImmutableArray<ApprovedRecord> records, Leased<OpenSharedShare>? secret) =>
-        (Certified, Key, Holders, Share, State, Since, Records, Secret, VersionHash) = (certified, key, holders, share, state, since, records, secret, certified.Version.Hash());
+        CertifiedVersion certified,
+        SharedKey key,
+        ImmutableArray<KeyHolder> holders,
+        byte share,
+        ShareState state,
+        DateTimeOffset since,
+        ImmutableArray<ApprovedRecord> records,
+        Leased<OpenSharedShare>? secret
+    ) =>
+        (Certified, Key, Holders, Share, State, Since, Records, Secret, VersionHash) = (
+            certified,
+            key,
+            holders,
+            share,
+            state,
+            since,
+            records,
+            secret,
+            certified.Version.Hash()
+        );
 
     /// <summary>The version in force, with its votes.</summary>
     public CertifiedVersion Certified { get; }
@@ -37,7 +57,9 @@ internal sealed class SharedPart
     /// <summary>Since when this version is in force here.</summary>
     public DateTimeOffset Since { get; }
 
-    /// <summary>Since when these nodes hold its shares, and this device is one of theirs: limits over time are divided among them.</summary>
+    /// <summary>
+    /// Since when these nodes hold its shares, and this device is one of theirs: limits over time are divided among them.
+    /// </summary>
     public DateTimeOffset SteadySince { get; private init; }
 
     /// <summary>What administrators had done to the key's shares here: devices replaced, shares restored, the deletion.</summary>
@@ -54,22 +76,46 @@ internal sealed class SharedPart
     /// <param name="self">This node and its D key.</param>
     /// <param name="share">The node's share, which belongs to the part from now on, or null.</param>
     /// <param name="since">Now.</param>
-    /// <param name="before">The version before, where this enclave knows it: a device that took the place of one that this version still names keeps it.</param>
-    public static SharedPart Of(CertifiedVersion certified, SharedKey key, KeyKind kind, KeyHolder self, KeyShare? share, DateTimeOffset since, SharedPart? before = null)
+    /// <param name="before">
+    /// The version before, where this enclave knows it: a device that took the place of one that this version still names keeps it.
+    /// </param>
+    public static SharedPart Of(
+        CertifiedVersion certified,
+        SharedKey key,
+        KeyKind kind,
+        KeyHolder self,
+        KeyShare? share,
+        DateTimeOffset since,
+        SharedPart? before = null
+    )
     {
         var (holders, records) = WithFreshDevices([.. certified.Version.Holders], before?.Records ?? []);
         var place = holders.IndexOf(self) + 1;
-        var state = share is not null ? ShareState.Held : place > 0 ? ShareState.Missing : ShareState.Released;
+        var state =
+            share is not null ? ShareState.Held
+            : place > 0 ? ShareState.Missing
+            : ShareState.Released;
         return new SharedPart(certified, key, holders, (byte)place, state, since, records, Open(share, kind))
         {
-            SteadySince = IsFounder(certified, place, self) ? DateTimeOffset.MinValue : before is not null && AreSameHolders(before.Certified.Version, certified.Version) ? before.SteadySince : since,
+            SteadySince =
+                IsFounder(certified, place, self) ? DateTimeOffset.MinValue
+                : before is not null && AreSameHolders(before.Certified.Version, certified.Version) ? before.SteadySince
+                : since,
         };
     }
 
     /// <summary>The part as it was stored.</summary>
     public static SharedPart Stored(
-        CertifiedVersion certified, SharedKey key, KeyKind kind, ImmutableArray<KeyHolder> holders, byte share, ShareState state, DateTimeOffset since,
-        ImmutableArray<ApprovedRecord> records, KeyShare? secret) =>
+        CertifiedVersion certified,
+        SharedKey key,
+        KeyKind kind,
+        ImmutableArray<KeyHolder> holders,
+        byte share,
+        ShareState state,
+        DateTimeOffset since,
+        ImmutableArray<ApprovedRecord> records,
+        KeyShare? secret
+    ) =>
         new(certified, key, holders, share, state, since, records, Open(secret, kind))
         {
             // What was before this version isn't stored.
@@ -80,19 +126,37 @@ internal sealed class SharedPart
     public SharedPart WithDevice(KeyHolder holder, NodeId self, ApprovedRecord record)
     {
         var place = 0;
-        while (place < Holders.Length && Holders[place].Node != holder.Node) place++;
+        while (place < Holders.Length && Holders[place].Node != holder.Node)
+            place++;
         var isSelf = holder.Node == self;
         return new(
-            Certified, Key, Holders.SetItem(place, holder), isSelf ? (byte)(place + 1) : Share, isSelf && State == ShareState.Released ? ShareState.Missing : State, Since,
-            Records.Add(record), Secret) { SteadySince = isSelf ? record.Time : SteadySince };
+            Certified,
+            Key,
+            Holders.SetItem(place, holder),
+            isSelf ? (byte)(place + 1) : Share,
+            isSelf && State == ShareState.Released ? ShareState.Missing : State,
+            Since,
+            Records.Add(record),
+            Secret
+        )
+        {
+            SteadySince = isSelf ? record.Time : SteadySince,
+        };
     }
 
     /// <summary>The share was repaired, or restored.</summary>
     public SharedPart WithShare(KeyShare share, KeyKind kind, ApprovedRecord? record) =>
-        new(Certified, Key, Holders, Share, ShareState.Held, Since, record is null ? Records : Records.Add(record), Open(share, kind)) { SteadySince = SteadySince };
+        new(Certified, Key, Holders, Share, ShareState.Held, Since, record is null ? Records : Records.Add(record), Open(share, kind))
+        {
+            SteadySince = SteadySince,
+        };
 
-    /// <summary>The key was deleted: no share, and nothing comes after. What approved that stays, so that others may hear of it; votes and earlier records prove nothing any more.</summary>
-    public SharedPart Deleted(ApprovedRecord record) => new(Certified with { Votes = [] }, Key, Holders, Share, ShareState.Deleted, Since, [record], null);
+    /// <summary>
+    /// The key was deleted: no share, and nothing comes after. What approved that stays, so that others may hear of it; votes and earlier
+    /// records prove nothing any more.
+    /// </summary>
+    public SharedPart Deleted(ApprovedRecord record) =>
+        new(Certified with { Votes = [] }, Key, Holders, Share, ShareState.Deleted, Since, [record], null);
 
     /// <summary>No new uses; wiped when the last has ended.</summary>
     public void Close() => Secret?.Close();
@@ -102,19 +166,31 @@ internal sealed class SharedPart
 
     // Before a key's first version nobody signed with it.
     private static bool IsFounder(CertifiedVersion certified, int place, KeyHolder self) =>
-        certified.Version.Number == 1 && place > 0 && place <= certified.Version.Holders.Count && certified.Version.Holders[place - 1] == self;
+        certified.Version.Number == 1
+        && place > 0
+        && place <= certified.Version.Holders.Count
+        && certified.Version.Holders[place - 1] == self;
 
     private static bool AreSameHolders(KeyVersion before, KeyVersion after) =>
-        before.Faulty == after.Faulty && before.Holders.Select(holder => holder.Node).SequenceEqual(after.Holders.Select(holder => holder.Node));
+        before.Faulty == after.Faulty
+        && before.Holders.Select(holder => holder.Node).SequenceEqual(after.Holders.Select(holder => holder.Node));
 
-    private static (ImmutableArray<KeyHolder> Holders, ImmutableArray<ApprovedRecord> Records) WithFreshDevices(ImmutableArray<KeyHolder> holders, ImmutableArray<ApprovedRecord> records)
+    private static (ImmutableArray<KeyHolder> Holders, ImmutableArray<ApprovedRecord> Records) WithFreshDevices(
+        ImmutableArray<KeyHolder> holders,
+        ImmutableArray<ApprovedRecord> records
+    )
     {
         var needed = ImmutableArray.CreateBuilder<ApprovedRecord>();
         foreach (var record in records)
         {
-            if (!RequestDocument.Parse(record.Request.Span).Is(out var document, out _) || document.Request is not RepairShareRequest request) continue;
+            if (
+                !RequestDocument.Parse(record.Request.Span).Is(out var document, out _)
+                || document.Request is not RepairShareRequest request
+            )
+                continue;
             var place = holders.IndexOf(new KeyHolder(request.Node, request.Replaces));
-            if (place < 0) continue;
+            if (place < 0)
+                continue;
             holders = holders.SetItem(place, new KeyHolder(request.Node, request.Device));
             needed.Add(record);
         }

@@ -2,7 +2,9 @@ using System.Diagnostics;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>The private half of a wrap key for one chain of Trusts: as it is stored, in locked memory, and opened for use, in OpenSSL's.</summary>
+/// <summary>
+/// The private half of a wrap key for one chain of Trusts: as it is stored, in locked memory, and opened for use, in OpenSSL's.
+/// </summary>
 [DebuggerDisplay("ChainKey(redacted)")]
 internal sealed class ChainKey : IDisposable
 {
@@ -23,12 +25,15 @@ internal sealed class ChainKey : IDisposable
         return new ChainKey(opened.Export(), opened);
     }
 
-    /// <summary>Opens a stored key, which belongs to this object from now on; <c>store.tampered</c> where it isn't the one with this public half.</summary>
+    /// <summary>
+    /// Opens a stored key, which belongs to this object from now on; <c>store.tampered</c> where it isn't the one with this public half.
+    /// </summary>
     public static Outcome<ChainKey> Open(SecretBytes stored, WrapPublicKey expected)
     {
         if (Crypto.WrapKey.Import(expected.Kind, stored).Is(out var opened, out _))
         {
-            if (opened.Public.Equals(expected)) return new ChainKey(stored, opened);
+            if (opened.Public.Equals(expected))
+                return new ChainKey(stored, opened);
             opened.Dispose();
         }
 

@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Keeps the documents of Trusts that were signed in one place, beside the store, as <c>forks/&lt;hash&gt;.trust</c>: public, self-contained, for whoever has to find out who signed both. That a chain
-/// has forked stands in the sealed store, by hash.
+/// Keeps the documents of Trusts that were signed in one place, beside the store, as <c>forks/&lt;hash&gt;.trust</c>: public,
+/// self-contained, for whoever has to find out who signed both. That a chain has forked stands in the sealed store, by hash.
 /// </summary>
 internal sealed class ForkEvidence(string folder)
 {
@@ -18,7 +18,8 @@ internal sealed class ForkEvidence(string folder)
         try
         {
             Directory.CreateDirectory(folder, OwnerOnly);
-            if (!File.Exists(path) && Directory.EnumerateFiles(folder).Count() < Most) DurableFile.Replace(path, DocumentFile.Write("trust", trust.ToBytes()));
+            if (!File.Exists(path) && Directory.EnumerateFiles(folder).Count() < Most)
+                DurableFile.Replace(path, DocumentFile.Write("trust", trust.ToBytes()));
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
         {

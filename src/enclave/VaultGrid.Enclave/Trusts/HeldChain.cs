@@ -3,7 +3,9 @@ using System.Diagnostics;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>A chain of Trusts that this enclave has a wrap key for, and what it has verified of it. Immutable; every change of it is irreversible.</summary>
+/// <summary>
+/// A chain of Trusts that this enclave has a wrap key for, and what it has verified of it. Immutable; every change of it is irreversible.
+/// </summary>
 [DebuggerDisplay("HeldChain({Id}, redacted)")]
 internal sealed class HeldChain
 {
@@ -54,7 +56,8 @@ internal sealed class HeldChain
     public bool IsForked(Hash256 trust) => Fork is { } fork && (fork.One == trust || fork.Other == trust);
 
     /// <summary>True where a Trust names an HSM with this chain's wrap key: with any other the HSM opens nothing under it.</summary>
-    public bool IsNamedIn(TrustBody body, Signatory hsm) => body.IndexOf(hsm) is >= 0 and var place && body.Hsms[place].WrapKey.Hash == WrapKey.Hash;
+    public bool IsNamedIn(TrustBody body, Signatory hsm) =>
+        body.IndexOf(hsm) is >= 0 and var place && body.Hsms[place].WrapKey.Hash == WrapKey.Hash;
 
     /// <summary>The chain with its next Trust.</summary>
     public HeldChain With(VerifiedTrust next) => Copy(Trusts.Add(next), Fork);
@@ -63,16 +66,30 @@ internal sealed class HeldChain
     public HeldChain Forked(ulong number, Hash256 other) => Copy(Trusts[..((int)number - 1)], (Trusts[(int)number - 1].Hash, other));
 
     /// <summary>The chain without its wrap key.</summary>
-    public HeldChain Retired(ReadOnlyMemory<byte> statement) => new()
-    {
-        Id = Id, WrapKey = WrapKey, Signature = Signature, Key = null, Trusts = Trusts, Fork = Fork, Retirement = statement,
-    };
+    public HeldChain Retired(ReadOnlyMemory<byte> statement) =>
+        new()
+        {
+            Id = Id,
+            WrapKey = WrapKey,
+            Signature = Signature,
+            Key = null,
+            Trusts = Trusts,
+            Fork = Fork,
+            Retirement = statement,
+        };
 
     /// <summary>Always without the key.</summary>
     public override string ToString() => $"HeldChain({Id}, redacted)";
 
-    private HeldChain Copy(ImmutableArray<VerifiedTrust> trusts, (Hash256, Hash256)? fork) => new()
-    {
-        Id = Id, WrapKey = WrapKey, Signature = Signature, Key = Key, Trusts = trusts, Fork = fork, Retirement = Retirement,
-    };
+    private HeldChain Copy(ImmutableArray<VerifiedTrust> trusts, (Hash256, Hash256)? fork) =>
+        new()
+        {
+            Id = Id,
+            WrapKey = WrapKey,
+            Signature = Signature,
+            Key = Key,
+            Trusts = trusts,
+            Fork = fork,
+            Retirement = Retirement,
+        };
 }

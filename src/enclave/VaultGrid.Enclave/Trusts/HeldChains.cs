@@ -2,7 +2,10 @@ using System.Collections.Immutable;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>The chains of Trusts that this enclave has wrap keys for, in order of their making, and the one Bootstrap Trust under its root. Immutable.</summary>
+/// <summary>
+/// The chains of Trusts that this enclave has wrap keys for, in order of their making, and the one Bootstrap Trust under its root.
+/// Immutable.
+/// </summary>
 internal sealed class HeldChains
 {
     /// <summary>None.</summary>
@@ -48,6 +51,7 @@ internal sealed class HeldChains
     /// <summary>Wipes all wrap keys.</summary>
     public void Close()
     {
-        foreach (var chain in All) chain.Key?.Close();
+        foreach (var chain in All)
+            chain.Key?.Close();
     }
 }

@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>Documents of verified Trusts, by hash, that were used lately: parsed once, shared by all Domains under them. In memory only, bounded.</summary>
+/// <summary>
+/// Documents of verified Trusts, by hash, that were used lately: parsed once, shared by all Domains under them. In memory only, bounded.
+/// </summary>
 internal sealed class TrustLibrary
 {
     private const long Capacity = 64 * 1024 * 1024;

@@ -29,9 +29,17 @@ internal sealed class TrustModule : IEnclaveModule
         calls.Add(EnclaveCallKind.ChainKey, ChainKeyCall.Read, (call, context) => context.Change(state => _keys.Make(call, state)));
         calls.Add(EnclaveCallKind.SealTrust, SealTrustCall.Read, (call, context) => context.Change(state => Sealing.Seal(call, state)));
         calls.Add(
-            EnclaveCallKind.LearnTrusts, LearnTrustsCall.Read,
-            (call, context) => Learning.Parse(call.Trusts).Then(trusts => context.Change(state => Learning.Learn(trusts, state))), KnownChain.Write);
-        calls.Add(EnclaveCallKind.Chains, ChainsCall.Read, (_, context) => (Outcome<KnownChain[]>)context.State.Chains.Told(), (writer, chains) => writer.List(chains, KnownChain.Write));
+            EnclaveCallKind.LearnTrusts,
+            LearnTrustsCall.Read,
+            (call, context) => Learning.Parse(call.Trusts).Then(trusts => context.Change(state => Learning.Learn(trusts, state))),
+            KnownChain.Write
+        );
+        calls.Add(
+            EnclaveCallKind.Chains,
+            ChainsCall.Read,
+            (_, context) => (Outcome<KnownChain[]>)context.State.Chains.Told(),
+            (writer, chains) => writer.List(chains, KnownChain.Write)
+        );
         calls.Add(EnclaveCallKind.RetireChain, RetireChainCall.Read, (call, context) => context.Change(state => _keys.Retire(call, state)));
     }
 

@@ -5,7 +5,14 @@ namespace VaultGrid.Enclave;
 /// <summary>Who this enclave is since provisioning: its node, its D key, and the certificate request that it answered.</summary>
 [DebuggerDisplay("DeviceIdentity({Node}, redacted)")]
 internal sealed class DeviceIdentity(
-    NodeId node, DeviceKeyAlgorithm algorithm, CertificateKey publicKey, ReadOnlyMemory<byte> request, Hash256 provisioning, IDeviceKey? key, SecretBytes? handle)
+    NodeId node,
+    DeviceKeyAlgorithm algorithm,
+    CertificateKey publicKey,
+    ReadOnlyMemory<byte> request,
+    Hash256 provisioning,
+    IDeviceKey? key,
+    SecretBytes? handle
+)
 {
     public NodeId Node => node;
 

@@ -5,7 +5,9 @@ using VaultGrid.Enclave.Native;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>Replaces a file as a whole, durably: new file, fsync, rename, fsync of the directory. A crash leaves the old or the new one.</summary>
+/// <summary>
+/// Replaces a file as a whole, durably: new file, fsync, rename, fsync of the directory. A crash leaves the old or the new one.
+/// </summary>
 internal static class DurableFile
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
@@ -15,14 +17,19 @@ internal static class DurableFile
     public static void Replace(string path, ReadOnlySpan<byte> content, Action? beforeRename = null)
     {
         var next = path + ".new";
-        using (var file = new FileStream(next, new FileStreamOptions
-        {
-            Mode = FileMode.Create,
-            Access = FileAccess.Write,
-            Share = FileShare.None,
-            BufferSize = 0,
-            UnixCreateMode = OwnerOnly,
-        }))
+        using (
+            var file = new FileStream(
+                next,
+                new FileStreamOptions
+                {
+                    Mode = FileMode.Create,
+                    Access = FileAccess.Write,
+                    Share = FileShare.None,
+                    BufferSize = 0,
+                    UnixCreateMode = OwnerOnly,
+                }
+            )
+        )
         {
             file.Write(content);
             file.Flush(flushToDisk: true);
@@ -37,18 +44,21 @@ internal static class DurableFile
     public static void SyncDirectory(string path)
     {
         var descriptor = Posix.Open(path, Posix.OpenDirectory | Posix.CloseOnExec);
-        if (descriptor < 0) throw Failed("open", path);
+        if (descriptor < 0)
+            throw Failed("open", path);
         var synced = Posix.Sync(descriptor) == 0;
         var failure = synced ? null : Failed("fsync", path);
         _ = Posix.Close(descriptor);
-        if (failure is not null) throw failure;
+        if (failure is not null)
+            throw failure;
     }
 
     /// <summary>Brings a file's content to disk, and of what the file system records about it only what is needed to find it.</summary>
     /// <exception cref="IOException">It may or may not be there.</exception>
     public static void SyncData(SafeFileHandle file)
     {
-        if (Posix.SyncData(file) != 0) throw Failed("fdatasync", "a journal");
+        if (Posix.SyncData(file) != 0)
+            throw Failed("fdatasync", "a journal");
     }
 
     private static IOException Failed(string call, string path)

@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>The enclave's time: the host's, but never below the highest time that a CA has signed and that was seen (protocols §1).</summary>
+/// <summary>
+/// The enclave's time: the host's, but never below the highest time that a CA has signed and that was seen (protocols §1).
+/// </summary>
 internal sealed class EnclaveClock(TimeProvider time, DateTimeOffset floor)
 {
     private long _floor = floor.UtcTicks;
@@ -28,7 +30,8 @@ internal sealed class EnclaveClock(TimeProvider time, DateTimeOffset floor)
         while (signed.UtcTicks > seen)
         {
             var before = Interlocked.CompareExchange(ref _floor, signed.UtcTicks, seen);
-            if (before == seen) return;
+            if (before == seen)
+                return;
             seen = before;
         }
     }

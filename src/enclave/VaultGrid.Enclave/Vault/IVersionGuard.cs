@@ -1,6 +1,9 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>Remembers outside of the store the highest version that took effect, so that an older store is noticed: a file on another volume, a TPM counter, witnesses.</summary>
+/// <summary>
+/// Remembers outside of the store the highest version that took effect, so that an older store is noticed: a file on another volume, a TPM
+/// counter, witnesses.
+/// </summary>
 internal interface IVersionGuard
 {
     /// <summary>The version it remembers; null where it was never raised.</summary>

@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Public values that were used lately, up to a weight: two generations, the young one becomes the old when it is half full, and what is found in the old one moves
-/// to the young. Safe for use from any thread.
+/// Public values that were used lately, up to a weight: two generations, the young one becomes the old when it is half full, and what is
+/// found in the old one moves to the young. Safe for use from any thread.
 /// </summary>
 internal sealed class RecentlyUsed<TKey, TValue>(long capacity, Func<TValue, long> weigh)
     where TKey : notnull
@@ -18,7 +18,8 @@ internal sealed class RecentlyUsed<TKey, TValue>(long capacity, Func<TValue, lon
     {
         get
         {
-            lock (_gate) return _young.Count + _old.Count;
+            lock (_gate)
+                return _young.Count + _old.Count;
         }
     }
 
@@ -27,8 +28,10 @@ internal sealed class RecentlyUsed<TKey, TValue>(long capacity, Func<TValue, lon
     {
         lock (_gate)
         {
-            if (_young.TryGetValue(key, out var value)) return value;
-            if (!_old.Remove(key, out value)) return null;
+            if (_young.TryGetValue(key, out var value))
+                return value;
+            if (!_old.Remove(key, out value))
+                return null;
             Keep(key, value);
             return value;
         }
@@ -39,7 +42,8 @@ internal sealed class RecentlyUsed<TKey, TValue>(long capacity, Func<TValue, lon
     {
         lock (_gate)
         {
-            if (_young.ContainsKey(key)) return;
+            if (_young.ContainsKey(key))
+                return;
             _old.Remove(key);
             Keep(key, value);
         }
@@ -48,13 +52,15 @@ internal sealed class RecentlyUsed<TKey, TValue>(long capacity, Func<TValue, lon
     /// <summary>Forgets everything.</summary>
     public void Clear()
     {
-        lock (_gate) (_young, _old, _weight) = ([], [], 0);
+        lock (_gate)
+            (_young, _old, _weight) = ([], [], 0);
     }
 
     private void Keep(TKey key, TValue value)
     {
         var weight = weigh(value);
-        if (_weight + weight > capacity / 2) (_old, _young, _weight) = (_young, [], 0);
+        if (_weight + weight > capacity / 2)
+            (_old, _young, _weight) = (_young, [], 0);
         _young[key] = value;
         _weight += weight;
     }

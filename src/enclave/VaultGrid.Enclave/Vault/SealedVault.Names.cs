@@ -5,7 +5,10 @@ internal sealed partial class SealedVault
 {
     private readonly Dictionary<KeyId, Hash256> _claimed = [];
 
-    /// <summary>Keeps a name for a key whose share is about to be sealed here: taken by another key it would cost that share, while others have the key in force.</summary>
+    /// <summary>
+    /// Keeps a name for a key whose share is about to be sealed here: taken by another key it would cost that share, while others have the
+    /// key in force.
+    /// </summary>
     /// <param name="name">The name.</param>
     /// <param name="key">The hash of the key's birth record.</param>
     /// <returns>False where another key has the name, or waits for it.</returns>
@@ -13,7 +16,8 @@ internal sealed partial class SealedVault
     {
         lock (_gate)
         {
-            if ((Coming.Keys.Find(name)?.Hash ?? key) != key || Coming.Deleted.Has(name)) return false;
+            if ((Coming.Keys.Find(name)?.Hash ?? key) != key || Coming.Deleted.Has(name))
+                return false;
             return _claimed.TryAdd(name, key) || _claimed[name] == key;
         }
     }
@@ -23,7 +27,8 @@ internal sealed partial class SealedVault
     {
         lock (_gate)
         {
-            if (_claimed.GetValueOrDefault(name) == key) _claimed.Remove(name);
+            if (_claimed.GetValueOrDefault(name) == key)
+                _claimed.Remove(name);
         }
     }
 

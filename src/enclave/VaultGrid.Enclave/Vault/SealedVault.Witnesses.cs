@@ -4,28 +4,37 @@ namespace VaultGrid.Enclave;
 internal sealed partial class SealedVault
 {
     /// <summary>
-    /// The newest certificate that this enclave was given, under which it speaks as a witness and to witnesses: also where the step that keeps it waits for them. Nodes whose certificates ran
-    /// out together would wait for each other for ever.
+    /// The newest certificate that this enclave was given, under which it speaks as a witness and to witnesses: also where the step that
+    /// keeps it waits for them. Nodes whose certificates ran out together would wait for each other for ever.
     /// </summary>
     public RoleCertificate? Certificate => (_step?.Next ?? _state).Certificate;
 
-    /// <summary>Takes what witnesses said of the version that waits for them: enough of them, and the step takes effect or the start is complete.</summary>
+    /// <summary>
+    /// Takes what witnesses said of the version that waits for them: enough of them, and the step takes effect or the start is complete.
+    /// </summary>
     /// <param name="said">Their statements, verified.</param>
     /// <param name="call">The call that brings them.</param>
     public Outcome<WitnessNeed> TakeWitnesses(IEnumerable<WitnessStatement> said, CallContext call)
     {
         lock (_gate)
         {
-            if (_broken) return Broken();
-            if ((_step ?? _start) is not { } waiting) return new WitnessNeed(null, default, default);
-            foreach (var each in said) waiting.Count(each);
-            if (waiting.Ahead > 0) return Outrun(waiting, call.Entries);
-            if (!waiting.IsWitnessed) return Request(waiting);
+            if (_broken)
+                return Broken();
+            if ((_step ?? _start) is not { } waiting)
+                return new WitnessNeed(null, default, default);
+            foreach (var each in said)
+                waiting.Count(each);
+            if (waiting.Ahead > 0)
+                return Outrun(waiting, call.Entries);
+            if (!waiting.IsWitnessed)
+                return Request(waiting);
 
             if (ReferenceEquals(waiting, _start))
             {
-                if (!TryWrite(CompleteStart)) return Broken();
-                if (_start is { } next) return Request(next);
+                if (!TryWrite(CompleteStart))
+                    return Broken();
+                if (_start is { } next)
+                    return Request(next);
             }
             else
             {
@@ -41,15 +50,18 @@ internal sealed partial class SealedVault
 
     private WitnessNeed Request(WaitingVersion waiting) => new(waiting.Request(_state.Identity!.Key!, Certificate), default, default);
 
-    // From the first membership record on others are asked whether this is the store that they last heard of; until then the enclave is held.
+    // From the first membership record on others are asked whether this is the store that they last heard of; until then the enclave is
+    // held.
     private void AwaitWitnesses()
     {
-        if (!_witnessed || WitnessRule.ForStart(_state) is not { } quorum) return;
+        if (!_witnessed || WitnessRule.ForStart(_state) is not { } quorum)
+            return;
         _start = new WaitingVersion(_state, [quorum]);
         _state = _state with { IsHeld = true };
     }
 
-    // What was learned meanwhile is in memory alone. It is kept as a step, for which witnesses are asked again, and the enclave is held until then: nothing that was revoked counts in between.
+    // What was learned meanwhile is in memory alone. It is kept as a step, for which witnesses are asked again, and the enclave is held
+    // until then: nothing that was revoked counts in between.
     private void CompleteStart()
     {
         while (_start is { IsWitnessed: true } start)
@@ -66,10 +78,12 @@ internal sealed partial class SealedVault
         }
     }
 
-    // Whoever a step waits for may be away for days. It becomes the version after the one that was written: those who have recorded that are asked again.
+    // Whoever a step waits for may be away for days. It becomes the version after the one that was written: those who have recorded that
+    // are asked again.
     private void KeepFloor(WaitingVersion waiting)
     {
-        if (Clock.Floor - _disk.TimeFloor < FloorStep) return;
+        if (Clock.Floor - _disk.TimeFloor < FloorStep)
+            return;
         TryWrite(() =>
         {
             _disk = Save(waiting.Next);
@@ -83,15 +97,22 @@ internal sealed partial class SealedVault
         _seen = Math.Max(_seen, waiting.Ahead);
         if (ReferenceEquals(waiting, _start))
         {
-            Notices.Say($"the store was rolled back: it has version {waiting.Next.Version}, a witness recorded {waiting.Ahead}; it is held until administrators approve restore-node");
-            Trail.Write(new AuditNote(AuditActions.RolledBack) { Subject = $"store {waiting.Next.Version}, witnessed {waiting.Ahead}" }, call);
+            Notices.Say(
+                $"the store was rolled back: it has version {waiting.Next.Version}, a witness recorded {waiting.Ahead}; it is held until administrators approve restore-node"
+            );
+            Trail.Write(
+                new AuditNote(AuditActions.RolledBack) { Subject = $"store {waiting.Next.Version}, witnessed {waiting.Ahead}" },
+                call
+            );
             _start = null;
             return new WitnessNeed(null, default, default);
         }
 
         if (!_state.IsHeld)
         {
-            Notices.Say($"error: a witness recorded version {waiting.Ahead} of this store while it is at {waiting.Next.Version}: another enclave runs with a copy of it");
+            Notices.Say(
+                $"error: a witness recorded version {waiting.Ahead} of this store while it is at {waiting.Next.Version}: another enclave runs with a copy of it"
+            );
             _broken = true;
             return Broken();
         }
@@ -100,7 +121,12 @@ internal sealed partial class SealedVault
         return TryWrite(() =>
         {
             _disk = Save(waiting.Next, isRestored: true);
-            _step = new WaitingVersion(_disk, WitnessRule.ForStep(_state, _disk)) { Note = waiting.Note, After = waiting.After, Call = waiting.Call };
+            _step = new WaitingVersion(_disk, WitnessRule.ForStep(_state, _disk))
+            {
+                Note = waiting.Note,
+                After = waiting.After,
+                Call = waiting.Call,
+            };
         })
             ? Request(_step!)
             : Broken();

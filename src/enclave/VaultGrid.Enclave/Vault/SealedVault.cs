@@ -26,7 +26,16 @@ internal sealed partial class SealedVault : IDisposable
     private volatile bool _broken;
 
     private SealedVault(
-        StoreDirectory directory, StoreFiles files, IVaultAdapter adapter, IVersionGuard? guard, ulong guarded, VaultState state, TimeProvider time, Action<SaveStep>? probe, bool witnesses)
+        StoreDirectory directory,
+        StoreFiles files,
+        IVaultAdapter adapter,
+        IVersionGuard? guard,
+        ulong guarded,
+        VaultState state,
+        TimeProvider time,
+        Action<SaveStep>? probe,
+        bool witnesses
+    )
     {
         (_directory, _files, _adapter, _guard, _guarded, _state, _probe) = (directory, files, adapter, guard, guarded, state, probe);
         (_disk, _witnessed) = (state, witnesses && guard is null);
@@ -51,7 +60,9 @@ internal sealed partial class SealedVault : IDisposable
     /// <summary>True after a write failed: what is on disk is not known, so nothing is answered until a restart has read it.</summary>
     public bool IsBroken => _broken || _trail is { IsBroken: true };
 
-    /// <summary>Opens the store in a directory, or begins one. A store that can't be verified is refused: <c>store.*</c>, <c>enclave.busy</c>.</summary>
+    /// <summary>
+    /// Opens the store in a directory, or begins one. A store that can't be verified is refused: <c>store.*</c>, <c>enclave.busy</c>.
+    /// </summary>
     /// <param name="directory">The directory, taken; it belongs to the vault from now on.</param>
     /// <param name="adapter">Seals the store.</param>
     /// <param name="guard">Remembers versions, or null.</param>
@@ -60,25 +71,47 @@ internal sealed partial class SealedVault : IDisposable
     /// <param name="witnesses">Whether steps and starts wait for witnesses where no guard is given.</param>
     /// <param name="audit">How much room the audit log takes; null for all that it needs.</param>
     public static Outcome<SealedVault> Open(
-        StoreDirectory directory, IVaultAdapter adapter, IVersionGuard? guard, TimeProvider time, Action<SaveStep>? probe = null, bool witnesses = false,
-        AuditSpace? audit = null)
+        StoreDirectory directory,
+        IVaultAdapter adapter,
+        IVersionGuard? guard,
+        TimeProvider time,
+        Action<SaveStep>? probe = null,
+        bool witnesses = false,
+        AuditSpace? audit = null
+    )
     {
         var (guarded, exists) = (0UL, false);
-        if (guard is not null && !guard.Read(out exists).Is(out guarded, out var refusal)) return refusal;
+        if (guard is not null && !guard.Read(out exists).Is(out guarded, out var refusal))
+            return refusal;
 
         if (!File.Exists(directory.StorePath))
         {
-            if (exists) return new Refusal(RefusalCode.StoreTruncated, $"the store is gone: the version guard has seen version {guarded}");
-            if (!StoreSealing.Create(adapter).Is(out var created, out refusal)) return refusal;
+            if (exists)
+                return new Refusal(RefusalCode.StoreTruncated, $"the store is gone: the version guard has seen version {guarded}");
+            if (!StoreSealing.Create(adapter).Is(out var created, out refusal))
+                return refusal;
             var fresh = new SealedVault(
-                directory, new StoreFiles(directory.StorePath, created, probe), adapter, guard, 0, VaultState.Fresh with { IsGuarded = guard is not null }, time, probe, witnesses);
+                directory,
+                new StoreFiles(directory.StorePath, created, probe),
+                adapter,
+                guard,
+                0,
+                VaultState.Fresh with
+                {
+                    IsGuarded = guard is not null,
+                },
+                time,
+                probe,
+                witnesses
+            );
 
             // Without a D key there is no log that could be wrong.
             fresh._trail = AuditTrail.Open(directory.AuditPath, fresh._state, fresh.Clock, audit ?? AuditSpace.Unlimited).Value;
             return fresh;
         }
 
-        if (!StoreFiles.Open(directory.StorePath, adapter, probe).Is(out var opened, out refusal)) return refusal;
+        if (!StoreFiles.Open(directory.StorePath, adapter, probe).Is(out var opened, out refusal))
+            return refusal;
         var (files, state) = opened;
         if (state.IsGuarded && guard is null)
         {
@@ -87,8 +120,10 @@ internal sealed partial class SealedVault : IDisposable
         }
 
         var vault = new SealedVault(directory, files, adapter, guard, guarded, state, time, probe, witnesses);
-        if ((vault.OpenTrail(audit) ?? vault.DropRemains()) is { } broken) return vault.Closed(broken);
-        if (vault.Compare() is { } older) return vault.Closed(older);
+        if ((vault.OpenTrail(audit) ?? vault.DropRemains()) is { } broken)
+            return vault.Closed(broken);
+        if (vault.Compare() is { } older)
+            return vault.Closed(older);
         vault.EndRetirement();
         vault.AwaitWitnesses();
         return vault;
@@ -105,31 +140,41 @@ internal sealed partial class SealedVault : IDisposable
     {
         lock (_gate)
         {
-            if (_broken) return Broken();
-            if (!decide(_state).Is(out var step, out var refusal)) return refusal;
+            if (_broken)
+                return Broken();
+            if (!decide(_state).Is(out var step, out var refusal))
+                return refusal;
             if (step.Next.Keys.AddedTo(_state.Keys) is { } added && IsClaimed(added))
             {
                 added.Close();
-                return new Refusal(RefusalCode.KeyExists, $"the name '{added.Birth.KeyId}' is that of a shared key whose ceremony has yet to end");
+                return new Refusal(
+                    RefusalCode.KeyExists,
+                    $"the name '{added.Birth.KeyId}' is that of a shared key whose ceremony has yet to end"
+                );
             }
 
             step.Note?.Check();
             if (ReferenceEquals(step.Next, _state))
             {
-                if (step.Note is { } said) Trail.Write(said, call?.Entries);
+                if (step.Note is { } said)
+                    Trail.Write(said, call?.Entries);
             }
             else
             {
                 var waiting = _step;
 
-                // Nor does a held enclave learn while its restoration waits: that takes effect as it was written, and the news would be forgotten.
-                if (waiting is not null && (step.Next.IsHeld ? !_files.IsSame(step.Next, _state) : IsStep(step.Next))) return Waits();
-                if (!TryKeep(step.Next, step.Note, step.After, call?.Entries)) return Broken();
+                // Nor does a held enclave learn while its restoration waits: that takes effect as it was written, and the news would be
+                // forgotten.
+                if (waiting is not null && (step.Next.IsHeld ? !_files.IsSame(step.Next, _state) : IsStep(step.Next)))
+                    return Waits();
+                if (!TryKeep(step.Next, step.Note, step.After, call?.Entries))
+                    return Broken();
 
                 // It takes effect, and is cleaned up after, once its witnesses have said so.
                 if (!ReferenceEquals(_step, waiting))
                 {
-                    if (call is not null) call.LeftWaiting = _step;
+                    if (call is not null)
+                        call.LeftWaiting = _step;
                     return step.Answer;
                 }
             }
@@ -142,34 +187,46 @@ internal sealed partial class SealedVault : IDisposable
     /// <summary>Writes the time floor down where it has risen by 10 minutes or more; before an answer leaves.</summary>
     public void KeepFloor()
     {
-        if (Clock.Floor - _state.TimeFloor < FloorStep || _state.Phase is EnclavePhase.Unprovisioned or EnclavePhase.Retired) return;
+        if (Clock.Floor - _state.TimeFloor < FloorStep || _state.Phase is EnclavePhase.Unprovisioned or EnclavePhase.Retired)
+            return;
         lock (_gate)
         {
-            if (_broken) return;
-            if (_step is { } waiting) KeepFloor(waiting);
-            else if (Clock.Floor - _state.TimeFloor >= FloorStep) TryKeep(_state with { TimeFloor = Clock.Floor });
+            if (_broken)
+                return;
+            if (_step is { } waiting)
+                KeepFloor(waiting);
+            else if (Clock.Floor - _state.TimeFloor >= FloorStep)
+                TryKeep(_state with { TimeFloor = Clock.Floor });
         }
     }
 
-    /// <summary>Seals into the store which entry of the audit log is the last: a log that ends before it is noticed at the next start (protocols §9).</summary>
+    /// <summary>
+    /// Seals into the store which entry of the audit log is the last: a log that ends before it is noticed at the next start (protocols
+    /// §9).
+    /// </summary>
     public void KeepMark()
     {
         lock (_gate)
         {
-            if (!_broken && _disk.Identity is { Key: not null } && Trail.Kept.Number > _disk.Audit.Number) TryKeep(_state with { });
+            if (!_broken && _disk.Identity is { Key: not null } && Trail.Kept.Number > _disk.Audit.Number)
+                TryKeep(_state with { });
         }
     }
 
-    /// <summary>The merged log has an entry and all before it: files of the audit log may go, but none that the store on disk goes by.</summary>
+    /// <summary>
+    /// The merged log has an entry and all before it: files of the audit log may go, but none that the store on disk goes by.
+    /// </summary>
     public void ForgetAudit(ulong merged)
     {
-        lock (_gate) Trail.Forget(Math.Min(merged, _disk.Audit.Number));
+        lock (_gate)
+            Trail.Forget(Math.Min(merged, _disk.Audit.Number));
     }
 
     /// <summary>Notes that the enclave stops, with the end of its audit log sealed.</summary>
     public void Stop()
     {
-        if (IsBroken) return;
+        if (IsBroken)
+            return;
         Trail.Wait(Trail.Write(new AuditNote(AuditActions.Stop)));
         KeepMark();
     }
@@ -181,9 +238,12 @@ internal sealed partial class SealedVault : IDisposable
         {
             _broken = true;
             _trail?.Dispose();
-            foreach (var key in _state.Keys.All) key.Close();
-            foreach (var key in _step?.Next.Keys.All ?? []) key.Close();
-            foreach (var wrap in _state.WrapKeys) wrap.Scalar.Close();
+            foreach (var key in _state.Keys.All)
+                key.Close();
+            foreach (var key in _step?.Next.Keys.All ?? [])
+                key.Close();
+            foreach (var wrap in _state.WrapKeys)
+                wrap.Scalar.Close();
             _state.Chains.Close();
             _step?.Next.Chains.Close();
             _state.Identity?.Key?.Dispose();
@@ -196,12 +256,15 @@ internal sealed partial class SealedVault : IDisposable
     /// <summary>Always the same text.</summary>
     public override string ToString() => "SealedVault(redacted)";
 
-    private static Refusal Broken() => new(RefusalCode.EnclaveFault, "the store could not be written; the enclave answers nothing until it is started again");
+    private static Refusal Broken() =>
+        new(RefusalCode.EnclaveFault, "the store could not be written; the enclave answers nothing until it is started again");
 
-    // Protocols §2: the store is written first, then the guard, then the answer leaves; so version = guard, or guard + 1 after a crash between.
+    // Protocols §2: the store is written first, then the guard, then the answer leaves; so version = guard, or guard + 1 after a crash
+    // between.
     private Refusal? Compare()
     {
-        if (_guard is null) return null;
+        if (_guard is null)
+            return null;
         if (!_state.IsGuarded)
         {
             // The guard is new: it starts with what is there, before the store says that it stands under one.
@@ -210,7 +273,8 @@ internal sealed partial class SealedVault : IDisposable
             return null;
         }
 
-        if (_state.Version == _guarded) return null;
+        if (_state.Version == _guarded)
+            return null;
         if (_state.Version == _guarded + 1)
         {
             Raise(_state.Version);
@@ -225,18 +289,25 @@ internal sealed partial class SealedVault : IDisposable
 
         return _state.StoredPhase == EnclavePhase.Retired
             ? null
-            : new Refusal(RefusalCode.StoreVersion, $"the store has version {_state.Version}, its guard {_guarded}, and it is too old to be restored: begin anew, with a new guard");
+            : new Refusal(
+                RefusalCode.StoreVersion,
+                $"the store has version {_state.Version}, its guard {_guarded}, and it is too old to be restored: begin anew, with a new guard"
+            );
     }
 
     private bool TryKeep(VaultState next, AuditNote? note = null, Action? after = null, CallEntries? call = null)
     {
         var before = _state;
-        if (!PhaseTable.Allows(before.Phase, next.Phase)) throw new InvalidOperationException($"An enclave can't go from {before.Phase} to {next.Phase}.");
+        if (!PhaseTable.Allows(before.Phase, next.Phase))
+            throw new InvalidOperationException($"An enclave can't go from {before.Phase} to {next.Phase}.");
         return TryWrite(() =>
         {
-            if (IsStep(next)) Take(next, note, after, call);
-            else if (!next.IsHeld || _files.IsSame(next, before)) KeepBeside(next, note, call);
-            else Remember(next, note, call);
+            if (IsStep(next))
+                Take(next, note, after, call);
+            else if (!next.IsHeld || _files.IsSame(next, before))
+                KeepBeside(next, note, call);
+            else
+                Remember(next, note, call);
         });
     }
 
@@ -261,10 +332,17 @@ internal sealed partial class SealedVault : IDisposable
         }
     }
 
-    // What changes nothing in the versioned part (alarm counters, witness records, the log's mark) is no step: the version stays. A held enclave takes none.
+    // What changes nothing in the versioned part (alarm counters, witness records, the log's mark) is no step: the version stays. A held
+    // enclave takes none.
     // A new key is one, whatever else.
-    private bool IsStep(VaultState next) => !next.IsHeld
-        && (_state.Version == 0 || next.Keys.Count != _state.Keys.Count || !_files.IsSame(next, _state) || (_guard is not null && _state.Version != _guarded));
+    private bool IsStep(VaultState next) =>
+        !next.IsHeld
+        && (
+            _state.Version == 0
+            || next.Keys.Count != _state.Keys.Count
+            || !_files.IsSame(next, _state)
+            || (_guard is not null && _state.Version != _guarded)
+        );
 
     private void Take(VaultState next, AuditNote? note, Action? after, CallEntries? call)
     {
@@ -272,23 +350,29 @@ internal sealed partial class SealedVault : IDisposable
         if (before.Identity is { Key: not null } && next.Identity is { Key: null } && note is not null)
         {
             // The entry of the step that destroys the D key is signed before: once the store has lost the key, nobody can.
-            if (!Trail.Wait(Trail.Write(note, call))) throw new IOException("the audit log could not be written");
+            if (!Trail.Wait(Trail.Write(note, call)))
+                throw new IOException("the audit log could not be written");
             note = null;
         }
 
         _disk = Save(Marked(next, note), isRestored: before.IsHeld);
         var quorums = _witnessed ? WitnessRule.ForStep(before, next) : [];
-        if (quorums.IsEmpty) TakeEffect(_disk, note, call);
-        else _step = new WaitingVersion(_disk, quorums) { Note = note, After = after };
+        if (quorums.IsEmpty)
+            TakeEffect(_disk, note, call);
+        else
+            _step = new WaitingVersion(_disk, quorums) { Note = note, After = after };
     }
 
     private void TakeEffect(VaultState next, AuditNote? note, CallEntries? call)
     {
         var before = _state;
         (_state, _step, _start) = (next, null, null);
-        if (before.Identity is null && next.Identity is { } made) Trail.Begin(made);
-        if (note is not null) _noted = Trail.Write(note, call, next.Audit.Steps);
-        if (before.Identity is { Key: not null } && next.Identity is { Key: null }) Trail.End();
+        if (before.Identity is null && next.Identity is { } made)
+            Trail.Begin(made);
+        if (note is not null)
+            _noted = Trail.Write(note, call, next.Audit.Steps);
+        if (before.Identity is { Key: not null } && next.Identity is { Key: null })
+            Trail.End();
     }
 
     private void KeepBeside(VaultState next, AuditNote? note, CallEntries? call)
@@ -297,9 +381,12 @@ internal sealed partial class SealedVault : IDisposable
         var disk = UnversionedPart.Copy(marked, _disk);
         _files.KeepBeside(disk);
         (_disk, _state) = (disk, marked);
-        if (_step is { } step) step.Next = UnversionedPart.Copy(marked, step.Next);
-        if (_start is { } start) start.Next = UnversionedPart.Copy(marked, start.Next);
-        if (note is not null) Noted(note, call);
+        if (_step is { } step)
+            step.Next = UnversionedPart.Copy(marked, step.Next);
+        if (_start is { } start)
+            start.Next = UnversionedPart.Copy(marked, start.Next);
+        if (note is not null)
+            Noted(note, call);
     }
 
     // A held enclave learns in memory only: steps on disk would let it climb back to the guard's version by itself.
@@ -307,19 +394,23 @@ internal sealed partial class SealedVault : IDisposable
     {
         var held = next with { TimeFloor = Clock.Floor };
         _state = held with { VersionedPart = VersionedPart.Hash(held) };
-        if (note is not null) Trail.Write(note, call);
+        if (note is not null)
+            Trail.Write(note, call);
     }
 
     private void Noted(AuditNote note, CallEntries? call)
     {
         var number = Trail.Write(note, call, CountsSteps ? _disk.Audit.Steps : 0);
-        if (CountsSteps) _noted = number;
+        if (CountsSteps)
+            _noted = number;
     }
 
-    // The store says that the node has retired before its D key is destroyed, and forgets what that is found by only afterwards: no crash in between, and no token that is away, leaves it there.
+    // The store says that the node has retired before its D key is destroyed, and forgets what that is found by only afterwards: no crash
+    // in between, and no token that is away, leaves it there.
     private bool DestroyRetiredKey()
     {
-        if (_state is not { StoredPhase: EnclavePhase.Retired, Identity: { Handle: { } handle } identity }) return true;
+        if (_state is not { StoredPhase: EnclavePhase.Retired, Identity: { Handle: { } handle } identity })
+            return true;
         _adapter.DestroyDeviceKey(identity.Algorithm, handle);
         return TryWrite(() =>
         {
@@ -342,18 +433,25 @@ internal sealed partial class SealedVault : IDisposable
         }
     }
 
-    // A step is told of in the audit log before the next is taken: what the log knows was whole once, and is damaged, not cut off by a crash.
+    // A step is told of in the audit log before the next is taken: what the log knows was whole once, and is damaged, not cut off by a
+    // crash.
     private Refusal? DropRemains()
     {
-        if (!_files.HasRemains) return null;
+        if (!_files.HasRemains)
+            return null;
         if (Trail.Steps > _state.Audit.Steps)
-            return new Refusal(RefusalCode.StoreTampered, "the store was changed: a step that the audit log tells of can't be read any more; bring steps.sealed back, or have the node replaced");
+            return new Refusal(
+                RefusalCode.StoreTampered,
+                "the store was changed: a step that the audit log tells of can't be read any more; bring steps.sealed back, or have the node replaced"
+            );
         _files.DropRemains();
         return null;
     }
 
     private Refusal? OpenTrail(AuditSpace? audit) =>
-        AuditTrail.Open(_directory.AuditPath, _state, Clock, audit ?? AuditSpace.Unlimited).Is(out _trail, out var refusal) ? null : refusal;
+        AuditTrail.Open(_directory.AuditPath, _state, Clock, audit ?? AuditSpace.Unlimited).Is(out _trail, out var refusal)
+            ? null
+            : refusal;
 
     private Refusal Closed(Refusal refusal)
     {
@@ -367,22 +465,30 @@ internal sealed partial class SealedVault : IDisposable
     // What the last change said is on disk before the store forgets it; what this one says stands in the store until it is.
     private VaultState Marked(VaultState next, AuditNote? note)
     {
-        if (!Trail.Wait(_noted)) throw new IOException("the audit log could not be written");
-        if (next.Identity is null) return next;
+        if (!Trail.Wait(_noted))
+            throw new IOException("the audit log could not be written");
+        if (next.Identity is null)
+            return next;
         var (number, hash) = Trail.Kept;
         var counts = _step is null && !next.IsHeld;
         var steps = note is null || !counts ? _disk.Audit.Steps : Math.Max(_disk.Audit.Steps, Trail.Steps) + 1;
         var pending = counts ? note : _disk.Audit.Pending;
-        return next with { Audit = next.Audit with { Number = number, Hash = number == 0 ? default : hash, Steps = steps, Pending = pending } };
+        return next with
+        {
+            Audit = next.Audit with { Number = number, Hash = number == 0 ? default : hash, Steps = steps, Pending = pending },
+        };
     }
 
     private VaultState Save(VaultState next, bool isRestored = false)
     {
-        // Past what is on disk, not what is in force: witnesses may have recorded that, and two versions of one number look like a store that was put back.
+        // Past what is on disk, not what is in force: witnesses may have recorded that, and two versions of one number look like a store
+        // that was put back.
         var version = Math.Max(Math.Max(_disk.Version, _guarded), _seen) + 1;
 
-        // Past all that was lost, also what only a witness has recorded that is away: its second restoration from the same old disk would have the number of the first. Nobody takes two million steps in a second.
-        if (isRestored && _witnessed) version = Math.Max(version, (ulong)Clock.Now.ToUnixTimeSeconds() << 21);
+        // Past all that was lost, also what only a witness has recorded that is away: its second restoration from the same old disk would
+        // have the number of the first. Nobody takes two million steps in a second.
+        if (isRestored && _witnessed)
+            version = Math.Max(version, (ulong)Clock.Now.ToUnixTimeSeconds() << 21);
         var versioned = next with { Version = version, TimeFloor = Clock.Floor };
         var part = _files.Keep(_disk, versioned);
         Raise(versioned.Version);
@@ -392,7 +498,8 @@ internal sealed partial class SealedVault : IDisposable
 
     private void Raise(ulong version)
     {
-        if (_guard is null || version == _guarded) return;
+        if (_guard is null || version == _guarded)
+            return;
         _guard.Raise(version);
         _guarded = version;
     }

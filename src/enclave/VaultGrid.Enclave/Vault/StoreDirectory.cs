@@ -7,7 +7,8 @@ internal sealed class StoreDirectory : IDisposable
 
     private readonly FileStream _lock;
 
-    private StoreDirectory(string path, FileStream held) => (StorePath, AuditPath, _lock) = (Path.Combine(path, "store.sealed"), Path.Combine(path, "audit"), held);
+    private StoreDirectory(string path, FileStream held) =>
+        (StorePath, AuditPath, _lock) = (Path.Combine(path, "store.sealed"), Path.Combine(path, "audit"), held);
 
     /// <summary>The store's file.</summary>
     public string StorePath { get; }
@@ -34,7 +35,10 @@ internal sealed class StoreDirectory : IDisposable
         try
         {
             // flock: the kernel lets go of it when the process ends, however it ends.
-            return new StoreDirectory(path, new FileStream(Path.Combine(path, "lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None));
+            return new StoreDirectory(
+                path,
+                new FileStream(Path.Combine(path, "lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None)
+            );
         }
         catch (UnauthorizedAccessException failed)
         {

@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The store on disk: one file with all of it, and beside it the steps since it was written. A step that only adds is a record there, whose cost does not grow with what the store holds;
-/// every other writes the whole again. One caller at a time.
+/// The store on disk: one file with all of it, and beside it the steps since it was written. A step that only adds is a record there, whose
+/// cost does not grow with what the store holds; every other writes the whole again. One caller at a time.
 /// </summary>
 internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveStep>? probe) : IDisposable
 {
@@ -19,10 +19,16 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
     public static Outcome<(StoreFiles Files, VaultState State)> Open(string path, IVaultAdapter adapter, Action<SaveStep>? probe)
     {
         var file = File.ReadAllBytes(path);
-        if (!StoreSealing.Open(file, adapter).Is(out var opened, out var refusal)) return refusal;
+        if (!StoreSealing.Open(file, adapter).Is(out var opened, out var refusal))
+            return refusal;
         var (sealing, state) = opened;
-        var files = new StoreFiles(path, sealing, probe) { _length = file.Length, _mayStep = StoreHeader.Read(file, out _).Value.Format >= StoreFormat.Steps };
-        if (files.Follow(Hash256.Sha256(file), state).Is(out state, out refusal)) return (files, state);
+        var files = new StoreFiles(path, sealing, probe)
+        {
+            _length = file.Length,
+            _mayStep = StoreHeader.Read(file, out _).Value.Format >= StoreFormat.Steps,
+        };
+        if (files.Follow(Hash256.Sha256(file), state).Is(out state, out refusal))
+            return (files, state);
         files.Dispose();
         return refusal;
     }
@@ -87,7 +93,8 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
     public SecretBytes JournalKey(Hash256 epoch) => sealing.JournalKey(epoch);
 
     /// <summary>True where two states have the same versioned part, but for the version.</summary>
-    public bool IsSame(VaultState next, VaultState before) => StoreStep.IsSameBut(next with { Version = before.Version }, before)
+    public bool IsSame(VaultState next, VaultState before) =>
+        StoreStep.IsSameBut(next with { Version = before.Version }, before)
         || Hash256.Sha256(Part(next with { Version = before.Version })) == Hash256.Sha256(Part(before));
 
     /// <inheritdoc/>
@@ -108,7 +115,8 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
     {
         var read = _steps.Read(epoch, record =>
         {
-            if (!StoreStep.Read(record, state).Is(out var next, out var refusal)) return refusal;
+            if (!StoreStep.Read(record, state).Is(out var next, out var refusal))
+                return refusal;
             state = next;
             return null;
         });

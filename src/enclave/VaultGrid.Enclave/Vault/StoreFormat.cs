@@ -1,9 +1,10 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The formats of the sealed store: 1, the first; 2 knows wrap keys, alarms and threshold keys; 3 keeps what is newer in <see cref="StoreSections"/>; 4
-/// is the same, with <see cref="StoreSteps"/> beside it; 5 allows gaps in keys' policies (<see cref="PolicyHistory"/>). A store is
-/// written in the oldest that can say what is in it: since the audit log is marked in it, format 3 from provisioning on.
+/// The formats of the sealed store: 1, the first; 2 knows wrap keys, alarms and threshold keys; 3 keeps what is newer in
+/// <see cref="StoreSections"/>; 4 is the same, with <see cref="StoreSteps"/> beside it; 5 allows gaps in keys' policies
+/// (<see cref="PolicyHistory"/>). A store is written in the oldest that can say what is in it: since the audit log is marked in it, format
+/// 3 from provisioning on.
 /// </summary>
 internal static class StoreFormat
 {
@@ -13,7 +14,9 @@ internal static class StoreFormat
     /// <summary>From which on both parts have sections.</summary>
     public const uint Sections = 3;
 
-    /// <summary>From which on steps may be kept beside the file, which a program that doesn't know them must not read as all there is.</summary>
+    /// <summary>
+    /// From which on steps may be kept beside the file, which a program that doesn't know them must not read as all there is.
+    /// </summary>
     public const uint Steps = 4;
 
     /// <summary>From which on a key's policies may have gaps.</summary>
@@ -22,13 +25,21 @@ internal static class StoreFormat
     /// <summary>The oldest that can say what is in a state.</summary>
     public static uint For(VaultState state)
     {
-        if (state.Keys.All.Any(key => key.Policies.HasGaps)) return Gaps;
-        if (state.Keys.All.Any(key => key.Shared is not null)) return Steps;
-        if (NeedsSections(state)) return Sections;
+        if (state.Keys.All.Any(key => key.Policies.HasGaps))
+            return Gaps;
+        if (state.Keys.All.Any(key => key.Shared is not null))
+            return Steps;
+        if (NeedsSections(state))
+            return Sections;
         return state.WrapKeys.Length > 0 || !state.Alarms.IsEmpty || state.Keys.All.Any(key => key.Threshold is not null) ? 2u : 1u;
     }
 
     // Every section that formats 1 and 2 don't know is named here.
-    private static bool NeedsSections(VaultState state) => state.Audit != AuditMark.None || !state.Witnessed.IsEmpty || !state.Chains.IsEmpty || !state.Limits.IsEmpty || !state.Waiting.IsEmpty
+    private static bool NeedsSections(VaultState state) =>
+        state.Audit != AuditMark.None
+        || !state.Witnessed.IsEmpty
+        || !state.Chains.IsEmpty
+        || !state.Limits.IsEmpty
+        || !state.Waiting.IsEmpty
         || !state.Deleted.IsEmpty;
 }

@@ -1,7 +1,13 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>Seals states into the bytes of a store's file and opens them: AES-256-GCM under a key derived from the adapter's, the head as additional data.</summary>
-/// <remarks>Sealed plaintext: <c>length (4) ‖ versioned part ‖ length (4) ‖ unversioned part ‖ secrets</c>; the unversioned part holds alarm counters, in format 1 nothing, from format 3 on <see cref="StoreSections"/>.</remarks>
+/// <summary>
+/// Seals states into the bytes of a store's file and opens them: AES-256-GCM under a key derived from the adapter's, the head as additional
+/// data.
+/// </summary>
+/// <remarks>
+/// Sealed plaintext: <c>length (4) ‖ versioned part ‖ length (4) ‖ unversioned part ‖ secrets</c>; the unversioned part holds alarm
+/// counters, in format 1 nothing, from format 3 on <see cref="StoreSections"/>.
+/// </remarks>
 internal sealed class StoreSealing : IDisposable
 {
     private readonly string _adapter;
@@ -40,21 +46,30 @@ internal sealed class StoreSealing : IDisposable
     /// <summary>Opens a store's bytes; <c>store.truncated</c>, <c>store.tampered</c>, <c>store.version</c>, <c>store.sealed</c>.</summary>
     public static Outcome<(StoreSealing Sealing, VaultState State)> Open(ReadOnlySpan<byte> file, IVaultAdapter adapter)
     {
-        if (!StoreHeader.Read(file, out var headSize).Is(out var header, out var refusal)) return refusal;
+        if (!StoreHeader.Read(file, out var headSize).Is(out var header, out var refusal))
+            return refusal;
         if (header.Adapter != adapter.Kind)
             return new Refusal(RefusalCode.StoreSealed, $"the store is sealed by the adapter '{header.Adapter}', not by '{adapter.Kind}'");
         var sealedBytes = file[headSize..];
         if (sealedBytes.Length < header.SealedLength)
-            return new Refusal(RefusalCode.StoreTruncated, $"the store is cut: {header.SealedLength - sealedBytes.Length} bytes are missing at its end");
-        if (sealedBytes.Length > header.SealedLength) return Tampered("bytes follow its end");
+            return new Refusal(
+                RefusalCode.StoreTruncated,
+                $"the store is cut: {header.SealedLength - sealedBytes.Length} bytes are missing at its end"
+            );
+        if (sealedBytes.Length > header.SealedLength)
+            return Tampered("bytes follow its end");
 
-        if (!adapter.SealingKey(header.Parameters.Span).Is(out var master, out refusal)) return refusal;
+        if (!adapter.SealingKey(header.Parameters.Span).Is(out var master, out refusal))
+            return refusal;
         var sealing = new StoreSealing(header.Adapter, header.Parameters, header.Salt, master);
-        var state = sealing._check == header.KeyCheck
-            ? sealing.Open(file[..headSize], sealedBytes, header.Format, adapter)
-            : new Refusal(RefusalCode.StoreSealed, "the store is sealed under another key or passphrase");
+        var state =
+            sealing._check == header.KeyCheck
+                ? sealing.Open(file[..headSize], sealedBytes, header.Format, adapter)
+                : new Refusal(RefusalCode.StoreSealed, "the store is sealed under another key or passphrase");
         if (state.Is(out var opened, out refusal))
-            return opened.Version == header.Version ? (sealing, opened) : sealing.Closed(Tampered("head and content have different versions"));
+            return opened.Version == header.Version
+                ? (sealing, opened)
+                : sealing.Closed(Tampered("head and content have different versions"));
         return sealing.Closed(refusal);
     }
 
@@ -73,9 +88,18 @@ internal sealed class StoreSealing : IDisposable
             StoredSecrets.Write(plaintext, state);
 
             var sealedLength = plaintext.Length + Aes256Gcm.Overhead;
-            var header = new StoreHeader(_adapter, _parameters, _salt, state.Version, _check, (uint)sealedLength, StoreFormat.For(state)).ToBytes();
+            var header = new StoreHeader(
+                _adapter,
+                _parameters,
+                _salt,
+                state.Version,
+                _check,
+                (uint)sealedLength,
+                StoreFormat.For(state)
+            ).ToBytes();
             var length = header.Length + sealedLength;
-            if (_file.Length < length) _file = new byte[WithSpare(length)];
+            if (_file.Length < length)
+                _file = new byte[WithSpare(length)];
             header.CopyTo(_file, 0);
             Aes256Gcm.Seal(_key, plaintext, header, _file.AsSpan(header.Length, sealedLength));
             return _file.AsMemory(0, length);
@@ -88,11 +112,13 @@ internal sealed class StoreSealing : IDisposable
 
     /// <summary>A key for a journal beside the store, which so belongs to this store and no other.</summary>
     /// <param name="epoch">What tells one life of the journal from the others.</param>
-    public SecretBytes JournalKey(Hash256 epoch) => HkdfSha256.Derive(_key, epoch.AsSpan(), "VaultGrid/v1/ceremony-journal\0"u8, Aes256Gcm.KeyLength);
+    public SecretBytes JournalKey(Hash256 epoch) =>
+        HkdfSha256.Derive(_key, epoch.AsSpan(), "VaultGrid/v1/ceremony-journal\0"u8, Aes256Gcm.KeyLength);
 
     /// <summary>A key for the steps beside the store's file.</summary>
     /// <param name="epoch">The hash of that file.</param>
-    public SecretBytes StepsKey(Hash256 epoch) => HkdfSha256.Derive(_key, epoch.AsSpan(), "VaultGrid/v1/store-steps\0"u8, Aes256Gcm.KeyLength);
+    public SecretBytes StepsKey(Hash256 epoch) =>
+        HkdfSha256.Derive(_key, epoch.AsSpan(), "VaultGrid/v1/store-steps\0"u8, Aes256Gcm.KeyLength);
 
     /// <inheritdoc/>
     public void Dispose()
@@ -107,7 +133,8 @@ internal sealed class StoreSealing : IDisposable
     // Locked memory is scarce: what is too small is given back first, and never grows by itself.
     private SecretBuffer RoomFor(int length)
     {
-        if (_plaintext is { } there && there.Capacity >= length) return there;
+        if (_plaintext is { } there && there.Capacity >= length)
+            return there;
         _plaintext?.Dispose();
         _plaintext = null;
         return _plaintext = new SecretBuffer(WithSpare(length));
@@ -117,15 +144,19 @@ internal sealed class StoreSealing : IDisposable
 
     private Outcome<VaultState> Open(ReadOnlySpan<byte> head, ReadOnlySpan<byte> sealedBytes, uint format, IVaultAdapter adapter)
     {
-        if (!Aes256Gcm.Open(_key, sealedBytes, head).Is(out var plaintext, out _)) return Tampered("its content does not authenticate");
+        if (!Aes256Gcm.Open(_key, sealedBytes, head).Is(out var plaintext, out _))
+            return Tampered("its content does not authenticate");
         using (plaintext)
         {
             ReadOnlySpan<byte> rest = plaintext.Span;
-            if (!LengthPrefix.TryCut(ref rest, out var versioned) || !LengthPrefix.TryCut(ref rest, out var unversioned)) return Tampered("its parts do not fit");
-            if (!StoredSecrets.Read(rest).Is(out var secrets, out var refusal)) return refusal;
+            if (!LengthPrefix.TryCut(ref rest, out var versioned) || !LengthPrefix.TryCut(ref rest, out var unversioned))
+                return Tampered("its parts do not fit");
+            if (!StoredSecrets.Read(rest).Is(out var secrets, out var refusal))
+                return refusal;
             using (secrets)
             {
-                if (!VersionedPart.Read(versioned, format, secrets, adapter).Is(out var state, out refusal)) return AsTampered(refusal);
+                if (!VersionedPart.Read(versioned, format, secrets, adapter).Is(out var state, out refusal))
+                    return AsTampered(refusal);
                 return UnversionedPart.Read(unversioned, format, state).Is(out state, out refusal) ? state : AsTampered(refusal);
             }
         }

@@ -1,8 +1,9 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The sections in which a store of format 3 and later says what format 1 doesn't know: <c>count (4)</c>, then for each <c>number (1) ‖ length (4) ‖ bytes</c>, in
-/// ascending order, none of them empty. They lie in what this enclave has sealed itself, so that none is too long: one that could be written must be read again. Whoever owns a section owns its encoding; a number is never used again.
+/// The sections in which a store of format 3 and later says what format 1 doesn't know: <c>count (4)</c>, then for each <c>number (1) ‖
+/// length (4) ‖ bytes</c>, in ascending order, none of them empty. They lie in what this enclave has sealed itself, so that none is too
+/// long: one that could be written must be read again. Whoever owns a section owns its encoding; a number is never used again.
 /// </summary>
 internal sealed class StoreSections
 {
@@ -65,19 +66,23 @@ internal sealed class StoreSections
 
     /// <summary>Writes them.</summary>
     public void Write(WireWriter writer) => writer.List([.. _sections], (to, section) =>
-    {
-        to.U8(section.Key).U32(checked((uint)LengthOf(section.Value)));
-        foreach (var piece in section.Value) to.Fixed(piece.Span);
-    });
+        {
+            to.U8(section.Key).U32(checked((uint)LengthOf(section.Value)));
+            foreach (var piece in section.Value)
+                to.Fixed(piece.Span);
+        });
 
-    /// <summary>Reads what <see cref="Write"/> wrote; sections of a number past <paramref name="last"/> are of a newer program and fail.</summary>
+    /// <summary>
+    /// Reads what <see cref="Write"/> wrote; sections of a number past <paramref name="last"/> are of a newer program and fail.
+    /// </summary>
     public static StoreSections Read(ref WireReader reader, byte last)
     {
         var sections = new StoreSections();
         var previous = 0;
         foreach (var (number, bytes) in reader.List(Most, (ref WireReader from) => (from.U8(), from.Memory(int.MaxValue))))
         {
-            if (number <= previous || number > last || bytes.IsEmpty) reader.Fail("sections that are unknown, empty or out of order");
+            if (number <= previous || number > last || bytes.IsEmpty)
+                reader.Fail("sections that are unknown, empty or out of order");
             sections._sections[number] = [bytes];
             previous = number;
         }
@@ -92,7 +97,8 @@ internal sealed class StoreSections
 
     private StoreSections With(byte number, IReadOnlyList<ReadOnlyMemory<byte>> pieces)
     {
-        if (LengthOf(pieces) > 0) _sections.Add(number, pieces);
+        if (LengthOf(pieces) > 0)
+            _sections.Add(number, pieces);
         return this;
     }
 }

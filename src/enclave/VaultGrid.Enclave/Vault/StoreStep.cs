@@ -1,9 +1,10 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// A change of the store that is kept as one record beside it, where the rest of the versioned part stays: a new shared key, or the time floor alone; or what changes without a step.
-/// <c>length (4) ‖ step ‖ length (4) ‖ unversioned part ‖ secrets</c>; the step is empty where there is none. Whatever replaces or removes a key writes the whole store, so that what is
-/// destroyed is in no file any more.
+/// A change of the store that is kept as one record beside it, where the rest of the versioned part stays: a new shared key, or the time
+/// floor alone; or what changes without a step.
+/// <c>length (4) ‖ step ‖ length (4) ‖ unversioned part ‖ secrets</c>; the step is empty where there is none. Whatever replaces or removes
+/// a key writes the whole store, so that what is destroyed is in no file any more.
 /// </summary>
 internal static class StoreStep
 {
@@ -16,15 +17,19 @@ internal static class StoreStep
     {
         hash = default;
         var added = ReferenceEquals(next.Keys, disk.Keys) ? null : next.Keys.AddedTo(disk.Keys);
-        if (!IsSameBut(next with { Keys = disk.Keys, Version = disk.Version, TimeFloor = disk.TimeFloor }, disk)) return false;
-        if (added is null ? !ReferenceEquals(next.Keys, disk.Keys) : added.Shared is null) return false;
+        if (!IsSameBut(next with { Keys = disk.Keys, Version = disk.Version, TimeFloor = disk.TimeFloor }, disk))
+            return false;
+        if (added is null ? !ReferenceEquals(next.Keys, disk.Keys) : added.Shared is null)
+            return false;
 
         // The file's header has to name the format that knows gaps.
-        if (added is { Policies.HasGaps: true }) return false;
+        if (added is { Policies.HasGaps: true })
+            return false;
         var step = new WireWriter().U64(next.Version).Time(next.TimeFloor);
         step.List<VaultKey>(added is null ? [] : [added], (writer, key) => writer.Fixed(SharesSection.Encoded(key)));
         Write(to, step.Written, next);
-        if (added is not null) StoredSecrets.WriteShare(to, added);
+        if (added is not null)
+            StoredSecrets.WriteShare(to, added);
         hash = Hash(disk.VersionedPart, step.Written);
         return true;
     }
@@ -34,17 +39,28 @@ internal static class StoreStep
 
     /// <summary>True where two states have the same versioned part, as far as can be seen without writing it.</summary>
     public static bool IsSameBut(VaultState next, VaultState before) =>
-        next with { Alarms = before.Alarms, Witnessed = before.Witnessed, Waiting = before.Waiting, Audit = before.Audit, VersionedPart = before.VersionedPart, IsHeld = before.IsHeld } == before;
+        next with
+        {
+            Alarms = before.Alarms,
+            Witnessed = before.Witnessed,
+            Waiting = before.Waiting,
+            Audit = before.Audit,
+            VersionedPart = before.VersionedPart,
+            IsHeld = before.IsHeld,
+        } == before;
 
     /// <summary>The state after a record; <c>store.tampered</c>.</summary>
     public static Outcome<VaultState> Read(SecretBytes record, VaultState state)
     {
         ReadOnlySpan<byte> rest = record.Span;
-        if (!LengthPrefix.TryCut(ref rest, out var step) || !LengthPrefix.TryCut(ref rest, out var unversioned)) return Tampered("its parts do not fit");
-        if (!StoredSecrets.Read(rest).Is(out var secrets, out var refusal)) return refusal;
+        if (!LengthPrefix.TryCut(ref rest, out var step) || !LengthPrefix.TryCut(ref rest, out var unversioned))
+            return Tampered("its parts do not fit");
+        if (!StoredSecrets.Read(rest).Is(out var secrets, out var refusal))
+            return refusal;
         using (secrets)
         {
-            if (!step.IsEmpty && !Take(step, secrets, state).Is(out state!, out refusal)) return refusal;
+            if (!step.IsEmpty && !Take(step, secrets, state).Is(out state!, out refusal))
+                return refusal;
             return UnversionedPart.Read(unversioned, StoreFormat.For(state), state);
         }
     }
@@ -54,15 +70,23 @@ internal static class StoreStep
         var reader = new WireReader(step);
         var (version, floor) = (reader.U64(), reader.Time());
         var keys = reader.List(1, (ref WireReader from) => SharesSection.ReadStored(ref from));
-        if (!reader.End("a step of the store", out var refusal, RefusalCode.StoreTampered)) return refusal;
-        if (version <= state.Version) return Tampered("a step does not follow the one before it");
+        if (!reader.End("a step of the store", out var refusal, RefusalCode.StoreTampered))
+            return refusal;
+        if (version <= state.Version)
+            return Tampered("a step does not follow the one before it");
         foreach (var stored in keys)
         {
-            if (!SharesSection.Open(stored, secrets).Is(out var key, out refusal)) return refusal;
+            if (!SharesSection.Open(stored, secrets).Is(out var key, out refusal))
+                return refusal;
             state = state with { Keys = state.Keys.With(key) };
         }
 
-        return state with { Version = version, TimeFloor = floor, VersionedPart = Hash(state.VersionedPart, step) };
+        return state with
+        {
+            Version = version,
+            TimeFloor = floor,
+            VersionedPart = Hash(state.VersionedPart, step),
+        };
     }
 
     private static void Write(SecretBuffer to, ReadOnlySpan<byte> step, VaultState next)
@@ -74,7 +98,8 @@ internal static class StoreStep
         to.Write(unversioned);
     }
 
-    private static Hash256 Hash(Hash256 before, ReadOnlySpan<byte> step) => Hash256.Of("store-step", new WireWriter().Hash(before).Fixed(step).Written);
+    private static Hash256 Hash(Hash256 before, ReadOnlySpan<byte> step) =>
+        Hash256.Of("store-step", new WireWriter().Hash(before).Fixed(step).Written);
 
     private static Refusal Tampered(string why) => new(RefusalCode.StoreTampered, $"the store was changed: {why}");
 }

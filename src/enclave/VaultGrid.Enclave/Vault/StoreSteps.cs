@@ -4,12 +4,14 @@ using Microsoft.Win32.SafeHandles;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// What was kept since the store was written as a whole: <c>epoch (32)</c>, then records, each <c>length (4) ‖ AES-256-GCM</c>, under a key that belongs to this store and epoch, each bound
-/// to its number and the one before it. The epoch is the hash of the store's file: beside any other file the records count for nothing.
+/// What was kept since the store was written as a whole: <c>epoch (32)</c>, then records, each <c>length (4) ‖ AES-256-GCM</c>, under a key
+/// that belongs to this store and epoch, each bound to its number and the one before it. The epoch is the hash of the store's file: beside
+/// any other file the records count for nothing.
 /// </summary>
 /// <remarks>
-/// A record that a crash cut off was never followed by an answer, so it counts as not written; one that is whole and yet wrong was changed. To tell them apart nothing but zeros stands
-/// behind the last record. A damaged length looks like a cut as well, and what stands behind it is lost with it: so nothing is dropped before somebody who knows has agreed (<see cref="DropRemains"/>).
+/// A record that a crash cut off was never followed by an answer, so it counts as not written; one that is whole and yet wrong was changed.
+/// To tell them apart nothing but zeros stands behind the last record. A damaged length looks like a cut as well, and what stands behind it
+/// is lost with it: so nothing is dropped before somebody who knows has agreed (<see cref="DropRemains"/>).
 /// The file keeps its length, so that a record comes to disk without a change of the file system's own records.
 /// </remarks>
 internal sealed class StoreSteps(string path, Func<Hash256, SecretBytes> keys) : IDisposable
@@ -49,16 +51,23 @@ internal sealed class StoreSteps(string path, Func<Hash256, SecretBytes> keys) :
         End = 0;
 
         // What was destroyed since is in no file any more.
-        if (_hasCopy) File.Delete(CopyOf(path));
+        if (_hasCopy)
+            File.Delete(CopyOf(path));
         _hasCopy = false;
     }
 
-    /// <summary>Drops what stands behind the last whole record: nobody was ever answered for it. The file as it was stays beside it until the store is written as a whole.</summary>
+    /// <summary>
+    /// Drops what stands behind the last whole record: nobody was ever answered for it. The file as it was stays beside it until the store
+    /// is written as a whole.
+    /// </summary>
     /// <exception cref="IOException">It may or may not be done.</exception>
     public void DropRemains()
     {
-        if (_remains is not { } bytes) return;
-        Notices.Say($"the store's last step was not whole, and never answered: cut behind step {_number}; the file of before is kept as {Path.GetFileName(CopyOf(path))}");
+        if (_remains is not { } bytes)
+            return;
+        Notices.Say(
+            $"the store's last step was not whole, and never answered: cut behind step {_number}; the file of before is kept as {Path.GetFileName(CopyOf(path))}"
+        );
         DurableFile.Replace(CopyOf(path), bytes);
         _hasCopy = true;
         RandomAccess.Write(_file!, new byte[bytes.Length - End], End);
@@ -78,7 +87,8 @@ internal sealed class StoreSteps(string path, Func<Hash256, SecretBytes> keys) :
         BinaryPrimitives.WriteUInt32BigEndian(frame, (uint)box.Length);
         Aes256Gcm.Seal(_key!, record, AdditionalData(), box);
         Lengthen(start + frame.Length);
-        if (isFirst) RandomAccess.Write(_file!, _epoch.AsSpan(), 0);
+        if (isFirst)
+            RandomAccess.Write(_file!, _epoch.AsSpan(), 0);
         RandomAccess.Write(_file!, frame, start);
         DurableFile.SyncData(_file!);
         (End, _previous) = (start + frame.Length, Hash256.Sha256(box));
@@ -92,10 +102,12 @@ internal sealed class StoreSteps(string path, Func<Hash256, SecretBytes> keys) :
     public Outcome<Done> Read(Hash256 epoch, Func<SecretBytes, Refusal?> take)
     {
         (_epoch, _key) = (epoch, keys(epoch));
-        if (!File.Exists(path)) return default(Done);
+        if (!File.Exists(path))
+            return default(Done);
         Open();
         var bytes = new byte[Math.Min(_length, Longest)];
-        if (RandomAccess.Read(_file!, bytes, 0) != bytes.Length) throw new IOException("the steps of the store could not be read");
+        if (RandomAccess.Read(_file!, bytes, 0) != bytes.Length)
+            throw new IOException("the steps of the store could not be read");
         if (!IsOf(epoch, bytes))
         {
             Blank(_length);
@@ -105,16 +117,21 @@ internal sealed class StoreSteps(string path, Func<Hash256, SecretBytes> keys) :
         var at = Hash256.Length;
         while (Next(bytes.AsSpan(at)) is > 0 and var length)
         {
-            if (length > bytes.Length - at - sizeof(uint) || !Aes256Gcm.Open(_key, bytes.AsSpan(at + sizeof(uint), length), AdditionalData()).Is(out var record, out _))
+            if (
+                length > bytes.Length - at - sizeof(uint)
+                || !Aes256Gcm.Open(_key, bytes.AsSpan(at + sizeof(uint), length), AdditionalData()).Is(out var record, out _)
+            )
             {
-                if (!IsTorn(bytes.AsSpan(at), sizeof(uint) + length, at)) return new Refusal(RefusalCode.StoreTampered, $"the store was changed: its step {_number + 1} does not authenticate");
+                if (!IsTorn(bytes.AsSpan(at), sizeof(uint) + length, at))
+                    return new Refusal(RefusalCode.StoreTampered, $"the store was changed: its step {_number + 1} does not authenticate");
                 _remains = bytes;
                 break;
             }
 
             using (record)
             {
-                if (take(record) is { } refusal) return refusal;
+                if (take(record) is { } refusal)
+                    return refusal;
             }
 
             _previous = Hash256.Sha256(bytes.AsSpan(at + sizeof(uint), length));
@@ -138,11 +155,15 @@ internal sealed class StoreSteps(string path, Func<Hash256, SecretBytes> keys) :
     // By its first bytes; where they are damaged, by its first record, which opens beside no other store.
     private bool IsOf(Hash256 epoch, byte[] bytes)
     {
-        if (bytes.Length < Hash256.Length) return false;
-        if (new Hash256(bytes.AsSpan(0, Hash256.Length)) == epoch) return true;
+        if (bytes.Length < Hash256.Length)
+            return false;
+        if (new Hash256(bytes.AsSpan(0, Hash256.Length)) == epoch)
+            return true;
         var rest = bytes.AsSpan(Hash256.Length);
-        if (Next(rest) is not (> 0 and var length) || length > rest.Length - sizeof(uint)) return false;
-        if (!Aes256Gcm.Open(_key!, rest.Slice(sizeof(uint), length), AdditionalData()).Is(out var record, out _)) return false;
+        if (Next(rest) is not (> 0 and var length) || length > rest.Length - sizeof(uint))
+            return false;
+        if (!Aes256Gcm.Open(_key!, rest.Slice(sizeof(uint), length), AdditionalData()).Is(out var record, out _))
+            return false;
         record.Dispose();
         RandomAccess.Write(_file!, epoch.AsSpan(), 0);
         DurableFile.SyncData(_file!);
@@ -151,21 +172,27 @@ internal sealed class StoreSteps(string path, Func<Hash256, SecretBytes> keys) :
 
     private static int Next(ReadOnlySpan<byte> rest)
     {
-        if (rest.Length < sizeof(uint)) return 0;
+        if (rest.Length < sizeof(uint))
+            return 0;
         var length = BinaryPrimitives.ReadUInt32BigEndian(rest);
-        return length == 0 && rest.ContainsAnyExcept((byte)0) ? int.MaxValue - sizeof(uint) : (int)Math.Min(length, int.MaxValue - sizeof(uint));
+        return length == 0 && rest.ContainsAnyExcept((byte)0)
+            ? int.MaxValue - sizeof(uint)
+            : (int)Math.Min(length, int.MaxValue - sizeof(uint));
     }
 
-    // A write that never came to its end: the file ends within it, or a sector of it was not written and holds zeros still, and nothing stands behind it.
+    // A write that never came to its end: the file ends within it, or a sector of it was not written and holds zeros still, and nothing
+    // stands behind it.
     private static bool IsTorn(ReadOnlySpan<byte> rest, int length, long at)
     {
         var written = rest.LastIndexOfAnyExcept((byte)0) + 1;
         var isUnnamed = BinaryPrimitives.ReadUInt32BigEndian(rest) == 0;
-        if (!isUnnamed && (written > length || length > rest.Length)) return length > rest.Length;
+        if (!isUnnamed && (written > length || length > rest.Length))
+            return length > rest.Length;
         var whole = isUnnamed ? written : length;
         for (var (start, next) = (0, (int)(Sector - (at % Sector))); start < whole; (start, next) = (next, next + Sector))
         {
-            if (!rest[start..Math.Min(next, whole)].ContainsAnyExcept((byte)0)) return true;
+            if (!rest[start..Math.Min(next, whole)].ContainsAnyExcept((byte)0))
+                return true;
         }
 
         return false;
@@ -173,7 +200,8 @@ internal sealed class StoreSteps(string path, Func<Hash256, SecretBytes> keys) :
 
     private void Blank(long length)
     {
-        if (length == 0) return;
+        if (length == 0)
+            return;
         RandomAccess.Write(_file!, new byte[length], 0);
         DurableFile.SyncData(_file!);
     }
@@ -182,7 +210,8 @@ internal sealed class StoreSteps(string path, Func<Hash256, SecretBytes> keys) :
     private void Lengthen(long needed)
     {
         Open();
-        if (needed <= _length) return;
+        if (needed <= _length)
+            return;
         var zeros = new byte[((needed - _length + Room - 1) / Room) * Room];
         RandomAccess.Write(_file!, zeros, _length);
         _length += zeros.Length;
@@ -190,12 +219,15 @@ internal sealed class StoreSteps(string path, Func<Hash256, SecretBytes> keys) :
 
     private void Open()
     {
-        if (_file is not null) return;
+        if (_file is not null)
+            return;
         var isNew = !File.Exists(path);
         _file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read);
         _length = RandomAccess.GetLength(_file);
-        if (isNew) DurableFile.SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        if (isNew)
+            DurableFile.SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
 
-    private byte[] AdditionalData() => new WireWriter().Fixed("VaultGrid/v1/store-step\0"u8).Hash(_epoch).U32(_number).Hash(_previous).ToArray();
+    private byte[] AdditionalData() =>
+        new WireWriter().Fixed("VaultGrid/v1/store-step\0"u8).Hash(_epoch).U32(_number).Hash(_previous).ToArray();
 }

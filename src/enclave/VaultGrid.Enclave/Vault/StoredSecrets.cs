@@ -4,8 +4,8 @@ using VaultGrid.Crypto.Groups;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The secrets of a store while it is read or written: the D key's handle, the keys' seeds and shares, wrap keys, in locked memory only. Each
-/// entry: kind (1) ‖ hash that names it (32) ‖ length (4) ‖ bytes.
+/// The secrets of a store while it is read or written: the D key's handle, the keys' seeds and shares, wrap keys, in locked memory only.
+/// Each entry: kind (1) ‖ hash that names it (32) ‖ length (4) ‖ bytes.
 /// </summary>
 internal sealed class StoredSecrets : IDisposable
 {
@@ -21,14 +21,17 @@ internal sealed class StoredSecrets : IDisposable
 
     /// <summary>How many bytes <see cref="Write"/> appends.</summary>
     public static int SizeOf(VaultState state) =>
-        (state.Identity?.Handle is { } handle ? HeadSize + handle.Length : 0) + state.Keys.All.Where(key => key.Shared is null).Sum(key => HeadSize + key.SecretLength)
+        (state.Identity?.Handle is { } handle ? HeadSize + handle.Length : 0)
+        + state.Keys.All.Where(key => key.Shared is null).Sum(key => HeadSize + key.SecretLength)
         + (state.Keys.All.Count(key => key.Shared?.Secret is not null) * (HeadSize + PrimeGroup.ScalarLength))
-        + (state.WrapKeys.Length * (HeadSize + WrapKey.Length)) + state.Chains.All.Sum(SizeOf);
+        + (state.WrapKeys.Length * (HeadSize + WrapKey.Length))
+        + state.Chains.All.Sum(SizeOf);
 
     /// <summary>Appends all secrets of a state.</summary>
     public static void Write(SecretBuffer to, VaultState state)
     {
-        if (state.Identity is { Handle: { } handle } identity) Append(to, DeviceKeyKind, identity.KeyHash, handle);
+        if (state.Identity is { Handle: { } handle } identity)
+            Append(to, DeviceKeyKind, identity.KeyHash, handle);
         foreach (var key in state.Keys.All)
         {
             if (key.Shared is { } part)
@@ -37,20 +40,26 @@ internal sealed class StoredSecrets : IDisposable
                 continue;
             }
 
-            if (!key.Seed.TryTake(out var seed)) throw new InvalidOperationException("A key's seed is gone while the key is held.");
-            using (seed) Append(to, KindOf(key.Birth), key.Hash, seed.Value);
+            if (!key.Seed.TryTake(out var seed))
+                throw new InvalidOperationException("A key's seed is gone while the key is held.");
+            using (seed)
+                Append(to, KindOf(key.Birth), key.Hash, seed.Value);
         }
 
         foreach (var wrap in state.WrapKeys)
         {
-            if (!wrap.Scalar.TryTake(out var scalar)) throw new InvalidOperationException("A wrap key is gone while it is waited for.");
-            using (scalar) Append(to, WrapKeyKind, wrap.Statement.Hash(), scalar.Value);
+            if (!wrap.Scalar.TryTake(out var scalar))
+                throw new InvalidOperationException("A wrap key is gone while it is waited for.");
+            using (scalar)
+                Append(to, WrapKeyKind, wrap.Statement.Hash(), scalar.Value);
         }
 
         foreach (var chain in state.Chains.All.Where(chain => !chain.IsRetired))
         {
-            if (!chain.Key!.TryTake(out var key)) throw new InvalidOperationException("A chain's wrap key is gone while the chain is held.");
-            using (key) Append(to, ChainKeyKind, chain.WrapKey.Hash, key.Value.Stored);
+            if (!chain.Key!.TryTake(out var key))
+                throw new InvalidOperationException("A chain's wrap key is gone while the chain is held.");
+            using (key)
+                Append(to, ChainKeyKind, chain.WrapKey.Hash, key.Value.Stored);
         }
     }
 
@@ -64,7 +73,8 @@ internal sealed class StoredSecrets : IDisposable
         while (bytes.Length > 0)
         {
             var length = bytes.Length < HeadSize ? -1L : BinaryPrimitives.ReadUInt32BigEndian(bytes[(HeadSize - sizeof(uint))..]);
-            if (length < 1 || length > bytes.Length - HeadSize) return secrets.Tampered("a secret that is cut");
+            if (length < 1 || length > bytes.Length - HeadSize)
+                return secrets.Tampered("a secret that is cut");
 
             var name = (bytes[0], new Hash256(bytes.Slice(1, Hash256.Length)));
             var secret = new SecretBytes((int)length);
@@ -82,14 +92,22 @@ internal sealed class StoredSecrets : IDisposable
     }
 
     /// <summary>What the D key of a retired node is found by; null where it is destroyed.</summary>
-    public SecretBytes? RetiredKey(CertificateKey expected) => _entries.Remove((DeviceKeyKind, new Hash256(expected.SpkiHash.Span)), out var handle) ? handle : null;
+    public SecretBytes? RetiredKey(CertificateKey expected) =>
+        _entries.Remove((DeviceKeyKind, new Hash256(expected.SpkiHash.Span)), out var handle) ? handle : null;
 
     /// <summary>The D key of an identity.</summary>
-    public Outcome<(IDeviceKey? Key, SecretBytes? Handle)> DeviceKey(DeviceKeyAlgorithm algorithm, CertificateKey expected, IVaultAdapter adapter)
+    public Outcome<(IDeviceKey? Key, SecretBytes? Handle)> DeviceKey(
+        DeviceKeyAlgorithm algorithm,
+        CertificateKey expected,
+        IVaultAdapter adapter
+    )
     {
-        if (!Enum.IsDefined(algorithm)) return Refused("a device key of an unknown algorithm");
-        if (!_entries.Remove((DeviceKeyKind, new Hash256(expected.SpkiHash.Span)), out var handle)) return Refused("no device key");
-        if (!adapter.OpenDeviceKey(algorithm, handle).Is(out var key, out var refusal)) return refusal;
+        if (!Enum.IsDefined(algorithm))
+            return Refused("a device key of an unknown algorithm");
+        if (!_entries.Remove((DeviceKeyKind, new Hash256(expected.SpkiHash.Span)), out var handle))
+            return Refused("no device key");
+        if (!adapter.OpenDeviceKey(algorithm, handle).Is(out var key, out var refusal))
+            return refusal;
         return key.PublicKey.Equals(expected) ? (key, handle) : Refused("a device key that isn't the one it names");
     }
 
@@ -103,16 +121,21 @@ internal sealed class StoredSecrets : IDisposable
 
     /// <summary>The private half of a wrap key.</summary>
     public Outcome<WrapKey> Wrap(WrapKeyStatement statement) =>
-        _entries.Remove((WrapKeyKind, statement.Hash()), out var scalar) ? new WrapKey(statement, new Leased<SecretBytes>(scalar)) : Refused("no wrap key");
+        _entries.Remove((WrapKeyKind, statement.Hash()), out var scalar)
+            ? new WrapKey(statement, new Leased<SecretBytes>(scalar))
+            : Refused("no wrap key");
 
     /// <summary>The private half of a chain's wrap key.</summary>
     public Outcome<ChainKey> Chain(WrapPublicKey wrapKey) =>
-        _entries.Remove((ChainKeyKind, wrapKey.Hash), out var stored) ? ChainKey.Open(stored, wrapKey) : Refused("no wrap key for a chain of Trusts");
+        _entries.Remove((ChainKeyKind, wrapKey.Hash), out var stored)
+            ? ChainKey.Open(stored, wrapKey)
+            : Refused("no wrap key for a chain of Trusts");
 
     /// <summary>Wipes what nobody asked for.</summary>
     public void Dispose()
     {
-        foreach (var secret in _entries.Values) secret.Dispose();
+        foreach (var secret in _entries.Values)
+            secret.Dispose();
         _entries.Clear();
     }
 
@@ -121,21 +144,26 @@ internal sealed class StoredSecrets : IDisposable
 
     private static int SizeOf(HeldChain chain)
     {
-        if (chain.Key is null || !chain.Key.TryTake(out var key)) return 0;
-        using (key) return HeadSize + key.Value.Stored.Length;
+        if (chain.Key is null || !chain.Key.TryTake(out var key))
+            return 0;
+        using (key)
+            return HeadSize + key.Value.Stored.Length;
     }
 
-    private static byte KindOf(BirthRecord birth) => birth.Kind switch
-    {
-        KeyKind.Bip32 => SeedKind,
-        KeyKind.ThresholdEcdsa => SharesKind,
-        _ => throw new InvalidOperationException("An unlisted kind of key."),
-    };
+    private static byte KindOf(BirthRecord birth) =>
+        birth.Kind switch
+        {
+            KeyKind.Bip32 => SeedKind,
+            KeyKind.ThresholdEcdsa => SharesKind,
+            _ => throw new InvalidOperationException("An unlisted kind of key."),
+        };
 
     private static void AppendShare(SecretBuffer to, VaultKey key, SharedPart part)
     {
-        if (part.Secret is not { } held) return;
-        if (!held.TryTake(out var lease)) throw new InvalidOperationException("A share is gone while it is held.");
+        if (part.Secret is not { } held)
+            return;
+        if (!held.TryTake(out var lease))
+            throw new InvalidOperationException("A share is gone while it is held.");
         using (lease)
         {
             using var share = lease.Value.Share.ToSecret();

@@ -1,12 +1,16 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>The part of the store that changes without a step: counters and notes that a rollback may lose (protocols §2). In format 2 alarm counters alone.</summary>
+/// <summary>
+/// The part of the store that changes without a step: counters and notes that a rollback may lose (protocols §2). In format 2 alarm
+/// counters alone.
+/// </summary>
 internal static class UnversionedPart
 {
     /// <summary>Writes it in the state's format.</summary>
     public static byte[] Write(VaultState state)
     {
-        if (StoreFormat.For(state) < StoreFormat.Sections) return state.Alarms.ToBytes();
+        if (StoreFormat.For(state) < StoreFormat.Sections)
+            return state.Alarms.ToBytes();
         var writer = new WireWriter();
         new StoreSections()
             .With(StoreSections.Unversioned.Alarms, state.Alarms.ToBytes())
@@ -24,14 +28,20 @@ internal static class UnversionedPart
     public static Outcome<VaultState> Read(ReadOnlySpan<byte> bytes, uint format, VaultState state)
     {
         var reader = new WireReader(bytes);
-        var sections = format >= StoreFormat.Sections
-            ? StoreSections.Read(ref reader, (byte)Enum.GetValues<StoreSections.Unversioned>().Max())
-            : new StoreSections().With(StoreSections.Unversioned.Alarms, reader.Rest());
-        if (!reader.End("the store's unversioned part", out var refusal, RefusalCode.StoreTampered)) return refusal;
-        if (!AlarmCounters.Parse(sections[StoreSections.Unversioned.Alarms].Span).Is(out var alarms, out refusal)) return refusal;
-        if (!AuditMark.Parse(sections[StoreSections.Unversioned.Audit].Span).Is(out var audit, out refusal)) return refusal;
-        if (!WitnessBook.Parse(sections[StoreSections.Unversioned.Witnesses].Span).Is(out var witnessed, out refusal)) return refusal;
-        if (!WaitingRequests.Parse(sections[StoreSections.Unversioned.Waiting].Span).Is(out var waiting, out refusal)) return refusal;
+        var sections =
+            format >= StoreFormat.Sections
+                ? StoreSections.Read(ref reader, (byte)Enum.GetValues<StoreSections.Unversioned>().Max())
+                : new StoreSections().With(StoreSections.Unversioned.Alarms, reader.Rest());
+        if (!reader.End("the store's unversioned part", out var refusal, RefusalCode.StoreTampered))
+            return refusal;
+        if (!AlarmCounters.Parse(sections[StoreSections.Unversioned.Alarms].Span).Is(out var alarms, out refusal))
+            return refusal;
+        if (!AuditMark.Parse(sections[StoreSections.Unversioned.Audit].Span).Is(out var audit, out refusal))
+            return refusal;
+        if (!WitnessBook.Parse(sections[StoreSections.Unversioned.Witnesses].Span).Is(out var witnessed, out refusal))
+            return refusal;
+        if (!WaitingRequests.Parse(sections[StoreSections.Unversioned.Waiting].Span).Is(out var waiting, out refusal))
+            return refusal;
         return state with { Alarms = alarms, Audit = audit, Witnessed = witnessed, Waiting = waiting };
     }
 }

@@ -14,7 +14,9 @@ internal sealed record VaultState
     /// <summary>The phase that the store has.</summary>
     public EnclavePhase StoredPhase { get; init; } = EnclavePhase.Unprovisioned;
 
-    /// <summary>True from a start until others have said that they know no newer store, and where it was found rolled back; never stored.</summary>
+    /// <summary>
+    /// True from a start until others have said that they know no newer store, and where it was found rolled back; never stored.
+    /// </summary>
     public bool IsHeld { get; init; }
 
     /// <summary>True where a version guard stands beside the store: it is missed if it is gone.</summary>

@@ -6,7 +6,10 @@ namespace VaultGrid.Enclave;
 /// <param name="Statement">What the D key signs of it.</param>
 /// <param name="Scalar">The private half, 32 bytes.</param>
 [DebuggerDisplay("WrapKey(redacted)")]
-internal sealed record WrapKey(WrapKeyStatement Statement, [property: DebuggerBrowsable(DebuggerBrowsableState.Never)] Leased<SecretBytes> Scalar)
+internal sealed record WrapKey(
+    WrapKeyStatement Statement,
+    [property: DebuggerBrowsable(DebuggerBrowsableState.Never)] Leased<SecretBytes> Scalar
+)
 {
     /// <summary>Bytes of the private half.</summary>
     public const int Length = 32;

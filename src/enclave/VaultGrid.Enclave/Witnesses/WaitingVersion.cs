@@ -3,7 +3,9 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>A version of the store that is on disk and waits for witnesses: a step that has not taken effect, or the state that a start found.</summary>
+/// <summary>
+/// A version of the store that is on disk and waits for witnesses: a step that has not taken effect, or the state that a start found.
+/// </summary>
 internal sealed class WaitingVersion
 {
     private readonly HashSet<uint> _recorded = [];
@@ -52,9 +54,12 @@ internal sealed class WaitingVersion
     /// <summary>Counts what a witness said; what answers another nonce says nothing.</summary>
     public void Count(WitnessStatement said)
     {
-        if (said.Nonce != Nonce) return;
-        if (said.Version == Next.Version && said.Part == Next.VersionedPart) _recorded.Add(said.Witness.Index);
-        else if (said.Version >= Next.Version) Ahead = Math.Max(Ahead, said.Version);
+        if (said.Nonce != Nonce)
+            return;
+        if (said.Version == Next.Version && said.Part == Next.VersionedPart)
+            _recorded.Add(said.Witness.Index);
+        else if (said.Version >= Next.Version)
+            Ahead = Math.Max(Ahead, said.Version);
     }
 
     /// <summary>The request to them, signed once.</summary>

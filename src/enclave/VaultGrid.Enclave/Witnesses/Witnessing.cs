@@ -1,28 +1,40 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>Both sides of the witness rule: records what others ask to have recorded, and takes what they say of this enclave's own steps (protocols §2, rollback).</summary>
+/// <summary>
+/// Both sides of the witness rule: records what others ask to have recorded, and takes what they say of this enclave's own steps (protocols
+/// §2, rollback).
+/// </summary>
 internal sealed class Witnessing(SealedVault vault, CertificateGate certificates)
 {
     /// <summary>
-    /// Records what is newer than what is known, durably, and signs what is held. Lists may be overdue and the asker's certificate may have run out: it uses no key of anybody's, and a cluster
-    /// must be able to come back.
+    /// Records what is newer than what is known, durably, and signs what is held. Lists may be overdue and the asker's certificate may have
+    /// run out: it uses no key of anybody's, and a cluster must be able to come back.
     /// </summary>
     public Outcome<SignedStatement> Record(WitnessCall call, CallContext context)
     {
-        if (!Speaker(call.Request, vault.State, isAsker: true).Is(out var asker, out var refusal)) return refusal;
-        if (!WitnessRequest.Parse(call.Request.Statement.Span).Is(out var request, out refusal)) return refusal;
+        if (!Speaker(call.Request, vault.State, isAsker: true).Is(out var asker, out var refusal))
+            return refusal;
+        if (!WitnessRequest.Parse(call.Request.Statement.Span).Is(out var request, out refusal))
+            return refusal;
         if (request.Node != asker.Identity.Node || request.Node == vault.State.Node)
-            return new Refusal(RefusalCode.NodeForeign, "the request is of another node than the certificate that came with it, or of this one");
+            return new Refusal(
+                RefusalCode.NodeForeign,
+                "the request is of another node than the certificate that came with it, or of this one"
+            );
 
         var key = new Hash256(asker.Key.SpkiHash.Span);
-        var recorded = vault.Change<WitnessBook.Record>(state =>
-        {
-            if (!state.Witnessed.With(new WitnessBook.Record(key, request.Version, request.Part)).Is(out var book, out var full)) return full;
-            var next = ReferenceEquals(book, state.Witnessed) ? state : state with { Witnessed = book };
-            return new Step<WitnessBook.Record>(next, book.Find(key)!);
-        },
-        context);
-        if (!recorded.Is(out var held, out refusal)) return refusal;
+        var recorded = vault.Change<WitnessBook.Record>(
+            state =>
+            {
+                if (!state.Witnessed.With(new WitnessBook.Record(key, request.Version, request.Part)).Is(out var book, out var full))
+                    return full;
+                var next = ReferenceEquals(book, state.Witnessed) ? state : state with { Witnessed = book };
+                return new Step<WitnessBook.Record>(next, book.Find(key)!);
+            },
+            context
+        );
+        if (!recorded.Is(out var held, out refusal))
+            return refusal;
         var state = vault.State;
         var statement = new WitnessStatement(state.Node, key, held.Version, held.Part, request.Nonce).ToBytes();
         return new SignedStatement(statement, vault.Certificate!.Der, state.Identity!.Key!.Sign(statement));
@@ -35,8 +47,17 @@ internal sealed class Witnessing(SealedVault vault, CertificateGate certificates
         var said = new List<WitnessStatement>();
         foreach (var each in call.Said)
         {
-            if (!Speaker(each, state, isAsker: false).Is(out var witness, out _) || !WitnessStatement.Parse(each.Statement.Span).Is(out var statement, out _)) continue;
-            if (statement.Witness == witness.Identity.Node && statement.Witness != state.Node && statement.DeviceKey == state.Identity!.KeyHash) said.Add(statement);
+            if (
+                !Speaker(each, state, isAsker: false).Is(out var witness, out _)
+                || !WitnessStatement.Parse(each.Statement.Span).Is(out var statement, out _)
+            )
+                continue;
+            if (
+                statement.Witness == witness.Identity.Node
+                && statement.Witness != state.Node
+                && statement.DeviceKey == state.Identity!.KeyHash
+            )
+                said.Add(statement);
         }
 
         return vault.TakeWitnesses(said, context);
@@ -44,12 +65,15 @@ internal sealed class Witnessing(SealedVault vault, CertificateGate certificates
 
     private Outcome<RoleCertificate> Speaker(SignedStatement said, VaultState state, bool isAsker)
     {
-        if (!certificates.Cache.Parse(said.Certificate.Span).Is(out var speaker, out var refusal)) return refusal;
+        if (!certificates.Cache.Parse(said.Certificate.Span).Is(out var speaker, out var refusal))
+            return refusal;
         var counts = isAsker
             ? certificates.NowOrAtItsEnd(speaker, CertificateRole.Device, state.Authorities!)
             : certificates.Now(speaker, CertificateRole.Device, state.Authorities!, OverdueLists.Tolerated);
-        if (!counts.Is(out _, out refusal)) return refusal;
-        if (speaker.Cluster != state.Node.Cluster) return new Refusal(RefusalCode.NodeForeign, $"{speaker} belongs to another cluster");
+        if (!counts.Is(out _, out refusal))
+            return refusal;
+        if (speaker.Cluster != state.Node.Cluster)
+            return new Refusal(RefusalCode.NodeForeign, $"{speaker} belongs to another cluster");
         return speaker.Key.VerifiesStatement(said.Statement.Span, said.Signature.Span)
             ? speaker
             : new Refusal(RefusalCode.NodeForeign, $"the signature of {speaker} is not over this statement");

@@ -22,7 +22,8 @@ internal sealed class Interlock(string directory)
     public IDisposable? TryEnter(Side side)
     {
         var power = TryLock("power");
-        if (power is null || Position == side) return power;
+        if (power is null || Position == side)
+            return power;
         power.Dispose();
         return null;
     }
@@ -31,7 +32,8 @@ internal sealed class Interlock(string directory)
     public bool TryMove(Side side)
     {
         using var power = TryLock("power");
-        if (power is null) return false;
+        if (power is null)
+            return false;
         using var file = OpenJournal(FileAccess.ReadWrite);
         var journal = JournalIn(file);
         journal.Write((journal.Read()?.Number ?? 0) + 1, [(byte)side]);
@@ -44,7 +46,8 @@ internal sealed class Interlock(string directory)
         // The runtime goes on without a word where it can't lock, so the lock is tried out.
         var right = TryLock("operator");
         using var again = right is null ? null : TryLock("operator");
-        if (again is null) return right;
+        if (again is null)
+            return right;
         right!.Dispose();
         throw new IOException($"locks don't hold in {directory}: use a local file system, and unset DOTNET_SYSTEM_IO_DISABLEFILELOCKING");
     }
@@ -55,12 +58,15 @@ internal sealed class Interlock(string directory)
     {
         using var operating = TryOperate();
         using var turn = operating is not null && TryMove(Side.None) ? TryEnter(Side.None) : null;
-        return turn is null ? new Refusal(RefusalCode.EnclaveBusy, "stop the switch first: the store is not opened while the outer part may run") : work();
+        return turn is null
+            ? new Refusal(RefusalCode.EnclaveBusy, "stop the switch first: the store is not opened while the outer part may run")
+            : work();
     }
 
     private static Slot JournalIn(SafeFileHandle file) => new(file, 0, Slot.Overhead + 1);
 
-    private SafeFileHandle OpenJournal(FileAccess access) => File.OpenHandle(Path.Combine(directory, "switch"), FileMode.OpenOrCreate, access, FileShare.ReadWrite);
+    private SafeFileHandle OpenJournal(FileAccess access) =>
+        File.OpenHandle(Path.Combine(directory, "switch"), FileMode.OpenOrCreate, access, FileShare.ReadWrite);
 
     private SafeFileHandle? TryLock(string name)
     {

@@ -1,6 +1,8 @@
 namespace VaultGrid.Node;
 
-/// <summary>A board's lines by name: a directory of links to the <c>value</c> files of GPIO pins. Without a board the lamps are plain files.</summary>
+/// <summary>
+/// A board's lines by name: a directory of links to the <c>value</c> files of GPIO pins. Without a board the lamps are plain files.
+/// </summary>
 internal sealed class Lines(string directory)
 {
     public static string NameOf(Lamp lamp) => $"lamp-{lamp.ToString().ToLowerInvariant()}";
@@ -21,7 +23,8 @@ internal sealed class Lines(string directory)
     /// <summary>Lights one lamp of those that are wired, or none.</summary>
     public void Light(Lamp? lit)
     {
-        foreach (var lamp in Wired) Line(NameOf(lamp)).Set(lamp == lit);
+        foreach (var lamp in Wired)
+            Line(NameOf(lamp)).Set(lamp == lit);
     }
 
     private GpioLine Line(string name) => new(Path.Combine(directory, name));

@@ -2,7 +2,9 @@ using Microsoft.Win32.SafeHandles;
 
 namespace VaultGrid.Node;
 
-/// <summary>The only way between the two parts: 256 KiB, a slot for each direction. A result has the number of the work that it answers.</summary>
+/// <summary>
+/// The only way between the two parts: 256 KiB, a slot for each direction. A result has the number of the work that it answers.
+/// </summary>
 internal sealed class Mailbox(string path) : IDisposable
 {
     public const int SlotSize = 128 * 1024;

@@ -4,19 +4,37 @@ namespace VaultGrid.Node;
 internal sealed record InnerOptions(EnclaveOptions Enclave, string? Entropy)
 {
     /// <summary>The options that name files; they are stored with whole paths.</summary>
-    public static readonly string[] Files = ["--entropy", "--sealing-key-file", "--passphrase-file", "--pkcs11-module", "--pkcs11-pin-file", "--version-guard", "--writable"];
+    public static readonly string[] Files =
+    [
+        "--entropy",
+        "--sealing-key-file",
+        "--passphrase-file",
+        "--pkcs11-module",
+        "--pkcs11-pin-file",
+        "--version-guard",
+        "--writable",
+    ];
 
     public static readonly string[] Names = [.. Files, "--adapter", "--pkcs11-token", "--tpm-tcti", "--tpm-pcrs", "--tpm-nv-index"];
 
-    public static Outcome<InnerOptions> Parse(NodeDirectory directory, IEnumerable<string> words) => Arguments.Parse(words, Names).Then(given =>
-    {
-        var hasOwnKey = given["--adapter"] is null or "software" && given["--passphrase-file"] is null && given["--sealing-key-file"] is null;
+    public static Outcome<InnerOptions> Parse(NodeDirectory directory, IEnumerable<string> words) =>
+        Arguments
+            .Parse(words, Names)
+            .Then(given =>
+            {
+                var hasOwnKey =
+                    given["--adapter"] is null or "software" && given["--passphrase-file"] is null && given["--sealing-key-file"] is null;
 
-        // The mailbox is where an enclave has its socket: the sandbox leaves that directory writable.
-        string[] all =
-        [
-            "--store", directory.Inner, "--socket", directory.Mailbox, .. given.Words(Names.Except(["--entropy"])), .. hasOwnKey ? (string[])["--sealing-key-file", directory.SealingKey] : [],
-        ];
-        return CommandLine.Parse(all).Then<InnerOptions>(enclave => new InnerOptions(enclave, given["--entropy"]));
-    });
+                // The mailbox is where an enclave has its socket: the sandbox leaves that directory writable.
+                string[] all =
+                [
+                    "--store",
+                    directory.Inner,
+                    "--socket",
+                    directory.Mailbox,
+                    .. given.Words(Names.Except(["--entropy"])),
+                    .. hasOwnKey ? (string[])["--sealing-key-file", directory.SealingKey] : [],
+                ];
+                return CommandLine.Parse(all).Then<InnerOptions>(enclave => new InnerOptions(enclave, given["--entropy"]));
+            });
 }

@@ -18,9 +18,13 @@ public static class NodeCommand
             return ExitCodes.Done;
         }
 
-        return Conclude(() => Find(arguments.FirstOrDefault()) is var (options, run)
-            ? Arguments.Parse(arguments[1..], ["--dir", .. options]).Then(given => SettingsOf(given, isNew: arguments[0] is "init" or "unseal").Then(settings => run(settings, given)))
-            : Arguments.Misuse("expected a command"));
+        return Conclude(() =>
+            Find(arguments.FirstOrDefault()) is var (options, run)
+                ? Arguments
+                    .Parse(arguments[1..], ["--dir", .. options])
+                    .Then(given => SettingsOf(given, isNew: arguments[0] is "init" or "unseal").Then(settings => run(settings, given)))
+                : Arguments.Misuse("expected a command")
+        );
     }
 
     internal static void Say(string sentence) => Console.Error.WriteLine($"vaultgrid-node: {sentence}");
@@ -30,9 +34,11 @@ public static class NodeCommand
     {
         try
         {
-            if (work().Refusal is not { } refusal) return ExitCodes.Done;
+            if (work().Refusal is not { } refusal)
+                return ExitCodes.Done;
             Say($"error: {refusal}");
-            if (refusal.Code != RefusalCode.InputMalformed) return ExitCodes.Refused;
+            if (refusal.Code != RefusalCode.InputMalformed)
+                return ExitCodes.Refused;
             Say("hint: vaultgrid-node --help");
             return ExitCodes.Usage;
         }
@@ -40,51 +46,76 @@ public static class NodeCommand
         {
             return ExitCodes.Refused;
         }
-        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException or Win32Exception or DllNotFoundException or LockedMemoryException)
+        catch (Exception failed)
+            when (failed is IOException or UnauthorizedAccessException or Win32Exception or DllNotFoundException or LockedMemoryException)
         {
             Say($"error: {failed.Message}");
             return ExitCodes.Fault;
         }
     }
 
-    private static (string[] Options, Func<NodeSettings, Arguments, Outcome<Done>> Run)? Find(string? command) => command switch
-    {
-        "init" => (["--name", "--meter", "--json", .. InnerOptions.Names], Administration.Init),
-        "add" => (["--platform", "--json"], Administration.Add),
-        "status" => (["--mailbox", "--gpio", "--json"], Administration.Status),
-        "audit" => (["--from", "--json"], AuditListing.Print),
-        "restore" => (["--json"], Administration.Restore),
-        "unseal" => (InnerOptions.Names, Administration.Unseal),
-        "switch" => (["--driver", "--every", "--mailbox", "--gpio"], RunSwitch),
-        "outer" => (["--every", "--mailbox", "--gpio"], (settings, _) => Confine(settings).Then(_ => Parts.Run(Side.Outer, settings, default))),
-        "inner" => (["--mailbox", "--gpio"], (settings, _) => Harden(settings).Then(_ => Parts.Run(Side.Inner, settings, default))),
-        _ => null,
-    };
+    private static (string[] Options, Func<NodeSettings, Arguments, Outcome<Done>> Run)? Find(string? command) =>
+        command switch
+        {
+            "init" => (["--name", "--meter", "--json", .. InnerOptions.Names], Administration.Init),
+            "add" => (["--platform", "--json"], Administration.Add),
+            "status" => (["--mailbox", "--gpio", "--json"], Administration.Status),
+            "audit" => (["--from", "--json"], AuditListing.Print),
+            "restore" => (["--json"], Administration.Restore),
+            "unseal" => (InnerOptions.Names, Administration.Unseal),
+            "switch" => (["--driver", "--every", "--mailbox", "--gpio"], RunSwitch),
+            "outer" => (["--every", "--mailbox", "--gpio"], (settings, _) =>
+                Confine(settings).Then(_ => Parts.Run(Side.Outer, settings, default))
+            ),
+            "inner" => (["--mailbox", "--gpio"], (settings, _) => Harden(settings).Then(_ => Parts.Run(Side.Inner, settings, default))),
+            _ => null,
+        };
 
     private static Outcome<NodeSettings> SettingsOf(Arguments given, bool isNew)
     {
-        if (given["--dir"] is not { } path) return Arguments.Misuse("--dir is needed");
+        if (given["--dir"] is not { } path)
+            return Arguments.Misuse("--dir is needed");
         var settings = new NodeSettings(new NodeDirectory(path)) { Gpio = given["--gpio"] };
-        if (!isNew && !Directory.Exists(settings.Directory.Shared)) return Arguments.Misuse($"there is no node in {path}: make one with 'vaultgrid-node init'");
-        if (given["--mailbox"] is { } mailbox) settings = settings with { Mailbox = mailbox };
-        if (given["--every"] is not { } every) return settings;
-        return double.TryParse(every, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds) && seconds is >= 0 and <= LongestCycle
-            ? settings with { Every = TimeSpan.FromSeconds(seconds) }
+        if (!isNew && !Directory.Exists(settings.Directory.Shared))
+            return Arguments.Misuse($"there is no node in {path}: make one with 'vaultgrid-node init'");
+        if (given["--mailbox"] is { } mailbox)
+            settings = settings with { Mailbox = mailbox };
+        if (given["--every"] is not { } every)
+            return settings;
+        return
+            double.TryParse(every, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds)
+            && seconds is >= 0 and <= LongestCycle
+            ? settings with
+            {
+                Every = TimeSpan.FromSeconds(seconds),
+            }
             : Arguments.Misuse($"--every is a number of seconds from 0 to {LongestCycle}");
     }
 
-    // On one machine the outer part writes into mailbox and lamps and nowhere else: a link that it left in shared/ would have the others overwrite the store.
+    // On one machine the outer part writes into mailbox and lamps and nowhere else: a link that it left in shared/ would have the others
+    // overwrite the store.
     private static Outcome<Done> Confine(NodeSettings settings) =>
-        settings.Gpio is null ? Hardening.WithoutDiagnostics(() => Landlock.Restrict([], ["/dev/null", settings.Mailbox, .. settings.Lines.LampFiles])) : default(Done);
+        settings.Gpio is null
+            ? Hardening.WithoutDiagnostics(() => Landlock.Restrict([], ["/dev/null", settings.Mailbox, .. settings.Lines.LampFiles]))
+            : default(Done);
 
     // The enclave's own hardening and sandbox, before a secret is read.
-    private static Outcome<Done> Harden(NodeSettings settings) => settings.Directory.ReadInnerOptions().Then(inner =>
-    {
-        string[] files = [Path.GetFullPath(settings.Mailbox), .. settings.Gpio is null ? [] : Directory.GetFiles(Path.GetFullPath(settings.Gpio))];
-        var places = files.Select(file => Path.GetDirectoryName(File.ResolveLinkTarget(file, returnFinalTarget: true)?.FullName ?? file)!);
-        var options = inner.Enclave with { Writable = inner.Enclave.Writable.AddRange(places) };
-        return Hardening.WithoutDiagnostics(options).Then(_ => Hardening.Apply()).Then(_ => Hardening.CloseDoors(options));
-    });
+    private static Outcome<Done> Harden(NodeSettings settings) =>
+        settings
+            .Directory.ReadInnerOptions()
+            .Then(inner =>
+            {
+                string[] files =
+                [
+                    Path.GetFullPath(settings.Mailbox),
+                    .. settings.Gpio is null ? [] : Directory.GetFiles(Path.GetFullPath(settings.Gpio)),
+                ];
+                var places = files.Select(file =>
+                    Path.GetDirectoryName(File.ResolveLinkTarget(file, returnFinalTarget: true)?.FullName ?? file)!
+                );
+                var options = inner.Enclave with { Writable = inner.Enclave.Writable.AddRange(places) };
+                return Hardening.WithoutDiagnostics(options).Then(_ => Hardening.Apply()).Then(_ => Hardening.CloseDoors(options));
+            });
 
     private static Outcome<Done> RunSwitch(NodeSettings settings, Arguments given)
     {
@@ -95,15 +126,18 @@ public static class NodeCommand
             ("emulated", null) => new EmulatedDriver(settings),
             _ => null,
         };
-        if (driver is null) return Arguments.Misuse("--driver is process, emulated or gpio; --gpio DIR goes with the last, and only with it");
-        if (driver is EmulatedDriver) Say("warning: both parts run in this one process: never with real keys");
+        if (driver is null)
+            return Arguments.Misuse("--driver is process, emulated or gpio; --gpio DIR goes with the last, and only with it");
+        if (driver is EmulatedDriver)
+            Say("warning: both parts run in this one process: never with real keys");
 
         using var stop = new CancellationTokenSource();
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         Say("switching");
         var ended = new Switch(settings.Directory.Interlock, driver).Run(stop.Token);
-        if (ended.Refusal is null) settings.Lines.Light(null);
+        if (ended.Refusal is null)
+            settings.Lines.Light(null);
         return ended;
 
         void Stop(PosixSignalContext context)

@@ -27,5 +27,6 @@ internal sealed class NodeDirectory(string path)
 
     public Interlock Interlock => new(Shared);
 
-    public Outcome<InnerOptions> ReadInnerOptions() => Node.InnerOptions.Parse(this, File.ReadAllLines(InnerOptions).Where(word => word.Length > 0));
+    public Outcome<InnerOptions> ReadInnerOptions() =>
+        Node.InnerOptions.Parse(this, File.ReadAllLines(InnerOptions).Where(word => word.Length > 0));
 }

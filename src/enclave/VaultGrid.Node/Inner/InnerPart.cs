@@ -1,6 +1,8 @@
 namespace VaultGrid.Node;
 
-/// <summary>The part with the keys: opens the store, handles the mailbox in order, makes log and store durable, and only then writes the answers.</summary>
+/// <summary>
+/// The part with the keys: opens the store, handles the mailbox in order, makes log and store durable, and only then writes the answers.
+/// </summary>
 internal static class InnerPart
 {
     // A slot, less its frame, the health report and the heads of all deliveries.
@@ -16,8 +18,10 @@ internal static class InnerPart
         // Work that ended in a fault is not tried again, or it could keep the node from starting. Platforms offer it anew.
         var earlier = mailbox.LastResult() is { } last && last.Number == number ? last.Result : null;
         var parcels = earlier is null && Wired.Parse<Several<Parcel>>(content).Is(out var work, out _) ? work.Items : [];
-        if (!Cycle(settings, [.. parcels.Take(NodeDirectory.PlatformLimit)]).Is(out var result, out var refusal)) result = new CycleResult(refusal.ToString(), 0, []);
-        if (earlier is not { Deliveries.Count: > 0 } || refusal is not null) mailbox.Result.Write(number, result.ToBytes());
+        if (!Cycle(settings, [.. parcels.Take(NodeDirectory.PlatformLimit)]).Is(out var result, out var refusal))
+            result = new CycleResult(refusal.ToString(), 0, []);
+        if (earlier is not { Deliveries.Count: > 0 } || refusal is not null)
+            mailbox.Result.Write(number, result.ToBytes());
         settings.Lines.Light(Lamp.Signed);
         return refusal is null ? default(Done) : refusal;
     }
@@ -26,7 +30,8 @@ internal static class InnerPart
     {
         try
         {
-            if (!NodeVault.Open(settings).Is(out var opened, out var refusal)) return refusal;
+            if (!NodeVault.Open(settings).Is(out var opened, out var refusal))
+                return refusal;
             using var vault = opened;
             var result = Handle(vault, parcels);
             vault.Commit();
@@ -42,7 +47,9 @@ internal static class InnerPart
     {
         var (nonces, lamport, desk) = (vault.State.Nonces, vault.State.Lamport, new OrderDesk(vault));
         nonces.Expire(vault.Now);
-        var supplied = Array.FindIndex(parcels, parcel => parcel.WantsNonces && lamport.Left > 0 && nonces.MayIssue(parcel.Platform, vault.Now, vault.IsOnReserve));
+        var supplied = Array.FindIndex(parcels, parcel =>
+            parcel.WantsNonces && lamport.Left > 0 && nonces.MayIssue(parcel.Platform, vault.Now, vault.IsOnReserve)
+        );
         var (room, reserved) = (Room, SealedAnswer.Limit + (supplied < 0 ? 0 : LeastBatch));
         var deliveries = new List<Delivery>();
         foreach (var parcel in parcels)
@@ -50,7 +57,8 @@ internal static class InnerPart
             var answers = new List<SealedAnswer>();
             foreach (var envelope in parcel.Envelopes)
             {
-                if (room < reserved || vault.Accounts.IsCrowded) break;
+                if (room < reserved || vault.Accounts.IsCrowded)
+                    break;
                 answers.Add(Answer(vault, desk, parcel.Platform, envelope));
                 room -= answers[^1].Size;
             }
@@ -58,11 +66,18 @@ internal static class InnerPart
             deliveries.Add(new Delivery(parcel.Platform, answers));
         }
 
-        if (supplied >= 0) deliveries[supplied] = deliveries[supplied] with { Batch = vault.IssueNonces(parcels[supplied].Platform, (room - NonceBatch.Overhead) / X25519.Length) };
+        if (supplied >= 0)
+            deliveries[supplied] = deliveries[supplied] with
+            {
+                Batch = vault.IssueNonces(parcels[supplied].Platform, (room - NonceBatch.Overhead) / X25519.Length),
+            };
         return new CycleResult(
-            !vault.IsOnReserve ? "" : lamport.Left > 0 ? "its Lamport keys are running out: move all funds to another node" : "its Lamport keys are spent, so it makes no more nonces",
+            !vault.IsOnReserve ? ""
+                : lamport.Left > 0 ? "its Lamport keys are running out: move all funds to another node"
+                : "its Lamport keys are spent, so it makes no more nonces",
             lamport.Left,
-            [.. deliveries.Select(delivery => delivery with { OldestBatch = nonces.OldestOf(delivery.Platform) ?? lamport.Next })]);
+            [.. deliveries.Select(delivery => delivery with { OldestBatch = nonces.OldestOf(delivery.Platform) ?? lamport.Next })]
+        );
     }
 
     private static SealedAnswer Answer(NodeVault vault, OrderDesk desk, Hash256 platform, Envelope envelope)
@@ -70,7 +85,8 @@ internal static class InnerPart
         // Taken first: whatever becomes of the envelope, its nonce opens no other.
         using var nonce = vault.State.Nonces.Take(platform, envelope.Nonce);
         using var tunnel = nonce is not null && envelope.Accept(vault.Identity, nonce).Is(out var agreed, out _) ? agreed : null;
-        if (tunnel is null || !tunnel.Open(envelope.Packet).Is(out var content, out _) || !tunnel.HasEnded) return new SealedAnswer(envelope.Nonce, []);
+        if (tunnel is null || !tunnel.Open(envelope.Packet).Is(out var content, out _) || !tunnel.HasEnded)
+            return new SealedAnswer(envelope.Nonce, []);
 
         var outcome = desk.Handle(envelope.Device, content);
         var meter = outcome.Is(out var served, out _) ? served.Meter : new Meter(IsRefused: true);

@@ -2,25 +2,34 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Node;
 
-/// <summary>The system's randomness with the hardware's mixed in by HKDF: as good as the better of the two. The hardware is asked, and tested, at the start of each cycle.</summary>
+/// <summary>
+/// The system's randomness with the hardware's mixed in by HKDF: as good as the better of the two. The hardware is asked, and tested, at
+/// the start of each cycle.
+/// </summary>
 internal sealed class MixedRandom : RandomNumberGenerator
 {
-    private const int SampleLength = 64, Window = 8;
+    private const int SampleLength = 64,
+        Window = 8;
 
     private readonly SecretBytes? _hardware;
 
-    private MixedRandom(SecretBytes? hardware) => (_hardware, Sample) = (hardware, hardware is null ? default : Hash256.Sha256(hardware.Span));
+    private MixedRandom(SecretBytes? hardware) =>
+        (_hardware, Sample) = (hardware, hardware is null ? default : Hash256.Sha256(hardware.Span));
 
     /// <summary>The hash of what the hardware gave; zero without hardware.</summary>
     public Hash256 Sample { get; }
 
-    private static Refusal Repeating => new(RefusalCode.EnclaveFault, "the hardware's random generator repeats itself: nothing is made or signed until it is replaced");
+    private static Refusal Repeating =>
+        new(RefusalCode.EnclaveFault, "the hardware's random generator repeats itself: nothing is made or signed until it is replaced");
 
     /// <summary>Draws from the device that is named, else from the adapter's token or TPM.</summary>
     public static Outcome<MixedRandom> Open(IVaultAdapter adapter, string? device, TimeSpan patience)
     {
         using var drawn = device is null ? adapter.Random(SampleLength) : Draw(device, patience);
-        if (drawn is null) return device is null ? new MixedRandom(null) : new Refusal(RefusalCode.EnclaveFault, $"the random generator {device} is silent or can't be read");
+        if (drawn is null)
+            return device is null
+                ? new MixedRandom(null)
+                : new Refusal(RefusalCode.EnclaveFault, $"the random generator {device} is silent or can't be read");
         return IsPeriodic(drawn) ? Repeating : new MixedRandom(drawn.Clone());
     }
 
@@ -34,7 +43,12 @@ internal sealed class MixedRandom : RandomNumberGenerator
         for (var at = 0; _hardware is not null && at < data.Length; at += HkdfSha256.MaximumLength)
         {
             using var system = SecretBytes.Random(SampleLength);
-            using var mixed = HkdfSha256.Derive(_hardware, system.Span, "VaultGrid/v1/remote-random\0"u8, Math.Min(HkdfSha256.MaximumLength, data.Length - at));
+            using var mixed = HkdfSha256.Derive(
+                _hardware,
+                system.Span,
+                "VaultGrid/v1/remote-random\0"u8,
+                Math.Min(HkdfSha256.MaximumLength, data.Length - at)
+            );
             mixed.Span.CopyTo(data[at..]);
         }
     }
@@ -47,7 +61,9 @@ internal sealed class MixedRandom : RandomNumberGenerator
 
     // A sound generator ends in eight bytes that it gave before once in 2^58 samples.
     private static bool IsPeriodic(SecretBytes sample) =>
-        Enumerable.Range(0, SampleLength - Window).Any(at => CryptographicOperations.FixedTimeEquals(sample.Span.Slice(at, Window), sample.Span[^Window..]));
+        Enumerable
+            .Range(0, SampleLength - Window)
+            .Any(at => CryptographicOperations.FixedTimeEquals(sample.Span.Slice(at, Window), sample.Span[^Window..]));
 
     // On a thread of its own: nothing interrupts the read of a device that has fallen silent.
     private static SecretBytes? Draw(string device, TimeSpan patience)
@@ -62,7 +78,8 @@ internal sealed class MixedRandom : RandomNumberGenerator
             },
             CancellationToken.None,
             TaskCreationOptions.LongRunning,
-            TaskScheduler.Default);
+            TaskScheduler.Default
+        );
         return Task.WaitAny([reading], patience) == 0 && reading.IsCompletedSuccessfully ? reading.Result : null;
     }
 }

@@ -11,7 +11,8 @@ internal sealed class OrderDesk(NodeVault vault)
         {
             return Wired.Parse<Order>(content).Then(order => Admit(sender, order)).Then(admitted => Logged(admitted));
         }
-        catch (Exception fault) when (fault is not (OutOfMemoryException or IOException or UnauthorizedAccessException or LockedMemoryException))
+        catch (Exception fault)
+            when (fault is not (OutOfMemoryException or IOException or UnauthorizedAccessException or LockedMemoryException))
         {
             // An order that ended the cycle would be offered again, and end every cycle.
             Notices.Failed("an order ended in a fault", fault);
@@ -24,35 +25,58 @@ internal sealed class OrderDesk(NodeVault vault)
         var instruction = order.Proposal.Instruction;
         if (instruction.Targets.FirstOrDefault(target => target.Node == vault.Identity.Public.Id) is not { } target)
             return new Refusal(RefusalCode.NodeForeign, "the instruction is for another node");
-        if (instruction.Expires <= vault.Now) return new Refusal(RefusalCode.RequestExpired, $"the instruction has expired: the node's clock says {UtcTime.Format(vault.Now)}");
+        if (instruction.Expires <= vault.Now)
+            return new Refusal(
+                RefusalCode.RequestExpired,
+                $"the instruction has expired: the node's clock says {UtcTime.Format(vault.Now)}"
+            );
         if (instruction.Expires > vault.Now + Request.LongestLife + TimeSpan.FromHours(1))
-            return new Refusal(RefusalCode.RequestExpiryTooFar, $"an instruction lives for {Request.LongestLife.Days} days at most: the node's clock says {UtcTime.Format(vault.Now)}");
-        return vault.Accounts.Open(target.Account, new DeviceCard(order.Sender, sender))
-            .Then<AdmittedOrder>(account => new AdmittedOrder(instruction, target, account, order.Proposal.Approvers(account.Devices), order.Round));
+            return new Refusal(
+                RefusalCode.RequestExpiryTooFar,
+                $"an instruction lives for {Request.LongestLife.Days} days at most: the node's clock says {UtcTime.Format(vault.Now)}"
+            );
+        return vault
+            .Accounts.Open(target.Account, new DeviceCard(order.Sender, sender))
+            .Then<AdmittedOrder>(account => new AdmittedOrder(
+                instruction,
+                target,
+                account,
+                order.Proposal.Approvers(account.Devices),
+                order.Round
+            ));
     }
 
     private Outcome<Served> Logged(AdmittedOrder order)
     {
         var before = order.Key?.View.Id;
         var outcome = CarryOut(order);
-        if (order.Instruction.Command is UserCommand.ListKeys or UserCommand.Derive or UserCommand.ShowRules) return outcome;
-        vault.Log(new AuditNote(order.Instruction.Command.Action)
-        {
-            Outcome = outcome.Refusal?.Code.Name() ?? AuditEntry.Done,
-            Key = before ?? order.Key?.View.Id ?? default,
-            Request = order.Hash,
-            Approvals = [.. order.Approvers.Select(member => member.Card.Identity.Id)],
-            Subject = outcome.Is(out var served, out _) ? served.Remark : "",
-        });
+        if (order.Instruction.Command is UserCommand.ListKeys or UserCommand.Derive or UserCommand.ShowRules)
+            return outcome;
+        vault.Log(
+            new AuditNote(order.Instruction.Command.Action)
+            {
+                Outcome = outcome.Refusal?.Code.Name() ?? AuditEntry.Done,
+                Key = before ?? order.Key?.View.Id ?? default,
+                Request = order.Hash,
+                Approvals = [.. order.Approvers.Select(member => member.Card.Identity.Id)],
+                Subject = outcome.Is(out var served, out _) ? served.Remark : "",
+            }
+        );
         return outcome;
     }
 
-    private Outcome<Served> CarryOut(AdmittedOrder order) => order.Instruction.Command switch
-    {
-        UserCommand.ListKeys => order.View(),
-        UserCommand.Derive derive => order.ReadyKey().Then(key => key.ExtendedPublic(derive.Path)).Then<Served>(account => new Served(account.ToBytes())),
-        UserCommand.ShowRules => order.ReadyKey().Then<Served>(key => new Served(new Several<KeyRules>(key.Rules is { } rules ? [rules] : []).ToBytes())),
-        UserCommand.Sign sign => order.ReadyKey().Then(key => new UserSigner(vault, order, key).Sign(sign.Subject)),
-        _ => new AccountChange(vault, order).Apply(),
-    };
+    private Outcome<Served> CarryOut(AdmittedOrder order) =>
+        order.Instruction.Command switch
+        {
+            UserCommand.ListKeys => order.View(),
+            UserCommand.Derive derive => order
+                .ReadyKey()
+                .Then(key => key.ExtendedPublic(derive.Path))
+                .Then<Served>(account => new Served(account.ToBytes())),
+            UserCommand.ShowRules => order
+                .ReadyKey()
+                .Then<Served>(key => new Served(new Several<KeyRules>(key.Rules is { } rules ? [rules] : []).ToBytes())),
+            UserCommand.Sign sign => order.ReadyKey().Then(key => new UserSigner(vault, order, key).Sign(sign.Subject)),
+            _ => new AccountChange(vault, order).Apply(),
+        };
 }

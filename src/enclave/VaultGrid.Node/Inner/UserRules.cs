@@ -7,7 +7,9 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Node;
 
-/// <summary>Asks a user's rules before a key signs, and counts what leaves under their limits. Devices stand where policies have administrators.</summary>
+/// <summary>
+/// Asks a user's rules before a key signs, and counts what leaves under their limits. Devices stand where policies have administrators.
+/// </summary>
 internal static class UserRules
 {
     // An account passes through locked memory whenever it is written.
@@ -17,31 +19,52 @@ internal static class UserRules
     {
         var (account, rules) = (order.Account, key.Rules!.Rules);
         var refused = new Refusal(RefusalCode.PolicyRules, $"the rules of '{key.View.Name}' do not permit this now");
-        var self = rules.NamesSelf && reading.Parts is [{ Tweak: null } part] ? EthereumAddress.Of(key.ExtendedPublic(part.Path).Value.PublicKey).ToString() : null;
-        if (rules.Judge(reading, self, account.Devices.Quorum) is not Judgement.Permitted permitted) return refused;
+        var self =
+            rules.NamesSelf && reading.Parts is [{ Tweak: null } part]
+                ? EthereumAddress.Of(key.ExtendedPublic(part.Path).Value.PublicKey).ToString()
+                : null;
+        if (rules.Judge(reading, self, account.Devices.Quorum) is not Judgement.Permitted permitted)
+            return refused;
 
         // Never back: what is counted at a time that lies behind would leave too early once the clock is right again.
         var now = clock > account.Limits.Latest ? clock : account.Limits.Latest;
         var isCharged = account.Charged.Since(order.Hash) is not null;
         var claim = new RuleClaim
         {
-            Approvers = [.. order.Approvers.Select(member => new PolicyAdmin(CertificateIdentity.Admin(member.Number).Uri, member.Card.Identity.Id))],
+            Approvers =
+            [
+                .. order.Approvers.Select(member => new PolicyAdmin(CertificateIdentity.Admin(member.Number).Uri, member.Card.Identity.Id)),
+            ],
             Now = now,
             Since = permit => account.Waiting.Since(WaitOf(permit)),
         };
-        switch (permitted.Settlement.Decide(claim, use => isCharged || (CountOf(use.Limit).At(now).TryAdd(use.Amount, out var sum) && sum <= use.Limit.Most)))
+        switch (
+            permitted.Settlement.Decide(claim, use =>
+                isCharged || (CountOf(use.Limit).At(now).TryAdd(use.Amount, out var sum) && sum <= use.Limit.Most)
+            )
+        )
         {
             case RuleVerdict.Admitted admitted when isCharged || admitted.Limits.IsEmpty:
                 return null;
             case RuleVerdict.Admitted admitted:
-                var drawn = admitted.Limits.Select(use => KeyValuePair.Create(NameOf(use.Limit), Counted(account.Limits.Of(NameOf(use.Limit)), use.Amount, use.Limit.Window, now)));
-                if (!account.Limits.With(drawn, now).Is(out var book, out var full)) return full;
-                if (book.ToBytes().Length > BookLimit) return new Refusal(RefusalCode.PolicyRules, "your rules count more limits at a time than a node keeps for one user");
+                var drawn = admitted.Limits.Select(use =>
+                    KeyValuePair.Create(NameOf(use.Limit), Counted(account.Limits.Of(NameOf(use.Limit)), use.Amount, use.Limit.Window, now))
+                );
+                if (!account.Limits.With(drawn, now).Is(out var book, out var full))
+                    return full;
+                if (book.ToBytes().Length > BookLimit)
+                    return new Refusal(RefusalCode.PolicyRules, "your rules count more limits at a time than a node keeps for one user");
                 (account.Limits, account.Charged, account.IsChanged) = (book, account.Charged.With(order.Hash, now), true);
                 return null;
             case RuleVerdict.Waiting waiting:
-                (account.Waiting, account.IsChanged) = (waiting.Begun.Aggregate(account.Waiting, (all, permit) => all.With(WaitOf(permit), now)), true);
-                return new Refusal(RefusalCode.PolicyWaiting, $"this is approved and waits until {UtcTime.Format(waiting.Until)}; a change of the rules ends it");
+                (account.Waiting, account.IsChanged) = (
+                    waiting.Begun.Aggregate(account.Waiting, (all, permit) => all.With(WaitOf(permit), now)),
+                    true
+                );
+                return new Refusal(
+                    RefusalCode.PolicyWaiting,
+                    $"this is approved and waits until {UtcTime.Format(waiting.Until)}; a change of the rules ends it"
+                );
             default:
                 return refused;
         }
@@ -60,7 +83,10 @@ internal static class UserRules
         var leaves = DateTimeOffset.FromUnixTimeSeconds(((now.ToUnixTimeSeconds() / slice) + 1) * slice) + window;
         var counting = before.RemoveAll(spent => spent.Leaves < now);
         return counting is [.., var last] && (last.Leaves >= leaves || counting.Length >= LimitCount.Kept)
-            ? counting.SetItem(counting.Length - 1, new Spent(last.Amount.TryAdd(amount, out var sum) ? sum : UInt256.MaxValue, last.Leaves > leaves ? last.Leaves : leaves))
+            ? counting.SetItem(
+                counting.Length - 1,
+                new Spent(last.Amount.TryAdd(amount, out var sum) ? sum : UInt256.MaxValue, last.Leaves > leaves ? last.Leaves : leaves)
+            )
             : counting.Add(new Spent(amount, leaves));
     }
 }

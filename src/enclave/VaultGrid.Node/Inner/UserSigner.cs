@@ -10,23 +10,39 @@ internal sealed class UserSigner(NodeVault vault, AdmittedOrder order, UserKey k
     {
         if (order.Target.Revision < key.Since || order.Target.Revision > order.Account.Revision)
             return new Refusal(RefusalCode.StateStale, $"'{key.View.Name}' or its rules have changed since this was approved");
-        if (key.Rules is null && order.MissingQuorum is { } missing) return missing;
-        if (!key.View.IsShared && !Signs(subject)) return new Refusal(RefusalCode.PolicyAlgorithm, $"'{key.View.Name}' does not sign with {subject.Algorithm.Name()}{(key.Rules is null ? "" : ": it has rules")}");
-        if (!subject.Explain(key.Rules?.Rules.Book).Is(out var reading, out var refusal)) return refusal;
+        if (key.Rules is null && order.MissingQuorum is { } missing)
+            return missing;
+        if (!key.View.IsShared && !Signs(subject))
+            return new Refusal(
+                RefusalCode.PolicyAlgorithm,
+                $"'{key.View.Name}' does not sign with {subject.Algorithm.Name()}{(key.Rules is null ? "" : ": it has rules")}"
+            );
+        if (!subject.Explain(key.Rules?.Rules.Book).Is(out var reading, out var refusal))
+            return refusal;
 
         // Devices took change for change because of this account: it has to be the key's own.
-        if (subject.Account is { } named && !(key.ExtendedPublic(new DerivationPath(subject.Path.Steps[..named.Depth])).Is(out var own, out _) && named.Equals(own)))
+        if (
+            subject.Account is { } named
+            && !(key.ExtendedPublic(new DerivationPath(subject.Path.Steps[..named.Depth])).Is(out var own, out _) && named.Equals(own))
+        )
             return new Refusal(RefusalCode.RequestMalformed, $"what is asked names an account that isn't the key's own at {subject.Path}");
-        if (key.View.IsShared) return FrostPart.Of(key.View, subject, reading).Then(new ShareSigner(vault, order, key).Advance);
-        if (key.Rules is not null && UserRules.Admit(order, key, reading, vault.Now) is { } forbidden) return forbidden;
-        return new Served(new Several<PartSignature>([.. reading.Parts.Select(SignPart)]).ToBytes(), new Meter(Signatures: (uint)reading.Parts.Length));
+        if (key.View.IsShared)
+            return FrostPart.Of(key.View, subject, reading).Then(new ShareSigner(vault, order, key).Advance);
+        if (key.Rules is not null && UserRules.Admit(order, key, reading, vault.Now) is { } forbidden)
+            return forbidden;
+        return new Served(
+            new Several<PartSignature>([.. reading.Parts.Select(SignPart)]).ToBytes(),
+            new Meter(Signatures: (uint)reading.Parts.Length)
+        );
     }
 
-    private bool Signs(Signable subject) => !subject.IsRaw || (key.Rules is null && subject.Algorithm is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.Taproot);
+    private bool Signs(Signable subject) =>
+        !subject.IsRaw || (key.Rules is null && subject.Algorithm is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.Taproot);
 
     private PartSignature SignPart(SigningPart part)
     {
-        // Hedged by the instruction instead of fresh bytes: one that comes again, because its answer was lost, gets the very same signature.
+        // Hedged by the instruction instead of fresh bytes: one that comes again, because its answer was lost, gets the very same
+        // signature.
         using var hedge = HkdfSha256.Derive(key.Secret, order.Hash.ToArray(), "VaultGrid/v1/remote-hedge\0"u8, SHA256.HashSizeInBytes);
         using var account = key.Derive(part.Path);
         if (part.Tweak is not { } tweak)

@@ -1,6 +1,8 @@
 namespace VaultGrid.Node;
 
-/// <summary>The work of one cycle while it comes in. Where there is more than the mailbox holds, platforms take turns; they offer the rest again.</summary>
+/// <summary>
+/// The work of one cycle while it comes in. Where there is more than the mailbox holds, platforms take turns; they offer the rest again.
+/// </summary>
 internal sealed class Gathering
 {
     private readonly Lock _gate = new();
@@ -18,9 +20,14 @@ internal sealed class Gathering
         lock (_gate)
         {
             var before = _parcels.GetValueOrDefault(parcel.Platform)?.Envelopes ?? [];
-            _parcels[parcel.Platform] = parcel with { Envelopes = [.. before.Concat(parcel.Envelopes).DistinctBy(envelope => envelope.Nonce)] };
-            if (parcel.WantsNonces || parcel.Envelopes.Count > 0) _hasWork.TrySetResult();
-            if (_parcels.Values.Sum(each => each.Envelopes.Sum(envelope => envelope.Size)) >= Parcel.Room) _isFull.TrySetResult();
+            _parcels[parcel.Platform] = parcel with
+            {
+                Envelopes = [.. before.Concat(parcel.Envelopes).DistinctBy(envelope => envelope.Nonce)],
+            };
+            if (parcel.WantsNonces || parcel.Envelopes.Count > 0)
+                _hasWork.TrySetResult();
+            if (_parcels.Values.Sum(each => each.Envelopes.Sum(envelope => envelope.Size)) >= Parcel.Room)
+                _isFull.TrySetResult();
             return !IsFull.IsCompleted;
         }
     }
@@ -33,8 +40,11 @@ internal sealed class Gathering
             var all = _parcels.Values.OrderBy(parcel => parcel.Platform.ToString(), StringComparer.Ordinal).ToArray();
             var (first, room) = ((int)(cycle % (ulong)all.Length), Parcel.Room);
             Parcel[] inTurn = [.. all[first..].Concat(all[..first]).Take(NodeDirectory.PlatformLimit)];
-            var taken = inTurn.SelectMany(parcel => parcel.Envelopes.Select((envelope, place) => (parcel.Platform, Envelope: envelope, Place: place)))
-                .OrderBy(one => one.Place).TakeWhile(one => (room -= one.Envelope.Size) >= 0).ToLookup(one => one.Platform, one => one.Envelope);
+            var taken = inTurn
+                .SelectMany(parcel => parcel.Envelopes.Select((envelope, place) => (parcel.Platform, Envelope: envelope, Place: place)))
+                .OrderBy(one => one.Place)
+                .TakeWhile(one => (room -= one.Envelope.Size) >= 0)
+                .ToLookup(one => one.Platform, one => one.Envelope);
             return [.. inTurn.Select(parcel => parcel with { Envelopes = [.. taken[parcel.Platform]] })];
         }
     }

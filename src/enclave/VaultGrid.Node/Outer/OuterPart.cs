@@ -1,13 +1,18 @@
 namespace VaultGrid.Node;
 
-/// <summary>The part with the network: hands the last cycle's answers to the platforms and gathers the next one's work. It listens on no port and keeps nothing.</summary>
+/// <summary>
+/// The part with the network: hands the last cycle's answers to the platforms and gathers the next one's work. It listens on no port and
+/// keeps nothing.
+/// </summary>
 internal static class OuterPart
 {
-    private static readonly TimeSpan Silence = TimeSpan.FromSeconds(5), Pause = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan Silence = TimeSpan.FromSeconds(5),
+        Pause = TimeSpan.FromMilliseconds(500);
 
     public static async Task<Outcome<Done>> RunAsync(NodeSettings settings, Mailbox mailbox, CancellationToken cancellationToken)
     {
-        if (!IdentityFile.Open(settings.Directory.Outer, null).Is(out var opened, out var refusal)) return refusal;
+        if (!IdentityFile.Open(settings.Directory.Outer, null).Is(out var opened, out var refusal))
+            return refusal;
         using var identity = opened;
         var (asked, last) = (mailbox.Work.Read()?.Number ?? 0, mailbox.LastResult());
 
@@ -29,8 +34,10 @@ internal static class OuterPart
 
                 await Task.WhenAll(visits.Values.Select(visit => visit.Served)).WaitAsync(cancellationToken);
                 settings.Lines.Light(Lamp.Receiving);
-            }
-            while (await Task.WhenAny(gathering.HasWork, Task.Delay(2 * Pause, over.Token)).WaitAsync(cancellationToken) != gathering.HasWork && !over.IsCancellationRequested);
+            } while (
+                await Task.WhenAny(gathering.HasWork, Task.Delay(2 * Pause, over.Token)).WaitAsync(cancellationToken) != gathering.HasWork
+                && !over.IsCancellationRequested
+            );
 
             await Task.WhenAny(due, gathering.IsFull);
             cancellationToken.ThrowIfCancellationRequested();
@@ -46,11 +53,21 @@ internal static class OuterPart
         return default(Done);
     }
 
-    private static async Task VisitAsync(PlatformCard card, SecretIdentity identity, CycleResult result, Gathering gathering, TaskCompletionSource served, CancellationToken over)
+    private static async Task VisitAsync(
+        PlatformCard card,
+        SecretIdentity identity,
+        CycleResult result,
+        Gathering gathering,
+        TaskCompletionSource served,
+        CancellationToken over
+    )
     {
         using var platform = new PlatformClient(card, identity, Silence);
         var id = card.Identity.Id;
-        var deliver = new PlatformCall.Deliver(result.Deliveries.FirstOrDefault(delivery => delivery.Platform == id) ?? new Delivery(id, []), result.Fault);
+        var deliver = new PlatformCall.Deliver(
+            result.Deliveries.FirstOrDefault(delivery => delivery.Platform == id) ?? new Delivery(id, []),
+            result.Fault
+        );
         while (true)
         {
             var answer = await platform.AskAsync<Parcel>(deliver, over);
@@ -58,11 +75,13 @@ internal static class OuterPart
             {
                 var hasRoom = gathering.Add(parcel with { Platform = id });
                 served.TrySetResult();
-                if (!hasRoom) return;
+                if (!hasRoom)
+                    return;
                 answer = await platform.AskAsync<Parcel>(new PlatformCall.Fetch(), over);
             }
 
-            if (served.TrySetResult() && answer.Refusal!.Code != RefusalCode.GridUnavailable) NodeCommand.Say($"warning: the platform '{card.Name}' says {answer.Refusal}");
+            if (served.TrySetResult() && answer.Refusal!.Code != RefusalCode.GridUnavailable)
+                NodeCommand.Say($"warning: the platform '{card.Name}' says {answer.Refusal}");
             await Task.Delay(Pause, over);
         }
     }

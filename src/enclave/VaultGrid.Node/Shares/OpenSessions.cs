@@ -1,6 +1,8 @@
 namespace VaultGrid.Node;
 
-/// <summary>The randomness of a key's signatures that are between their two rounds, by instruction. Beyond the limit the oldest is given up.</summary>
+/// <summary>
+/// The randomness of a key's signatures that are between their two rounds, by instruction. Beyond the limit the oldest is given up.
+/// </summary>
 internal sealed class OpenSessions : IDisposable
 {
     private const int Limit = 256;
@@ -10,8 +12,10 @@ internal sealed class OpenSessions : IDisposable
     /// <summary>The same again until it is taken; it stays this table's.</summary>
     public SecretBytes Begin(Hash256 instruction, Func<SecretBytes> draw)
     {
-        if (_open.TryGetValue(instruction, out var known)) return known;
-        if (_open.Count == Limit) Take(_open.GetAt(0).Key)!.Dispose();
+        if (_open.TryGetValue(instruction, out var known))
+            return known;
+        if (_open.Count == Limit)
+            Take(_open.GetAt(0).Key)!.Dispose();
         return _open[instruction] = draw();
     }
 
@@ -19,17 +23,20 @@ internal sealed class OpenSessions : IDisposable
 
     public void Load(ref WireReader reader)
     {
-        for (var left = reader.Count(Limit); left > 0; left--) _open[reader.Hash()] = reader.Secret();
+        for (var left = reader.Count(Limit); left > 0; left--)
+            _open[reader.Hash()] = reader.Secret();
     }
 
     public void Save(SecretBuffer buffer)
     {
         buffer.WriteUInt32((uint)_open.Count);
-        foreach (var (instruction, random) in _open) buffer.Public(new WireWriter().Hash(instruction)).Secret(random);
+        foreach (var (instruction, random) in _open)
+            buffer.Public(new WireWriter().Hash(instruction)).Secret(random);
     }
 
     public void Dispose()
     {
-        foreach (var random in _open.Values) random.Dispose();
+        foreach (var random in _open.Values)
+            random.Dispose();
     }
 }

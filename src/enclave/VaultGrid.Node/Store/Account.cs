@@ -41,15 +41,26 @@ internal sealed class Account(Hash256 id) : IDisposable
             Charged = WaitingRequests.Parse(reader.Field()).Value,
             Keys = [.. reader.List(AccountView.KeyLimit, UserKey.Load)],
         };
-        if (reader.End("an account", out _)) return account;
+        if (reader.End("an account", out _))
+            return account;
         account.Dispose();
         return null;
     }
 
     public void Save(SecretBuffer buffer)
     {
-        buffer.Public(new WireWriter().U32(Revision).Hash(LastChange).Put(Devices).Bytes(Limits.ToBytes()).Bytes(Waiting.ToBytes()).Bytes(Charged.ToBytes()).U32((uint)Keys.Count));
-        foreach (var key in Keys) key.Save(buffer);
+        buffer.Public(
+            new WireWriter()
+                .U32(Revision)
+                .Hash(LastChange)
+                .Put(Devices)
+                .Bytes(Limits.ToBytes())
+                .Bytes(Waiting.ToBytes())
+                .Bytes(Charged.ToBytes())
+                .U32((uint)Keys.Count)
+        );
+        foreach (var key in Keys)
+            key.Save(buffer);
     }
 
     public void Revise(Hash256 instruction) => (Revision, LastChange, IsChanged) = (Revision + 1, instruction, true);

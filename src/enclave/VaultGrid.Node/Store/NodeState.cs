@@ -39,14 +39,28 @@ internal sealed class NodeState : IDisposable
             LastSample = reader.Hash(),
             Audit = AuditMark.Parse(reader.Field()).Value,
         };
-        for (var left = reader.Count(AccountShelf.Limit); left > 0; left--) state.Accounts[reader.Hash()] = AccountFile.Read(ref reader);
+        for (var left = reader.Count(AccountShelf.Limit); left > 0; left--)
+            state.Accounts[reader.Hash()] = AccountFile.Read(ref reader);
         state.Nonces.Load(ref reader);
         return state;
     }
 
-    public void Save(SecretBuffer buffer) => Nonces.Save(buffer.Secret(Seed).Secret(LamportSeed).Secret(AuditKey).Public(
-        new WireWriter().Put(Lamport).Flag(IsMetered).Flag(IsGuarded).Hash(LastSample).Bytes(Audit.ToBytes())
-            .List(Accounts, (to, account) => to.Hash(account.Key).Put(account.Value))));
+    public void Save(SecretBuffer buffer) =>
+        Nonces.Save(
+            buffer
+                .Secret(Seed)
+                .Secret(LamportSeed)
+                .Secret(AuditKey)
+                .Public(
+                    new WireWriter()
+                        .Put(Lamport)
+                        .Flag(IsMetered)
+                        .Flag(IsGuarded)
+                        .Hash(LastSample)
+                        .Bytes(Audit.ToBytes())
+                        .List(Accounts, (to, account) => to.Hash(account.Key).Put(account.Value))
+                )
+        );
 
     public void Dispose()
     {

@@ -2,10 +2,13 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Node;
 
-/// <summary>The file <c>store.sealed</c> of a directory, with the enclave's head, under one of the enclave's adapters and its version guard.</summary>
+/// <summary>
+/// The file <c>store.sealed</c> of a directory, with the enclave's head, under one of the enclave's adapters and its version guard.
+/// </summary>
 internal sealed class SealedFile : IDisposable
 {
-    private const uint Format = 1, Steps = 2;
+    private const uint Format = 1,
+        Steps = 2;
 
     private readonly IVersionGuard? _guard;
     private readonly SecretBytes _key;
@@ -14,7 +17,8 @@ internal sealed class SealedFile : IDisposable
     private SealedFile(StoreDirectory directory, IVaultAdapter adapter, IVersionGuard? guard, StoreHeader header, SecretBytes master)
     {
         (Directory, Adapter, _guard, _header) = (directory, adapter, guard, header);
-        using (master) _key = HkdfSha256.Derive(master, header.Salt.ToArray(), "VaultGrid/v1/remote-store\0"u8, Aes256Gcm.KeyLength);
+        using (master)
+            _key = HkdfSha256.Derive(master, header.Salt.ToArray(), "VaultGrid/v1/remote-store\0"u8, Aes256Gcm.KeyLength);
     }
 
     public StoreDirectory Directory { get; }
@@ -28,16 +32,34 @@ internal sealed class SealedFile : IDisposable
     /// <summary>Takes the directory and gets the key from the adapter; <c>store.*</c>, <c>enclave.busy</c>.</summary>
     public static Outcome<SealedFile> Open(EnclaveOptions options, bool hasVersions = true)
     {
-        if (!StoreDirectory.Take(options.Store).Is(out var directory, out var refusal)) return refusal;
+        if (!StoreDirectory.Take(options.Store).Is(out var directory, out var refusal))
+            return refusal;
         (IVaultAdapter? adapter, SealedFile? opened) = (null, null);
         try
         {
-            if (!AdapterComposition.Open(options, directory).Is(out adapter, out refusal)) return refusal;
+            if (!AdapterComposition.Open(options, directory).Is(out adapter, out refusal))
+                return refusal;
             var found = File.Exists(directory.StorePath)
                 ? StoreHeader.Read(File.ReadAllBytes(directory.StorePath), out _)
-                : new StoreHeader(adapter.Kind, adapter.NewParameters(), new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length)), 0, default, 0, Format);
-            if (!found.Is(out var header, out refusal) || !adapter.SealingKey(header.Parameters.Span).Is(out var master, out refusal)) return refusal;
-            if (header.Format == Format) return opened = new SealedFile(directory, adapter, hasVersions ? AdapterComposition.Guard(adapter, directory, options) : null, header, master);
+                : new StoreHeader(
+                    adapter.Kind,
+                    adapter.NewParameters(),
+                    new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length)),
+                    0,
+                    default,
+                    0,
+                    Format
+                );
+            if (!found.Is(out var header, out refusal) || !adapter.SealingKey(header.Parameters.Span).Is(out var master, out refusal))
+                return refusal;
+            if (header.Format == Format)
+                return opened = new SealedFile(
+                    directory,
+                    adapter,
+                    hasVersions ? AdapterComposition.Guard(adapter, directory, options) : null,
+                    header,
+                    master
+                );
             master.Dispose();
             return new Refusal(RefusalCode.StoreVersion, $"the store has format {header.Format}: use the program that wrote it");
         }
@@ -54,26 +76,34 @@ internal sealed class SealedFile : IDisposable
     /// <summary>The content, unless it was changed or is older than the guard remembers.</summary>
     public Outcome<SecretBytes> Read()
     {
-        if (!IsNew && Outdated() is { } refusal) return refusal;
+        if (!IsNew && Outdated() is { } refusal)
+            return refusal;
         var content = ReadOfAnyAge();
-        if (content.Refusal is null && _guard is not null && _guard.Read(out _).Value < _header.Version) _guard.Raise(_header.Version);
+        if (content.Refusal is null && _guard is not null && _guard.Read(out _).Value < _header.Version)
+            _guard.Raise(_header.Version);
         return content;
     }
 
     public Outcome<SecretBytes> ReadOfAnyAge()
     {
-        if (IsNew) return new Refusal(RefusalCode.StoreTruncated, $"the store {Directory.StorePath} is gone");
+        if (IsNew)
+            return new Refusal(RefusalCode.StoreTruncated, $"the store {Directory.StorePath} is gone");
         var (file, head) = (File.ReadAllBytes(Directory.StorePath), _header.ToBytes());
         if (!Aes256Gcm.Open(_key, file.AsSpan(head.Length), head).Is(out var content, out _))
             return new Refusal(RefusalCode.StoreSealed, "the store is sealed under another key or passphrase, or was changed");
         return content;
     }
 
-    /// <summary>Goes on from the guard's version. How many cycles this store may have missed; <paramref name="assumed"/> where no guard can tell.</summary>
+    /// <summary>
+    /// Goes on from the guard's version. How many cycles this store may have missed; <paramref name="assumed"/> where no guard can tell.
+    /// </summary>
     public ulong CatchUp(ulong assumed)
     {
         var own = _header.Version;
-        var latest = _guard is not null && _guard.Read(out var exists).Is(out var guarded, out _) && exists && guarded + 1 >= own ? guarded : own + (Steps * assumed);
+        var latest =
+            _guard is not null && _guard.Read(out var exists).Is(out var guarded, out _) && exists && guarded + 1 >= own
+                ? guarded
+                : own + (Steps * assumed);
         _header = _header with { Version = latest };
         return (latest + 1 - own) / Steps;
     }
@@ -81,15 +111,23 @@ internal sealed class SealedFile : IDisposable
     /// <summary>Null where the store is at the guard's version, or one ahead after a power cut between the two.</summary>
     public Refusal? Outdated()
     {
-        if (_guard is null) return null;
-        if (!_guard.Read(out _).Is(out var guarded, out var refusal)) return refusal;
+        if (_guard is null)
+            return null;
+        if (!_guard.Read(out _).Is(out var guarded, out var refusal))
+            return refusal;
         return _header.Version == guarded || _header.Version == guarded + 1
             ? null
-            : new Refusal(RefusalCode.StoreVersion, $"the store has version {_header.Version}, its guard {guarded}: an older store would use one-time keys again (docs/remote-restore.md)");
+            : new Refusal(
+                RefusalCode.StoreVersion,
+                $"the store has version {_header.Version}, its guard {guarded}: an older store would use one-time keys again (docs/remote-restore.md)"
+            );
     }
 
     /// <summary>Writes the next version, then raises the guard; under a guard twice.</summary>
-    /// <remarks>A cycle that was cut before its raise may have left another store of the first version, in which this cycle's nonces are unspent. The second version has no twin.</remarks>
+    /// <remarks>
+    /// A cycle that was cut before its raise may have left another store of the first version, in which this cycle's nonces are unspent.
+    /// The second version has no twin.
+    /// </remarks>
     public void Write(SecretBuffer content, Action? between = null)
     {
         for (var left = IsGuarded ? Steps : 1; left > 0; left--)
@@ -103,7 +141,8 @@ internal sealed class SealedFile : IDisposable
     }
 
     /// <summary>The key of a file beside the store, which nobody has once the store has forgotten its epoch.</summary>
-    public SecretBytes KeyOf(Hash256 epoch) => HkdfSha256.Derive(_key, epoch.AsSpan(), "VaultGrid/v1/remote-account\0"u8, Aes256Gcm.KeyLength);
+    public SecretBytes KeyOf(Hash256 epoch) =>
+        HkdfSha256.Derive(_key, epoch.AsSpan(), "VaultGrid/v1/remote-account\0"u8, Aes256Gcm.KeyLength);
 
     public void Dispose()
     {

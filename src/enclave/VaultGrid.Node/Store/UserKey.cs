@@ -21,7 +21,8 @@ internal sealed class UserKey(KeyView view, SecretBytes secret, byte[] ceremony)
 
     public SharedKey Shared => SharedKey.Parse(SuiteOf(View.Algorithm).Group, View.Public).Value;
 
-    public static FrostSuite SuiteOf(SigningAlgorithm algorithm) => algorithm == SigningAlgorithm.Ed25519 ? FrostSuite.Ed25519 : FrostSuite.Taproot;
+    public static FrostSuite SuiteOf(SigningAlgorithm algorithm) =>
+        algorithm == SigningAlgorithm.Ed25519 ? FrostSuite.Ed25519 : FrostSuite.Taproot;
 
     public static UserKey Root(string name, Hash256 id, SecretBytes seed)
     {
@@ -31,13 +32,19 @@ internal sealed class UserKey(KeyView view, SecretBytes secret, byte[] ceremony)
 
     public static UserKey Load(ref WireReader reader)
     {
-        var key = new UserKey(KeyView.Read(ref reader), reader.Secret(), reader.Field().ToArray()) { Since = reader.U32(), Rules = reader.Optional<KeyRules>() };
+        var key = new UserKey(KeyView.Read(ref reader), reader.Secret(), reader.Field().ToArray())
+        {
+            Since = reader.U32(),
+            Rules = reader.Optional<KeyRules>(),
+        };
         key.Sessions.Load(ref reader);
         return key;
     }
 
     public void Save(SecretBuffer buffer) =>
-        Sessions.Save(buffer.Public(new WireWriter().Put(View)).Secret(Secret).Public(new WireWriter().Bytes(Ceremony).U32(Since).Optional(Rules)));
+        Sessions.Save(
+            buffer.Public(new WireWriter().Put(View)).Secret(Secret).Public(new WireWriter().Bytes(Ceremony).U32(Since).Optional(Rules))
+        );
 
     public void DropSessions()
     {
@@ -60,7 +67,9 @@ internal sealed class UserKey(KeyView view, SecretBytes secret, byte[] ceremony)
 
     public Outcome<ExtendedPublicKey> ExtendedPublic(DerivationPath path)
     {
-        if (View.IsShared) return Shared.ExtendedPublicKey?.Derive(path.Steps) ?? new Refusal(RefusalCode.InputUnsupported, "an ed25519 key has no extended public keys");
+        if (View.IsShared)
+            return Shared.ExtendedPublicKey?.Derive(path.Steps)
+                ?? new Refusal(RefusalCode.InputUnsupported, "an ed25519 key has no extended public keys");
         using var account = Derive(path);
         return account.ToPublic();
     }

@@ -8,14 +8,18 @@ internal static class Parts
 
     public static Outcome<Done> Run(Side side, NodeSettings settings, CancellationToken cancellationToken)
     {
-        var notItsTurn = new Refusal(RefusalCode.PhaseRefused, $"it is not the {side.Name()} part's turn: 'vaultgrid-node switch' starts it when the other part is off");
+        var notItsTurn = new Refusal(
+            RefusalCode.PhaseRefused,
+            $"it is not the {side.Name()} part's turn: 'vaultgrid-node switch' starts it when the other part is off"
+        );
         if (settings.Gpio is null)
         {
             using var turn = settings.Directory.Interlock.TryEnter(side);
             return turn is null ? notItsTurn : Work(side, settings, cancellationToken);
         }
 
-        if (!settings.Lines.Fed(side).IsHigh || settings.Lines.Fed(side.Other()).IsHigh) return notItsTurn;
+        if (!settings.Lines.Fed(side).IsHigh || settings.Lines.Fed(side.Other()).IsHigh)
+            return notItsTurn;
         try
         {
             return Work(side, settings, cancellationToken);
@@ -29,6 +33,8 @@ internal static class Parts
     private static Outcome<Done> Work(Side side, NodeSettings settings, CancellationToken cancellationToken)
     {
         using var mailbox = new Mailbox(settings.Mailbox);
-        return side == Side.Inner ? InnerPart.Run(settings, mailbox) : OuterPart.RunAsync(settings, mailbox, cancellationToken).GetAwaiter().GetResult();
+        return side == Side.Inner
+            ? InnerPart.Run(settings, mailbox)
+            : OuterPart.RunAsync(settings, mailbox, cancellationToken).GetAwaiter().GetResult();
     }
 }

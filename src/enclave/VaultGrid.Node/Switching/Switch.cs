@@ -3,18 +3,22 @@ namespace VaultGrid.Node;
 /// <summary>Runs the cycles: outer part, nobody, inner part, nobody.</summary>
 internal sealed class Switch(Interlock interlock, ISwitchDriver driver)
 {
-    private static readonly TimeSpan AfterFailure = TimeSpan.FromSeconds(1), Moment = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan AfterFailure = TimeSpan.FromSeconds(1),
+        Moment = TimeSpan.FromMilliseconds(20);
 
     public Outcome<Done> Run(CancellationToken cancellationToken)
     {
         using var operating = interlock.TryOperate();
-        if (operating is null) return new Refusal(RefusalCode.EnclaveBusy, "another switch runs this node");
+        if (operating is null)
+            return new Refusal(RefusalCode.EnclaveBusy, "another switch runs this node");
 
         // The inner part first: it finishes what a power cut interrupted, and says at once whether store and randomness are in order.
-        if (!Turn(Side.Inner, cancellationToken) && !cancellationToken.IsCancellationRequested) return new Refusal(RefusalCode.EnclaveFault, "the inner part does not start");
+        if (!Turn(Side.Inner, cancellationToken) && !cancellationToken.IsCancellationRequested)
+            return new Refusal(RefusalCode.EnclaveFault, "the inner part does not start");
         while (!cancellationToken.IsCancellationRequested)
         {
-            if (!Turn(Side.Outer, cancellationToken) || !Turn(Side.Inner, cancellationToken)) cancellationToken.WaitHandle.WaitOne(AfterFailure);
+            if (!Turn(Side.Outer, cancellationToken) || !Turn(Side.Inner, cancellationToken))
+                cancellationToken.WaitHandle.WaitOne(AfterFailure);
         }
 
         return default(Done);
@@ -36,7 +40,8 @@ internal sealed class Switch(Interlock interlock, ISwitchDriver driver)
     {
         while (!interlock.TryMove(side))
         {
-            if (cancellationToken.WaitHandle.WaitOne(Moment)) return false;
+            if (cancellationToken.WaitHandle.WaitOne(Moment))
+                return false;
         }
 
         return true;

@@ -18,7 +18,8 @@ public sealed record Answer<T>([property: Id(0)] T? Value, [property: Id(1)] Ref
     public static implicit operator Answer<T>(Outcome<T> outcome) => outcome.Is(out var value, out var refusal) ? value : refusal;
 
     /// <summary>Unpacks it.</summary>
-    public Outcome<T> ToOutcome() => Refusal is { } refusal
-        ? refusal.ToRefusal()
-        : Value ?? throw new InvalidOperationException("This answer is neither a value nor a refusal.");
+    public Outcome<T> ToOutcome() =>
+        Refusal is { } refusal
+            ? refusal.ToRefusal()
+            : Value ?? throw new InvalidOperationException("This answer is neither a value nor a refusal.");
 }

@@ -14,7 +14,8 @@ public sealed record Refused([property: Id(0)] string Code, [property: Id(1)] st
     }
 
     /// <summary>Unpacks it; a code that this version does not know becomes <c>grid.unavailable</c>.</summary>
-    public Refusal ToRefusal() => RefusalCodes.TryParse(Code, out var code)
-        ? new Refusal(code, Detail)
-        : new Refusal(RefusalCode.GridUnavailable, $"a newer part of the grid refused with '{Code}': {Detail}");
+    public Refusal ToRefusal() =>
+        RefusalCodes.TryParse(Code, out var code)
+            ? new Refusal(code, Detail)
+            : new Refusal(RefusalCode.GridUnavailable, $"a newer part of the grid refused with '{Code}': {Detail}");
 }

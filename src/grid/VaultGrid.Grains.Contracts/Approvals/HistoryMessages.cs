@@ -14,10 +14,12 @@ public sealed record HistoryQuery(
     [property: Id(2)] ClusterId? Cluster,
     [property: Id(3)] RequestState? State,
     [property: Id(4)] string? Caller,
-    [property: Id(5)] string? Customer = null)
+    [property: Id(5)] string? Customer = null
+)
 {
     /// <summary>The clusters of which the caller sees anything; the history may pass over requests of all others. Empty for all.</summary>
-    [Id(6)] public ImmutableArray<ClusterId> Among { get; init; } = [];
+    [Id(6)]
+    public ImmutableArray<ClusterId> Among { get; init; } = [];
 }
 
 /// <summary>A page of the request history.</summary>

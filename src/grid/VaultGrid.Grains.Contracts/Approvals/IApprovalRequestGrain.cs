@@ -1,6 +1,8 @@
 namespace VaultGrid.Grains;
 
-/// <summary>One request for approval (key: its id): what is asked, by whom, the approvals gathered, what came of it. Every command may be repeated.</summary>
+/// <summary>
+/// One request for approval (key: its id): what is asked, by whom, the approvals gathered, what came of it. Every command may be repeated.
+/// </summary>
 [Alias("vg.approval.v1")]
 public interface IApprovalRequestGrain : IGrainWithStringKey
 {
@@ -20,11 +22,16 @@ public interface IApprovalRequestGrain : IGrainWithStringKey
     [Alias("execute-approved")]
     Task<Answer<RequestReport>> ExecuteApprovedAsync(ExecuteRequest command, CancellationToken cancellationToken);
 
-    /// <summary>Closes the request unless it is closed, and answers how it ended. One that was never filed is filed closed, so that a filing which is on its way can't open it.</summary>
+    /// <summary>
+    /// Closes the request unless it is closed, and answers how it ended. One that was never filed is filed closed, so that a filing which
+    /// is on its way can't open it.
+    /// </summary>
     [Alias("withdraw")]
     Task<Answer<RequestReport>> WithdrawAsync(SubmitRequest command, string why, CancellationToken cancellationToken);
 
-    /// <summary>Removes the request and its session's journal, if it expired before a moment: nobody can have it carried out any more.</summary>
+    /// <summary>
+    /// Removes the request and its session's journal, if it expired before a moment: nobody can have it carried out any more.
+    /// </summary>
     [Alias("forget")]
     Task ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken);
 

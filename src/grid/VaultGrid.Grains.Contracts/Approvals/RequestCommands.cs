@@ -6,7 +6,10 @@ namespace VaultGrid.Grains;
 /// <param name="Caller">Who files it.</param>
 [GenerateSerializer, Immutable, Alias("vg.approval.submit.v1")]
 public sealed record SubmitRequest(
-    [property: Id(0)] ReadOnlyMemory<byte> Request, [property: Id(1)] ReadOnlyMemory<byte> Document, [property: Id(2)] string Caller);
+    [property: Id(0)] ReadOnlyMemory<byte> Request,
+    [property: Id(1)] ReadOnlyMemory<byte> Document,
+    [property: Id(2)] string Caller
+);
 
 /// <summary>An administrator's approval.</summary>
 /// <param name="Certificate">Their certificate, DER.</param>
@@ -18,4 +21,7 @@ public sealed record GivenApproval([property: Id(0)] ReadOnlyMemory<byte> Certif
 /// <param name="Submission">The request.</param>
 /// <param name="Approvals">The approvals.</param>
 [GenerateSerializer, Immutable, Alias("vg.approval.execute.v1")]
-public sealed partial record ExecuteRequest([property: Id(0)] SubmitRequest Submission, [property: Id(1)] ImmutableArray<GivenApproval> Approvals);
+public sealed partial record ExecuteRequest(
+    [property: Id(0)] SubmitRequest Submission,
+    [property: Id(1)] ImmutableArray<GivenApproval> Approvals
+);

@@ -7,76 +7,100 @@ namespace VaultGrid.Grains;
 public sealed record RequestReport
 {
     /// <summary>Its id.</summary>
-    [Id(0)] public required RequestId RequestId { get; init; }
+    [Id(0)]
+    public required RequestId RequestId { get; init; }
 
     /// <summary>SHA-256 of its bytes.</summary>
-    [Id(1)] public required Hash256 Hash { get; init; }
+    [Id(1)]
+    public required Hash256 Hash { get; init; }
 
     /// <summary>Its canonical bytes; empty in listings.</summary>
-    [Id(2)] public ReadOnlyMemory<byte> Request { get; init; }
+    [Id(2)]
+    public ReadOnlyMemory<byte> Request { get; init; }
 
     /// <summary>The document filed with it; empty in listings, and where there is none.</summary>
-    [Id(3)] public ReadOnlyMemory<byte> Document { get; init; }
+    [Id(3)]
+    public ReadOnlyMemory<byte> Document { get; init; }
 
     /// <summary>The action.</summary>
-    [Id(4)] public required string Action { get; init; }
+    [Id(4)]
+    public required string Action { get; init; }
 
     /// <summary>The cluster.</summary>
-    [Id(5)] public required ClusterId Cluster { get; init; }
+    [Id(5)]
+    public required ClusterId Cluster { get; init; }
 
     /// <summary>Where it stands.</summary>
-    [Id(6)] public required RequestState State { get; init; }
+    [Id(6)]
+    public required RequestState State { get; init; }
 
     /// <summary>Who filed it.</summary>
-    [Id(7)] public required string Caller { get; init; }
+    [Id(7)]
+    public required string Caller { get; init; }
 
     /// <summary>When it was filed.</summary>
-    [Id(8)] public required DateTimeOffset Filed { get; init; }
+    [Id(8)]
+    public required DateTimeOffset Filed { get; init; }
 
     /// <summary>When it last changed.</summary>
-    [Id(9)] public required DateTimeOffset Changed { get; init; }
+    [Id(9)]
+    public required DateTimeOffset Changed { get; init; }
 
     /// <summary>When it expires.</summary>
-    [Id(10)] public required DateTimeOffset Expires { get; init; }
+    [Id(10)]
+    public required DateTimeOffset Expires { get; init; }
 
     /// <summary>The identities that the approvals' certificates claim.</summary>
-    [Id(11)] public ImmutableArray<string> Approvers { get; init; } = [];
+    [Id(11)]
+    public ImmutableArray<string> Approvers { get; init; } = [];
 
     /// <summary>The node that carried it out.</summary>
-    [Id(12)] public NodeId? Node { get; init; }
+    [Id(12)]
+    public NodeId? Node { get; init; }
 
     /// <summary>The signature, where it is a signing that is done.</summary>
-    [Id(13)] public SignatureReport? Signature { get; init; }
+    [Id(13)]
+    public SignatureReport? Signature { get; init; }
 
     /// <summary>The key that it made or used.</summary>
-    [Id(14)] public Hash256? Key { get; init; }
+    [Id(14)]
+    public Hash256? Key { get; init; }
 
     /// <summary>Why the last attempt was refused, if it was.</summary>
-    [Id(15)] public Refused? Refusal { get; init; }
+    [Id(15)]
+    public Refused? Refusal { get; init; }
 
     /// <summary>The clusters that act on it together; empty where it is of one.</summary>
-    [Id(16)] public ImmutableArray<ClusterId> Clusters { get; init; } = [];
+    [Id(16)]
+    public ImmutableArray<ClusterId> Clusters { get; init; } = [];
 
     /// <summary>How far each of them has come, where each does a part of its own; empty before anything was tried.</summary>
-    [Id(17)] public ImmutableArray<ClusterPart> Parts { get; init; } = [];
+    [Id(17)]
+    public ImmutableArray<ClusterPart> Parts { get; init; } = [];
 
     /// <summary>The session that was last held for it, where several clusters sign.</summary>
-    [Id(18)] public Hash256? Session { get; init; }
+    [Id(18)]
+    public Hash256? Session { get; init; }
 
     /// <summary>The signature of a shared key, where it is one that is done.</summary>
-    [Id(19)] public MessageSignatureReport? Message { get; init; }
+    [Id(19)]
+    public MessageSignatureReport? Message { get; init; }
 
     /// <summary>The ceremony that was last held for it.</summary>
-    [Id(20)] public Hash256? Ceremony { get; init; }
+    [Id(20)]
+    public Hash256? Ceremony { get; init; }
 
     /// <summary>The customers whom its clusters were assigned to when it was filed; none where they were nobody's.</summary>
-    [Id(21)] public ImmutableArray<string> Customers { get; init; } = [];
+    [Id(21)]
+    public ImmutableArray<string> Customers { get; init; } = [];
 
     /// <summary>The signatures of a document that takes one or more, in the order of its parts, where it is one that is done.</summary>
-    [Id(22)] public ImmutableArray<PartSignatureReport> Signatures { get; init; } = [];
+    [Id(22)]
+    public ImmutableArray<PartSignatureReport> Signatures { get; init; } = [];
 
     /// <summary>The members that still lack a change that is done. Told with each answer about one request, and never stored.</summary>
-    [Id(23), JsonIgnore] public ImmutableArray<NodeId> Behind { get; init; } = [];
+    [Id(23), JsonIgnore]
+    public ImmutableArray<NodeId> Behind { get; init; } = [];
 }
 
 /// <summary>One signature of a document.</summary>
@@ -86,7 +110,11 @@ public sealed record RequestReport
 /// <param name="Signature">r and s, or a signature of BIP-340: 64 bytes.</param>
 [GenerateSerializer, Immutable, Alias("vg.approval.signature.v1")]
 public sealed record PartSignatureReport(
-    [property: Id(0)] string Path, [property: Id(1)] Hash256 Digest, [property: Id(2)] ReadOnlyMemory<byte> PublicKey, [property: Id(3)] ReadOnlyMemory<byte> Signature);
+    [property: Id(0)] string Path,
+    [property: Id(1)] Hash256 Digest,
+    [property: Id(2)] ReadOnlyMemory<byte> PublicKey,
+    [property: Id(3)] ReadOnlyMemory<byte> Signature
+);
 
 /// <summary>One cluster's part of a request that several carry out.</summary>
 /// <param name="Cluster">The cluster.</param>

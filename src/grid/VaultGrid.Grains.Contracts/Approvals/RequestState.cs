@@ -21,21 +21,23 @@ public enum RequestState
 public static class RequestStates
 {
     /// <summary>The name in answers and queries.</summary>
-    public static string Name(this RequestState state) => state switch
-    {
-        RequestState.Open => "open",
-        RequestState.Done => "done",
-        RequestState.Refused => "refused",
-        RequestState.Expired => "expired",
-        _ => throw new ArgumentOutOfRangeException(nameof(state), state, "Not a request's state."),
-    };
+    public static string Name(this RequestState state) =>
+        state switch
+        {
+            RequestState.Open => "open",
+            RequestState.Done => "done",
+            RequestState.Refused => "refused",
+            RequestState.Expired => "expired",
+            _ => throw new ArgumentOutOfRangeException(nameof(state), state, "Not a request's state."),
+        };
 
     /// <summary>Reads a name.</summary>
     public static bool TryParse(string text, out RequestState state)
     {
         foreach (var candidate in Enum.GetValues<RequestState>())
         {
-            if (candidate.Name() != text) continue;
+            if (candidate.Name() != text)
+                continue;
             state = candidate;
             return true;
         }

@@ -1,6 +1,9 @@
 namespace VaultGrid.Grains;
 
-/// <summary>Merges the audit logs of a cluster's enclaves (key: the cluster's number) into one. It verifies what it takes in, and proves nothing by itself: every entry is signed by its enclave.</summary>
+/// <summary>
+/// Merges the audit logs of a cluster's enclaves (key: the cluster's number) into one. It verifies what it takes in, and proves nothing by
+/// itself: every entry is signed by its enclave.
+/// </summary>
 [Alias("vg.audit.v1")]
 public interface IAuditLogGrain : IGrainWithStringKey
 {

@@ -1,6 +1,8 @@
 namespace VaultGrid.Grains;
 
-/// <summary>The CAs and revocation lists that the grid hands out (key <see cref="IGridGrain.Key"/>). A courier: enclaves check everything again.</summary>
+/// <summary>
+/// The CAs and revocation lists that the grid hands out (key <see cref="IGridGrain.Key"/>). A courier: enclaves check everything again.
+/// </summary>
 [Alias("vg.authorities.v1")]
 public interface IAuthoritiesGrain : IGrainWithStringKey
 {

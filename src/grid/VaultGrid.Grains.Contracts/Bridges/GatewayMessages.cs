@@ -9,13 +9,16 @@ public sealed record KeyHolders([property: Id(0)] ImmutableArray<NodeId> Nodes);
 /// <param name="Request">The request's exact bytes.</param>
 /// <param name="Approvals">The approvals.</param>
 /// <param name="Document">The document for this cluster's enclaves; empty where there is none.</param>
-/// <param name="First">The node that must be asked first, because it may have done it before or is the only one that can; null for any.</param>
+/// <param name="First">
+/// The node that must be asked first, because it may have done it before or is the only one that can; null for any.
+/// </param>
 [GenerateSerializer, Immutable, Alias("vg.bridge.perform.v1")]
 public sealed record PerformApproved(
     [property: Id(0)] ReadOnlyMemory<byte> Request,
     [property: Id(1)] ImmutableArray<GivenApproval> Approvals,
     [property: Id(2)] ReadOnlyMemory<byte> Document,
-    [property: Id(3)] NodeId? First);
+    [property: Id(3)] NodeId? First
+);
 
 /// <summary>What came of it.</summary>
 /// <param name="Node">The node that carried it out.</param>

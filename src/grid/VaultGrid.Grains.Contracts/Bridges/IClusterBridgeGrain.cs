@@ -1,6 +1,9 @@
 namespace VaultGrid.Grains;
 
-/// <summary>The only door from outside into a vault cluster (key: its number). Refuses early, with <c>grid.overloaded</c>, when too many calls are under way.</summary>
+/// <summary>
+/// The only door from outside into a vault cluster (key: its number). Refuses early, with <c>grid.overloaded</c>, when too many calls are
+/// under way.
+/// </summary>
 [Alias("vg.bridge.cluster.v1")]
 public interface IClusterBridgeGrain : IGrainWithStringKey
 {

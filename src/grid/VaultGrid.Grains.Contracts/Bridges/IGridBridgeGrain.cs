@@ -1,6 +1,8 @@
 namespace VaultGrid.Grains;
 
-/// <summary>The door from outside to what belongs to no single cluster (key <see cref="IGridGrain.Key"/>), and to requests by their id.</summary>
+/// <summary>
+/// The door from outside to what belongs to no single cluster (key <see cref="IGridGrain.Key"/>), and to requests by their id.
+/// </summary>
 [Alias("vg.bridge.grid.v1")]
 public interface IGridBridgeGrain : IGrainWithStringKey
 {

@@ -1,6 +1,9 @@
 namespace VaultGrid.Grains;
 
-/// <summary>The door from outside to Trusts, operators and Domains (key <see cref="IGridGrain.Key"/>). Refuses early, with <c>grid.overloaded</c>, when too many calls are under way.</summary>
+/// <summary>
+/// The door from outside to Trusts, operators and Domains (key <see cref="IGridGrain.Key"/>). Refuses early, with <c>grid.overloaded</c>,
+/// when too many calls are under way.
+/// </summary>
 [Alias("vg.bridge.trust.v1")]
 public interface ITrustBridgeGrain : IGrainWithStringKey
 {

@@ -2,7 +2,9 @@ using Orleans.Concurrency;
 
 namespace VaultGrid.Grains;
 
-/// <summary>The door to the wallet (key: <see cref="IGridGrain.Key"/>). What is stored it reads itself, so that no slow node keeps a reader waiting.</summary>
+/// <summary>
+/// The door to the wallet (key: <see cref="IGridGrain.Key"/>). What is stored it reads itself, so that no slow node keeps a reader waiting.
+/// </summary>
 [Alias("vg.bridge.wallet.v1")]
 public interface IWalletBridgeGrain : IGrainWithStringKey
 {

@@ -16,10 +16,12 @@ public sealed record ClusterReport(
     [property: Id(3)] ImmutableArray<NodeReport> Nodes,
     [property: Id(4)] int Keys,
     [property: Id(5)] string? Customer = null,
-    [property: Id(6)] int? MaxKeys = null)
+    [property: Id(6)] int? MaxKeys = null
+)
 {
     /// <summary>Names of its keys that were deleted.</summary>
-    [Id(7)] public ImmutableArray<KeyId> Deleted { get; init; } = [];
+    [Id(7)]
+    public ImmutableArray<KeyId> Deleted { get; init; } = [];
 }
 
 /// <summary>The nodes' reports after a check.</summary>
@@ -39,7 +41,8 @@ public sealed record ClusterKey(
     [property: Id(1)] Hash256 Key,
     [property: Id(2)] Hash256 Fingerprint,
     [property: Id(3)] Hash256 Policy,
-    [property: Id(4)] ImmutableArray<NodeId> Holders);
+    [property: Id(4)] ImmutableArray<NodeId> Holders
+);
 
 /// <summary>Keys in order of name.</summary>
 /// <param name="Keys">The page.</param>

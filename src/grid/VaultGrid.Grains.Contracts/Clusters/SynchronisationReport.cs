@@ -15,8 +15,10 @@ public sealed record NodeSynchronisation(
     [property: Id(0)] NodeId Node,
     [property: Id(1)] int Records,
     [property: Id(2)] ImmutableArray<KeyId> KeysCopied,
-    [property: Id(3)] Refused? Refusal)
+    [property: Id(3)] Refused? Refusal
+)
 {
     /// <summary>What a member still lacks, in words; empty where it is in step, and for nodes that are no members.</summary>
-    [Id(4)] public ImmutableArray<string> Lacks { get; init; } = [];
+    [Id(4)]
+    public ImmutableArray<string> Lacks { get; init; } = [];
 }

@@ -3,8 +3,8 @@ using Orleans.Concurrency;
 namespace VaultGrid.Grains;
 
 /// <summary>
-/// Which clusters are assigned to which customer, and how many keys each may have (key <see cref="IGridGrain.Key"/>). The grid's rights say it; a grid that is
-/// open keeps it here.
+/// Which clusters are assigned to which customer, and how many keys each may have (key <see cref="IGridGrain.Key"/>). The grid's rights say
+/// it; a grid that is open keeps it here.
 /// </summary>
 [Alias("vg.customers.v1")]
 public interface ICustomersGrain : IGrainWithStringKey
@@ -21,7 +21,9 @@ public interface ICustomersGrain : IGrainWithStringKey
     [Alias("of"), AlwaysInterleave]
     Task<AssignedCustomers> OfAsync(AssignedClusters clusters, CancellationToken cancellationToken);
 
-    /// <summary>Takes a place for a key that is about to be made; <c>key.limit</c>. A name that the cluster has already needs none.</summary>
+    /// <summary>
+    /// Takes a place for a key that is about to be made; <c>key.limit</c>. A name that the cluster has already needs none.
+    /// </summary>
     [Alias("enter")]
     Task<Answer<Nothing>> EnterAsync(KeyPlace place, CancellationToken cancellationToken);
 
@@ -35,7 +37,11 @@ public interface ICustomersGrain : IGrainWithStringKey
 /// <param name="Customer">The customer's name; null for nobody.</param>
 /// <param name="MaxKeys">How many keys it may have; null for as many as enclaves hold.</param>
 [GenerateSerializer, Immutable, Alias("vg.customers.assigned.v1")]
-public sealed record AssignedCluster([property: Id(0)] ClusterId Cluster, [property: Id(1)] string? Customer, [property: Id(2)] int? MaxKeys);
+public sealed record AssignedCluster(
+    [property: Id(0)] ClusterId Cluster,
+    [property: Id(1)] string? Customer,
+    [property: Id(2)] int? MaxKeys
+);
 
 /// <summary>Clusters whose customers are asked for.</summary>
 /// <param name="Clusters">The clusters.</param>

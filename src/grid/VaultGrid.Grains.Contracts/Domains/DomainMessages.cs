@@ -14,7 +14,8 @@ public sealed record CallDomain(
     [property: Id(2)] ReadOnlyMemory<byte> Signature,
     [property: Id(3)] ReadOnlyMemory<byte> Parameters,
     [property: Id(4)] NodeId? Node,
-    [property: Id(5)] ReadOnlyMemory<byte> Domain);
+    [property: Id(5)] ReadOnlyMemory<byte> Domain
+);
 
 /// <summary>What came of a call.</summary>
 /// <param name="Node">The node that answered.</param>
@@ -23,7 +24,11 @@ public sealed record CallDomain(
 /// <param name="Domain">The Domain's document after a creation or rotation; else empty.</param>
 [GenerateSerializer, Immutable, Alias("vg.domain.result.v1")]
 public sealed record DomainResult(
-    [property: Id(0)] NodeId Node, [property: Id(1)] uint Master, [property: Id(2)] ReadOnlyMemory<byte> Result, [property: Id(3)] ReadOnlyMemory<byte> Domain);
+    [property: Id(0)] NodeId Node,
+    [property: Id(1)] uint Master,
+    [property: Id(2)] ReadOnlyMemory<byte> Result,
+    [property: Id(3)] ReadOnlyMemory<byte> Domain
+);
 
 /// <summary>The next revision of a Domain.</summary>
 /// <param name="Before">The hash of the keys that it was made of.</param>
@@ -43,7 +48,8 @@ public sealed record DomainListing(
     [property: Id(1)] int Limit,
     [property: Id(2)] TrustId? Chain,
     [property: Id(3)] string? Owner,
-    [property: Id(4)] ulong? Below);
+    [property: Id(4)] ulong? Below
+);
 
 /// <summary>A page of Domains.</summary>
 /// <param name="Domains">The Domains, without their documents.</param>

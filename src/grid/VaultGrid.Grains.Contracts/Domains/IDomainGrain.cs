@@ -3,8 +3,8 @@ using Orleans.Concurrency;
 namespace VaultGrid.Grains;
 
 /// <summary>
-/// One Domain (key: its id): the newest revision of its document, without the Trust, which thousands share. Revisions follow each other one at a time; what a
-/// caller does under a revision that is gone is refused. Every command may be repeated.
+/// One Domain (key: its id): the newest revision of its document, without the Trust, which thousands share. Revisions follow each other one
+/// at a time; what a caller does under a revision that is gone is refused. Every command may be repeated.
 /// </summary>
 [Alias("vg.domain.v1")]
 public interface IDomainGrain : IGrainWithStringKey
@@ -25,7 +25,10 @@ public interface IDomainGrain : IGrainWithStringKey
     [Alias("store")]
     Task<Answer<DomainReport>> StoreAsync(GivenDocument domain, CancellationToken cancellationToken);
 
-    /// <summary>Puts the next revision in the place of the one that it was made of; anything else in that place is <c>state.conflict</c>. The same again changes nothing.</summary>
+    /// <summary>
+    /// Puts the next revision in the place of the one that it was made of; anything else in that place is <c>state.conflict</c>. The same
+    /// again changes nothing.
+    /// </summary>
     [Alias("replace")]
     Task<Answer<DomainReport>> ReplaceAsync(ReplaceDomain command, CancellationToken cancellationToken);
 

@@ -9,7 +9,8 @@ public readonly record struct ClusterIdSurrogate([property: Id(0)] uint Number);
 public sealed class ClusterIdConverter : IConverter<ClusterId, ClusterIdSurrogate>
 {
     /// <inheritdoc/>
-    public ClusterId ConvertFromSurrogate(in ClusterIdSurrogate surrogate) => surrogate.Number == 0 ? default : new ClusterId(surrogate.Number);
+    public ClusterId ConvertFromSurrogate(in ClusterIdSurrogate surrogate) =>
+        surrogate.Number == 0 ? default : new ClusterId(surrogate.Number);
 
     /// <inheritdoc/>
     public ClusterIdSurrogate ConvertToSurrogate(in ClusterId value) => new(value.Number);

@@ -9,7 +9,8 @@ public readonly record struct NodeIdSurrogate([property: Id(0)] uint Cluster, [p
 public sealed class NodeIdConverter : IConverter<NodeId, NodeIdSurrogate>
 {
     /// <inheritdoc/>
-    public NodeId ConvertFromSurrogate(in NodeIdSurrogate surrogate) => surrogate.Index == 0 ? default : new NodeId(new ClusterId(surrogate.Cluster), surrogate.Index);
+    public NodeId ConvertFromSurrogate(in NodeIdSurrogate surrogate) =>
+        surrogate.Index == 0 ? default : new NodeId(new ClusterId(surrogate.Cluster), surrogate.Index);
 
     /// <inheritdoc/>
     public NodeIdSurrogate ConvertToSurrogate(in NodeId value) => new(value.Cluster.Number, value.Index);

@@ -22,7 +22,8 @@ public sealed record SignatureReport(
     [property: Id(6)] NodeId Node,
     [property: Id(7)] ReadOnlyMemory<byte> Transaction,
     [property: Id(8)] Hash256? Session = null,
-    [property: Id(9)] ImmutableArray<NodeId> Participants = default);
+    [property: Id(9)] ImmutableArray<NodeId> Participants = default
+);
 
 /// <summary>A wish for an audit signature.</summary>
 /// <param name="Node">The number of the node that shall sign; null for any.</param>

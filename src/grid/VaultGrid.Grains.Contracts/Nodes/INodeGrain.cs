@@ -4,7 +4,9 @@ namespace VaultGrid.Grains;
 [Alias("vg.node.v1")]
 public interface INodeGrain : IGrainWithStringKey
 {
-    /// <summary>Asks the node how it is; one that does not answer is <see cref="NodeReport.Detached"/>, with what was known of it.</summary>
+    /// <summary>
+    /// Asks the node how it is; one that does not answer is <see cref="NodeReport.Detached"/>, with what was known of it.
+    /// </summary>
     [Alias("get")]
     Task<NodeReport> GetAsync(CancellationToken cancellationToken);
 

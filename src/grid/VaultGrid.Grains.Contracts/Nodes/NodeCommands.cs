@@ -7,8 +7,11 @@ namespace VaultGrid.Grains;
 /// <param name="Adapter">The adapter that its enclave has to rest on; null for any.</param>
 [GenerateSerializer, Immutable, Alias("vg.node.provision.v1")]
 public sealed record ProvisionNode(
-    [property: Id(0)] string DeviceKey, [property: Id(1)] ReadOnlyMemory<byte> Root, [property: Id(2)] ImmutableArray<ReadOnlyMemory<byte>> Admins,
-    [property: Id(3)] string? Adapter = null);
+    [property: Id(0)] string DeviceKey,
+    [property: Id(1)] ReadOnlyMemory<byte> Root,
+    [property: Id(2)] ImmutableArray<ReadOnlyMemory<byte>> Admins,
+    [property: Id(3)] string? Adapter = null
+);
 
 /// <summary>What a provisioned node answers.</summary>
 /// <param name="Request">The PKCS#10 request of its D key, DER.</param>

@@ -22,55 +22,72 @@ public sealed record NodeReport
     public const string Retired = "retired";
 
     /// <summary>The node.</summary>
-    [Id(0)] public required NodeId Node { get; init; }
+    [Id(0)]
+    public required NodeId Node { get; init; }
 
     /// <summary>Its phase by name, or <see cref="Detached"/>.</summary>
-    [Id(1)] public required string Phase { get; init; }
+    [Id(1)]
+    public required string Phase { get; init; }
 
     /// <summary>When it last answered.</summary>
-    [Id(2)] public DateTimeOffset? LastSeen { get; init; }
+    [Id(2)]
+    public DateTimeOffset? LastSeen { get; init; }
 
     /// <summary>Its adapter's name.</summary>
-    [Id(3)] public string? Adapter { get; init; }
+    [Id(3)]
+    public string? Adapter { get; init; }
 
     /// <summary>The enclave program's version.</summary>
-    [Id(4)] public string? SoftwareVersion { get; init; }
+    [Id(4)]
+    public string? SoftwareVersion { get; init; }
 
     /// <summary>Its device certificate, DER; empty before it is certified.</summary>
-    [Id(5)] public ReadOnlyMemory<byte> Certificate { get; init; }
+    [Id(5)]
+    public ReadOnlyMemory<byte> Certificate { get; init; }
 
     /// <summary>SHA-256 of its D public key.</summary>
-    [Id(6)] public Hash256? DeviceKey { get; init; }
+    [Id(6)]
+    public Hash256? DeviceKey { get; init; }
 
     /// <summary>The version of its store's versioned part.</summary>
-    [Id(7)] public ulong StoreVersion { get; init; }
+    [Id(7)]
+    public ulong StoreVersion { get; init; }
 
     /// <summary>The hash of that part.</summary>
-    [Id(8)] public Hash256? VersionedPart { get; init; }
+    [Id(8)]
+    public Hash256? VersionedPart { get; init; }
 
     /// <summary>The hash of the administrators' policy in force there.</summary>
-    [Id(9)] public Hash256? Admins { get; init; }
+    [Id(9)]
+    public Hash256? Admins { get; init; }
 
     /// <summary>That policy's number.</summary>
-    [Id(10)] public ulong AdminsNumber { get; init; }
+    [Id(10)]
+    public ulong AdminsNumber { get; init; }
 
     /// <summary>The hash of the membership record in force there.</summary>
-    [Id(11)] public Hash256? Membership { get; init; }
+    [Id(11)]
+    public Hash256? Membership { get; init; }
 
     /// <summary>That record's number.</summary>
-    [Id(12)] public ulong MembershipNumber { get; init; }
+    [Id(12)]
+    public ulong MembershipNumber { get; init; }
 
     /// <summary>The revocation lists that it has.</summary>
-    [Id(13)] public ImmutableArray<RevocationListReport> RevocationLists { get; init; } = [];
+    [Id(13)]
+    public ImmutableArray<RevocationListReport> RevocationLists { get; init; } = [];
 
     /// <summary>The keys that it holds.</summary>
-    [Id(14)] public ImmutableArray<HeldKeyReport> Keys { get; init; } = [];
+    [Id(14)]
+    public ImmutableArray<HeldKeyReport> Keys { get; init; } = [];
 
     /// <summary>The hash of its alarms about other nodes.</summary>
-    [Id(15)] public Hash256? AlarmsHash { get; init; }
+    [Id(15)]
+    public Hash256? AlarmsHash { get; init; }
 
     /// <summary>Its alarms, the highest first.</summary>
-    [Id(16)] public ImmutableArray<AlarmReport> Alarms { get; init; } = [];
+    [Id(16)]
+    public ImmutableArray<AlarmReport> Alarms { get; init; } = [];
 }
 
 /// <summary>A revocation list that a node has.</summary>
@@ -79,7 +96,10 @@ public sealed record NodeReport
 /// <param name="NextUpdate">When it is overdue.</param>
 [GenerateSerializer, Immutable, Alias("vg.node.revocations.v1")]
 public sealed record RevocationListReport(
-    [property: Id(0)] string Issuer, [property: Id(1)] ulong Number, [property: Id(2)] DateTimeOffset NextUpdate);
+    [property: Id(0)] string Issuer,
+    [property: Id(1)] ulong Number,
+    [property: Id(2)] DateTimeOffset NextUpdate
+);
 
 /// <summary>A key that a node holds.</summary>
 /// <param name="KeyId">Its name.</param>
@@ -93,10 +113,12 @@ public sealed record HeldKeyReport(
     [property: Id(1)] Hash256 Key,
     [property: Id(2)] Hash256 Fingerprint,
     [property: Id(3)] Hash256 Policy,
-    [property: Id(4)] ulong PolicyNumber)
+    [property: Id(4)] ulong PolicyNumber
+)
 {
     /// <summary>Its kind by name; never stored, so null for a node that has not answered since its grain was activated.</summary>
-    [Id(5), JsonIgnore] public string? Kind { get; init; }
+    [Id(5), JsonIgnore]
+    public string? Kind { get; init; }
 }
 
 /// <summary>How often checks of what a set of other nodes sent have failed in sessions of a key.</summary>
@@ -104,4 +126,8 @@ public sealed record HeldKeyReport(
 /// <param name="Nodes">The set.</param>
 /// <param name="Count">How often.</param>
 [GenerateSerializer, Immutable, Alias("vg.node.alarm.v1")]
-public sealed record AlarmReport([property: Id(0)] Hash256 Key, [property: Id(1)] ImmutableArray<NodeId> Nodes, [property: Id(2)] uint Count);
+public sealed record AlarmReport(
+    [property: Id(0)] Hash256 Key,
+    [property: Id(1)] ImmutableArray<NodeId> Nodes,
+    [property: Id(2)] uint Count
+);

@@ -8,4 +8,5 @@ namespace VaultGrid.Grains;
 public sealed record NodeStatement(
     [property: Id(0)] ReadOnlyMemory<byte> Statement,
     [property: Id(1)] ReadOnlyMemory<byte> Certificate,
-    [property: Id(2)] ReadOnlyMemory<byte> Signature);
+    [property: Id(2)] ReadOnlyMemory<byte> Signature
+);

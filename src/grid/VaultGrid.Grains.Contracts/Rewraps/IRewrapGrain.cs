@@ -3,8 +3,8 @@ using Orleans.Concurrency;
 namespace VaultGrid.Grains;
 
 /// <summary>
-/// Brings all Domains of one chain (key: its id) under its newest Trust, in the background, after HSMs came or went. A silo's death delays it; what was re-wrapped by then stays. A
-/// Domain is readable all the while: its next revision takes its place in one write.
+/// Brings all Domains of one chain (key: its id) under its newest Trust, in the background, after HSMs came or went. A silo's death delays
+/// it; what was re-wrapped by then stays. A Domain is readable all the while: its next revision takes its place in one write.
 /// </summary>
 [Alias("vg.rewrap.v1")]
 public interface IRewrapGrain : IGrainWithStringKey

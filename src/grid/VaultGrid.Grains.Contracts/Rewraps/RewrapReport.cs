@@ -18,7 +18,8 @@ public sealed record RewrapReport(
     [property: Id(4)] long Done,
     [property: Id(5)] long Left,
     [property: Id(6)] ImmutableArray<RefusedDomain> Refused,
-    [property: Id(7)] DateTimeOffset Changed);
+    [property: Id(7)] DateTimeOffset Changed
+);
 
 /// <summary>A Domain that could not be re-wrapped.</summary>
 /// <param name="Domain">The Domain.</param>

@@ -17,10 +17,12 @@ public sealed class RightsView(IGrainFactory grains, TimeProvider time)
     {
         // Whoever founds a closed grid goes on at once: that it is closed is never remembered.
         var (known, asked) = (_copy, time.GetTimestamp());
-        if (known is { Rights.IsClosed: false } && time.GetElapsedTime(known.Asked, asked) < Lease) return known.Rights;
+        if (known is { Rights.IsClosed: false } && time.GetElapsedTime(known.Asked, asked) < Lease)
+            return known.Rights;
 
         var report = await grains.GetGrain<IRightsGrain>(IGridGrain.Key).GetAsync(cancellationToken);
-        var document = report.Document.IsEmpty ? null
+        var document =
+            report.Document.IsEmpty ? null
             : known is not null && PublicBytes.Equal(known.Bytes.Span, report.Document.Span) ? known.Rights.Document
             : GridRights.Parse(report.Document.Span).Value;
         return (_copy = new Copy(new RightsInForce(report.IsOpen, document, report.Substitute), report.Document, asked)).Rights;

@@ -3,8 +3,8 @@ using Orleans.Concurrency;
 namespace VaultGrid.Grains;
 
 /// <summary>
-/// The prepared sessions of one key (key: the hash of its birth record), by combination of participants. In memory only: what enclaves hold for them
-/// ends with them. Filled one at a time while no signing is under way.
+/// The prepared sessions of one key (key: the hash of its birth record), by combination of participants. In memory only: what enclaves hold
+/// for them ends with them. Filled one at a time while no signing is under way.
 /// </summary>
 [Alias("vg.presign.v1")]
 public interface IPresignPoolGrain : IGrainWithStringKey
@@ -39,7 +39,10 @@ public sealed record TakenSession([property: Id(0)] PreparedSession? Session);
 /// <param name="Steps">How it was prepared.</param>
 [GenerateSerializer, Immutable, Alias("vg.presign.session.v1")]
 public sealed record PreparedSession(
-    [property: Id(0)] ReadOnlyMemory<byte> Plan, [property: Id(1)] ImmutableArray<NodeId> Participants, [property: Id(2)] ImmutableArray<SessionStepEntry> Steps);
+    [property: Id(0)] ReadOnlyMemory<byte> Plan,
+    [property: Id(1)] ImmutableArray<NodeId> Participants,
+    [property: Id(2)] ImmutableArray<SessionStepEntry> Steps
+);
 
 /// <summary>How full a pool is.</summary>
 /// <param name="Ready">Prepared sessions, of all combinations.</param>

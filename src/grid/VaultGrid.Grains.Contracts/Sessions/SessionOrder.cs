@@ -14,4 +14,5 @@ public sealed record SessionOrder(
     [property: Id(2)] ReadOnlyMemory<byte> Request,
     [property: Id(3)] ImmutableArray<GivenApproval> Approvals,
     [property: Id(4)] ReadOnlyMemory<byte> Audit,
-    [property: Id(5)] ImmutableArray<NodeId> Participants = default);
+    [property: Id(5)] ImmutableArray<NodeId> Participants = default
+);

@@ -3,13 +3,15 @@ using Orleans.Concurrency;
 namespace VaultGrid.Grains;
 
 /// <summary>
-/// One ceremony as whoever asked for it sees it (key: a hash that names what is to be done): an untrusted courier between the enclaves that generate, refresh,
-/// reshare or repair a key. What was cut off, by a silo's death or an enclave's, goes on where it was.
+/// One ceremony as whoever asked for it sees it (key: a hash that names what is to be done): an untrusted courier between the enclaves that
+/// generate, refresh, reshare or repair a key. What was cut off, by a silo's death or an enclave's, goes on where it was.
 /// </summary>
 [Alias("vg.ceremony.v1")]
 public interface ICeremonyGrain : IGrainWithStringKey
 {
-    /// <summary>Begins it, or goes on, and waits for its end as long as callers do; a ceremony that has ended answers what came of it.</summary>
+    /// <summary>
+    /// Begins it, or goes on, and waits for its end as long as callers do; a ceremony that has ended answers what came of it.
+    /// </summary>
     [Alias("run")]
     Task<Answer<CeremonyReport>> RunAsync(CeremonyOrder order, CancellationToken cancellationToken);
 
@@ -25,7 +27,9 @@ public interface ICeremonyGrain : IGrainWithStringKey
 /// <param name="Request">The approved request's exact bytes; empty for a refresh that is due and a repair.</param>
 /// <param name="Approvals">Its approvals.</param>
 /// <param name="Document">The first policy of a new key; with a plan whatever members were brought beside it; empty else.</param>
-/// <param name="Plan">The plan that members are bound by, in the encoding of the enclaves: it is carried on. Empty where one is made.</param>
+/// <param name="Plan">
+/// The plan that members are bound by, in the encoding of the enclaves: it is carried on. Empty where one is made.
+/// </param>
 [GenerateSerializer, Immutable, Alias("vg.ceremony.order.v1")]
 public sealed record CeremonyOrder(
     [property: Id(0)] string Kind,
@@ -34,44 +38,56 @@ public sealed record CeremonyOrder(
     [property: Id(3)] ReadOnlyMemory<byte> Request,
     [property: Id(4)] ImmutableArray<GivenApproval> Approvals,
     [property: Id(5)] ReadOnlyMemory<byte> Document,
-    [property: Id(6)] ReadOnlyMemory<byte> Plan = default);
+    [property: Id(6)] ReadOnlyMemory<byte> Plan = default
+);
 
 /// <summary>How far a ceremony has come.</summary>
 [GenerateSerializer, Immutable, Alias("vg.ceremony.report.v1")]
 public sealed record CeremonyReport
 {
     /// <summary>The hash that names it.</summary>
-    [Id(0)] public required Hash256 Ceremony { get; init; }
+    [Id(0)]
+    public required Hash256 Ceremony { get; init; }
 
     /// <summary><see cref="CeremonyKinds"/>.</summary>
-    [Id(1)] public required string Kind { get; init; }
+    [Id(1)]
+    public required string Kind { get; init; }
 
     /// <summary>The key; null before a new one is there.</summary>
-    [Id(2)] public Hash256? Key { get; init; }
+    [Id(2)]
+    public Hash256? Key { get; init; }
 
     /// <summary><c>running</c>, <c>done</c> or <c>failed</c>.</summary>
-    [Id(3)] public required string State { get; init; }
+    [Id(3)]
+    public required string State { get; init; }
 
     /// <summary>Who takes part, and where each is.</summary>
-    [Id(4)] public ImmutableArray<CeremonyMemberReport> Members { get; init; } = [];
+    [Id(4)]
+    public ImmutableArray<CeremonyMemberReport> Members { get; init; } = [];
 
     /// <summary>Who broke the protocol, or did not answer.</summary>
-    [Id(5)] public ImmutableArray<BlameReport> Blamed { get; init; } = [];
+    [Id(5)]
+    public ImmutableArray<BlameReport> Blamed { get; init; } = [];
 
     /// <summary>The number of the version that came out; 0 before.</summary>
-    [Id(6)] public uint Version { get; init; }
+    [Id(6)]
+    public uint Version { get; init; }
 
     /// <summary>When it began.</summary>
-    [Id(7)] public required DateTimeOffset Started { get; init; }
+    [Id(7)]
+    public required DateTimeOffset Started { get; init; }
 
     /// <summary>How long it took, or takes by now.</summary>
-    [Id(8)] public required TimeSpan Elapsed { get; init; }
+    [Id(8)]
+    public required TimeSpan Elapsed { get; init; }
 
     /// <summary>Why it failed.</summary>
-    [Id(9)] public Refused? Refusal { get; init; }
+    [Id(9)]
+    public Refused? Refusal { get; init; }
 
     /// <summary>Where it failed: other ceremonies of the same key or name that members are bound by, and that have to end first.</summary>
-    [Id(10)] public ImmutableArray<CeremonyOrder> Before { get; init; } = [];
+    [Id(10)]
+    public ImmutableArray<CeremonyOrder> Before { get; init; } = [];
 
     /// <summary>In the state of one that goes on.</summary>
     public const string Running = "running";

@@ -1,8 +1,8 @@
 namespace VaultGrid.Grains;
 
 /// <summary>
-/// One key that nodes generated together (key: the hash of its birth record): its public data, its versions, its use. Nothing in it is trusted by enclaves; they
-/// check every version's votes, and every request and call, themselves.
+/// One key that nodes generated together (key: the hash of its birth record): its public data, its versions, its use. Nothing in it is
+/// trusted by enclaves; they check every version's votes, and every request and call, themselves.
 /// </summary>
 [Alias("vg.shared.v1")]
 public interface ISharedKeyGrain : IGrainWithStringKey
@@ -43,7 +43,10 @@ public interface ISharedKeyGrain : IGrainWithStringKey
     [Alias("refresh")]
     Task<Answer<CeremonyReport>> RefreshAsync(CancellationToken cancellationToken);
 
-    /// <summary>Gives a refresh or resharing its turn: holders vote, and deal their shares, in one alone, and two that divide them among each other would both never end.</summary>
+    /// <summary>
+    /// Gives a refresh or resharing its turn: holders vote, and deal their shares, in one alone, and two that divide them among each other
+    /// would both never end.
+    /// </summary>
     /// <returns>The one whose turn it is: this one, or another that has begun and not ended.</returns>
     [Alias("turn")]
     Task<Answer<CeremonyOrder>> TakeTurnAsync(CeremonyOrder order, CancellationToken cancellationToken);
@@ -52,7 +55,10 @@ public interface ISharedKeyGrain : IGrainWithStringKey
     [Alias("repair")]
     Task<Answer<CeremonyReport>> RepairAsync(NodeId node, CancellationToken cancellationToken);
 
-    /// <summary>Has every holder carry out an approved request by itself: deletion, a fresh device of a holder, a share's restoration, a change of policy.</summary>
+    /// <summary>
+    /// Has every holder carry out an approved request by itself: deletion, a fresh device of a holder, a share's restoration, a change of
+    /// policy.
+    /// </summary>
     [Alias("perform")]
     Task<Answer<SharesPerformed>> PerformAsync(PerformOnShares command, CancellationToken cancellationToken);
 
@@ -60,7 +66,9 @@ public interface ISharedKeyGrain : IGrainWithStringKey
     [Alias("tend")]
     Task TendAsync(CancellationToken cancellationToken);
 
-    /// <summary>A node says that it holds the key. True where it may; else it is told again that the key was deleted, or went to others.</summary>
+    /// <summary>
+    /// A node says that it holds the key. True where it may; else it is told again that the key was deleted, or went to others.
+    /// </summary>
     [Alias("found-at")]
     Task<bool> FoundAtAsync(NodeId node, CancellationToken cancellationToken);
 }

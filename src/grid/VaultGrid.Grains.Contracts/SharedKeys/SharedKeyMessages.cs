@@ -12,10 +12,13 @@ public sealed record LearnSharedKey(
     [property: Id(1)] ReadOnlyMemory<byte> Evidence,
     [property: Id(2)] string Made,
     [property: Id(3)] ReadOnlyMemory<byte> Request,
-    [property: Id(4)] ImmutableArray<GivenApproval> Approvals);
+    [property: Id(4)] ImmutableArray<GivenApproval> Approvals
+);
 
 /// <summary>A message to be signed.</summary>
-/// <param name="Request">The approved request's exact bytes, or a caller's signed call with its parameters, in the encoding of the enclaves.</param>
+/// <param name="Request">
+/// The approved request's exact bytes, or a caller's signed call with its parameters, in the encoding of the enclaves.
+/// </param>
 /// <param name="Approvals">The request's approvals; none for a call.</param>
 [GenerateSerializer, Immutable, Alias("vg.shared.sign.v1")]
 public sealed record SignMessage([property: Id(0)] ReadOnlyMemory<byte> Request, [property: Id(1)] ImmutableArray<GivenApproval> Approvals);
@@ -38,7 +41,8 @@ public sealed record MessageSignatureReport(
     [property: Id(4)] uint Version,
     [property: Id(5)] ImmutableArray<NodeId> Signers,
     [property: Id(6)] ImmutableArray<BlameReport> Blamed,
-    [property: Id(7)] bool IsPooled);
+    [property: Id(7)] bool IsPooled
+);
 
 /// <summary>What a node did wrong, as others say.</summary>
 /// <param name="Node">The node.</param>
@@ -47,7 +51,11 @@ public sealed record MessageSignatureReport(
 /// <param name="IsProven">True where the node's own signed messages convict it.</param>
 [GenerateSerializer, Immutable, Alias("vg.shared.blame.v1")]
 public sealed record BlameReport(
-    [property: Id(0)] NodeId Node, [property: Id(1)] string Why, [property: Id(2)] ImmutableArray<NodeId> By, [property: Id(3)] bool IsProven);
+    [property: Id(0)] NodeId Node,
+    [property: Id(1)] string Why,
+    [property: Id(2)] ImmutableArray<NodeId> By,
+    [property: Id(3)] bool IsProven
+);
 
 /// <summary>A signed call for partial evaluations.</summary>
 /// <param name="Body">The call's body.</param>
@@ -61,13 +69,17 @@ public sealed record EvaluateKey(
     [property: Id(1)] ReadOnlyMemory<byte> Certificate,
     [property: Id(2)] ReadOnlyMemory<byte> Signature,
     [property: Id(3)] ReadOnlyMemory<byte> Input,
-    [property: Id(4)] ImmutableArray<NodeId> Besides);
+    [property: Id(4)] ImmutableArray<NodeId> Besides
+);
 
 /// <summary>Partial evaluations, each sealed to the caller.</summary>
 /// <param name="Evaluations">Those that came.</param>
 /// <param name="Blamed">Who did not answer.</param>
 [GenerateSerializer, Immutable, Alias("vg.shared.evaluations.v1")]
-public sealed record EvaluationsReport([property: Id(0)] ImmutableArray<EvaluationReport> Evaluations, [property: Id(1)] ImmutableArray<BlameReport> Blamed);
+public sealed record EvaluationsReport(
+    [property: Id(0)] ImmutableArray<EvaluationReport> Evaluations,
+    [property: Id(1)] ImmutableArray<BlameReport> Blamed
+);
 
 /// <summary>One node's evaluation.</summary>
 /// <param name="Node">The node.</param>
@@ -76,7 +88,11 @@ public sealed record EvaluationsReport([property: Id(0)] ImmutableArray<Evaluati
 /// <param name="Sealed">The evaluation, sealed to the call's answer key.</param>
 [GenerateSerializer, Immutable, Alias("vg.shared.evaluation.v1")]
 public sealed record EvaluationReport(
-    [property: Id(0)] NodeId Node, [property: Id(1)] Hash256 Version, [property: Id(2)] byte Share, [property: Id(3)] ReadOnlyMemory<byte> Sealed);
+    [property: Id(0)] NodeId Node,
+    [property: Id(1)] Hash256 Version,
+    [property: Id(2)] byte Share,
+    [property: Id(3)] ReadOnlyMemory<byte> Sealed
+);
 
 /// <summary>A wish for backups of a key's shares.</summary>
 /// <param name="Administrators">The certificates of the administrators of the key's policy, DER, in the policy's order.</param>
@@ -87,7 +103,10 @@ public sealed record BackupSharedKey([property: Id(0)] ImmutableArray<ReadOnlyMe
 /// <param name="Statements">Those that came, with their certificates.</param>
 /// <param name="Blamed">Who did not answer, or refused.</param>
 [GenerateSerializer, Immutable, Alias("vg.shared.statements.v1")]
-public sealed record StatementsReport([property: Id(0)] ImmutableArray<NodeStatement> Statements, [property: Id(1)] ImmutableArray<BlameReport> Blamed);
+public sealed record StatementsReport(
+    [property: Id(0)] ImmutableArray<NodeStatement> Statements,
+    [property: Id(1)] ImmutableArray<BlameReport> Blamed
+);
 
 /// <summary>What proves a shared key to whoever believes no silo.</summary>
 /// <param name="Certified">The version in force with its votes.</param>
@@ -99,7 +118,8 @@ public sealed record SharedKeyEvidenceReport(
     [property: Id(0)] ReadOnlyMemory<byte> Certified,
     [property: Id(1)] ReadOnlyMemory<byte> Evidence,
     [property: Id(2)] ImmutableArray<NodeStatement> Statements,
-    [property: Id(3)] ImmutableArray<ReadOnlyMemory<byte>> Replacements);
+    [property: Id(3)] ImmutableArray<ReadOnlyMemory<byte>> Replacements
+);
 
 /// <summary>An approved request that holders carry out each by itself.</summary>
 /// <param name="Request">The request's exact bytes.</param>
@@ -111,7 +131,8 @@ public sealed record PerformOnShares(
     [property: Id(0)] ReadOnlyMemory<byte> Request,
     [property: Id(1)] ImmutableArray<GivenApproval> Approvals,
     [property: Id(2)] ReadOnlyMemory<byte> Document,
-    [property: Id(3)] NodeId? Only);
+    [property: Id(3)] NodeId? Only
+);
 
 /// <summary>What came of it.</summary>
 /// <param name="Nodes">The holders that carried it out.</param>

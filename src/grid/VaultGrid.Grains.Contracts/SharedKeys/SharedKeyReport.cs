@@ -5,40 +5,52 @@ namespace VaultGrid.Grains;
 public sealed record SharedKeyReport
 {
     /// <summary>Its name.</summary>
-    [Id(0)] public required KeyId KeyId { get; init; }
+    [Id(0)]
+    public required KeyId KeyId { get; init; }
 
     /// <summary>The hash of its birth record.</summary>
-    [Id(1)] public required Hash256 Key { get; init; }
+    [Id(1)]
+    public required Hash256 Key { get; init; }
 
     /// <summary>Its kind by name.</summary>
-    [Id(2)] public required string Kind { get; init; }
+    [Id(2)]
+    public required string Kind { get; init; }
 
     /// <summary>The clusters that it was made for.</summary>
-    [Id(3)] public required ImmutableArray<ClusterId> Clusters { get; init; }
+    [Id(3)]
+    public required ImmutableArray<ClusterId> Clusters { get; init; }
 
     /// <summary>The hash of the policy in force.</summary>
-    [Id(4)] public required Hash256 Policy { get; init; }
+    [Id(4)]
+    public required Hash256 Policy { get; init; }
 
     /// <summary>That policy, canonical bytes.</summary>
-    [Id(5)] public required ReadOnlyMemory<byte> PolicyDocument { get; init; }
+    [Id(5)]
+    public required ReadOnlyMemory<byte> PolicyDocument { get; init; }
 
     /// <summary>When it was born.</summary>
-    [Id(6)] public required DateTimeOffset Created { get; init; }
+    [Id(6)]
+    public required DateTimeOffset Created { get; init; }
 
     /// <summary>The version in force with its votes, in the encoding of the enclaves.</summary>
-    [Id(7)] public required ReadOnlyMemory<byte> Certified { get; init; }
+    [Id(7)]
+    public required ReadOnlyMemory<byte> Certified { get; init; }
 
     /// <summary>The holders, in order of their shares, as they were when they were last asked.</summary>
-    [Id(8)] public required ImmutableArray<ShareReport> Holders { get; init; }
+    [Id(8)]
+    public required ImmutableArray<ShareReport> Holders { get; init; }
 
     /// <summary>The versions that the grid has seen come, the newest last.</summary>
-    [Id(9)] public ImmutableArray<KeyVersionReport> History { get; init; } = [];
+    [Id(9)]
+    public ImmutableArray<KeyVersionReport> History { get; init; } = [];
 
     /// <summary>True once it was deleted.</summary>
-    [Id(10)] public bool IsDeleted { get; init; }
+    [Id(10)]
+    public bool IsDeleted { get; init; }
 
     /// <summary>True where the policy asks for a refresh now.</summary>
-    [Id(11)] public bool IsRefreshDue { get; init; }
+    [Id(11)]
+    public bool IsRefreshDue { get; init; }
 }
 
 /// <summary>A holder of a share.</summary>
@@ -47,7 +59,12 @@ public sealed record SharedKeyReport
 /// <param name="State"><see cref="ShareReport.Held"/> and so on.</param>
 /// <param name="Version">The version that it knows; 0 where it did not answer.</param>
 [GenerateSerializer, Immutable, Alias("vg.shared.share.v1")]
-public sealed record ShareReport([property: Id(0)] NodeId Node, [property: Id(1)] byte Share, [property: Id(2)] string State, [property: Id(3)] uint Version)
+public sealed record ShareReport(
+    [property: Id(0)] NodeId Node,
+    [property: Id(1)] byte Share,
+    [property: Id(2)] string State,
+    [property: Id(3)] uint Version
+)
 {
     /// <summary>It holds the share of the version in force.</summary>
     public const string Held = "held";
@@ -79,4 +96,5 @@ public sealed record KeyVersionReport(
     [property: Id(2)] string Made,
     [property: Id(3)] int Parties,
     [property: Id(4)] int Faulty,
-    [property: Id(5)] DateTimeOffset Seen);
+    [property: Id(5)] DateTimeOffset Seen
+);

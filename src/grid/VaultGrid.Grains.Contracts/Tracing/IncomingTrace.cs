@@ -2,7 +2,9 @@ using System.Diagnostics;
 
 namespace VaultGrid.Grains;
 
-/// <summary>Records a grain's part of a trace: which method of which interface, and what it refused. Register it only where calls are traced.</summary>
+/// <summary>
+/// Records a grain's part of a trace: which method of which interface, and what it refused. Register it only where calls are traced.
+/// </summary>
 public sealed class IncomingTrace : IIncomingGrainCallFilter
 {
     /// <inheritdoc/>
@@ -16,7 +18,10 @@ public sealed class IncomingTrace : IIncomingGrainCallFilter
         }
 
         using var activity = GrainTracing.Source.StartActivity(
-            $"{context.InterfaceMethod.DeclaringType!.Name}.{context.InterfaceMethod.Name}", ActivityKind.Server, parent);
+            $"{context.InterfaceMethod.DeclaringType!.Name}.{context.InterfaceMethod.Name}",
+            ActivityKind.Server,
+            parent
+        );
         activity?.SetTag("vaultgrid.grain", context.TargetId.ToString());
         try
         {

@@ -9,7 +9,8 @@ public sealed class OutgoingTrace : IOutgoingGrainCallFilter
     public async Task Invoke(IOutgoingGrainCallContext context)
     {
         ArgumentNullException.ThrowIfNull(context);
-        if (Activity.Current is { IdFormat: ActivityIdFormat.W3C, Id: { } id }) RequestContext.Set(GrainTracing.Key, id);
+        if (Activity.Current is { IdFormat: ActivityIdFormat.W3C, Id: { } id })
+            RequestContext.Set(GrainTracing.Key, id);
         await context.Invoke();
     }
 }

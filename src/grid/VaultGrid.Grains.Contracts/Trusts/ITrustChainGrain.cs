@@ -3,8 +3,8 @@ using Orleans.Concurrency;
 namespace VaultGrid.Grains;
 
 /// <summary>
-/// One chain of Trusts (key: its id): who may follow whom. Each Trust has one successor, whatever is asked at once and whoever dies meanwhile; every command may be repeated. What it says is
-/// no evidence: enclaves verify the documents.
+/// One chain of Trusts (key: its id): who may follow whom. Each Trust has one successor, whatever is asked at once and whoever dies
+/// meanwhile; every command may be repeated. What it says is no evidence: enclaves verify the documents.
 /// </summary>
 [Alias("vg.trust.chain.v1")]
 public interface ITrustChainGrain : IGrainWithStringKey

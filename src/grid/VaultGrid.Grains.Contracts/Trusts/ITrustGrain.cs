@@ -2,7 +2,9 @@ using Orleans.Concurrency;
 
 namespace VaultGrid.Grains;
 
-/// <summary>One Trust's document (key: its hash). Its chain's grain decides what is written; this one keeps it, apart from the others of the chain.</summary>
+/// <summary>
+/// One Trust's document (key: its hash). Its chain's grain decides what is written; this one keeps it, apart from the others of the chain.
+/// </summary>
 [Alias("vg.trust.v1")]
 public interface ITrustGrain : IGrainWithStringKey
 {

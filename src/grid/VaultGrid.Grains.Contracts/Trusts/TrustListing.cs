@@ -12,7 +12,8 @@ public sealed record TrustListing(
     [property: Id(1)] int Limit,
     [property: Id(2)] TrustId? Chain,
     [property: Id(3)] TrustState? State,
-    [property: Id(4)] string? Operator);
+    [property: Id(4)] string? Operator
+);
 
 /// <summary>A page of Trusts.</summary>
 /// <param name="Trusts">The Trusts, without their documents.</param>

@@ -16,7 +16,11 @@ public sealed record FileTrust([property: Id(0)] ReadOnlyMemory<byte> Document, 
 /// <param name="Certificate">The operator's certificate, DER.</param>
 /// <param name="Signature">The signature.</param>
 [GenerateSerializer, Immutable, Alias("vg.trust.sign.v1")]
-public sealed record SignTrust([property: Id(0)] Hash256 Trust, [property: Id(1)] ReadOnlyMemory<byte> Certificate, [property: Id(2)] ReadOnlyMemory<byte> Signature);
+public sealed record SignTrust(
+    [property: Id(0)] Hash256 Trust,
+    [property: Id(1)] ReadOnlyMemory<byte> Certificate,
+    [property: Id(2)] ReadOnlyMemory<byte> Signature
+);
 
 /// <summary>The administrators' approval of a Bootstrap Trust or its successor.</summary>
 /// <param name="Trust">The Trust's hash.</param>
@@ -24,7 +28,10 @@ public sealed record SignTrust([property: Id(0)] Hash256 Trust, [property: Id(1)
 /// <param name="Approvals">The approvals.</param>
 [GenerateSerializer, Immutable, Alias("vg.trust.approve.v1")]
 public sealed record ApproveTrust(
-    [property: Id(0)] Hash256 Trust, [property: Id(1)] ReadOnlyMemory<byte> Request, [property: Id(2)] ImmutableArray<GivenApproval> Approvals);
+    [property: Id(0)] Hash256 Trust,
+    [property: Id(1)] ReadOnlyMemory<byte> Request,
+    [property: Id(2)] ImmutableArray<GivenApproval> Approvals
+);
 
 /// <summary>Has a Trust sealed.</summary>
 /// <param name="Trust">The Trust's hash.</param>
@@ -52,7 +59,8 @@ public sealed record HsmKeyReport(
     [property: Id(2)] byte Kind,
     [property: Id(3)] Hash256 WrapKey,
     [property: Id(4)] ReadOnlyMemory<byte> Document,
-    [property: Id(5)] bool Retired);
+    [property: Id(5)] bool Retired
+);
 
 /// <summary>An operator's public key.</summary>
 /// <param name="Identity">The operator.</param>
@@ -61,7 +69,11 @@ public sealed record HsmKeyReport(
 /// <param name="NotAfter">When it runs out.</param>
 [GenerateSerializer, Immutable, Alias("vg.trust.operator.v1")]
 public sealed record OperatorReport(
-    [property: Id(0)] string Identity, [property: Id(1)] Hash256 Key, [property: Id(2)] ReadOnlyMemory<byte> Certificate, [property: Id(3)] DateTimeOffset NotAfter);
+    [property: Id(0)] string Identity,
+    [property: Id(1)] Hash256 Key,
+    [property: Id(2)] ReadOnlyMemory<byte> Certificate,
+    [property: Id(3)] DateTimeOffset NotAfter
+);
 
 /// <summary>A chain.</summary>
 /// <param name="Chain">Its id.</param>
@@ -77,7 +89,8 @@ public sealed record ChainReport(
     [property: Id(2)] ImmutableArray<NodeId> Hsms,
     [property: Id(3)] ImmutableArray<NodeId> Retired,
     [property: Id(4)] long Domains,
-    [property: Id(5)] long Behind);
+    [property: Id(5)] long Behind
+);
 
 /// <summary>An enclave's session key.</summary>
 /// <param name="Node">The node.</param>
@@ -86,4 +99,8 @@ public sealed record ChainReport(
 /// <param name="Signature">The D key's signature.</param>
 [GenerateSerializer, Immutable, Alias("vg.trust.session-key.v1")]
 public sealed record SessionKeyReport(
-    [property: Id(0)] NodeId Node, [property: Id(1)] ReadOnlyMemory<byte> Statement, [property: Id(2)] ReadOnlyMemory<byte> Certificate, [property: Id(3)] ReadOnlyMemory<byte> Signature);
+    [property: Id(0)] NodeId Node,
+    [property: Id(1)] ReadOnlyMemory<byte> Statement,
+    [property: Id(2)] ReadOnlyMemory<byte> Certificate,
+    [property: Id(3)] ReadOnlyMemory<byte> Signature
+);

@@ -18,20 +18,22 @@ public enum TrustState
 public static class TrustStates
 {
     /// <summary>The name in answers and queries.</summary>
-    public static string Name(this TrustState state) => state switch
-    {
-        TrustState.Unsigned => "unsigned",
-        TrustState.Signed => "signed",
-        TrustState.Passed => "passed",
-        _ => throw new ArgumentOutOfRangeException(nameof(state), state, "Not a Trust's state."),
-    };
+    public static string Name(this TrustState state) =>
+        state switch
+        {
+            TrustState.Unsigned => "unsigned",
+            TrustState.Signed => "signed",
+            TrustState.Passed => "passed",
+            _ => throw new ArgumentOutOfRangeException(nameof(state), state, "Not a Trust's state."),
+        };
 
     /// <summary>Reads a name.</summary>
     public static bool TryParse(string text, out TrustState state)
     {
         foreach (var candidate in Enum.GetValues<TrustState>())
         {
-            if (candidate.Name() != text) continue;
+            if (candidate.Name() != text)
+                continue;
             state = candidate;
             return true;
         }

@@ -1,6 +1,8 @@
 namespace VaultGrid.Grains;
 
-/// <summary>One account of the wallet (key: its name): keeps order among its payments and brings each to its end. Every command may be repeated.</summary>
+/// <summary>
+/// One account of the wallet (key: its name): keeps order among its payments and brings each to its end. Every command may be repeated.
+/// </summary>
 [Alias("vg.wallet.v1")]
 public interface IWalletAccountGrain : IGrainWithStringKey
 {

@@ -7,79 +7,104 @@ namespace VaultGrid.Grains;
 public sealed record Payment
 {
     /// <summary>The account that pays.</summary>
-    [Id(0)] public required string Account { get; init; }
+    [Id(0)]
+    public required string Account { get; init; }
 
     /// <summary>The caller's name for it.</summary>
-    [Id(1)] public required string Id { get; init; }
+    [Id(1)]
+    public required string Id { get; init; }
 
     /// <summary>Its place among the account's payments, from 1.</summary>
-    [Id(2)] public required long Number { get; init; }
+    [Id(2)]
+    public required long Number { get; init; }
 
     /// <summary>The hash of its order, by which a repetition is known; null where the wallet fills a gap between nonces.</summary>
-    [Id(3)] public required Hash256? Order { get; init; }
+    [Id(3)]
+    public required Hash256? Order { get; init; }
 
     /// <summary>Where it stands.</summary>
-    [Id(4)] public PaymentState State { get; init; }
+    [Id(4)]
+    public PaymentState State { get; init; }
 
     /// <summary>What it waits for, or why it ended unpaid.</summary>
-    [Id(5)] public string? Detail { get; init; }
+    [Id(5)]
+    public string? Detail { get; init; }
 
     /// <summary>The chain.</summary>
-    [Id(6)] public required string Chain { get; init; }
+    [Id(6)]
+    public required string Chain { get; init; }
 
     /// <summary>Who is paid.</summary>
-    [Id(7)] public required string To { get; init; }
+    [Id(7)]
+    public required string To { get; init; }
 
     /// <summary>Its name in the address book.</summary>
-    [Id(8)] public string? Payee { get; init; }
+    [Id(8)]
+    public string? Payee { get; init; }
 
     /// <summary>How much.</summary>
-    [Id(9)] public required UInt256 Amount { get; init; }
+    [Id(9)]
+    public required UInt256 Amount { get; init; }
 
     /// <summary>Of what.</summary>
-    [Id(10)] public required AssetUnit Asset { get; init; }
+    [Id(10)]
+    public required AssetUnit Asset { get; init; }
 
     /// <summary>What fees are in.</summary>
-    [Id(11)] public required AssetUnit Coin { get; init; }
+    [Id(11)]
+    public required AssetUnit Coin { get; init; }
 
     /// <summary>What it is for.</summary>
-    [Id(12)] public required string Purpose { get; init; }
+    [Id(12)]
+    public required string Purpose { get; init; }
 
     /// <summary>What its first transaction does, in words.</summary>
-    [Id(13)] public ImmutableArray<string> Effects { get; init; } = [];
+    [Id(13)]
+    public ImmutableArray<string> Effects { get; init; } = [];
 
     /// <summary>What deserves a second look.</summary>
-    [Id(14)] public ImmutableArray<string> Warnings { get; init; } = [];
+    [Id(14)]
+    public ImmutableArray<string> Warnings { get; init; } = [];
 
     /// <summary>Its nonce on an EVM chain.</summary>
-    [Id(15)] public ulong? Nonce { get; init; }
+    [Id(15)]
+    public ulong? Nonce { get; init; }
 
     /// <summary>Its first transaction and those that replace it. Only the last may lack its signature.</summary>
-    [Id(16)] public required ImmutableArray<PaymentVersion> Versions { get; init; }
+    [Id(16)]
+    public required ImmutableArray<PaymentVersion> Versions { get; init; }
 
     /// <summary>Which of them is in a block.</summary>
-    [Id(17)] public PaymentReceipt? Receipt { get; init; }
+    [Id(17)]
+    public PaymentReceipt? Receipt { get; init; }
 
     /// <summary>Who ordered it.</summary>
-    [Id(18)] public required string Caller { get; init; }
+    [Id(18)]
+    public required string Caller { get; init; }
 
     /// <summary>When it was ordered.</summary>
-    [Id(19)] public required DateTimeOffset Ordered { get; init; }
+    [Id(19)]
+    public required DateTimeOffset Ordered { get; init; }
 
     /// <summary>When it last changed.</summary>
-    [Id(20)] public DateTimeOffset Changed { get; init; }
+    [Id(20)]
+    public DateTimeOffset Changed { get; init; }
 
     /// <summary>True where it was dropped unsigned, and the next order under its id takes its place.</summary>
-    [Id(21)] public bool FreesId { get; init; }
+    [Id(21)]
+    public bool FreesId { get; init; }
 
     /// <summary>What held it up at the last look: its chain, its nodes or its key.</summary>
-    [Id(22)] public string? Hindrance { get; init; }
+    [Id(22)]
+    public string? Hindrance { get; init; }
 
     /// <summary>What its transaction moved beside the ordered amount; where that amount was not paid, all that it moved.</summary>
-    [Id(23)] public ImmutableArray<AssetMove> Moves { get; init; } = [];
+    [Id(23)]
+    public ImmutableArray<AssetMove> Moves { get; init; } = [];
 
     /// <summary>Its earlier ends, whose final blocks the chain has lost. Oldest first.</summary>
-    [Id(24)] public ImmutableArray<LostEnd> LostEnds { get; init; } = [];
+    [Id(24)]
+    public ImmutableArray<LostEnd> LostEnds { get; init; } = [];
 
     /// <summary>True where it changes no more, unless the chain loses a final block.</summary>
     public bool HasEnded() => State is PaymentState.Final or PaymentState.Reverted or PaymentState.Cancelled or PaymentState.Dropped;
@@ -91,7 +116,11 @@ public sealed record Payment
     public PaymentVersion? LastSigned() => Versions.LastOrDefault(version => version.Hash is not null);
 
     /// <summary>The same without transactions' and requests' bytes: for listings, and once it is dropped.</summary>
-    public Payment WithoutBytes() => this with { Versions = [.. Versions.Select(version => version with { Transaction = default, Raw = default, Request = default })] };
+    public Payment WithoutBytes() =>
+        this with
+        {
+            Versions = [.. Versions.Select(version => version with { Transaction = default, Raw = default, Request = default })],
+        };
 }
 
 /// <summary>One transaction of a payment.</summary>
@@ -99,40 +128,52 @@ public sealed record Payment
 public sealed record PaymentVersion
 {
     /// <summary>The unsigned transaction, or the PSBT.</summary>
-    [Id(0)] public required ReadOnlyMemory<byte> Transaction { get; init; }
+    [Id(0)]
+    public required ReadOnlyMemory<byte> Transaction { get; init; }
 
     /// <summary>True where it pays nobody.</summary>
-    [Id(1)] public bool Cancels { get; init; }
+    [Id(1)]
+    public bool Cancels { get; init; }
 
     /// <summary>The most that the chain takes for it.</summary>
-    [Id(2)] public required UInt256 MaxFee { get; init; }
+    [Id(2)]
+    public required UInt256 MaxFee { get; init; }
 
     /// <summary>The most that the chain may take for what replaces it.</summary>
-    [Id(3)] public required UInt256 FeeCeiling { get; init; }
+    [Id(3)]
+    public required UInt256 FeeCeiling { get; init; }
 
     /// <summary>Until when it may be signed.</summary>
-    [Id(4)] public required DateTimeOffset Expires { get; init; }
+    [Id(4)]
+    public required DateTimeOffset Expires { get; init; }
 
     /// <summary>The request that has it signed; null where the caller brings the signature.</summary>
-    [Id(5)] public RequestId? RequestId { get; init; }
+    [Id(5)]
+    public RequestId? RequestId { get; init; }
 
     /// <summary>That request's bytes, which are stored here before they are filed.</summary>
-    [Id(6)] public ReadOnlyMemory<byte> Request { get; init; }
+    [Id(6)]
+    public ReadOnlyMemory<byte> Request { get; init; }
 
     /// <summary>The earlier request whose approvals count for it.</summary>
-    [Id(7)] public RequestId? ApprovedIn { get; init; }
+    [Id(7)]
+    public RequestId? ApprovedIn { get; init; }
 
     /// <summary>The signed transaction, which is stored here before it is sent.</summary>
-    [Id(8)] public ReadOnlyMemory<byte> Raw { get; init; }
+    [Id(8)]
+    public ReadOnlyMemory<byte> Raw { get; init; }
 
     /// <summary>Its hash as explorers write it; null before it is signed.</summary>
-    [Id(9)] public string? Hash { get; init; }
+    [Id(9)]
+    public string? Hash { get; init; }
 
     /// <summary>The number of the policy that its own request is written under.</summary>
-    [Id(10)] public ulong? Policy { get; init; }
+    [Id(10)]
+    public ulong? Policy { get; init; }
 
     /// <summary>True where enclaves were asked to sign it, and their answer did not arrive.</summary>
-    [Id(11)] public bool MayBeSigned { get; init; }
+    [Id(11)]
+    public bool MayBeSigned { get; init; }
 }
 
 /// <summary>An amount that left the account or came to it.</summary>
@@ -142,7 +183,11 @@ public sealed record PaymentVersion
 /// <param name="IsIncoming">True where the account got it.</param>
 [GenerateSerializer, Immutable, Alias("vg.wallet.move.v1")]
 public sealed record AssetMove(
-    [property: Id(0)] AssetUnit Asset, [property: Id(1)] string Party, [property: Id(2)] UInt256 Amount, [property: Id(3)] bool IsIncoming);
+    [property: Id(0)] AssetUnit Asset,
+    [property: Id(1)] string Party,
+    [property: Id(2)] UInt256 Amount,
+    [property: Id(3)] bool IsIncoming
+);
 
 /// <summary>How a payment had ended in a final block that the chain has lost. Statements keep it, and reverse it.</summary>
 /// <param name="State">The state that it had.</param>
@@ -156,7 +201,8 @@ public sealed record LostEnd(
     [property: Id(1)] PaymentReceipt Receipt,
     [property: Id(2)] ImmutableArray<AssetMove> Moves,
     [property: Id(3)] DateTimeOffset Ended,
-    [property: Id(4)] DateTimeOffset Lost);
+    [property: Id(4)] DateTimeOffset Lost
+);
 
 /// <summary>A transaction in a block.</summary>
 /// <param name="Hash">The transaction.</param>
@@ -164,7 +210,12 @@ public sealed record LostEnd(
 /// <param name="BlockHash">The block's hash.</param>
 /// <param name="Fee">What the chain took.</param>
 [GenerateSerializer, Immutable, Alias("vg.wallet.receipt.v1")]
-public sealed record PaymentReceipt([property: Id(0)] string Hash, [property: Id(1)] ulong BlockNumber, [property: Id(2)] string BlockHash, [property: Id(3)] UInt256 Fee);
+public sealed record PaymentReceipt(
+    [property: Id(0)] string Hash,
+    [property: Id(1)] ulong BlockNumber,
+    [property: Id(2)] string BlockHash,
+    [property: Id(3)] UInt256 Fee
+);
 
 /// <summary>A chain's coin, or a token.</summary>
 /// <param name="Symbol">The name of a whole unit.</param>

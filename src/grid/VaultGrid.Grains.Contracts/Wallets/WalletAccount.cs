@@ -5,49 +5,64 @@ namespace VaultGrid.Grains;
 public sealed record WalletAccount
 {
     /// <summary>Its name.</summary>
-    [Id(0)] public required string Name { get; init; }
+    [Id(0)]
+    public required string Name { get; init; }
 
     /// <summary>Its chain: <c>eip155:1</c>, <c>bitcoin:mainnet</c>.</summary>
-    [Id(1)] public required string Chain { get; init; }
+    [Id(1)]
+    public required string Chain { get; init; }
 
     /// <summary>Its address; in Bitcoin the first that receives.</summary>
-    [Id(2)] public required string Address { get; init; }
+    [Id(2)]
+    public required string Address { get; init; }
 
     /// <summary>Its derivation path.</summary>
-    [Id(3)] public required string Path { get; init; }
+    [Id(3)]
+    public required string Path { get; init; }
 
     /// <summary>The cluster that it was opened in, then the others that held its key at that time.</summary>
-    [Id(4)] public ImmutableArray<ClusterId> Clusters { get; init; } = [];
+    [Id(4)]
+    public ImmutableArray<ClusterId> Clusters { get; init; } = [];
 
     /// <summary>The name of its key; null for a user's own.</summary>
-    [Id(5)] public KeyId? KeyId { get; init; }
+    [Id(5)]
+    public KeyId? KeyId { get; init; }
 
     /// <summary>The hash of that key's birth record.</summary>
-    [Id(6)] public Hash256? Key { get; init; }
+    [Id(6)]
+    public Hash256? Key { get; init; }
 
     /// <summary>The extended public key of a Bitcoin account.</summary>
-    [Id(7)] public string? ExtendedKey { get; init; }
+    [Id(7)]
+    public string? ExtendedKey { get; init; }
 
     /// <summary>How many payments it has had.</summary>
-    [Id(8)] public long Payments { get; init; }
+    [Id(8)]
+    public long Payments { get; init; }
 
     /// <summary>Nonces below this one were seen in final blocks, whatever a node says later.</summary>
-    [Id(9)] public ulong FinalNonces { get; init; }
+    [Id(9)]
+    public ulong FinalNonces { get; init; }
 
     /// <summary>Counts the changes of the account and its payments. A change is stored only by who knows the one before.</summary>
-    [Id(10)] public long Version { get; init; }
+    [Id(10)]
+    public long Version { get; init; }
 
     /// <summary>The newest final block with one of its payments. A chain that has this block has the earlier ones too.</summary>
-    [Id(11)] public ChainBlock? FinalBlock { get; init; }
+    [Id(11)]
+    public ChainBlock? FinalBlock { get; init; }
 
     /// <summary>Until when that block is watched even though no payment is under way.</summary>
-    [Id(12)] public DateTimeOffset? WatchedUntil { get; init; }
+    [Id(12)]
+    public DateTimeOffset? WatchedUntil { get; init; }
 
     /// <summary>Set when the chain has lost a final block with one of its payments, until the account is repaired.</summary>
-    [Id(13)] public string? Alarm { get; init; }
+    [Id(13)]
+    public string? Alarm { get; init; }
 
     /// <summary>The fingerprint of the master key above a user's own Bitcoin account; its signer finds its inputs by it.</summary>
-    [Id(14)] public uint? MasterFingerprint { get; init; }
+    [Id(14)]
+    public uint? MasterFingerprint { get; init; }
 }
 
 /// <summary>A block of a chain, by height and hash.</summary>

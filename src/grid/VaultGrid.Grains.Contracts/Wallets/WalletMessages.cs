@@ -5,7 +5,13 @@ namespace VaultGrid.Grains;
 /// <summary>Opens an account, of a key of the grid or of a user's own. The members are those of the SDK's <c>AccountOpening</c>.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.open.v1")]
 public sealed record OpenAccount(
-    [property: Id(0)] string Name, [property: Id(1)] string Chain, [property: Id(2)] ClusterId? Cluster, [property: Id(3)] KeyId? KeyId, [property: Id(4)] string? Path, [property: Id(5)] string? OwnKey);
+    [property: Id(0)] string Name,
+    [property: Id(1)] string Chain,
+    [property: Id(2)] ClusterId? Cluster,
+    [property: Id(3)] KeyId? KeyId,
+    [property: Id(4)] string? Path,
+    [property: Id(5)] string? OwnKey
+);
 
 /// <summary>Orders a payment for a caller. The members are those of the SDK's <c>PaymentOrder</c>; a sweep has no amount.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.order.v1")]
@@ -20,13 +26,20 @@ public sealed record OrderPayment(
     [property: Id(7)] string? FeeCeiling = null,
     [property: Id(8)] DateTimeOffset? Expires = null,
     [property: Id(9)] bool CallerSigns = false,
-    [property: Id(10)] bool Unlisted = false);
+    [property: Id(10)] bool Unlisted = false
+);
 
 /// <summary>Speeds a payment up, or cancels it. The other members are those of the SDK's <c>ReplacementOrder</c>.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.replace.v1")]
 public sealed record ReplacePayment(
-    [property: Id(0)] string Id, [property: Id(1)] bool Cancels, [property: Id(2)] string Caller, [property: Id(3)] string? FeeCeiling, [property: Id(4)] string? Replaces,
-    [property: Id(5)] bool GivesUp, [property: Id(6)] bool FreesId);
+    [property: Id(0)] string Id,
+    [property: Id(1)] bool Cancels,
+    [property: Id(2)] string Caller,
+    [property: Id(3)] string? FeeCeiling,
+    [property: Id(4)] string? Replaces,
+    [property: Id(5)] bool GivesUp,
+    [property: Id(6)] bool FreesId
+);
 
 /// <summary>Brings the signed form of a payment's transaction.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.signature.v1")]
@@ -41,12 +54,17 @@ public sealed record WalletChainReport([property: Id(0)] string Name, [property:
 public sealed record BalanceReport([property: Id(0)] AssetUnit Asset, [property: Id(1)] UInt256 Amount, [property: Id(2)] UInt256 Available)
 {
     /// <summary>Why the nodes don't tell this asset's balance; the amounts then mean nothing.</summary>
-    [Id(3)] public string? Problem { get; init; }
+    [Id(3)]
+    public string? Problem { get; init; }
 }
 
 /// <summary>An address of the book, the policy's lists that have it, and the one that has no other.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.payee.v1")]
-public sealed record PayeeReport([property: Id(0)] string Address, [property: Id(1)] ImmutableArray<string> Lists, [property: Id(2)] string? Name);
+public sealed record PayeeReport(
+    [property: Id(0)] string Address,
+    [property: Id(1)] ImmutableArray<string> Lists,
+    [property: Id(2)] string? Name
+);
 
 /// <summary>Items of a listing, and the mark of the next page where there is one.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.page.v1`1")]

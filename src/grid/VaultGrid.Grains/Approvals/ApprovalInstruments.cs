@@ -15,7 +15,11 @@ internal sealed class ApprovalInstruments
         var meter = meters.Create("VaultGrid.Approvals");
         _filed = meter.CreateCounter<long>("vaultgrid.requests.filed", description: "Requests that were filed.");
         _approved = meter.CreateCounter<long>("vaultgrid.requests.approvals", description: "Approvals that were taken.");
-        _executed = meter.CreateHistogram<double>("vaultgrid.requests.execution.duration", "s", "How long it took to have requests carried out.");
+        _executed = meter.CreateHistogram<double>(
+            "vaultgrid.requests.execution.duration",
+            "s",
+            "How long it took to have requests carried out."
+        );
         _signatures = meter.CreateCounter<long>("vaultgrid.signatures", description: "Signatures that enclaves made on approved requests.");
     }
 
@@ -25,8 +29,10 @@ internal sealed class ApprovalInstruments
 
     public void OnSigned(ClusterId cluster) => _signatures.Add(1, new KeyValuePair<string, object?>("cluster", cluster.ToString()));
 
-    public void OnExecuted(string action, RefusalCode? refusal, TimeSpan elapsed) => _executed.Record(
-        elapsed.TotalSeconds,
-        new KeyValuePair<string, object?>("action", action),
-        new KeyValuePair<string, object?>("refusal", refusal?.Name()));
+    public void OnExecuted(string action, RefusalCode? refusal, TimeSpan elapsed) =>
+        _executed.Record(
+            elapsed.TotalSeconds,
+            new KeyValuePair<string, object?>("action", action),
+            new KeyValuePair<string, object?>("refusal", refusal?.Name())
+        );
 }

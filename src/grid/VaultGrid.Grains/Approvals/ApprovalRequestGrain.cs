@@ -5,8 +5,8 @@ using VaultGrid.Grains.Sessions;
 namespace VaultGrid.Grains.Approvals;
 
 /// <summary>
-/// Keeps order among the commands on one request; each reads the record anew. What some clusters have destroyed the others have to destroy as well, whenever they
-/// are there again: such a request goes on by itself.
+/// Keeps order among the commands on one request; each reads the record anew. What some clusters have destroyed the others have to destroy
+/// as well, whenever they are there again: such a request goes on by itself.
 /// </summary>
 [PreferLocalPlacement]
 internal sealed partial class ApprovalRequestGrain(RequestDesk desk) : Grain, IApprovalRequestGrain
@@ -29,14 +29,16 @@ internal sealed partial class ApprovalRequestGrain(RequestDesk desk) : Grain, IA
     public async Task<Answer<RequestReport>> ApproveAsync(GivenApproval approval, CancellationToken cancellationToken)
     {
         var answer = await HandleAsync(handling => handling.ApproveAsync(approval, cancellationToken), cancellationToken);
-        if (answer.Value is { State: RequestState.Open, Key: not null }) await GrainFactory.GetGrain<IWalletBridgeGrain>(IGridGrain.Key).NoticeApprovalAsync(Id, CancellationToken.None);
+        if (answer.Value is { State: RequestState.Open, Key: not null })
+            await GrainFactory.GetGrain<IWalletBridgeGrain>(IGridGrain.Key).NoticeApprovalAsync(Id, CancellationToken.None);
         return answer;
     }
 
     public Task<Answer<RequestReport>> WithdrawAsync(SubmitRequest command, string why, CancellationToken cancellationToken) =>
         HandleAsync(handling => handling.WithdrawAsync(command, why, cancellationToken), cancellationToken);
 
-    public Task<Answer<RequestReport>> ExecuteAsync(CancellationToken cancellationToken) => HandleAsync(handling => handling.ExecuteAsync(cancellationToken), cancellationToken);
+    public Task<Answer<RequestReport>> ExecuteAsync(CancellationToken cancellationToken) =>
+        HandleAsync(handling => handling.ExecuteAsync(cancellationToken), cancellationToken);
 
     public Task<Answer<RequestReport>> ExecuteApprovedAsync(ExecuteRequest command, CancellationToken cancellationToken) =>
         HandleAsync(handling => handling.ExecuteApprovedAsync(command, cancellationToken), cancellationToken);
@@ -47,15 +49,20 @@ internal sealed partial class ApprovalRequestGrain(RequestDesk desk) : Grain, IA
     {
         if ((await desk.Records.FindAsync(Id, cancellationToken)).Report is { } report)
         {
-            if (report.Expires >= before) return;
-            if (report.Session is { } session) await SessionRuns.ForgetAsync(GrainFactory, session, cancellationToken);
+            if (report.Expires >= before)
+                return;
+            if (report.Session is { } session)
+                await SessionRuns.ForgetAsync(GrainFactory, session, cancellationToken);
         }
 
         await desk.Records.RemoveAsync(Id, cancellationToken);
         DeactivateOnIdle();
     }
 
-    private async Task<Answer<RequestReport>> HandleAsync(Func<RequestHandling, Task<Answer<RequestReport>>> command, CancellationToken cancellationToken)
+    private async Task<Answer<RequestReport>> HandleAsync(
+        Func<RequestHandling, Task<Answer<RequestReport>>> command,
+        CancellationToken cancellationToken
+    )
     {
         for (var tried = 1; ; tried++)
         {
@@ -64,7 +71,8 @@ internal sealed partial class ApprovalRequestGrain(RequestDesk desk) : Grain, IA
             try
             {
                 var answer = await command(handling);
-                if (before == RequestState.Open && handling.Report is { State: not RequestState.Open }) DeactivateOnIdle();
+                if (before == RequestState.Open && handling.Report is { State: not RequestState.Open })
+                    DeactivateOnIdle();
                 return answer;
             }
             catch (InconsistentStateException) when (tried < Tries)
@@ -80,12 +88,19 @@ internal sealed partial class ApprovalRequestGrain(RequestDesk desk) : Grain, IA
 
     private void GoOnLater(RequestReport? report)
     {
-        TimeSpan? period = report is not null && RequestDecisions.IsBegunDeletion(report)
-            ? (desk.Time.GetUtcNow() > report.Expires ? GoesOnLateEvery : GoesOnEvery) * desk.Options.CheckEvery
-            : null;
-        if (period == _period) return;
+        TimeSpan? period =
+            report is not null && RequestDecisions.IsBegunDeletion(report)
+                ? (desk.Time.GetUtcNow() > report.Expires ? GoesOnLateEvery : GoesOnEvery) * desk.Options.CheckEvery
+                : null;
+        if (period == _period)
+            return;
         _goingOn?.Dispose();
-        (_period, _goingOn) = (period, period is { } every ? this.RegisterGrainTimer(GoOnAsync, new GrainTimerCreationOptions(every, every) { KeepAlive = true }) : null);
+        (_period, _goingOn) = (
+            period,
+            period is { } every
+                ? this.RegisterGrainTimer(GoOnAsync, new GrainTimerCreationOptions(every, every) { KeepAlive = true })
+                : null
+        );
     }
 
     private async Task GoOnAsync(CancellationToken cancellationToken)
@@ -100,6 +115,10 @@ internal sealed partial class ApprovalRequestGrain(RequestDesk desk) : Grain, IA
         }
     }
 
-    [LoggerMessage(EventId = 4603, Level = LogLevel.Warning, Message = "Request {Request}, which some clusters have carried out, could not go on; it will be tried again")]
+    [LoggerMessage(
+        EventId = 4603,
+        Level = LogLevel.Warning,
+        Message = "Request {Request}, which some clusters have carried out, could not go on; it will be tried again"
+    )]
     private static partial void LogInterrupted(ILogger logger, Exception exception, RequestId request);
 }

@@ -4,9 +4,12 @@ namespace VaultGrid.Grains.Approvals;
 [GenerateSerializer, Alias("vg.approval.stored.v1")]
 internal sealed record ApprovalRequestState
 {
-    [Id(0)] public RequestReport? Report { get; init; }
+    [Id(0)]
+    public RequestReport? Report { get; init; }
 
-    [Id(1)] public ImmutableArray<GivenApproval> Approvals { get; init; } = [];
+    [Id(1)]
+    public ImmutableArray<GivenApproval> Approvals { get; init; } = [];
 
-    [Id(2)] public NodeId? Tried { get; init; }
+    [Id(2)]
+    public NodeId? Tried { get; init; }
 }

@@ -12,7 +12,12 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
     /// <summary>Adds an approval to those gathered.</summary>
     /// <returns>The approvals, unchanged where this administrator has approved before; or why this one can't count.</returns>
     public async Task<Outcome<Gathered>> AddAsync(
-        IGrainFactory grains, RequestDocument request, Gathered gathered, GivenApproval approval, CancellationToken cancellationToken)
+        IGrainFactory grains,
+        RequestDocument request,
+        Gathered gathered,
+        GivenApproval approval,
+        CancellationToken cancellationToken
+    )
     {
         var outcome = await AddAsync(grains, request, gathered, approval, fresh: false, cancellationToken);
 
@@ -21,30 +26,50 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
     }
 
     private async Task<Outcome<Gathered>> AddAsync(
-        IGrainFactory grains, RequestDocument request, Gathered gathered, GivenApproval approval, bool fresh, CancellationToken cancellationToken)
+        IGrainFactory grains,
+        RequestDocument request,
+        Gathered gathered,
+        GivenApproval approval,
+        bool fresh,
+        CancellationToken cancellationToken
+    )
     {
         var trusted = await authorities.GetAsync(grains, fresh, cancellationToken);
         var policy = await policies.FindAsync(grains, request.Request, cancellationToken);
-        if (!authorities.Certificates.Parse(approval.Certificate.Span).Is(out var certificate, out var refusal)) return refusal;
+        if (!authorities.Certificates.Parse(approval.Certificate.Span).Is(out var certificate, out var refusal))
+            return refusal;
         if (certificate.Role != CertificateRole.Admin)
-            return new Refusal(RefusalCode.CertificateRole, $"{certificate} is a {certificate.Role.Name()}: an {CertificateRole.Admin.Name()} is needed");
+            return new Refusal(
+                RefusalCode.CertificateRole,
+                $"{certificate} is a {certificate.Role.Name()}: an {CertificateRole.Admin.Name()} is needed"
+            );
 
         var admin = PolicyAdmin.Of(certificate);
-        if (gathered.Admins.Contains(admin)) return gathered;
+        if (gathered.Admins.Contains(admin))
+            return gathered;
         var passkeys = policy?.Passkeys;
         var before = gathered.Admins.Select(other => other.Identity).ToList().IndexOf(admin.Identity);
 
         // What a passkey approved gives way to its holder's next approval: the passkey may be revoked, or the request may lack an own key.
-        if (before >= 0 && passkeys?.Find(gathered.Admins[before]) is not null) gathered = new Gathered(gathered.Approvals.RemoveAt(before), gathered.Admins.RemoveAt(before));
+        if (before >= 0 && passkeys?.Find(gathered.Admins[before]) is not null)
+            gathered = new Gathered(gathered.Approvals.RemoveAt(before), gathered.Admins.RemoveAt(before));
         if (gathered.Admins.Any(other => other.Identity == admin.Identity || other.Key == admin.Key))
-            return new Refusal(RefusalCode.ApprovalDuplicate, $"{admin.Identity} approved already, or another administrator did with the same key");
+            return new Refusal(
+                RefusalCode.ApprovalDuplicate,
+                $"{admin.Identity} approved already, or another administrator did with the same key"
+            );
         var passkey = passkeys?.Find(admin);
         if (passkey is null && policy is not null && !policy.Admins.Contains(admin))
-            return new Refusal(RefusalCode.ApprovalStranger, $"{admin.Identity} with this key is not among the administrators of '{policy.KeyId}'");
-        if (trusted is not null && Verify(certificate, trusted).Refusal is { } untrusted) return untrusted;
+            return new Refusal(
+                RefusalCode.ApprovalStranger,
+                $"{admin.Identity} with this key is not among the administrators of '{policy.KeyId}'"
+            );
+        if (trusted is not null && Verify(certificate, trusted).Refusal is { } untrusted)
+            return untrusted;
         if (gathered.Admins.Length >= Approval.Limit)
             return new Refusal(RefusalCode.ApprovalMalformed, $"a request gathers at most {Approval.Limit} approvals");
-        if (passkey is not null && passkeys!.Check(request, passkey, certificate.Key, approval.Signature.Span).Refusal is { } unfit) return unfit;
+        if (passkey is not null && passkeys!.Check(request, passkey, certificate.Key, approval.Signature.Span).Refusal is { } unfit)
+            return unfit;
         if (passkey is null && !certificate.Key.VerifiesStatement(ApprovalStatement.For(request.Hash), approval.Signature.Span))
             return new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {admin.Identity} is not over this request");
         return new Gathered(gathered.Approvals.Add(approval), gathered.Admins.Add(admin));
@@ -53,12 +78,17 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
     private Outcome<RoleCertificate> Verify(RoleCertificate certificate, TrustedAuthorities trusted)
     {
         var now = time.GetUtcNow();
-        return ChainVerifier.Verify(certificate, CertificateRole.Admin, trusted, now < trusted.HighestSignedTime ? trusted.HighestSignedTime : now);
+        return ChainVerifier.Verify(
+            certificate,
+            CertificateRole.Admin,
+            trusted,
+            now < trusted.HighestSignedTime ? trusted.HighestSignedTime : now
+        );
     }
 
     /// <summary>The administrators of approvals that were screened before.</summary>
-    public Gathered Recall(ImmutableArray<GivenApproval> approvals) => new(
-        approvals, [.. approvals.Select(approval => PolicyAdmin.Of(authorities.Certificates.Parse(approval.Certificate.Span).Value))]);
+    public Gathered Recall(ImmutableArray<GivenApproval> approvals) =>
+        new(approvals, [.. approvals.Select(approval => PolicyAdmin.Of(authorities.Certificates.Parse(approval.Certificate.Span).Value))]);
 }
 
 /// <summary>Approvals with who gave them, in the order in which they came.</summary>

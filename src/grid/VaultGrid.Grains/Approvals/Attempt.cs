@@ -17,11 +17,14 @@ internal sealed record Attempt(Outcome<Carried> Outcome, ImmutableArray<ClusterP
     public ImmutableArray<PartSignatureReport> Signatures { get; init; } = [];
 
     /// <summary>One node's attempt.</summary>
-    public static Attempt Of(Outcome<Served<Performed>> outcome, Request request, RequestReport report) => new(outcome.Then<Carried>(served => Carried.By(served, request, report)), []);
+    public static Attempt Of(Outcome<Served<Performed>> outcome, Request request, RequestReport report) =>
+        new(outcome.Then<Carried>(served => Carried.By(served, request, report)), []);
 }
 
 /// <summary>A request that was carried out.</summary>
-/// <param name="Node">The node that did; the last participant of a session, the first cluster's node where each cluster did its part.</param>
+/// <param name="Node">
+/// The node that did; the last participant of a session, the first cluster's node where each cluster did its part.
+/// </param>
 /// <param name="Signature">The signature, where it asked for one.</param>
 /// <param name="Key">The key that it made or changed.</param>
 internal sealed record Carried(NodeId Node, SignatureReport? Signature, Hash256? Key)
@@ -36,20 +39,35 @@ internal sealed record Carried(NodeId Node, SignatureReport? Signature, Hash256?
     public ImmutableArray<PartSignatureReport> Signatures { get; init; } = [];
 
     /// <summary>By one node.</summary>
-    public static Carried By(Served<Performed> served, Request request, RequestReport report) => served.Value switch
-    {
-        Performed.PartsSigned signed => new(served.Node, null, ((SignRequest)request).Key) { Signatures = DocumentParts.Report(report, signed) },
-        Performed.Signed signed => new(
-            served.Node, SignatureReports.Of(signed.Signature, ((SignRequest)request).Path.ToString(), served.Node), ((SignRequest)request).Key),
-        Performed.MessageSigned signed => new(served.Node, null, ((SignRequest)request).Key)
+    public static Carried By(Served<Performed> served, Request request, RequestReport report) =>
+        served.Value switch
         {
-            Message = new MessageSignatureReport(
-                ((SignRequest)request).Algorithm.Name(), signed.Signature, signed.PublicKey, ((SignRequest)request).Path.ToString(), Version: 1, [served.Node], [], IsPooled: false),
-        },
-        Performed.KeyCreated created => new(served.Node, null, Hash256.Of("birth-record", created.Evidence.Birth.Document.Span)),
-        Performed.Recorded => new(served.Node, null, request.ExistingKey()),
-        Performed.Moved or Performed.TrustSealed => new(served.Node, null, null),
-        Performed.AlarmsCleared => new(served.Node, null, ((ClearAlarmsRequest)request).Key),
-        _ => throw new InvalidOperationException("An unlisted result."),
-    };
+            Performed.PartsSigned signed => new(served.Node, null, ((SignRequest)request).Key)
+            {
+                Signatures = DocumentParts.Report(report, signed),
+            },
+            Performed.Signed signed => new(
+                served.Node,
+                SignatureReports.Of(signed.Signature, ((SignRequest)request).Path.ToString(), served.Node),
+                ((SignRequest)request).Key
+            ),
+            Performed.MessageSigned signed => new(served.Node, null, ((SignRequest)request).Key)
+            {
+                Message = new MessageSignatureReport(
+                    ((SignRequest)request).Algorithm.Name(),
+                    signed.Signature,
+                    signed.PublicKey,
+                    ((SignRequest)request).Path.ToString(),
+                    Version: 1,
+                    [served.Node],
+                    [],
+                    IsPooled: false
+                ),
+            },
+            Performed.KeyCreated created => new(served.Node, null, Hash256.Of("birth-record", created.Evidence.Birth.Document.Span)),
+            Performed.Recorded => new(served.Node, null, request.ExistingKey()),
+            Performed.Moved or Performed.TrustSealed => new(served.Node, null, null),
+            Performed.AlarmsCleared => new(served.Node, null, ((ClearAlarmsRequest)request).Key),
+            _ => throw new InvalidOperationException("An unlisted result."),
+        };
 }

@@ -9,7 +9,10 @@ internal static class ChangeSpread
     /// The answer with <see cref="RequestReport.Behind"/>, where it is a change of a policy, of administrators or of members.
     /// </summary>
     public static async ValueTask<Answer<RequestReport>> AddAsync(
-        IGrainFactory grains, Answer<RequestReport> answer, CancellationToken cancellationToken)
+        IGrainFactory grains,
+        Answer<RequestReport> answer,
+        CancellationToken cancellationToken
+    )
     {
         if (answer.Value is not { State: RequestState.Done, Action: "change-policy" or "change-admins" or "change-membership" } report)
             return answer;
@@ -20,14 +23,17 @@ internal static class ChangeSpread
         foreach (var cluster in report.Clusters.IsDefaultOrEmpty ? [report.Cluster] : report.Clusters)
         {
             // Clusters of other grids see to themselves.
-            if (!attached.Nodes.Any(node => node.Cluster == cluster)) continue;
+            if (!attached.Nodes.Any(node => node.Cluster == cluster))
+                continue;
             var nodes = (await grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(cancellationToken)).Nodes;
             var lacking = nodes.Where(lacks).Select(node => node.Node).ToHashSet();
             if (request is ChangePolicyRequest change)
                 lacking.UnionWith(await UnseenHoldersAsync(grains, change.Key, nodes, cancellationToken));
-            if (lacking.Count == 0) continue;
-            behind.AddRange((await MemberList.AmongAsync(grains, nodes, cancellationToken))
-                .Select(node => node.Node).Where(lacking.Contains));
+            if (lacking.Count == 0)
+                continue;
+            behind.AddRange(
+                (await MemberList.AmongAsync(grains, nodes, cancellationToken)).Select(node => node.Node).Where(lacking.Contains)
+            );
         }
 
         return behind.Count == 0 ? answer : report with { Behind = [.. behind] };
@@ -35,11 +41,18 @@ internal static class ChangeSpread
 
     // A node that is down may have got the key after it last reported.
     private static async Task<IEnumerable<NodeId>> UnseenHoldersAsync(
-        IGrainFactory grains, Hash256 key, ImmutableArray<NodeReport> nodes, CancellationToken cancellationToken)
+        IGrainFactory grains,
+        Hash256 key,
+        ImmutableArray<NodeReport> nodes,
+        CancellationToken cancellationToken
+    )
     {
-        var unseen = nodes.Where(node => node.Phase == NodeReport.Detached && node.Keys.All(held => held.Key != key))
-            .Select(node => node.Node).ToList();
-        if (unseen.Count == 0) return unseen;
+        var unseen = nodes
+            .Where(node => node.Phase == NodeReport.Detached && node.Keys.All(held => held.Key != key))
+            .Select(node => node.Node)
+            .ToList();
+        if (unseen.Count == 0)
+            return unseen;
         var shared = await grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetAsync(cancellationToken);
         return shared.Value is { } report ? unseen.Intersect(report.Holders.Select(holder => holder.Node)) : unseen;
     }
@@ -47,9 +60,8 @@ internal static class ChangeSpread
     // An enclave has accepted the document, so it can be read.
     private static Func<NodeReport, bool> LacksOf(Request request, ReadOnlySpan<byte> document)
     {
-        var number = request is ChangeMembershipRequest
-            ? MembershipRecord.Parse(document).Value.Number
-            : KeyPolicy.Parse(document).Value.Number;
+        var number =
+            request is ChangeMembershipRequest ? MembershipRecord.Parse(document).Value.Number : KeyPolicy.Parse(document).Value.Number;
         bool IsShort(ulong known, bool isSame) => known < number || (known == number && !isSame);
         return request switch
         {

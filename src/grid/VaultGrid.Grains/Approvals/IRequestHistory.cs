@@ -14,7 +14,12 @@ public interface IRequestHistory
     Task<Outcome<HistoryPage>> ListAsync(HistoryQuery query, CancellationToken cancellationToken);
 
     /// <summary>A cluster's open requests that expire before a moment, the oldest first.</summary>
-    Task<IReadOnlyList<RequestId>> ListOpenAsync(ClusterId cluster, DateTimeOffset expiringBefore, int limit, CancellationToken cancellationToken);
+    Task<IReadOnlyList<RequestId>> ListOpenAsync(
+        ClusterId cluster,
+        DateTimeOffset expiringBefore,
+        int limit,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>The oldest requests, as far as they expired before a moment; none where the oldest of all haven't.</summary>
     Task<IReadOnlyList<RequestId>> ListExpiredAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken);

@@ -8,8 +8,10 @@ internal static class RequestDecisions
     /// <summary>A request as it is filed; refused where its document is not the one it names, or it could never be carried out.</summary>
     public static Outcome<RequestReport> File(RequestDocument request, SubmitRequest command, DateTimeOffset now)
     {
-        if (request.CheckTime(now).Refusal is { } late) return late;
-        if (CheckDocument(request.Request, command.Document.Span) is { } wrong) return wrong;
+        if (request.CheckTime(now).Refusal is { } late)
+            return late;
+        if (CheckDocument(request.Request, command.Document.Span) is { } wrong)
+            return wrong;
         return new RequestReport
         {
             RequestId = request.Request.Id,
@@ -37,60 +39,90 @@ internal static class RequestDecisions
         report is { State: RequestState.Open, Action: "delete-key" } && report.Parts.Any(part => part.Node is not null);
 
     /// <summary>The request as time leaves it.</summary>
-    public static RequestReport At(RequestReport report, DateTimeOffset now) => report.State == RequestState.Open && now > report.Expires && !IsBegunDeletion(report)
-        ? report with { State = RequestState.Expired, Changed = now.NotBefore(report.Changed), Refusal = Refused.Of(Expired(report)) }
-        : report;
+    public static RequestReport At(RequestReport report, DateTimeOffset now) =>
+        report.State == RequestState.Open && now > report.Expires && !IsBegunDeletion(report)
+            ? report with
+            {
+                State = RequestState.Expired,
+                Changed = now.NotBefore(report.Changed),
+                Refusal = Refused.Of(Expired(report)),
+            }
+            : report;
 
     /// <summary>Why a request that is not open can't go on; null where it can.</summary>
-    public static Refusal? WhyClosed(RequestReport report) => report.State switch
-    {
-        RequestState.Open or RequestState.Done => null,
-        RequestState.Expired => Expired(report),
-        RequestState.Refused => report.Refusal!.ToRefusal(),
-        _ => throw new InvalidOperationException("An unlisted state."),
-    };
+    public static Refusal? WhyClosed(RequestReport report) =>
+        report.State switch
+        {
+            RequestState.Open or RequestState.Done => null,
+            RequestState.Expired => Expired(report),
+            RequestState.Refused => report.Refusal!.ToRefusal(),
+            _ => throw new InvalidOperationException("An unlisted state."),
+        };
 
     /// <summary>The request after it was carried out.</summary>
-    public static RequestReport Done(RequestReport report, Carried carried, DateTimeOffset now) => report with
-    {
-        State = RequestState.Done,
-        Changed = now.NotBefore(report.Changed),
-        Node = carried.Node,
-        Refusal = null,
-        Signature = carried.Signature,
-        Message = carried.Message,
-        Signatures = carried.Signatures,
-        Ceremony = carried.Ceremony ?? report.Ceremony,
-        Key = carried.Key,
-    };
+    public static RequestReport Done(RequestReport report, Carried carried, DateTimeOffset now) =>
+        report with
+        {
+            State = RequestState.Done,
+            Changed = now.NotBefore(report.Changed),
+            Node = carried.Node,
+            Refusal = null,
+            Signature = carried.Signature,
+            Message = carried.Message,
+            Signatures = carried.Signatures,
+            Ceremony = carried.Ceremony ?? report.Ceremony,
+            Key = carried.Key,
+        };
 
     /// <summary>The request after an enclave refused it.</summary>
-    public static RequestReport Refuse(RequestReport report, Refusal refusal, DateTimeOffset now) => report with
-    {
-        // What some clusters have done can't be taken back; the others may follow.
-        State = IsFinal(refusal.Code) && !report.Parts.Any(part => part.Node is not null) ? RequestState.Refused : RequestState.Open,
-        Changed = now.NotBefore(report.Changed),
-        Refusal = Refused.Of(refusal),
-    };
+    public static RequestReport Refuse(RequestReport report, Refusal refusal, DateTimeOffset now) =>
+        report with
+        {
+            // What some clusters have done can't be taken back; the others may follow.
+            State = IsFinal(refusal.Code) && !report.Parts.Any(part => part.Node is not null) ? RequestState.Refused : RequestState.Open,
+            Changed = now.NotBefore(report.Changed),
+            Refusal = Refused.Of(refusal),
+        };
 
-    // Final is what neither time, nor news, nor further approvals can cure: the request's own bytes are at fault, or what it replaces is gone.
-    private static bool IsFinal(RefusalCode code) => code is
-        RefusalCode.RequestMalformed or RefusalCode.RequestAction or RefusalCode.RequestCluster or
-        RefusalCode.PolicySuperseded or RefusalCode.PolicyMalformed or RefusalCode.PolicyPath or RefusalCode.PolicyAlgorithm or
-        RefusalCode.TransactionMalformed or RefusalCode.StateConflict or RefusalCode.KeyExists or RefusalCode.WalletConflict;
+    // Final is what neither time, nor news, nor further approvals can cure: the request's own bytes are at fault, or what it replaces is
+    // gone.
+    private static bool IsFinal(RefusalCode code) =>
+        code
+            is RefusalCode.RequestMalformed
+                or RefusalCode.RequestAction
+                or RefusalCode.RequestCluster
+                or RefusalCode.PolicySuperseded
+                or RefusalCode.PolicyMalformed
+                or RefusalCode.PolicyPath
+                or RefusalCode.PolicyAlgorithm
+                or RefusalCode.TransactionMalformed
+                or RefusalCode.StateConflict
+                or RefusalCode.KeyExists
+                or RefusalCode.WalletConflict;
 
     private static Refusal Expired(RequestReport report) =>
-        new(RefusalCode.RequestExpired, $"the request expired at {report.Expires:yyyy-MM-dd'T'HH:mm:ss'Z'}; make a new one and have it approved");
+        new(
+            RefusalCode.RequestExpired,
+            $"the request expired at {report.Expires:yyyy-MM-dd'T'HH:mm:ss'Z'}; make a new one and have it approved"
+        );
 
     private static Refusal? CheckDocument(Request request, ReadOnlySpan<byte> document)
     {
         if (request is DealKeyRequest deal)
-            return DealPackage.ParseFor(deal, document).Is(out _, out var wrong) ? null : new Refusal(RefusalCode.RequestMalformed, wrong.Detail);
+            return DealPackage.ParseFor(deal, document).Is(out _, out var wrong)
+                ? null
+                : new Refusal(RefusalCode.RequestMalformed, wrong.Detail);
         if (request is SignRequest { Subject: SigningSubject.Document subject })
             return Hash256.Sha256(document) == subject.Hash ? null : NotNamed(subject.Hash);
-        if (request is BackupKeyRequest) return new Refusal(RefusalCode.RequestAction, $"a '{request.Action}' request isn't filed: who fetches the backup brings it with its approvals");
+        if (request is BackupKeyRequest)
+            return new Refusal(
+                RefusalCode.RequestAction,
+                $"a '{request.Action}' request isn't filed: who fetches the backup brings it with its approvals"
+            );
         if (request is RestoreShareRequest or RestoreKeyRequest)
-            return RestoreDocument.Parse(document).Is(out _, out var unread) ? null : new Refusal(RefusalCode.RequestMalformed, unread.Detail);
+            return RestoreDocument.Parse(document).Is(out _, out var unread)
+                ? null
+                : new Refusal(RefusalCode.RequestMalformed, unread.Detail);
         (Hash256 Named, string What)? named = request switch
         {
             CreateKeyRequest create => (create.FirstPolicy, "policy"),
@@ -101,16 +133,23 @@ internal static class RequestDecisions
             ChangeMembershipRequest change => (change.Membership, "membership"),
             ChangeRightsRequest change => (change.Rights, "rights"),
             BootstrapTrustRequest bootstrap => (bootstrap.Trust, "trust"),
-            SignRequest or RetireNodeRequest or RestoreNodeRequest or ClearAlarmsRequest or
-                RefreshKeyRequest or ReshareKeyRequest or RepairShareRequest or DeleteKeyRequest => null,
+            SignRequest
+            or RetireNodeRequest
+            or RestoreNodeRequest
+            or ClearAlarmsRequest
+            or RefreshKeyRequest
+            or ReshareKeyRequest
+            or RepairShareRequest
+            or DeleteKeyRequest => null,
             _ => throw new InvalidOperationException("An unlisted action."),
         };
         if (named is not { } wanted)
-            return document.IsEmpty ? null : new Refusal(RefusalCode.RequestMalformed, $"a '{request.Action}' request comes without a document");
-        return Hash256.Of(wanted.What, document) == wanted.Named
-            ? null
-            : NotNamed(wanted.Named);
+            return document.IsEmpty
+                ? null
+                : new Refusal(RefusalCode.RequestMalformed, $"a '{request.Action}' request comes without a document");
+        return Hash256.Of(wanted.What, document) == wanted.Named ? null : NotNamed(wanted.Named);
     }
 
-    private static Refusal NotNamed(Hash256 named) => new(RefusalCode.RequestMalformed, $"the document is not the one that the request names: its hash must be {named}");
+    private static Refusal NotNamed(Hash256 named) =>
+        new(RefusalCode.RequestMalformed, $"the document is not the one that the request names: its hash must be {named}");
 }

@@ -5,10 +5,23 @@ using VaultGrid.Grains.Customers;
 
 namespace VaultGrid.Grains.Approvals;
 
-/// <summary>Where a silo takes requests. A grain keeps order among the commands on one; reading it, and a plain signature that is filed and done in one call, need none.</summary>
+/// <summary>
+/// Where a silo takes requests. A grain keeps order among the commands on one; reading it, and a plain signature that is filed and done in
+/// one call, need none.
+/// </summary>
 internal sealed class RequestDesk(
-    IGrainFactory grains, RequestRecords records, ApprovalScreen screen, PolicyView policies, JointExecution joint, HolderBook holders, RightsView rights,
-    IOptions<GridGrainOptions> options, TimeProvider time, ApprovalInstruments instruments, ILogger<ApprovalRequestGrain> logger)
+    IGrainFactory grains,
+    RequestRecords records,
+    ApprovalScreen screen,
+    PolicyView policies,
+    JointExecution joint,
+    HolderBook holders,
+    RightsView rights,
+    IOptions<GridGrainOptions> options,
+    TimeProvider time,
+    ApprovalInstruments instruments,
+    ILogger<ApprovalRequestGrain> logger
+)
 {
     // Whoever files under an id waits for who is at it already, who may be signing without a grain.
     private readonly RequestTurns _turns = new();
@@ -34,7 +47,8 @@ internal sealed class RequestDesk(
     public ILogger Logger => logger;
 
     /// <summary>Reads a request's record, for one command.</summary>
-    public async ValueTask<RequestHandling> OpenAsync(RequestId request, CancellationToken cancellationToken) => new(this, request, await records.FindAsync(request, cancellationToken));
+    public async ValueTask<RequestHandling> OpenAsync(RequestId request, CancellationToken cancellationToken) =>
+        new(this, request, await records.FindAsync(request, cancellationToken));
 
     /// <summary>Files a request.</summary>
     public async Task<Answer<RequestReport>> SubmitAsync(RequestId request, SubmitRequest command, CancellationToken cancellationToken)
@@ -53,18 +67,24 @@ internal sealed class RequestDesk(
 
     /// <summary>Files, approves and executes.</summary>
     public async Task<Answer<RequestReport>> ExecuteApprovedAsync(
-        RequestId request, ExecuteRequest command, CancellationToken cancellationToken) =>
-        await ChangeSpread.AddAsync(grains, await ExecuteInTurnAsync(request, command, cancellationToken), cancellationToken);
+        RequestId request,
+        ExecuteRequest command,
+        CancellationToken cancellationToken
+    ) => await ChangeSpread.AddAsync(grains, await ExecuteInTurnAsync(request, command, cancellationToken), cancellationToken);
 
     private async Task<Answer<RequestReport>> ExecuteInTurnAsync(
-        RequestId request, ExecuteRequest command, CancellationToken cancellationToken)
+        RequestId request,
+        ExecuteRequest command,
+        CancellationToken cancellationToken
+    )
     {
         using var turn = await _turns.TakeAsync(request, cancellationToken);
         try
         {
             // Looked for first, though nearly every id is new: a repetition is not signed again, nor are other bytes under a known id.
             var handling = await OpenAsync(request, cancellationToken);
-            if (await handling.NeedsNoOrderAsync(command.Submission, cancellationToken)) return await handling.ExecuteApprovedAsync(command, cancellationToken);
+            if (await handling.NeedsNoOrderAsync(command.Submission, cancellationToken))
+                return await handling.ExecuteApprovedAsync(command, cancellationToken);
         }
         catch (InconsistentStateException)
         {
@@ -78,7 +98,10 @@ internal sealed class RequestDesk(
     public IApprovalRequestGrain GrainOf(RequestId request) => grains.GetGrain<IApprovalRequestGrain>(request.ToString());
 
     /// <summary>The customers whom a request's clusters are assigned to now.</summary>
-    public async ValueTask<ImmutableArray<string>> CustomersAsync(ImmutableArray<ClusterId> clusters, CancellationToken cancellationToken) =>
+    public async ValueTask<ImmutableArray<string>> CustomersAsync(
+        ImmutableArray<ClusterId> clusters,
+        CancellationToken cancellationToken
+    ) =>
         (await rights.GetAsync(cancellationToken)).Document is { } document
             ? Assignments.CustomersOf(Assignments.In(document), clusters)
             : (await grains.GetGrain<ICustomersGrain>(IGridGrain.Key).OfAsync(new AssignedClusters(clusters), cancellationToken)).Customers;

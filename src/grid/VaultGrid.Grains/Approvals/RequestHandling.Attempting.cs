@@ -12,36 +12,66 @@ internal sealed partial class RequestHandling
     private async Task<Attempt> PerformAsync(RequestReport report, Attempt? tried, CancellationToken cancellationToken)
     {
         var attempt = tried ?? await AttemptAsync(report, _record.Approvals, cancellationToken);
-        if (attempt.Outcome.Refusal?.Code != RefusalCode.StateStale) return attempt;
+        if (attempt.Outcome.Refusal?.Code != RefusalCode.StateStale)
+            return attempt;
 
         // No node that answers has heard the news that the request speaks of; perhaps one has that was passed over.
         await SynchroniseAsync(cancellationToken);
         return await AttemptAsync(report, _record.Approvals, cancellationToken);
     }
 
-    private async Task<Attempt> AttemptAsync(RequestReport report, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
+    private async Task<Attempt> AttemptAsync(
+        RequestReport report,
+        ImmutableArray<GivenApproval> approvals,
+        CancellationToken cancellationToken
+    )
     {
         var (grains, request) = (desk.Grains, Document.Request);
         if (await SharedKeyExecution.TakesAsync(grains, request, cancellationToken))
         {
             var made = await KeyAllowance.WithinHoldersAsync<Attempt>(
-                grains, request, async () => await SharedKeyExecution.PerformAsync(grains, report, request, approvals, desk.Options.SigningPatience, cancellationToken), cancellationToken);
+                grains,
+                request,
+                async () =>
+                    await SharedKeyExecution.PerformAsync(
+                        grains,
+                        report,
+                        request,
+                        approvals,
+                        desk.Options.SigningPatience,
+                        cancellationToken
+                    ),
+                cancellationToken
+            );
             return made.Is(out var attempt, out var refusal) ? attempt : new Attempt(refusal, []);
         }
 
         if (request is ChangeRightsRequest)
         {
-            var changed = await grains.GetGrain<IRightsGrain>(IGridGrain.Key).ChangeAsync(new PerformApproved(report.Request, approvals, report.Document, null), cancellationToken);
+            var changed = await grains
+                .GetGrain<IRightsGrain>(IGridGrain.Key)
+                .ChangeAsync(new PerformApproved(report.Request, approvals, report.Document, null), cancellationToken);
             return new Attempt(changed.ToOutcome().Then<Carried>(done => new Carried(done.Node, null, null)), []);
         }
 
-        if (request is not BootstrapTrustRequest && request.Clusters is not null) return Noted(await desk.Joint.PerformAsync(grains, report, request, approvals, cancellationToken));
-        var call = new PerformCall(report.Request, [.. approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))], report.Document);
+        if (request is not BootstrapTrustRequest && request.Clusters is not null)
+            return Noted(await desk.Joint.PerformAsync(grains, report, request, approvals, cancellationToken));
+        var call = new PerformCall(
+            report.Request,
+            [.. approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))],
+            report.Document
+        );
         var outcome = request switch
         {
             SignRequest sign => await SignAsync(sign, call, cancellationToken),
             BootstrapTrustRequest => await BootstrapSealing.PerformAsync(grains, call, report.Caller, cancellationToken),
-            _ => await KeyAllowance.WithinAsync(grains, request.Cluster, request, () => ChangeAsync(request, call, cancellationToken), cancellationToken),
+            _ => await KeyAllowance.WithinAsync(
+                grains,
+                request.Cluster,
+                request,
+                () => ChangeAsync(request, call, cancellationToken),
+                cancellationToken
+            ),
         };
         return Attempt.Of(outcome, request, report);
     }
@@ -53,10 +83,12 @@ internal sealed partial class RequestHandling
         var route = await desk.Holders.RouteAsync(desk.Grains, request, isCounted, cancellationToken);
         if (route.IsEmpty)
             route = await routes.RouteAsync(nodes => new SigningRoutes(nodes, _ => true).For(request.Key, isCounted), cancellationToken);
-        if (!isCounted) return await routes.AskAsync(route, call, cancellationToken);
+        if (!isCounted)
+            return await routes.AskAsync(route, call, cancellationToken);
 
         var outcome = await routes.AskAsync(desk.Holders.Signers.Prefer(request, route), call, cancellationToken);
-        if (outcome.Is(out var served, out _)) desk.Holders.Signers.Remember(request, served.Node);
+        if (outcome.Is(out var served, out _))
+            desk.Holders.Signers.Remember(request, served.Node);
         return outcome;
     }
 
@@ -69,16 +101,23 @@ internal sealed partial class RequestHandling
     {
         var routes = new RoutedCall(desk.Grains, request.Cluster);
         var route = await routes.RouteAsync(nodes => NodeRoute.For(request, nodes), cancellationToken);
-        if (_record.Tried is { } tried && route.Contains(tried)) route = route.Remove(tried).Insert(0, tried);
-        if (route is [var first, ..] && first != _record.Tried) _record = await desk.Records.SaveAsync(_record with { Tried = first });
+        if (_record.Tried is { } tried && route.Contains(tried))
+            route = route.Remove(tried).Insert(0, tried);
+        if (route is [var first, ..] && first != _record.Tried)
+            _record = await desk.Records.SaveAsync(_record with { Tried = first });
         return await routes.AskAsync(route, call, cancellationToken);
     }
 
     // Clusters of other grids see to themselves.
     private async Task SynchroniseAsync(CancellationToken cancellationToken)
     {
-        var known = (await desk.Grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken)).Nodes.Select(node => node.Cluster).ToHashSet();
-        await Task.WhenAll(ClustersOf(Report!).Where(known.Contains)
-            .Select(cluster => desk.Grains.GetGrain<ISynchronisationGrain>(cluster.ToString()).SynchroniseAsync(cancellationToken)));
+        var known = (await desk.Grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken))
+            .Nodes.Select(node => node.Cluster)
+            .ToHashSet();
+        await Task.WhenAll(
+            ClustersOf(Report!)
+                .Where(known.Contains)
+                .Select(cluster => desk.Grains.GetGrain<ISynchronisationGrain>(cluster.ToString()).SynchroniseAsync(cancellationToken))
+        );
     }
 }

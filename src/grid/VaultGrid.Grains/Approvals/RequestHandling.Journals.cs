@@ -3,14 +3,16 @@ using VaultGrid.Grains.Sessions;
 
 namespace VaultGrid.Grains.Approvals;
 
-/// <content>Journals of sessions. A request names its last, which is removed with it; nobody would ever find another, so those go at once.</content>
+/// <content>Journals of sessions. A request names its last, which is removed with it; nobody would ever find another, so those go at
+/// once.</content>
 internal sealed partial class RequestHandling
 {
     private readonly List<Hash256> _sessions = [];
 
     private async Task<Answer<RequestReport>> LeavingOneJournalAsync(Func<Task<Answer<RequestReport>>> execute)
     {
-        if (Report?.Session is { } before) _sessions.Add(before);
+        if (Report?.Session is { } before)
+            _sessions.Add(before);
         try
         {
             var answer = await execute();
@@ -27,20 +29,26 @@ internal sealed partial class RequestHandling
 
     private Attempt Noted(Attempt attempt)
     {
-        if (attempt.Session is { } session) _sessions.Add(session);
+        if (attempt.Session is { } session)
+            _sessions.Add(session);
         return attempt;
     }
 
     // Side by side, so that they can share a commit.
-    private Task PersistWithSessionAsync(RequestReport report, ImmutableArray<GivenApproval> approvals) => report.Session is { } session
-        ? Task.WhenAll(PersistAsync(report, approvals), SparedAsync(SessionRuns.KeepAsync(desk.Grains, session, CancellationToken.None)))
-        : PersistAsync(report, approvals);
+    private Task PersistWithSessionAsync(RequestReport report, ImmutableArray<GivenApproval> approvals) =>
+        report.Session is { } session
+            ? Task.WhenAll(
+                PersistAsync(report, approvals),
+                SparedAsync(SessionRuns.KeepAsync(desk.Grains, session, CancellationToken.None))
+            )
+            : PersistAsync(report, approvals);
 
     private async Task ForgetUnnamedAsync()
     {
         foreach (var session in _sessions)
         {
-            if (session != Report?.Session) await SparedAsync(SessionRuns.ForgetAsync(desk.Grains, session, CancellationToken.None));
+            if (session != Report?.Session)
+                await SparedAsync(SessionRuns.ForgetAsync(desk.Grains, session, CancellationToken.None));
         }
     }
 

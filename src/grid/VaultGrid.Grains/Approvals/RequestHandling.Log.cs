@@ -8,6 +8,10 @@ internal sealed partial class RequestHandling
     [LoggerMessage(EventId = 4602, Level = LogLevel.Information, Message = "Request {Request} ({Action}) was refused: {Code}")]
     private static partial void LogRefused(ILogger logger, RequestId request, string action, RefusalCode code);
 
-    [LoggerMessage(EventId = 4604, Level = LogLevel.Warning, Message = "A journal of request {Request} could not be written or removed: {Why}")]
+    [LoggerMessage(
+        EventId = 4604,
+        Level = LogLevel.Warning,
+        Message = "A journal of request {Request} could not be written or removed: {Why}"
+    )]
     private static partial void LogJournalFailed(ILogger logger, RequestId request, string why);
 }

@@ -3,8 +3,9 @@ using VaultGrid.Grains.SharedKeys;
 namespace VaultGrid.Grains.Approvals;
 
 /// <summary>
-/// One command on one request. It decides, persists, then acts; what an enclave did before a crash is found by asking it again, because a signature
-/// is repeatable and everything else names what it replaces. A record is replaced only by who has read it, so two at once lose nothing.
+/// One command on one request. It decides, persists, then acts; what an enclave did before a crash is found by asking it again, because a
+/// signature is repeatable and everything else names what it replaces. A record is replaced only by who has read it, so two at once lose
+/// nothing.
 /// </summary>
 internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, RequestRecord found)
 {
@@ -20,12 +21,17 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
 
     private Refusal Unknown => new(RefusalCode.RequestUnknown, $"there is no request {id}");
 
-    /// <summary>True where the request is closed, or a new signature that does no harm if another silo makes it too: it uses up no limit and takes one session at most.</summary>
-    public async ValueTask<bool> NeedsNoOrderAsync(SubmitRequest command, CancellationToken cancellationToken) => Report is { } filed
-        ? filed.State != RequestState.Open
-        : RecentRequests.Read(command.Request.Span).Is(out _document, out _) && _document.Request is SignRequest sign
-            && sign is { Clusters: null } or { Subject: not SigningSubject.Document }
-            && await desk.Policies.FindAsync(desk.Grains, sign, cancellationToken) is { Rules: null };
+    /// <summary>
+    /// True where the request is closed, or a new signature that does no harm if another silo makes it too: it uses up no limit and takes
+    /// one session at most.
+    /// </summary>
+    public async ValueTask<bool> NeedsNoOrderAsync(SubmitRequest command, CancellationToken cancellationToken) =>
+        Report is { } filed
+            ? filed.State != RequestState.Open
+            : RecentRequests.Read(command.Request.Span).Is(out _document, out _)
+                && _document.Request is SignRequest sign
+                && sign is { Clusters: null } or { Subject: not SigningSubject.Document }
+                && await desk.Policies.FindAsync(desk.Grains, sign, cancellationToken) is { Rules: null };
 
     public Answer<RequestReport> Get() => Report is { } report ? RequestDecisions.At(report, Now) : Unknown;
 
@@ -33,60 +39,84 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
 
     public async Task<Answer<RequestReport>> SubmitAsync(SubmitRequest command, CancellationToken cancellationToken)
     {
-        if (!(await FileAsync(command, cancellationToken)).Is(out var report, out var refusal)) return refusal;
-        if (Report is null) await PersistAsync(report);
+        if (!(await FileAsync(command, cancellationToken)).Is(out var report, out var refusal))
+            return refusal;
+        if (Report is null)
+            await PersistAsync(report);
         return report;
     }
 
     public async Task<Answer<RequestReport>> ApproveAsync(GivenApproval approval, CancellationToken cancellationToken)
     {
-        if (Report is null) return Unknown;
+        if (Report is null)
+            return Unknown;
         var report = await SettledAsync();
-        if (Closed(report) is { } closed) return closed;
+        if (Closed(report) is { } closed)
+            return closed;
 
-        if (!(await GatherAsync([approval], cancellationToken)).Is(out var gathered, out var refusal)) return refusal;
-        if (gathered.Approvals != _record.Approvals) await PersistAsync(report = With(report, gathered), gathered.Approvals);
+        if (!(await GatherAsync([approval], cancellationToken)).Is(out var gathered, out var refusal))
+            return refusal;
+        if (gathered.Approvals != _record.Approvals)
+            await PersistAsync(report = With(report, gathered), gathered.Approvals);
         return report;
     }
 
-    public Task<Answer<RequestReport>> ExecuteAsync(CancellationToken cancellationToken) => LeavingOneJournalAsync(async () =>
-    {
-        if (Report is null) return Unknown;
-        var report = await SettledAsync();
-        return Closed(report) ?? await CarryOutAsync(report, null, cancellationToken);
-    });
+    public Task<Answer<RequestReport>> ExecuteAsync(CancellationToken cancellationToken) =>
+        LeavingOneJournalAsync(async () =>
+        {
+            if (Report is null)
+                return Unknown;
+            var report = await SettledAsync();
+            return Closed(report) ?? await CarryOutAsync(report, null, cancellationToken);
+        });
 
-    public Task<Answer<RequestReport>> ExecuteApprovedAsync(ExecuteRequest command, CancellationToken cancellationToken) => LeavingOneJournalAsync(async () =>
-    {
-        if (!(await FileAsync(command.Submission, cancellationToken)).Is(out var report, out var refusal)) return refusal;
-        if (Closed(report) is { } closed) return closed;
+    public Task<Answer<RequestReport>> ExecuteApprovedAsync(ExecuteRequest command, CancellationToken cancellationToken) =>
+        LeavingOneJournalAsync(async () =>
+        {
+            if (!(await FileAsync(command.Submission, cancellationToken)).Is(out var report, out var refusal))
+                return refusal;
+            if (Closed(report) is { } closed)
+                return closed;
 
-        var tried = Report is null ? await TryAtOnceAsync(report, command.Approvals, cancellationToken) : null;
-        if (tried is { Outcome.Refusal: null }) return Report!;
+            var tried = Report is null ? await TryAtOnceAsync(report, command.Approvals, cancellationToken) : null;
+            if (tried is { Outcome.Refusal: null })
+                return Report!;
 
-        if (!(await GatherAsync(command.Approvals, cancellationToken)).Is(out var gathered, out refusal)) return refusal;
-        if (Report is null || gathered.Approvals != _record.Approvals) await PersistAsync(report = With(report, gathered), gathered.Approvals);
+            if (!(await GatherAsync(command.Approvals, cancellationToken)).Is(out var gathered, out refusal))
+                return refusal;
+            if (Report is null || gathered.Approvals != _record.Approvals)
+                await PersistAsync(report = With(report, gathered), gathered.Approvals);
 
-        // What an enclave said of the same approvals holds; of fewer it would say something else.
-        return await CarryOutAsync(report, gathered.Approvals.Length == command.Approvals.Length ? tried : null, cancellationToken);
-    });
+            // What an enclave said of the same approvals holds; of fewer it would say something else.
+            return await CarryOutAsync(report, gathered.Approvals.Length == command.Approvals.Length ? tried : null, cancellationToken);
+        });
 
     public async Task<Answer<RequestReport>> WithdrawAsync(SubmitRequest command, string why, CancellationToken cancellationToken)
     {
-        if (!(await FileAsync(command, cancellationToken)).Is(out var report, out var refusal)) return refusal;
-        if (report.State == RequestState.Open) await PersistAsync(report = RequestDecisions.Refuse(report, new Refusal(RefusalCode.WalletConflict, $"the request was withdrawn: {why}"), Now));
+        if (!(await FileAsync(command, cancellationToken)).Is(out var report, out var refusal))
+            return refusal;
+        if (report.State == RequestState.Open)
+            await PersistAsync(
+                report = RequestDecisions.Refuse(report, new Refusal(RefusalCode.WalletConflict, $"the request was withdrawn: {why}"), Now)
+            );
         return report;
     }
 
     private static Answer<RequestReport>? Closed(RequestReport report)
     {
-        if (report.State == RequestState.Open) return null;
+        if (report.State == RequestState.Open)
+            return null;
         return RequestDecisions.WhyClosed(report) is { } why ? why : report;
     }
 
-    private static RequestReport With(RequestReport report, Gathered gathered) => report with { Approvers = [.. gathered.Admins.Select(admin => admin.Identity)] };
+    private static RequestReport With(RequestReport report, Gathered gathered) =>
+        report with
+        {
+            Approvers = [.. gathered.Admins.Select(admin => admin.Identity)],
+        };
 
-    private static ImmutableArray<ClusterId> ClustersOf(RequestReport report) => report.Clusters.IsEmpty ? [report.Cluster] : report.Clusters;
+    private static ImmutableArray<ClusterId> ClustersOf(RequestReport report) =>
+        report.Clusters.IsEmpty ? [report.Cluster] : report.Clusters;
 
     // The request as it stands, or as it is to be stored where it is new.
     private async ValueTask<Outcome<RequestReport>> FileAsync(SubmitRequest command, CancellationToken cancellationToken)
@@ -98,12 +128,20 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
                 : new Refusal(RefusalCode.RequestConflict, $"request {id} was filed with other bytes; a new request needs a new id");
         }
 
-        if (_document is null && !RecentRequests.Read(command.Request.Span).Is(out _document, out var malformed)) return malformed;
-        if (_document.Request.Id != id) return new Refusal(RefusalCode.RequestMalformed, "the request has another id than the one it was filed under");
-        if (!RequestDecisions.File(_document, command, Now).Is(out var report, out var refusal)) return refusal;
+        if (_document is null && !RecentRequests.Read(command.Request.Span).Is(out _document, out var malformed))
+            return malformed;
+        if (_document.Request.Id != id)
+            return new Refusal(RefusalCode.RequestMalformed, "the request has another id than the one it was filed under");
+        if (!RequestDecisions.File(_document, command, Now).Is(out var report, out var refusal))
+            return refusal;
 
         // Whose request it is does not change when its clusters are assigned to others later.
-        return await desk.CustomersAsync(ClustersOf(report), cancellationToken) is { IsEmpty: false } customers ? report with { Customers = customers } : report;
+        return await desk.CustomersAsync(ClustersOf(report), cancellationToken) is { IsEmpty: false } customers
+            ? report with
+            {
+                Customers = customers,
+            }
+            : report;
     }
 
     private async Task<Outcome<Gathered>> GatherAsync(ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
@@ -112,7 +150,8 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         foreach (var approval in approvals)
         {
             var outcome = await desk.Screen.AddAsync(desk.Grains, Document, gathered, approval, cancellationToken);
-            if (!outcome.Is(out var next, out var refusal)) return refusal;
+            if (!outcome.Is(out var next, out var refusal))
+                return refusal;
             gathered = next;
         }
 
@@ -120,14 +159,21 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         return gathered;
     }
 
-    // A signature under approvals that are at hand is asked for first and stored once, with its result: nobody was told anything before, and a
-    // signature is repeatable. The enclave checks the approvals itself; only what it refuses is screened and filed. Null for other actions.
-    private async Task<Attempt?> TryAtOnceAsync(RequestReport report, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
+    // A signature under approvals that are at hand is asked for first and stored once, with its result: nobody was told anything before,
+    // and a signature is repeatable. The enclave checks the approvals itself; only what it refuses is screened and filed. Null for other
+    // actions.
+    private async Task<Attempt?> TryAtOnceAsync(
+        RequestReport report,
+        ImmutableArray<GivenApproval> approvals,
+        CancellationToken cancellationToken
+    )
     {
-        if (Document.Request is not SignRequest || approvals.Length > Approval.Limit) return null;
+        if (Document.Request is not SignRequest || approvals.Length > Approval.Limit)
+            return null;
         var started = desk.Time.GetTimestamp();
         var attempt = await AttemptAsync(report, approvals, cancellationToken);
-        if (!attempt.Outcome.Is(out var carried, out _)) return attempt;
+        if (!attempt.Outcome.Is(out var carried, out _))
+            return attempt;
 
         desk.Instruments.OnApproved(approvals.Length);
         desk.Instruments.OnExecuted(report.Action, null, desk.Time.GetElapsedTime(started));
@@ -145,7 +191,8 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         report = report with { Parts = attempt.Parts, Session = attempt.Session, Ceremony = attempt.Ceremony ?? report.Ceremony };
         if (!attempt.Outcome.Is(out var carried, out var refusal))
         {
-            if (!attempt.Signatures.IsEmpty) report = report with { Signatures = attempt.Signatures };
+            if (!attempt.Signatures.IsEmpty)
+                report = report with { Signatures = attempt.Signatures };
             await PersistWithSessionAsync(RequestDecisions.Refuse(report, refusal, Now), _record.Approvals);
             LogRefused(desk.Logger, id, report.Action, refusal.Code);
             return refusal;
@@ -153,14 +200,16 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
 
         await DoneAsync(report, carried, _record.Approvals);
         var isSpread = request is not SignRequest && request.Clusters is null && !SharedKeyExecution.LeavesAllAlike(request);
-        if (isSpread || request is ChangePolicyRequest) await SynchroniseAsync(cancellationToken);
+        if (isSpread || request is ChangePolicyRequest)
+            await SynchroniseAsync(cancellationToken);
         return Report!;
     }
 
     private async Task DoneAsync(RequestReport report, Carried carried, ImmutableArray<GivenApproval> approvals)
     {
         await PersistWithSessionAsync(RequestDecisions.Done(report, carried, Now), approvals);
-        if (Document.Request is SignRequest signed) desk.Instruments.OnSigned(signed.Cluster);
+        if (Document.Request is SignRequest signed)
+            desk.Instruments.OnSigned(signed.Cluster);
         LogDone(desk.Logger, id, report.Action, carried.Node);
     }
 
@@ -168,7 +217,8 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
     private async Task<RequestReport> SettledAsync()
     {
         var report = RequestDecisions.At(Report!, Now);
-        if (report != Report || _record.IsListingOnly) await PersistAsync(report);
+        if (report != Report || _record.IsListingOnly)
+            await PersistAsync(report);
         return report;
     }
 
@@ -177,6 +227,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
     {
         var isNew = Report is null;
         _record = await desk.Records.SaveAsync(_record with { Report = report, Approvals = approvals ?? _record.Approvals });
-        if (isNew) desk.Instruments.OnFiled(report.Action);
+        if (isNew)
+            desk.Instruments.OnFiled(report.Action);
     }
 }

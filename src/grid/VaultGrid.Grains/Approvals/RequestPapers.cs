@@ -6,4 +6,5 @@ public sealed record RequestPapers(
     [property: Id(0)] ReadOnlyMemory<byte> Request,
     [property: Id(1)] ReadOnlyMemory<byte> Document,
     [property: Id(2)] ImmutableArray<GivenApproval> Approvals,
-    [property: Id(3)] NodeId? Tried);
+    [property: Id(3)] NodeId? Tried
+);

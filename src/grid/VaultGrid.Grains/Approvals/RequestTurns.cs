@@ -11,11 +11,14 @@ internal sealed class RequestTurns
     public async ValueTask<IDisposable> TakeAsync(RequestId request, CancellationToken cancellationToken)
     {
         var own = new Turn(this, request);
-        while (_taken.GetOrAdd(request, own) is var first && first != own) await first.Task.WaitAsync(cancellationToken);
+        while (_taken.GetOrAdd(request, own) is var first && first != own)
+            await first.Task.WaitAsync(cancellationToken);
         return own;
     }
 
-    private sealed class Turn(RequestTurns turns, RequestId request) : TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), IDisposable
+    private sealed class Turn(RequestTurns turns, RequestId request)
+        : TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously),
+            IDisposable
     {
         public void Dispose()
         {

@@ -4,7 +4,10 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains.Audit;
 
-/// <summary>Takes parts of enclaves' logs into the merged one. What doesn't continue what is merged is not taken, and the chain says why. Without I/O.</summary>
+/// <summary>
+/// Takes parts of enclaves' logs into the merged one. What doesn't continue what is merged is not taken, and the chain says why. Without
+/// I/O.
+/// </summary>
 public sealed class AuditMerge
 {
     private const int EntriesAtOnce = 64;
@@ -45,9 +48,15 @@ public sealed class AuditMerge
     public bool Take(NodeId node, AuditPart part)
     {
         ArgumentNullException.ThrowIfNull(part);
-        if (part.Certificate.IsEmpty || !RoleCertificate.Parse(part.Certificate.Span).Is(out var certificate, out _) || certificate.Identity.Node != node) return false;
+        if (
+            part.Certificate.IsEmpty
+            || !RoleCertificate.Parse(part.Certificate.Span).Is(out var certificate, out _)
+            || certificate.Identity.Node != node
+        )
+            return false;
         var id = new Hash256(certificate.Key.SpkiHash.Span);
-        var known = _chains.GetValueOrDefault(id) ?? new AuditChainReport(node, id, part.Certificate, 0, AuditChain.Genesis(certificate.Key), null);
+        var known = _chains.GetValueOrDefault(id)
+            ?? new AuditChainReport(node, id, part.Certificate, 0, AuditChain.Genesis(certificate.Key), null);
         if (part.Last < known.Number)
         {
             Find(known, $"its enclave knows entries up to {part.Last} only: it was put back to an older state");
@@ -57,10 +66,12 @@ public sealed class AuditMerge
         foreach (var run in Runs(part.Batches, known.Number))
         {
             // What verifies joined need not be verified batch by batch; where it doesn't, each is taken by itself, to say which is bad.
-            if (Take(ref known, certificate, part, Joined(run)) is null) continue;
+            if (Take(ref known, certificate, part, Joined(run)) is null)
+                continue;
             foreach (var batch in run)
             {
-                if (Take(ref known, certificate, part, batch) is not { } refusal) continue;
+                if (Take(ref known, certificate, part, batch) is not { } refusal)
+                    continue;
                 Find(known, refusal.Detail);
                 return false;
             }
@@ -75,7 +86,11 @@ public sealed class AuditMerge
         var (run, entries) = (new List<AuditBatch>(), 0);
         foreach (var batch in batches)
         {
-            if (!AuditEntry.Parse(batch.Entries[0].Span).Is(out var first, out _) || first.Number + (ulong)batch.Entries.Count <= merged + 1) continue;
+            if (
+                !AuditEntry.Parse(batch.Entries[0].Span).Is(out var first, out _)
+                || first.Number + (ulong)batch.Entries.Count <= merged + 1
+            )
+                continue;
             if (run.Count > 0 && entries + batch.Entries.Count > EntriesAtOnce)
             {
                 yield return run;
@@ -86,19 +101,24 @@ public sealed class AuditMerge
             entries += batch.Entries.Count;
         }
 
-        if (run.Count > 0) yield return run;
+        if (run.Count > 0)
+            yield return run;
     }
 
-    // The signature behind the last entry covers all before it (AuditChain): an enclave that writes for one caller signs every entry, and the log needs no more of that than of entries that came together.
-    private static AuditBatch Joined(List<AuditBatch> run) => run is [var only] ? only : new AuditBatch([.. run.SelectMany(batch => batch.Entries)], run[^1].Signature);
+    // The signature behind the last entry covers all before it (AuditChain): an enclave that writes for one caller signs every entry, and
+    // the log needs no more of that than of entries that came together.
+    private static AuditBatch Joined(List<AuditBatch> run) =>
+        run is [var only] ? only : new AuditBatch([.. run.SelectMany(batch => batch.Entries)], run[^1].Signature);
 
     private Refusal? Take(ref AuditChainReport known, RoleCertificate certificate, AuditPart part, AuditBatch batch)
     {
         // Batches are merged whole, so one that reaches over the end of what is merged was signed anew: another past.
         var chain = AuditChain.After(known.Node, certificate.Key, known.Number, known.Hash);
-        if (!batch.Follow(chain).Is(out var entries, out var refusal)) return refusal;
+        if (!batch.Follow(chain).Is(out var entries, out var refusal))
+            return refusal;
         _batches.Add(new StoredAuditBatch(_tree.Size, known.Chain, entries[0].Number, batch));
-        foreach (var entry in batch.Entries) _tree.Append(AuditLog.Leaf(known.Chain, entry.Span), Complete);
+        foreach (var entry in batch.Entries)
+            _tree.Append(AuditLog.Leaf(known.Chain, entry.Span), Complete);
         _ends[known.Chain] = (chain.Number, _tree.Size - 1);
         known = known with { Certificate = part.Certificate, Number = chain.Number, Hash = chain.Hash, Finding = null };
         Keep(known);
@@ -107,12 +127,14 @@ public sealed class AuditMerge
 
     private void Complete(int level, ulong index, Hash256 hash)
     {
-        if (level % AuditTree.TileLevels == 0) _nodes.Add((level, index, hash));
+        if (level % AuditTree.TileLevels == 0)
+            _nodes.Add((level, index, hash));
     }
 
     private void Find(AuditChainReport chain, string finding)
     {
-        if (chain.Finding != finding) Keep(chain with { Finding = finding });
+        if (chain.Finding != finding)
+            Keep(chain with { Finding = finding });
     }
 
     private void Keep(AuditChainReport chain) => _chains[chain.Chain] = _changed[chain.Chain] = chain;

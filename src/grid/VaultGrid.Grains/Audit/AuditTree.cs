@@ -9,7 +9,8 @@ public sealed class AuditTree(IAuditStore store, ClusterId cluster)
     public const int TileLevels = 8;
 
     /// <summary>The root of the log as it was with so many entries.</summary>
-    public Task<Hash256> RootAsync(ulong size, CancellationToken cancellationToken) => HashAsync(new MerkleRange(0, size), cancellationToken);
+    public Task<Hash256> RootAsync(ulong size, CancellationToken cancellationToken) =>
+        HashAsync(new MerkleRange(0, size), cancellationToken);
 
     /// <summary>The proof that is asked for; <c>audit.unknown</c> for positions and sizes beyond the log.</summary>
     public async Task<Outcome<AuditProofReport>> ProveAsync(AuditProofQuery query, CancellationToken cancellationToken)
@@ -17,17 +18,21 @@ public sealed class AuditTree(IAuditStore store, ClusterId cluster)
         ArgumentNullException.ThrowIfNull(query);
         var log = await store.LoadAsync(cluster, cancellationToken);
         var size = query.Size ?? log.Size;
-        if (size > log.Size) return Unknown($"the log has {log.Size} entries, not {size}");
-        if ((query.Position is null) == (query.First is null)) return new Refusal(RefusalCode.InputMalformed, "a proof is of an entry's position or of a smaller log's size");
+        if (size > log.Size)
+            return Unknown($"the log has {log.Size} entries, not {size}");
+        if ((query.Position is null) == (query.First is null))
+            return new Refusal(RefusalCode.InputMalformed, "a proof is of an entry's position or of a smaller log's size");
         if (query.Position is { } position)
         {
-            if (position >= size) return Unknown($"a log of {size} entries has no position {position}");
+            if (position >= size)
+                return Unknown($"a log of {size} entries has no position {position}");
             var leaf = await HashAsync(new MerkleRange(position, position + 1), cancellationToken);
             return await ReportAsync(size, leaf, MerkleProof.Inclusion(position, size), cancellationToken);
         }
 
         var first = query.First!.Value;
-        if (first == 0 || first > size) return Unknown($"a log of {first} entries is not the beginning of one of {size}");
+        if (first == 0 || first > size)
+            return Unknown($"a log of {first} entries is not the beginning of one of {size}");
         return await ReportAsync(size, await RootAsync(first, cancellationToken), MerkleProof.Consistency(first, size), cancellationToken);
     }
 
@@ -36,17 +41,23 @@ public sealed class AuditTree(IAuditStore store, ClusterId cluster)
     {
         ArgumentNullException.ThrowIfNull(ranges);
         var hashes = ImmutableArray.CreateBuilder<Hash256>(ranges.Count);
-        foreach (var range in ranges) hashes.Add(await HashAsync(range, cancellationToken));
+        foreach (var range in ranges)
+            hashes.Add(await HashAsync(range, cancellationToken));
         return hashes.MoveToImmutable();
     }
 
-    private async Task<AuditProofReport> ReportAsync(ulong size, Hash256 start, IReadOnlyList<MerkleRange> ranges, CancellationToken cancellationToken) =>
-        new(size, await RootAsync(size, cancellationToken), start, await PathAsync(ranges, cancellationToken));
+    private async Task<AuditProofReport> ReportAsync(
+        ulong size,
+        Hash256 start,
+        IReadOnlyList<MerkleRange> ranges,
+        CancellationToken cancellationToken
+    ) => new(size, await RootAsync(size, cancellationToken), start, await PathAsync(ranges, cancellationToken));
 
     private async Task<Hash256> HashAsync(MerkleRange range, CancellationToken cancellationToken)
     {
         var subtrees = new List<Hash256>();
-        foreach (var (level, index) in range.Subtrees()) subtrees.Add(await NodeAsync(level, index, cancellationToken));
+        foreach (var (level, index) in range.Subtrees())
+            subtrees.Add(await NodeAsync(level, index, cancellationToken));
         return MerkleRange.Fold(subtrees);
     }
 
@@ -54,12 +65,15 @@ public sealed class AuditTree(IAuditStore store, ClusterId cluster)
     {
         var above = level % TileLevels;
         var (first, count) = (index << above, 1 << above);
-        var below = level < TileLevels
-            ? await LeavesAsync(first, count, cancellationToken)
-            : await store.NodesAsync(cluster, level - above, first, count, cancellationToken);
-        if (below.Count != count) throw new InvalidOperationException($"The audit log of cluster {cluster} lacks rows of level {level - above} from {first} on.");
+        var below =
+            level < TileLevels
+                ? await LeavesAsync(first, count, cancellationToken)
+                : await store.NodesAsync(cluster, level - above, first, count, cancellationToken);
+        if (below.Count != count)
+            throw new InvalidOperationException($"The audit log of cluster {cluster} lacks rows of level {level - above} from {first} on.");
         var tree = new MerkleAccumulator();
-        foreach (var hash in below) tree.Append(hash);
+        foreach (var hash in below)
+            tree.Append(hash);
         return tree.Root;
     }
 
@@ -73,11 +87,13 @@ public sealed class AuditTree(IAuditStore store, ClusterId cluster)
             {
                 for (var i = 0; i < batch.Batch.Entries.Count && leaves.Count < count; i++)
                 {
-                    if (batch.Position + (ulong)i == first + (ulong)leaves.Count) leaves.Add(AuditLog.Leaf(batch.Chain, batch.Batch.Entries[i].Span));
+                    if (batch.Position + (ulong)i == first + (ulong)leaves.Count)
+                        leaves.Add(AuditLog.Leaf(batch.Chain, batch.Batch.Entries[i].Span));
                 }
             }
 
-            if (leaves.Count == before) break;
+            if (leaves.Count == before)
+                break;
         }
 
         return leaves;

@@ -1,6 +1,8 @@
 namespace VaultGrid.Grains.Audit;
 
-/// <summary>Where merged audit logs are kept: tables of their own, which only grow. Entries stand in the batches that their enclaves signed.</summary>
+/// <summary>
+/// Where merged audit logs are kept: tables of their own, which only grow. Entries stand in the batches that their enclaves signed.
+/// </summary>
 public interface IAuditStore
 {
     /// <summary>How far a cluster's log goes.</summary>
@@ -12,7 +14,9 @@ public interface IAuditStore
     /// <summary>Batches from the one that holds a position on, in order, with at most so many entries but at least one batch.</summary>
     Task<IReadOnlyList<StoredAuditBatch>> ReadAsync(ClusterId cluster, ulong position, int entries, CancellationToken cancellationToken);
 
-    /// <summary>Hashes of complete subtrees of a level that is a multiple of <see cref="AuditTree.TileLevels"/>, in order of their index.</summary>
+    /// <summary>
+    /// Hashes of complete subtrees of a level that is a multiple of <see cref="AuditTree.TileLevels"/>, in order of their index.
+    /// </summary>
     Task<IReadOnlyList<Hash256>> NodesAsync(ClusterId cluster, int level, ulong first, int count, CancellationToken cancellationToken);
 }
 
@@ -37,5 +41,10 @@ public sealed record StoredAuditBatch(ulong Position, Hash256 Chain, ulong Numbe
 /// <param name="Nodes">The tree's nodes that are complete now, of levels that are multiples of <see cref="AuditTree.TileLevels"/>.</param>
 /// <param name="Chains">Chains that moved on or were found wrong.</param>
 public sealed record AuditAppend(
-    ulong Before, ulong Size, IReadOnlyList<Hash256> Edge, IReadOnlyList<StoredAuditBatch> Batches,
-    IReadOnlyList<(int Level, ulong Index, Hash256 Hash)> Nodes, IReadOnlyList<AuditChainReport> Chains);
+    ulong Before,
+    ulong Size,
+    IReadOnlyList<Hash256> Edge,
+    IReadOnlyList<StoredAuditBatch> Batches,
+    IReadOnlyList<(int Level, ulong Index, Hash256 Hash)> Nodes,
+    IReadOnlyList<AuditChainReport> Chains
+);

@@ -9,16 +9,20 @@ internal sealed partial class AuthoritiesGrain(
     [Kept("authorities")] Kept<AuthoritiesState> kept,
     IOptions<GridGrainOptions> options,
     TimeProvider time,
-    ILogger<AuthoritiesGrain> logger) : Grain, IAuthoritiesGrain
+    ILogger<AuthoritiesGrain> logger
+) : Grain, IAuthoritiesGrain
 {
-    public Task<Answer<AuthoritiesBundle>> GetAsync(CancellationToken cancellationToken) => Task.FromResult<Answer<AuthoritiesBundle>>(
-        kept.State.Set.IsEmpty
-            ? new Refusal(RefusalCode.ResourceUnknown, "no authorities have been published yet")
-            : new AuthoritiesBundle(kept.State.Set));
+    public Task<Answer<AuthoritiesBundle>> GetAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<Answer<AuthoritiesBundle>>(
+            kept.State.Set.IsEmpty
+                ? new Refusal(RefusalCode.ResourceUnknown, "no authorities have been published yet")
+                : new AuthoritiesBundle(kept.State.Set)
+        );
 
     public async Task<Answer<AuthoritiesBundle>> LearnAsync(AuthoritiesBundle bundle, CancellationToken cancellationToken)
     {
-        if (!AuthorityMergeStep.Add(kept.State.Set.Span, bundle.Bundle.Span, time.GetUtcNow()).Is(out var set, out var refusal)) return refusal;
+        if (!AuthorityMergeStep.Add(kept.State.Set.Span, bundle.Bundle.Span, time.GetUtcNow()).Is(out var set, out var refusal))
+            return refusal;
 
         var next = set.ToBytes();
         if (!PublicBytes.Equal(next, kept.State.Set.Span))
@@ -33,7 +37,8 @@ internal sealed partial class AuthoritiesGrain(
     public async Task<Answer<PublishedAuthorities>> PublishAsync(AuthoritiesBundle bundle, CancellationToken cancellationToken)
     {
         var learned = await LearnAsync(bundle, cancellationToken);
-        if (!learned.ToOutcome().Is(out var all, out var refusal)) return refusal;
+        if (!learned.ToOutcome().Is(out var all, out var refusal))
+            return refusal;
 
         var nodes = await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
         var verdicts = await Task.WhenAll(nodes.Nodes.Select(node => BringAsync(node, all, cancellationToken)));
@@ -45,12 +50,18 @@ internal sealed partial class AuthoritiesGrain(
         try
         {
             // A node asks a witness that hangs several times: longer than the publisher waits for all of them.
-            var outcome = await GrainFactory.Enclave(node).AskAsync(new AddAuthoritiesCall(bundle.Bundle), cancellationToken).WaitAsync(1.5 * options.Value.EnclaveTimeout, time, cancellationToken);
+            var outcome = await GrainFactory
+                .Enclave(node)
+                .AskAsync(new AddAuthoritiesCall(bundle.Bundle), cancellationToken)
+                .WaitAsync(1.5 * options.Value.EnclaveTimeout, time, cancellationToken);
             return new NodeVerdict(node, outcome.Refusal is { } refusal ? Refused.Of(refusal) : null);
         }
         catch (TimeoutException)
         {
-            return new NodeVerdict(node, Refused.Of(new Refusal(RefusalCode.WitnessPending, "it waits for other members of its cluster, which don't answer")));
+            return new NodeVerdict(
+                node,
+                Refused.Of(new Refusal(RefusalCode.WitnessPending, "it waits for other members of its cluster, which don't answer"))
+            );
         }
     }
 }

@@ -4,5 +4,6 @@ namespace VaultGrid.Grains.Authorities;
 [GenerateSerializer, Alias("vg.authorities.state.v1")]
 internal sealed record AuthoritiesState
 {
-    [Id(0)] public ReadOnlyMemory<byte> Set { get; init; }
+    [Id(0)]
+    public ReadOnlyMemory<byte> Set { get; init; }
 }

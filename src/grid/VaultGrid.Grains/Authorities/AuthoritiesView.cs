@@ -20,12 +20,14 @@ internal sealed class AuthoritiesView(TimeProvider time)
     {
         var known = Volatile.Read(ref _snapshot);
         var now = time.GetUtcNow();
-        if (!fresh && now.IsWithin(FreshFor, known.At)) return known.Authorities;
+        if (!fresh && now.IsWithin(FreshFor, known.At))
+            return known.Authorities;
 
         var answer = await grains.GetGrain<IAuthoritiesGrain>(IGridGrain.Key).GetAsync(cancellationToken);
         var authorities = known.Authorities;
         var bytes = answer.Value?.Bundle ?? default;
-        if (!PublicBytes.Equal(bytes.Span, known.Bytes.Span)) authorities = Restore(bytes);
+        if (!PublicBytes.Equal(bytes.Span, known.Bytes.Span))
+            authorities = Restore(bytes);
         Volatile.Write(ref _snapshot, new Snapshot(authorities, bytes, now));
         return authorities;
     }

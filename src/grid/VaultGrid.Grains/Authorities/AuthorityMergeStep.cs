@@ -10,7 +10,8 @@ internal static class AuthorityMergeStep
     /// <param name="now">Now.</param>
     public static Outcome<TrustedAuthorities> Add(ReadOnlySpan<byte> stored, ReadOnlySpan<byte> bundle, DateTimeOffset now)
     {
-        if (!AuthorityBundle.Parse(bundle).Is(out var offered, out var refusal)) return refusal;
+        if (!AuthorityBundle.Parse(bundle).Is(out var offered, out var refusal))
+            return refusal;
         var known = stored.IsEmpty ? PinFirst(offered) : TrustedAuthorities.Restore(stored);
         return known.Then(set => set.TryAdd(offered, now));
     }

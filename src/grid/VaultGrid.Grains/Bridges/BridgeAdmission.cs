@@ -16,7 +16,11 @@ internal sealed class BridgeAdmission
         _limit = options.Value.BridgeCalls;
         var meter = meters.Create("VaultGrid.Bridges");
         _refused = meter.CreateCounter<long>("vaultgrid.bridge.overloaded", description: "Calls that were refused early.");
-        meter.CreateObservableGauge("vaultgrid.bridge.calls.underway", UnderWay, description: "Calls from outside that are under way on this silo.");
+        meter.CreateObservableGauge(
+            "vaultgrid.bridge.calls.underway",
+            UnderWay,
+            description: "Calls from outside that are under way on this silo."
+        );
     }
 
     /// <summary>Runs a call, or refuses it early.</summary>
@@ -48,7 +52,10 @@ internal sealed class BridgeAdmission
     }
 
     private IEnumerable<Measurement<int>> UnderWay() =>
-        _gates.Select(gate => new Measurement<int>(Volatile.Read(ref gate.Value.UnderWay), new KeyValuePair<string, object?>("door", gate.Key)));
+        _gates.Select(gate => new Measurement<int>(
+            Volatile.Read(ref gate.Value.UnderWay),
+            new KeyValuePair<string, object?>("door", gate.Key)
+        ));
 
     private sealed class Gate
     {

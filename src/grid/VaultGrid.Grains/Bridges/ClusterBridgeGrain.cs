@@ -11,9 +11,12 @@ namespace VaultGrid.Grains.Bridges;
 
 /// <summary>Lets calls into a cluster that exists, as many as it can take. On every silo as often as needed.</summary>
 [StatelessWorker, Reentrant]
-internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk requests, IAuditStore audit, TimeProvider time) : Grain, IClusterBridgeGrain
+internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk requests, IAuditStore audit, TimeProvider time)
+    : Grain,
+        IClusterBridgeGrain
 {
-    // Whoever asks for clusters that don't exist shares one door: each door is counted by its name, and there are as many names as anybody can think of.
+    // Whoever asks for clusters that don't exist shares one door: each door is counted by its name, and there are as many names as anybody
+    // can think of.
     private const string Nowhere = "unknown";
 
     private static readonly TimeSpan KnownFor = TimeSpan.FromSeconds(2);
@@ -47,7 +50,8 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
                 var assigned = await Customers.FindAsync(_cluster, cancellationToken);
                 return await Cluster.GetAsync(cancellationToken) with { Customer = assigned.Customer, MaxKeys = assigned.MaxKeys };
             },
-            cancellationToken);
+            cancellationToken
+        );
 
     public Task<Answer<NodeReport>> GetNodeAsync(NodeId node, CancellationToken cancellationToken) =>
         EnterAsync<NodeReport>(node, async grain => await grain.GetAsync(cancellationToken), cancellationToken);
@@ -58,11 +62,14 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
             async grain =>
             {
                 var answer = await grain.ProvisionAsync(command, cancellationToken);
-                if (answer.Refusal is not null) return answer;
-                foreach (var policy in command.Admins) await Cluster.LearnAdminsAsync(new PolicyNews(policy), cancellationToken);
+                if (answer.Refusal is not null)
+                    return answer;
+                foreach (var policy in command.Admins)
+                    await Cluster.LearnAdminsAsync(new PolicyNews(policy), cancellationToken);
                 return answer;
             },
-            cancellationToken);
+            cancellationToken
+        );
 
     public Task<Answer<NodeReport>> CertifyAsync(NodeId node, CertifyNode command, CancellationToken cancellationToken) =>
         EnterAsync(
@@ -70,12 +77,14 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
             async grain =>
             {
                 var answer = await grain.CertifyAsync(command, cancellationToken);
-                if (answer.Refusal is not null) return answer;
+                if (answer.Refusal is not null)
+                    return answer;
                 await Synchronisation.WatchAsync(cancellationToken);
                 await KeyAudit.WatchAsync(cancellationToken);
                 return answer;
             },
-            cancellationToken);
+            cancellationToken
+        );
 
     public Task<Answer<NodeStatement>> GetWrapKeyAsync(NodeId node, KeyId key, CancellationToken cancellationToken) =>
         EnterAsync(node, grain => grain.GetWrapKeyAsync(key, cancellationToken), cancellationToken);
@@ -83,24 +92,30 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
     public Task<Answer<RequestReport>> SubmitAsync(RequestId request, SubmitRequest command, CancellationToken cancellationToken) =>
         EnterAsync(() => requests.SubmitAsync(request, command, cancellationToken), cancellationToken);
 
-    public Task<Answer<RequestReport>> ExecuteApprovedAsync(RequestId request, ExecuteRequest command, CancellationToken cancellationToken) =>
-        EnterAsync(() => requests.ExecuteApprovedAsync(request, command, cancellationToken), cancellationToken);
+    public Task<Answer<RequestReport>> ExecuteApprovedAsync(
+        RequestId request,
+        ExecuteRequest command,
+        CancellationToken cancellationToken
+    ) => EnterAsync(() => requests.ExecuteApprovedAsync(request, command, cancellationToken), cancellationToken);
 
-    public Task<Answer<KeyPage>> ListKeysAsync(string? after, int limit, CancellationToken cancellationToken) => EnterAsync<KeyPage>(
-        async () =>
-        {
-            var keys = ImmutableArray.CreateBuilder<KeyReport>();
-            for (var from = after; ;)
+    public Task<Answer<KeyPage>> ListKeysAsync(string? after, int limit, CancellationToken cancellationToken) =>
+        EnterAsync<KeyPage>(
+            async () =>
             {
-                // A key that no node tells of now, and none ever did, hides no other.
-                var names = await Cluster.ListKeysAsync(from, limit - keys.Count, cancellationToken);
-                var answers = await Task.WhenAll(names.Keys.Select(key => KeyGrain(key.KeyId).GetAsync(cancellationToken)));
-                keys.AddRange(answers.Select(answer => answer.Value).OfType<KeyReport>());
-                if (!names.More || keys.Count >= limit) return new KeyPage(keys.ToImmutable(), names.More);
-                from = names.Keys[^1].KeyId.ToString();
-            }
-        },
-        cancellationToken);
+                var keys = ImmutableArray.CreateBuilder<KeyReport>();
+                for (var from = after; ; )
+                {
+                    // A key that no node tells of now, and none ever did, hides no other.
+                    var names = await Cluster.ListKeysAsync(from, limit - keys.Count, cancellationToken);
+                    var answers = await Task.WhenAll(names.Keys.Select(key => KeyGrain(key.KeyId).GetAsync(cancellationToken)));
+                    keys.AddRange(answers.Select(answer => answer.Value).OfType<KeyReport>());
+                    if (!names.More || keys.Count >= limit)
+                        return new KeyPage(keys.ToImmutable(), names.More);
+                    from = names.Keys[^1].KeyId.ToString();
+                }
+            },
+            cancellationToken
+        );
 
     public Task<Answer<KeyReport>> GetKeyAsync(KeyId key, CancellationToken cancellationToken) =>
         EnterAsync(() => KeyGrain(key).GetAsync(cancellationToken), cancellationToken);
@@ -114,46 +129,76 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
     public Task<Answer<NodeStatement>> BackupKeyAsync(KeyId key, PerformApproved command, CancellationToken cancellationToken) =>
         EnterAsync(() => KeyGrain(key).BackupAsync(command, cancellationToken), cancellationToken);
 
-    public Task<Answer<SynchronisationReport>> SynchroniseAsync(CancellationToken cancellationToken) => EnterAsync<SynchronisationReport>(
-        async () => SyncVerdict.Of(await Synchronisation.SynchroniseAsync(cancellationToken)), cancellationToken);
+    public Task<Answer<SynchronisationReport>> SynchroniseAsync(CancellationToken cancellationToken) =>
+        EnterAsync<SynchronisationReport>(
+            async () => SyncVerdict.Of(await Synchronisation.SynchroniseAsync(cancellationToken)),
+            cancellationToken
+        );
 
-    public Task<Answer<KeyReport>> FindKeyAsync(Hash256 key, CancellationToken cancellationToken) => EnterAsync(
-        async () =>
-        {
-            var found = await Cluster.FindKeyAsync(key, cancellationToken);
-            return found.ToOutcome().Is(out var named, out var refusal) ? await KeyGrain(named.KeyId).GetAsync(cancellationToken) : refusal;
-        },
-        cancellationToken);
+    public Task<Answer<KeyReport>> FindKeyAsync(Hash256 key, CancellationToken cancellationToken) =>
+        EnterAsync(
+            async () =>
+            {
+                var found = await Cluster.FindKeyAsync(key, cancellationToken);
+                return found.ToOutcome().Is(out var named, out var refusal)
+                    ? await KeyGrain(named.KeyId).GetAsync(cancellationToken)
+                    : refusal;
+            },
+            cancellationToken
+        );
 
-    public Task<Answer<KeyHolders>> GetHoldersAsync(Hash256 key, bool fresh, CancellationToken cancellationToken) => EnterAsync<KeyHolders>(
-        async () =>
-        {
-            var nodes = fresh ? (await Cluster.GetAsync(cancellationToken)).Nodes : (await Cluster.GetNodesAsync(cancellationToken)).Nodes;
-            return new KeyHolders(NodeRoute.InSession(key, nodes));
-        },
-        cancellationToken);
+    public Task<Answer<KeyHolders>> GetHoldersAsync(Hash256 key, bool fresh, CancellationToken cancellationToken) =>
+        EnterAsync<KeyHolders>(
+            async () =>
+            {
+                var nodes = fresh
+                    ? (await Cluster.GetAsync(cancellationToken)).Nodes
+                    : (await Cluster.GetNodesAsync(cancellationToken)).Nodes;
+                return new KeyHolders(NodeRoute.InSession(key, nodes));
+            },
+            cancellationToken
+        );
 
-    public Task<Answer<EnclaveReply>> CallInSessionAsync(NodeId node, EnclaveMessage message, CancellationToken cancellationToken) => EnterAsync<EnclaveReply>(
-        async () =>
-        {
-            var kind = (EnclaveCallKind)message.Kind;
-            if (node.Cluster != _cluster || !IsOfSessions(kind))
-                return new Refusal(RefusalCode.CallerRefused, $"this door carries calls of sessions to nodes of cluster {_cluster}, nothing else");
-            return (await new SessionPort(GrainFactory, node).CallAsync(kind, message.Body, cancellationToken)).Then<EnclaveReply>(body => new EnclaveReply(body));
-        },
-        cancellationToken);
+    public Task<Answer<EnclaveReply>> CallInSessionAsync(NodeId node, EnclaveMessage message, CancellationToken cancellationToken) =>
+        EnterAsync<EnclaveReply>(
+            async () =>
+            {
+                var kind = (EnclaveCallKind)message.Kind;
+                if (node.Cluster != _cluster || !IsOfSessions(kind))
+                    return new Refusal(
+                        RefusalCode.CallerRefused,
+                        $"this door carries calls of sessions to nodes of cluster {_cluster}, nothing else"
+                    );
+                return (await new SessionPort(GrainFactory, node).CallAsync(kind, message.Body, cancellationToken)).Then<EnclaveReply>(
+                    body => new EnclaveReply(body)
+                );
+            },
+            cancellationToken
+        );
 
-    public Task<Answer<PerformedApproved>> PerformAsync(PerformApproved command, CancellationToken cancellationToken) => EnterAsync<PerformedApproved>(
-        async () => await new ApprovedPerformance(GrainFactory, _cluster).PerformAsync(command, cancellationToken), cancellationToken);
+    public Task<Answer<PerformedApproved>> PerformAsync(PerformApproved command, CancellationToken cancellationToken) =>
+        EnterAsync<PerformedApproved>(
+            async () => await new ApprovedPerformance(GrainFactory, _cluster).PerformAsync(command, cancellationToken),
+            cancellationToken
+        );
 
-    public Task<Answer<AuditLogReport>> GetAuditLogAsync(CancellationToken cancellationToken) => EnterAsync<AuditLogReport>(
-        async () => await GrainFactory.GetGrain<IAuditLogGrain>(_cluster.ToString()).PullAsync(cancellationToken), cancellationToken);
+    public Task<Answer<AuditLogReport>> GetAuditLogAsync(CancellationToken cancellationToken) =>
+        EnterAsync<AuditLogReport>(
+            async () => await GrainFactory.GetGrain<IAuditLogGrain>(_cluster.ToString()).PullAsync(cancellationToken),
+            cancellationToken
+        );
 
-    public Task<Answer<AuditEntriesReport>> ListAuditAsync(ulong from, int limit, CancellationToken cancellationToken) => EnterAsync<AuditEntriesReport>(
-        async () => await AuditPages.ReadAsync(audit, _cluster, from, limit, cancellationToken), cancellationToken);
+    public Task<Answer<AuditEntriesReport>> ListAuditAsync(ulong from, int limit, CancellationToken cancellationToken) =>
+        EnterAsync<AuditEntriesReport>(
+            async () => await AuditPages.ReadAsync(audit, _cluster, from, limit, cancellationToken),
+            cancellationToken
+        );
 
-    public Task<Answer<AuditProofReport>> ProveAuditAsync(AuditProofQuery query, CancellationToken cancellationToken) => EnterAsync<AuditProofReport>(
-        async () => await new AuditTree(audit, _cluster).ProveAsync(query, cancellationToken), cancellationToken);
+    public Task<Answer<AuditProofReport>> ProveAuditAsync(AuditProofQuery query, CancellationToken cancellationToken) =>
+        EnterAsync<AuditProofReport>(
+            async () => await new AuditTree(audit, _cluster).ProveAsync(query, cancellationToken),
+            cancellationToken
+        );
 
     public Task<Answer<NodeStatement>> GetAuditHeadAsync(NodeId node, VerifierNonce nonce, CancellationToken cancellationToken) =>
         EnterAsync<NodeStatement>(node, _ => SaidAsync(node, new AuditHeadCall(nonce.Nonce), cancellationToken), cancellationToken);
@@ -161,7 +206,11 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
     public Task<Answer<NodeStatement>> AttestAsync(NodeId node, VerifierNonce nonce, CancellationToken cancellationToken) =>
         EnterAsync<NodeStatement>(node, _ => SaidAsync(node, new AttestCall(nonce.Nonce), cancellationToken), cancellationToken);
 
-    private async Task<Answer<NodeStatement>> SaidAsync(NodeId node, EnclaveCall<SignedStatement> call, CancellationToken cancellationToken) =>
+    private async Task<Answer<NodeStatement>> SaidAsync(
+        NodeId node,
+        EnclaveCall<SignedStatement> call,
+        CancellationToken cancellationToken
+    ) =>
         (await GrainFactory.Enclave(node).AskAsync(call, cancellationToken)).Is(out var said, out var refusal)
             ? new NodeStatement(said.Statement, said.Certificate, said.Signature)
             : refusal;
@@ -172,30 +221,41 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
     public Task<Answer<KeyAuditReport>> StartKeyAuditAsync(StartKeyAudit command, CancellationToken cancellationToken) =>
         EnterAsync<KeyAuditReport>(async () => await KeyAudit.StartAsync(command, cancellationToken), cancellationToken);
 
-    public Task<Answer<KeyAuditReport>> GetKeyAuditAsync(CancellationToken cancellationToken) => EnterAsync(() => KeyAudit.GetAsync(cancellationToken), cancellationToken);
+    public Task<Answer<KeyAuditReport>> GetKeyAuditAsync(CancellationToken cancellationToken) =>
+        EnterAsync(() => KeyAudit.GetAsync(cancellationToken), cancellationToken);
 
     private static bool IsOfSessions(EnclaveCallKind kind) =>
-        kind is EnclaveCallKind.SessionKey or EnclaveCallKind.OpenSession or EnclaveCallKind.AnnounceRequest or EnclaveCallKind.StepSession or EnclaveCallKind.CloseSession;
+        kind
+            is EnclaveCallKind.SessionKey
+                or EnclaveCallKind.OpenSession
+                or EnclaveCallKind.AnnounceRequest
+                or EnclaveCallKind.StepSession
+                or EnclaveCallKind.CloseSession;
 
     private IKeyGrain KeyGrain(KeyId key) => GrainFactory.GetGrain<IKeyGrain>($"{_cluster}/{key}");
 
     private Task<Answer<T>> EnterAsync<T>(NodeId node, Func<INodeGrain, Task<Answer<T>>> call, CancellationToken cancellationToken)
-        where T : class => EnterAsync(
-        async () =>
-        {
-            var nodes = await NodesAsync(cancellationToken);
-            return nodes.Nodes.Contains(node)
-                ? await call(GrainFactory.GetGrain<INodeGrain>(node.ToString()))
-                : new Refusal(RefusalCode.NodeUnknown, $"no silo has an enclave of node {node}");
-        },
-        cancellationToken);
+        where T : class =>
+        EnterAsync(
+            async () =>
+            {
+                var nodes = await NodesAsync(cancellationToken);
+                return nodes.Nodes.Contains(node)
+                    ? await call(GrainFactory.GetGrain<INodeGrain>(node.ToString()))
+                    : new Refusal(RefusalCode.NodeUnknown, $"no silo has an enclave of node {node}");
+            },
+            cancellationToken
+        );
 
     private Task<Answer<T>> EnterAsync<T>(Func<Task<Answer<T>>> call, CancellationToken cancellationToken)
-        where T : class => IsKnown ? admission.RunAsync(_cluster.ToString(), () => FindAsync(call, cancellationToken)) : admission.RunAsync(Nowhere, async () =>
-    {
-        await NodesAsync(cancellationToken);
-        return IsKnown ? await admission.RunAsync(_cluster.ToString(), call) : NoCluster;
-    });
+        where T : class =>
+        IsKnown
+            ? admission.RunAsync(_cluster.ToString(), () => FindAsync(call, cancellationToken))
+            : admission.RunAsync(Nowhere, async () =>
+            {
+                await NodesAsync(cancellationToken);
+                return IsKnown ? await admission.RunAsync(_cluster.ToString(), call) : NoCluster;
+            });
 
     private async Task<Answer<T>> FindAsync<T>(Func<Task<Answer<T>>> call, CancellationToken cancellationToken)
         where T : class
@@ -207,7 +267,8 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
     private async ValueTask<GridNodes> NodesAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        if (_nodes is not null && now.IsWithin(KnownFor, _nodesAt)) return _nodes;
+        if (_nodes is not null && now.IsWithin(KnownFor, _nodesAt))
+            return _nodes;
         var nodes = await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
         (_nodes, _nodesAt) = (nodes, now);
         return nodes;

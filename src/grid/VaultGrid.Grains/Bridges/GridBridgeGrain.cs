@@ -9,12 +9,13 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
 {
     private IAuthoritiesGrain Authorities => GrainFactory.GetGrain<IAuthoritiesGrain>(IGridGrain.Key);
 
-    public Task<Answer<GridReport>> GetGridAsync(CancellationToken cancellationToken) => EnterAsync<GridReport>(async () =>
-    {
-        var nodes = await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
-        var lines = nodes.Nodes.Select(node => node.Cluster).Distinct().Select(cluster => LineAsync(cluster, cancellationToken));
-        return new GridReport([.. await Task.WhenAll(lines)]);
-    });
+    public Task<Answer<GridReport>> GetGridAsync(CancellationToken cancellationToken) =>
+        EnterAsync<GridReport>(async () =>
+        {
+            var nodes = await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
+            var lines = nodes.Nodes.Select(node => node.Cluster).Distinct().Select(cluster => LineAsync(cluster, cancellationToken));
+            return new GridReport([.. await Task.WhenAll(lines)]);
+        });
 
     public Task<Answer<AuthoritiesBundle>> GetAuthoritiesAsync(CancellationToken cancellationToken) =>
         EnterAsync(() => Authorities.GetAsync(cancellationToken));
@@ -28,8 +29,11 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
     public Task<Answer<RequestReport>> SubmitAsync(RequestId request, SubmitRequest command, CancellationToken cancellationToken) =>
         EnterAsync(() => requests.SubmitAsync(request, command, cancellationToken));
 
-    public Task<Answer<RequestReport>> ExecuteApprovedAsync(RequestId request, ExecuteRequest command, CancellationToken cancellationToken) =>
-        EnterAsync(() => requests.ExecuteApprovedAsync(request, command, cancellationToken));
+    public Task<Answer<RequestReport>> ExecuteApprovedAsync(
+        RequestId request,
+        ExecuteRequest command,
+        CancellationToken cancellationToken
+    ) => EnterAsync(() => requests.ExecuteApprovedAsync(request, command, cancellationToken));
 
     public Task<Answer<SessionReport>> GetSessionAsync(Hash256 session, CancellationToken cancellationToken) =>
         EnterAsync(() => GrainFactory.GetGrain<ISigningSessionGrain>(session.ToString()).GetAsync(cancellationToken));

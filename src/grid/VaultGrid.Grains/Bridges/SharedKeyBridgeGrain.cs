@@ -8,21 +8,26 @@ internal sealed class SharedKeyBridgeGrain(BridgeAdmission admission) : Grain, I
 {
     private const string Door = "shared-keys";
 
-    public Task<Answer<SharedKeyPage>> ListAsync(string? after, KeyId? name, int limit, CancellationToken cancellationToken) => EnterAsync<SharedKeyPage>(async () =>
-    {
-        var keys = ImmutableArray.CreateBuilder<SharedKeyReport>();
-        for (var from = after; ;)
+    public Task<Answer<SharedKeyPage>> ListAsync(string? after, KeyId? name, int limit, CancellationToken cancellationToken) =>
+        EnterAsync<SharedKeyPage>(async () =>
         {
-            // An entry whose key the grid doesn't know, since it was listed and then not written down, hides no other.
-            var listed = await GrainFactory.GetGrain<ISharedKeyListGrain>(IGridGrain.Key).ListAsync(from, name, limit - keys.Count, cancellationToken);
-            var answers = await Task.WhenAll(listed.Keys.Select(entry => KeyGrain(entry.Key).GetAsync(cancellationToken)));
-            keys.AddRange(answers.Select(answer => answer.Value).OfType<SharedKeyReport>());
-            if (!listed.More || keys.Count >= limit) return new SharedKeyPage(keys.ToImmutable(), listed.More);
-            from = listed.Keys[^1].Key.ToString();
-        }
-    });
+            var keys = ImmutableArray.CreateBuilder<SharedKeyReport>();
+            for (var from = after; ; )
+            {
+                // An entry whose key the grid doesn't know, since it was listed and then not written down, hides no other.
+                var listed = await GrainFactory
+                    .GetGrain<ISharedKeyListGrain>(IGridGrain.Key)
+                    .ListAsync(from, name, limit - keys.Count, cancellationToken);
+                var answers = await Task.WhenAll(listed.Keys.Select(entry => KeyGrain(entry.Key).GetAsync(cancellationToken)));
+                keys.AddRange(answers.Select(answer => answer.Value).OfType<SharedKeyReport>());
+                if (!listed.More || keys.Count >= limit)
+                    return new SharedKeyPage(keys.ToImmutable(), listed.More);
+                from = listed.Keys[^1].Key.ToString();
+            }
+        });
 
-    public Task<Answer<SharedKeyReport>> GetAsync(Hash256 key, CancellationToken cancellationToken) => EnterAsync(() => KeyGrain(key).GetAsync(cancellationToken));
+    public Task<Answer<SharedKeyReport>> GetAsync(Hash256 key, CancellationToken cancellationToken) =>
+        EnterAsync(() => KeyGrain(key).GetAsync(cancellationToken));
 
     public Task<Answer<SharedKeyEvidenceReport>> GetEvidenceAsync(Hash256 key, CancellationToken cancellationToken) =>
         EnterAsync(() => KeyGrain(key).GetEvidenceAsync(cancellationToken));
@@ -36,7 +41,8 @@ internal sealed class SharedKeyBridgeGrain(BridgeAdmission admission) : Grain, I
     public Task<Answer<StatementsReport>> BackupAsync(Hash256 key, BackupSharedKey command, CancellationToken cancellationToken) =>
         EnterAsync(() => KeyGrain(key).BackupAsync(command, cancellationToken));
 
-    public Task<Answer<CeremonyReport>> RefreshAsync(Hash256 key, CancellationToken cancellationToken) => EnterAsync(() => KeyGrain(key).RefreshAsync(cancellationToken));
+    public Task<Answer<CeremonyReport>> RefreshAsync(Hash256 key, CancellationToken cancellationToken) =>
+        EnterAsync(() => KeyGrain(key).RefreshAsync(cancellationToken));
 
     public Task<Answer<CeremonyReport>> RepairAsync(Hash256 key, NodeId node, CancellationToken cancellationToken) =>
         EnterAsync(() => KeyGrain(key).RepairAsync(node, cancellationToken));

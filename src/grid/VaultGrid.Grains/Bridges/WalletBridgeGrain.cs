@@ -11,49 +11,83 @@ internal sealed class WalletBridgeGrain(BridgeAdmission admission, IWalletStore 
     private const string Door = "wallet";
 
     public Task<Answer<WalletPage<WalletChainReport>>> ListChainsAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<Answer<WalletPage<WalletChainReport>>>(new WalletPage<WalletChainReport>([.. chains.All.Select(chain => new WalletChainReport(chain.Name, chain.Id, chain.Coin.Symbol))]));
+        Task.FromResult<Answer<WalletPage<WalletChainReport>>>(
+            new WalletPage<WalletChainReport>([
+                .. chains.All.Select(chain => new WalletChainReport(chain.Name, chain.Id, chain.Coin.Symbol)),
+            ])
+        );
 
     public Task<Answer<WalletAccount>> OpenAsync(OpenAccount command, CancellationToken cancellationToken) =>
-        admission.RunAsync<WalletAccount>(Door, async () => await new AccountOpener(GrainFactory, store, chains).OpenAsync(command, cancellationToken));
+        admission.RunAsync<WalletAccount>(Door, async () =>
+            await new AccountOpener(GrainFactory, store, chains).OpenAsync(command, cancellationToken)
+        );
 
     public Task<Answer<WalletPage<WalletAccount>>> ListAccountsAsync(string? after, int limit, CancellationToken cancellationToken) =>
-        admission.RunAsync<WalletPage<WalletAccount>>(Door, async () => PageOf(await store.ListAccountsAsync(after ?? "", limit + 1, cancellationToken), limit, account => account.Name));
+        admission.RunAsync<WalletPage<WalletAccount>>(Door, async () =>
+            PageOf(await store.ListAccountsAsync(after ?? "", limit + 1, cancellationToken), limit, account => account.Name)
+        );
 
     public Task<Answer<WalletAccount>> GetAccountAsync(string account, CancellationToken cancellationToken) =>
         ReadAsync(account, found => Task.FromResult<Answer<WalletAccount>>(found), cancellationToken);
 
-    public Task<Answer<WalletPage<PayeeReport>>> GetAddressBookAsync(string account, CancellationToken cancellationToken) => ReadAsync<WalletPage<PayeeReport>>(
-        account,
-        async found => found.Key is null ? new WalletPage<PayeeReport>([]) : (await WalletKey.FindAsync(GrainFactory, found, null, cancellationToken))
-            .Then(key => chains.Find(found.Chain).Then<WalletPage<PayeeReport>>(chain => new WalletPage<PayeeReport>(new AddressBook(key.Policy.Rules, chain).Entries))),
-        cancellationToken);
+    public Task<Answer<WalletPage<PayeeReport>>> GetAddressBookAsync(string account, CancellationToken cancellationToken) =>
+        ReadAsync<WalletPage<PayeeReport>>(
+            account,
+            async found =>
+                found.Key is null
+                    ? new WalletPage<PayeeReport>([])
+                    : (await WalletKey.FindAsync(GrainFactory, found, null, cancellationToken)).Then(key =>
+                        chains
+                            .Find(found.Chain)
+                            .Then<WalletPage<PayeeReport>>(chain => new WalletPage<PayeeReport>(
+                                new AddressBook(key.Policy.Rules, chain).Entries
+                            ))
+                    ),
+            cancellationToken
+        );
 
-    public Task<Answer<WalletPage<Payment>>> ListPaymentsAsync(string account, string? after, int limit, CancellationToken cancellationToken) => ReadAsync<WalletPage<Payment>>(
-        account,
-        async _ =>
-        {
-            var below = long.MaxValue;
-            if (after is not null && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out below))
-                return new Refusal(RefusalCode.PageInvalid, "the page's mark is none that a listing of payments gave");
-            var payments = await store.ListPaymentsAsync(account, below, limit + 1, cancellationToken);
-            List<Payment> listed = [.. payments.Select(payment => Told(payment.WithoutBytes()))];
-            return PageOf(listed, limit, payment => payment.Number.ToString(CultureInfo.InvariantCulture));
-        },
-        cancellationToken);
+    public Task<Answer<WalletPage<Payment>>> ListPaymentsAsync(
+        string account,
+        string? after,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        ReadAsync<WalletPage<Payment>>(
+            account,
+            async _ =>
+            {
+                var below = long.MaxValue;
+                if (after is not null && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out below))
+                    return new Refusal(RefusalCode.PageInvalid, "the page's mark is none that a listing of payments gave");
+                var payments = await store.ListPaymentsAsync(account, below, limit + 1, cancellationToken);
+                List<Payment> listed = [.. payments.Select(payment => Told(payment.WithoutBytes()))];
+                return PageOf(listed, limit, payment => payment.Number.ToString(CultureInfo.InvariantCulture));
+            },
+            cancellationToken
+        );
 
     public Task<Answer<Payment>> GetPaymentAsync(string account, string payment, CancellationToken cancellationToken) =>
-        EnterAsync<Payment>(account, payment, async _ => await store.FindPaymentAsync(account, payment, cancellationToken) is { } found
-            ? Told(found)
-            : AccountDesk.NoPayment(account, payment));
+        EnterAsync<Payment>(account, payment, async _ =>
+            await store.FindPaymentAsync(account, payment, cancellationToken) is { } found
+                ? Told(found)
+                : AccountDesk.NoPayment(account, payment)
+        );
 
-    public Task<Answer<Payment>> FindPaymentAsync(RequestId request, CancellationToken cancellationToken) => admission.RunAsync<Payment>(
-        Door, async () => await store.FindPaymentAsync(request, cancellationToken) is { } found ? found : new Refusal(RefusalCode.ResourceUnknown, $"request {request} is for no payment of the wallet"));
+    public Task<Answer<Payment>> FindPaymentAsync(RequestId request, CancellationToken cancellationToken) =>
+        admission.RunAsync<Payment>(Door, async () =>
+            await store.FindPaymentAsync(request, cancellationToken) is { } found
+                ? found
+                : new Refusal(RefusalCode.ResourceUnknown, $"request {request} is for no payment of the wallet")
+        );
 
-    public Task<Answer<WalletPage<BalanceReport>>> GetBalancesAsync(string account, CancellationToken cancellationToken) => EnterAsync(account, null, grain => grain.GetBalancesAsync(cancellationToken));
+    public Task<Answer<WalletPage<BalanceReport>>> GetBalancesAsync(string account, CancellationToken cancellationToken) =>
+        EnterAsync(account, null, grain => grain.GetBalancesAsync(cancellationToken));
 
-    public Task<Answer<Payment>> PreviewAsync(string account, OrderPayment order, CancellationToken cancellationToken) => EnterAsync(account, order.Id, grain => grain.PreviewAsync(order, cancellationToken));
+    public Task<Answer<Payment>> PreviewAsync(string account, OrderPayment order, CancellationToken cancellationToken) =>
+        EnterAsync(account, order.Id, grain => grain.PreviewAsync(order, cancellationToken));
 
-    public Task<Answer<Payment>> OrderAsync(string account, OrderPayment order, CancellationToken cancellationToken) => EnterAsync(account, order.Id, grain => grain.OrderAsync(order, cancellationToken));
+    public Task<Answer<Payment>> OrderAsync(string account, OrderPayment order, CancellationToken cancellationToken) =>
+        EnterAsync(account, order.Id, grain => grain.OrderAsync(order, cancellationToken));
 
     public Task<Answer<Payment>> SubmitAsync(string account, SubmitSignature command, CancellationToken cancellationToken) =>
         EnterAsync(account, command.Id, grain => grain.SubmitAsync(command, cancellationToken));
@@ -78,18 +112,27 @@ internal sealed class WalletBridgeGrain(BridgeAdmission admission, IWalletStore 
     }
 
     // One more than the limit was asked for.
-    private static WalletPage<T> PageOf<T>(IReadOnlyList<T> items, int limit, Func<T, string> mark) => new([.. items.Take(limit)], items.Count > limit ? mark(items[limit - 1]) : null);
+    private static WalletPage<T> PageOf<T>(IReadOnlyList<T> items, int limit, Func<T, string> mark) =>
+        new([.. items.Take(limit)], items.Count > limit ? mark(items[limit - 1]) : null);
 
     // Nobody follows a payment whose chain is not in the settings, so nobody has stored what it waits for.
-    private Payment Told(Payment payment) => !payment.HasEnded() && chains.Find(payment.Chain).Refusal is { } missing
-        ? payment with { Hindrance = $"waits for the chain's nodes ({missing.Detail})" }
-        : payment;
+    private Payment Told(Payment payment) =>
+        !payment.HasEnded() && chains.Find(payment.Chain).Refusal is { } missing
+            ? payment with
+            {
+                Hindrance = $"waits for the chain's nodes ({missing.Detail})",
+            }
+            : payment;
 
     private Task<Answer<T>> ReadAsync<T>(string account, Func<WalletAccount, Task<Answer<T>>> read, CancellationToken cancellationToken)
-        where T : class => EnterAsync(account, null, async _ => await store.FindAccountAsync(account, cancellationToken) is { } found ? await read(found) : AccountDesk.NoAccount(account));
+        where T : class =>
+        EnterAsync(account, null, async _ =>
+            await store.FindAccountAsync(account, cancellationToken) is { } found ? await read(found) : AccountDesk.NoAccount(account)
+        );
 
     private async Task<Answer<T>> EnterAsync<T>(string account, string? payment, Func<IWalletAccountGrain, Task<Answer<T>>> call)
-        where T : class => WalletNames.Check(account, payment) is { } misnamed
-        ? misnamed
-        : await admission.RunAsync(Door, () => call(GrainFactory.GetGrain<IWalletAccountGrain>(account)));
+        where T : class =>
+        WalletNames.Check(account, payment) is { } misnamed
+            ? misnamed
+            : await admission.RunAsync(Door, () => call(GrainFactory.GetGrain<IWalletAccountGrain>(account)));
 }

@@ -8,7 +8,8 @@ internal sealed partial class ClusterGrain(
     [Kept("cluster")] Kept<ClusterState> kept,
     [Kept("cluster-deleted")] Kept<DeletedNames> deleted,
     HolderBook holders,
-    ILogger<ClusterGrain> logger) : Grain, IClusterGrain
+    ILogger<ClusterGrain> logger
+) : Grain, IClusterGrain
 {
     // Keys that went while a member refused to tell its deletions: asked about again at the next check.
     private HashSet<Hash256> _unexplained = [];
@@ -25,7 +26,10 @@ internal sealed partial class ClusterGrain(
     public async Task<ClusterReport> GetAsync(CancellationToken cancellationToken)
     {
         await TakeAsync(await AskAllAsync(cancellationToken), cancellationToken);
-        return new ClusterReport(_cluster, kept.State.Membership, kept.State.MembershipNumber, _nodes, kept.State.Keys.Length) { Deleted = deleted.State.Names };
+        return new ClusterReport(_cluster, kept.State.Membership, kept.State.MembershipNumber, _nodes, kept.State.Keys.Length)
+        {
+            Deleted = deleted.State.Names,
+        };
     }
 
     public async Task<NodeReports> GetNodesAsync(CancellationToken cancellationToken)
@@ -34,7 +38,8 @@ internal sealed partial class ClusterGrain(
         {
             // Callers who come before the first check share it; none of their cancellations may end it for the others.
             var asked = await UnderWay.Share(ref _first, () => AskAllAsync(CancellationToken.None)).WaitAsync(cancellationToken);
-            if (_nodes.IsDefault) _nodes = asked;
+            if (_nodes.IsDefault)
+                _nodes = asked;
         }
 
         return new NodeReports(_nodes);
@@ -44,7 +49,8 @@ internal sealed partial class ClusterGrain(
 
     public Task ReportDownAsync(NodeId node, CancellationToken cancellationToken)
     {
-        if (!_nodes.IsDefault && _nodes.Any(report => report.Node == node && report.Phase == NodeReport.Detached)) return Task.CompletedTask;
+        if (!_nodes.IsDefault && _nodes.Any(report => report.Node == node && report.Phase == NodeReport.Detached))
+            return Task.CompletedTask;
         if (!_nodes.IsDefault)
             _nodes = [.. _nodes.Select(report => report.Node == node ? report with { Phase = NodeReport.Detached } : report)];
         holders.Forget();
@@ -54,9 +60,14 @@ internal sealed partial class ClusterGrain(
 
     public async Task<ClusterKeys> ListKeysAsync(string? after, int limit, CancellationToken cancellationToken)
     {
-        // Shared keys come, move and go without a check of this cluster, so a listing begins with one: as a call, since only whole turns write.
-        if (after is null) _ = await this.AsReference<IClusterGrain>().GetAsync(cancellationToken);
-        var rest = kept.State.Keys.Where(key => after is null || string.CompareOrdinal(key.KeyId.ToString(), after) > 0).Take(limit + 1).ToList();
+        // Shared keys come, move and go without a check of this cluster, so a listing begins with one: as a call, since only whole turns
+        // write.
+        if (after is null)
+            _ = await this.AsReference<IClusterGrain>().GetAsync(cancellationToken);
+        var rest = kept
+            .State.Keys.Where(key => after is null || string.CompareOrdinal(key.KeyId.ToString(), after) > 0)
+            .Take(limit + 1)
+            .ToList();
         return new ClusterKeys([.. rest.Take(limit)], rest.Count > limit);
     }
 
@@ -68,20 +79,25 @@ internal sealed partial class ClusterGrain(
 
     public async Task LearnAdminsAsync(PolicyNews policy, CancellationToken cancellationToken)
     {
-        if (!KeyPolicy.Parse(policy.Document.Span).Is(out var learned, out _) || learned.KeyId != KeyId.Provisioning) return;
-        if (AdminsWith(learned.Hash()) is not null) return;
+        if (!KeyPolicy.Parse(policy.Document.Span).Is(out var learned, out _) || learned.KeyId != KeyId.Provisioning)
+            return;
+        if (AdminsWith(learned.Hash()) is not null)
+            return;
         await kept.WriteAsync(state => state with { Admins = state.Admins.Add(policy) }, cancellationToken);
     }
 
-    public Task<Answer<PolicyNews>> GetAdminsAsync(Hash256 policy, CancellationToken cancellationToken) => Task.FromResult<Answer<PolicyNews>>(
-        AdminsWith(policy) is { } known ? known : new Refusal(RefusalCode.ResourceUnknown, "the grid has not seen this policy"));
+    public Task<Answer<PolicyNews>> GetAdminsAsync(Hash256 policy, CancellationToken cancellationToken) =>
+        Task.FromResult<Answer<PolicyNews>>(
+            AdminsWith(policy) is { } known ? known : new Refusal(RefusalCode.ResourceUnknown, "the grid has not seen this policy")
+        );
 
     private PolicyNews? AdminsWith(Hash256 hash) =>
         kept.State.Admins.FirstOrDefault(policy => Hash256.Of("policy", policy.Document.Span) == hash);
 
     private async Task<Answer<ClusterKey>> FindAsync(Predicate<ClusterKey> wanted, string missing, CancellationToken cancellationToken)
     {
-        if (kept.State.Keys.FirstOrDefault(key => wanted(key)) is { } known) return known;
+        if (kept.State.Keys.FirstOrDefault(key => wanted(key)) is { } known)
+            return known;
 
         // Perhaps no check was made since the key came.
         await GetNodesAsync(cancellationToken);
@@ -104,29 +120,58 @@ internal sealed partial class ClusterGrain(
         var keys = await WithoutLeftAsync(KeyList.Merge(state.Keys, reports), state.Keys, cancellationToken);
         var newest = reports.MaxBy(report => report.MembershipNumber);
         var moved = newest is { Membership: not null } && newest.MembershipNumber > state.MembershipNumber;
-        if (!moved && KeyList.SaysTheSame(keys, state.Keys)) return;
+        if (!moved && KeyList.SaysTheSame(keys, state.Keys))
+            return;
 
         await kept.WriteAsync(
-            known => moved ? known with { Keys = keys, Membership = newest!.Membership, MembershipNumber = newest.MembershipNumber } : known with { Keys = keys }, cancellationToken);
+            known =>
+                moved
+                    ? known with
+                    {
+                        Keys = keys,
+                        Membership = newest!.Membership,
+                        MembershipNumber = newest.MembershipNumber,
+                    }
+                    : known with
+                    {
+                        Keys = keys,
+                    },
+            cancellationToken
+        );
         LogChanged(logger, _cluster, keys.Length, kept.State.MembershipNumber);
     }
 
-    // A key that its last holder here has deleted, or a shared one that it has left to other clusters, is none of this cluster's: it counts no more. Asked once for each, when it goes.
-    private async Task<ImmutableArray<ClusterKey>> WithoutLeftAsync(ImmutableArray<ClusterKey> keys, ImmutableArray<ClusterKey> known, CancellationToken cancellationToken)
+    // A key that its last holder here has deleted, or a shared one that it has left to other clusters, is none of this cluster's: it counts
+    // no more. Asked once for each, when it goes.
+    private async Task<ImmutableArray<ClusterKey>> WithoutLeftAsync(
+        ImmutableArray<ClusterKey> keys,
+        ImmutableArray<ClusterKey> known,
+        CancellationToken cancellationToken
+    )
     {
-        var gone = keys.Where(key => key.Holders.IsEmpty && known.Any(before => before.Key == key.Key && !before.Holders.IsEmpty)).Select(key => key.Key).ToHashSet();
+        var gone = keys.Where(key => key.Holders.IsEmpty && known.Any(before => before.Key == key.Key && !before.Holders.IsEmpty))
+            .Select(key => key.Key)
+            .ToHashSet();
         gone.UnionWith(keys.Where(key => key.Holders.IsEmpty).Select(key => key.Key).Where(_unexplained.Contains));
         _unexplained = [];
-        if (gone.Count == 0) return keys;
-        var shared = await GrainFactory.GetGrain<ISharedKeyListGrain>(IGridGrain.Key).ListAsync(null, null, int.MaxValue - 1, cancellationToken);
+        if (gone.Count == 0)
+            return keys;
+        var shared = await GrainFactory
+            .GetGrain<ISharedKeyListGrain>(IGridGrain.Key)
+            .ListAsync(null, null, int.MaxValue - 1, cancellationToken);
         var left = shared.Keys.Select(entry => entry.Key).Where(gone.Contains).ToHashSet();
         if (left.Count < gone.Count)
         {
-            var told = await Task.WhenAll(_nodes.Where(node => node.Phase == NodeReport.Member)
-                .Select(node => RecordPages.DeletedAsync(GrainFactory.Enclave(node.Node), cancellationToken)));
-            if (told.Any(outcome => outcome.Refusal is not null)) _unexplained = gone;
+            var told = await Task.WhenAll(
+                _nodes
+                    .Where(node => node.Phase == NodeReport.Member)
+                    .Select(node => RecordPages.DeletedAsync(GrainFactory.Enclave(node.Node), cancellationToken))
+            );
+            if (told.Any(outcome => outcome.Refusal is not null))
+                _unexplained = gone;
             var destroyed = gone.Except(left)
-                .Intersect(told.SelectMany(outcome => outcome.Is(out var some, out _) ? some : [])).ToHashSet();
+                .Intersect(told.SelectMany(outcome => outcome.Is(out var some, out _) ? some : []))
+                .ToHashSet();
             var names = keys.Where(key => destroyed.Contains(key.Key)).Select(key => key.KeyId);
             await deleted.WriteAsync(state => state with { Names = [.. state.Names.Union(names)] }, cancellationToken);
             left.UnionWith(destroyed);

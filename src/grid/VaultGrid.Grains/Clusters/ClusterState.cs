@@ -5,14 +5,18 @@ namespace VaultGrid.Grains.Clusters;
 internal sealed record ClusterState
 {
     /// <summary>The keys by name.</summary>
-    [Id(0)] public ImmutableArray<ClusterKey> Keys { get; init; } = [];
+    [Id(0)]
+    public ImmutableArray<ClusterKey> Keys { get; init; } = [];
 
     /// <summary>The administrators' policies that were seen, in order of number.</summary>
-    [Id(1)] public ImmutableArray<PolicyNews> Admins { get; init; } = [];
+    [Id(1)]
+    public ImmutableArray<PolicyNews> Admins { get; init; } = [];
 
     /// <summary>The hash of the membership record in force.</summary>
-    [Id(2)] public Hash256? Membership { get; init; }
+    [Id(2)]
+    public Hash256? Membership { get; init; }
 
     /// <summary>That record's number.</summary>
-    [Id(3)] public ulong MembershipNumber { get; init; }
+    [Id(3)]
+    public ulong MembershipNumber { get; init; }
 }

@@ -5,5 +5,6 @@ namespace VaultGrid.Grains.Clusters;
 internal sealed record DeletedNames
 {
     /// <summary>The names, the oldest first.</summary>
-    [Id(0)] public ImmutableArray<KeyId> Names { get; init; } = [];
+    [Id(0)]
+    public ImmutableArray<KeyId> Names { get; init; } = [];
 }

@@ -20,7 +20,10 @@ internal static class KeyList
     }
 
     public static bool SaysTheSame(ImmutableArray<ClusterKey> one, ImmutableArray<ClusterKey> other) =>
-        one.Length == other.Length && one.Zip(other).All(pair =>
-            pair.First with { Holders = default } == pair.Second with { Holders = default }
-            && pair.First.Holders.SequenceEqual(pair.Second.Holders));
+        one.Length == other.Length
+        && one.Zip(other)
+            .All(pair =>
+                pair.First with { Holders = default } == pair.Second with { Holders = default }
+                && pair.First.Holders.SequenceEqual(pair.Second.Holders)
+            );
 }

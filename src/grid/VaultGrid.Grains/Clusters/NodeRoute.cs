@@ -6,61 +6,75 @@ namespace VaultGrid.Grains.Clusters;
 /// <summary>Which nodes may serve a call, in the order in which they are tried; pure but for the turn that spreads the load.</summary>
 internal static class NodeRoute
 {
-    // So many calls in a row start at the same node: those of a busy moment then share a batch of its audit log, with one signature, one fsync and one answer on the wire.
+    // So many calls in a row start at the same node: those of a busy moment then share a batch of its audit log, with one signature, one
+    // fsync and one answer on the wire.
     private const uint Together = 128;
 
     private static uint _turn;
 
     /// <summary>The nodes that an approved request is brought to.</summary>
-    public static ImmutableArray<NodeId> For(Request request, ImmutableArray<NodeReport> reports) => request switch
-    {
-        SignRequest sign => Holding(UpToDate(sign.Key, reports), key => key.Key == sign.Key),
-        // A node that missed a change would carry out a competing one, and never agree with the others again.
-        ChangePolicyRequest change => Holding(UpToDate(change.Key, reports), key => key.Key == change.Key),
-        DeleteKeyRequest delete => Holding(reports, key => key.Key == delete.Key),
-        RestoreKeyRequest restore => [new NodeId(request.Cluster, restore.Node)],
-        CreateKeyRequest create => [new NodeId(request.Cluster, create.Node)],
-        // Whom the dealer wrapped for is asked first, by whoever knows it; a member that got the key since answers a repetition.
-        DealKeyRequest deal => Holding(reports, key => key.KeyId == deal.KeyId),
-        RetireNodeRequest retire => [new NodeId(request.Cluster, retire.Node)],
-        ClearAlarmsRequest clear => [new NodeId(request.Cluster, clear.Node)],
-        RestoreNodeRequest restore => [new NodeId(request.Cluster, restore.Node)],
-        ChangeAdminsRequest or ChangeMembershipRequest or ChangeRightsRequest or BootstrapTrustRequest => Order(reports, report => report.Phase switch
+    public static ImmutableArray<NodeId> For(Request request, ImmutableArray<NodeReport> reports) =>
+        request switch
         {
-            NodeReport.Member => 0,
-            NodeReport.Certified => 1,
-            NodeReport.Detached => 2,
-            _ => null,
-        }),
-        _ => throw new InvalidOperationException("An unlisted action."),
-    };
+            SignRequest sign => Holding(UpToDate(sign.Key, reports), key => key.Key == sign.Key),
+            // A node that missed a change would carry out a competing one, and never agree with the others again.
+            ChangePolicyRequest change => Holding(UpToDate(change.Key, reports), key => key.Key == change.Key),
+            DeleteKeyRequest delete => Holding(reports, key => key.Key == delete.Key),
+            RestoreKeyRequest restore => [new NodeId(request.Cluster, restore.Node)],
+            CreateKeyRequest create => [new NodeId(request.Cluster, create.Node)],
+            // Whom the dealer wrapped for is asked first, by whoever knows it; a member that got the key since answers a repetition.
+            DealKeyRequest deal => Holding(reports, key => key.KeyId == deal.KeyId),
+            RetireNodeRequest retire => [new NodeId(request.Cluster, retire.Node)],
+            ClearAlarmsRequest clear => [new NodeId(request.Cluster, clear.Node)],
+            RestoreNodeRequest restore => [new NodeId(request.Cluster, restore.Node)],
+            ChangeAdminsRequest or ChangeMembershipRequest or ChangeRightsRequest or BootstrapTrustRequest => Order(reports, report =>
+                report.Phase switch
+                {
+                    NodeReport.Member => 0,
+                    NodeReport.Certified => 1,
+                    NodeReport.Detached => 2,
+                    _ => null,
+                }
+            ),
+            _ => throw new InvalidOperationException("An unlisted action."),
+        };
 
     /// <summary>Members that hold a key, then members that may have got it since, then nodes that may be back.</summary>
-    public static ImmutableArray<NodeId> Holding(ImmutableArray<NodeReport> reports, Func<HeldKeyReport, bool> wanted) => Holding(reports, report => report.Keys.Any(wanted), _ => true);
+    public static ImmutableArray<NodeId> Holding(ImmutableArray<NodeReport> reports, Func<HeldKeyReport, bool> wanted) =>
+        Holding(reports, report => report.Keys.Any(wanted), _ => true);
 
     /// <summary>The same, with those holders first that are reached without another silo.</summary>
     public static ImmutableArray<NodeId> Holding(
-        ImmutableArray<NodeReport> reports, Func<NodeReport, bool> holds, Func<NodeId, bool> isAttached) =>
-        Order(reports, report => Rank(report, holds(report), isAttached(report.Node)));
+        ImmutableArray<NodeReport> reports,
+        Func<NodeReport, bool> holds,
+        Func<NodeId, bool> isAttached
+    ) => Order(reports, report => Rank(report, holds(report), isAttached(report.Node)));
 
     /// <summary>
     /// The nodes for a key whose rules count what it signs: in one order for every call and every silo, so that a repetition or a
     /// replacement meets the node that counted the payment. Keys differ in their orders, which spreads the load.
     /// </summary>
     public static ImmutableArray<NodeId> Counting(Hash256 key, ImmutableArray<NodeReport> reports, Func<NodeReport, bool> holds) =>
-    [
-        .. reports.Select(report => (report.Node, Rank: Rank(report, holds(report), isAttached: true)))
-            .Where(candidate => candidate.Rank is not null)
-            .OrderBy(candidate => candidate.Rank).ThenBy(candidate => PlaceFor(key, candidate.Node))
-            .Select(candidate => candidate.Node),
-    ];
+        [
+            .. reports
+                .Select(report => (report.Node, Rank: Rank(report, holds(report), isAttached: true)))
+                .Where(candidate => candidate.Rank is not null)
+                .OrderBy(candidate => candidate.Rank)
+                .ThenBy(candidate => PlaceFor(key, candidate.Node))
+                .Select(candidate => candidate.Node),
+        ];
 
-    /// <summary>The members that hold a key, where each cluster sends one: the same first, as long as it serves, so that what was prepared with it is used.</summary>
+    /// <summary>
+    /// The members that hold a key, where each cluster sends one: the same first, as long as it serves, so that what was prepared with it
+    /// is used.
+    /// </summary>
     public static ImmutableArray<NodeId> InSession(Hash256 key, ImmutableArray<NodeReport> reports) =>
-    [
-        .. UpToDate(key, reports).Where(report => report.Phase == NodeReport.Member && report.Keys.Any(held => held.Key == key))
-            .Select(report => report.Node).OrderBy(node => node.Index),
-    ];
+        [
+            .. UpToDate(key, reports)
+                .Where(report => report.Phase == NodeReport.Member && report.Keys.Any(held => held.Key == key))
+                .Select(report => report.Node)
+                .OrderBy(node => node.Index),
+        ];
 
     /// <summary>The nodes that lack a key's newest policy, and would sign a client's own call under an older one.</summary>
     public static HashSet<(NodeId Node, Hash256 Key)> Outdated(ImmutableArray<NodeReport> reports)
@@ -76,13 +90,14 @@ internal static class NodeRoute
         return reports.RemoveAll(report => outdated.Contains((report.Node, key)));
     }
 
-    private static int? Rank(NodeReport report, bool holds, bool isAttached) => (report.Phase, holds) switch
-    {
-        (NodeReport.Member, true) => isAttached ? 0 : 1,
-        (NodeReport.Member, false) => 2,
-        (NodeReport.Detached, true) => 3,
-        _ => null,
-    };
+    private static int? Rank(NodeReport report, bool holds, bool isAttached) =>
+        (report.Phase, holds) switch
+        {
+            (NodeReport.Member, true) => isAttached ? 0 : 1,
+            (NodeReport.Member, false) => 2,
+            (NodeReport.Detached, true) => 3,
+            _ => null,
+        };
 
     // Rendezvous hashing: a node that joins or leaves doesn't change the order of the others.
     private static ulong PlaceFor(Hash256 key, NodeId node) =>
@@ -94,9 +109,11 @@ internal static class NodeRoute
         var turn = Interlocked.Increment(ref _turn) / Together;
         return
         [
-            .. reports.Select((report, place) => (report.Node, Rank: rank(report), Place: (place + turn) % reports.Length))
+            .. reports
+                .Select((report, place) => (report.Node, Rank: rank(report), Place: (place + turn) % reports.Length))
                 .Where(candidate => candidate.Rank is not null)
-                .OrderBy(candidate => candidate.Rank).ThenBy(candidate => candidate.Place)
+                .OrderBy(candidate => candidate.Rank)
+                .ThenBy(candidate => candidate.Place)
                 .Select(candidate => candidate.Node),
         ];
     }

@@ -21,16 +21,19 @@ internal sealed class RecentSigners
     /// <summary>Notes the node that has signed.</summary>
     public void Remember(SignRequest request, NodeId node)
     {
-        if (NameOf(request) is not { } name) return;
-        if (_signers.Count >= Limit) _signers.Clear();
+        if (NameOf(request) is not { } name)
+            return;
+        if (_signers.Count >= Limit)
+            _signers.Clear();
         _signers[name] = node;
     }
 
     // A transaction has one name, whether it stands in the request or beside it.
-    private static (Hash256, Hash256)? NameOf(SignRequest request) => request.Subject switch
-    {
-        SigningSubject.Document document => (request.Key, document.Hash),
-        SigningSubject.EthereumTransaction transaction => (request.Key, Hash256.Sha256(transaction.Unsigned.Span)),
-        _ => null,
-    };
+    private static (Hash256, Hash256)? NameOf(SignRequest request) =>
+        request.Subject switch
+        {
+            SigningSubject.Document document => (request.Key, document.Hash),
+            SigningSubject.EthereumTransaction transaction => (request.Key, Hash256.Sha256(transaction.Unsigned.Span)),
+            _ => null,
+        };
 }

@@ -5,14 +5,17 @@ using VaultGrid.Grains.Clusters.Synchronisation;
 
 namespace VaultGrid.Grains.Clusters;
 
-/// <summary>Runs synchronisations one at a time. A timer makes the regular checks; a reminder brings the timer back after a silo's death.</summary>
+/// <summary>
+/// Runs synchronisations one at a time. A timer makes the regular checks; a reminder brings the timer back after a silo's death.
+/// </summary>
 internal sealed partial class SynchronisationGrain(
     AuthoritiesView authorities,
     IRequestHistory history,
     IOptions<GridGrainOptions> options,
     TimeProvider time,
     ClusterInstruments instruments,
-    ILogger<SynchronisationGrain> logger) : Grain, ISynchronisationGrain, IRemindable
+    ILogger<SynchronisationGrain> logger
+) : Grain, ISynchronisationGrain, IRemindable
 {
     private const string Watch = "watch";
     private const int SettledAtOnce = 500;
@@ -80,9 +83,12 @@ internal sealed partial class SynchronisationGrain(
     private async Task SettleAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        if (now.IsWithin(ReminderPeriod, _settled)) return;
+        if (now.IsWithin(ReminderPeriod, _settled))
+            return;
         var first = _settled == DateTimeOffset.MinValue;
-        foreach (var request in await history.ListOpenAsync(_cluster, first ? DateTimeOffset.MaxValue : now, SettledAtOnce, cancellationToken))
+        foreach (
+            var request in await history.ListOpenAsync(_cluster, first ? DateTimeOffset.MaxValue : now, SettledAtOnce, cancellationToken)
+        )
             _ = SettleAsync(request);
         _settled = now;
     }
@@ -109,14 +115,16 @@ internal sealed partial class SynchronisationGrain(
         }
         catch (Exception exception) when (exception.MayPass())
         {
-            if (exception is not SiloUnavailableException) LogFailed(logger, exception, _cluster);
+            if (exception is not SiloUnavailableException)
+                LogFailed(logger, exception, _cluster);
         }
     }
 
     // Not waited for either: behind a busy cluster's log there may be much to take in.
     private async Task PullAuditAsync()
     {
-        if (_pulling) return;
+        if (_pulling)
+            return;
         _pulling = true;
         try
         {
@@ -142,8 +150,12 @@ internal sealed partial class SynchronisationGrain(
             LogBrought(logger, node.Node, node.Records, node.KeysCopied.Length);
 
         // A node that stays down is told once, not at every check.
-        var problems = string.Join("; ", report.Nodes.Where(node => node.Refusal is not null).Select(node => $"{node.Node} {node.Refusal!.Code}"));
-        if (problems != _lastProblems) LogOutOfStep(logger, _cluster, problems.Length == 0 ? "none any more" : problems);
+        var problems = string.Join(
+            "; ",
+            report.Nodes.Where(node => node.Refusal is not null).Select(node => $"{node.Node} {node.Refusal!.Code}")
+        );
+        if (problems != _lastProblems)
+            LogOutOfStep(logger, _cluster, problems.Length == 0 ? "none any more" : problems);
         _lastProblems = problems;
     }
 }

@@ -5,5 +5,6 @@ namespace VaultGrid.Grains.Customers;
 internal sealed record CustomersState
 {
     /// <summary>In order of cluster; a cluster that is not in it is nobody's.</summary>
-    [Id(0)] public ImmutableArray<AssignedCluster> Clusters { get; init; } = [];
+    [Id(0)]
+    public ImmutableArray<AssignedCluster> Clusters { get; init; } = [];
 }

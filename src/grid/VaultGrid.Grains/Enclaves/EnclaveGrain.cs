@@ -11,7 +11,8 @@ internal sealed partial class EnclaveGrain(
     IOptions<GridGrainOptions> options,
     TimeProvider time,
     EnclaveInstruments instruments,
-    ILogger<EnclaveGrain> logger) : Grain, IEnclaveGrain
+    ILogger<EnclaveGrain> logger
+) : Grain, IEnclaveGrain
 {
     private const int WitnessAttempts = 3;
 
@@ -36,7 +37,8 @@ internal sealed partial class EnclaveGrain(
         try
         {
             var outcome = await AskAsync(port, node, message, cancellationToken);
-            if (outcome.Refusal is { Code: RefusalCode.WitnessPending }) outcome = await WitnessedAsync(port, id, message, outcome, cancellationToken);
+            if (outcome.Refusal is { Code: RefusalCode.WitnessPending })
+                outcome = await WitnessedAsync(port, id, message, outcome, cancellationToken);
             instruments.OnCall(node, message.Kind, outcome.Refusal?.Code, time.GetElapsedTime(started));
             return outcome;
         }
@@ -49,21 +51,33 @@ internal sealed partial class EnclaveGrain(
 
     // The step is stored and waits: this one's, or one before it, after which the call is made again.
     private async Task<Outcome<EnclaveReply>> WitnessedAsync(
-        IEnclavePort port, NodeId node, EnclaveMessage message, Outcome<EnclaveReply> pending, CancellationToken cancellationToken)
+        IEnclavePort port,
+        NodeId node,
+        EnclaveMessage message,
+        Outcome<EnclaveReply> pending,
+        CancellationToken cancellationToken
+    )
     {
         var call = WitnessNeed.CallHash((EnclaveCallKind)message.Kind, message.Body.Span);
         for (var attempt = 0; attempt < WitnessAttempts; attempt++)
         {
             var done = await new WitnessCourier(GrainFactory).RunAsync(node, cancellationToken);
-            if (done.Call == call && !done.Answer.IsEmpty) return new EnclaveReply(done.Answer);
+            if (done.Call == call && !done.Answer.IsEmpty)
+                return new EnclaveReply(done.Answer);
             pending = await AskAsync(port, node.ToString(), message, cancellationToken);
-            if (pending.Refusal is not { Code: RefusalCode.WitnessPending }) return pending;
+            if (pending.Refusal is not { Code: RefusalCode.WitnessPending })
+                return pending;
         }
 
         return pending;
     }
 
-    private async Task<Outcome<EnclaveReply>> AskAsync(IEnclavePort port, string node, EnclaveMessage message, CancellationToken cancellationToken)
+    private async Task<Outcome<EnclaveReply>> AskAsync(
+        IEnclavePort port,
+        string node,
+        EnclaveMessage message,
+        CancellationToken cancellationToken
+    )
     {
         var kind = (EnclaveCallKind)message.Kind;
         var patience = kind is EnclaveCallKind.Status or EnclaveCallKind.Ping ? options.Value.StatusTimeout : options.Value.EnclaveTimeout;

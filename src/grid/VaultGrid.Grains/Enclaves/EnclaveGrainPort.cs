@@ -5,7 +5,11 @@ namespace VaultGrid.Grains.Enclaves;
 /// <summary>The typed door to an enclave, wherever in the grid it is attached.</summary>
 internal sealed class EnclaveGrainPort(IEnclaveGrain grain, NodeId node) : IEnclavePort
 {
-    public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(EnclaveCallKind kind, ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
+    public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(
+        EnclaveCallKind kind,
+        ReadOnlyMemory<byte> body,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
@@ -22,5 +26,6 @@ internal sealed class EnclaveGrainPort(IEnclaveGrain grain, NodeId node) : IEncl
 
 internal static class EnclaveDoors
 {
-    public static EnclaveGrainPort Enclave(this IGrainFactory grains, NodeId node) => new(grains.GetGrain<IEnclaveGrain>(node.ToString()), node);
+    public static EnclaveGrainPort Enclave(this IGrainFactory grains, NodeId node) =>
+        new(grains.GetGrain<IEnclaveGrain>(node.ToString()), node);
 }

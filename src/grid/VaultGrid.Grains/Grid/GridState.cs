@@ -4,6 +4,7 @@ namespace VaultGrid.Grains.Grid;
 [GenerateSerializer, Alias("vg.grid.state.v1")]
 internal sealed record GridState
 {
-    [Id(0)] public ImmutableSortedDictionary<string, ImmutableArray<NodeId>> Silos { get; init; } =
+    [Id(0)]
+    public ImmutableSortedDictionary<string, ImmutableArray<NodeId>> Silos { get; init; } =
         ImmutableSortedDictionary.Create<string, ImmutableArray<NodeId>>(StringComparer.Ordinal);
 }

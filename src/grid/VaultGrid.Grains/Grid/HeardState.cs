@@ -1,6 +1,8 @@
 namespace VaultGrid.Grains.Grid;
 
-/// <summary>When each silo was last heard of, by the silo's name. A record of its own: silos of an older version read the other one.</summary>
+/// <summary>
+/// When each silo was last heard of, by the silo's name. A record of its own: silos of an older version read the other one.
+/// </summary>
 [GenerateSerializer, Alias("vg.grid.heard.v1")]
 internal sealed record HeardState
 {
@@ -9,18 +11,25 @@ internal sealed record HeardState
 
     private static readonly TimeSpan FreshFor = TimeSpan.FromMinutes(30);
 
-    [Id(0)] public ImmutableSortedDictionary<string, DateTimeOffset> Silos { get; init; } =
+    [Id(0)]
+    public ImmutableSortedDictionary<string, DateTimeOffset> Silos { get; init; } =
         ImmutableSortedDictionary.Create<string, DateTimeOffset>(StringComparer.Ordinal);
 
     /// <summary>True where a silo was heard of so lately that nothing has to be written.</summary>
     public bool IsFresh(string silo, DateTimeOffset now) => Silos.TryGetValue(silo, out var last) && now.IsWithin(FreshFor, last);
 
     /// <summary>After a silo was heard of. Of those that are attached and were never heard of the time begins now.</summary>
-    public HeardState With(string silo, IEnumerable<string> attached, DateTimeOffset now) => this with
-    {
-        Silos = attached.ToImmutableSortedDictionary(name => name, name => name != silo && Silos.TryGetValue(name, out var last) ? last : now, StringComparer.Ordinal),
-    };
+    public HeardState With(string silo, IEnumerable<string> attached, DateTimeOffset now) =>
+        this with
+        {
+            Silos = attached.ToImmutableSortedDictionary(
+                name => name,
+                name => name != silo && Silos.TryGetValue(name, out var last) ? last : now,
+                StringComparer.Ordinal
+            ),
+        };
 
     /// <summary>The silos that are gone.</summary>
-    public ImmutableArray<string> Gone(DateTimeOffset now) => [.. Silos.Where(silo => now - silo.Value > GoneAfter).Select(silo => silo.Key)];
+    public ImmutableArray<string> Gone(DateTimeOffset now) =>
+        [.. Silos.Where(silo => now - silo.Value > GoneAfter).Select(silo => silo.Key)];
 }

@@ -3,8 +3,9 @@ using System.Numerics;
 namespace VaultGrid.Grains.KeyAudits;
 
 /// <summary>
-/// Which sessions of a key of several clusters use every share of every node, and whom the failed ones point at; pure. For every set F of t − 1 clusters
-/// there is a share, held by all others, and a session uses it at the first participant, in order of cluster, that is not in F (protocols §4).
+/// Which sessions of a key of several clusters use every share of every node, and whom the failed ones point at; pure. For every set F of t
+/// − 1 clusters there is a share, held by all others, and a session uses it at the first participant, in order of cluster, that is not in F
+/// (protocols §4).
 /// </summary>
 internal sealed class AuditCover
 {
@@ -28,25 +29,29 @@ internal sealed class AuditCover
     {
         (_clusters, _threshold) = (clusters, threshold);
         _shares = [.. Sets(threshold - 1)];
-        _nodes = holders.GroupBy(node => node.Cluster).ToDictionary(group => group.Key, group => group.OrderBy(node => node.Index).ToImmutableArray());
+        _nodes = holders
+            .GroupBy(node => node.Cluster)
+            .ToDictionary(group => group.Key, group => group.OrderBy(node => node.Index).ToImmutableArray());
     }
 
     /// <summary>Shares of nodes that no session has used with success.</summary>
     public int Uncovered => Pairs().Count(pair => !_proven.Contains(pair));
 
     /// <summary>The participants of the session that uses most of what is left; null where no other helps.</summary>
-    public ImmutableArray<NodeId>? Next() => Sets(_threshold)
-        .Select(Crew)
-        .Where(choice => choice.Gain > 0 && !_tried.Contains(Name(choice.Nodes)))
-        .OrderByDescending(choice => choice.Gain)
-        .Select(choice => (ImmutableArray<NodeId>?)choice.Nodes)
-        .FirstOrDefault();
+    public ImmutableArray<NodeId>? Next() =>
+        Sets(_threshold)
+            .Select(Crew)
+            .Where(choice => choice.Gain > 0 && !_tried.Contains(Name(choice.Nodes)))
+            .OrderByDescending(choice => choice.Gain)
+            .Select(choice => (ImmutableArray<NodeId>?)choice.Nodes)
+            .FirstOrDefault();
 
     /// <summary>A session made a signature: the shares that it used are good.</summary>
     public void Worked(ImmutableArray<NodeId> crew)
     {
         _tried.Add(Name(crew));
-        foreach (var pair in Used(crew)) _proven.Add(pair);
+        foreach (var pair in Used(crew))
+            _proven.Add(pair);
     }
 
     /// <summary>A session made none.</summary>
@@ -56,13 +61,15 @@ internal sealed class AuditCover
     {
         _tried.Add(Name(crew));
         _failed.Add((crew, suspects.IsEmpty ? crew : suspects));
-        foreach (var pair in Used(crew)) _attempts[pair] = _attempts.GetValueOrDefault(pair) + 1;
+        foreach (var pair in Used(crew))
+            _attempts[pair] = _attempts.GetValueOrDefault(pair) + 1;
     }
 
     /// <summary>A node does not answer: it is left out from now on.</summary>
     public void Unreached(NodeId node)
     {
-        if (_nodes.TryGetValue(node.Cluster, out var nodes)) _nodes[node.Cluster] = nodes.Remove(node);
+        if (_nodes.TryGetValue(node.Cluster, out var nodes))
+            _nodes[node.Cluster] = nodes.Remove(node);
     }
 
     /// <summary>Who explains all failures: the one smallest set of nodes that does, or, where several do, all that are in them.</summary>
@@ -70,17 +77,27 @@ internal sealed class AuditCover
     {
         // A node all of whose shares in a failed session have worked elsewhere is not its cause.
         var open = _failed
-            .Select(failure => failure.Suspects.Where(node => Used(failure.Crew).Any(pair => pair.Node == node && !_proven.Contains(pair))).ToImmutableArray())
+            .Select(failure =>
+                failure
+                    .Suspects.Where(node => Used(failure.Crew).Any(pair => pair.Node == node && !_proven.Contains(pair)))
+                    .ToImmutableArray()
+            )
             .Where(suspects => !suspects.IsEmpty)
             .ToList();
-        if (open.Count == 0) return ([], []);
+        if (open.Count == 0)
+            return ([], []);
 
-        ImmutableArray<NodeId> all = [.. open.SelectMany(suspects => suspects).Distinct().OrderBy(node => node.Cluster.Number).ThenBy(node => node.Index)];
+        ImmutableArray<NodeId> all =
+        [
+            .. open.SelectMany(suspects => suspects).Distinct().OrderBy(node => node.Cluster.Number).ThenBy(node => node.Index),
+        ];
         for (var size = 1; size <= Math.Min(LargestCulprits, all.Length); size++)
         {
             var hitting = Subsets(all, size).Where(set => open.TrueForAll(suspects => suspects.Any(set.Contains))).ToList();
-            if (hitting.Count == 1) return (hitting[0], []);
-            if (hitting.Count > 1) return ([], [.. all.Where(node => hitting.Any(set => set.Contains(node)))]);
+            if (hitting.Count == 1)
+                return (hitting[0], []);
+            if (hitting.Count > 1)
+                return ([], [.. all.Where(node => hitting.Any(set => set.Contains(node)))]);
         }
 
         return ([], all);
@@ -90,8 +107,14 @@ internal sealed class AuditCover
 
     private static IEnumerable<ImmutableArray<NodeId>> Subsets(ImmutableArray<NodeId> of, int size)
     {
-        if (size == 0) return [[]];
-        return Enumerable.Range(0, Math.Max(0, of.Length - size + 1)).SelectMany(first => Subsets(of[(first + 1)..], size - 1).Select(rest => rest.Insert(0, of[first])));
+        if (size == 0)
+            return
+            [
+                [],
+            ];
+        return Enumerable
+            .Range(0, Math.Max(0, of.Length - size + 1))
+            .SelectMany(first => Subsets(of[(first + 1)..], size - 1).Select(rest => rest.Insert(0, of[first])));
     }
 
     // Sets of clusters as masks over their places.
@@ -108,8 +131,10 @@ internal sealed class AuditCover
         var (crew, gain) = (ImmutableArray.CreateBuilder<NodeId>(_threshold), 0.0);
         for (var place = 0; place < _clusters.Length; place++)
         {
-            if ((set >> place & 1) == 0) continue;
-            if (!_nodes.TryGetValue(_clusters[place], out var nodes) || nodes.IsEmpty) return ([], 0);
+            if ((set >> place & 1) == 0)
+                continue;
+            if (!_nodes.TryGetValue(_clusters[place], out var nodes) || nodes.IsEmpty)
+                return ([], 0);
             var best = nodes.MaxBy(node => Gain(node, given[place]));
             crew.Add(best);
             gain += Gain(best, given[place]);
@@ -118,14 +143,19 @@ internal sealed class AuditCover
         return (crew.MoveToImmutable(), gain);
     }
 
-    private double Gain(NodeId node, List<int> shares) => shares.Sum(share =>
-        _proven.Contains((node, share)) || _attempts.GetValueOrDefault((node, share)) is var attempts && attempts >= Attempts ? 0 : 1.0 / (1 + attempts));
+    private double Gain(NodeId node, List<int> shares) =>
+        shares.Sum(share =>
+            _proven.Contains((node, share)) || _attempts.GetValueOrDefault((node, share)) is var attempts && attempts >= Attempts
+                ? 0
+                : 1.0 / (1 + attempts)
+        );
 
     // Which shares a session of these clusters uses at which of them.
     private List<int>[] Given(uint set)
     {
         var given = _clusters.Select(_ => new List<int>()).ToArray();
-        for (var share = 0; share < _shares.Length; share++) given[BitOperations.TrailingZeroCount(set & ~_shares[share])].Add(share);
+        for (var share = 0; share < _shares.Length; share++)
+            given[BitOperations.TrailingZeroCount(set & ~_shares[share])].Add(share);
         return given;
     }
 

@@ -9,7 +9,9 @@ internal sealed class AuditTally(ClusterKey key)
     private const int Told = 64;
 
     private readonly List<AuditFailure> _failures = [];
-    private readonly SortedSet<NodeId> _broken = new(Comparer<NodeId>.Create((one, other) => (one.Cluster.Number, one.Index).CompareTo((other.Cluster.Number, other.Index))));
+    private readonly SortedSet<NodeId> _broken = new(
+        Comparer<NodeId>.Create((one, other) => (one.Cluster.Number, one.Index).CompareTo((other.Cluster.Number, other.Index)))
+    );
     private ImmutableArray<NodeId> _suspects = [];
     private int _checks;
 
@@ -21,7 +23,8 @@ internal sealed class AuditTally(ClusterKey key)
     public AuditTally Failed(string what, ImmutableArray<NodeId> nodes, Refusal refusal)
     {
         _checks++;
-        if (_failures.Count < Told) _failures.Add(new AuditFailure(what, nodes, Refused.Of(refusal)));
+        if (_failures.Count < Told)
+            _failures.Add(new AuditFailure(what, nodes, Refused.Of(refusal)));
         return this;
     }
 
@@ -29,5 +32,6 @@ internal sealed class AuditTally(ClusterKey key)
 
     public void Suspect(ImmutableArray<NodeId> nodes) => _suspects = nodes;
 
-    public AuditedKey ToKey(string kind) => new(key.KeyId, key.Key, kind, _checks, [.. _failures], [.. _broken], _suspects.RemoveRange(_broken));
+    public AuditedKey ToKey(string kind) =>
+        new(key.KeyId, key.Key, kind, _checks, [.. _failures], [.. _broken], _suspects.RemoveRange(_broken));
 }

@@ -4,14 +4,18 @@ using VaultGrid.Grains.Sessions;
 
 namespace VaultGrid.Grains.KeyAudits;
 
-/// <summary>One audit at a time, on a timer of its own, so that nobody waits for it; a reminder begins the next. A silo's death ends one that is under way.</summary>
+/// <summary>
+/// One audit at a time, on a timer of its own, so that nobody waits for it; a reminder begins the next. A silo's death ends one that is
+/// under way.
+/// </summary>
 internal sealed partial class KeyAuditGrain(
     [Kept("key-audit")] Kept<KeyAuditState> kept,
     SessionCoordination coordination,
     IOptions<GridGrainOptions> options,
     TimeProvider time,
     IHostApplicationLifetime silo,
-    ILogger<KeyAuditGrain> logger) : Grain, IKeyAuditGrain, IRemindable
+    ILogger<KeyAuditGrain> logger
+) : Grain, IKeyAuditGrain, IRemindable
 {
     private const string Reminder = "audit";
     private static readonly TimeSpan ShortestPeriod = TimeSpan.FromMinutes(1);
@@ -28,17 +32,27 @@ internal sealed partial class KeyAuditGrain(
 
     public Task<KeyAuditReport> StartAsync(StartKeyAudit command, CancellationToken cancellationToken) => Task.FromResult(Begin(command));
 
-    public Task<Answer<KeyAuditReport>> GetAsync(CancellationToken cancellationToken) => Task.FromResult<Answer<KeyAuditReport>>(
-        (_running ?? kept.State.Last) is { } report ? report : new Refusal(RefusalCode.ResourceUnknown, $"the keys of cluster {_cluster} were never audited"));
+    public Task<Answer<KeyAuditReport>> GetAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<Answer<KeyAuditReport>>(
+            (_running ?? kept.State.Last) is { } report
+                ? report
+                : new Refusal(RefusalCode.ResourceUnknown, $"the keys of cluster {_cluster} were never audited")
+        );
 
     public async Task WatchAsync(CancellationToken cancellationToken)
     {
         var wanted = options.Value.AuditEvery;
-        TimeSpan? every = wanted == TimeSpan.Zero ? null : wanted > ShortestPeriod ? wanted : ShortestPeriod;
-        if (kept.State.Every == every) return;
+        TimeSpan? every =
+            wanted == TimeSpan.Zero ? null
+            : wanted > ShortestPeriod ? wanted
+            : ShortestPeriod;
+        if (kept.State.Every == every)
+            return;
 
-        if (every is { } period) await this.RegisterOrUpdateReminder(Reminder, period, period, cancellationToken);
-        else if (await this.GetReminder(Reminder, cancellationToken) is { } reminder) await this.UnregisterReminder(reminder, cancellationToken);
+        if (every is { } period)
+            await this.RegisterOrUpdateReminder(Reminder, period, period, cancellationToken);
+        else if (await this.GetReminder(Reminder, cancellationToken) is { } reminder)
+            await this.UnregisterReminder(reminder, cancellationToken);
         await kept.WriteAsync(state => state with { Every = every }, cancellationToken);
     }
 
@@ -50,11 +64,19 @@ internal sealed partial class KeyAuditGrain(
 
     private KeyAuditReport Begin(StartKeyAudit command)
     {
-        if (_running is { } running) return running;
-        _running = new KeyAuditReport { Cluster = _cluster, By = command.By, Started = time.GetUtcNow() };
+        if (_running is { } running)
+            return running;
+        _running = new KeyAuditReport
+        {
+            Cluster = _cluster,
+            By = command.By,
+            Started = time.GetUtcNow(),
+        };
         _timer?.Dispose();
         _timer = this.RegisterGrainTimer(
-            cancellation => RunAsync(command, cancellation), new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan) { KeepAlive = true });
+            cancellation => RunAsync(command, cancellation),
+            new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan) { KeepAlive = true }
+        );
         return _running;
     }
 
@@ -87,7 +109,8 @@ internal sealed partial class KeyAuditGrain(
         }
         catch (Exception exception) when (exception.MayPass() || exception is OperationCanceledException)
         {
-            if (!silo.ApplicationStopping.IsCancellationRequested) LogFailed(logger, exception, _cluster);
+            if (!silo.ApplicationStopping.IsCancellationRequested)
+                LogFailed(logger, exception, _cluster);
             return new Refusal(RefusalCode.GridUnavailable, "the grid could not go on with the audit; the next one begins anew");
         }
     }
@@ -99,7 +122,8 @@ internal sealed partial class KeyAuditGrain(
         LogAudited(logger, _cluster, report.Keys.Length, failures);
         foreach (var key in report.Keys)
         {
-            foreach (var node in key.Broken) LogBroken(logger, key.KeyId, node);
+            foreach (var node in key.Broken)
+                LogBroken(logger, key.KeyId, node);
         }
 
         await kept.WriteAsync(state => state with { Last = report }, CancellationToken.None);

@@ -5,8 +5,10 @@ namespace VaultGrid.Grains.KeyAudits;
 internal sealed record KeyAuditState
 {
     /// <summary>The last audit that ended.</summary>
-    [Id(0)] public KeyAuditReport? Last { get; init; }
+    [Id(0)]
+    public KeyAuditReport? Last { get; init; }
 
     /// <summary>The period of the reminder that is set; null where none is.</summary>
-    [Id(1)] public TimeSpan? Every { get; init; }
+    [Id(1)]
+    public TimeSpan? Every { get; init; }
 }

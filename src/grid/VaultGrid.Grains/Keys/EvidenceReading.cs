@@ -11,8 +11,10 @@ internal static class EvidenceReading
 
     public static Outcome<KeyReport> Read(ClusterKey key, ClusterId cluster, KeyEvidence evidence, ThresholdDescription? threshold)
     {
-        if (!BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out var refusal)) return refusal;
-        if (birth.Hash() != key.Key) return new Refusal(RefusalCode.EnclaveFault, $"the enclave described another key than '{key.KeyId}'");
+        if (!BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out var refusal))
+            return refusal;
+        if (birth.Hash() != key.Key)
+            return new Refusal(RefusalCode.EnclaveFault, $"the enclave described another key than '{key.KeyId}'");
 
         var policy = evidence.Changes.Count == 0 ? evidence.FirstPolicy : evidence.Changes[^1].Document;
         return new KeyReport
@@ -27,8 +29,16 @@ internal static class EvidenceReading
             Holders = key.Holders,
             Created = evidence.Birth.Time,
             Signatures = 0,
-            Threshold = threshold is null ? null : new ThresholdReport(
-                threshold.PublicKey, threshold.ChainCode, threshold.Threshold, [.. threshold.Clusters], threshold.ShareVersion, threshold.Manifest),
+            Threshold = threshold is null
+                ? null
+                : new ThresholdReport(
+                    threshold.PublicKey,
+                    threshold.ChainCode,
+                    threshold.Threshold,
+                    [.. threshold.Clusters],
+                    threshold.ShareVersion,
+                    threshold.Manifest
+                ),
         };
     }
 }

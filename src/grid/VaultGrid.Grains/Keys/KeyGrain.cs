@@ -9,8 +9,8 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Grains.Keys;
 
 /// <summary>
-/// The public side of one key. Everything in it came from an enclave and is asked again when the key's policy has changed. Its calls run side by side: a session that it has
-/// held asks it for the key.
+/// The public side of one key. Everything in it came from an enclave and is asked again when the key's policy has changed. Its calls run
+/// side by side: a session that it has held asks it for the key.
 /// </summary>
 [Reentrant]
 internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistory history) : Grain, IKeyGrain
@@ -30,9 +30,13 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
 
     public async Task<Answer<KeyReport>> GetAsync(CancellationToken cancellationToken)
     {
-        if (!(await RefreshAsync(cancellationToken)).Is(out var report, out var refusal)) return refusal;
+        if (!(await RefreshAsync(cancellationToken)).Is(out var report, out var refusal))
+            return refusal;
         if (KeyKinds.TryParse(report.Kind, out var kind) && kind is not (KeyKind.Bip32 or KeyKind.ThresholdEcdsa))
-            return report with { Signatures = await GrainFactory.GetGrain<ISharedKeyGrain>(report.Key.ToString()).CountSignaturesAsync(cancellationToken) };
+            return report with
+            {
+                Signatures = await GrainFactory.GetGrain<ISharedKeyGrain>(report.Key.ToString()).CountSignaturesAsync(cancellationToken),
+            };
 
         // A signature of several clusters is counted under the first that its request names.
         ImmutableArray<ClusterId> clusters = report.Threshold is { } threshold ? threshold.Clusters : [_cluster];
@@ -42,12 +46,16 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
 
     public async Task<Answer<AccountReport>> GetAccountAsync(string path, CancellationToken cancellationToken)
     {
-        if (!DerivationPath.Parse(path).Is(out var parsed, out var refusal)) return refusal;
-        if (!(await RefreshAsync(cancellationToken)).Is(out var report, out refusal)) return refusal;
-        if (kept.State.Accounts.FirstOrDefault(account => account.Path == parsed.ToString()) is { } known) return Judged(known, report, parsed);
+        if (!DerivationPath.Parse(path).Is(out var parsed, out var refusal))
+            return refusal;
+        if (!(await RefreshAsync(cancellationToken)).Is(out var report, out refusal))
+            return refusal;
+        if (kept.State.Accounts.FirstOrDefault(account => account.Path == parsed.ToString()) is { } known)
+            return Judged(known, report, parsed);
 
         var asked = await AskHoldersAsync(null, new DeriveAccountCall(report.Key, parsed), cancellationToken);
-        if (!asked.Is(out var answer, out refusal)) return refusal;
+        if (!asked.Is(out var answer, out refusal))
+            return refusal;
         var found = new AccountReport(report.Key, parsed.ToString(), answer.Value);
         await kept.WriteAsync(state => state.With(found, report.Policy), cancellationToken);
         return Judged(found, report, parsed);
@@ -56,21 +64,37 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
     public async Task<Answer<SignatureReport>> AuditSignAsync(AuditSign command, CancellationToken cancellationToken)
     {
         if (command.Message.Length > EnclaveLimits.AuditMessage)
-            return new Refusal(RefusalCode.AuditTooLong, $"an audit message has at most {EnclaveLimits.AuditMessage} bytes; this one has {command.Message.Length}");
-        if (!(await RefreshAsync(cancellationToken)).Is(out var report, out var refusal)) return refusal;
-        if (report.Threshold is { } threshold) return await AuditTogetherAsync(report.Key, threshold, command, cancellationToken);
+            return new Refusal(
+                RefusalCode.AuditTooLong,
+                $"an audit message has at most {EnclaveLimits.AuditMessage} bytes; this one has {command.Message.Length}"
+            );
+        if (!(await RefreshAsync(cancellationToken)).Is(out var report, out var refusal))
+            return refusal;
+        if (report.Threshold is { } threshold)
+            return await AuditTogetherAsync(report.Key, threshold, command, cancellationToken);
 
         var asked = await AskHoldersAsync(command.Node, new AuditSignCall(report.Key, command.Message), cancellationToken);
-        if (!asked.Is(out var answer, out refusal)) return refusal;
+        if (!asked.Is(out var answer, out refusal))
+            return refusal;
         return SignatureReports.Of(answer.Value, DerivationPath.Master.ToString(), answer.Node);
     }
 
     public async Task<Answer<NodeStatement>> BackupAsync(PerformApproved command, CancellationToken cancellationToken)
     {
-        if (!RequestDocument.Parse(command.Request.Span).Is(out var document, out var refusal)) return refusal;
-        if (document.Request is not BackupKeyRequest) return new Refusal(RefusalCode.RequestAction, $"a backup is made for a 'backup-key' request, not for '{document.Request.Action}'");
-        var call = new PerformCall(command.Request, [.. command.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))], command.Document);
-        if (!(await AskHoldersAsync(null, call, cancellationToken)).Is(out var served, out refusal)) return refusal;
+        if (!RequestDocument.Parse(command.Request.Span).Is(out var document, out var refusal))
+            return refusal;
+        if (document.Request is not BackupKeyRequest)
+            return new Refusal(
+                RefusalCode.RequestAction,
+                $"a backup is made for a 'backup-key' request, not for '{document.Request.Action}'"
+            );
+        var call = new PerformCall(
+            command.Request,
+            [.. command.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))],
+            command.Document
+        );
+        if (!(await AskHoldersAsync(null, call, cancellationToken)).Is(out var served, out refusal))
+            return refusal;
         var backup = ((Performed.KeyBackedUp)served.Value).Backup;
         return new NodeStatement(backup.Statement, backup.Certificate, backup.Signature);
     }
@@ -78,16 +102,26 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
     // What a key can spend is told anew each time: accounts that were kept by an older version don't know it.
     private static AccountReport Judged(AccountReport account, KeyReport report, DerivationPath path)
     {
-        if (!KeyKinds.TryParse(report.Kind, out var kind) || !KeyPolicy.Parse(report.PolicyDocument.Span).Is(out var policy, out _)) return account with { SpendsTaproot = false, SpendsSegwit = false };
+        if (!KeyKinds.TryParse(report.Kind, out var kind) || !KeyPolicy.Parse(report.PolicyDocument.Span).Is(out var policy, out _))
+            return account with { SpendsTaproot = false, SpendsSegwit = false };
         bool Spends(BitcoinAccountType type) => AddressUse.Check(kind, policy, path, type).Refusal is null;
         return account with { SpendsTaproot = Spends(BitcoinAccountType.P2tr), SpendsSegwit = Spends(BitcoinAccountType.P2wpkh) };
     }
 
     private async Task<Answer<SignatureReport>> AuditTogetherAsync(
-        Hash256 key, ThresholdReport threshold, AuditSign command, CancellationToken cancellationToken)
+        Hash256 key,
+        ThresholdReport threshold,
+        AuditSign command,
+        CancellationToken cancellationToken
+    )
     {
-        if (command.Node is not null) return new Refusal(RefusalCode.InputUnsupported, $"no node signs with '{_key}' alone: {threshold.Threshold} clusters do");
-        var ended = await SessionRuns.RunAsync(GrainFactory, new SessionOrder(key, threshold.Clusters, default, [], command.Message), cancellationToken);
+        if (command.Node is not null)
+            return new Refusal(RefusalCode.InputUnsupported, $"no node signs with '{_key}' alone: {threshold.Threshold} clusters do");
+        var ended = await SessionRuns.RunAsync(
+            GrainFactory,
+            new SessionOrder(key, threshold.Clusters, default, [], command.Message),
+            cancellationToken
+        );
         await SessionRuns.KeepAsync(GrainFactory, ended.Session, cancellationToken);
         return ended.Signature is { } signature ? signature : ended.Refusal!.ToRefusal();
     }
@@ -95,26 +129,35 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
     private async Task<Outcome<KeyReport>> RefreshAsync(CancellationToken cancellationToken)
     {
         var found = await Cluster.GetKeyAsync(_key, cancellationToken);
-        if (!found.ToOutcome().Is(out var key, out var refusal)) return refusal;
-        if (kept.State.Report is { } known && known.Key == key.Key && known.Policy == key.Policy) return known with { Holders = key.Holders };
+        if (!found.ToOutcome().Is(out var key, out var refusal))
+            return refusal;
+        if (kept.State.Report is { } known && known.Key == key.Key && known.Policy == key.Policy)
+            return known with { Holders = key.Holders };
 
         var asked = await AskHoldersAsync(null, new DescribeKeyCall(key.Key), cancellationToken);
-        if (!asked.Is(out var evidence, out refusal)) return refusal;
+        if (!asked.Is(out var evidence, out refusal))
+            return refusal;
         ThresholdDescription? threshold = null;
         if (EvidenceReading.IsShared(evidence.Value))
         {
-            if (!(await AskHoldersAsync(null, new DescribeThresholdCall(key.Key), cancellationToken)).Is(out var described, out refusal)) return refusal;
+            if (!(await AskHoldersAsync(null, new DescribeThresholdCall(key.Key), cancellationToken)).Is(out var described, out refusal))
+                return refusal;
             threshold = described.Value;
         }
 
-        if (!EvidenceReading.Read(key, _cluster, evidence.Value, threshold).Is(out var report, out refusal)) return refusal;
+        if (!EvidenceReading.Read(key, _cluster, evidence.Value, threshold).Is(out var report, out refusal))
+            return refusal;
 
         // Under another policy other paths may be shown.
         await kept.WriteAsync(state => state with { Report = report, Accounts = [] }, cancellationToken);
         return report;
     }
 
-    private async Task<Outcome<Served<TAnswer>>> AskHoldersAsync<TAnswer>(uint? node, EnclaveCall<TAnswer> call, CancellationToken cancellationToken)
+    private async Task<Outcome<Served<TAnswer>>> AskHoldersAsync<TAnswer>(
+        uint? node,
+        EnclaveCall<TAnswer> call,
+        CancellationToken cancellationToken
+    )
         where TAnswer : notnull
     {
         var routes = new RoutedCall(GrainFactory, _cluster);

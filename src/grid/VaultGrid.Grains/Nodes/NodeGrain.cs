@@ -5,14 +5,15 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Grains.Nodes;
 
 /// <summary>
-/// Fronts one enclave. What it stores is a memory of answers; the enclave is asked whenever it matters. It calls neither its cluster nor the
-/// synchronisation, which both wait for it.
+/// Fronts one enclave. What it stores is a memory of answers; the enclave is asked whenever it matters. It calls neither its cluster nor
+/// the synchronisation, which both wait for it.
 /// </summary>
 internal sealed partial class NodeGrain(
     [Kept("node")] Kept<NodeState> kept,
     TimeProvider time,
     EnclaveInstruments instruments,
-    ILogger<NodeGrain> logger) : Grain, INodeGrain
+    ILogger<NodeGrain> logger
+) : Grain, INodeGrain
 {
     private static readonly TimeSpan SeenEvery = TimeSpan.FromMinutes(1);
 
@@ -43,12 +44,16 @@ internal sealed partial class NodeGrain(
 
     public async Task<Answer<ProvisionedNode>> ProvisionAsync(ProvisionNode command, CancellationToken cancellationToken)
     {
-        if (!ProvisioningCheck.Check(command).Is(out var algorithm, out var refusal)) return refusal;
-        if (!(await AskStatusAsync(cancellationToken)).Is(out var report, out refusal)) return refusal;
-        if (Remembered(command, report) is { } again) return again;
+        if (!ProvisioningCheck.Check(command).Is(out var algorithm, out var refusal))
+            return refusal;
+        if (!(await AskStatusAsync(cancellationToken)).Is(out var report, out refusal))
+            return refusal;
+        if (Remembered(command, report) is { } again)
+            return again;
 
         var call = new ProvisionCall(_node, algorithm, command.Root, command.Admins, command.Adapter);
-        if (!(await GrainFactory.Enclave(_node).AskAsync(call, cancellationToken)).Is(out var answer, out refusal)) return refusal;
+        if (!(await GrainFactory.Enclave(_node).AskAsync(call, cancellationToken)).Is(out var answer, out refusal))
+            return refusal;
 
         var provisioned = new ProvisionedNode(answer.Request, answer.Admins);
         await kept.WriteAsync(state => state with { Told = command, Provisioned = provisioned }, cancellationToken);
@@ -59,11 +64,15 @@ internal sealed partial class NodeGrain(
     public async Task<Answer<NodeReport>> CertifyAsync(CertifyNode command, CancellationToken cancellationToken)
     {
         var call = new CertifyCall(command.Certificate, command.Authorities);
-        if (!(await GrainFactory.Enclave(_node).AskAsync(call, cancellationToken)).Is(out _, out var refusal)) return refusal;
+        if (!(await GrainFactory.Enclave(_node).AskAsync(call, cancellationToken)).Is(out _, out var refusal))
+            return refusal;
 
         // The enclave took the bundle as proof, so it is worth handing to the others; it may well be known already.
-        await GrainFactory.GetGrain<IAuthoritiesGrain>(IGridGrain.Key).LearnAsync(new AuthoritiesBundle(command.Authorities), cancellationToken);
-        if (!(await AskStatusAsync(cancellationToken)).Is(out var report, out refusal)) return refusal;
+        await GrainFactory
+            .GetGrain<IAuthoritiesGrain>(IGridGrain.Key)
+            .LearnAsync(new AuthoritiesBundle(command.Authorities), cancellationToken);
+        if (!(await AskStatusAsync(cancellationToken)).Is(out var report, out refusal))
+            return refusal;
         LogCertified(logger, _node);
         return report;
     }
@@ -75,9 +84,11 @@ internal sealed partial class NodeGrain(
 
     // The enclave's device key is in the report: a fresh enclave of the same name must not be given its predecessor's answer.
     private ProvisionedNode? Remembered(ProvisionNode command, NodeReport report) =>
-        kept.State is { Told: { } told, Provisioned: { } answer } && report is { Phase: "provisioned" } && told.SaysTheSame(command)
-            && DeviceRequest.Parse(answer.Request.Span).Is(out var request, out _)
-            && new Hash256(request.Key.SpkiHash.Span) == report.DeviceKey
+        kept.State is { Told: { } told, Provisioned: { } answer }
+        && report is { Phase: "provisioned" }
+        && told.SaysTheSame(command)
+        && DeviceRequest.Parse(answer.Request.Span).Is(out var request, out _)
+        && new Hash256(request.Key.SpkiHash.Span) == report.DeviceKey
             ? answer
             : null;
 
@@ -91,7 +102,8 @@ internal sealed partial class NodeGrain(
             outcome = await GrainFactory.Enclave(_node).AskAsync(new StatusCall(), cancellationToken);
         }
 
-        if (!outcome.Is(out var status, out var refusal)) return refusal;
+        if (!outcome.Is(out var status, out var refusal))
+            return refusal;
         if (status.Node is { } named && named != _node)
             return new Refusal(RefusalCode.NodeForeign, $"the enclave attached as node {_node} says that it is node {named}");
 

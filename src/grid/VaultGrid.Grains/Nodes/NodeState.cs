@@ -5,11 +5,14 @@ namespace VaultGrid.Grains.Nodes;
 internal sealed record NodeState
 {
     /// <summary>How it last answered.</summary>
-    [Id(0)] public NodeReport? Last { get; init; }
+    [Id(0)]
+    public NodeReport? Last { get; init; }
 
     /// <summary>What it was told at provisioning.</summary>
-    [Id(1)] public ProvisionNode? Told { get; init; }
+    [Id(1)]
+    public ProvisionNode? Told { get; init; }
 
     /// <summary>What it answered to that.</summary>
-    [Id(2)] public ProvisionedNode? Provisioned { get; init; }
+    [Id(2)]
+    public ProvisionedNode? Provisioned { get; init; }
 }

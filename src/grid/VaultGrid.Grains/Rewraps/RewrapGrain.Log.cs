@@ -2,7 +2,11 @@ namespace VaultGrid.Grains.Rewraps;
 
 internal sealed partial class RewrapGrain
 {
-    [LoggerMessage(EventId = 4821, Level = LogLevel.Information, Message = "Re-wrapping Domains of chain {Chain} for Trust {Number}: {Phase}, {Done} done, {Left} left")]
+    [LoggerMessage(
+        EventId = 4821,
+        Level = LogLevel.Information,
+        Message = "Re-wrapping Domains of chain {Chain} for Trust {Number}: {Phase}, {Done} done, {Left} left"
+    )]
     private static partial void LogPhase(ILogger logger, TrustId chain, ulong number, RewrapPhase phase, long done, long left);
 
     [LoggerMessage(EventId = 4822, Level = LogLevel.Warning, Message = "Re-wrapping Domains of chain {Chain} waits: {Code}")]

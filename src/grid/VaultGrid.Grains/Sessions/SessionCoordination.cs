@@ -5,8 +5,16 @@ namespace VaultGrid.Grains.Sessions;
 
 /// <summary>What a coordinator needs besides the session itself; one for the silo.</summary>
 internal sealed class SessionCoordination(
-    IClusterGateways gateways, SessionKeyBook keys, HolderBook holders, SessionGrudges grudges, SessionLoad load, SessionKeyView view, TimeProvider time,
-    IOptions<GridGrainOptions> options, SessionInstruments instruments)
+    IClusterGateways gateways,
+    SessionKeyBook keys,
+    HolderBook holders,
+    SessionGrudges grudges,
+    SessionLoad load,
+    SessionKeyView view,
+    TimeProvider time,
+    IOptions<GridGrainOptions> options,
+    SessionInstruments instruments
+)
 {
     public IClusterGateways Gateways => gateways;
 

@@ -4,12 +4,19 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Grains.Sessions;
 
 /// <summary>
-/// Drives one try of a session, whatever its protocol: opens every part, carries packets between participants until one is for the coordinator. What
-/// can travel side by side does. It opens no packet, and a packet that goes where it should not is its sender's doing.
+/// Drives one try of a session, whatever its protocol: opens every part, carries packets between participants until one is for the
+/// coordinator. What can travel side by side does. It opens no packet, and a packet that goes where it should not is its sender's doing.
 /// </summary>
 /// <remarks>Runs on the turns of one activation, so its fields need no lock; it is used for one try and thrown away.</remarks>
 internal sealed class SessionDrive(
-    ISessionFlow flow, SessionPlan plan, ImmutableArray<NodeId> crew, Func<NodeId, IEnclavePort> reach, TimeProvider time, TimeSpan patience, SessionInstruments instruments)
+    ISessionFlow flow,
+    SessionPlan plan,
+    ImmutableArray<NodeId> crew,
+    Func<NodeId, IEnclavePort> reach,
+    TimeProvider time,
+    TimeSpan patience,
+    SessionInstruments instruments
+)
 {
     private readonly Dictionary<(byte Receiver, byte Round), List<SessionPacket>> _waiting = [];
     private readonly ImmutableArray<SessionStepEntry>.Builder _steps = ImmutableArray.CreateBuilder<SessionStepEntry>();
@@ -35,8 +42,10 @@ internal sealed class SessionDrive(
 
         // All of them are heard before any is judged: what two clusters say weighs more than what one does.
         var mishaps = crew.Zip(answers).Select(pair => MishapOf(0, pair.First, pair.Second)).OfType<SessionMishap>().ToImmutableArray();
-        if (!mishaps.IsEmpty) return SessionEnd.Of(mishaps);
-        for (var place = 0; place < answers.Length; place++) Post(place, answers[place].Value.Packets);
+        if (!mishaps.IsEmpty)
+            return SessionEnd.Of(mishaps);
+        for (var place = 0; place < answers.Length; place++)
+            Post(place, answers[place].Value.Packets);
         return await EndAsync();
     }
 
@@ -47,7 +56,8 @@ internal sealed class SessionDrive(
         var round = flow.RequestRound ?? throw new InvalidOperationException($"{flow.Protocol} prepares nothing.");
         for (var place = 0; place < crew.Length; place++)
         {
-            if (flow.BeginsRequest(place, crew.Length)) Step(place, round, []);
+            if (flow.BeginsRequest(place, crew.Length))
+                Step(place, round, []);
         }
 
         return EndAsync();
@@ -66,26 +76,48 @@ internal sealed class SessionDrive(
     /// <summary>Has every participant give its part up; nobody waits for that.</summary>
     public void Abandon()
     {
-        foreach (var node in crew) _ = TellAsync(node, new CloseSessionCall(plan.Session));
+        foreach (var node in crew)
+            _ = TellAsync(node, new CloseSessionCall(plan.Session));
     }
 
     // Where everybody has answered and nothing was for the coordinator, the session has run dry.
     private Task<SessionEnd> EndAsync()
     {
-        if (--_underWay == 0) _end.TrySetResult(SessionEnd.Of(Dry()));
+        if (--_underWay == 0)
+            _end.TrySetResult(SessionEnd.Of(Dry()));
         return _end.Task;
     }
 
-    private SessionMishap Dry() => new(
-        0, crew[0], RefusalCode.SessionMismatch.Name(), "every participant has answered, and none of them told the coordinator anything", [.. crew]);
+    private SessionMishap Dry() =>
+        new(
+            0,
+            crew[0],
+            RefusalCode.SessionMismatch.Name(),
+            "every participant has answered, and none of them told the coordinator anything",
+            [.. crew]
+        );
 
     private void Post(int sender, IReadOnlyList<SessionPacket> packets)
     {
         foreach (var packet in packets)
         {
-            if (packet.Session != plan.Session || packet.Sender != sender || (packet.Receiver != SessionPacket.Coordinator && (packet.Receiver >= crew.Length || packet.Receiver == sender)))
+            if (
+                packet.Session != plan.Session
+                || packet.Sender != sender
+                || (packet.Receiver != SessionPacket.Coordinator && (packet.Receiver >= crew.Length || packet.Receiver == sender))
+            )
             {
-                _end.TrySetResult(SessionEnd.Of(new SessionMishap(packet.Round, crew[sender], RefusalCode.SessionMismatch.Name(), "it sent a packet that leads nowhere", [crew[sender]])));
+                _end.TrySetResult(
+                    SessionEnd.Of(
+                        new SessionMishap(
+                            packet.Round,
+                            crew[sender],
+                            RefusalCode.SessionMismatch.Name(),
+                            "it sent a packet that leads nowhere",
+                            [crew[sender]]
+                        )
+                    )
+                );
             }
             else if (packet.Receiver == SessionPacket.Coordinator)
             {
@@ -103,9 +135,11 @@ internal sealed class SessionDrive(
     private void Hold(SessionPacket packet)
     {
         var place = (packet.Receiver, packet.Round);
-        if (!_waiting.TryGetValue(place, out var held)) _waiting[place] = held = [];
+        if (!_waiting.TryGetValue(place, out var held))
+            _waiting[place] = held = [];
         held.Add(packet);
-        if (held.Count == flow.Takes(packet.Round, crew.Length)) Step(packet.Receiver, packet.Round, held);
+        if (held.Count == flow.Takes(packet.Round, crew.Length))
+            Step(packet.Receiver, packet.Round, held);
     }
 
     private void Step(int place, byte round, IReadOnlyList<SessionPacket> packets)
@@ -119,9 +153,15 @@ internal sealed class SessionDrive(
         try
         {
             var request = round == flow.RequestRound ? _request : null;
-            var answer = await AskAsync(round, crew[place], new StepSessionCall(plan.Session, round, packets, request?.Request ?? default, request?.Approvals ?? []));
-            if (MishapOf(round, crew[place], answer) is { } mishap) _end.TrySetResult(SessionEnd.Of(mishap));
-            else Post(place, answer.Value.Packets);
+            var answer = await AskAsync(
+                round,
+                crew[place],
+                new StepSessionCall(plan.Session, round, packets, request?.Request ?? default, request?.Approvals ?? [])
+            );
+            if (MishapOf(round, crew[place], answer) is { } mishap)
+                _end.TrySetResult(SessionEnd.Of(mishap));
+            else
+                Post(place, answer.Value.Packets);
         }
         catch (Exception broken)
         {
@@ -129,7 +169,8 @@ internal sealed class SessionDrive(
         }
         finally
         {
-            if (--_underWay == 0) _end.TrySetResult(SessionEnd.Of(Dry()));
+            if (--_underWay == 0)
+                _end.TrySetResult(SessionEnd.Of(Dry()));
         }
     }
 
@@ -175,7 +216,8 @@ internal sealed class SessionDrive(
 
     private static SessionMishap? MishapOf(byte round, NodeId node, Outcome<SessionAnswer> answer)
     {
-        if (!answer.Is(out var told, out var refusal)) return new SessionMishap(round, node, refusal.Code.Name(), refusal.Detail, []);
+        if (!answer.Is(out var told, out var refusal))
+            return new SessionMishap(round, node, refusal.Code.Name(), refusal.Detail, []);
         return told.Failure is { } failure
             ? new SessionMishap(round, node, RefusalCode.SessionAborted.Name(), failure.Why, [.. failure.Culprits])
             : null;

@@ -29,22 +29,24 @@ internal sealed class SessionInstruments
 
     public static Activity? Session() => Source.StartActivity("session");
 
-    public static Activity? Round(string protocol, byte round, NodeId node) => Source.StartActivity("session.round")
-        ?.SetTag("protocol", protocol).SetTag("round", round).SetTag("node", node.ToString());
+    public static Activity? Round(string protocol, byte round, NodeId node) =>
+        Source.StartActivity("session.round")?.SetTag("protocol", protocol).SetTag("round", round).SetTag("node", node.ToString());
 
-    public void OnSession(string protocol, bool prepared, RefusalCode? refusal, TimeSpan elapsed) => _sessions.Record(
-        elapsed.TotalSeconds, Tag("protocol", protocol), Tag("prepared", prepared), Tag("refusal", refusal?.Name()));
+    public void OnSession(string protocol, bool prepared, RefusalCode? refusal, TimeSpan elapsed) =>
+        _sessions.Record(elapsed.TotalSeconds, Tag("protocol", protocol), Tag("prepared", prepared), Tag("refusal", refusal?.Name()));
 
-    public void OnRound(string protocol, byte round, RefusalCode? refusal, TimeSpan elapsed) => _rounds.Record(
-        elapsed.TotalSeconds, Tag("protocol", protocol), Tag("round", round), Tag("refusal", refusal?.Name()));
+    public void OnRound(string protocol, byte round, RefusalCode? refusal, TimeSpan elapsed) =>
+        _rounds.Record(elapsed.TotalSeconds, Tag("protocol", protocol), Tag("round", round), Tag("refusal", refusal?.Name()));
 
-    public void OnAbort(string protocol, SessionMishap mishap) => _aborts.Add(1, Tag("protocol", protocol), Tag("round", mishap.Round), Tag("reason", mishap.Code));
+    public void OnAbort(string protocol, SessionMishap mishap) =>
+        _aborts.Add(1, Tag("protocol", protocol), Tag("round", mishap.Round), Tag("reason", mishap.Code));
 
     public void OnPrepared(string protocol) => _prepared.Add(1, Tag("protocol", protocol));
 
     public void OnDepth(string protocol, int change)
     {
-        if (change != 0) _depth.Add(change, Tag("protocol", protocol));
+        if (change != 0)
+            _depth.Add(change, Tag("protocol", protocol));
     }
 
     private static KeyValuePair<string, object?> Tag(string name, object? value) => new(name, value);

@@ -1,6 +1,8 @@
 namespace VaultGrid.Grains.Sessions;
 
-/// <summary>Whether somebody waits for a signature of several clusters on this silo: what is prepared is prepared while nobody does.</summary>
+/// <summary>
+/// Whether somebody waits for a signature of several clusters on this silo: what is prepared is prepared while nobody does.
+/// </summary>
 internal sealed class SessionLoad(TimeProvider time)
 {
     private int _underWay;

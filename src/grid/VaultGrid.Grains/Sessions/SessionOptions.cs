@@ -25,7 +25,9 @@ public sealed class SessionOptions
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
     public TimeSpan Grudge { get; set; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>How many sessions are kept prepared for each key that is in use, for the combination that would sign next; 0 prepares none.</summary>
+    /// <summary>
+    /// How many sessions are kept prepared for each key that is in use, for the combination that would sign next; 0 prepares none.
+    /// </summary>
     /// <value>16</value>
     [Range(0, 512)]
     public int Presign { get; set; } = 16;

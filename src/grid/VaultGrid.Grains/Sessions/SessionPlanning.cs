@@ -9,19 +9,45 @@ internal static class SessionPlanning
     /// <summary>Plans a try.</summary>
     /// <returns>The plan; or whose session key could not be had.</returns>
     public static async Task<PlannedSession> PlanAsync(
-        SessionCoordination coordination, ISessionFlow flow, SessionSeats seats, ImmutableArray<NodeId> crew, SessionPurpose purpose, ReadOnlyMemory<byte> subject, CancellationToken deadline)
+        SessionCoordination coordination,
+        ISessionFlow flow,
+        SessionSeats seats,
+        ImmutableArray<NodeId> crew,
+        SessionPurpose purpose,
+        ReadOnlyMemory<byte> subject,
+        CancellationToken deadline
+    )
     {
         var id = new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length));
         var asked = await Task.WhenAll(crew.Select(node => KeyAsync(coordination, node, seats.Reach(node), deadline)));
-        var mishaps = crew.Zip(asked).Where(pair => pair.Second.Refusal is not null)
-            .Select(pair => new SessionMishap(0, pair.First, pair.Second.Refusal!.Code.Name(), pair.Second.Refusal.Detail, [])).ToImmutableArray();
+        var mishaps = crew.Zip(asked)
+            .Where(pair => pair.Second.Refusal is not null)
+            .Select(pair => new SessionMishap(0, pair.First, pair.Second.Refusal!.Code.Name(), pair.Second.Refusal.Detail, []))
+            .ToImmutableArray();
         return mishaps.IsEmpty
             ? new PlannedSession(
-                id, new SessionPlan(flow.Protocol, flow.Version, id, seats.Key, seats.Terms.ShareVersion, purpose, subject, [.. asked.Select(said => said.Value)]), [])
+                id,
+                new SessionPlan(
+                    flow.Protocol,
+                    flow.Version,
+                    id,
+                    seats.Key,
+                    seats.Terms.ShareVersion,
+                    purpose,
+                    subject,
+                    [.. asked.Select(said => said.Value)]
+                ),
+                []
+            )
             : new PlannedSession(id, null, mishaps);
     }
 
-    private static async Task<Outcome<SignedStatement>> KeyAsync(SessionCoordination coordination, NodeId node, IEnclavePort port, CancellationToken deadline)
+    private static async Task<Outcome<SignedStatement>> KeyAsync(
+        SessionCoordination coordination,
+        NodeId node,
+        IEnclavePort port,
+        CancellationToken deadline
+    )
     {
         using var silent = new CancellationTokenSource(coordination.Options.StepTimeout, coordination.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(silent.Token, deadline);

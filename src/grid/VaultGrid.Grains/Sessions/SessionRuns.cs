@@ -7,7 +7,9 @@ internal static class SessionRuns
 {
     /// <summary>A new session; its caller has its journal kept or forgotten.</summary>
     public static Task<SessionReport> RunAsync(IGrainFactory grains, SessionOrder order, CancellationToken cancellationToken) =>
-        grains.GetGrain<ISigningSessionGrain>(new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length)).ToString()).RunAsync(order, cancellationToken);
+        grains
+            .GetGrain<ISigningSessionGrain>(new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length)).ToString())
+            .RunAsync(order, cancellationToken);
 
     /// <summary>Has a session's journal written.</summary>
     public static Task KeepAsync(IGrainFactory grains, Hash256 session, CancellationToken cancellationToken) =>

@@ -18,11 +18,18 @@ internal sealed class SessionSeats
     /// <param name="clusters">The clusters that may take part.</param>
     /// <param name="only">The only nodes that may; none where all may.</param>
     public SessionSeats(
-        SessionCoordination coordination, IGrainFactory grains, Hash256 key, SessionTerms terms, ImmutableArray<ClusterId> clusters,
-        ImmutableArray<NodeId> only = default)
+        SessionCoordination coordination,
+        IGrainFactory grains,
+        Hash256 key,
+        SessionTerms terms,
+        ImmutableArray<ClusterId> clusters,
+        ImmutableArray<NodeId> only = default
+    )
     {
         (Key, Terms, _holders, _only) = (key, terms, coordination.Holders, only.IsDefault ? [] : only);
-        _gateways = terms.Clusters.Intersect(clusters).ToDictionary(cluster => cluster, cluster => coordination.Gateways.To(grains, cluster));
+        _gateways = terms
+            .Clusters.Intersect(clusters)
+            .ToDictionary(cluster => cluster, cluster => coordination.Gateways.To(grains, cluster));
     }
 
     /// <summary>The hash of the key's birth record.</summary>
@@ -35,7 +42,12 @@ internal sealed class SessionSeats
     public async Task<SessionField> FieldAsync(SessionRecord record, bool fresh, CancellationToken deadline)
     {
         if (_benches.IsDefault || fresh)
-            _benches = [.. await Task.WhenAll(_gateways.OrderBy(pair => pair.Key.Number).Select(pair => BenchAsync(pair.Key, pair.Value, fresh, deadline)))];
+            _benches =
+            [
+                .. await Task.WhenAll(
+                    _gateways.OrderBy(pair => pair.Key.Number).Select(pair => BenchAsync(pair.Key, pair.Value, fresh, deadline))
+                ),
+            ];
         return new SessionField(Terms.Needed, _benches, record);
     }
 
@@ -50,7 +62,10 @@ internal sealed class SessionSeats
         try
         {
             var holders = await _holders.GetAsync(cluster, gateway, Key, fresh, deadline);
-            return new SessionBench(cluster, holders.Is(out var nodes, out _) ? [.. nodes.Where(node => _only.IsEmpty || _only.Contains(node))] : []);
+            return new SessionBench(
+                cluster,
+                holders.Is(out var nodes, out _) ? [.. nodes.Where(node => _only.IsEmpty || _only.Contains(node))] : []
+            );
         }
         catch (OperationCanceledException)
         {

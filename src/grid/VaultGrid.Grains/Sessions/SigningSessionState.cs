@@ -5,5 +5,6 @@ namespace VaultGrid.Grains.Sessions;
 internal sealed record SigningSessionState
 {
     /// <summary>The journal.</summary>
-    [Id(0)] public SessionReport? Report { get; init; }
+    [Id(0)]
+    public SessionReport? Report { get; init; }
 }

@@ -12,8 +12,11 @@ internal sealed class Blames
     /// <param name="isProven">Whether the node's own messages convict it.</param>
     public void Add(NodeId node, string why, NodeId? by = null, bool isProven = false)
     {
-        var known = _all.TryGetValue((node, why), out var entry) ? entry : (By: new SortedSet<string>(StringComparer.Ordinal), IsProven: false);
-        if (by is { } accuser) known.By.Add(accuser.ToString());
+        var known = _all.TryGetValue((node, why), out var entry)
+            ? entry
+            : (By: new SortedSet<string>(StringComparer.Ordinal), IsProven: false);
+        if (by is { } accuser)
+            known.By.Add(accuser.ToString());
         _all[(node, why)] = (known.By, known.IsProven || isProven);
     }
 
@@ -21,7 +24,8 @@ internal sealed class Blames
     public void Add(BlameReport blame)
     {
         Add(blame.Node, blame.Why, null, blame.IsProven);
-        foreach (var accuser in blame.By) Add(blame.Node, blame.Why, accuser, blame.IsProven);
+        foreach (var accuser in blame.By)
+            Add(blame.Node, blame.Why, accuser, blame.IsProven);
     }
 
     /// <summary>Takes one back.</summary>
@@ -29,8 +33,15 @@ internal sealed class Blames
 
     /// <summary>All of them, in order of node.</summary>
     public ImmutableArray<BlameReport> ToReports() =>
-    [
-        .. _all.OrderBy(entry => entry.Key.Node.Cluster.Number).ThenBy(entry => entry.Key.Node.Index).ThenBy(entry => entry.Key.Why, StringComparer.Ordinal)
-            .Select(entry => new BlameReport(entry.Key.Node, entry.Key.Why, [.. entry.Value.By.Select(NodeId.Parse)], entry.Value.IsProven)),
-    ];
+        [
+            .. _all.OrderBy(entry => entry.Key.Node.Cluster.Number)
+                .ThenBy(entry => entry.Key.Node.Index)
+                .ThenBy(entry => entry.Key.Why, StringComparer.Ordinal)
+                .Select(entry => new BlameReport(
+                    entry.Key.Node,
+                    entry.Key.Why,
+                    [.. entry.Value.By.Select(NodeId.Parse)],
+                    entry.Value.IsProven
+                )),
+        ];
 }

@@ -2,7 +2,10 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Grains.SharedKeys;
 
-/// <summary>Who holds the shares of a version, with the devices that took the place of lost ones since: what holders' enclaves compare a ceremony's plan with.</summary>
+/// <summary>
+/// Who holds the shares of a version, with the devices that took the place of lost ones since: what holders' enclaves compare a ceremony's
+/// plan with.
+/// </summary>
 internal static class FreshDevices
 {
     /// <summary>The holders in order of their shares.</summary>
@@ -11,7 +14,8 @@ internal static class FreshDevices
     public static IReadOnlyList<KeyHolder> HoldersOf(KeyVersion version, IEnumerable<ReadOnlyMemory<byte>> replacements)
     {
         List<KeyHolder> holders = [.. version.Holders];
-        foreach (var request in replacements) TryReplace(holders, request.Span);
+        foreach (var request in replacements)
+            TryReplace(holders, request.Span);
         return holders;
     }
 
@@ -24,7 +28,8 @@ internal static class FreshDevices
         var needed = ImmutableArray.CreateBuilder<PerformOnShares>();
         foreach (var command in replacements)
         {
-            if (TryReplace(holders, command.Request.Span)) needed.Add(command);
+            if (TryReplace(holders, command.Request.Span))
+                needed.Add(command);
         }
 
         return needed.ToImmutable();
@@ -32,9 +37,11 @@ internal static class FreshDevices
 
     private static bool TryReplace(List<KeyHolder> holders, ReadOnlySpan<byte> bytes)
     {
-        if (!RequestDocument.Parse(bytes).Is(out var document, out _) || document.Request is not RepairShareRequest request) return false;
+        if (!RequestDocument.Parse(bytes).Is(out var document, out _) || document.Request is not RepairShareRequest request)
+            return false;
         var place = holders.IndexOf(new KeyHolder(request.Node, request.Replaces));
-        if (place < 0) return false;
+        if (place < 0)
+            return false;
         holders[place] = new KeyHolder(request.Node, request.Device);
         return true;
     }

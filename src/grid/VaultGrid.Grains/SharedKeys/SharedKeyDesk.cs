@@ -7,7 +7,13 @@ using VaultGrid.Grains.Sessions;
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <summary>What signing sessions, evaluations and ceremonies of shared keys need besides the key itself; one for the silo.</summary>
-internal sealed class SharedKeyDesk(SessionKeyBook keys, AuthoritiesView authorities, TimeProvider time, IOptions<GridGrainOptions> options, SharedKeyInstruments instruments)
+internal sealed class SharedKeyDesk(
+    SessionKeyBook keys,
+    AuthoritiesView authorities,
+    TimeProvider time,
+    IOptions<GridGrainOptions> options,
+    SharedKeyInstruments instruments
+)
 {
     public SessionKeyBook Keys => keys;
 
@@ -36,8 +42,15 @@ internal sealed class SharedKeyDesk(SessionKeyBook keys, AuthoritiesView authori
     }
 
     /// <summary>What a node says of its share of a key.</summary>
-    public async Task<Outcome<ShareStatement>> ShareAsync(IGrainFactory grains, NodeId node, Hash256 key, CancellationToken cancellationToken) =>
-        (await AskAsync(grains, node, new DescribeShareCall(key), cancellationToken)).Then(said => ShareStatement.Parse(said.Statement.Span));
+    public async Task<Outcome<ShareStatement>> ShareAsync(
+        IGrainFactory grains,
+        NodeId node,
+        Hash256 key,
+        CancellationToken cancellationToken
+    ) =>
+        (await AskAsync(grains, node, new DescribeShareCall(key), cancellationToken)).Then(said =>
+            ShareStatement.Parse(said.Statement.Span)
+        );
 
     /// <summary>A node's session key of this hour.</summary>
     public async Task<Outcome<SignedStatement>> SessionKeyAsync(IGrainFactory grains, NodeId node, CancellationToken cancellationToken)

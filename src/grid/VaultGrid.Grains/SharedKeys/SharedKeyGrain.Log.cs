@@ -2,7 +2,11 @@ namespace VaultGrid.Grains.SharedKeys;
 
 internal sealed partial class SharedKeyGrain
 {
-    [LoggerMessage(EventId = 4911, Level = LogLevel.Information, Message = "Key {Key} has version {Version}: {Parties} holders, of whom {Faulty} may be malicious")]
+    [LoggerMessage(
+        EventId = 4911,
+        Level = LogLevel.Information,
+        Message = "Key {Key} has version {Version}: {Parties} holders, of whom {Faulty} may be malicious"
+    )]
     private static partial void LogVersion(ILogger logger, KeyId key, uint version, int parties, byte faulty);
 
     [LoggerMessage(EventId = 4912, Level = LogLevel.Warning, Message = "Holder {Node} of key {Key} is blamed: {Why}, by {Accusers} others")]

@@ -2,100 +2,165 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Grains.SharedKeys;
 
-/// <content>What administrators approved and each holder carries out by itself, whenever it is there again; and the versions that it needs for that.</content>
+/// <content>What administrators approved and each holder carries out by itself, whenever it is there again; and the versions that it needs
+/// for that.</content>
 internal sealed partial class SharedKeyGrain
 {
     public async Task<Answer<SharesPerformed>> PerformAsync(PerformOnShares command, CancellationToken cancellationToken)
     {
-        if (!Known().Is(out var key, out var refusal)) return refusal;
-        if (!RequestDocument.Parse(command.Request.Span).Is(out var document, out refusal)) return refusal;
+        if (!Known().Is(out var key, out var refusal))
+            return refusal;
+        if (!RequestDocument.Parse(command.Request.Span).Is(out var document, out refusal))
+            return refusal;
 
         // A fresh device has heard nothing of the key yet.
-        if (document.Request is RepairShareRequest replacing) await BringVersionsAsync(key, replacing.Node, cancellationToken);
-        var asked = await AskAsync(command.Only is { } only ? [only] : key.Nodes, node => AskAsync(command, node, command.Document, cancellationToken));
+        if (document.Request is RepairShareRequest replacing)
+            await BringVersionsAsync(key, replacing.Node, cancellationToken);
+        var asked = await AskAsync(command.Only is { } only ? [only] : key.Nodes, node =>
+            AskAsync(command, node, command.Document, cancellationToken)
+        );
         var blames = new Blames();
         foreach (var (node, outcome) in asked)
         {
-            if (outcome.Refusal is { } why) blames.Add(node, why.Code.Name());
+            if (outcome.Refusal is { } why)
+                blames.Add(node, why.Code.Name());
         }
 
         ImmutableArray<HolderRecord> records = [.. asked.Where(pair => pair.Outcome.Refusal is null).Select(pair => pair.Outcome.Value)];
         var isDeletion = document.Request is DeleteKeyRequest;
 
         // Of a deletion no more than f shares may be left.
-        var enough = command.Only is not null ? records.Length == 1 : isDeletion ? records.Length >= key.Nodes.Count - key.Version.Faulty : records.Length > key.Version.Faulty;
+        var enough =
+            command.Only is not null ? records.Length == 1
+            : isDeletion ? records.Length >= key.Nodes.Count - key.Version.Faulty
+            : records.Length > key.Version.Faulty;
 
         // What one holder destroyed, or whom it takes for a holder, the others have to follow, whoever was away.
         var isBegun = command.Only is null && records.Length > 0 && (enough || document.Request is DeleteKeyRequest or RepairShareRequest);
         ImmutableArray<NodeId> done = [.. records.Select(record => record.Node)];
         var told = enough && document.Request is ChangePolicyRequest ? await AskEvidenceAsync(done, key, blames, cancellationToken) : [];
-        if (isBegun) await kept.WriteAsync(state => Witnessed(state, command, told, blames).WithCarriedOut(command, records, key.Version), CancellationToken.None);
+        if (isBegun)
+            await kept.WriteAsync(
+                state => Witnessed(state, command, told, blames).WithCarriedOut(command, records, key.Version),
+                CancellationToken.None
+            );
         if (isDeletion && kept.State.IsDeleted)
         {
             _stock.Clear();
             _ = TendAsync(CancellationToken.None);
         }
 
-        if (!enough) return Telling(asked) ?? new Refusal(RefusalCode.GridUnavailable, $"{records.Length} of {key.Nodes.Count} holders did it");
+        if (!enough)
+            return Telling(asked) ?? new Refusal(RefusalCode.GridUnavailable, $"{records.Length} of {key.Nodes.Count} holders did it");
         return new SharesPerformed(done, blames.ToReports());
     }
 
     public async Task<bool> FoundAtAsync(NodeId node, CancellationToken cancellationToken)
     {
-        if (!Known().Is(out var key, out _)) return false;
-        if (kept.State.Deletion is { } deletion) _ = await CarryOutLateAsync(deletion, node, key, cancellationToken);
-        else if (kept.State.Former.Any(former => former.Node == node)) await BringVersionsAsync(key, node, cancellationToken);
-        else return true;
+        if (!Known().Is(out var key, out _))
+            return false;
+        if (kept.State.Deletion is { } deletion)
+            _ = await CarryOutLateAsync(deletion, node, key, cancellationToken);
+        else if (kept.State.Former.Any(former => former.Node == node))
+            await BringVersionsAsync(key, node, cancellationToken);
+        else
+            return true;
         return false;
     }
 
     // The most telling of the refusals: silence says least.
     private static Refusal? Telling(IEnumerable<(NodeId Node, Outcome<HolderRecord> Outcome)> asked) =>
-        asked.Select(pair => pair.Outcome.Refusal).OfType<Refusal>().OrderBy(refusal => refusal.Code == RefusalCode.EnclaveDetached).FirstOrDefault();
+        asked
+            .Select(pair => pair.Outcome.Refusal)
+            .OfType<Refusal>()
+            .OrderBy(refusal => refusal.Code == RefusalCode.EnclaveDetached)
+            .FirstOrDefault();
 
-    private static async Task<ImmutableArray<(NodeId Node, Outcome<HolderRecord> Outcome)>> AskAsync(IReadOnlyList<NodeId> nodes, Func<NodeId, Task<Outcome<HolderRecord>>> ask) =>
-        [.. nodes.Zip(await Task.WhenAll(nodes.Select(ask)))];
+    private static async Task<ImmutableArray<(NodeId Node, Outcome<HolderRecord> Outcome)>> AskAsync(
+        IReadOnlyList<NodeId> nodes,
+        Func<NodeId, Task<Outcome<HolderRecord>>> ask
+    ) => [.. nodes.Zip(await Task.WhenAll(nodes.Select(ask)))];
 
-    private async Task<Outcome<HolderRecord>> AskAsync(PerformOnShares command, NodeId node, ReadOnlyMemory<byte> document, CancellationToken cancellationToken)
+    private async Task<Outcome<HolderRecord>> AskAsync(
+        PerformOnShares command,
+        NodeId node,
+        ReadOnlyMemory<byte> document,
+        CancellationToken cancellationToken
+    )
     {
-        var call = new PerformCall(command.Request, [.. command.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))], document);
-        return (await desk.AskAsync(GrainFactory, node, call, cancellationToken)).Then<HolderRecord>(performed => HolderRecord.Of(command, node, performed));
+        var call = new PerformCall(
+            command.Request,
+            [.. command.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))],
+            document
+        );
+        return (await desk.AskAsync(GrainFactory, node, call, cancellationToken)).Then<HolderRecord>(performed =>
+            HolderRecord.Of(command, node, performed)
+        );
     }
 
     // Where more than f holders lack the newest policy they could serve by themselves, without one that would refuse.
-    private bool MayServeUnderOldPolicy() => !kept.State.Pending.IsEmpty
+    private bool MayServeUnderOldPolicy() =>
+        !kept.State.Pending.IsEmpty
         && Known().Is(out var key, out _)
-        && kept.State.Pending.Any(command => !command.Document.IsEmpty
-            && kept.State.Lacking(command, key.Version).Count > key.Version.Faulty);
+        && kept.State.Pending.Any(command =>
+            !command.Document.IsEmpty && kept.State.Lacking(command, key.Version).Count > key.Version.Faulty
+        );
 
     private async Task CarryOutPendingAsync(CancellationToken cancellationToken)
     {
         foreach (var command in kept.State.Pending)
         {
-            if (!Known().Is(out var key, out _) || !RequestDocument.Parse(command.Request.Span).Is(out var document, out _)) return;
-            var asked = await AskAsync(kept.State.Lacking(command, key.Version), node => CarryOutLateAsync(command, node, key, cancellationToken));
-            ImmutableArray<HolderRecord> records = [.. asked.Where(pair => pair.Outcome.Refusal is null).Select(pair => pair.Outcome.Value)];
-            if (!records.IsEmpty) await kept.WriteAsync(state => state.WithCarriedOut(command, records, Known().Is(out var now, out _) ? now.Version : key.Version), cancellationToken);
-
+            if (!Known().Is(out var key, out _) || !RequestDocument.Parse(command.Request.Span).Is(out var document, out _))
+                return;
+            var asked = await AskAsync(kept.State.Lacking(command, key.Version), node =>
+                CarryOutLateAsync(command, node, key, cancellationToken)
+            );
+            ImmutableArray<HolderRecord> records =
+            [
+                .. asked.Where(pair => pair.Outcome.Refusal is null).Select(pair => pair.Outcome.Value),
+            ];
+            if (!records.IsEmpty)
+                await kept.WriteAsync(
+                    state => state.WithCarriedOut(command, records, Known().Is(out var now, out _) ? now.Version : key.Version),
+                    cancellationToken
+                );
             // No more than can lie say that they did it, and nobody can do it any more.
-            else if (document.Request.Expires < desk.Time.GetUtcNow() && !kept.State.IsDeleted && !kept.State.IsAgreed(command, key.Version)) await kept.WriteAsync(state => state.WithoutPending(command), cancellationToken);
+            else if (
+                document.Request.Expires < desk.Time.GetUtcNow()
+                && !kept.State.IsDeleted
+                && !kept.State.IsAgreed(command, key.Version)
+            )
+                await kept.WriteAsync(state => state.WithoutPending(command), cancellationToken);
         }
     }
 
-    // Who was away first needs the versions and policies that it missed; then what the others signed stands for an approval that has run out.
-    private async Task<Outcome<HolderRecord>> CarryOutLateAsync(PerformOnShares command, NodeId node, KnownKey key, CancellationToken cancellationToken)
+    // Who was away first needs the versions and policies that it missed; then what the others signed stands for an approval that has run
+    // out.
+    private async Task<Outcome<HolderRecord>> CarryOutLateAsync(
+        PerformOnShares command,
+        NodeId node,
+        KnownKey key,
+        CancellationToken cancellationToken
+    )
     {
         var outcome = await AskAsync(command, node, command.Document, cancellationToken);
-        if (outcome.Refusal is null || outcome.Refusal.Code == RefusalCode.EnclaveDetached) return outcome;
-        if (!await BringVersionsAsync(key, node, cancellationToken)) return outcome;
+        if (outcome.Refusal is null || outcome.Refusal.Code == RefusalCode.EnclaveDetached)
+            return outcome;
+        if (!await BringVersionsAsync(key, node, cancellationToken))
+            return outcome;
         if (!command.Document.IsEmpty)
             return await LacksPolicyAsync(node, key, cancellationToken) ? outcome : HolderRecord.Nothing(command, node);
         var hash = command.Hash();
         var shown = HolderRecord.Document(kept.State.Records.Where(record => record.Request == hash), key.Version.Faulty);
         outcome = await AskAsync(command, node, shown ?? command.Document, cancellationToken);
 
-        // It knows the version in force: what it still doesn't know was deleted, and what isn't asked of its cluster concerns no share of its own.
-        return outcome.Refusal?.Code is RefusalCode.KeyUnknown || (outcome.Refusal?.Code is RefusalCode.RequestCluster && !key.Nodes.Contains(node)) ? HolderRecord.Nothing(command, node) : outcome;
+        // It knows the version in force: what it still doesn't know was deleted, and what isn't asked of its cluster concerns no share of
+        // its own.
+        return
+            outcome.Refusal?.Code is RefusalCode.KeyUnknown
+            || (outcome.Refusal?.Code is RefusalCode.RequestCluster && !key.Nodes.Contains(node))
+            ? HolderRecord.Nothing(command, node)
+            : outcome;
     }
 
     // A holder that finishes a ceremony with the version that it is brought takes no policies in the same call.
@@ -107,31 +172,43 @@ internal sealed partial class SharedKeyGrain
     private async Task TellFormerAsync(KnownKey key, CancellationToken cancellationToken)
     {
         NodeId[] untold = [.. kept.State.Former.Where(holder => !holder.IsTold).Select(holder => holder.Node)];
-        var told = await Task.WhenAll(untold.Select(async node => await BringVersionsAsync(key, node, cancellationToken) || await IsRetiredAsync(node, cancellationToken)));
+        var told = await Task.WhenAll(
+            untold.Select(async node =>
+                await BringVersionsAsync(key, node, cancellationToken) || await IsRetiredAsync(node, cancellationToken)
+            )
+        );
         NodeId[] know = [.. untold.Where((_, place) => told[place])];
-        if (know.Length > 0) await kept.WriteAsync(state => state.WithTold(know), cancellationToken);
+        if (know.Length > 0)
+            await kept.WriteAsync(state => state.WithTold(know), cancellationToken);
     }
 
     private async Task<bool> IsRetiredAsync(NodeId node, CancellationToken cancellationToken) =>
-        (await desk.AskAsync(GrainFactory, node, new StatusCall(), cancellationToken)).Is(out var status, out _) && status.Phase == EnclavePhase.Retired;
+        (await desk.AskAsync(GrainFactory, node, new StatusCall(), cancellationToken)).Is(out var status, out _)
+        && status.Phase == EnclavePhase.Retired;
 
-    // The newest first: who knows nothing of the key needs no other, and learns of no device that was replaced since. Who missed several gets them in their order.
+    // The newest first: who knows nothing of the key needs no other, and learns of no device that was replaced since. Who missed several
+    // gets them in their order.
     // True where the node knows the newest then, or has deleted the key.
     private async Task<bool> BringVersionsAsync(KnownKey key, NodeId node, CancellationToken cancellationToken)
     {
         var versions = kept.State.Versions;
-        if (versions.IsEmpty) return false;
+        if (versions.IsEmpty)
+            return false;
         var brought = 0;
         var refusal = await BringAsync(key, node, versions[^1], cancellationToken);
-        if (refusal is null) brought++;
+        if (refusal is null)
+            brought++;
         foreach (var version in refusal is null || IsOver(refusal) ? [] : versions)
         {
             refusal = await BringAsync(key, node, version, cancellationToken);
-            if (refusal is null) brought++;
-            else if (IsOver(refusal)) break;
+            if (refusal is null)
+                brought++;
+            else if (IsOver(refusal))
+                break;
         }
 
-        if (brought > 0) LogBrought(logger, node, brought, key.Birth.KeyId);
+        if (brought > 0)
+            LogBrought(logger, node, brought, key.Birth.KeyId);
         return refusal is null || refusal.Code == RefusalCode.KeyUnknown;
 
         // With the key's evidence beside a version only a deleted key is unknown.
@@ -141,32 +218,52 @@ internal sealed partial class SharedKeyGrain
     private async Task<Refusal?> BringAsync(KnownKey key, NodeId node, LearnSharedKey version, CancellationToken cancellationToken)
     {
         var certified = EnclaveDocuments.Certified(version.Certified.Span).Value;
-        var call = new LearnVersionCall(certified, key.Evidence, version.Request, [.. version.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))]);
+        var call = new LearnVersionCall(
+            certified,
+            key.Evidence,
+            version.Request,
+            [.. version.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))]
+        );
         return (await desk.AskAsync(GrainFactory, node, call, cancellationToken)).Refusal;
     }
 
     private async Task<IReadOnlyList<(KeyHolder Holder, KeyEvidence Evidence)>> AskEvidenceAsync(
-        ImmutableArray<NodeId> done, KnownKey key, Blames blames, CancellationToken cancellationToken)
+        ImmutableArray<NodeId> done,
+        KnownKey key,
+        Blames blames,
+        CancellationToken cancellationToken
+    )
     {
         var holders = FreshDevices.HoldersOf(key.Version, kept.State.Replacements.Select(replacement => replacement.Request));
-        var asked = await Task.WhenAll(done.Select(node => desk.AskAsync(GrainFactory, node, new DescribeKeyCall(key.Version.Key), cancellationToken)));
+        var asked = await Task.WhenAll(
+            done.Select(node => desk.AskAsync(GrainFactory, node, new DescribeKeyCall(key.Version.Key), cancellationToken))
+        );
         var told = new List<(KeyHolder, KeyEvidence)>();
         foreach (var (node, answer) in done.Zip(asked))
         {
-            if (answer.Is(out var evidence, out var refusal)) told.Add((holders.First(holder => holder.Node == node), evidence));
-            else blames.Add(node, refusal.Code.Name());
+            if (answer.Is(out var evidence, out var refusal))
+                told.Add((holders.First(holder => holder.Node == node), evidence));
+            else
+                blames.Add(node, refusal.Code.Name());
         }
 
         return told;
     }
 
     // With the evidence of the first holder that shows that it carried out what was approved. Whoever shows something else is named.
-    private static SharedKeyState Witnessed(SharedKeyState state, PerformOnShares command, IReadOnlyList<(KeyHolder Holder, KeyEvidence Evidence)> told, Blames blames)
+    private static SharedKeyState Witnessed(
+        SharedKeyState state,
+        PerformOnShares command,
+        IReadOnlyList<(KeyHolder Holder, KeyEvidence Evidence)> told,
+        Blames blames
+    )
     {
-        if (!EnclaveDocuments.Evidence(state.Evidence.Span).Is(out var known, out _)) return state;
+        if (!EnclaveDocuments.Evidence(state.Evidence.Span).Is(out var known, out _))
+            return state;
         foreach (var (holder, evidence) in told)
         {
-            if (WitnessedChange.After(known, evidence, command, holder) is { } next) return state with { Evidence = EnclaveDocuments.Of(next) };
+            if (WitnessedChange.After(known, evidence, command, holder) is { } next)
+                return state with { Evidence = EnclaveDocuments.Of(next) };
             blames.Add(holder.Node, "evidence");
         }
 

@@ -2,7 +2,8 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Grains.SharedKeys;
 
-/// <content>What the grid does for a key without being asked: versions to who missed them or left, shares to who lost them, a refresh when it is due, nonces ahead of signatures.</content>
+/// <content>What the grid does for a key without being asked: versions to who missed them or left, shares to who lost them, a refresh when
+/// it is due, nonces ahead of signatures.</content>
 internal sealed partial class SharedKeyGrain
 {
     private static readonly TimeSpan StockLife = TimeSpan.FromMinutes(45);
@@ -22,7 +23,8 @@ internal sealed partial class SharedKeyGrain
     {
         // Whoever asks while it is under way knows of something new: once more, then.
         _isWanted = true;
-        if (_isTending) return;
+        if (_isTending)
+            return;
         _isTending = true;
         try
         {
@@ -46,19 +48,24 @@ internal sealed partial class SharedKeyGrain
     private async Task TickAsync(CancellationToken cancellationToken)
     {
         await KeepCountAsync(cancellationToken);
-        if (!_isTending && ++_rested >= _rest) await TendAsync(cancellationToken);
+        if (!_isTending && ++_rested >= _rest)
+            await TendAsync(cancellationToken);
     }
 
     // True where nothing was to be done.
     private async Task<bool> TendOnceAsync(CancellationToken cancellationToken)
     {
-        if (!Known().Is(out var key, out _)) return false;
-        if (!_hasRemembered) await kept.WriteAsync(state => state.WithForgotten(key.Version), cancellationToken);
+        if (!Known().Is(out var key, out _))
+            return false;
+        if (!_hasRemembered)
+            await kept.WriteAsync(state => state.WithForgotten(key.Version), cancellationToken);
         _hasRemembered = true;
         await TellFormerAsync(key, cancellationToken);
         await CarryOutPendingAsync(cancellationToken);
-        if (kept.State.IsOver) await LeaveAsync();
-        if (kept.State.IsDeleted) return kept.State.IsOver;
+        if (kept.State.IsOver)
+            await LeaveAsync();
+        if (kept.State.IsDeleted)
+            return kept.State.IsOver;
 
         var census = await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken);
         await LearnFromAsync(census, key, cancellationToken);
@@ -66,33 +73,62 @@ internal sealed partial class SharedKeyGrain
         foreach (var holder in holders.Where(holder => holder.State is ShareReport.Behind or ShareReport.Missing))
         {
             // Who had sealed its share of the version has it in force once it hears of the certificate.
-            if (holder.State == ShareReport.Behind && await BringVersionsAsync(key, holder.Node, cancellationToken)
-                && (await desk.ShareAsync(GrainFactory, holder.Node, key.Version.Key, cancellationToken)).Is(out var said, out _) && said.State == ShareState.Held) continue;
+            if (
+                holder.State == ShareReport.Behind
+                && await BringVersionsAsync(key, holder.Node, cancellationToken)
+                && (await desk.ShareAsync(GrainFactory, holder.Node, key.Version.Key, cancellationToken)).Is(out var said, out _)
+                && said.State == ShareState.Held
+            )
+                continue;
             _ = await RepairAsync(holder.Node, cancellationToken);
         }
 
         var isDue = census.IsRefreshDue(key.Version);
-        if (isDue) _ = await RefreshAsync(cancellationToken);
-        return !isDue && kept.State.Pending.IsEmpty && kept.State.Former.All(holder => holder.IsTold) && holders.All(holder => holder.State == ShareReport.Held);
+        if (isDue)
+            _ = await RefreshAsync(cancellationToken);
+        return !isDue
+            && kept.State.Pending.IsEmpty
+            && kept.State.Former.All(holder => holder.IsTold)
+            && holders.All(holder => holder.State == ShareReport.Held);
     }
 
     // Every share is destroyed: the grain is there only when somebody asks for the key.
     private async Task LeaveAsync()
     {
-        if (await this.GetReminder(Watch) is { } watch) await this.UnregisterReminder(watch);
+        if (await this.GetReminder(Watch) is { } watch)
+            await this.UnregisterReminder(watch);
         DeactivateOnIdle();
     }
 
     // A silo that died between a ceremony's end and its state finds the version at the holders: where more of them say so than can lie.
     private async Task LearnFromAsync(ShareCensus census, KnownKey key, CancellationToken cancellationToken)
     {
-        var newer = census.Told.Select(entry => entry.Said).OfType<ShareStatement>().Where(said => said.Certified.Version.Number > key.Version.Number)
-            .GroupBy(said => said.Certified.Version.Hash()).FirstOrDefault(same => same.Count() > key.Version.Faulty);
-        if (newer?.First().Certified is not { } certified) return;
+        var newer = census
+            .Told.Select(entry => entry.Said)
+            .OfType<ShareStatement>()
+            .Where(said => said.Certified.Version.Number > key.Version.Number)
+            .GroupBy(said => said.Certified.Version.Hash())
+            .FirstOrDefault(same => same.Count() > key.Version.Faulty);
+        if (newer?.First().Certified is not { } certified)
+            return;
         var trusted = await desk.Authorities.GetAsync(GrainFactory, fresh: false, cancellationToken);
-        var voted = newer.Select(said => VotedVersion.Of(said.Certified, certified.Version.Holders, 1 + certified.Version.Faulty, trusted, desk.Authorities.Certificates, desk.Time.GetUtcNow()))
+        var voted = newer
+            .Select(said =>
+                VotedVersion.Of(
+                    said.Certified,
+                    certified.Version.Holders,
+                    1 + certified.Version.Faulty,
+                    trusted,
+                    desk.Authorities.Certificates,
+                    desk.Time.GetUtcNow()
+                )
+            )
             .MaxBy(told => told?.Votes.Count ?? 0);
-        if (voted is not null) _ = await LearnAsync(new LearnSharedKey(EnclaveDocuments.Of(voted), default, CeremonyKinds.Refresh, default, []), cancellationToken);
+        if (voted is not null)
+            _ = await LearnAsync(
+                new LearnSharedKey(EnclaveDocuments.Of(voted), default, CeremonyKinds.Refresh, default, []),
+                cancellationToken
+            );
     }
 
     // One at a time, while nobody signs: what is prepared never holds up what is asked for.
@@ -102,14 +138,16 @@ internal sealed partial class SharedKeyGrain
         {
             while (!IsStopping && _stock.Count < desk.Options.Pool && InUse().Is(out var key, out _))
             {
-                // A caller that signs one message after the other isn't quiet between two: it takes what there is without anything beside it.
+                // A caller that signs one message after the other isn't quiet between two: it takes what there is without anything beside
+                // it.
                 if (_signing > 0 || desk.Time.GetElapsedTime(_signed) < Quiet)
                 {
                     await Task.Delay(Quiet, desk.Time);
                     continue;
                 }
 
-                if (!await PrepareAsync(key, protocol)) return;
+                if (!await PrepareAsync(key, protocol))
+                    return;
             }
         }
         catch (Exception exception) when (exception.MayPass())
@@ -120,10 +158,24 @@ internal sealed partial class SharedKeyGrain
 
     private async Task<bool> PrepareAsync(KnownKey key, string protocol)
     {
-        ImmutableArray<NodeId> crew = [.. _standing.Order(key.Nodes).Where(node => !_standing.IsGrudged(node)).Take(key.Version.Faulty + 1)];
-        if (crew.Length <= key.Version.Faulty) return false;
-        var planned = await SigningTry.PlanAsync(desk, GrainFactory, key.Version, protocol, crew, SessionPurpose.Presign, default, CancellationToken.None);
-        if (planned.Try is not { } one) return false;
+        ImmutableArray<NodeId> crew =
+        [
+            .. _standing.Order(key.Nodes).Where(node => !_standing.IsGrudged(node)).Take(key.Version.Faulty + 1),
+        ];
+        if (crew.Length <= key.Version.Faulty)
+            return false;
+        var planned = await SigningTry.PlanAsync(
+            desk,
+            GrainFactory,
+            key.Version,
+            protocol,
+            crew,
+            SessionPurpose.Presign,
+            default,
+            CancellationToken.None
+        );
+        if (planned.Try is not { } one)
+            return false;
         var sent = await one.OpenAsync(default, [], CancellationToken.None);
         if (sent.Mishaps.IsEmpty && Known().Is(out var now, out _) && now.Version.Number == key.Version.Number)
         {

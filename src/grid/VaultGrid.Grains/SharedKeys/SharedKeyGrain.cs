@@ -8,7 +8,12 @@ namespace VaultGrid.Grains.SharedKeys;
 /// <summary>One shared key. Signatures and evaluations run side by side; what is written down is written one after the other.</summary>
 [Reentrant]
 internal sealed partial class SharedKeyGrain(
-    [Kept("shared-key")] Kept<SharedKeyState> kept, SharedKeyDesk desk, IRequestHistory history, IHostApplicationLifetime silo, ILogger<SharedKeyGrain> logger) : Grain, ISharedKeyGrain, IRemindable
+    [Kept("shared-key")] Kept<SharedKeyState> kept,
+    SharedKeyDesk desk,
+    IRequestHistory history,
+    IHostApplicationLifetime silo,
+    ILogger<SharedKeyGrain> logger
+) : Grain, ISharedKeyGrain, IRemindable
 {
     private const string Watch = "watch";
     private static readonly TimeSpan ReminderPeriod = TimeSpan.FromMinutes(1);
@@ -28,7 +33,8 @@ internal sealed partial class SharedKeyGrain(
         _signedCalls = kept.State.SignedCalls;
         var every = desk.Options.TendEvery;
         // Of a key that is just being made its ceremony says where not all is well.
-        if (kept.State.Certified.IsEmpty) _rest = LongestRest;
+        if (kept.State.Certified.IsEmpty)
+            _rest = LongestRest;
         _ = this.RegisterGrainTimer(TickAsync, new GrainTimerCreationOptions(every, every) { KeepAlive = true, Interleave = true });
         return Task.CompletedTask;
     }
@@ -38,8 +44,11 @@ internal sealed partial class SharedKeyGrain(
 
     public async Task<Answer<SharedKeyReport>> GetAsync(CancellationToken cancellationToken)
     {
-        if (!Known().Is(out var key, out var refusal)) return refusal;
-        var census = kept.State.IsOver ? ShareCensus.Destroyed(key) : await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken);
+        if (!Known().Is(out var key, out var refusal))
+            return refusal;
+        var census = kept.State.IsOver
+            ? ShareCensus.Destroyed(key)
+            : await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken);
         return new SharedKeyReport
         {
             KeyId = key.Birth.KeyId,
@@ -62,7 +71,8 @@ internal sealed partial class SharedKeyGrain(
 
     public async Task<Answer<SharedKeyEvidenceReport>> GetEvidenceAsync(CancellationToken cancellationToken)
     {
-        if (!Known().Is(out var key, out var refusal)) return refusal;
+        if (!Known().Is(out var key, out var refusal))
+            return refusal;
         var census = await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken);
         ImmutableArray<ReadOnlyMemory<byte>> replacements = [.. kept.State.Replacements.Select(command => command.Request)];
         return new SharedKeyEvidenceReport(kept.State.Certified, kept.State.Evidence, census.Statements, replacements);
@@ -70,16 +80,22 @@ internal sealed partial class SharedKeyGrain(
 
     public async Task<Answer<Nothing>> LearnAsync(LearnSharedKey command, CancellationToken cancellationToken)
     {
-        if (!EnclaveDocuments.Certified(command.Certified.Span).Is(out var certified, out var refusal)) return refusal;
-        if (certified.Version.Key.ToString() != this.GetPrimaryKeyString()) return new Refusal(RefusalCode.StateConflict, "this version is of another key");
+        if (!EnclaveDocuments.Certified(command.Certified.Span).Is(out var certified, out var refusal))
+            return refusal;
+        if (certified.Version.Key.ToString() != this.GetPrimaryKeyString())
+            return new Refusal(RefusalCode.StateConflict, "this version is of another key");
         cancellationToken.ThrowIfCancellationRequested();
 
         // Listed each time: where one of the two failed before, this repetition makes it good.
         var isNewer = kept.State.IsFollowedBy(certified.Version);
         await Task.WhenAll(
-            kept.WriteAsync(state => state.With(command, certified.Version, desk.Time.GetUtcNow()), CancellationToken.None), ListAsync(command, certified.Version.Key));
-        if (!Known().Is(out var key, out refusal)) return refusal;
-        if (!isNewer) return Nothing.Value;
+            kept.WriteAsync(state => state.With(command, certified.Version, desk.Time.GetUtcNow()), CancellationToken.None),
+            ListAsync(command, certified.Version.Key)
+        );
+        if (!Known().Is(out var key, out refusal))
+            return refusal;
+        if (!isNewer)
+            return Nothing.Value;
         _stock.Clear();
         LogVersion(logger, key.Birth.KeyId, certified.Version.Number, key.Nodes.Count, certified.Version.Faulty);
         return Nothing.Value;
@@ -87,18 +103,25 @@ internal sealed partial class SharedKeyGrain(
 
     public async Task<Answer<MessageSignatureReport>> SignAsync(SignMessage command, CancellationToken cancellationToken)
     {
-        if (MayServeUnderOldPolicy()) await CarryOutPendingAsync(cancellationToken);
-        if (!InUse().Is(out var key, out var refusal)) return refusal;
-        if (!SigningWish.Of(command.Request).Is(out var wish, out refusal)) return refusal;
-        if (wish.Key != key.Version.Key) return new Refusal(RefusalCode.KeyUnknown, "this is asked of another key");
+        if (MayServeUnderOldPolicy())
+            await CarryOutPendingAsync(cancellationToken);
+        if (!InUse().Is(out var key, out var refusal))
+            return refusal;
+        if (!SigningWish.Of(command.Request).Is(out var wish, out refusal))
+            return refusal;
+        if (wish.Key != key.Version.Key)
+            return new Refusal(RefusalCode.KeyUnknown, "this is asked of another key");
         if (SharedKeyProtocols.Of(key.Birth.Kind) is not { } protocol || wish.Subject.Algorithm != key.Birth.Kind.Algorithm())
-            return new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{key.Birth.Kind.Name()}' does not sign '{wish.Subject.Algorithm.Name()}'");
+            return new Refusal(
+                RefusalCode.InputUnsupported,
+                $"a key of kind '{key.Birth.Kind.Name()}' does not sign '{wish.Subject.Algorithm.Name()}'"
+            );
 
         var started = desk.Time.GetTimestamp();
 
         // Prepared sessions come with any signers, and each of those would count the payment.
-        var stock = SharedKeyProtocols.TakesSecondRound(protocol) && desk.Options.Pool > 0
-            && key.Policy.Rules is not { HasTotals: true }
+        var stock =
+            SharedKeyProtocols.TakesSecondRound(protocol) && desk.Options.Pool > 0 && key.Policy.Rules is not { HasTotals: true }
                 ? _stock
                 : null;
         _signing++;
@@ -107,41 +130,60 @@ internal sealed partial class SharedKeyGrain(
             var outcome = await SignAsync(key, wish, protocol, command, stock, cancellationToken);
 
             // Holders that are at another version refuse: a ceremony has just ended, and this grain hears of it from them.
-            while (outcome.Refusal is { } stale && MayBeStale(stale.Code) && desk.Time.GetElapsedTime(started) < desk.Options.Deadline
-                && await FindNewerAsync(key, cancellationToken) && InUse().Is(out key, out _))
+            while (
+                outcome.Refusal is { } stale
+                && MayBeStale(stale.Code)
+                && desk.Time.GetElapsedTime(started) < desk.Options.Deadline
+                && await FindNewerAsync(key, cancellationToken)
+                && InUse().Is(out key, out _)
+            )
                 outcome = await SignAsync(key, wish, protocol, command, stock, cancellationToken);
-            if (outcome.Refusal is null && CallDocument.Is(command.Request.Span)) _signedCalls++;
-            desk.Instruments.OnSigned(wish.Subject.Algorithm.Name(), outcome.Is(out var made, out refusal) && made.IsPooled, refusal?.Code, desk.Time.GetElapsedTime(started));
+            if (outcome.Refusal is null && CallDocument.Is(command.Request.Span))
+                _signedCalls++;
+            desk.Instruments.OnSigned(
+                wish.Subject.Algorithm.Name(),
+                outcome.Is(out var made, out refusal) && made.IsPooled,
+                refusal?.Code,
+                desk.Time.GetElapsedTime(started)
+            );
             return outcome;
         }
         finally
         {
             _signing--;
             _signed = desk.Time.GetTimestamp();
-            if (stock is not null) _ = UnderWay.Share(ref _filling, () => FillAsync(protocol));
+            if (stock is not null)
+                _ = UnderWay.Share(ref _filling, () => FillAsync(protocol));
         }
     }
 
     public async Task<Answer<EvaluationsReport>> EvaluateAsync(EvaluateKey command, CancellationToken cancellationToken)
     {
-        if (MayServeUnderOldPolicy()) await CarryOutPendingAsync(cancellationToken);
-        if (!InUse().Is(out var key, out var refusal)) return refusal;
-        if (key.Birth.Kind != KeyKind.Dise) return new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{key.Birth.Kind.Name()}' encrypts nothing");
+        if (MayServeUnderOldPolicy())
+            await CarryOutPendingAsync(cancellationToken);
+        if (!InUse().Is(out var key, out var refusal))
+            return refusal;
+        if (key.Birth.Kind != KeyKind.Dise)
+            return new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{key.Birth.Kind.Name()}' encrypts nothing");
         var outcome = await new KeyEvaluation(desk, GrainFactory, key.Version, _standing).RunAsync(command, cancellationToken);
-        if (outcome.Is(out var told, out _) && told.Evaluations.Any(one => one.Version != key.Version.Hash())) _ = await FindNewerAsync(key, cancellationToken);
+        if (outcome.Is(out var told, out _) && told.Evaluations.Any(one => one.Version != key.Version.Hash()))
+            _ = await FindNewerAsync(key, cancellationToken);
         return outcome;
     }
 
     public async Task<Answer<StatementsReport>> BackupAsync(BackupSharedKey command, CancellationToken cancellationToken)
     {
-        if (!InUse().Is(out var key, out var refusal)) return refusal;
+        if (!InUse().Is(out var key, out var refusal))
+            return refusal;
         var call = new BackupShareCall(key.Version.Key, command.Administrators);
         var asked = await Task.WhenAll(key.Nodes.Select(node => desk.AskAsync(GrainFactory, node, call, cancellationToken)));
         var (blames, statements) = (new Blames(), ImmutableArray.CreateBuilder<NodeStatement>());
         foreach (var (node, answer) in key.Nodes.Zip(asked))
         {
-            if (answer.Is(out var said, out refusal)) statements.Add(new NodeStatement(said.Statement, said.Certificate, said.Signature));
-            else blames.Add(node, refusal.Code.Name());
+            if (answer.Is(out var said, out refusal))
+                statements.Add(new NodeStatement(said.Statement, said.Certificate, said.Signature));
+            else
+                blames.Add(node, refusal.Code.Name());
         }
 
         return statements.Count > 0 ? new StatementsReport(statements.ToImmutable(), blames.ToReports()) : asked[0].Refusal!;
@@ -149,14 +191,16 @@ internal sealed partial class SharedKeyGrain(
 
     public async Task<Answer<CeremonyReport>> RefreshAsync(CancellationToken cancellationToken)
     {
-        if (!InUse().Is(out var key, out var refusal)) return refusal;
+        if (!InUse().Is(out var key, out var refusal))
+            return refusal;
         var order = new CeremonyOrder(CeremonyKinds.Refresh, key.Version.Key, null, default, [], default);
         return await CeremonyTurn.HoldAsync(GrainFactory, CeremonyTurn.NameOfRefresh(key.Version.Hash()), order, cancellationToken);
     }
 
     public async Task<Answer<CeremonyReport>> RepairAsync(NodeId node, CancellationToken cancellationToken)
     {
-        if (!InUse().Is(out var key, out var refusal)) return refusal;
+        if (!InUse().Is(out var key, out var refusal))
+            return refusal;
         await BringVersionsAsync(key, node, cancellationToken);
         var name = Hash256.Of("repair-ceremony", [.. key.Version.Hash().AsSpan(), .. System.Text.Encoding.ASCII.GetBytes(node.ToString())]);
         var order = new CeremonyOrder(CeremonyKinds.Repair, key.Version.Key, node, default, [], default);
@@ -164,35 +208,69 @@ internal sealed partial class SharedKeyGrain(
         var held = await GrainFactory.GetGrain<ICeremonyGrain>(name.ToString()).RunAsync(order, cancellationToken);
 
         // What counts is that the missing share is there, whoever else had it repaired meanwhile.
-        return !wasHeld && held.Value is { State: CeremonyReport.Failed } failed && await HoldsAsync(node, key, cancellationToken) ? failed with { State = CeremonyReport.Done, Refusal = null } : held;
+        return !wasHeld && held.Value is { State: CeremonyReport.Failed } failed && await HoldsAsync(node, key, cancellationToken)
+            ? failed with
+            {
+                State = CeremonyReport.Done,
+                Refusal = null,
+            }
+            : held;
     }
 
     private async Task<bool> HoldsAsync(NodeId node, KnownKey key, CancellationToken cancellationToken) =>
-        (await desk.ShareAsync(GrainFactory, node, key.Version.Key, cancellationToken)).Is(out var said, out _) && said.State == ShareState.Held && said.Certified.Version.Number >= key.Version.Number;
+        (await desk.ShareAsync(GrainFactory, node, key.Version.Key, cancellationToken)).Is(out var said, out _)
+        && said.State == ShareState.Held
+        && said.Certified.Version.Number >= key.Version.Number;
 
     public async Task<Answer<CeremonyOrder>> TakeTurnAsync(CeremonyOrder order, CancellationToken cancellationToken)
     {
-        if (!InUse().Is(out var key, out var refusal)) return refusal;
+        if (!InUse().Is(out var key, out var refusal))
+            return refusal;
         var before = kept.State.InTurn;
-        if (before is not null && !IsSame(before) && (await GrainFactory.GetGrain<ICeremonyGrain>(CeremonyTurn.NameOf(before).ToString()).GetAsync(cancellationToken)).Value is { State: CeremonyReport.Running })
+        if (
+            before is not null
+            && !IsSame(before)
+            && (await GrainFactory.GetGrain<ICeremonyGrain>(CeremonyTurn.NameOf(before).ToString()).GetAsync(cancellationToken)).Value
+                is { State: CeremonyReport.Running }
+        )
             return before;
-        await kept.WriteAsync(state => ReferenceEquals(state.InTurn, before) && (before is null || !IsSame(before)) ? state with { InTurn = order } : state, cancellationToken);
-        if (kept.State.InTurn is { } now && !IsSame(now)) return now;
+        await kept.WriteAsync(
+            state => ReferenceEquals(state.InTurn, before) && (before is null || !IsSame(before)) ? state with { InTurn = order } : state,
+            cancellationToken
+        );
+        if (kept.State.InTurn is { } now && !IsSame(now))
+            return now;
 
         // Who held a share before knows an older version, and would take part in no ceremony of this one.
         if (RequestDocument.Parse(order.Request.Span).Is(out var document, out refusal) && document.Request is ReshareKeyRequest reshare)
-            await Task.WhenAll(kept.State.Former.Where(holder => reshare.Holders.Contains(holder.Node)).Select(holder => BringVersionsAsync(key, holder.Node, cancellationToken)));
+            await Task.WhenAll(
+                kept.State.Former.Where(holder => reshare.Holders.Contains(holder.Node))
+                    .Select(holder => BringVersionsAsync(key, holder.Node, cancellationToken))
+            );
         return order;
 
         bool IsSame(CeremonyOrder other) => PublicBytes.Equal(other.Request.Span, order.Request.Span);
     }
 
-    private static bool MayBeStale(RefusalCode code) => code is
-        RefusalCode.SessionMismatch or RefusalCode.SessionAborted or RefusalCode.SessionUnknown or RefusalCode.StateStale or RefusalCode.StateConflict or
-        RefusalCode.GridUnavailable or RefusalCode.KeyUnknown or RefusalCode.EnclaveDetached;
+    private static bool MayBeStale(RefusalCode code) =>
+        code
+            is RefusalCode.SessionMismatch
+                or RefusalCode.SessionAborted
+                or RefusalCode.SessionUnknown
+                or RefusalCode.StateStale
+                or RefusalCode.StateConflict
+                or RefusalCode.GridUnavailable
+                or RefusalCode.KeyUnknown
+                or RefusalCode.EnclaveDetached;
 
     private async Task<Outcome<MessageSignatureReport>> SignAsync(
-        KnownKey key, SigningWish wish, string protocol, SignMessage command, NonceStock? stock, CancellationToken cancellationToken)
+        KnownKey key,
+        SigningWish wish,
+        string protocol,
+        SignMessage command,
+        NonceStock? stock,
+        CancellationToken cancellationToken
+    )
     {
         var isCounted = key.Policy.Rules is { HasTotals: true };
         var signing = new MessageSigning(desk, GrainFactory, key.Version, protocol, wish, command, _standing, stock, isCounted);
@@ -209,7 +287,8 @@ internal sealed partial class SharedKeyGrain(
     // True where this grain knows a newer version now than the one that was tried.
     private async Task<bool> FindNewerAsync(KnownKey tried, CancellationToken cancellationToken)
     {
-        if (Known().Is(out var now, out _) && now.Version.Number > tried.Version.Number) return true;
+        if (Known().Is(out var now, out _) && now.Version.Number > tried.Version.Number)
+            return true;
         var census = await ShareCensus.AskAsync(desk, GrainFactory, tried, cancellationToken);
         await LearnFromAsync(census, tried, cancellationToken);
         return Known().Is(out now, out _) && now.Version.Number > tried.Version.Number;
@@ -217,21 +296,32 @@ internal sealed partial class SharedKeyGrain(
 
     private Outcome<KnownKey> Known()
     {
-        if (_known is { } read && ReferenceEquals(read.State, kept.State)) return read.Key;
-        if (!KnownKey.Of(kept.State, this.GetPrimaryKeyString()).Is(out var key, out var refusal)) return refusal;
+        if (_known is { } read && ReferenceEquals(read.State, kept.State))
+            return read.Key;
+        if (!KnownKey.Of(kept.State, this.GetPrimaryKeyString()).Is(out var key, out var refusal))
+            return refusal;
         _known = (kept.State, key);
         return key;
     }
 
-    private Outcome<KnownKey> InUse() => kept.State.IsDeleted ? new Refusal(RefusalCode.KeyUnknown, "the key was deleted: its shares are destroyed") : Known();
+    private Outcome<KnownKey> InUse() =>
+        kept.State.IsDeleted ? new Refusal(RefusalCode.KeyUnknown, "the key was deleted: its shares are destroyed") : Known();
 
-    // Beside the state, in one commit where they are in one database. An entry alone, after a crash between, is of a key that its ceremony brings again.
+    // Beside the state, in one commit where they are in one database. An entry alone, after a crash between, is of a key that its ceremony
+    // brings again.
     private async Task ListAsync(LearnSharedKey command, Hash256 key)
     {
         var told = kept.State.Evidence.IsEmpty ? command.Evidence : kept.State.Evidence;
-        if (!EnclaveDocuments.Evidence(told.Span).Is(out var evidence, out _) || !BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out _)) return;
+        if (
+            !EnclaveDocuments.Evidence(told.Span).Is(out var evidence, out _)
+            || !BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out _)
+        )
+            return;
         await Task.WhenAll(
-            GrainFactory.GetGrain<ISharedKeyListGrain>(IGridGrain.Key).AddAsync(new SharedKeyEntry(birth.KeyId, key), CancellationToken.None),
-            this.RegisterOrUpdateReminder(Watch, ReminderPeriod, ReminderPeriod));
+            GrainFactory
+                .GetGrain<ISharedKeyListGrain>(IGridGrain.Key)
+                .AddAsync(new SharedKeyEntry(birth.KeyId, key), CancellationToken.None),
+            this.RegisterOrUpdateReminder(Watch, ReminderPeriod, ReminderPeriod)
+        );
     }
 }

@@ -17,15 +17,21 @@ internal sealed class SharedKeyInstruments
         _blamed = meter.CreateCounter<long>("vaultgrid.shared.blamed", "{node}", "How often a holder of a shared key was blamed.");
     }
 
-    public void OnSigned(string algorithm, bool pooled, RefusalCode? refusal, TimeSpan elapsed) => _signatures.Record(
-        elapsed.TotalSeconds,
-        new KeyValuePair<string, object?>("algorithm", algorithm),
-        new KeyValuePair<string, object?>("pooled", pooled),
-        new KeyValuePair<string, object?>("refusal", refusal?.Name()));
+    public void OnSigned(string algorithm, bool pooled, RefusalCode? refusal, TimeSpan elapsed) =>
+        _signatures.Record(
+            elapsed.TotalSeconds,
+            new KeyValuePair<string, object?>("algorithm", algorithm),
+            new KeyValuePair<string, object?>("pooled", pooled),
+            new KeyValuePair<string, object?>("refusal", refusal?.Name())
+        );
 
-    public void OnCeremony(string kind, string state, TimeSpan elapsed) => _ceremonies.Record(
-        elapsed.TotalSeconds, new KeyValuePair<string, object?>("kind", kind), new KeyValuePair<string, object?>("state", state));
+    public void OnCeremony(string kind, string state, TimeSpan elapsed) =>
+        _ceremonies.Record(
+            elapsed.TotalSeconds,
+            new KeyValuePair<string, object?>("kind", kind),
+            new KeyValuePair<string, object?>("state", state)
+        );
 
-    public void OnBlamed(NodeId node, string why) => _blamed.Add(
-        1, new KeyValuePair<string, object?>("node", node.ToString()), new KeyValuePair<string, object?>("why", why));
+    public void OnBlamed(NodeId node, string why) =>
+        _blamed.Add(1, new KeyValuePair<string, object?>("node", node.ToString()), new KeyValuePair<string, object?>("why", why));
 }

@@ -10,7 +10,10 @@ public sealed class SharedKeyOptions
     [Range(typeof(TimeSpan), "00:00:00.050", "00:00:25")]
     public TimeSpan StepTimeout { get; set; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long a try may hang before another begins beside it with other holders; longer, up to the time for a step, where signatures take longer than usual for everybody.</summary>
+    /// <summary>
+    /// How long a try may hang before another begins beside it with other holders; longer, up to the time for a step, where signatures take
+    /// longer than usual for everybody.
+    /// </summary>
     /// <value>300 milliseconds</value>
     [Range(typeof(TimeSpan), "00:00:00.010", "00:00:10")]
     public TimeSpan HedgeAfter { get; set; } = TimeSpan.FromMilliseconds(300);
@@ -45,7 +48,10 @@ public sealed class SharedKeyOptions
     [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
     public TimeSpan CeremonyDeadline { get; set; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>How often holders are asked how they are, up to six times as rarely where all is well: who missed a version or lost a share is helped, and a refresh that is due begins.</summary>
+    /// <summary>
+    /// How often holders are asked how they are, up to six times as rarely where all is well: who missed a version or lost a share is
+    /// helped, and a refresh that is due begins.
+    /// </summary>
     /// <value>10 seconds</value>
     [Range(typeof(TimeSpan), "00:00:00.100", "01:00:00")]
     public TimeSpan TendEvery { get; set; } = TimeSpan.FromSeconds(10);

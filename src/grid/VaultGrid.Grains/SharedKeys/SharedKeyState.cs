@@ -9,40 +9,52 @@ internal sealed record SharedKeyState
     private const int VersionsKept = 64;
 
     /// <summary>The version in force with its votes.</summary>
-    [Id(0)] public ReadOnlyMemory<byte> Certified { get; init; }
+    [Id(0)]
+    public ReadOnlyMemory<byte> Certified { get; init; }
 
     /// <summary>The key's evidence.</summary>
-    [Id(1)] public ReadOnlyMemory<byte> Evidence { get; init; }
+    [Id(1)]
+    public ReadOnlyMemory<byte> Evidence { get; init; }
 
     /// <summary>The versions that came, the newest last.</summary>
-    [Id(2)] public ImmutableArray<KeyVersionReport> History { get; init; } = [];
+    [Id(2)]
+    public ImmutableArray<KeyVersionReport> History { get; init; } = [];
 
     /// <summary>Each version with what a holder that missed it needs, the newest last.</summary>
-    [Id(3)] public ImmutableArray<LearnSharedKey> Versions { get; init; } = [];
+    [Id(3)]
+    public ImmutableArray<LearnSharedKey> Versions { get; init; } = [];
 
     /// <summary>Approved requests that not all holders have carried out, the oldest first.</summary>
-    [Id(4)] public ImmutableArray<PerformOnShares> Pending { get; init; } = [];
+    [Id(4)]
+    public ImmutableArray<PerformOnShares> Pending { get; init; } = [];
 
     /// <summary>True once it was deleted.</summary>
-    [Id(5)] public bool IsDeleted { get; init; }
+    [Id(5)]
+    public bool IsDeleted { get; init; }
 
     /// <summary>Approved requests that gave holders of the version in force fresh devices, the oldest first.</summary>
-    [Id(6)] public ImmutableArray<PerformOnShares> Replacements { get; init; } = [];
+    [Id(6)]
+    public ImmutableArray<PerformOnShares> Replacements { get; init; } = [];
 
     /// <summary>Who held shares of earlier versions and holds none of the one in force: each is asked until it knows so.</summary>
-    [Id(7)] public ImmutableArray<FormerHolder> Former { get; init; } = [];
+    [Id(7)]
+    public ImmutableArray<FormerHolder> Former { get; init; } = [];
 
     /// <summary>What holders signed when they carried out what is pending, or what new holders have to hear of.</summary>
-    [Id(8)] public ImmutableArray<HolderRecord> Records { get; init; } = [];
+    [Id(8)]
+    public ImmutableArray<HolderRecord> Records { get; init; } = [];
 
     /// <summary>What deleted the key: whoever turns out to hold a share later is asked, too. Null while it is in use.</summary>
-    [Id(9)] public PerformOnShares? Deletion { get; init; }
+    [Id(9)]
+    public PerformOnShares? Deletion { get; init; }
 
     /// <summary>The refresh or resharing of the version in force whose turn it is; null before one began.</summary>
-    [Id(10)] public CeremonyOrder? InTurn { get; init; }
+    [Id(10)]
+    public CeremonyOrder? InTurn { get; init; }
 
     /// <summary>How many calls it has signed; requests are counted by their history.</summary>
-    [Id(11)] public long SignedCalls { get; init; }
+    [Id(11)]
+    public long SignedCalls { get; init; }
 
     /// <summary>True once nothing is left to be done for a deleted key.</summary>
     public bool IsOver => IsDeleted && Pending.IsEmpty && Former.All(holder => holder.IsTold);
@@ -53,7 +65,8 @@ internal sealed record SharedKeyState
     /// <summary>After a ceremony told of its version; the same where that adds nothing.</summary>
     public SharedKeyState With(LearnSharedKey learnt, KeyVersion version, DateTimeOffset now)
     {
-        if (!IsFollowedBy(version)) return History.Any(entry => entry.Hash == version.Hash()) ? Completed(learnt, version) : WithPassed(version);
+        if (!IsFollowedBy(version))
+            return History.Any(entry => entry.Hash == version.Hash()) ? Completed(learnt, version) : WithPassed(version);
         var versions = Versions.Add(learnt);
         var next = this with
         {
@@ -61,14 +74,18 @@ internal sealed record SharedKeyState
 
             // A new version leaves the birth and the policies as they are: what a member says of them later displaces nothing.
             Evidence = Evidence.IsEmpty ? learnt.Evidence : Evidence,
-            History = History.Add(new KeyVersionReport(version.Number, version.Hash(), learnt.Made, version.Holders.Count, version.Faulty, now)),
+            History = History.Add(
+                new KeyVersionReport(version.Number, version.Hash(), learnt.Made, version.Holders.Count, version.Faulty, now)
+            ),
             Versions = versions.Length > VersionsKept ? versions.RemoveAt(0) : versions,
             InTurn = null,
         };
         return next.WithFormer(NodesOf(Certified), version).Settled(version);
     }
 
-    /// <summary>After holders have carried out an approved request: it is pending until all have, and holds for the key once more have than can lie.</summary>
+    /// <summary>
+    /// After holders have carried out an approved request: it is pending until all have, and holds for the key once more have than can lie.
+    /// </summary>
     /// <param name="command">What was approved.</param>
     /// <param name="records">What they signed.</param>
     /// <param name="version">The version in force.</param>
@@ -90,16 +107,27 @@ internal sealed record SharedKeyState
     }
 
     /// <summary>After former holders have learnt that they hold nothing any more.</summary>
-    public SharedKeyState WithTold(IReadOnlyCollection<NodeId> nodes) => this with { Former = [.. Former.Select(holder => nodes.Contains(holder.Node) ? holder with { IsTold = true } : holder)] };
+    public SharedKeyState WithTold(IReadOnlyCollection<NodeId> nodes) =>
+        this with
+        {
+            Former = [.. Former.Select(holder => nodes.Contains(holder.Node) ? holder with { IsTold = true } : holder)],
+        };
 
-    /// <summary>The state with whom earlier programs forgot: the holders of versions that are still known here. The same where nobody is missing.</summary>
+    /// <summary>
+    /// The state with whom earlier programs forgot: the holders of versions that are still known here. The same where nobody is missing.
+    /// </summary>
     /// <param name="version">The version in force.</param>
     public SharedKeyState WithForgotten(KeyVersion version)
     {
         var known = version.Holders.Select(holder => holder.Node).Concat(Former.Select(holder => holder.Node)).ToHashSet();
-        ImmutableArray<NodeId> forgotten = [.. Versions.SelectMany(learnt => NodesOf(learnt.Certified)).Distinct().Where(node => !known.Contains(node))];
+        ImmutableArray<NodeId> forgotten =
+        [
+            .. Versions.SelectMany(learnt => NodesOf(learnt.Certified)).Distinct().Where(node => !known.Contains(node)),
+        ];
         var deletion = Deletion ?? (IsDeleted ? Pending.FirstOrDefault(command => RequestOf(command) is DeleteKeyRequest) : null);
-        return forgotten.IsEmpty && deletion == Deletion ? this : (this with { Deletion = deletion }).WithFormer(forgotten, version).Settled(version);
+        return forgotten.IsEmpty && deletion == Deletion
+            ? this
+            : (this with { Deletion = deletion }).WithFormer(forgotten, version).Settled(version);
     }
 
     /// <summary>Who has not carried a command out yet: holders, and of a deletion whoever held a share before.</summary>
@@ -108,20 +136,29 @@ internal sealed record SharedKeyState
         var hash = command.Hash();
         var done = Records.Where(record => record.Request == hash).Select(record => record.Node).ToHashSet();
         var asked = version.Holders.Select(holder => holder.Node);
-        return [.. (Deletion?.IsSameAs(command) == true ? asked.Concat(Former.Select(holder => holder.Node)) : asked).Where(node => !done.Contains(node))];
+        return
+        [
+            .. (Deletion?.IsSameAs(command) == true ? asked.Concat(Former.Select(holder => holder.Node)) : asked).Where(node =>
+                !done.Contains(node)
+            ),
+        ];
     }
 
     private static IEnumerable<NodeId> NodesOf(ReadOnlyMemory<byte> certified) =>
-        !certified.IsEmpty && EnclaveDocuments.Certified(certified.Span).Is(out var known, out _) ? known.Version.Holders.Select(holder => holder.Node) : [];
+        !certified.IsEmpty && EnclaveDocuments.Certified(certified.Span).Is(out var known, out _)
+            ? known.Version.Holders.Select(holder => holder.Node)
+            : [];
 
     private static Request? RequestOf(PerformOnShares command) => RequestOf(command.Request);
 
-    private static Request? RequestOf(ReadOnlyMemory<byte> request) => RequestDocument.Parse(request.Span).Is(out var document, out _) ? document.Request : null;
+    private static Request? RequestOf(ReadOnlyMemory<byte> request) =>
+        RequestDocument.Parse(request.Span).Is(out var document, out _) ? document.Request : null;
 
     // A version that was over before the grid heard of it: its holders may not know.
     private SharedKeyState WithPassed(KeyVersion version)
     {
-        if (!EnclaveDocuments.Certified(Certified.Span).Is(out var current, out _)) return this;
+        if (!EnclaveDocuments.Certified(Certified.Span).Is(out var current, out _))
+            return this;
         return WithFormer(version.Holders.Select(holder => holder.Node), current.Version).Settled(current.Version);
     }
 
@@ -129,14 +166,25 @@ internal sealed record SharedKeyState
     {
         var holders = version.Holders.Select(holder => holder.Node).ToHashSet();
         var left = held.Where(node => !holders.Contains(node)).ToHashSet();
-        return this with { Former = [.. Former.Where(holder => !holders.Contains(holder.Node) && !left.Contains(holder.Node)), .. left.Select(node => new FormerHolder(node, IsTold: false))] };
+        return this with
+        {
+            Former =
+            [
+                .. Former.Where(holder => !holders.Contains(holder.Node) && !left.Contains(holder.Node)),
+                .. left.Select(node => new FormerHolder(node, IsTold: false)),
+            ],
+        };
     }
 
-    // Fresh devices that the version doesn't name, and the deletion, concern whoever becomes a holder later, too. Of a deleted key nothing else is asked any more.
+    // Fresh devices that the version doesn't name, and the deletion, concern whoever becomes a holder later, too. Of a deleted key nothing
+    // else is asked any more.
     private SharedKeyState Settled(KeyVersion version)
     {
         var pending = Pending.ToLookup(command => RequestOf(command)?.GetType());
-        var devices = FreshDevices.StillNeeded(version, [.. Replacements, .. pending[typeof(RepairShareRequest)].Where(command => !Replacements.Any(command.IsSameAs))]);
+        var devices = FreshDevices.StillNeeded(
+            version,
+            [.. Replacements, .. pending[typeof(RepairShareRequest)].Where(command => !Replacements.Any(command.IsSameAs))]
+        );
         var next = this with
         {
             Replacements = [.. devices.Where(command => Replacements.Any(command.IsSameAs) || IsAgreed(command, version))],
@@ -145,14 +193,25 @@ internal sealed record SharedKeyState
         next = next with { IsDeleted = IsDeleted || next.Deletion is not null };
 
         // Old holders may have dealt their shares to new ones by now, who know nothing of the key yet.
-        if (next is { IsDeleted: true, InTurn: { } order }) next = (next with { InTurn = null }).WithFormer(RequestOf(order.Request) is ReshareKeyRequest reshare ? reshare.Holders.Nodes : [], version);
+        if (next is { IsDeleted: true, InTurn: { } order })
+            next = (next with { InTurn = null }).WithFormer(
+                RequestOf(order.Request) is ReshareKeyRequest reshare ? reshare.Holders.Nodes : [],
+                version
+            );
 
         // Whoever lacks several policies learns them from the key's evidence, with the newest.
         var overtaken = pending[typeof(ChangePolicyRequest)].SkipLast(1);
         var others = Pending.Where(command => RequestOf(command) is not RepairShareRequest && !overtaken.Any(command.IsSameAs));
-        IEnumerable<PerformOnShares> all = !next.IsDeleted ? [.. others, .. devices] : next.Deletion is { } deletion ? [deletion] : [];
+        IEnumerable<PerformOnShares> all =
+            !next.IsDeleted ? [.. others, .. devices]
+            : next.Deletion is { } deletion ? [deletion]
+            : [];
         ImmutableArray<PerformOnShares> open = [.. all.Where(command => next.Lacking(command, version).Count > 0)];
-        var needed = open.Concat(next.Replacements).Append(next.Deletion).OfType<PerformOnShares>().Select(command => command.Hash()).ToHashSet();
+        var needed = open.Concat(next.Replacements)
+            .Append(next.Deletion)
+            .OfType<PerformOnShares>()
+            .Select(command => command.Hash())
+            .ToHashSet();
         return next with { Pending = open, Records = [.. Records.Where(record => needed.Contains(record.Request))] };
     }
 
@@ -160,7 +219,8 @@ internal sealed record SharedKeyState
     private SharedKeyState Completed(LearnSharedKey learnt, KeyVersion version)
     {
         var at = History.IndexOf(History.FirstOrDefault(entry => entry.Hash == version.Hash())!);
-        if (learnt.Evidence.IsEmpty || at < 0 || History[at].Made == learnt.Made) return this;
+        if (learnt.Evidence.IsEmpty || at < 0 || History[at].Made == learnt.Made)
+            return this;
         var place = Versions.Length - (History.Length - at);
         return this with
         {

@@ -4,7 +4,8 @@ using Orleans.Core;
 namespace VaultGrid.Grains;
 
 /// <summary>
-/// A grain's record in storage. What is not stored was not decided: everybody sees the record as it was stored last, and a change takes its place once storage has taken it.
+/// A grain's record in storage. What is not stored was not decided: everybody sees the record as it was stored last, and a change takes its
+/// place once storage has taken it.
 /// Used on the turns of one activation.
 /// </summary>
 /// <typeparam name="TState">The record; immutable.</typeparam>
@@ -27,7 +28,8 @@ internal sealed class Kept<TState>(IStorage<TState> stored, IGrainContext grain)
     /// <summary>Changes the record. Changes follow each other, each made of what the one before has left.</summary>
     /// <param name="change">Makes the next record; the same one where there is nothing to write.</param>
     /// <param name="cancellationToken">Heeded until the write begins.</param>
-    public Task WriteAsync(Func<TState, TState> change, CancellationToken cancellationToken) => _writing = WriteAsync(_writing, change, cancellationToken);
+    public Task WriteAsync(Func<TState, TState> change, CancellationToken cancellationToken) =>
+        _writing = WriteAsync(_writing, change, cancellationToken);
 
     /// <summary>Removes the record: what the grain is left with is a new one's.</summary>
     /// <param name="cancellationToken">Heeded until the removal begins.</param>
@@ -47,7 +49,8 @@ internal sealed class Kept<TState>(IStorage<TState> stored, IGrainContext grain)
         await before.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         cancellationToken.ThrowIfCancellationRequested();
         var (known, next) = (State, change(State));
-        if (ReferenceEquals(next, known)) return;
+        if (ReferenceEquals(next, known))
+            return;
         stored.State = next;
         try
         {
@@ -58,7 +61,10 @@ internal sealed class Kept<TState>(IStorage<TState> stored, IGrainContext grain)
         {
             // Perhaps the answer was lost, not the write: the next activation reads which of the two.
             stored.State = known;
-            grain.Deactivate(new DeactivationReason(DeactivationReasonCode.ApplicationError, "Its record could not be written."), CancellationToken.None);
+            grain.Deactivate(
+                new DeactivationReason(DeactivationReasonCode.ApplicationError, "Its record could not be written."),
+                CancellationToken.None
+            );
             throw;
         }
     }

@@ -7,7 +7,9 @@ internal sealed class KeptAttribute(string name) : Attribute, IFacetMetadata, IP
 {
     public string StateName => name;
 
-    /// <summary>For grains that are mostly new: the activation reads nothing, and takes the record for a new one until it asks for it.</summary>
+    /// <summary>
+    /// For grains that are mostly new: the activation reads nothing, and takes the record for a new one until it asks for it.
+    /// </summary>
     public bool ReadOnDemand { get; set; }
 
     /// <summary>The one store that there is.</summary>

@@ -8,22 +8,28 @@ internal sealed record TrustChainState
     public const int PendingLimit = 64;
 
     /// <summary>The Trusts of the chain, in order.</summary>
-    [Id(0)] public ImmutableArray<Hash256> Sealed { get; init; } = [];
+    [Id(0)]
+    public ImmutableArray<Hash256> Sealed { get; init; } = [];
 
     /// <summary>The unsigned Trusts that were filed.</summary>
-    [Id(1)] public ImmutableArray<Hash256> Pending { get; init; } = [];
+    [Id(1)]
+    public ImmutableArray<Hash256> Pending { get; init; } = [];
 
     /// <summary>The Trust that an HSM may have sealed although its answer never came; null where none is in doubt.</summary>
-    [Id(2)] public Hash256? Tried { get; init; }
+    [Id(2)]
+    public Hash256? Tried { get; init; }
 
     /// <summary>The HSMs that were asked for it and did not answer.</summary>
-    [Id(3)] public ImmutableArray<NodeId> TriedAt { get; init; } = [];
+    [Id(3)]
+    public ImmutableArray<NodeId> TriedAt { get; init; } = [];
 
     /// <summary>The retirements from this chain.</summary>
-    [Id(4)] public ImmutableArray<StoredRetirement> Retirements { get; init; } = [];
+    [Id(4)]
+    public ImmutableArray<StoredRetirement> Retirements { get; init; } = [];
 
     /// <summary>The HSMs of the newest Trust.</summary>
-    [Id(5)] public ImmutableArray<NodeId> Hsms { get; init; } = [];
+    [Id(5)]
+    public ImmutableArray<NodeId> Hsms { get; init; } = [];
 }
 
 /// <summary>An HSM's retirement from a chain.</summary>

@@ -3,8 +3,12 @@ namespace VaultGrid.Grains.Trusts;
 /// <summary>Keeps one Trust's document; its chain decides.</summary>
 internal sealed class TrustGrain([Kept("trust")] Kept<TrustStored> kept, ITrustCatalogue catalogue) : Grain, ITrustGrain
 {
-    public Task<Answer<TrustReport>> GetAsync(CancellationToken cancellationToken) => Task.FromResult<Answer<TrustReport>>(
-        kept.State.Report is { } report ? report : new Refusal(RefusalCode.TrustUnknown, $"the grid has no Trust {this.GetPrimaryKeyString()}"));
+    public Task<Answer<TrustReport>> GetAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<Answer<TrustReport>>(
+            kept.State.Report is { } report
+                ? report
+                : new Refusal(RefusalCode.TrustUnknown, $"the grid has no Trust {this.GetPrimaryKeyString()}")
+        );
 
     public async Task KeepAsync(TrustReport trust, CancellationToken cancellationToken)
     {

@@ -5,5 +5,6 @@ namespace VaultGrid.Grains.Trusts;
 internal sealed record TrustStored
 {
     /// <summary>The Trust and its document.</summary>
-    [Id(0)] public TrustReport? Report { get; init; }
+    [Id(0)]
+    public TrustReport? Report { get; init; }
 }

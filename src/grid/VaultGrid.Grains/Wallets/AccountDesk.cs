@@ -5,7 +5,10 @@ using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>The commands on one account. Nodes and enclaves are asked side by side; only changes of the ledger take turns. Used on the turns of one activation.</summary>
+/// <summary>
+/// The commands on one account. Nodes and enclaves are asked side by side; only changes of the ledger take turns. Used on the turns of one
+/// activation.
+/// </summary>
 internal sealed partial class AccountDesk
 {
     private readonly ChainLink _chain;
@@ -31,7 +34,8 @@ internal sealed partial class AccountDesk
 
     public static Refusal NoAccount(string account) => new(RefusalCode.ResourceUnknown, $"the wallet has no account '{account}'");
 
-    public static Refusal NoPayment(string account, string id) => new(RefusalCode.ResourceUnknown, $"the account '{account}' has no payment '{id}'");
+    public static Refusal NoPayment(string account, string id) =>
+        new(RefusalCode.ResourceUnknown, $"the account '{account}' has no payment '{id}'");
 
     // A key that is deleted or away hides only the tokens that its rules name.
     public async Task<Outcome<WalletPage<BalanceReport>>> BalancesAsync(CancellationToken cancellationToken)
@@ -39,9 +43,11 @@ internal sealed partial class AccountDesk
         var tokens = (await _writer.TermsAsync(cancellationToken)).Is(out var terms, out _) ? terms.Tokens : TokenBook.BuiltIn;
         var assets = _chain.Assets(tokens);
         await CatchUpAsync();
-        if (!(await _onChain.BalancesAsync(assets.All, cancellationToken)).Is(out var balances, out var refusal)) return refusal;
-        return new WalletPage<BalanceReport>(
-            [.. balances.Zip(assets.All, (balance, asset) => balance with { Asset = assets.UnitOf(asset) })]);
+        if (!(await _onChain.BalancesAsync(assets.All, cancellationToken)).Is(out var balances, out var refusal))
+            return refusal;
+        return new WalletPage<BalanceReport>([
+            .. balances.Zip(assets.All, (balance, asset) => balance with { Asset = assets.UnitOf(asset) }),
+        ]);
     }
 
     public async Task<Outcome<Payment>> PreviewAsync(OrderPayment order, CancellationToken cancellationToken)
@@ -55,13 +61,17 @@ internal sealed partial class AccountDesk
     public async Task<Outcome<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken)
     {
         // Whoever repeats an order after a change of policy needs a new request, and not the old one until the next round.
-        if (_ledger.UnderWay.Any(waiting => waiting.Id == order.Id && waiting.AwaitsApprovals())) await CheckKeyAsync(cancellationToken);
+        if (_ledger.UnderWay.Any(waiting => waiting.Id == order.Id && waiting.AwaitsApprovals()))
+            await CheckKeyAsync(cancellationToken);
         if (await _ledger.FindAsync(order.Id) is not { FreesId: false } payment)
         {
-            var added = await (_onChain.DraftsInTurn ? _drafts.TakeAsync(() => AddAsync(order, cancellationToken)) : AddAsync(order, cancellationToken));
+            var added = await (
+                _onChain.DraftsInTurn ? _drafts.TakeAsync(() => AddAsync(order, cancellationToken)) : AddAsync(order, cancellationToken)
+            );
 
             // What a repetition lacks may be just what its first try has taken meanwhile.
-            if ((added.Refusal is null ? added.Value : await _ledger.FindAsync(order.Id)) is not { FreesId: false } stored) return added;
+            if ((added.Refusal is null ? added.Value : await _ledger.FindAsync(order.Id)) is not { FreesId: false } stored)
+                return added;
             payment = stored;
         }
 
@@ -72,73 +82,119 @@ internal sealed partial class AccountDesk
 
     public async Task<Outcome<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken)
     {
-        if (await _ledger.FindAsync(command.Id) is not { } payment) return NoPayment(_ledger.Account.Name, command.Id);
-        return (await _signing.AcceptAsync(payment, command.Transaction)).Is(out var signed, out var refusal) ? await GoOnAsync(signed, isNews: false, cancellationToken) : refusal;
+        if (await _ledger.FindAsync(command.Id) is not { } payment)
+            return NoPayment(_ledger.Account.Name, command.Id);
+        return (await _signing.AcceptAsync(payment, command.Transaction)).Is(out var signed, out var refusal)
+            ? await GoOnAsync(signed, isNews: false, cancellationToken)
+            : refusal;
     }
 
     public async Task<Outcome<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken)
     {
-        if (await _ledger.FindAsync(command.Id) is not { } payment) return NoPayment(_ledger.Account.Name, command.Id);
-        if (command.GivesUp) return await GiveUpAsync(payment, command.Caller, cancellationToken);
+        if (await _ledger.FindAsync(command.Id) is not { } payment)
+            return NoPayment(_ledger.Account.Name, command.Id);
+        if (command.GivesUp)
+            return await GiveUpAsync(payment, command.Caller, cancellationToken);
         if (command.Cancels)
         {
-            if (!(await _signing.LookLastAsync(payment, cancellationToken)).Is(out var seen, out var unseen)) return unseen;
+            if (!(await _signing.LookLastAsync(payment, cancellationToken)).Is(out var seen, out var unseen))
+                return unseen;
             payment = seen;
         }
 
-        if (command.FreesId) return await FreeAsync(payment, command.Caller, cancellationToken);
-        if (IsRepetition(payment, command)) return payment;
-        if (command.Cancels && payment.State != PaymentState.Unknown) payment = await _signing.WithdrawAsync(payment, $"cancelled by {command.Caller}", cancellationToken);
-        if (command.Cancels && payment.State == PaymentState.Dropped) return payment;
+        if (command.FreesId)
+            return await FreeAsync(payment, command.Caller, cancellationToken);
+        if (IsRepetition(payment, command))
+            return payment;
+        if (command.Cancels && payment.State != PaymentState.Unknown)
+            payment = await _signing.WithdrawAsync(payment, $"cancelled by {command.Caller}", cancellationToken);
+        if (command.Cancels && payment.State == PaymentState.Dropped)
+            return payment;
         return await OutbidAsync(payment, command, asksAnew: false, cancellationToken);
     }
 
-    private async Task<Outcome<Payment>> OutbidAsync(Payment payment, ReplacePayment command, bool asksAnew, CancellationToken cancellationToken)
+    private async Task<Outcome<Payment>> OutbidAsync(
+        Payment payment,
+        ReplacePayment command,
+        bool asksAnew,
+        CancellationToken cancellationToken
+    )
     {
-        if (WhyNotReplaced(payment) is { } why) return new Refusal(RefusalCode.WalletConflict, why);
-        if (!(await _writer.ReplaceAsync(payment, command, asksAnew, cancellationToken)).Is(out var next, out var refusal)) return refusal;
+        if (WhyNotReplaced(payment) is { } why)
+            return new Refusal(RefusalCode.WalletConflict, why);
+        if (!(await _writer.ReplaceAsync(payment, command, asksAnew, cancellationToken)).Is(out var next, out var refusal))
+            return refusal;
 
         var replaced = payment.LastSigned()!.Hash;
         var waits = next.RequestId is null ? "its replacement waits for the caller's signature" : "its replacement waits for approvals";
-        payment = await _ledger.ChangeAsync(
-            payment.Id, current => WhyNotReplaced(current) is null && current.Versions[^1].Hash == replaced ? current with { Versions = current.Versions.Add(next), Detail = waits } : current);
-        if (!payment.Awaits(next)) return new Refusal(RefusalCode.WalletConflict, WhyNotReplaced(payment) ?? "somebody else has just replaced it");
+        payment = await _ledger.ChangeAsync(payment.Id, current =>
+            WhyNotReplaced(current) is null && current.Versions[^1].Hash == replaced
+                ? current with
+                {
+                    Versions = current.Versions.Add(next),
+                    Detail = waits,
+                }
+                : current
+        );
+        if (!payment.Awaits(next))
+            return new Refusal(RefusalCode.WalletConflict, WhyNotReplaced(payment) ?? "somebody else has just replaced it");
         payment = await GoOnAsync(payment, isNews: true, cancellationToken);
-        if (payment.Versions[^1].Hash != replaced) return payment;
+        if (payment.Versions[^1].Hash != replaced)
+            return payment;
 
         // The first approvals may count no more, such as after a revocation.
-        return next.ApprovedIn is null ? new Refusal(RefusalCode.WalletConflict, payment.Detail ?? "it is in a block already") : await OutbidAsync(payment, command, asksAnew: true, cancellationToken);
+        return next.ApprovedIn is null
+            ? new Refusal(RefusalCode.WalletConflict, payment.Detail ?? "it is in a block already")
+            : await OutbidAsync(payment, command, asksAnew: true, cancellationToken);
     }
 
-    private static Refusal Taken(Payment payment) => new(
-        RefusalCode.WalletConflict,
-        $"'{payment.Id}' is another order, of {EtherAmount.Scale(payment.Amount, payment.Asset.Decimals)} {payment.Asset.Symbol} to {payment.To}; take a new id only for a second payment");
+    private static Refusal Taken(Payment payment) =>
+        new(
+            RefusalCode.WalletConflict,
+            $"'{payment.Id}' is another order, of {EtherAmount.Scale(payment.Amount, payment.Asset.Decimals)} {payment.Asset.Symbol} to {payment.To}; take a new id only for a second payment"
+        );
 
-    private static bool IsRepetition(Payment payment, ReplacePayment command) => command.Cancels
-        ? payment.Versions[^1].Cancels && payment.State is not (PaymentState.Final or PaymentState.Reverted)
-        : payment.Versions[..^1].Any(version => version.Hash == command.Replaces) || (payment.Pending() is not null && payment.Versions.Length > 1);
+    private static bool IsRepetition(Payment payment, ReplacePayment command) =>
+        command.Cancels
+            ? payment.Versions[^1].Cancels && payment.State is not (PaymentState.Final or PaymentState.Reverted)
+            : payment.Versions[..^1].Any(version => version.Hash == command.Replaces)
+                || (payment.Pending() is not null && payment.Versions.Length > 1);
 
-    private static string? WhyNotReplaced(Payment payment) => payment.State switch
-    {
-        PaymentState.AwaitsNode or PaymentState.Sent => null,
-        PaymentState.AwaitsSignature => "the payment is not signed yet; for another fee, cancel it and order it anew",
-        PaymentState.Unknown => payment.Detail,
-        PaymentState.Dropped => "the payment was dropped",
-        _ => $"the payment is in block {payment.Receipt!.BlockNumber} already",
-    };
+    private static string? WhyNotReplaced(Payment payment) =>
+        payment.State switch
+        {
+            PaymentState.AwaitsNode or PaymentState.Sent => null,
+            PaymentState.AwaitsSignature => "the payment is not signed yet; for another fee, cancel it and order it anew",
+            PaymentState.Unknown => payment.Detail,
+            PaymentState.Dropped => "the payment was dropped",
+            _ => $"the payment is in block {payment.Receipt!.BlockNumber} already",
+        };
 
     private async Task<Outcome<Payment>> FreeAsync(Payment payment, string caller, CancellationToken cancellationToken)
     {
-        if (payment.State == PaymentState.AwaitsSignature) payment = await _signing.WithdrawAsync(payment, $"cancelled by {caller}; its id is free again", freesId: true, cancellationToken);
-        return payment.FreesId ? payment : new Refusal(RefusalCode.WalletConflict, "only a payment that waits for its first signature gives its id back");
+        if (payment.State == PaymentState.AwaitsSignature)
+            payment = await _signing.WithdrawAsync(
+                payment,
+                $"cancelled by {caller}; its id is free again",
+                freesId: true,
+                cancellationToken
+            );
+        return payment.FreesId
+            ? payment
+            : new Refusal(RefusalCode.WalletConflict, "only a payment that waits for its first signature gives its id back");
     }
 
     private async Task<Outcome<Payment>> GiveUpAsync(Payment payment, string caller, CancellationToken cancellationToken)
     {
         var why = $"given up by {caller} while it was unknown whether it had been paid";
-        if (payment.State == PaymentState.Unknown) await _signing.WithdrawAsync(payment, why, cancellationToken);
-        payment = await _ledger.ChangeAsync(payment.Id, current => current.State == PaymentState.Unknown ? current with { State = PaymentState.Dropped, Detail = why } : current);
-        return payment.State == PaymentState.Dropped ? payment : new Refusal(RefusalCode.WalletConflict, "only a payment whose state is 'unknown' is given up; others are cancelled");
+        if (payment.State == PaymentState.Unknown)
+            await _signing.WithdrawAsync(payment, why, cancellationToken);
+        payment = await _ledger.ChangeAsync(payment.Id, current =>
+            current.State == PaymentState.Unknown ? current with { State = PaymentState.Dropped, Detail = why } : current
+        );
+        return payment.State == PaymentState.Dropped
+            ? payment
+            : new Refusal(RefusalCode.WalletConflict, "only a payment whose state is 'unknown' is given up; others are cancelled");
     }
 
     // Nonces and coins are free unless a sibling holds them, or a payment whose final block is lost.
@@ -152,17 +208,27 @@ internal sealed partial class AccountDesk
     private async Task<Outcome<Payment>> AddAsync(OrderPayment order, CancellationToken cancellationToken)
     {
         // The account remembers its final nonces, but not its spent coins: nodes that lack a final block would offer those again.
-        if (await CatchUpAsync() is { } doubt && _chain is BitcoinLink) return doubt;
-        if (!(await _writer.PrepareAsync(order, cancellationToken)).Is(out var make, out var refusal)) return refusal;
+        if (await CatchUpAsync() is { } doubt && _chain is BitcoinLink)
+            return doubt;
+        if (!(await _writer.PrepareAsync(order, cancellationToken)).Is(out var make, out var refusal))
+            return refusal;
 
         // A real payment closes a gap as well, and saves its fee.
-        if (_ledger.UnderWay.FirstOrDefault(payment => payment is { Order: null, State: PaymentState.AwaitsSignature }) is { } filler && make().Refusal is null)
+        if (
+            _ledger.UnderWay.FirstOrDefault(payment => payment is { Order: null, State: PaymentState.AwaitsSignature }) is { } filler
+            && make().Refusal is null
+        )
             await _signing.WithdrawAsync(filler, $"payment {order.Id} takes its nonce", cancellationToken);
 
         Payment? made = null;
-        var added = await _ledger.AddAsync(order.Id, () => _ledger.UnderWay.Count < WalletLimits.UnderWay
-            ? make().Then<Payment>(payment => made = payment)
-            : new Refusal(RefusalCode.WalletLimit, $"the account has {WalletLimits.UnderWay} payments under way; order this one when some have ended"));
+        var added = await _ledger.AddAsync(order.Id, () =>
+            _ledger.UnderWay.Count < WalletLimits.UnderWay
+                ? make().Then<Payment>(payment => made = payment)
+                : new Refusal(
+                    RefusalCode.WalletLimit,
+                    $"the account has {WalletLimits.UnderWay} payments under way; order this one when some have ended"
+                )
+        );
         return added.Is(out var stored, out _) && ReferenceEquals(stored, made)
             ? await YieldToSiblingsAsync(stored, cancellationToken)
             : added;
@@ -171,9 +237,11 @@ internal sealed partial class AccountDesk
     // Each account stores its nonce before it reads the others', so of two that take the same one at least one sees that.
     private async Task<Outcome<Payment>> YieldToSiblingsAsync(Payment payment, CancellationToken cancellationToken)
     {
-        if (!_ledger.Siblings.Exist || payment.Nonce is null) return payment;
+        if (!_ledger.Siblings.Exist || payment.Nonce is null)
+            return payment;
         await _ledger.Siblings.RefreshAsync();
-        if (_ledger.Siblings.Holding(payment.Caller).All(other => other.Nonce != payment.Nonce)) return payment;
+        if (_ledger.Siblings.Holding(payment.Caller).All(other => other.Nonce != payment.Nonce))
+            return payment;
 
         const string Why = "another account of this address has just taken the same nonce; the order may be repeated";
         payment = await _signing.WithdrawAsync(payment, Why, freesId: true, cancellationToken);
@@ -183,7 +251,8 @@ internal sealed partial class AccountDesk
     private async Task<Payment> GoOnAsync(Payment payment, bool isNews, CancellationToken cancellationToken)
     {
         payment = await _signing.AdvanceAsync(payment, isNews, cancellationToken);
-        if (payment.State != PaymentState.AwaitsNode) return payment;
+        if (payment.State != PaymentState.AwaitsNode)
+            return payment;
         await _sending.SendAsync();
         return (await _ledger.FindAsync(payment.Id))!;
     }

@@ -3,8 +3,9 @@ using Orleans.Storage;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// An account and its payments under way, as they were stored last. Changes follow each other, and the store takes one only from who knows the one before: of two activations one loses, reads anew and decides
-/// again. So no nonce and no coin is handed out twice. Used on the turns of one activation.
+/// An account and its payments under way, as they were stored last. Changes follow each other, and the store takes one only from who knows
+/// the one before: of two activations one loses, reads anew and decides again. So no nonce and no coin is handed out twice. Used on the
+/// turns of one activation.
 /// </summary>
 internal sealed class AccountLedger(IWalletStore store, WalletAccount account, TimeProvider time)
 {
@@ -28,44 +29,67 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
     public IEnumerable<Payment> Holding(string? caller = null) => UnderWay.Concat(Siblings.Holding(caller));
 
     /// <summary>Reads what another activation has stored.</summary>
-    public Task RefreshAsync() => _turns.TakeAsync(async () =>
-    {
-        _isCurrent = _isCurrent && (await store.FindAccountAsync(Account.Name, CancellationToken.None))!.Version == Account.Version;
-        await LoadAsync();
-        return true;
-    });
+    public Task RefreshAsync() =>
+        _turns.TakeAsync(async () =>
+        {
+            _isCurrent = _isCurrent && (await store.FindAccountAsync(Account.Name, CancellationToken.None))!.Version == Account.Version;
+            await LoadAsync();
+            return true;
+        });
 
     /// <summary>A payment, ended or not.</summary>
     public async ValueTask<Payment?> FindAsync(string id) =>
-        _isCurrent && _underWay.TryGetValue(id, out var known) ? known : await store.FindPaymentAsync(Account.Name, id, CancellationToken.None);
+        _isCurrent && _underWay.TryGetValue(id, out var known)
+            ? known
+            : await store.FindPaymentAsync(Account.Name, id, CancellationToken.None);
 
     /// <summary>Payments below a number, ended or not, newest first.</summary>
     public Task<IReadOnlyList<Payment>> ListAsync(long below, int limit) =>
         store.ListPaymentsAsync(Account.Name, below, limit, CancellationToken.None);
 
-    /// <summary>Adds a payment, which is made of the ledger as it is in its turn; where its id is taken, answers the one that has it.</summary>
-    public Task<Outcome<Payment>> AddAsync(string id, Func<Outcome<Payment>> make) => DecideAsync<Outcome<Payment>>(async () =>
-    {
-        if (await FindAsync(id) is { FreesId: false } known) return (known, []);
-        return make().Is(out var payment, out var refusal) ? (payment, [payment]) : (refusal, []);
-    });
+    /// <summary>
+    /// Adds a payment, which is made of the ledger as it is in its turn; where its id is taken, answers the one that has it.
+    /// </summary>
+    public Task<Outcome<Payment>> AddAsync(string id, Func<Outcome<Payment>> make) =>
+        DecideAsync<Outcome<Payment>>(async () =>
+        {
+            if (await FindAsync(id) is { FreesId: false } known)
+                return (known, []);
+            return make().Is(out var payment, out var refusal) ? (payment, [payment]) : (refusal, []);
+        });
 
     /// <summary>Changes a payment as it is in its turn, unless it has ended.</summary>
-    public Task<Payment> ChangeAsync(string id, Func<Payment, Payment> change) => DecideAsync<Payment>(async () =>
-    {
-        var before = (await FindAsync(id))!;
-        if (before.HasEnded() || change(before) is var changed && changed == before) return (before, []);
-        var after = Stamped(changed);
-        return (after, [after]);
-    });
+    public Task<Payment> ChangeAsync(string id, Func<Payment, Payment> change) =>
+        DecideAsync<Payment>(async () =>
+        {
+            var before = (await FindAsync(id))!;
+            if (before.HasEnded() || change(before) is var changed && changed == before)
+                return (before, []);
+            var after = Stamped(changed);
+            return (after, [after]);
+        });
 
     /// <summary>Changes several in one commit. One that has changed since it was looked at is left for the next look.</summary>
-    public Task ChangeAsync(IReadOnlyList<(Payment Before, Payment After)> changes) => DecideAsync(() => Task.FromResult<(bool, Payment[])>(
-        (true, [.. changes.Where(change => change.After != change.Before && ReferenceEquals(_underWay.GetValueOrDefault(change.Before.Id), change.Before)).Select(change => Stamped(change.After))])));
+    public Task ChangeAsync(IReadOnlyList<(Payment Before, Payment After)> changes) =>
+        DecideAsync(() =>
+            Task.FromResult<(bool, Payment[])>(
+                (
+                    true,
+                    [
+                        .. changes
+                            .Where(change =>
+                                change.After != change.Before
+                                && ReferenceEquals(_underWay.GetValueOrDefault(change.Before.Id), change.Before)
+                            )
+                            .Select(change => Stamped(change.After)),
+                    ]
+                )
+            )
+        );
 
     /// <summary>Changes the account alone, as it is in its turn.</summary>
-    public Task ChangeAccountAsync(Func<WalletAccount, WalletAccount> change) => CommitInTurnAsync(
-        () => Task.FromResult<(bool, WalletAccount, Payment[])>((true, change(Account), [])));
+    public Task ChangeAccountAsync(Func<WalletAccount, WalletAccount> change) =>
+        CommitInTurnAsync(() => Task.FromResult<(bool, WalletAccount, Payment[])>((true, change(Account), [])));
 
     /// <summary>Takes back the ends of payments whose final blocks are lost, and raises the alarm.</summary>
     /// <param name="lost">The payments, as they had ended.</param>
@@ -79,7 +103,8 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
     public Task<bool> ReopenAsync(IReadOnlyList<Payment> lost, ChainBlock? examined, ChainBlock? kept, ulong keptNonces, string alarm) =>
         CommitInTurnAsync<bool>(async () =>
         {
-            if (Account.FinalBlock != examined) return (false, Account, []);
+            if (Account.FinalBlock != examined)
+                return (false, Account, []);
             foreach (var payment in lost)
             {
                 if (await FindAsync(payment.Id) is not { } stored || !stored.HasEnded() || stored.Receipt != payment.Receipt)
@@ -92,22 +117,25 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
         });
 
     // What is in a block keeps its bytes: they are sent again if the chain loses that block.
-    private Payment Stamped(Payment payment) => (payment.State == PaymentState.Dropped ? payment.WithoutBytes() : payment) with
-    {
-        Changed = time.GetUtcNow().NotBefore(payment.Changed),
-        Hindrance = payment.HasEnded() ? null : payment.Hindrance,
-    };
+    private Payment Stamped(Payment payment) =>
+        (payment.State == PaymentState.Dropped ? payment.WithoutBytes() : payment) with
+        {
+            Changed = time.GetUtcNow().NotBefore(payment.Changed),
+            Hindrance = payment.HasEnded() ? null : payment.Hindrance,
+        };
 
-    private Task<T> DecideAsync<T>(Func<Task<(T Answer, Payment[] Changed)>> decide) => CommitInTurnAsync<T>(async () =>
-    {
-        var (answer, changed) = await decide();
-        return (answer, changed.Aggregate(Account, With), changed);
-    });
+    private Task<T> DecideAsync<T>(Func<Task<(T Answer, Payment[] Changed)>> decide) =>
+        CommitInTurnAsync<T>(async () =>
+        {
+            var (answer, changed) = await decide();
+            return (answer, changed.Aggregate(Account, With), changed);
+        });
 
     private WalletAccount With(WalletAccount account, Payment changed)
     {
         account = account with { Payments = Math.Max(account.Payments, changed.Number) };
-        if (!changed.HasEnded() || changed.Receipt is not { } receipt) return account;
+        if (!changed.HasEnded() || changed.Receipt is not { } receipt)
+            return account;
         return account with
         {
             FinalNonces = Math.Max(account.FinalNonces, changed.Nonce + 1 ?? 0),
@@ -143,12 +171,15 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
             _isCurrent = isStored;
         }
 
-        if (!isStored) return false;
+        if (!isStored)
+            return false;
         Account = next;
         foreach (var payment in changed)
         {
-            if (payment.HasEnded()) _underWay.Remove(payment.Id);
-            else _underWay[payment.Id] = payment;
+            if (payment.HasEnded())
+                _underWay.Remove(payment.Id);
+            else
+                _underWay[payment.Id] = payment;
         }
 
         return true;
@@ -157,7 +188,8 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
     // The account first: where its payments are newer than it, the next commit fails.
     private async Task LoadAsync()
     {
-        if (_isCurrent) return;
+        if (_isCurrent)
+            return;
         var stored = await store.FindAccountAsync(Account.Name, CancellationToken.None);
         var payments = await store.ListUnderWayAsync(Account.Name, CancellationToken.None);
         (Account, _underWay, _isCurrent) = (stored!, payments.ToDictionary(payment => payment.Id), true);

@@ -7,25 +7,41 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
 {
     public async Task<Outcome<WalletAccount>> OpenAsync(OpenAccount command, CancellationToken cancellationToken)
     {
-        if (WalletNames.Check(command.Name) is { } misnamed) return misnamed;
-        if (!chains.Find(command.Chain).Is(out var chain, out var refusal)) return refusal;
+        if (WalletNames.Check(command.Name) is { } misnamed)
+            return misnamed;
+        if (!chains.Find(command.Chain).Is(out var chain, out var refusal))
+            return refusal;
         var described = command switch
         {
             { Cluster: { } cluster, KeyId: { } key, OwnKey: null } => await OfGridAsync(command, chain, cluster, key, cancellationToken),
             { KeyId: null, OwnKey: not null } when chain is BitcoinLink => OfExport(command, chain),
-            { KeyId: null, OwnKey: { } own } => DerivationPath.Parse(command.Path ?? chain.FirstPath(KeyKind.Bip32))
+            { KeyId: null, OwnKey: { } own } => DerivationPath
+                .Parse(command.Path ?? chain.FirstPath(KeyKind.Bip32))
                 .Then(path => chain.AddressOf(own, path).Then<WalletAccount>(address => Describe(command, chain, path, address))),
-            _ => new Refusal(RefusalCode.InputMalformed, "an account is either of a key of the grid, given by cluster and name, or of a user's own key"),
+            _ => new Refusal(
+                RefusalCode.InputMalformed,
+                "an account is either of a key of the grid, given by cluster and name, or of a user's own key"
+            ),
         };
-        if (!described.Is(out var account, out refusal)) return refusal;
+        if (!described.Is(out var account, out refusal))
+            return refusal;
 
         await store.AddAsync(account, PlaceOf(account));
         return await store.FindAccountAsync(account.Name, cancellationToken) switch
         {
-            null => new Refusal(RefusalCode.WalletConflict, $"{account.Address} on {account.Chain} is an account under another name already"),
-            var stored when PlaceOf(stored) != PlaceOf(account) => new Refusal(RefusalCode.WalletConflict, $"another account has the name '{account.Name}'"),
-            var stored when account.MasterFingerprint is { } master && master != stored.MasterFingerprint =>
-                await SetFingerprintAsync(stored, master, cancellationToken),
+            null => new Refusal(
+                RefusalCode.WalletConflict,
+                $"{account.Address} on {account.Chain} is an account under another name already"
+            ),
+            var stored when PlaceOf(stored) != PlaceOf(account) => new Refusal(
+                RefusalCode.WalletConflict,
+                $"another account has the name '{account.Name}'"
+            ),
+            var stored when account.MasterFingerprint is { } master && master != stored.MasterFingerprint => await SetFingerprintAsync(
+                stored,
+                master,
+                cancellationToken
+            ),
             var stored => stored,
         };
     }
@@ -33,17 +49,21 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
     private static Outcome<WalletAccount> OfExport(OpenAccount command, ChainLink chain)
     {
         DerivationPath? given = null;
-        if (command.Path is not null && !DerivationPath.Parse(command.Path).Is(out given, out var refusal)) return refusal;
-        if (!ExportedKey.From(command.OwnKey, given).Is(out var own, out refusal)) return refusal;
+        if (command.Path is not null && !DerivationPath.Parse(command.Path).Is(out given, out var refusal))
+            return refusal;
+        if (!ExportedKey.From(command.OwnKey, given).Is(out var own, out refusal))
+            return refusal;
         if (own.Path is not { } path)
         {
             return new Refusal(
                 RefusalCode.InputMalformed,
                 "the key doesn't say which addresses its holder signs for: "
-                    + $"give its origin or its path, such as {chain.FirstPath(KeyKind.Bip32)}");
+                    + $"give its origin or its path, such as {chain.FirstPath(KeyKind.Bip32)}"
+            );
         }
 
-        return chain.AddressOf(own.Key.ToString(), path)
+        return chain
+            .AddressOf(own.Key.ToString(), path)
             .Then<WalletAccount>(address => Describe(command, chain, path, address) with { MasterFingerprint = own.MasterFingerprint });
     }
 
@@ -58,19 +78,41 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
     }
 
     // Anybody can claim an address as their own. That must keep neither its key's holders nor another customer from opening it.
-    private static string PlaceOf(WalletAccount account) => $"{account.Chain} {account.Address} {account.Key?.ToString() ?? $"own {string.Join(',', account.Clusters)}"}";
+    private static string PlaceOf(WalletAccount account) =>
+        $"{account.Chain} {account.Address} {account.Key?.ToString() ?? $"own {string.Join(',', account.Clusters)}"}";
 
-    private static WalletAccount Describe(OpenAccount command, ChainLink chain, DerivationPath path, AccountAddress address) => new()
-    {
-        Name = command.Name, Chain = chain.Id, Address = address.Address, ExtendedKey = address.ExtendedKey, Path = path.ToString(), Clusters = command.Cluster is { } cluster ? [cluster] : [],
-    };
+    private static WalletAccount Describe(OpenAccount command, ChainLink chain, DerivationPath path, AccountAddress address) =>
+        new()
+        {
+            Name = command.Name,
+            Chain = chain.Id,
+            Address = address.Address,
+            ExtendedKey = address.ExtendedKey,
+            Path = path.ToString(),
+            Clusters = command.Cluster is { } cluster ? [cluster] : [],
+        };
 
-    private async Task<Outcome<WalletAccount>> OfGridAsync(OpenAccount command, ChainLink chain, ClusterId cluster, KeyId name, CancellationToken cancellationToken)
+    private async Task<Outcome<WalletAccount>> OfGridAsync(
+        OpenAccount command,
+        ChainLink chain,
+        ClusterId cluster,
+        KeyId name,
+        CancellationToken cancellationToken
+    )
     {
-        if (!(await WalletKey.FindAsync(grains, cluster, name, null, cancellationToken)).Is(out var key, out var refusal)) return refusal;
-        if (!DerivationPath.Parse(command.Path ?? chain.FirstPath(key.Kind)).Is(out var path, out refusal)) return refusal;
+        if (!(await WalletKey.FindAsync(grains, cluster, name, null, cancellationToken)).Is(out var key, out var refusal))
+            return refusal;
+        if (!DerivationPath.Parse(command.Path ?? chain.FirstPath(key.Kind)).Is(out var path, out refusal))
+            return refusal;
         return (await key.DeriveAsync(grains, cluster, path, cancellationToken))
             .Then(extended => chain.AddressOf(key, path, extended))
-            .Then<WalletAccount>(address => Describe(command, chain, path, address) with { KeyId = name, Key = key.Key, Clusters = [cluster, .. key.Clusters.Remove(cluster)] });
+            .Then<WalletAccount>(address =>
+                Describe(command, chain, path, address) with
+                {
+                    KeyId = name,
+                    Key = key.Key,
+                    Clusters = [cluster, .. key.Clusters.Remove(cluster)],
+                }
+            );
     }
 }

@@ -2,7 +2,10 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>The list <c>book</c> of a key's policy, on one chain. It is nowhere else, so only the key's administrators change it, and rules that name it are enforced by enclaves.</summary>
+/// <summary>
+/// The list <c>book</c> of a key's policy, on one chain. It is nowhere else, so only the key's administrators change it, and rules that
+/// name it are enforced by enclaves.
+/// </summary>
 internal sealed class AddressBook
 {
     private const string List = "book";
@@ -12,12 +15,27 @@ internal sealed class AddressBook
     public AddressBook(PolicyRules? rules, ChainLink chain)
     {
         var all = rules?.Addresses ?? [];
-        var listed = all.SelectMany(named => chain.Spell(named.Address).Is(out var address, out _) ? [named with { Address = address }] : Array.Empty<NamedAddress>()).Distinct().ToList();
+        var listed = all.SelectMany(named =>
+                chain.Spell(named.Address).Is(out var address, out _) ? [named with { Address = address }] : Array.Empty<NamedAddress>()
+            )
+            .Distinct()
+            .ToList();
 
         // A list that a rule names is a kind of payee, and no name even while it has one address.
-        var names = listed.CountBy(named => named.List).Where(list => list.Value == 1).Select(list => list.Key).Except([List, .. rules?.Rules.SelectMany(rule => rule.Beneficiaries) ?? []]).ToHashSet();
+        var names = listed
+            .CountBy(named => named.List)
+            .Where(list => list.Value == 1)
+            .Select(list => list.Key)
+            .Except([List, .. rules?.Rules.SelectMany(rule => rule.Beneficiaries) ?? []])
+            .ToHashSet();
         (_chain, Exists) = (chain, all.Any(named => named.List == List));
-        Entries = [.. listed.GroupBy(named => named.Address, named => named.List).Where(lists => lists.Contains(List)).Select(lists => new PayeeReport(lists.Key, [.. lists], lists.FirstOrDefault(names.Contains)))];
+        Entries =
+        [
+            .. listed
+                .GroupBy(named => named.Address, named => named.List)
+                .Where(lists => lists.Contains(List))
+                .Select(lists => new PayeeReport(lists.Key, [.. lists], lists.FirstOrDefault(names.Contains))),
+        ];
     }
 
     /// <summary>False where the policy has no such list.</summary>
@@ -28,7 +46,8 @@ internal sealed class AddressBook
     /// <summary>Who is meant by a name of the book, or by any whole address.</summary>
     public Outcome<PayeeReport> Find(string payee)
     {
-        if (Entries.FirstOrDefault(entry => entry.Name == PastedText.Trim(payee)) is { } named) return named;
+        if (Entries.FirstOrDefault(entry => entry.Name == PastedText.Trim(payee)) is { } named)
+            return named;
         return _chain.Spell(payee).Is(out var address, out var refusal)
             ? Entries.FirstOrDefault(entry => entry.Address == address) ?? new PayeeReport(address, [], null)
             : new Refusal(RefusalCode.WalletPayee, $"the payee is neither a name of the address book nor an address ({refusal.Detail})");

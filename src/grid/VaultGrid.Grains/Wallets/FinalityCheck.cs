@@ -5,7 +5,8 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Notices that the chain has lost a final block with one of an account's payments, and reopens what was in it.</summary>
 internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeProvider time)
 {
-    private const int PageSize = 100, MostNamed = 5;
+    private const int PageSize = 100,
+        MostNamed = 5;
 
     private (long Forks, ChainBlock? Block)? _confirmed;
 
@@ -19,25 +20,30 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
     public async Task<Refusal?> CheckAsync(ChainHead head)
     {
         var block = ledger.Account.FinalBlock;
-        if (_confirmed == (head.Forks, block)) return null;
+        if (_confirmed == (head.Forks, block))
+            return null;
         var refusal = await CheckAsync();
 
         // A head from before that block would not show its loss as a fork.
-        if (refusal is null && !(head.Block.Number < block?.Number)) _confirmed = (head.Forks, block);
+        if (refusal is null && !(head.Block.Number < block?.Number))
+            _confirmed = (head.Forks, block);
         return refusal;
     }
 
     /// <summary>Checks with one question. Answers why the chain can't be taken for the one that the account knows, if it can't.</summary>
     public async Task<Refusal?> CheckAsync()
     {
-        if ((ledger.Account.FinalBlock ?? await SearchAsync()) is not { } block) return null;
-        if (!(await PresenceOfAsync(block)).Is(out var presence, out var refusal)) return refusal;
+        if ((ledger.Account.FinalBlock ?? await SearchAsync()) is not { } block)
+            return null;
+        if (!(await PresenceOfAsync(block)).Is(out var presence, out var refusal))
+            return refusal;
         return presence switch
         {
             Presence.Replaced => await ReopenAsync(orUnreached: false),
             Presence.Unreached => new Refusal(
                 RefusalCode.ChainUnavailable,
-                $"the nodes have no block {block.Number}, which was final; if they don't lag, run {RepairCommand}"),
+                $"the nodes have no block {block.Number}, which was final; if they don't lag, run {RepairCommand}"
+            ),
             _ => null,
         };
     }
@@ -54,10 +60,12 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
             {
                 // Blocks below one that is kept are kept. The newest payments are asked for anyway, in case an earlier loss went unseen.
                 var block = payment.Receipt!.Block();
-                if (below != long.MaxValue && block.Number < kept?.Number) continue;
+                if (below != long.MaxValue && block.Number < kept?.Number)
+                    continue;
                 if (!seen.TryGetValue(block, out var presence))
                 {
-                    if (!(await PresenceOfAsync(block)).Is(out presence, out var refusal)) return refusal;
+                    if (!(await PresenceOfAsync(block)).Is(out presence, out var refusal))
+                        return refusal;
                     seen[block] = presence;
                 }
 
@@ -67,12 +75,14 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
                     continue;
                 }
 
-                if (!(kept?.Number >= block.Number)) kept = block;
+                if (!(kept?.Number >= block.Number))
+                    kept = block;
                 keptNonces = Math.Max(keptNonces, payment.Nonce + 1 ?? 0);
             }
         }
 
-        if (lost.Count == 0) return null;
+        if (lost.Count == 0)
+            return null;
         if (!await ledger.ReopenAsync(lost, examined, kept, keptNonces, AlarmOf(lost)))
             return new Refusal(RefusalCode.GridUnavailable, "the account has changed while it was compared with the chain; try again");
         _found = null;
@@ -92,7 +102,8 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
 
     private async Task<ChainBlock?> SearchAsync()
     {
-        if (_isSearched) return _found;
+        if (_isSearched)
+            return _found;
         var newest = await ledger.ListAsync(long.MaxValue, WalletLimits.UnderWay);
         (_found, _isSearched) = (newest.Where(IsBooked).Select(payment => payment.Receipt!.Block()).MaxBy(block => block.Number), true);
         return _found;
@@ -102,7 +113,8 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
     {
         if ((await chain.BlockHashAsync(block.Number)).Is(out var hash, out var refusal))
             return hash == block.Hash ? Presence.Kept : Presence.Replaced;
-        if (refusal.Code.IsRetriable()) return refusal;
+        if (refusal.Code.IsRetriable())
+            return refusal;
 
         // Nodes that have pruned an old block have not lost it.
         return (await chain.HeightAsync()).Then<Presence>(height => height < block.Number ? Presence.Unreached : Presence.Kept);

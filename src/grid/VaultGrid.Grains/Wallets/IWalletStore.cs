@@ -8,7 +8,10 @@ public interface IWalletStore
     /// <param name="place">Its chain, its address and whose it is, with a blank after each of the first two.</param>
     Task AddAsync(WalletAccount account, string place);
 
-    /// <summary>Stores an account's next version with the payments that it changes, all or nothing. False where the stored version is not the one before.</summary>
+    /// <summary>
+    /// Stores an account's next version with the payments that it changes, all or nothing. False where the stored version is not the one
+    /// before.
+    /// </summary>
     Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments);
 
     /// <summary>One account.</summary>

@@ -7,8 +7,9 @@ internal sealed class LookSchedule
 
     /// <summary>True where it is in no pool, as far as the wallet knows. Only its signer or a foreign transaction can move it.</summary>
     public static bool IsParked(Payment payment, ulong? barrier) =>
-        payment.AwaitsCaller() || payment.State == PaymentState.Unknown
-            || (payment.State == PaymentState.AwaitsNode && payment.Nonce > barrier);
+        payment.AwaitsCaller()
+        || payment.State == PaymentState.Unknown
+        || (payment.State == PaymentState.AwaitsNode && payment.Nonce > barrier);
 
     /// <summary>True where it is signed, and has changed since it was looked for.</summary>
     public bool IsNew(Payment payment) =>
@@ -22,13 +23,17 @@ internal sealed class LookSchedule
     /// <param name="isRound">True at every tenth poll.</param>
     public bool IsDue(Payment payment, ChainHead head, ulong? final, ulong? barrier, bool isRound)
     {
-        if (IsNew(payment)) return true;
+        if (IsNew(payment))
+            return true;
         var last = _last.GetValueOrDefault(payment.Id);
-        if (IsParked(payment, barrier)) return isRound && last?.Head != head;
-        if (last is null) return true;
+        if (IsParked(payment, barrier))
+            return isRound && last?.Head != head;
+        if (last is null)
+            return true;
 
         // Pools change without blocks.
-        if (payment.Receipt is not { } receipt) return isRound || last.Head != head;
+        if (payment.Receipt is not { } receipt)
+            return isRound || last.Head != head;
         return receipt.BlockNumber <= final || last.Head.Forks != head.Forks || last.Head.Block.Number < receipt.BlockNumber;
     }
 
@@ -38,7 +43,8 @@ internal sealed class LookSchedule
     /// <summary>Forgets payments that are no longer under way.</summary>
     public void Keep(IEnumerable<Payment> payments)
     {
-        foreach (var id in _last.Keys.Except(payments.Select(payment => payment.Id)).ToList()) _last.Remove(id);
+        foreach (var id in _last.Keys.Except(payments.Select(payment => payment.Id)).ToList())
+            _last.Remove(id);
     }
 
     // A hindrance that a look did not find, such as nodes that were away, has to be looked at again to be cleared.

@@ -4,7 +4,13 @@ namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Asks the chain about an account's payments when there may be news, and records what it shows.</summary>
 internal sealed class PaymentLooking(
-    ChainLink chain, IChainAccount onChain, AccountLedger ledger, FinalityCheck finality, PaymentSigning signing, PaymentWriter writer)
+    ChainLink chain,
+    IChainAccount onChain,
+    AccountLedger ledger,
+    FinalityCheck finality,
+    PaymentSigning signing,
+    PaymentWriter writer
+)
 {
     private readonly LookSchedule _schedule = new();
     private Refusal? _trouble;
@@ -19,7 +25,8 @@ internal sealed class PaymentLooking(
     {
         var (followed, barrier) = (Followed(), onChain.FirstUnsignedNonce());
         _schedule.Keep(followed);
-        if (followed.Count == 0 && ledger.Account.WatchedUntil is null) return _trouble = null;
+        if (followed.Count == 0 && ledger.Account.WatchedUntil is null)
+            return _trouble = null;
         if (!isRound && followed.TrueForAll(payment => LookSchedule.IsParked(payment, barrier) && !_schedule.IsNew(payment)))
             return _trouble;
 
@@ -41,14 +48,17 @@ internal sealed class PaymentLooking(
 
     private async Task<Refusal?> LookAsync(bool isRound, CancellationToken cancellationToken)
     {
-        if (!(await chain.Watch.HeadAsync()).Is(out var head, out var refusal)) return refusal;
-        if (await finality.CheckAsync(head) is { } doubt) return doubt;
+        if (!(await chain.Watch.HeadAsync()).Is(out var head, out var refusal))
+            return refusal;
+        if (await finality.CheckAsync(head) is { } doubt)
+            return doubt;
 
         var final = ledger.UnderWay.Any(IsIncluded) ? await chain.Watch.FinalHeightAsync() : 0UL;
         var (finalHeight, barrier) = (final.Refusal is null ? final.Value : default(ulong?), onChain.FirstUnsignedNonce());
         var due = Followed().FindAll(payment => _schedule.IsDue(payment, head, finalHeight, barrier, isRound));
         var trouble = due.Count == 0 ? null : await RecordAsync(due, head, cancellationToken);
-        if (trouble is not null) return trouble;
+        if (trouble is not null)
+            return trouble;
 
         var hindrance = final.Refusal is { } unfinal ? $"the nodes don't say which blocks are final ({unfinal.Detail})" : null;
         var waiting = ledger.UnderWay.Where(payment => IsIncluded(payment) && !(payment.Receipt!.BlockNumber <= finalHeight));
@@ -60,15 +70,18 @@ internal sealed class PaymentLooking(
 
     private async Task<Refusal?> RecordAsync(IReadOnlyList<Payment> payments, ChainHead? head, CancellationToken cancellationToken)
     {
-        if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal)) return refusal;
+        if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal))
+            return refusal;
         HasLooked = true;
         var sightings = new List<Sighting?>();
-        foreach (var some in payments.Chunk(WalletLimits.Questions)) sightings.AddRange(await Task.WhenAll(some.Select(find)));
+        foreach (var some in payments.Chunk(WalletLimits.Questions))
+            sightings.AddRange(await Task.WhenAll(some.Select(find)));
 
         // A newer final block would hide the loss of the one before.
         if (sightings.Exists(sighting => sighting is Sighting.InBlock { IsFinal: true }) && await finality.CheckAsync() is { } doubt)
             return doubt;
-        if (sightings.Exists(sighting => sighting is Sighting.InBlock)) await ledger.Siblings.RefreshAsync();
+        if (sightings.Exists(sighting => sighting is Sighting.InBlock))
+            await ledger.Siblings.RefreshAsync();
 
         var changes = new List<(Payment, Payment)>();
         foreach (var (payment, sighting) in payments.Zip(sightings))
@@ -80,10 +93,12 @@ internal sealed class PaymentLooking(
                 continue;
             }
 
-            if (payment.AwaitsApprovals()) continue;
+            if (payment.AwaitsApprovals())
+                continue;
             var after = await AfterAsync(payment, sighting, cancellationToken);
             changes.Add((payment, after));
-            if (head is not null && sighting is not Sighting.Unanswered) _schedule.Note(after, head);
+            if (head is not null && sighting is not Sighting.Unanswered)
+                _schedule.Note(after, head);
         }
 
         await ledger.ChangeAsync(changes);
@@ -93,22 +108,27 @@ internal sealed class PaymentLooking(
     // Where nodes offer a spent coin again, the same order makes the very same Bitcoin transaction. It counts for the earlier payment.
     private async Task<Payment?> TwinOfAsync(Payment payment, PaymentReceipt receipt)
     {
-        if (payment.Nonce is not null || payment.Receipt is not null) return null;
+        if (payment.Nonce is not null || payment.Receipt is not null)
+            return null;
         var mayHaveEnded = receipt.BlockNumber <= ledger.Account.FinalBlock?.Number;
         var others = mayHaveEnded ? await ledger.ListAsync(payment.Number, WalletLimits.UnderWay) : ledger.UnderWay;
-        return others.FirstOrDefault(other => other.Number < payment.Number
+        return others.FirstOrDefault(other =>
+            other.Number < payment.Number
             && other.State != PaymentState.Dropped
-            && other.Versions.Any(version => version.Hash == receipt.Hash));
+            && other.Versions.Any(version => version.Hash == receipt.Hash)
+        );
     }
 
     private async Task<Payment> AfterAsync(Payment payment, Sighting? sighting, CancellationToken cancellationToken)
     {
-        if (sighting is not Sighting.InBlock found) return sighting is null ? payment with { Hindrance = null } : payment.After(sighting);
+        if (sighting is not Sighting.InBlock found)
+            return sighting is null ? payment with { Hindrance = null } : payment.After(sighting);
         if (!await ledger.Siblings.ClaimAsync(payment, found.Receipt.Hash))
             return payment.InDoubt("its transaction counts for a payment of another account of this address, and the chain paid it once");
         if (await TwinOfAsync(payment, found.Receipt) is { } twin)
             return payment.InDoubt($"its transaction counts for payment {twin.Id}, and the chain paid it once");
-        if (found.Moves.IsEmpty) return payment.After(found);
+        if (found.Moves.IsEmpty)
+            return payment.After(found);
 
         // Names are fixed now, so that no later policy changes a statement. A key that is away must not hold the payment up.
         var tokens = (await writer.TermsAsync(cancellationToken)).Is(out var terms, out _) ? terms.Tokens : TokenBook.BuiltIn;

@@ -2,7 +2,10 @@ using VaultGrid.Chain;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Hands an account's signed transactions to the nodes in the order of their nonces. It sends only what is stored, and the same bytes as often as it takes.</summary>
+/// <summary>
+/// Hands an account's signed transactions to the nodes in the order of their nonces. It sends only what is stored, and the same bytes as
+/// often as it takes.
+/// </summary>
 internal sealed class PaymentSending(IChainAccount onChain, AccountLedger ledger, TimeSpan pollInterval, TimeProvider time)
 {
     // Nodes forget what they accepted: when they restart, and when their pools are full.
@@ -13,22 +16,26 @@ internal sealed class PaymentSending(IChainAccount onChain, AccountLedger ledger
     private Task? _waiting;
 
     /// <summary>Sends what is due. All who ask while a round is under way share the next one.</summary>
-    public Task SendAsync() => _waiting ??= _turns.TakeAsync(async () =>
-    {
-        await Task.Yield();
-        _waiting = null;
-        await RoundAsync();
-        return true;
-    });
+    public Task SendAsync() =>
+        _waiting ??= _turns.TakeAsync(async () =>
+        {
+            await Task.Yield();
+            _waiting = null;
+            await RoundAsync();
+            return true;
+        });
 
     private async Task RoundAsync()
     {
         var barrier = onChain.FirstUnsignedNonce();
-        var signed = ledger.UnderWay
-            .Where(payment => payment.Receipt is null && payment.CanBeSent() && !(payment.Nonce > barrier))
+        var signed = ledger
+            .UnderWay.Where(payment => payment.Receipt is null && payment.CanBeSent() && !(payment.Nonce > barrier))
             .OrderBy(payment => payment.Nonce)
             .ToList();
-        _tried = signed.Select(payment => payment.LastSigned()!.Hash!).Where(_tried.ContainsKey).ToDictionary(hash => hash, hash => _tried[hash]);
+        _tried = signed
+            .Select(payment => payment.LastSigned()!.Hash!)
+            .Where(_tried.ContainsKey)
+            .ToDictionary(hash => hash, hash => _tried[hash]);
 
         var changes = new List<(Payment, Payment)>();
         SendAnswer? silence = null;
@@ -36,7 +43,8 @@ internal sealed class PaymentSending(IChainAccount onChain, AccountLedger ledger
         {
             var version = payment.LastSigned()!;
             var answer = silence ?? await onChain.SendAsync(version, CancellationToken.None);
-            if (answer.Verdict == SendVerdict.Unknown) silence = answer;
+            if (answer.Verdict == SendVerdict.Unknown)
+                silence = answer;
             _tried[version.Hash!] = (time.GetTimestamp(), answer.IsAccepted ? 1 : _tried.GetValueOrDefault(version.Hash!).Times + 1);
             changes.Add((payment, payment.AfterSending(version, answer)));
         }
@@ -47,7 +55,8 @@ internal sealed class PaymentSending(IChainAccount onChain, AccountLedger ledger
     // What nodes keep refusing is offered less and less often.
     private bool IsDue(Payment payment)
     {
-        if (!_tried.TryGetValue(payment.LastSigned()!.Hash!, out var tried)) return true;
+        if (!_tried.TryGetValue(payment.LastSigned()!.Hash!, out var tried))
+            return true;
         var polls = payment.State == PaymentState.AwaitsNode ? Math.Min(tried.Times, PollsUntilResent) : PollsUntilResent;
         return time.GetElapsedTime(tried.At) >= pollInterval * polls;
     }

@@ -6,7 +6,10 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Brings an account's transactions to their signatures. Each step starts from what is stored of payment and request, so any may be repeated after a crash.</summary>
+/// <summary>
+/// Brings an account's transactions to their signatures. Each step starts from what is stored of payment and request, so any may be
+/// repeated after a crash.
+/// </summary>
 internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, AccountLedger ledger)
 {
     // What only time cures: a delay of the rules, a limit that is used up. Each try is a line of the audit log.
@@ -14,32 +17,53 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
 
     private readonly RequestTurns _turns = new();
 
-    /// <summary>Takes the transaction that waits for its signature as far as it can go: files its request, has it carried out once it is approved, gives it up once it can't be.</summary>
+    /// <summary>
+    /// Takes the transaction that waits for its signature as far as it can go: files its request, has it carried out once it is approved,
+    /// gives it up once it can't be.
+    /// </summary>
     /// <param name="payment">The payment.</param>
     /// <param name="isNews">True where an approval has just come, which may cure a refusal.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     public async Task<Payment> AdvanceAsync(Payment payment, bool isNews, CancellationToken cancellationToken)
     {
-        if (payment.Pending() is not { } version) return payment;
+        if (payment.Pending() is not { } version)
+            return payment;
         var now = desk.Time.GetUtcNow();
-        if (payment.Receipt is not null) return await WithdrawAsync(payment, "it is in a block already", cancellationToken);
-        if (now > version.Expires && payment.State != PaymentState.Unknown) return await ExpireAsync(payment, version, cancellationToken);
-        if (version.RequestId is not { } id) return payment;
+        if (payment.Receipt is not null)
+            return await WithdrawAsync(payment, "it is in a block already", cancellationToken);
+        if (now > version.Expires && payment.State != PaymentState.Unknown)
+            return await ExpireAsync(payment, version, cancellationToken);
+        if (version.RequestId is not { } id)
+            return payment;
 
         using var turn = await _turns.TakeAsync(id, cancellationToken);
         var record = await desk.Records.FindAsync(id, cancellationToken);
-        if (record.Report is { State: not RequestState.Open } closed) return await CloseAsync(payment, version, closed);
-        if (!isNews && record.Report is { Refusal: { } refused } tried && !refused.ToRefusal().Code.IsRetriable() && now.IsWithin(RefusedPause, tried.Changed)) return payment;
-        if (version.ApprovedIn is { } approved) return await ReplaceAsync(payment, version, approved, cancellationToken);
+        if (record.Report is { State: not RequestState.Open } closed)
+            return await CloseAsync(payment, version, closed);
+        if (
+            !isNews
+            && record.Report is { Refusal: { } refused } tried
+            && !refused.ToRefusal().Code.IsRetriable()
+            && now.IsWithin(RefusedPause, tried.Changed)
+        )
+            return payment;
+        if (version.ApprovedIn is { } approved)
+            return await ReplaceAsync(payment, version, approved, cancellationToken);
         if (record.Report is null)
-            return (await desk.SubmitAsync(id, SubmissionOf(payment, version), cancellationToken)).Refusal is { } unfiled ? await NoteAsync(payment, version, unfiled.Detail) : payment;
-        if (record.Approvals.IsEmpty) return payment;
-        if (await LackAsync(version, record.Approvals, cancellationToken) is { } lack) return await NoteAsync(payment, version, lack);
+            return (await desk.SubmitAsync(id, SubmissionOf(payment, version), cancellationToken)).Refusal is { } unfiled
+                ? await NoteAsync(payment, version, unfiled.Detail)
+                : payment;
+        if (record.Approvals.IsEmpty)
+            return payment;
+        if (await LackAsync(version, record.Approvals, cancellationToken) is { } lack)
+            return await NoteAsync(payment, version, lack);
 
         var answer = await desk.GrainOf(id).ExecuteAsync(cancellationToken);
-        if (answer.Value is { } done) return await CloseAsync(payment, version, done);
+        if (answer.Value is { } done)
+            return await CloseAsync(payment, version, done);
 
-        if (answer.Refusal!.ToRefusal().Code.IsRetriable()) await MarkPerhapsSignedAsync(payment, version);
+        if (answer.Refusal!.ToRefusal().Code.IsRetriable())
+            await MarkPerhapsSignedAsync(payment, version);
         return await NoteAsync(payment, version, answer.Refusal.Detail);
     }
 
@@ -54,32 +78,46 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
         if ((await desk.Records.FindAsync(id, cancellationToken)).Report?.Refusal?.ToRefusal().Code.IsRetriable() is true)
             await MarkPerhapsSignedAsync(payment, version);
         var withdrawn = await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), "the key has a new policy", cancellationToken);
-        if (withdrawn.Refusal?.ToRefusal().Code.IsRetriable() is true) return;
-        if (withdrawn.Value is { State: RequestState.Done } done) await CloseAsync(payment, version, done);
-        else await ledger.ChangeAsync(payment.Id, current => current.Superseded(version));
+        if (withdrawn.Refusal?.ToRefusal().Code.IsRetriable() is true)
+            return;
+        if (withdrawn.Value is { State: RequestState.Done } done)
+            await CloseAsync(payment, version, done);
+        else
+            await ledger.ChangeAsync(payment.Id, current => current.Superseded(version));
     }
 
     /// <summary>To be asked before a payment is dropped: its caller may have signed and sent it, and then it is unknown.</summary>
     public async Task<Outcome<Payment>> LookLastAsync(Payment payment, CancellationToken cancellationToken)
     {
-        if (!payment.AwaitsCaller()) return payment;
-        if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal)) return refusal;
+        if (!payment.AwaitsCaller())
+            return payment;
+        if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal))
+            return refusal;
         if (await find(payment) is not ({ } sighting and not Sighting.Unanswered))
             return new Refusal(RefusalCode.ChainUnavailable, "the nodes don't say whether its signer has sent it");
         return await ledger.ChangeAsync(payment.Id, current => current.Awaits(payment.Versions[0]) ? current.After(sighting) : current);
     }
 
-    /// <summary>Gives up the transaction that waits for its signature. Its request is closed first; where that has just been carried out, the signature is kept instead.</summary>
-    public Task<Payment> WithdrawAsync(Payment payment, string why, CancellationToken cancellationToken) => WithdrawAsync(payment, why, freesId: false, cancellationToken);
+    /// <summary>
+    /// Gives up the transaction that waits for its signature. Its request is closed first; where that has just been carried out, the
+    /// signature is kept instead.
+    /// </summary>
+    public Task<Payment> WithdrawAsync(Payment payment, string why, CancellationToken cancellationToken) =>
+        WithdrawAsync(payment, why, freesId: false, cancellationToken);
 
     /// <summary>The same; a payment that is dropped by it may give its id back.</summary>
     public async Task<Payment> WithdrawAsync(Payment payment, string why, bool freesId, CancellationToken cancellationToken)
     {
-        if (payment.Pending() is not { } version) return payment;
+        if (payment.Pending() is not { } version)
+            return payment;
 
         // Whoever found the request closed before the payment is changed would drop it, and keep its id.
         using var turn = freesId && version.RequestId is { } closing ? await _turns.TakeAsync(closing, cancellationToken) : default;
-        if (version.RequestId is { } id && (await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken)).Value is { State: RequestState.Done } done)
+        if (
+            version.RequestId is { } id
+            && (await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken)).Value
+                is { State: RequestState.Done } done
+        )
             return await CloseAsync(payment, version, done);
         return await ledger.ChangeAsync(payment.Id, current => current.Without(version, why, freesId));
     }
@@ -89,18 +127,22 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
     {
         if (payment.Pending() is { } version && onChain.Verify(version, bytes.Span) is { } signed)
         {
-            if (await ledger.Siblings.AdmitAsync(payment, signed.Hash!) is { } taken) return taken;
+            if (await ledger.Siblings.AdmitAsync(payment, signed.Hash!) is { } taken)
+                return taken;
             payment = await ledger.ChangeAsync(payment.Id, current => current.WithSignature(signed));
-            if (payment.LastSigned()?.Hash == signed.Hash) return payment;
+            if (payment.LastSigned()?.Hash == signed.Hash)
+                return payment;
         }
 
-        if (payment.State == PaymentState.Dropped) return new Refusal(RefusalCode.WalletConflict, $"the payment was dropped ({payment.Detail}); destroy its signed transaction");
+        if (payment.State == PaymentState.Dropped)
+            return new Refusal(RefusalCode.WalletConflict, $"the payment was dropped ({payment.Detail}); destroy its signed transaction");
         return payment.HasEnded() || payment.Versions.Any(known => !known.Raw.IsEmpty && onChain.Verify(known, bytes.Span) is not null)
             ? payment
             : new Refusal(
                 RefusalCode.WalletSignature,
                 $"this is not the transaction that the payment waits for, signed by {ledger.Account.Address}"
-                + (payment.Nonce is null ? "" : "; sign every field as it is given (ethers wants 'gas' as 'gasLimit')"));
+                    + (payment.Nonce is null ? "" : "; sign every field as it is given (ethers wants 'gas' as 'gasLimit')")
+            );
     }
 
     private static SignRequest RequestOf(PaymentVersion version) => (SignRequest)RecentRequests.Read(version.Request.Span).Value.Request;
@@ -110,35 +152,68 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
 
     private async Task<Payment> ExpireAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
     {
-        if (!(await LookLastAsync(payment, cancellationToken)).Is(out var seen, out _)) return payment;
-        return seen.State == PaymentState.Unknown ? seen : await WithdrawAsync(payment, $"nobody had signed it when it expired at {UtcTime.Format(version.Expires)}", cancellationToken);
+        if (!(await LookLastAsync(payment, cancellationToken)).Is(out var seen, out _))
+            return payment;
+        return seen.State == PaymentState.Unknown
+            ? seen
+            : await WithdrawAsync(payment, $"nobody had signed it when it expired at {UtcTime.Format(version.Expires)}", cancellationToken);
     }
 
-    private async Task<Payment> ReplaceAsync(Payment payment, PaymentVersion version, RequestId approved, CancellationToken cancellationToken)
+    private async Task<Payment> ReplaceAsync(
+        Payment payment,
+        PaymentVersion version,
+        RequestId approved,
+        CancellationToken cancellationToken
+    )
     {
-        var command = new ExecuteRequest(SubmissionOf(payment, version), (await desk.Records.FindAsync(approved, cancellationToken)).Approvals);
-        if ((await desk.GrainOf(version.RequestId!.Value).ExecuteApprovedAsync(command, cancellationToken)).ToOutcome().Is(out var done, out var refusal)) return await CloseAsync(payment, version, done);
-        return await (refusal.Code.IsRetriable() || refusal.Code == RefusalCode.PolicyWaiting ? NoteAsync(payment, version, refusal.Detail) : WithdrawAsync(payment, refusal.Detail, cancellationToken));
+        var command = new ExecuteRequest(
+            SubmissionOf(payment, version),
+            (await desk.Records.FindAsync(approved, cancellationToken)).Approvals
+        );
+        if (
+            (await desk.GrainOf(version.RequestId!.Value).ExecuteApprovedAsync(command, cancellationToken))
+                .ToOutcome()
+                .Is(out var done, out var refusal)
+        )
+            return await CloseAsync(payment, version, done);
+        return await (
+            refusal.Code.IsRetriable() || refusal.Code == RefusalCode.PolicyWaiting
+                ? NoteAsync(payment, version, refusal.Detail)
+                : WithdrawAsync(payment, refusal.Detail, cancellationToken)
+        );
     }
 
     // Null where an enclave is worth asking.
-    private async Task<string?> LackAsync(PaymentVersion version, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
+    private async Task<string?> LackAsync(
+        PaymentVersion version,
+        ImmutableArray<GivenApproval> approvals,
+        CancellationToken cancellationToken
+    )
     {
-        if (await desk.Policies.FindAsync(desk.Grains, RequestOf(version), cancellationToken) is not { } policy) return null;
+        if (await desk.Policies.FindAsync(desk.Grains, RequestOf(version), cancellationToken) is not { } policy)
+            return null;
         var approvers = desk.Screen.Recall(approvals).Admins;
-        if (policy.Passkeys is { } passkeys && approvers.RemoveAll(admin => passkeys.Find(admin) is not null) is var own && own.Length < Math.Min(passkeys.Beside, approvers.Length))
-            return LackOf(policy, version, own) is { } lack ? $"{lack}; passkeys count once {passkeys.Beside} approved with their own keys" : null;
+        if (
+            policy.Passkeys is { } passkeys
+            && approvers.RemoveAll(admin => passkeys.Find(admin) is not null) is var own
+            && own.Length < Math.Min(passkeys.Beside, approvers.Length)
+        )
+            return LackOf(policy, version, own) is { } lack
+                ? $"{lack}; passkeys count once {passkeys.Beside} approved with their own keys"
+                : null;
         return LackOf(policy, version, approvers);
     }
 
     private string? LackOf(KeyPolicy policy, PaymentVersion version, ImmutableArray<PolicyAdmin> approvers)
     {
-        if (policy.Rules is not { } rules) return approvers.Length < policy.Quorum ? $"has {approvers.Length} of {policy.Quorum} approvals" : null;
+        if (policy.Rules is not { } rules)
+            return approvers.Length < policy.Quorum ? $"has {approvers.Length} of {policy.Quorum} approvals" : null;
 
         var (request, address) = (RequestOf(version), ledger.Account.Address);
         var reading = SigningReader.Read(request.Subject, request.Path, version.Transaction.Span, rules.Book).Value.SeenBy(address);
         var claim = new RuleClaim { Approvers = approvers, Now = desk.Time.GetUtcNow() };
-        if (rules.Judge(reading, address, policy.Quorum) is not Judgement.Permitted permitted) return null;
+        if (rules.Judge(reading, address, policy.Quorum) is not Judgement.Permitted permitted)
+            return null;
         return permitted.Settlement.Decide(claim, _ => true) switch
         {
             RuleVerdict.Lacking { Permits: [{ Lack: RuleLack.Ended }, ..] } => "its permit has ended, so no approval helps: cancel it",
@@ -157,16 +232,24 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
     {
         if (report.State == RequestState.Refused && report.Refusal!.ToRefusal().Code == RefusalCode.PolicySuperseded)
             return ledger.ChangeAsync(payment.Id, current => current.Superseded(version));
-        if (report.State != RequestState.Done) return ledger.ChangeAsync(payment.Id, current => current.Without(version, RequestDecisions.WhyClosed(report)!.Detail));
+        if (report.State != RequestState.Done)
+            return ledger.ChangeAsync(payment.Id, current => current.Without(version, RequestDecisions.WhyClosed(report)!.Detail));
         return onChain.Verify(version, SignedOf(version, report).Span) is { } signed
             ? ledger.ChangeAsync(payment.Id, current => current.WithSignature(signed))
-            : ledger.ChangeAsync(payment.Id, current => current.Without(version, $"request {report.RequestId} did not sign this transaction"));
+            : ledger.ChangeAsync(payment.Id, current =>
+                current.Without(version, $"request {report.RequestId} did not sign this transaction")
+            );
     }
 
     private static ReadOnlyMemory<byte> SignedOf(PaymentVersion version, RequestReport report)
     {
-        if (RequestOf(version) is not { Algorithm: SigningAlgorithm.BitcoinTransaction } request) return report.Signature?.Transaction ?? default;
-        var joined = SignedBitcoin.Of(request, version.Transaction.Span, [.. report.Signatures.Select(part => new KeySignature(part.PublicKey, part.Signature))]);
+        if (RequestOf(version) is not { Algorithm: SigningAlgorithm.BitcoinTransaction } request)
+            return report.Signature?.Transaction ?? default;
+        var joined = SignedBitcoin.Of(
+            request,
+            version.Transaction.Span,
+            [.. report.Signatures.Select(part => new KeySignature(part.PublicKey, part.Signature))]
+        );
         return joined.Is(out var signed, out _) ? signed.Transaction ?? default : default;
     }
 }

@@ -4,7 +4,10 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>What an account's transactions are written under now: its key's policy, and the number of the administrators' revocation list. A user's own key has neither here.</summary>
+/// <summary>
+/// What an account's transactions are written under now: its key's policy, and the number of the administrators' revocation list. A user's
+/// own key has neither here.
+/// </summary>
 internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, AddressBook Book, ulong Revocations)
 {
     private static readonly TimeSpan Life = TimeSpan.FromDays(1);
@@ -29,13 +32,16 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
     public Outcome<SigningReading> Explain(SigningSubject subject, ReadOnlyMemory<byte> transaction) =>
         SigningReader.Read(subject, Path, transaction.Span, Tokens).Then<SigningReading>(reading => reading.SeenBy(Account.Address));
 
-    /// <summary>Refuses what no approval could have signed. Enclaves decide; this keeps such a payment from holding a nonce until it expires.</summary>
+    /// <summary>
+    /// Refuses what no approval could have signed. Enclaves decide; this keeps such a payment from holding a nonce until it expires.
+    /// </summary>
     public Refusal? Screen(SigningReading reading, DateTimeOffset now)
     {
         var judgement = Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum);
         if (judgement is Judgement.Permitted permitted && permitted.Settlement.Effects.Any(one => one.Permits.All(HasEnded)))
             return new Refusal(RefusalCode.PolicyRules, $"the permit of '{Account.KeyId}' for this transaction has ended");
-        if (judgement is null or Judgement.Permitted) return null;
+        if (judgement is null or Judgement.Permitted)
+            return null;
         var isTooDear = judgement is Judgement.Unpermitted unpermitted && unpermitted.Misfits.Any(misfit => misfit.Clause == "fee");
         var why = isTooDear ? ": its fee is above a permit's; wait for lower fees, or raise that permit's 'fee'" : "";
         return new Refusal(RefusalCode.PolicyRules, $"the rules of '{Account.KeyId}' don't permit this transaction{why}");
@@ -67,8 +73,19 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
     public PaymentVersion? UnderApprovalsOf(PaymentVersion approved, PaymentVersion version, DateTimeOffset now)
     {
         var request = (SignRequest)RequestDocument.Parse(approved.Request.Span).Value.Request;
-        if (now >= request.Expires || request.Policy != Key!.PolicyHash || version.FeeCeiling > approved.FeeCeiling) return null;
-        var bytes = new ReplacementDocument(approved.Request, request.Subject is SigningSubject.Document ? approved.Transaction : default, Hash256.Sha256(version.Transaction.Span)).ToBytes();
-        return version with { RequestId = RecentRequests.Read(bytes).Value.Request.Id, Request = bytes, ApprovedIn = request.Id, Expires = request.Expires };
+        if (now >= request.Expires || request.Policy != Key!.PolicyHash || version.FeeCeiling > approved.FeeCeiling)
+            return null;
+        var bytes = new ReplacementDocument(
+            approved.Request,
+            request.Subject is SigningSubject.Document ? approved.Transaction : default,
+            Hash256.Sha256(version.Transaction.Span)
+        ).ToBytes();
+        return version with
+        {
+            RequestId = RecentRequests.Read(bytes).Value.Request.Id,
+            Request = bytes,
+            ApprovedIn = request.Id,
+            Expires = request.Expires,
+        };
     }
 }

@@ -10,7 +10,14 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Makes an account's payments of orders, and their replacements. It stores nothing.</summary>
-internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView authorities, ChainLink chain, IChainAccount onChain, AccountLedger ledger, TimeProvider time)
+internal sealed class PaymentWriter(
+    IGrainFactory grains,
+    AuthoritiesView authorities,
+    ChainLink chain,
+    IChainAccount onChain,
+    AccountLedger ledger,
+    TimeProvider time
+)
 {
     // Room for a dozen of the smallest raises that nodes take.
     private const ulong CeilingFactor = 4;
@@ -23,7 +30,8 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
     /// <summary>True where an order asks for this very payment, however it spells payee, amount and asset.</summary>
     public async Task<bool> RepeatsAsync(OrderPayment order, Payment payment, CancellationToken cancellationToken)
     {
-        if (payment.Order == HashOf(order)) return true;
+        if (payment.Order == HashOf(order))
+            return true;
         return payment.Order is not null
             && (await TermsAsync(cancellationToken)).Is(out var terms, out _)
             && terms.Book.Find(order.To).Is(out var payee, out _)
@@ -33,76 +41,136 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
     }
 
     // The order as it was spelt. It still tells a repetition after a payee or a token has been renamed.
-    private static Hash256 HashOf(OrderPayment order) => Hash256.Of(
-        "payment-order", new[] { order.To, order.Amount, order.Asset }.Aggregate(new WireWriter(), (writer, text) => writer.Bytes(Encoding.UTF8.GetBytes(text ?? ""))).Bytes(order.Data.Span).ToArray());
+    private static Hash256 HashOf(OrderPayment order) =>
+        Hash256.Of(
+            "payment-order",
+            new[] { order.To, order.Amount, order.Asset }
+                .Aggregate(new WireWriter(), (writer, text) => writer.Bytes(Encoding.UTF8.GetBytes(text ?? "")))
+                .Bytes(order.Data.Span)
+                .ToArray()
+        );
 
     // Only a payment of an EVM chain's coin can have call data.
-    private static bool HasCallData(Payment payment, ReadOnlySpan<byte> data) => payment.Nonce is null || payment.Asset.Contract is not null
-        ? data.IsEmpty
-        : EthereumTransaction.DecodeUnsigned(payment.Versions[0].Transaction.Span).Is(out var first, out _)
-            && first.Data.Span.SequenceEqual(data);
+    private static bool HasCallData(Payment payment, ReadOnlySpan<byte> data) =>
+        payment.Nonce is null || payment.Asset.Contract is not null
+            ? data.IsEmpty
+            : EthereumTransaction.DecodeUnsigned(payment.Versions[0].Transaction.Span).Is(out var first, out _)
+                && first.Data.Span.SequenceEqual(data);
 
     public async Task<Outcome<PaymentTerms>> TermsAsync(CancellationToken cancellationToken)
     {
-        if (ledger.Account.Key is null) return _terms ??= new PaymentTerms(ledger.Account, null, new AddressBook(null, chain), 0);
-        if (!(await WalletKey.FindAsync(grains, ledger.Account, _terms?.Key, cancellationToken)).Is(out var key, out var refusal)) return refusal;
+        if (ledger.Account.Key is null)
+            return _terms ??= new PaymentTerms(ledger.Account, null, new AddressBook(null, chain), 0);
+        if (!(await WalletKey.FindAsync(grains, ledger.Account, _terms?.Key, cancellationToken)).Is(out var key, out var refusal))
+            return refusal;
         var trusted = await authorities.GetAsync(grains, fresh: false, cancellationToken);
         var book = _terms?.Key?.PolicyHash == key.PolicyHash ? _terms.Book : new AddressBook(key.Policy.Rules, chain);
-        return _terms = new PaymentTerms(ledger.Account, key, book, trusted?.ListNumber(CertificateRole.AdminCa, null, time.GetUtcNow()) ?? 0);
+        return _terms = new PaymentTerms(
+            ledger.Account,
+            key,
+            book,
+            trusted?.ListNumber(CertificateRole.AdminCa, null, time.GetUtcNow()) ?? 0
+        );
     }
 
-    /// <summary>Checks an order and asks the nodes. The function that it answers makes the payment of the ledger as it is when it is called.</summary>
+    /// <summary>
+    /// Checks an order and asks the nodes. The function that it answers makes the payment of the ledger as it is when it is called.
+    /// </summary>
     public async Task<Outcome<Func<Outcome<Payment>>>> PrepareAsync(OrderPayment order, CancellationToken cancellationToken)
     {
-        if (order.Purpose is { } written) order = order with { Purpose = PlainText.Tidy(written) };
-        if (Check(order) is { } wrong) return wrong;
-        if (!(await TermsAsync(cancellationToken)).Is(out var terms, out var refusal) || !terms.Book.Find(order.To).Is(out var payee, out refusal)) return refusal;
-        if (!TransferOf(order, payee.Address, terms).Is(out var transfer, out refusal)) return refusal;
+        if (order.Purpose is { } written)
+            order = order with { Purpose = PlainText.Tidy(written) };
+        if (Check(order) is { } wrong)
+            return wrong;
+        if (
+            !(await TermsAsync(cancellationToken)).Is(out var terms, out var refusal)
+            || !terms.Book.Find(order.To).Is(out var payee, out refusal)
+        )
+            return refusal;
+        if (!TransferOf(order, payee.Address, terms).Is(out var transfer, out refusal))
+            return refusal;
         if (!(await onChain.DraftAsync(transfer with { Caller = order.Caller }, cancellationToken)).Is(out var place, out refusal))
             return refusal;
         return new Func<Outcome<Payment>>(() => place().Then(draft => Write(order, terms, transfer, payee.Name, draft)));
     }
 
-    /// <summary>What is to replace a payment's newest signed transaction: under the approvals that it has where they cover that, else or if it <paramref name="asksAnew"/> with a new request.</summary>
-    public async Task<Outcome<PaymentVersion>> ReplaceAsync(Payment payment, ReplacePayment command, bool asksAnew, CancellationToken cancellationToken)
+    /// <summary>
+    /// What is to replace a payment's newest signed transaction: under the approvals that it has where they cover that, else or if it
+    /// <paramref name="asksAnew"/> with a new request.
+    /// </summary>
+    public async Task<Outcome<PaymentVersion>> ReplaceAsync(
+        Payment payment,
+        ReplacePayment command,
+        bool asksAnew,
+        CancellationToken cancellationToken
+    )
     {
         var (last, now) = (payment.LastSigned()!, time.GetUtcNow());
         var cancels = command.Cancels || last.Cancels;
         if (payment.Versions.Count(version => version.Cancels == cancels) >= WalletLimits.Versions)
             return new Refusal(RefusalCode.WalletLimit, $"a payment is sped up at most {WalletLimits.Versions - 1} times");
-        if (!CeilingOf(command.FeeCeiling, last.FeeCeiling).Is(out var ceiling, out var refusal) || !(await TermsAsync(cancellationToken)).Is(out var terms, out refusal)) return refusal;
-        if (!(await onChain.ReplaceAsync(last, cancels, ceiling, cancellationToken)).Is(out var draft, out refusal)) return refusal;
+        if (
+            !CeilingOf(command.FeeCeiling, last.FeeCeiling).Is(out var ceiling, out var refusal)
+            || !(await TermsAsync(cancellationToken)).Is(out var terms, out refusal)
+        )
+            return refusal;
+        if (!(await onChain.ReplaceAsync(last, cancels, ceiling, cancellationToken)).Is(out var draft, out refusal))
+            return refusal;
 
-        var next = new PaymentVersion { Transaction = draft.Transaction, Cancels = cancels, MaxFee = draft.MaxFee, FeeCeiling = ceiling, Expires = terms.Expiry(null, now) };
+        var next = new PaymentVersion
+        {
+            Transaction = draft.Transaction,
+            Cancels = cancels,
+            MaxFee = draft.MaxFee,
+            FeeCeiling = ceiling,
+            Expires = terms.Expiry(null, now),
+        };
         var approved = payment.Versions.LastOrDefault(version => version is { RequestId: not null, ApprovedIn: null, Hash: not null });
-        if (approved is not null && !asksAnew && terms.UnderApprovalsOf(approved, next, now) is { } covered) return covered;
+        if (approved is not null && !asksAnew && terms.UnderApprovalsOf(approved, next, now) is { } covered)
+            return covered;
 
         var subject = onChain.SubjectOf(draft.Transaction);
-        if (!terms.Explain(subject, draft.Transaction).Is(out var reading, out refusal)) return refusal;
-        if (terms.Screen(reading, now) is { } unpermitted) return unpermitted;
-        return approved is null ? next : terms.WithRequest(next, subject, $"{(cancels ? "cancels" : "speeds up")} payment {payment.Id} of {payment.Account}", now);
+        if (!terms.Explain(subject, draft.Transaction).Is(out var reading, out refusal))
+            return refusal;
+        if (terms.Screen(reading, now) is { } unpermitted)
+            return unpermitted;
+        return approved is null
+            ? next
+            : terms.WithRequest(next, subject, $"{(cancels ? "cancels" : "speeds up")} payment {payment.Id} of {payment.Account}", now);
     }
 
     private Refusal? Check(OrderPayment order)
     {
-        if (order.Purpose is { } purpose && (purpose.Length is 0 or > Request.PurposeLimit || !PlainText.IsPlain(purpose) || !PlainText.IsSeen(purpose)))
+        if (
+            order.Purpose is { } purpose
+            && (purpose.Length is 0 or > Request.PurposeLimit || !PlainText.IsPlain(purpose) || !PlainText.IsSeen(purpose))
+        )
         {
             var which = PlainText.FirstUnseen(purpose) is { } unseen ? $" ({unseen})" : "";
             return new Refusal(
-                RefusalCode.InputMalformed, $"a purpose is one line of 1 to {Request.PurposeLimit} characters that can all be seen{which}");
+                RefusalCode.InputMalformed,
+                $"a purpose is one line of 1 to {Request.PurposeLimit} characters that can all be seen{which}"
+            );
         }
 
-        if (order.Data.Length > WalletLimits.Data) return new Refusal(RefusalCode.InputTooLarge, $"call data has at most {WalletLimits.Data} bytes");
-        if (order.Expires <= time.GetUtcNow()) return new Refusal(RefusalCode.RequestExpired, "the order has expired already");
-        return order.Expires > time.GetUtcNow() + Request.LongestLife ? new Refusal(RefusalCode.RequestExpiryTooFar, $"an order expires within {Request.LongestLife.Days} days") : null;
+        if (order.Data.Length > WalletLimits.Data)
+            return new Refusal(RefusalCode.InputTooLarge, $"call data has at most {WalletLimits.Data} bytes");
+        if (order.Expires <= time.GetUtcNow())
+            return new Refusal(RefusalCode.RequestExpired, "the order has expired already");
+        return order.Expires > time.GetUtcNow() + Request.LongestLife
+            ? new Refusal(RefusalCode.RequestExpiryTooFar, $"an order expires within {Request.LongestLife.Days} days")
+            : null;
     }
 
     private Outcome<Transfer> TransferOf(OrderPayment order, string to, PaymentTerms terms)
     {
-        if (!chain.Assets(terms.Tokens).Find(order.Asset).Is(out var asset, out var refusal)) return refusal;
+        if (!chain.Assets(terms.Tokens).Find(order.Asset).Is(out var asset, out var refusal))
+            return refusal;
         if (!order.Data.IsEmpty && (asset.Contract is not null || order.Amount is null))
             return new Refusal(RefusalCode.InputMalformed, $"a call goes with an exact amount of {chain.Coin.Symbol}, which may be 0");
-        return order.Amount is null ? new Transfer(to, asset, null, default) : asset.ParseAmount(order.Amount).Then<Transfer>(amount => new Transfer(to, asset, amount, order.Data));
+        return order.Amount is null
+            ? new Transfer(to, asset, null, default)
+            : asset.ParseAmount(order.Amount).Then<Transfer>(amount => new Transfer(to, asset, amount, order.Data));
     }
 
     private Outcome<UInt256> CeilingOf(string? wanted, UInt256 otherwise) => wanted is null ? otherwise : chain.Coin.ParseAmount(wanted);
@@ -112,26 +180,49 @@ internal sealed class PaymentWriter(IGrainFactory grains, AuthoritiesView author
     {
         var usual = new[] { draft.MaxFee.Times(CeilingFactor), draft.CancelFee.Times(CancelFactor) }.Max();
         var least = new[] { draft.MaxFee, draft.CancelFee }.Max();
-        return CeilingOf(order.FeeCeiling, usual).Then<UInt256>(ceiling => ceiling >= least ? ceiling : new Refusal(
-            RefusalCode.ChainFee,
-            $"the chain may take {chain.Coin.Words(draft.MaxFee)} now, and the ceiling of {chain.Coin.Words(ceiling)} must also leave room "
-            + $"to cancel: wait, or give a fee ceiling of at least {chain.Coin.Words(least)}"));
+        return CeilingOf(order.FeeCeiling, usual)
+            .Then<UInt256>(ceiling =>
+                ceiling >= least
+                    ? ceiling
+                    : new Refusal(
+                        RefusalCode.ChainFee,
+                        $"the chain may take {chain.Coin.Words(draft.MaxFee)} now, and the ceiling of {chain.Coin.Words(ceiling)} must also leave room "
+                            + $"to cancel: wait, or give a fee ceiling of at least {chain.Coin.Words(least)}"
+                    )
+            );
     }
 
     private Outcome<Payment> Write(OrderPayment order, PaymentTerms terms, Transfer transfer, string? payee, Draft draft)
     {
         var (account, subject, now) = (ledger.Account, onChain.SubjectOf(draft.Transaction), time.GetUtcNow());
-        if (!CeilingOf(order, draft).Is(out var ceiling, out var refusal)) return refusal;
-        if (!terms.Explain(subject, draft.Transaction).Is(out var reading, out refusal)) return refusal;
+        if (!CeilingOf(order, draft).Is(out var ceiling, out var refusal))
+            return refusal;
+        if (!terms.Explain(subject, draft.Transaction).Is(out var reading, out refusal))
+            return refusal;
 
         // Whoever gains by call data counts, not only the contract that is called.
-        var stranger = reading.Effects.Select(effect => effect.Beneficiary).OfType<string>().Prepend(transfer.To).FirstOrDefault(address => address != account.Address && terms.Book.Lacks(address));
-        string[] doubts = stranger is null || !terms.Book.Exists ? [] : [$"{stranger} is not in the address book", .. Lookalikes.Of(reading, terms.Rules!.Addresses)];
-        if (doubts.Length > 0 && !order.Unlisted) return new Refusal(RefusalCode.WalletPayee, string.Join("; ", doubts));
-        if (terms.Screen(reading, now) is { } unpermitted) return unpermitted;
+        var stranger = reading
+            .Effects.Select(effect => effect.Beneficiary)
+            .OfType<string>()
+            .Prepend(transfer.To)
+            .FirstOrDefault(address => address != account.Address && terms.Book.Lacks(address));
+        string[] doubts =
+            stranger is null || !terms.Book.Exists
+                ? []
+                : [$"{stranger} is not in the address book", .. Lookalikes.Of(reading, terms.Rules!.Addresses)];
+        if (doubts.Length > 0 && !order.Unlisted)
+            return new Refusal(RefusalCode.WalletPayee, string.Join("; ", doubts));
+        if (terms.Screen(reading, now) is { } unpermitted)
+            return unpermitted;
 
         var (purpose, callerSigns) = (order.Purpose ?? $"payment {order.Id} of {account.Name}", order.CallerSigns || terms.Key is null);
-        var version = new PaymentVersion { Transaction = draft.Transaction, MaxFee = draft.MaxFee, FeeCeiling = ceiling, Expires = terms.Expiry(order.Expires, now) };
+        var version = new PaymentVersion
+        {
+            Transaction = draft.Transaction,
+            MaxFee = draft.MaxFee,
+            FeeCeiling = ceiling,
+            Expires = terms.Expiry(order.Expires, now),
+        };
         return new Payment
         {
             Account = account.Name,

@@ -11,7 +11,8 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
     public bool Exist => _siblings.Count > 0;
 
     // A claim alone shows nothing: the account has a key of the grid, or has brought a signature.
-    private bool HasKey => ledger.Account is { Key: not null } or { FinalBlock: not null } or { FinalNonces: > 0 }
+    private bool HasKey =>
+        ledger.Account is { Key: not null } or { FinalBlock: not null } or { FinalNonces: > 0 }
         || ledger.UnderWay.Any(payment => payment.LastSigned() is not null);
 
     private IEnumerable<Payment> Signed =>
@@ -23,8 +24,10 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
         var siblings = new List<Sibling>();
         foreach (var account in await store.ListSiblingsAsync(ledger.Account, CancellationToken.None))
         {
-            siblings.Add(_siblings.FirstOrDefault(known => (known.Account.Name, known.Account.Version) == (account.Name, account.Version))
-                ?? new Sibling(account, await store.ListUnderWayAsync(account.Name, CancellationToken.None)));
+            siblings.Add(
+                _siblings.FirstOrDefault(known => (known.Account.Name, known.Account.Version) == (account.Name, account.Version))
+                    ?? new Sibling(account, await store.ListUnderWayAsync(account.Name, CancellationToken.None))
+            );
         }
 
         _siblings = siblings;
@@ -36,11 +39,15 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
     /// </summary>
     public IEnumerable<Payment> Holding(string? caller)
     {
-        if (!Exist) return [];
+        if (!Exist)
+            return [];
         var callers = ledger.UnderWay.Select(payment => payment.Caller).Append(caller).ToHashSet();
         var hasKey = HasKey;
-        return _siblings.SelectMany(sibling => sibling.UnderWay.Where(payment =>
-            callers.Contains(payment.Caller) || (hasKey && (sibling.Account.Key is not null || payment.LastSigned() is not null))));
+        return _siblings.SelectMany(sibling =>
+            sibling.UnderWay.Where(payment =>
+                callers.Contains(payment.Caller) || (hasKey && (sibling.Account.Key is not null || payment.LastSigned() is not null))
+            )
+        );
     }
 
     /// <summary>Refuses a signed transaction that a caller brings, where one of them has the transaction or its nonce.</summary>
@@ -54,13 +61,17 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
             return new Refusal(
                 RefusalCode.WalletConflict,
                 $"another account of {ledger.Account.Address} has a signed payment with nonce {payment.Nonce}: "
-                + "destroy this transaction, cancel the payment, and order it anew once that one is in a block");
+                    + "destroy this transaction, cancel the payment, and order it anew once that one is in a block"
+            );
         }
 
-        return !isKnown && await ClaimAsync(payment, hash) ? null : new Refusal(
-            RefusalCode.WalletConflict,
-            $"this very transaction is a payment of another account of {ledger.Account.Address}, and the chain pays it once: "
-            + "cancel this payment, and order it anew if a second one is due");
+        return !isKnown && await ClaimAsync(payment, hash)
+            ? null
+            : new Refusal(
+                RefusalCode.WalletConflict,
+                $"this very transaction is a payment of another account of {ledger.Account.Address}, and the chain pays it once: "
+                    + "cancel this payment, and order it anew if a second one is due"
+            );
     }
 
     /// <summary>True where a transaction counts for this account's payment, and for no other.</summary>
@@ -69,9 +80,11 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
         // Payments that ended before transactions were recorded by hash are only in their account's history.
         foreach (var (account, _) in _siblings)
         {
-            if (payment.Nonce is { } nonce ? account.FinalNonces <= nonce : payment.State != PaymentState.Unknown) continue;
+            if (payment.Nonce is { } nonce ? account.FinalNonces <= nonce : payment.State != PaymentState.Unknown)
+                continue;
             var newest = await store.ListPaymentsAsync(account.Name, long.MaxValue, WalletLimits.UnderWay, CancellationToken.None);
-            if (newest.Any(other => other.HasEnded() && other.Receipt?.Hash == hash)) return false;
+            if (newest.Any(other => other.HasEnded() && other.Receipt?.Hash == hash))
+                return false;
         }
 
         return !Exist || await store.ClaimAsync(ledger.Account, hash);

@@ -9,7 +9,13 @@ namespace VaultGrid.Grains.Wallets;
 /// is watched.
 /// </summary>
 [Reentrant]
-internal sealed partial class WalletAccountGrain(IWalletStore store, WalletChains chains, RequestDesk requests, AuthoritiesView authorities, ILogger<WalletAccountGrain> logger) : Grain, IWalletAccountGrain
+internal sealed partial class WalletAccountGrain(
+    IWalletStore store,
+    WalletChains chains,
+    RequestDesk requests,
+    AuthoritiesView authorities,
+    ILogger<WalletAccountGrain> logger
+) : Grain, IWalletAccountGrain
 {
     private AccountDesk? _desk;
     private IGrainTimer? _following;
@@ -18,26 +24,33 @@ internal sealed partial class WalletAccountGrain(IWalletStore store, WalletChain
 
     private string Name => this.GetPrimaryKeyString();
 
-    public Task<Answer<WalletPage<BalanceReport>>> GetBalancesAsync(CancellationToken cancellationToken) => AtDeskAsync(desk => desk.BalancesAsync(cancellationToken), cancellationToken);
+    public Task<Answer<WalletPage<BalanceReport>>> GetBalancesAsync(CancellationToken cancellationToken) =>
+        AtDeskAsync(desk => desk.BalancesAsync(cancellationToken), cancellationToken);
 
-    public Task<Answer<Payment>> PreviewAsync(OrderPayment order, CancellationToken cancellationToken) => AtDeskAsync(desk => desk.PreviewAsync(order, cancellationToken), cancellationToken);
+    public Task<Answer<Payment>> PreviewAsync(OrderPayment order, CancellationToken cancellationToken) =>
+        AtDeskAsync(desk => desk.PreviewAsync(order, cancellationToken), cancellationToken);
 
-    public Task<Answer<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken) => AtDeskAsync(desk => desk.OrderAsync(order, cancellationToken), cancellationToken);
+    public Task<Answer<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken) =>
+        AtDeskAsync(desk => desk.OrderAsync(order, cancellationToken), cancellationToken);
 
-    public Task<Answer<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken) => AtDeskAsync(desk => desk.SubmitAsync(command, cancellationToken), cancellationToken);
+    public Task<Answer<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken) =>
+        AtDeskAsync(desk => desk.SubmitAsync(command, cancellationToken), cancellationToken);
 
-    public Task<Answer<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken) => AtDeskAsync(desk => desk.ReplaceAsync(command, cancellationToken), cancellationToken);
+    public Task<Answer<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken) =>
+        AtDeskAsync(desk => desk.ReplaceAsync(command, cancellationToken), cancellationToken);
 
     public Task<Answer<WalletAccount>> RepairAsync(CancellationToken cancellationToken) =>
         AtDeskAsync(desk => desk.RepairAsync(cancellationToken), cancellationToken);
 
-    public Task WakeAsync(string? payment, CancellationToken cancellationToken) => AtDeskAsync<Nothing>(
-        async desk =>
-        {
-            await desk.WakeAsync(payment, cancellationToken);
-            return Nothing.Value;
-        },
-        cancellationToken);
+    public Task WakeAsync(string? payment, CancellationToken cancellationToken) =>
+        AtDeskAsync<Nothing>(
+            async desk =>
+            {
+                await desk.WakeAsync(payment, cancellationToken);
+                return Nothing.Value;
+            },
+            cancellationToken
+        );
 
     private async Task<Answer<T>> AtDeskAsync<T>(Func<AccountDesk, Task<Outcome<T>>> command, CancellationToken cancellationToken)
         where T : class
@@ -56,15 +69,22 @@ internal sealed partial class WalletAccountGrain(IWalletStore store, WalletChain
         finally
         {
             ReportAlarm(desk);
-            if (desk.IsBusy) _following ??= this.RegisterGrainTimer(FollowAsync, new GrainTimerCreationOptions(TimeSpan.Zero, desk.PollInterval) { KeepAlive = true, Interleave = true });
+            if (desk.IsBusy)
+                _following ??= this.RegisterGrainTimer(
+                    FollowAsync,
+                    new GrainTimerCreationOptions(TimeSpan.Zero, desk.PollInterval) { KeepAlive = true, Interleave = true }
+                );
         }
     }
 
     private async ValueTask<Outcome<AccountDesk>> OpenAsync(CancellationToken cancellationToken)
     {
-        if (_desk is not null) return _desk;
-        if (await store.FindAccountAsync(Name, cancellationToken) is not { } account) return AccountDesk.NoAccount(Name);
-        if (!chains.Find(account.Chain).Is(out var chain, out var refusal)) return refusal;
+        if (_desk is not null)
+            return _desk;
+        if (await store.FindAccountAsync(Name, cancellationToken) is not { } account)
+            return AccountDesk.NoAccount(Name);
+        if (!chains.Find(account.Chain).Is(out var chain, out var refusal))
+            return refusal;
         var ledger = new AccountLedger(store, account, requests.Time);
         await ledger.RefreshAsync();
         return _desk ??= new AccountDesk(chain, ledger, requests, authorities);
@@ -75,7 +95,8 @@ internal sealed partial class WalletAccountGrain(IWalletStore store, WalletChain
         try
         {
             var trouble = await _desk!.FollowAsync(cancellationToken);
-            if (trouble is not null && trouble.Code != _trouble) LogBlind(logger, Name, trouble.Detail);
+            if (trouble is not null && trouble.Code != _trouble)
+                LogBlind(logger, Name, trouble.Detail);
             _trouble = trouble?.Code;
         }
         catch (Exception exception) when (exception.MayPass())
@@ -84,23 +105,33 @@ internal sealed partial class WalletAccountGrain(IWalletStore store, WalletChain
         }
 
         ReportAlarm(_desk!);
-        if (_desk!.IsBusy) return;
+        if (_desk!.IsBusy)
+            return;
         _following?.Dispose();
         _following = null;
     }
 
     private void ReportAlarm(AccountDesk desk)
     {
-        if (desk.Alarm is { } alarm && alarm != _alarm) LogAlarm(logger, Name, alarm);
+        if (desk.Alarm is { } alarm && alarm != _alarm)
+            LogAlarm(logger, Name, alarm);
         _alarm = desk.Alarm;
     }
 
     [LoggerMessage(EventId = 7104, Level = LogLevel.Error, Message = "Account {Account} has lost final payments: {Alarm}")]
     private static partial void LogAlarm(ILogger logger, string account, string alarm);
 
-    [LoggerMessage(EventId = 7101, Level = LogLevel.Warning, Message = "The payments of account {Account} wait for their chain's nodes: {Why}")]
+    [LoggerMessage(
+        EventId = 7101,
+        Level = LogLevel.Warning,
+        Message = "The payments of account {Account} wait for their chain's nodes: {Why}"
+    )]
     private static partial void LogBlind(ILogger logger, string account, string why);
 
-    [LoggerMessage(EventId = 7102, Level = LogLevel.Warning, Message = "The payments of account {Account} could not go on; they will be tried again")]
+    [LoggerMessage(
+        EventId = 7102,
+        Level = LogLevel.Warning,
+        Message = "The payments of account {Account} could not go on; they will be tried again"
+    )]
     private static partial void LogInterrupted(ILogger logger, Exception exception, string account);
 }

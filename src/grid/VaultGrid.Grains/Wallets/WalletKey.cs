@@ -18,27 +18,56 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
     /// <param name="name">The name.</param>
     /// <param name="known">What was found before, whose policy need not be read again.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
-    public static async Task<Outcome<WalletKey>> FindAsync(IGrainFactory grains, ClusterId cluster, KeyId name, WalletKey? known, CancellationToken cancellationToken)
+    public static async Task<Outcome<WalletKey>> FindAsync(
+        IGrainFactory grains,
+        ClusterId cluster,
+        KeyId name,
+        WalletKey? known,
+        CancellationToken cancellationToken
+    )
     {
         var found = await grains.GetGrain<IClusterBridgeGrain>(cluster.ToString()).GetKeyAsync(name, cancellationToken);
-        if (found.ToOutcome().Is(out var report, out var refusal) && KeyKinds.TryParse(report.Kind, out var kind) && kind is KeyKind.Bip32 or KeyKind.ThresholdEcdsa)
-            return PolicyOf(report.Policy, report.PolicyDocument, known).Then<WalletKey>(policy => new WalletKey(report.Key, kind, report.Policy, policy, report.Threshold?.Clusters ?? [cluster]));
-        if (refusal is { Code: not RefusalCode.KeyUnknown }) return refusal;
+        if (
+            found.ToOutcome().Is(out var report, out var refusal)
+            && KeyKinds.TryParse(report.Kind, out var kind)
+            && kind is KeyKind.Bip32 or KeyKind.ThresholdEcdsa
+        )
+            return PolicyOf(report.Policy, report.PolicyDocument, known)
+                .Then<WalletKey>(policy => new WalletKey(report.Key, kind, report.Policy, policy, report.Threshold?.Clusters ?? [cluster]));
+        if (refusal is { Code: not RefusalCode.KeyUnknown })
+            return refusal;
 
         var listed = await grains.GetGrain<ISharedKeyBridgeGrain>(IGridGrain.Key).ListAsync(null, name, Namesakes, cancellationToken);
-        if (!listed.ToOutcome().Is(out var page, out refusal)) return refusal;
-        if (page.Keys.FirstOrDefault(key => !key.IsDeleted && key.Clusters.Contains(cluster)) is not { } shared || !KeyKinds.TryParse(shared.Kind, out kind))
+        if (!listed.ToOutcome().Is(out var page, out refusal))
+            return refusal;
+        if (
+            page.Keys.FirstOrDefault(key => !key.IsDeleted && key.Clusters.Contains(cluster)) is not { } shared
+            || !KeyKinds.TryParse(shared.Kind, out kind)
+        )
             return new Refusal(RefusalCode.KeyUnknown, $"cluster {cluster} has no key '{name}'");
-        return PolicyOf(shared.Policy, shared.PolicyDocument, known).Then<WalletKey>(policy => new WalletKey(shared.Key, kind, shared.Policy, policy, shared.Clusters) { Version = VersionOf(shared) });
+        return PolicyOf(shared.Policy, shared.PolicyDocument, known)
+            .Then<WalletKey>(policy => new WalletKey(shared.Key, kind, shared.Policy, policy, shared.Clusters)
+            {
+                Version = VersionOf(shared),
+            });
     }
 
     /// <summary>The key of an account, unless another has taken its name.</summary>
-    public static async Task<Outcome<WalletKey>> FindAsync(IGrainFactory grains, WalletAccount account, WalletKey? known, CancellationToken cancellationToken)
+    public static async Task<Outcome<WalletKey>> FindAsync(
+        IGrainFactory grains,
+        WalletAccount account,
+        WalletKey? known,
+        CancellationToken cancellationToken
+    )
     {
         Refusal? first = null;
         foreach (var cluster in account.Clusters)
         {
-            if ((await FindAsync(grains, cluster, account.KeyId!.Value, known, cancellationToken)).Is(out var key, out var refusal) && key.Key == account.Key) return key;
+            if (
+                (await FindAsync(grains, cluster, account.KeyId!.Value, known, cancellationToken)).Is(out var key, out var refusal)
+                && key.Key == account.Key
+            )
+                return key;
             first ??= refusal;
         }
 
@@ -46,14 +75,23 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
     }
 
     /// <summary>The extended public key at a path.</summary>
-    public async Task<Outcome<ExtendedPublicKey>> DeriveAsync(IGrainFactory grains, ClusterId cluster, DerivationPath path, CancellationToken cancellationToken)
+    public async Task<Outcome<ExtendedPublicKey>> DeriveAsync(
+        IGrainFactory grains,
+        ClusterId cluster,
+        DerivationPath path,
+        CancellationToken cancellationToken
+    )
     {
-        if (Version is { } shared) return shared.AccountRoot().Then(root => root.Derive(path.Steps));
-        var derived = await grains.GetGrain<IClusterBridgeGrain>(cluster.ToString()).GetAccountAsync(Policy.KeyId, path.ToString(), cancellationToken);
+        if (Version is { } shared)
+            return shared.AccountRoot().Then(root => root.Derive(path.Steps));
+        var derived = await grains
+            .GetGrain<IClusterBridgeGrain>(cluster.ToString())
+            .GetAccountAsync(Policy.KeyId, path.ToString(), cancellationToken);
         return derived.ToOutcome().Then(account => ExtendedPublicKey.FromBytes(account.ExtendedKey.Span));
     }
 
-    private static Outcome<KeyPolicy> PolicyOf(Hash256 hash, ReadOnlyMemory<byte> document, WalletKey? known) => known?.PolicyHash == hash ? known.Policy : KeyPolicy.Parse(document.Span);
+    private static Outcome<KeyPolicy> PolicyOf(Hash256 hash, ReadOnlyMemory<byte> document, WalletKey? known) =>
+        known?.PolicyHash == hash ? known.Policy : KeyPolicy.Parse(document.Span);
 
     private static KeyVersion VersionOf(SharedKeyReport report)
     {

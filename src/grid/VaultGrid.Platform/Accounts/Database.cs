@@ -30,11 +30,11 @@ internal sealed class Database : IDisposable
         _connection.Open();
         Run("PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL");
         Transact(isFlushed: true, () => Number("PRAGMA user_version") switch
-        {
-            0 => Run($"{Schema} PRAGMA user_version = {Version}"),
-            Version => 0,
-            _ => throw new IOException($"a newer version of VaultGrid wrote {path}"),
-        });
+            {
+                0 => Run($"{Schema} PRAGMA user_version = {Version}"),
+                Version => 0,
+                _ => throw new IOException($"a newer version of VaultGrid wrote {path}"),
+            });
     }
 
     /// <summary>All or nothing. What is not flushed outlives the process, and a power cut may take the last of it.</summary>
@@ -42,7 +42,8 @@ internal sealed class Database : IDisposable
     {
         lock (_gate)
         {
-            if (isFlushed) Synchronise("FULL");
+            if (isFlushed)
+                Synchronise("FULL");
             Run("BEGIN IMMEDIATE");
             try
             {
@@ -57,7 +58,8 @@ internal sealed class Database : IDisposable
             }
             finally
             {
-                if (isFlushed) Synchronise("NORMAL");
+                if (isFlushed)
+                    Synchronise("NORMAL");
             }
         }
     }
@@ -65,7 +67,8 @@ internal sealed class Database : IDisposable
     /// <summary>Runs a statement with the parameters <c>$1</c>, <c>$2</c>, …; the number of rows that it changed.</summary>
     public int Run(string sql, params object?[] values)
     {
-        lock (_gate) return Prepare(sql, values).ExecuteNonQuery();
+        lock (_gate)
+            return Prepare(sql, values).ExecuteNonQuery();
     }
 
     public long Number(string sql, params object?[] values) => Rows(sql, row => row.GetInt64(0), values).FirstOrDefault();
@@ -76,14 +79,16 @@ internal sealed class Database : IDisposable
         {
             using var reader = Prepare(sql, values).ExecuteReader();
             var rows = new List<T>();
-            while (reader.Read()) rows.Add(read(reader));
+            while (reader.Read())
+                rows.Add(read(reader));
             return rows;
         }
     }
 
     public void Dispose()
     {
-        lock (_gate) _connection.Dispose();
+        lock (_gate)
+            _connection.Dispose();
     }
 
     // This pragma acts when it is prepared, so it is prepared each time.
@@ -95,9 +100,11 @@ internal sealed class Database : IDisposable
 
     private SqliteCommand Prepare(string sql, object?[] values)
     {
-        if (!_prepared.TryGetValue(sql, out var command)) _prepared[sql] = command = new SqliteCommand(sql, _connection);
+        if (!_prepared.TryGetValue(sql, out var command))
+            _prepared[sql] = command = new SqliteCommand(sql, _connection);
         command.Parameters.Clear();
-        foreach (var (place, value) in values.Index()) command.Parameters.AddWithValue($"${place + 1}", value ?? DBNull.Value);
+        foreach (var (place, value) in values.Index())
+            command.Parameters.AddWithValue($"${place + 1}", value ?? DBNull.Value);
         return command;
     }
 }

@@ -16,5 +16,9 @@ public sealed record PriceList
     internal decimal[] All => [Request, Key, Signature, Megabyte, Recording];
 
     internal decimal Of(Usage usage) =>
-        (usage.Requests * Request) + (usage.Keys * Key) + (usage.Signatures * Signature) + (usage.Bytes * Megabyte / 1_000_000) + (usage.Recordings * Recording);
+        (usage.Requests * Request)
+        + (usage.Keys * Key)
+        + (usage.Signatures * Signature)
+        + (usage.Bytes * Megabyte / 1_000_000)
+        + (usage.Recordings * Recording);
 }

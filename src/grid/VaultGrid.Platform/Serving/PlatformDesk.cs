@@ -19,16 +19,20 @@ internal sealed class PlatformDesk(PlatformHome home) : IDisposable
         {
             lock (_gate)
             {
-                if (Stopwatch.GetElapsedTime(_read) < Reread) return _queues;
+                if (Stopwatch.GetElapsedTime(_read) < Reread)
+                    return _queues;
                 _read = Stopwatch.GetTimestamp();
-                return _queues = [.. home.Nodes.All().Select(card => Array.Find(_queues, queue => queue.Card == card) ?? new NodeQueue(card, home))];
+                return _queues = [
+                    .. home.Nodes.All().Select(card => Array.Find(_queues, queue => queue.Card == card) ?? new NodeQueue(card, home)),
+                ];
             }
         }
     }
 
     public async Task<Outcome<byte[]>> AnswerAsync(PublicIdentity peer, PlatformCall call, CancellationToken cancellationToken)
     {
-        if (call is PlatformCall.Enrol enrol) return Nothing(home.Users.Enrol(peer.Id, enrol.Invitation));
+        if (call is PlatformCall.Enrol enrol)
+            return Nothing(home.Users.Enrol(peer.Id, enrol.Invitation));
         if (call is not (PlatformCall.Deliver or PlatformCall.Fetch))
         {
             return home.Users.UserOf(peer.Id) is { } user
@@ -37,8 +41,13 @@ internal sealed class PlatformDesk(PlatformHome home) : IDisposable
         }
 
         if (Array.Find(Queues, queue => queue.Card.Outer == peer) is not { } own)
-            return new Refusal(RefusalCode.CallerUnauthenticated, "this node is unknown here: its card is added with 'vaultgrid-relay platform add'");
-        return call is PlatformCall.Deliver deliver ? Bytes(own.Deliver(peer, deliver.Delivery, deliver.Fault)) : (await own.FetchAsync(peer, cancellationToken)).ToBytes();
+            return new Refusal(
+                RefusalCode.CallerUnauthenticated,
+                "this node is unknown here: its card is added with 'vaultgrid-relay platform add'"
+            );
+        return call is PlatformCall.Deliver deliver
+            ? Bytes(own.Deliver(peer, deliver.Delivery, deliver.Fault))
+            : (await own.FetchAsync(peer, cancellationToken)).ToBytes();
     }
 
     public void Dispose() => _recorder.Dispose();
@@ -48,19 +57,33 @@ internal sealed class PlatformDesk(PlatformHome home) : IDisposable
     private static Outcome<byte[]> Bytes<T>(Outcome<T> outcome)
         where T : IWired<T> => outcome.Then<byte[]>(value => value.ToBytes());
 
-    private async Task<Outcome<byte[]>> ServeAsync(string user, PublicIdentity device, PlatformCall call, CancellationToken cancellationToken) => call switch
-    {
-        PlatformCall.ListNodes => new Several<NodeStanding>([.. Queues.Select(queue => queue.Standing())]).ToBytes(),
-        PlatformCall.Admit admit => Nothing(home.Users.Admit(user, admit.Device, admit.IsAdmitted)),
-        PlatformCall.GetStatement asked => home.Ledger.Find(user).Then<byte[]>(terms => home.Ledger.StatementOf(terms, asked.Month).ToBytes()),
-        PlatformCall.Record record => Bytes(await _recorder.RecordAsync(user, record, cancellationToken)),
-        PlatformCall.TakeNonce take when Find(take.Node) is { } queue => Bytes(await queue.TakeNonceAsync(user, device, cancellationToken)),
-        PlatformCall.GetBatch get when Find(get.Node) is { } queue => Bytes(queue.BatchOf(get.Number)),
-        PlatformCall.Submit submit when Find(submit.Node) is { } queue =>
-            queue.Submit(device, submit.Envelope) ?? await queue.CollectAsync(device, submit.Envelope.Nonce, cancellationToken),
-        PlatformCall.Collect collect when Find(collect.Node) is { } queue => await queue.CollectAsync(device, collect.Nonce, cancellationToken),
-        _ => new Refusal(RefusalCode.NodeUnknown, $"the platform '{home.Card.Name}' does not serve this node"),
-    };
+    private async Task<Outcome<byte[]>> ServeAsync(
+        string user,
+        PublicIdentity device,
+        PlatformCall call,
+        CancellationToken cancellationToken
+    ) =>
+        call switch
+        {
+            PlatformCall.ListNodes => new Several<NodeStanding>([.. Queues.Select(queue => queue.Standing())]).ToBytes(),
+            PlatformCall.Admit admit => Nothing(home.Users.Admit(user, admit.Device, admit.IsAdmitted)),
+            PlatformCall.GetStatement asked => home
+                .Ledger.Find(user)
+                .Then<byte[]>(terms => home.Ledger.StatementOf(terms, asked.Month).ToBytes()),
+            PlatformCall.Record record => Bytes(await _recorder.RecordAsync(user, record, cancellationToken)),
+            PlatformCall.TakeNonce take when Find(take.Node) is { } queue => Bytes(
+                await queue.TakeNonceAsync(user, device, cancellationToken)
+            ),
+            PlatformCall.GetBatch get when Find(get.Node) is { } queue => Bytes(queue.BatchOf(get.Number)),
+            PlatformCall.Submit submit when Find(submit.Node) is { } queue => queue.Submit(device, submit.Envelope)
+                ?? await queue.CollectAsync(device, submit.Envelope.Nonce, cancellationToken),
+            PlatformCall.Collect collect when Find(collect.Node) is { } queue => await queue.CollectAsync(
+                device,
+                collect.Nonce,
+                cancellationToken
+            ),
+            _ => new Refusal(RefusalCode.NodeUnknown, $"the platform '{home.Card.Name}' does not serve this node"),
+        };
 
     private NodeQueue? Find(Hash256 node) => Array.Find(Queues, queue => queue.Card.Identity.Id == node);
 }

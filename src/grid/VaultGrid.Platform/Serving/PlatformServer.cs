@@ -9,7 +9,8 @@ public sealed class PlatformServer : IAsyncDisposable
     private const int CallsAtOnce = 2048;
 
     // A stranger has this long to enrol; whoever was served may be quiet for longer.
-    private static readonly TimeSpan Greeting = TimeSpan.FromSeconds(30), Idle = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan Greeting = TimeSpan.FromSeconds(30),
+        Idle = TimeSpan.FromMinutes(5);
 
     private readonly CancellationTokenSource _stopping = new();
     private readonly TcpListener _listener;
@@ -32,7 +33,8 @@ public sealed class PlatformServer : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (_stopping.IsCancellationRequested) return;
+        if (_stopping.IsCancellationRequested)
+            return;
         await _stopping.CancelAsync();
         await _accepting;
         _listener.Dispose();
@@ -49,8 +51,10 @@ public sealed class PlatformServer : IAsyncDisposable
             {
                 var socket = await _listener.AcceptSocketAsync(_stopping.Token);
                 served.RemoveAll(connection => connection.IsCompleted);
-                if (served.Count < most) served.Add(Task.Run(() => ServeAsync(socket)));
-                else socket.Dispose();
+                if (served.Count < most)
+                    served.Add(Task.Run(() => ServeAsync(socket)));
+                else
+                    socket.Dispose();
             }
             catch (Exception fault) when (Link.IsLoss(fault))
             {
@@ -78,8 +82,10 @@ public sealed class PlatformServer : IAsyncDisposable
                 var answer = DecideAsync(link.Peer, message, life.Token);
 
                 // Only calls that wait for a node run side by side, so whoever reads no replies piles up none.
-                if (answer.IsCompleted || calls.Count >= CallsAtOnce) await ReplyAsync(link, number, answer, life);
-                else calls.Add(ReplyAsync(link, number, answer, life));
+                if (answer.IsCompleted || calls.Count >= CallsAtOnce)
+                    await ReplyAsync(link, number, answer, life);
+                else
+                    calls.Add(ReplyAsync(link, number, answer, life));
             }
         }
         catch (Exception fault) when (Link.IsLoss(fault))
@@ -96,7 +102,8 @@ public sealed class PlatformServer : IAsyncDisposable
     private static async Task ReplyAsync(Link link, uint number, Task<Outcome<byte[]>> answering, CancellationTokenSource life)
     {
         var answer = await answering;
-        if (answer.Refusal is null or { Code: RefusalCode.ChannelWaiting }) life.CancelAfter(Idle);
+        if (answer.Refusal is null or { Code: RefusalCode.ChannelWaiting })
+            life.CancelAfter(Idle);
         await link.SendAsync(number, new Reply(answer).ToBytes(), life.Token);
     }
 
@@ -104,7 +111,9 @@ public sealed class PlatformServer : IAsyncDisposable
     {
         try
         {
-            return Wired.Parse<PlatformCall>(message).Is(out var call, out var refusal) ? await _answer(peer, call, cancellationToken) : refusal;
+            return Wired.Parse<PlatformCall>(message).Is(out var call, out var refusal)
+                ? await _answer(peer, call, cancellationToken)
+                : refusal;
         }
         catch (Exception failed) when (failed is SqliteException or IOException or UnauthorizedAccessException)
         {

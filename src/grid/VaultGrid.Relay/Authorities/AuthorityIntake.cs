@@ -1,12 +1,15 @@
 namespace VaultGrid.Relay;
 
-/// <summary>Takes CA certificates and lists that arrived, from the grid or from a file. They prove themselves: where they came from doesn't matter.</summary>
+/// <summary>
+/// Takes CA certificates and lists that arrived, from the grid or from a file. They prove themselves: where they came from doesn't matter.
+/// </summary>
 internal sealed partial class AuthorityIntake(KnownAuthorities authorities, TimeProvider time, ILogger<AuthorityIntake> logger)
 {
     /// <summary>Takes a bundle; one that is refused changes nothing and is logged. A grid that has none yet gives an empty text.</summary>
     public Refusal? Take(AuthorityFile file)
     {
-        if (string.IsNullOrWhiteSpace(file.Pem)) return null;
+        if (string.IsNullOrWhiteSpace(file.Pem))
+            return null;
 
         var before = authorities.Current;
         var taken = AuthorityBundle.ParsePem(file.Pem).Then(bundle => authorities.Take(bundle, time.GetUtcNow()));
@@ -16,7 +19,8 @@ internal sealed partial class AuthorityIntake(KnownAuthorities authorities, Time
             return refusal;
         }
 
-        if (!ReferenceEquals(before, authorities.Current)) Took(logger, authorities.Current.Authorities.Length);
+        if (!ReferenceEquals(before, authorities.Current))
+            Took(logger, authorities.Current.Authorities.Length);
         return null;
     }
 

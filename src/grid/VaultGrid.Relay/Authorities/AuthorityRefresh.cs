@@ -1,11 +1,19 @@
 namespace VaultGrid.Relay;
 
 /// <summary>
-/// Keeps the authorities fresh, from the grid and from the file that the operator may replace, and the relay's own certificate; and thereby knows whether the grid answers.
+/// Keeps the authorities fresh, from the grid and from the file that the operator may replace, and the relay's own certificate; and thereby
+/// knows whether the grid answers.
 /// </summary>
 internal sealed partial class AuthorityRefresh(
-    RelayOptions options, RelayTls tls, IVaultGridProvider provider, AuthorityIntake intake, IdentityRenewal renewal, Readiness readiness, TimeProvider time,
-    ILogger<AuthorityRefresh> logger) : BackgroundService
+    RelayOptions options,
+    RelayTls tls,
+    IVaultGridProvider provider,
+    AuthorityIntake intake,
+    IdentityRenewal renewal,
+    Readiness readiness,
+    TimeProvider time,
+    ILogger<AuthorityRefresh> logger
+) : BackgroundService
 {
     private static readonly TimeSpan SoonAgain = TimeSpan.FromSeconds(1);
 
@@ -14,8 +22,10 @@ internal sealed partial class AuthorityRefresh(
         while (!stoppingToken.IsCancellationRequested)
         {
             var refusal = await RefreshAsync(stoppingToken);
-            if (refusal is null) readiness.GridAnswered(time.GetUtcNow());
-            else readiness.GridFailed(refusal);
+            if (refusal is null)
+                readiness.GridAnswered(time.GetUtcNow());
+            else
+                readiness.GridFailed(refusal);
 
             // Whoever can't serve yet, for want of newer lists perhaps, has them as soon as the grid does.
             var wait = readiness.Check() is null || options.AuthorityRefresh < SoonAgain ? options.AuthorityRefresh : SoonAgain;
@@ -30,7 +40,9 @@ internal sealed partial class AuthorityRefresh(
         try
         {
             var self = new Caller(tls.Identity.Certificate.Identity, Relay: null);
-            return (await provider.For(self).GetAuthoritiesAsync(cancellationToken)).Is(out var file, out var refusal) ? intake.Take(file) : refusal;
+            return (await provider.For(self).GetAuthoritiesAsync(cancellationToken)).Is(out var file, out var refusal)
+                ? intake.Take(file)
+                : refusal;
         }
         catch (Exception failure) when (failure is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {

@@ -7,8 +7,8 @@ namespace VaultGrid.Relay;
 public sealed record Caller(CertificateIdentity Identity, CertificateIdentity? Relay, int Hops = 0)
 {
     /// <summary>
-    /// The identity, and after <c>via</c> the relay where there is one: its word is all there is for the name, so whoever comes through it is told
-    /// apart from the same name here. What the history records and what limits are counted by.
+    /// The identity, and after <c>via</c> the relay where there is one: its word is all there is for the name, so whoever comes through it
+    /// is told apart from the same name here. What the history records and what limits are counted by.
     /// </summary>
     public override string ToString() => Relay is null ? Identity.Uri : $"{Identity.Uri} via {Relay.Uri}";
 }

@@ -3,8 +3,10 @@ using System.Threading.RateLimiting;
 namespace VaultGrid.Relay;
 
 /// <summary>
-/// How much is admitted: at once and by rate for each caller (<c>caller.rate</c>), and at once for all (<c>grid.overloaded</c>). Nothing is queued:
-/// whoever is too much is told so at once, with a time to come back. Calls that only read are counted apart from those that give the grid work, so they pass by them.
+/// How much is admitted: at once and by rate for each caller (<c>caller.rate</c>), and at once for all (<c>grid.overloaded</c>). Nothing is
+/// queued:
+/// whoever is too much is told so at once, with a time to come back. Calls that only read are counted apart from those that give the grid
+/// work, so they pass by them.
 /// </summary>
 internal sealed class CallerLimits : IDisposable
 {
@@ -19,13 +21,15 @@ internal sealed class CallerLimits : IDisposable
         var limits = options.Limits;
         _backlog = options is { Upstream: null, Channel: null } ? new Backlog(limits, time) : null;
         _all = AtOnce<bool>(limits.ConcurrentRequests);
-        _rate = PartitionedRateLimiter.Create<(string, bool), (string, bool)>(account => RateLimitPartition.GetTokenBucketLimiter(account, _ => new()
-        {
-            TokenLimit = limits.BurstPerCaller,
-            TokensPerPeriod = limits.RequestsPerSecondPerCaller,
-            ReplenishmentPeriod = TimeSpan.FromSeconds(1),
-            QueueLimit = 0,
-        }));
+        _rate = PartitionedRateLimiter.Create<(string, bool), (string, bool)>(account =>
+            RateLimitPartition.GetTokenBucketLimiter(account, _ => new()
+                {
+                    TokenLimit = limits.BurstPerCaller,
+                    TokensPerPeriod = limits.RequestsPerSecondPerCaller,
+                    ReplenishmentPeriod = TimeSpan.FromSeconds(1),
+                    QueueLimit = 0,
+                })
+        );
         _atOnce = AtOnce<(string, bool)>(limits.ConcurrentRequestsPerCaller);
     }
 
@@ -37,7 +41,10 @@ internal sealed class CallerLimits : IDisposable
         {
             var after = rate.TryGetMetadata(MetadataName.RetryAfter, out var asked) ? asked : TimeSpan.FromSeconds(1);
             rate.Dispose();
-            return new Admission(new Refusal(RefusalCode.CallerRate, "this caller asks faster than it may: wait as Retry-After says"), after);
+            return new Admission(
+                new Refusal(RefusalCode.CallerRate, "this caller asks faster than it may: wait as Retry-After says"),
+                after
+            );
         }
 
         rate.Dispose();
@@ -45,16 +52,24 @@ internal sealed class CallerLimits : IDisposable
         if (!own.IsAcquired)
         {
             own.Dispose();
-            return new Admission(new Refusal(RefusalCode.CallerRate, "this caller has too many requests under way: wait for some to end"), TimeSpan.FromSeconds(1));
+            return new Admission(
+                new Refusal(RefusalCode.CallerRate, "this caller has too many requests under way: wait for some to end"),
+                TimeSpan.FromSeconds(1)
+            );
         }
 
         var all = _all.AttemptAcquire(isWork);
-        if (all.IsAcquired && (!isWork || _backlog is null)) return new Admission(own, all, null);
-        if (all.IsAcquired && _backlog?.Enter(account) is { } place) return new Admission(own, all, place);
+        if (all.IsAcquired && (!isWork || _backlog is null))
+            return new Admission(own, all, null);
+        if (all.IsAcquired && _backlog?.Enter(account) is { } place)
+            return new Admission(own, all, place);
 
         all.Dispose();
         own.Dispose();
-        return new Admission(new Refusal(RefusalCode.GridOverloaded, "the relay has as many requests under way as it takes: come back later"), TimeSpan.FromSeconds(1));
+        return new Admission(
+            new Refusal(RefusalCode.GridOverloaded, "the relay has as many requests under way as it takes: come back later"),
+            TimeSpan.FromSeconds(1)
+        );
     }
 
     public void Dispose()
@@ -66,5 +81,7 @@ internal sealed class CallerLimits : IDisposable
 
     private static PartitionedRateLimiter<TKey> AtOnce<TKey>(int limit)
         where TKey : notnull =>
-        PartitionedRateLimiter.Create<TKey, TKey>(key => RateLimitPartition.GetConcurrencyLimiter(key, _ => new() { PermitLimit = limit, QueueLimit = 0 }));
+        PartitionedRateLimiter.Create<TKey, TKey>(key =>
+            RateLimitPartition.GetConcurrencyLimiter(key, _ => new() { PermitLimit = limit, QueueLimit = 0 })
+        );
 }

@@ -4,7 +4,14 @@ using Microsoft.AspNetCore.Connections.Features;
 namespace VaultGrid.Relay;
 
 /// <summary>Lets nobody through to the resources who hasn't been verified, counted and given a time limit.</summary>
-internal sealed class CallerMiddleware(RequestDelegate next, CallerCheck check, LocalConsoleDoor local, CallerLimits limits, RelayLimits bounds, TimeProvider time)
+internal sealed class CallerMiddleware(
+    RequestDelegate next,
+    CallerCheck check,
+    LocalConsoleDoor local,
+    CallerLimits limits,
+    RelayLimits bounds,
+    TimeProvider time
+)
 {
     public async Task InvokeAsync(HttpContext http)
     {
@@ -14,7 +21,9 @@ internal sealed class CallerMiddleware(RequestDelegate next, CallerCheck check, 
             return;
         }
 
-        var who = local.Serves(http) ? local.Check(http.Request) : check.Check(http.Connection.ClientCertificate, Forwarded.Of(http.Request.Headers), Has<OpenToRelays>(http), Overdue(http));
+        var who = local.Serves(http)
+            ? local.Check(http.Request)
+            : check.Check(http.Connection.ClientCertificate, Forwarded.Of(http.Request.Headers), Has<OpenToRelays>(http), Overdue(http));
         if (!who.Is(out var caller, out var refusal))
         {
             // A renewed certificate comes with a new connection, and this one would be refused for ever.
@@ -31,11 +40,13 @@ internal sealed class CallerMiddleware(RequestDelegate next, CallerCheck check, 
         }
 
         http.Features.Set(caller);
-        if (Activity.Current is { IsAllDataRequested: true } trace) Describe(trace, http, caller);
+        if (Activity.Current is { IsAllDataRequested: true } trace)
+            Describe(trace, http, caller);
         await WithinTimeAsync(http);
     }
 
-    private static bool IsOpen(PathString path) => path.StartsWithSegments("/health", StringComparison.Ordinal) || path.StartsWithSegments("/openapi", StringComparison.Ordinal);
+    private static bool IsOpen(PathString path) =>
+        path.StartsWithSegments("/health", StringComparison.Ordinal) || path.StartsWithSegments("/openapi", StringComparison.Ordinal);
 
     private static OverdueLists Overdue(HttpContext http) => Has<BringsLists>(http) ? OverdueLists.Tolerated : OverdueLists.Refused;
 
@@ -45,7 +56,8 @@ internal sealed class CallerMiddleware(RequestDelegate next, CallerCheck check, 
     // The route and not the path: names of spans are few, and whom they are about stands in the tags.
     private static void Describe(Activity trace, HttpContext http, Caller caller)
     {
-        if (http.GetEndpoint() is RouteEndpoint endpoint) trace.DisplayName = $"{http.Request.Method} {endpoint.RoutePattern.RawText}";
+        if (http.GetEndpoint() is RouteEndpoint endpoint)
+            trace.DisplayName = $"{http.Request.Method} {endpoint.RoutePattern.RawText}";
         trace.SetTag("vaultgrid.caller", caller.ToString());
     }
 
@@ -59,10 +71,14 @@ internal sealed class CallerMiddleware(RequestDelegate next, CallerCheck check, 
         {
             await next(http);
         }
-        catch (OperationCanceledException) when (limit.IsCancellationRequested && !gone.IsCancellationRequested && !http.Response.HasStarted)
+        catch (OperationCanceledException)
+            when (limit.IsCancellationRequested && !gone.IsCancellationRequested && !http.Response.HasStarted)
         {
             http.RequestAborted = gone;
-            var late = new Refusal(RefusalCode.GridUnavailable, $"the grid did not answer within {bounds.RequestTimeout.TotalSeconds:0.###} seconds; ask again: what was begun is not lost");
+            var late = new Refusal(
+                RefusalCode.GridUnavailable,
+                $"the grid did not answer within {bounds.RequestTimeout.TotalSeconds:0.###} seconds; ask again: what was begun is not lost"
+            );
             await new ProblemResult(late).ExecuteAsync(http);
         }
         finally
@@ -81,7 +97,9 @@ internal sealed class OpenToRelays
     public static OpenToRelays Instance { get; } = new();
 }
 
-/// <summary>Marks the way of newer revocation lists, which must stay open where the old ones have run out: else nobody could ever bring any.</summary>
+/// <summary>
+/// Marks the way of newer revocation lists, which must stay open where the old ones have run out: else nobody could ever bring any.
+/// </summary>
 internal sealed class BringsLists
 {
     public static BringsLists Instance { get; } = new();

@@ -5,9 +5,15 @@ internal static class GridResource
 {
     public static void Map(RouteGroupBuilder v1)
     {
-        v1.MapGet("/grid", (Delegate)GetAsync).WithMetadata(OpenToRelays.Instance)
+        v1.MapGet("/grid", (Delegate)GetAsync)
+            .WithMetadata(OpenToRelays.Instance)
             .Answers<GridStatus>("grid", "getGrid", "The grid: its engine, its clusters and whether they serve.");
-        v1.MapGet("/rights", (Delegate)GetRightsAsync).Answers<RightsStatus>("grid", "getRights", "Who may see and do what: the caller's own grants, and the document for who sees the whole grid.");
+        v1.MapGet("/rights", (Delegate)GetRightsAsync)
+            .Answers<RightsStatus>(
+                "grid",
+                "getRights",
+                "Who may see and do what: the caller's own grants, and the document for who sees the whole grid."
+            );
     }
 
     private static Task<IResult> GetAsync(HttpContext http) =>

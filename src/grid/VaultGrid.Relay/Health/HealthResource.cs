@@ -11,7 +11,8 @@ internal static class HealthResource
 
     private static IResult Live(HttpContext http) => Results.Text("{\"status\":\"live\"}", "application/json");
 
-    private static IResult Ready(HttpContext http) => http.RequestServices.GetRequiredService<Readiness>().Check() is { } refusal
-        ? new ProblemResult(refusal, status: StatusCodes.Status503ServiceUnavailable)
-        : Results.Text("{\"status\":\"ready\"}", "application/json");
+    private static IResult Ready(HttpContext http) =>
+        http.RequestServices.GetRequiredService<Readiness>().Check() is { } refusal
+            ? new ProblemResult(refusal, status: StatusCodes.Status503ServiceUnavailable)
+            : Results.Text("{\"status\":\"ready\"}", "application/json");
 }

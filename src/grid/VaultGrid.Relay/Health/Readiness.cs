@@ -18,7 +18,8 @@ internal sealed class Readiness(RelayOptions options, KnownAuthorities authoriti
     public Refusal? Check()
     {
         var now = time.GetUtcNow();
-        if (_failure is { } failure) return failure;
+        if (_failure is { } failure)
+            return failure;
         if (now.UtcTicks - Volatile.Read(ref _answered) > (options.AuthorityRefresh * 3).Ticks)
             return new Refusal(RefusalCode.GridUnavailable, "the grid has not answered for three refreshes");
 

@@ -8,8 +8,18 @@ internal sealed class RelayLasting(IMeterFactory meters, RelayTls tls, TimeProvi
     public Task StartAsync(CancellationToken cancellationToken)
     {
         var meter = meters.Create(RelayInstruments.MeterName);
-        meter.CreateObservableGauge("vaultgrid.relay.certificate.remaining", Certificate, "s", "How long the relay's own certificate is still valid.");
-        meter.CreateObservableGauge("vaultgrid.relay.revocations.remaining", Lists, "s", "How long until the first of the newest revocation lists is overdue.");
+        meter.CreateObservableGauge(
+            "vaultgrid.relay.certificate.remaining",
+            Certificate,
+            "s",
+            "How long the relay's own certificate is still valid."
+        );
+        meter.CreateObservableGauge(
+            "vaultgrid.relay.revocations.remaining",
+            Lists,
+            "s",
+            "How long until the first of the newest revocation lists is overdue."
+        );
         return Task.CompletedTask;
     }
 
@@ -21,8 +31,12 @@ internal sealed class RelayLasting(IMeterFactory meters, RelayTls tls, TimeProvi
     private IEnumerable<Measurement<double>> Lists()
     {
         var (known, now) = (tls.Authorities.Current, time.GetUtcNow());
-        var ends = known.Authorities.Where(authority => authority.Equals(known.InForce(authority.Role, authority.Cluster, now)))
-            .Select(known.ListOf).OfType<RevocationList>().Select(list => list.NextUpdate).ToList();
+        var ends = known
+            .Authorities.Where(authority => authority.Equals(known.InForce(authority.Role, authority.Cluster, now)))
+            .Select(known.ListOf)
+            .OfType<RevocationList>()
+            .Select(list => list.NextUpdate)
+            .ToList();
         return ends.Count > 0 ? [new Measurement<double>((ends.Min() - now).TotalSeconds)] : [];
     }
 }

@@ -11,9 +11,15 @@ internal static class IdentityFiles
     {
         using var certificate = Load(options.CertificateFile);
         using var key = Load(options.KeyFile);
-        if (key.IsEncrypted || certificate.HidesCertificates) Unlock(options, key, certificate);
+        if (key.IsEncrypted || certificate.HidesCertificates)
+            Unlock(options, key, certificate);
         var identity = Taken(TlsIdentity.Open(certificate, key));
-        if (authorities.Verify(identity.Certificate, CertificateRole.Relay, time.GetUtcNow(), OverdueLists.Tolerated).Is(out _, out var refusal)) return identity;
+        if (
+            authorities
+                .Verify(identity.Certificate, CertificateRole.Relay, time.GetUtcNow(), OverdueLists.Tolerated)
+                .Is(out _, out var refusal)
+        )
+            return identity;
 
         identity.Dispose();
         throw new RelayStartException($"the certificate in {options.CertificateFile} doesn't count ({refusal})");
@@ -24,7 +30,8 @@ internal static class IdentityFiles
     public static RoleCertificate Certificate(RelayOptions options)
     {
         using var file = Load(options.CertificateFile);
-        if (file.HidesCertificates) Unlock(options, file);
+        if (file.HidesCertificates)
+            Unlock(options, file);
         return Taken(HeldCertificate.In(file)).Certificate;
     }
 
@@ -40,12 +47,16 @@ internal static class IdentityFiles
 
     private static void Unlock(RelayOptions options, params ReadOnlySpan<CredentialFile> files)
     {
-        if (string.IsNullOrEmpty(options.PassphraseFile)) throw new RelayStartException($"{options.KeyFile} is encrypted, and {RelayOptions.Section}:{nameof(options.PassphraseFile)} is not set");
+        if (string.IsNullOrEmpty(options.PassphraseFile))
+            throw new RelayStartException(
+                $"{options.KeyFile} is encrypted, and {RelayOptions.Section}:{nameof(options.PassphraseFile)} is not set"
+            );
         var file = Contents(options.PassphraseFile, File.ReadAllBytes);
         var text = SavedText.ToUtf8(file);
         try
         {
-            foreach (var locked in files) locked.UsePassphrase(FirstLine(text));
+            foreach (var locked in files)
+                locked.UsePassphrase(FirstLine(text));
         }
         finally
         {
@@ -71,5 +82,6 @@ internal static class IdentityFiles
         }
     }
 
-    private static ReadOnlySpan<byte> FirstLine(ReadOnlySpan<byte> text) => text.IndexOfAny((byte)'\n', (byte)'\r') is >= 0 and var end ? text[..end] : text;
+    private static ReadOnlySpan<byte> FirstLine(ReadOnlySpan<byte> text) =>
+        text.IndexOfAny((byte)'\n', (byte)'\r') is >= 0 and var end ? text[..end] : text;
 }

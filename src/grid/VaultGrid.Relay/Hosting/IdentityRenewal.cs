@@ -1,6 +1,9 @@
 namespace VaultGrid.Relay;
 
-/// <summary>Takes a renewed certificate of the relay from its files while it runs. Files that don't fit each other, half-written perhaps, change nothing.</summary>
+/// <summary>
+/// Takes a renewed certificate of the relay from its files while it runs. Files that don't fit each other, half-written perhaps, change
+/// nothing.
+/// </summary>
 internal sealed partial class IdentityRenewal(RelayOptions options, RelayTls tls, TimeProvider time, ILogger<IdentityRenewal> logger)
 {
     private string? _told;
@@ -12,8 +15,10 @@ internal sealed partial class IdentityRenewal(RelayOptions options, RelayTls tls
         var fault = Fault();
 
         // Each reason once, not at every refresh.
-        if (fault is not null && fault != _told) Refused(logger, fault, tls.Identity.Certificate.NotAfter);
-        if (tls.Identity.Warning is { } warning && warning != _warned) Unprotected(logger, warning);
+        if (fault is not null && fault != _told)
+            Refused(logger, fault, tls.Identity.Certificate.NotAfter);
+        if (tls.Identity.Warning is { } warning && warning != _warned)
+            Unprotected(logger, warning);
         (_told, _warned) = (fault, tls.Identity.Warning);
     }
 
@@ -21,7 +26,8 @@ internal sealed partial class IdentityRenewal(RelayOptions options, RelayTls tls
     {
         try
         {
-            if (IdentityFiles.Certificate(options).Equals(tls.Identity.Certificate)) return null;
+            if (IdentityFiles.Certificate(options).Equals(tls.Identity.Certificate))
+                return null;
             var renewed = IdentityFiles.Open(options, tls.Authorities, time);
             if (tls.Identity.Renew(renewed) is { } refusal)
             {
@@ -38,10 +44,18 @@ internal sealed partial class IdentityRenewal(RelayOptions options, RelayTls tls
         }
     }
 
-    [LoggerMessage(EventId = 5205, Level = LogLevel.Information, Message = "Took the renewed certificate {Certificate}, valid to {NotAfter:u}")]
+    [LoggerMessage(
+        EventId = 5205,
+        Level = LogLevel.Information,
+        Message = "Took the renewed certificate {Certificate}, valid to {NotAfter:u}"
+    )]
     private static partial void Took(ILogger logger, RoleCertificate certificate, DateTimeOffset notAfter);
 
-    [LoggerMessage(EventId = 5206, Level = LogLevel.Warning, Message = "The certificate in the relay's files is not taken: {Reason}; the one in use is valid to {NotAfter:u}")]
+    [LoggerMessage(
+        EventId = 5206,
+        Level = LogLevel.Warning,
+        Message = "The certificate in the relay's files is not taken: {Reason}; the one in use is valid to {NotAfter:u}"
+    )]
     private static partial void Refused(ILogger logger, string reason, DateTimeOffset notAfter);
 
     [LoggerMessage(EventId = 5219, Level = LogLevel.Warning, Message = "The relay's key is taken, but {Warning}")]

@@ -18,7 +18,9 @@ public sealed class RelayChannel
     [Range(typeof(TimeSpan), "00:01:00", "7.00:00:00")]
     public TimeSpan Life { get; set; } = TimeSpan.FromDays(1);
 
-    /// <summary>How long a call waits for its answer before it is told to come back (<c>channel.waiting</c>); less than the request's time limit.</summary>
+    /// <summary>
+    /// How long a call waits for its answer before it is told to come back (<c>channel.waiting</c>); less than the request's time limit.
+    /// </summary>
     /// <value>20 seconds.</value>
     [Range(typeof(TimeSpan), "00:00:00", "00:05:00")]
     public TimeSpan Patience { get; set; } = TimeSpan.FromSeconds(20);

@@ -15,7 +15,10 @@ namespace VaultGrid.Relay;
 /// </example>
 public static class RelayHosting
 {
-    /// <summary>Adds the relay: its options (section <see cref="RelayOptions.Section"/>), listener, checks and limits. The host adds an <see cref="IVaultGridProvider"/>.</summary>
+    /// <summary>
+    /// Adds the relay: its options (section <see cref="RelayOptions.Section"/>), listener, checks and limits. The host adds an
+    /// <see cref="IVaultGridProvider"/>.
+    /// </summary>
     /// <param name="builder">The application.</param>
     /// <param name="configure">Changes the options after they have been read.</param>
     /// <exception cref="RelayStartException">The section holds something that is no option.</exception>
@@ -24,8 +27,11 @@ public static class RelayHosting
         ArgumentNullException.ThrowIfNull(builder);
         _ = ReadOptions(builder.Configuration);
         var services = builder.Services;
-        var options = services.AddOptions<RelayOptions>().BindConfiguration(RelayOptions.Section, binder => binder.ErrorOnUnknownConfiguration = true);
-        if (configure is not null) options.Configure(configure);
+        var options = services
+            .AddOptions<RelayOptions>()
+            .BindConfiguration(RelayOptions.Section, binder => binder.ErrorOnUnknownConfiguration = true);
+        if (configure is not null)
+            options.Configure(configure);
         options.ValidateOnStart();
         services.AddSingleton<IValidateOptions<RelayOptions>, RelayOptionsAnnotations>();
         services.AddSingleton<IValidateOptions<RelayOptions>, RelayOptionsValidator>();
@@ -33,7 +39,9 @@ public static class RelayHosting
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton(provider => provider.GetRequiredService<IOptions<RelayOptions>>().Value);
         services.AddSingleton(provider => provider.GetRequiredService<RelayOptions>().Limits);
-        services.AddSingleton(provider => RelayTls.Load(provider.GetRequiredService<RelayOptions>(), provider.GetRequiredService<TimeProvider>()));
+        services.AddSingleton(provider =>
+            RelayTls.Load(provider.GetRequiredService<RelayOptions>(), provider.GetRequiredService<TimeProvider>())
+        );
         services.AddSingleton(provider => provider.GetRequiredService<RelayTls>().Authorities);
         services.AddSingleton<IDeviceRegistrar, KeyManagerSocket>();
         services.AddSingleton<IRemoteGrids, RemoteGrids>();
@@ -58,7 +66,9 @@ public static class RelayHosting
             ? options
             : throw new RelayStartException(refusal.Detail);
 
-    /// <summary>Serves the REST interface, its OpenAPI document and its health: everything of <see cref="MapVaultGrid"/> behind the caller's check.</summary>
+    /// <summary>
+    /// Serves the REST interface, its OpenAPI document and its health: everything of <see cref="MapVaultGrid"/> behind the caller's check.
+    /// </summary>
     public static WebApplication UseVaultGridRelay(this WebApplication app)
     {
         ArgumentNullException.ThrowIfNull(app);
@@ -74,7 +84,10 @@ public static class RelayHosting
         return app;
     }
 
-    /// <summary>Maps the resources under <c>/v1</c>. They answer verified callers alone, so they need <see cref="UseVaultGridRelay"/>'s checks before them.</summary>
+    /// <summary>
+    /// Maps the resources under <c>/v1</c>. They answer verified callers alone, so they need <see cref="UseVaultGridRelay"/>'s checks
+    /// before them.
+    /// </summary>
     public static RouteGroupBuilder MapVaultGrid(this IEndpointRouteBuilder endpoints)
     {
         var v1 = endpoints.MapGroup("/v1");

@@ -19,7 +19,9 @@ public sealed class RelayOptions
     [Range(0, 65535)]
     public int Port { get; set; } = 8443;
 
-    /// <summary>A second port on the same address for <c>/health</c> alone, without TLS, for probes that have no certificate; none where null.</summary>
+    /// <summary>
+    /// A second port on the same address for <c>/health</c> alone, without TLS, for probes that have no certificate; none where null.
+    /// </summary>
     /// <value>None.</value>
     [Range(0, 65535)]
     public int? HealthPort { get; set; }
@@ -52,17 +54,23 @@ public sealed class RelayOptions
     [Range(typeof(TimeSpan), "00:00:00.1", "1.00:00:00")]
     public TimeSpan AuthorityRefresh { get; set; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>The relay that calls are forwarded to (<c>https://host:port</c>), for a relay on its own. A silo has its grains instead.</summary>
+    /// <summary>
+    /// The relay that calls are forwarded to (<c>https://host:port</c>), for a relay on its own. A silo has its grains instead.
+    /// </summary>
     public Uri? Upstream { get; set; }
 
-    /// <summary>The Unix socket of <c>vaultgrid dpk manage</c>, for a relay that reaches the silos itself; without it no devices are registered.</summary>
+    /// <summary>
+    /// The Unix socket of <c>vaultgrid dpk manage</c>, for a relay that reaches the silos itself; without it no devices are registered.
+    /// </summary>
     public string? DpkSocket { get; set; }
 
     /// <summary>The channel that calls go into, for a relay whose grid lies behind an air gap; instead of <see cref="Upstream"/>.</summary>
     [ValidateObjectMembers]
     public RelayChannel? Channel { get; set; }
 
-    /// <summary>Clusters of keys of this grid that are in other grids: the coordinator of a silo that serves this relay itself reaches them there.</summary>
+    /// <summary>
+    /// Clusters of keys of this grid that are in other grids: the coordinator of a silo that serves this relay itself reaches them there.
+    /// </summary>
     [ValidateEnumeratedItems]
     public IList<RelayRemote> Remotes { get; } = [];
 

@@ -13,7 +13,11 @@ internal sealed class RelayTls : IDisposable
     /// <exception cref="RelayStartException">A file is missing or isn't what it should be; the message says which.</exception>
     public static RelayTls Load(RelayOptions options, TimeProvider time)
     {
-        if (!KnownAuthorities.Open(IdentityFiles.Read(options.RootFile), IdentityFiles.Read(options.AuthoritiesFile), time.GetUtcNow()).Is(out var authorities, out var refusal))
+        if (
+            !KnownAuthorities
+                .Open(IdentityFiles.Read(options.RootFile), IdentityFiles.Read(options.AuthoritiesFile), time.GetUtcNow())
+                .Is(out var authorities, out var refusal)
+        )
             throw new RelayStartException($"the authorities in {options.RootFile} and {options.AuthoritiesFile} are refused ({refusal})");
 
         return new RelayTls(IdentityFiles.Open(options, authorities, time), authorities);

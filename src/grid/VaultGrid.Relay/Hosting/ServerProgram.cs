@@ -6,7 +6,9 @@ using VaultGrid.Telemetry;
 
 namespace VaultGrid.Relay;
 
-/// <summary>What <c>vaultgrid-relay</c> and <c>vaultgrid-silo</c> do alike as programs. Exit codes: 0 stopped as told, 1 it can't run, 2 usage.</summary>
+/// <summary>
+/// What <c>vaultgrid-relay</c> and <c>vaultgrid-silo</c> do alike as programs. Exit codes: 0 stopped as told, 1 it can't run, 2 usage.
+/// </summary>
 public static class ServerProgram
 {
     private const int Usage = 2;
@@ -34,11 +36,14 @@ public static class ServerProgram
     public static string? AddFile(ConfigurationManager configuration, string file)
     {
         ArgumentNullException.ThrowIfNull(configuration);
-        if (Directory.Exists(file)) return $"{file} is a directory, not a configuration file";
-        if (!File.Exists(file)) return $"there is no configuration file {file}";
+        if (Directory.Exists(file))
+            return $"{file} is a directory, not a configuration file";
+        if (!File.Exists(file))
+            return $"there is no configuration file {file}";
 
         using var stream = File.OpenRead(file);
-        if (!SettingsText.Load(stream, file).Is(out var utf8, out var refusal)) return refusal.Detail;
+        if (!SettingsText.Load(stream, file).Is(out var utf8, out var refusal))
+            return refusal.Detail;
         try
         {
             configuration.Sources.Add(new SettingsFile(utf8));
@@ -55,16 +60,23 @@ public static class ServerProgram
     public static string? CommonFault(IConfiguration configuration)
     {
         ArgumentNullException.ThrowIfNull(configuration);
-        var level = configuration.GetSection("Logging").AsEnumerable().FirstOrDefault(setting =>
-            setting.Key.Contains(":LogLevel:", StringComparison.OrdinalIgnoreCase)
-            && setting.Value is { Length: > 0 }
-            && !Enum.TryParse<LogLevel>(setting.Value, ignoreCase: true, out _));
+        var level = configuration
+            .GetSection("Logging")
+            .AsEnumerable()
+            .FirstOrDefault(setting =>
+                setting.Key.Contains(":LogLevel:", StringComparison.OrdinalIgnoreCase)
+                && setting.Value is { Length: > 0 }
+                && !Enum.TryParse<LogLevel>(setting.Value, ignoreCase: true, out _)
+            );
         return level.Key is { } path
             ? $"{path} is one of {string.Join(", ", Enum.GetNames<LogLevel>())}"
             : SettingsBinder.Bind<TelemetryOptions>(configuration.GetSection(TelemetryOptions.Section)).Refusal?.Detail;
     }
 
-    /// <summary>Logs warnings, or what the section <c>Logging</c> asks for, to standard error. Filters that the section may override are added before.</summary>
+    /// <summary>
+    /// Logs warnings, or what the section <c>Logging</c> asks for, to standard error. Filters that the section may override are added
+    /// before.
+    /// </summary>
     public static void AddLogging(WebApplicationBuilder builder)
     {
         ArgumentNullException.ThrowIfNull(builder);
@@ -80,18 +92,19 @@ public static class ServerProgram
     /// <summary>Why a server can't run, in a sentence for its operator; null for a fault of the program.</summary>
     /// <param name="failure">What was thrown.</param>
     /// <param name="isTold">True for further failures whose message is such a sentence.</param>
-    public static string? Sentence(Exception failure, Func<Exception, bool>? isTold = null) => failure switch
-    {
-        OptionsValidationException options => string.Join("; ", options.Failures),
-        RelayStartException or InvalidDataException or FormatException or IOException or UnauthorizedAccessException => failure.Message,
+    public static string? Sentence(Exception failure, Func<Exception, bool>? isTold = null) =>
+        failure switch
+        {
+            OptionsValidationException options => string.Join("; ", options.Failures),
+            RelayStartException or InvalidDataException or FormatException or IOException or UnauthorizedAccessException => failure.Message,
 
-        // The binder's own words quote the value, and end in the setting's path and type.
-        InvalidOperationException { InnerException: FormatException or ArgumentException } =>
-            failure.Message.Split("' at '") is [_, .., var place]
+            // The binder's own words quote the value, and end in the setting's path and type.
+            InvalidOperationException { InnerException: FormatException or ArgumentException } => failure.Message.Split("' at '")
+                is [_, .., var place]
                 ? $"the value at '{place.Split('\'')[0]}' can't be read"
                 : failure.Message,
-        InvalidOperationException { InnerException: { } inner } => Sentence(inner, isTold) ?? failure.Message,
-        AggregateException { InnerExceptions: [var only] } => Sentence(only, isTold),
-        _ => isTold?.Invoke(failure) == true ? failure.Message : null,
-    };
+            InvalidOperationException { InnerException: { } inner } => Sentence(inner, isTold) ?? failure.Message,
+            AggregateException { InnerExceptions: [var only] } => Sentence(only, isTold),
+            _ => isTold?.Invoke(failure) == true ? failure.Message : null,
+        };
 }

@@ -35,7 +35,8 @@ public static class SettingsBinder
     {
         ArgumentNullException.ThrowIfNull(connection);
         const string Form = "Host=db.example;Database=vaultgrid;Username=…;Password=…";
-        if (connection.Split('=')[0].Contains("://", StringComparison.Ordinal)) return $"{setting} is a URL; write it as {Form}";
+        if (connection.Split('=')[0].Contains("://", StringComparison.Ordinal))
+            return $"{setting} is a URL; write it as {Form}";
         try
         {
             _ = new NpgsqlConnectionStringBuilder(connection);
@@ -52,14 +53,19 @@ public static class SettingsBinder
         var type = Nullable.GetUnderlyingType(declared) ?? declared;
         if (TypeDescriptor.GetConverter(type) is var converter && converter.CanConvertFrom(typeof(string)))
         {
-            if (section.GetChildren().Any()) return $"{PathOf(section)} is {Expected(type)}, not an object or a list";
+            if (section.GetChildren().Any())
+                return $"{PathOf(section)} is {Expected(type)}, not an object or a list";
             var isUnset = section.Value is null || (section.Value.Length == 0 && type != declared);
-            if (isUnset || Converts(converter, section.Value!)) return null;
+            if (isUnset || Converts(converter, section.Value!))
+                return null;
             return $"{SettingsText.Quoted(section.Value) ?? "the value"} at '{PathOf(section)}' is not {Expected(type)}";
         }
 
-        if (section.Value is { Length: > 0 }) return $"{PathOf(section)} is {Expected(type)}, not a single value";
-        return section.GetChildren().Select(child => FaultOfChild(section, child, type, refusesUnknown))
+        if (section.Value is { Length: > 0 })
+            return $"{PathOf(section)} is {Expected(type)}, not a single value";
+        return section
+            .GetChildren()
+            .Select(child => FaultOfChild(section, child, type, refusesUnknown))
             .FirstOrDefault(fault => fault is not null);
     }
 
@@ -67,7 +73,8 @@ public static class SettingsBinder
     {
         var childType = ItemOf(type)
             ?? Array.Find(type.GetProperties(), known => known.Name.Equals(child.Key, StringComparison.OrdinalIgnoreCase))?.PropertyType;
-        if (childType is not null) return FaultOf(child, childType, refusesUnknown);
+        if (childType is not null)
+            return FaultOf(child, childType, refusesUnknown);
         return refusesUnknown ? $"{PathOf(child)} is no setting; {PathOf(parent)} has {NamesOf(type)}" : null;
     }
 
@@ -84,27 +91,30 @@ public static class SettingsBinder
         }
     }
 
-    private static string Expected(Type type) => Type.GetTypeCode(type) switch
-    {
-        _ when type.IsEnum => $"one of {string.Join(", ", Enum.GetNames(type))}",
-        _ when type == typeof(Uri) => "a URL",
-        _ when type == typeof(TimeSpan) => "a duration such as 00:00:15 or 7.00:00:00",
-        _ when type == typeof(DateTimeOffset) => "a time such as 2026-01-31T00:00:00Z",
-        TypeCode.String => "a text",
-        TypeCode.Boolean => "true or false",
-        TypeCode.Single or TypeCode.Double or TypeCode.Decimal => "a number such as 1.5",
-        not TypeCode.Object => "a whole number in the setting's range",
-        _ when ItemOf(type) is { } item =>
-            $"{(type.GenericTypeArguments.Length == 2 ? "an object of named entries" : "a list")}, each {Expected(item)}",
-        _ => $"an object with {NamesOf(type)}",
-    };
+    private static string Expected(Type type) =>
+        Type.GetTypeCode(type) switch
+        {
+            _ when type.IsEnum => $"one of {string.Join(", ", Enum.GetNames(type))}",
+            _ when type == typeof(Uri) => "a URL",
+            _ when type == typeof(TimeSpan) => "a duration such as 00:00:15 or 7.00:00:00",
+            _ when type == typeof(DateTimeOffset) => "a time such as 2026-01-31T00:00:00Z",
+            TypeCode.String => "a text",
+            TypeCode.Boolean => "true or false",
+            TypeCode.Single or TypeCode.Double or TypeCode.Decimal => "a number such as 1.5",
+            not TypeCode.Object => "a whole number in the setting's range",
+            _ when ItemOf(type) is { } item =>
+                $"{(type.GenericTypeArguments.Length == 2 ? "an object of named entries" : "a list")}, each {Expected(item)}",
+            _ => $"an object with {NamesOf(type)}",
+        };
 
     // The type of a list's items, or of a dictionary's values.
     private static Type? ItemOf(Type type) => type.IsArray ? type.GetElementType() : type.GenericTypeArguments.LastOrDefault();
 
     private static string NamesOf(Type type) =>
         string.Join(
-            ", ", type.GetProperties().Where(known => known.CanWrite || !known.PropertyType.IsValueType).Select(known => known.Name));
+            ", ",
+            type.GetProperties().Where(known => known.CanWrite || !known.PropertyType.IsValueType).Select(known => known.Name)
+        );
 
     private static string PathOf(IConfigurationSection section) => SettingsText.ShownPath(section.Path);
 }

@@ -26,7 +26,9 @@ internal sealed class SettingsFile(byte[] utf8) : JsonConfigurationProvider(new 
     // The base class searches all keys for each section, so that a long list of tokens would take quadratic time.
     public override IEnumerable<string> GetChildKeys(IEnumerable<string> earlierKeys, string? parentPath)
     {
-        _children ??= Data.Keys.SelectMany(Steps).Distinct()
+        _children ??= Data
+            .Keys.SelectMany(Steps)
+            .Distinct()
             .ToLookup(step => step.Parent, step => step.Child, StringComparer.OrdinalIgnoreCase);
         return [.. _children[parentPath is null ? "" : $"{parentPath}:"].Concat(earlierKeys).Order(ConfigurationKeyComparer.Instance)];
     }

@@ -8,7 +8,8 @@ internal static class TextForms
 {
     public static void Describe(OpenApiSchema schema, JsonTypeInfo type)
     {
-        if (Form(type.Type) is { } form) Describe(schema, form);
+        if (Form(type.Type) is { } form)
+            Describe(schema, form);
         if (type.Kind == JsonTypeInfoKind.Enumerable && type.ElementType is { } element && Form(element) is { } each)
         {
             var item = new OpenApiSchema();
@@ -24,7 +25,8 @@ internal static class TextForms
         {
             foreach (var (name, member) in owner.Properties ?? new Dictionary<string, IOpenApiSchema>())
             {
-                if (member is OpenApiSchema { Pattern: not null } own && owner.Required?.Contains(name) != true) own.Type |= JsonSchemaType.Null;
+                if (member is OpenApiSchema { Pattern: not null } own && owner.Required?.Contains(name) != true)
+                    own.Type |= JsonSchemaType.Null;
             }
         }
     }

@@ -16,10 +16,12 @@ internal sealed class ProblemResult(Refusal refusal, TimeSpan? retryAfter = null
         response.StatusCode = status ?? ProblemStatus.Of(refusal.Code);
         response.ContentType = ProblemDetails.MediaType;
         response.Headers.CacheControl = "no-store";
-        if (refusal.Code == RefusalCode.CallerUnauthenticated) response.Headers.WWWAuthenticate = "ClientCertificate";
+        if (refusal.Code == RefusalCode.CallerUnauthenticated)
+            response.Headers.WWWAuthenticate = "ClientCertificate";
 
         // What didn't arrive may still come: nobody should take this connection for the next request.
-        if (response.StatusCode == StatusCodes.Status408RequestTimeout && HttpProtocol.IsHttp11(httpContext.Request.Protocol)) response.Headers.Connection = "close";
+        if (response.StatusCode == StatusCodes.Status408RequestTimeout && HttpProtocol.IsHttp11(httpContext.Request.Protocol))
+            response.Headers.Connection = "close";
         if (refusal.Code.IsRetriable())
         {
             var seconds = Math.Max(1, Math.Ceiling((retryAfter ?? SoonAgain).TotalSeconds));
@@ -30,7 +32,15 @@ internal sealed class ProblemResult(Refusal refusal, TimeSpan? retryAfter = null
         var name = refusal.Code.Name();
         Activity.Current?.SetTag("vaultgrid.refusal", name);
         var details = new ProblemDetails(
-            ProblemDetails.TypePrefix + name, ReasonPhrases.GetReasonPhrase(response.StatusCode), response.StatusCode, refusal.Detail, name);
-        await response.Body.WriteAsync(JsonSerializer.SerializeToUtf8Bytes(details, VaultGridJson.Answers.ProblemDetails), httpContext.RequestAborted);
+            ProblemDetails.TypePrefix + name,
+            ReasonPhrases.GetReasonPhrase(response.StatusCode),
+            response.StatusCode,
+            refusal.Detail,
+            name
+        );
+        await response.Body.WriteAsync(
+            JsonSerializer.SerializeToUtf8Bytes(details, VaultGridJson.Answers.ProblemDetails),
+            httpContext.RequestAborted
+        );
     }
 }

@@ -21,7 +21,8 @@ internal sealed class RemoteGrids : IRemoteGrids, IDisposable
         foreach (var remote in options.Remotes)
         {
             var client = Connect(remote, options, tls, time);
-            foreach (var number in remote.Clusters) _grids.Add(new ClusterId(number), client);
+            foreach (var number in remote.Clusters)
+                _grids.Add(new ClusterId(number), client);
         }
     }
 
@@ -29,21 +30,39 @@ internal sealed class RemoteGrids : IRemoteGrids, IDisposable
 
     public void Dispose()
     {
-        foreach (var client in _grids.Values) client.Dispose();
+        foreach (var client in _grids.Values)
+            client.Dispose();
     }
 
     private static VaultGridClient Connect(RelayRemote remote, RelayOptions options, RelayTls tls, TimeProvider time)
     {
         // No repetition: a coordinator that gets no answer in time tries others.
-        var reach = new VaultGridClientOptions { Address = remote.Address ?? Somewhere, Timeout = options.Limits.RequestTimeout, Retries = 0 };
+        var reach = new VaultGridClientOptions
+        {
+            Address = remote.Address ?? Somewhere,
+            Timeout = options.Limits.RequestTimeout,
+            Retries = 0,
+        };
         var made = remote.Channel is { } channel
             ? VaultGridClient.Over(
                 reach,
                 new ChannelHandler(
-                    new ChannelDirectory(channel.Directory), new ChannelOptions { Peer = channel.Peer, Life = channel.Life, Patience = channel.Patience },
-                    tls.Identity, tls.Authorities, time),
-                time)
+                    new ChannelDirectory(channel.Directory),
+                    new ChannelOptions
+                    {
+                        Peer = channel.Peer,
+                        Life = channel.Life,
+                        Patience = channel.Patience,
+                    },
+                    tls.Identity,
+                    tls.Authorities,
+                    time
+                ),
+                time
+            )
             : VaultGridClient.Create(reach, tls.Identity, tls.Authorities, time);
-        return made.Is(out var client, out var refusal) ? client : throw new RelayStartException($"{RelayOptions.Section}:Remotes is refused ({refusal})");
+        return made.Is(out var client, out var refusal)
+            ? client
+            : throw new RelayStartException($"{RelayOptions.Section}:Remotes is refused ({refusal})");
     }
 }

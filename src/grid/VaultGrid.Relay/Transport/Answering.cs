@@ -15,17 +15,23 @@ internal static class Answering
     public static async Task<IResult> AnswerAsync<T>(this HttpContext http, JsonTypeInfo<T> type, Ask<T> ask)
         where T : notnull
     {
-        if (BodyReader.Absent(http) is { } unexpected) return new ProblemResult(unexpected);
+        if (BodyReader.Absent(http) is { } unexpected)
+            return new ProblemResult(unexpected);
         return Result(await ask(http.Grid(), http.RequestAborted), type);
     }
 
     /// <summary>Reads the body and hands it to the grid on behalf of the request's caller.</summary>
     public static async Task<IResult> AnswerAsync<TBody, T>(
-        this HttpContext http, JsonTypeInfo<TBody> bodyType, JsonTypeInfo<T> type, Tell<TBody, T> tell)
+        this HttpContext http,
+        JsonTypeInfo<TBody> bodyType,
+        JsonTypeInfo<T> type,
+        Tell<TBody, T> tell
+    )
         where TBody : notnull
         where T : notnull
     {
-        if (!(await BodyReader.ReadAsync(http, bodyType)).Is(out var body, out var refusal)) return new ProblemResult(refusal);
+        if (!(await BodyReader.ReadAsync(http, bodyType)).Is(out var body, out var refusal))
+            return new ProblemResult(refusal);
         return Result(await tell(http.Grid(), body, http.RequestAborted), type);
     }
 
@@ -33,10 +39,11 @@ internal static class Answering
     public static Task<IResult> Problem(this Refusal refusal) => Task.FromResult<IResult>(new ProblemResult(refusal));
 
     private static IResult Result<T>(Outcome<T> outcome, JsonTypeInfo<T> type)
-        where T : notnull =>
-        outcome.Is(out var value, out var refusal) ? Results.Json(value, type) : new ProblemResult(refusal);
+        where T : notnull => outcome.Is(out var value, out var refusal) ? Results.Json(value, type) : new ProblemResult(refusal);
 
     // Without a verified caller there is no grid: a resource that was mapped past the check fails closed.
-    private static IVaultGrid Grid(this HttpContext http) => http.RequestServices.GetRequiredService<IVaultGridProvider>().For(
-        http.Features.Get<Caller>() ?? throw new InvalidOperationException("No caller was verified for this request."));
+    private static IVaultGrid Grid(this HttpContext http) =>
+        http
+            .RequestServices.GetRequiredService<IVaultGridProvider>()
+            .For(http.Features.Get<Caller>() ?? throw new InvalidOperationException("No caller was verified for this request."));
 }

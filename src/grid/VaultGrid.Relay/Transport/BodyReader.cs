@@ -16,8 +16,10 @@ internal static class BodyReader
         where T : notnull
     {
         var limits = http.RequestServices.GetRequiredService<RelayLimits>();
-        if (!IsJson(http.Request)) return new Refusal(RefusalCode.InputUnsupported, "a body is application/json in UTF-8, not encoded otherwise");
-        if (http.Request.ContentLength > limits.RequestBody) return TooLarge(limits);
+        if (!IsJson(http.Request))
+            return new Refusal(RefusalCode.InputUnsupported, "a body is application/json in UTF-8, not encoded otherwise");
+        if (http.Request.ContentLength > limits.RequestBody)
+            return TooLarge(limits);
 
         using var limit = new CancellationTokenSource(limits.BodyTimeout, http.RequestServices.GetRequiredService<TimeProvider>());
         using var either = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, limit.Token);
@@ -31,8 +33,14 @@ internal static class BodyReader
         }
     }
 
-    // Whatever comes of it, what was read is given back as consumed: else the web server can't get past this body to the connection's next request.
-    private static async Task<Outcome<T>> ReadAsync<T>(PipeReader body, RelayLimits limits, JsonTypeInfo<T> type, CancellationToken cancellationToken)
+    // Whatever comes of it, what was read is given back as consumed: else the web server can't get past this body to the connection's next
+    // request.
+    private static async Task<Outcome<T>> ReadAsync<T>(
+        PipeReader body,
+        RelayLimits limits,
+        JsonTypeInfo<T> type,
+        CancellationToken cancellationToken
+    )
         where T : notnull
     {
         while (true)
@@ -57,9 +65,10 @@ internal static class BodyReader
     }
 
     /// <summary>Refuses a body where none belongs.</summary>
-    public static Refusal? Absent(HttpContext http) => http.Request.ContentLength is null or 0 && !http.Request.Headers.ContainsKey("Transfer-Encoding")
-        ? null
-        : new(RefusalCode.InputMalformed, "this resource takes no body");
+    public static Refusal? Absent(HttpContext http) =>
+        http.Request.ContentLength is null or 0 && !http.Request.Headers.ContainsKey("Transfer-Encoding")
+            ? null
+            : new(RefusalCode.InputMalformed, "this resource takes no body");
 
     private static Outcome<T> Parse<T>(ReadOnlySequence<byte> body, JsonTypeInfo<T> type)
         where T : notnull
@@ -68,7 +77,8 @@ internal static class BodyReader
         {
             var reader = new Utf8JsonReader(body, new JsonReaderOptions { MaxDepth = VaultGridJson.DepthMax });
             var value = JsonSerializer.Deserialize(ref reader, type);
-            if (value is null) return Malformed("it is null");
+            if (value is null)
+                return Malformed("it is null");
 
             // Throws where anything follows the JSON text.
             _ = reader.Read();
@@ -81,7 +91,9 @@ internal static class BodyReader
         catch (JsonException failure)
         {
             // The serializer's own words name types of this program: they stay here.
-            return Malformed($"at {Where(failure)} it is not JSON, or a member is unknown, missing, doubled or of another type than /openapi/v1.json says");
+            return Malformed(
+                $"at {Where(failure)} it is not JSON, or a member is unknown, missing, doubled or of another type than /openapi/v1.json says"
+            );
         }
     }
 

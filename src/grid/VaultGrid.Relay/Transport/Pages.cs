@@ -11,26 +11,40 @@ internal static class Pages
 
     public static Outcome<PageQuery> Of(string? after, string? limit)
     {
-        if (Check(after, limit, out var size) is { } refusal) return refusal;
+        if (Check(after, limit, out var size) is { } refusal)
+            return refusal;
         return new PageQuery { After = after, Limit = size };
     }
 
     public static Outcome<RequestQuery> Of(string? after, string? limit, string? cluster, string? state, string? caller, string? customer)
     {
-        if (Check(after, limit, out var size) is { } refusal) return refusal;
-        if (state is not null && !States.Contains(state, StringComparer.Ordinal)) return Invalid($"state is one of {string.Join(", ", States)}");
-        if (caller is not null && !IsCaller(caller)) return Invalid("caller is an identity, such as vaultgrid://client/name, or one via a relay's");
+        if (Check(after, limit, out var size) is { } refusal)
+            return refusal;
+        if (state is not null && !States.Contains(state, StringComparer.Ordinal))
+            return Invalid($"state is one of {string.Join(", ", States)}");
+        if (caller is not null && !IsCaller(caller))
+            return Invalid("caller is an identity, such as vaultgrid://client/name, or one via a relay's");
 
-        if (customer is not null && !CustomerId.TryParse(customer, out _)) return Invalid("customer is a customer's name");
+        if (customer is not null && !CustomerId.TryParse(customer, out _))
+            return Invalid("customer is a customer's name");
 
         ClusterId? id = null;
         if (cluster is not null)
         {
-            if (!ClusterId.TryParse(cluster, out var parsed)) return Invalid("cluster is a number from 1");
+            if (!ClusterId.TryParse(cluster, out var parsed))
+                return Invalid("cluster is a number from 1");
             id = parsed;
         }
 
-        return new RequestQuery { After = after, Limit = size, Cluster = id, State = state, Caller = caller, Customer = customer };
+        return new RequestQuery
+        {
+            After = after,
+            Limit = size,
+            Cluster = id,
+            State = state,
+            Caller = caller,
+            Customer = customer,
+        };
     }
 
     // As the history records them: see Caller.ToString.
@@ -42,9 +56,13 @@ internal static class Pages
         size = new PageQuery().Limit;
         if (after is { Length: 0 or > MarkMax } || (after is not null && !PlainText.IsPlain(after)))
             return Invalid("after is what the page before gave as next");
-        if (limit is null) return null;
+        if (limit is null)
+            return null;
 
-        var digits = limit.Length is > 0 and <= 3 && limit[0] != '0' && int.TryParse(limit, NumberStyles.None, CultureInfo.InvariantCulture, out size);
+        var digits =
+            limit.Length is > 0 and <= 3
+            && limit[0] != '0'
+            && int.TryParse(limit, NumberStyles.None, CultureInfo.InvariantCulture, out size);
         return digits && size <= PageQuery.LimitMax ? null : Invalid($"limit is a number from 1 to {PageQuery.LimitMax}");
     }
 

@@ -4,25 +4,33 @@ using Microsoft.AspNetCore.Http.Features;
 namespace VaultGrid.Relay;
 
 /// <summary>
-/// Refuses a path that is written in another way than its own. The server decodes what is percent-encoded, resolves dots and doesn't mind capitals; whoever filters
-/// calls in front of the relay by their paths would be got round.
+/// Refuses a path that is written in another way than its own. The server decodes what is percent-encoded, resolves dots and doesn't mind
+/// capitals; whoever filters calls in front of the relay by their paths would be got round.
 /// </summary>
 internal sealed class PathMiddleware(RequestDelegate next)
 {
     private static readonly SearchValues<char> Own = SearchValues.Create("abcdefghijklmnopqrstuvwxyz0123456789-./");
 
-    public Task InvokeAsync(HttpContext http) => IsOwn(PathOf(http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget))
-        ? next(http)
-        : new ProblemResult(new Refusal(RefusalCode.InputMalformed, "a path is written in one way: a-z, 0-9, '-' and single '/', nothing encoded")).ExecuteAsync(http);
+    public Task InvokeAsync(HttpContext http) =>
+        IsOwn(PathOf(http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget))
+            ? next(http)
+            : new ProblemResult(
+                new Refusal(RefusalCode.InputMalformed, "a path is written in one way: a-z, 0-9, '-' and single '/', nothing encoded")
+            ).ExecuteAsync(http);
 
-    internal static bool IsOwn(ReadOnlySpan<char> path) => !path.ContainsAnyExcept(Own) && !path.Contains("//", StringComparison.Ordinal)
-        && !path.Contains("/.", StringComparison.Ordinal) && (path.Length <= 1 || path[^1] != '/');
+    internal static bool IsOwn(ReadOnlySpan<char> path) =>
+        !path.ContainsAnyExcept(Own)
+        && !path.Contains("//", StringComparison.Ordinal)
+        && !path.Contains("/.", StringComparison.Ordinal)
+        && (path.Length <= 1 || path[^1] != '/');
 
     // Whoever asks as of a proxy sends the whole address.
     private static ReadOnlySpan<char> PathOf(ReadOnlySpan<char> target)
     {
-        if (target.IndexOf('?') is >= 0 and var query) target = target[..query];
-        if (target.StartsWith("/") || target.IndexOf("://") is not (>= 0 and var scheme)) return target;
+        if (target.IndexOf('?') is >= 0 and var query)
+            target = target[..query];
+        if (target.StartsWith("/") || target.IndexOf("://") is not (>= 0 and var scheme))
+            return target;
         var host = target[(scheme + 3)..];
         return host.IndexOf('/') is >= 0 and var path ? host[path..] : "/";
     }

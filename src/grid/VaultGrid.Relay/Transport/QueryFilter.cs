@@ -1,6 +1,8 @@
 namespace VaultGrid.Relay;
 
-/// <summary>Refuses members of a query that a resource doesn't have, and those that stand twice: a misspelt filter must not list everything.</summary>
+/// <summary>
+/// Refuses members of a query that a resource doesn't have, and those that stand twice: a misspelt filter must not list everything.
+/// </summary>
 internal sealed class QueryFilter : IEndpointFilter
 {
     public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
@@ -10,8 +12,14 @@ internal sealed class QueryFilter : IEndpointFilter
         foreach (var (name, values) in http.Request.Query)
         {
             if (!known.Contains(name, StringComparer.Ordinal))
-                return new ProblemResult(new Refusal(RefusalCode.PageInvalid, known.Count == 0 ? "this resource takes no query" : $"a query has the members {string.Join(", ", known)}"));
-            if (values.Count != 1) return new ProblemResult(new Refusal(RefusalCode.PageInvalid, $"{name} stands twice in the query"));
+                return new ProblemResult(
+                    new Refusal(
+                        RefusalCode.PageInvalid,
+                        known.Count == 0 ? "this resource takes no query" : $"a query has the members {string.Join(", ", known)}"
+                    )
+                );
+            if (values.Count != 1)
+                return new ProblemResult(new Refusal(RefusalCode.PageInvalid, $"{name} stands twice in the query"));
         }
 
         return await next(context);

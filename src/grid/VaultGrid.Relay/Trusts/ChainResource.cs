@@ -7,18 +7,38 @@ internal static class ChainResource
 
     public static void Map(RouteGroupBuilder v1)
     {
-        v1.MapGet(Chain, GetAsync).Answers<ChainStatus>("trusts", "getChain", "One chain of Trusts: its newest Trust, its HSMs, what retired from it, how many Domains wait to be re-wrapped.");
+        v1.MapGet(Chain, GetAsync)
+            .Answers<ChainStatus>(
+                "trusts",
+                "getChain",
+                "One chain of Trusts: its newest Trust, its HSMs, what retired from it, how many Domains wait to be re-wrapped."
+            );
         v1.MapPost(Chain + "/rewrap", StartRewrapAsync)
-            .Answers<RewrapStatus>("trusts", "startRewrap", "Has all Domains of a chain re-wrapped for its newest Trust, in the background.");
-        v1.MapGet(Chain + "/rewrap", GetRewrapAsync).Answers<RewrapStatus>("trusts", "getRewrap", "How far the Domains of a chain are on their way under its newest Trust.");
-        v1.MapPost(Chain + "/hsms", NewHsmKeyAsync).Takes<HsmKeyRequest>()
+            .Answers<RewrapStatus>(
+                "trusts",
+                "startRewrap",
+                "Has all Domains of a chain re-wrapped for its newest Trust, in the background."
+            );
+        v1.MapGet(Chain + "/rewrap", GetRewrapAsync)
+            .Answers<RewrapStatus>("trusts", "getRewrap", "How far the Domains of a chain are on their way under its newest Trust.");
+        v1.MapPost(Chain + "/hsms", NewHsmKeyAsync)
+            .Takes<HsmKeyRequest>()
             .Answers<HsmKeyStatus>("trusts", "newHsmKey", "Has an HSM make its wrap key for a chain, or show the one that it made.");
         v1.MapPost(Chain + "/hsms/{cluster}/{node}/retire", RetireAsync)
-            .Answers<HsmRetirement>("trusts", "retireHsm", "Has an HSM that the newest Trust doesn't name any more wipe its wrap key for good.");
-        v1.MapGet("/hsms", ListAsync).TakesQuery("after", "limit", "chain")
+            .Answers<HsmRetirement>(
+                "trusts",
+                "retireHsm",
+                "Has an HSM that the newest Trust doesn't name any more wipe its wrap key for good."
+            );
+        v1.MapGet("/hsms", ListAsync)
+            .TakesQuery("after", "limit", "chain")
             .Answers<Page<HsmKeyStatus>>("trusts", "listHsmKeys", "HSMs' public keys by page, in order of node.");
         v1.MapGet("/clusters/{cluster}/nodes/{node}/session-key", SessionKeyAsync)
-            .Answers<SessionKeyStatus>("domains", "getSessionKey", "A node's session key, signed by its D key: secrets in calls are sealed to it.");
+            .Answers<SessionKeyStatus>(
+                "domains",
+                "getSessionKey",
+                "A node's session key, signed by its D key: secrets in calls are sealed to it."
+            );
     }
 
     private static Task<IResult> GetAsync(string chain, HttpContext http) =>
@@ -38,12 +58,18 @@ internal static class ChainResource
 
     private static Task<IResult> NewHsmKeyAsync(string chain, HttpContext http) =>
         Ids.Chain(chain).Is(out var id, out var refusal)
-            ? http.AnswerAsync(VaultGridJson.Requests.HsmKeyRequest, VaultGridJson.Answers.HsmKeyStatus, (grid, body, cancel) => grid.Trusts.NewHsmKeyAsync(id, body, cancel))
+            ? http.AnswerAsync(VaultGridJson.Requests.HsmKeyRequest, VaultGridJson.Answers.HsmKeyStatus, (grid, body, cancel) =>
+                grid.Trusts.NewHsmKeyAsync(id, body, cancel)
+            )
             : refusal.Problem();
 
     private static Task<IResult> RetireAsync(string chain, string cluster, string node, HttpContext http) =>
-        Ids.Chain(chain).Then(id => Ids.Node(cluster, node).Then<(TrustId Chain, NodeId Node)>(of => (id, of))).Is(out var named, out var refusal)
-            ? http.AnswerAsync(VaultGridJson.Answers.HsmRetirement, (grid, cancel) => grid.Trusts.RetireHsmAsync(named.Chain, named.Node, cancel))
+        Ids.Chain(chain)
+            .Then(id => Ids.Node(cluster, node).Then<(TrustId Chain, NodeId Node)>(of => (id, of)))
+            .Is(out var named, out var refusal)
+            ? http.AnswerAsync(VaultGridJson.Answers.HsmRetirement, (grid, cancel) =>
+                grid.Trusts.RetireHsmAsync(named.Chain, named.Node, cancel)
+            )
             : refusal.Problem();
 
     private static Task<IResult> ListAsync(string? after, string? limit, string? chain, HttpContext http) =>

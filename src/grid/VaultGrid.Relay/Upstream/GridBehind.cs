@@ -30,7 +30,9 @@ internal static class GridBehind
 
         builder.UseOrleansClient(client =>
         {
-            client.Configure<ClusterOptions>(cluster => (cluster.ClusterId, cluster.ServiceId) = (membership.ClusterId, membership.ServiceId));
+            client.Configure<ClusterOptions>(cluster =>
+                (cluster.ClusterId, cluster.ServiceId) = (membership.ClusterId, membership.ServiceId)
+            );
             client.UseAdoNetClustering(store => (store.Invariant, store.ConnectionString) = (Invariant, membership.Connection));
 
             // A silo that came back is a new gateway: it is to be found sooner than after Orleans's minute.
@@ -40,7 +42,8 @@ internal static class GridBehind
             client.Services.AddSingleton<IClusterConnectionStatusObserver>(services => services.GetRequiredService<LostGateways>());
             client.Services.AddSingleton<IOutgoingGrainCallFilter>(services => services.GetRequiredService<LostGateways>());
             InterfaceNames.Remember(client.Services);
-            if (isTraced) client.AddOutgoingGrainCallFilter<OutgoingTrace>();
+            if (isTraced)
+                client.AddOutgoingGrainCallFilter<OutgoingTrace>();
         });
         builder.Services.AddSingleton<IVaultGridProvider, GrainGridProvider>();
     }

@@ -10,7 +10,8 @@ internal sealed partial class SiloPatience(TimeProvider time, ILogger<SiloPatien
     public async Task<bool> ShouldRetryConnectionAttempt(Exception exception, CancellationToken cancellationToken)
     {
         // Each reason once, not twice a second.
-        if (_told != exception.Message) NoSilo(logger, _told = exception.Message);
+        if (_told != exception.Message)
+            NoSilo(logger, _told = exception.Message);
         await Task.Delay(Pause, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return !cancellationToken.IsCancellationRequested;
     }

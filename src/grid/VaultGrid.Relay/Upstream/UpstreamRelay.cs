@@ -11,7 +11,12 @@ internal sealed class UpstreamRelay : IVaultGridProvider, IDisposable
         var address = options.Upstream ?? throw new InvalidOperationException("A relay that forwards has an upstream.");
 
         // One repetition: whoever called this relay repeats for itself.
-        var reach = new VaultGridClientOptions { Address = address, Timeout = options.Limits.RequestTimeout, Retries = 1 };
+        var reach = new VaultGridClientOptions
+        {
+            Address = address,
+            Timeout = options.Limits.RequestTimeout,
+            Retries = 1,
+        };
         if (!VaultGridClient.Create(reach, tls.Identity, tls.Authorities, time).Is(out var client, out var refusal))
             throw new RelayStartException($"{RelayOptions.Section}:Upstream is refused ({refusal})");
         (_client, _self) = (client, tls.Identity.Certificate.Identity);

@@ -11,17 +11,24 @@ internal static class ConsoleSite
     private const string Resources = "console/";
 
     // With Trusted Types and no policy for them, the browser itself refuses to make markup of a string.
-    private const string ContentPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+    private const string ContentPolicy =
+        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
         + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'";
 
-    private static readonly Lazy<FrozenDictionary<string, SiteFile>> Files = new(() => typeof(ConsoleSite).Assembly.GetManifestResourceNames()
-        .Where(name => name.StartsWith(Resources, StringComparison.Ordinal)).ToFrozenDictionary(name => name[Resources.Length..].Replace('\\', '/'), Load));
+    private static readonly Lazy<FrozenDictionary<string, SiteFile>> Files = new(() =>
+        typeof(ConsoleSite)
+            .Assembly.GetManifestResourceNames()
+            .Where(name => name.StartsWith(Resources, StringComparison.Ordinal))
+            .ToFrozenDictionary(name => name[Resources.Length..].Replace('\\', '/'), Load)
+    );
 
-    public static void Map(IEndpointRouteBuilder endpoints) => endpoints.MapGet(Root + "/{**file}", ServeAsync).WithMetadata(new OpenToAll());
+    public static void Map(IEndpointRouteBuilder endpoints) =>
+        endpoints.MapGet(Root + "/{**file}", ServeAsync).WithMetadata(new OpenToAll());
 
     private static Task ServeAsync(HttpContext http)
     {
-        if (!Files.Value.TryGetValue(http.GetRouteValue("file") as string ?? "index.html", out var file)) return Results.NotFound().ExecuteAsync(http);
+        if (!Files.Value.TryGetValue(http.GetRouteValue("file") as string ?? "index.html", out var file))
+            return Results.NotFound().ExecuteAsync(http);
         var headers = http.Response.Headers;
         headers.ContentSecurityPolicy = ContentPolicy;
         headers.CacheControl = "no-cache";
@@ -34,7 +41,14 @@ internal static class ConsoleSite
         using var stream = typeof(ConsoleSite).Assembly.GetManifestResourceStream(name)!;
         var content = new byte[stream.Length];
         stream.ReadExactly(content);
-        var type = Path.GetExtension(name) switch { ".html" => "text/html", ".js" => "text/javascript", ".css" => "text/css", ".svg" => "image/svg+xml", _ => "text/plain" };
+        var type = Path.GetExtension(name) switch
+        {
+            ".html" => "text/html",
+            ".js" => "text/javascript",
+            ".css" => "text/css",
+            ".svg" => "image/svg+xml",
+            _ => "text/plain",
+        };
         return new SiteFile(content, $"{type}; charset=utf-8", new EntityTagHeaderValue($"\"{Hash256.Sha256(content)}\""));
     }
 

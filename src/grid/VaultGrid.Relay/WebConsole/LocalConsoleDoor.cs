@@ -3,7 +3,9 @@ using System.Text;
 
 namespace VaultGrid.Relay;
 
-/// <summary>Who calls at the port of <see cref="LocalConsole"/>. The token travels in a header: a cookie would go to every port of localhost.</summary>
+/// <summary>
+/// Who calls at the port of <see cref="LocalConsole"/>. The token travels in a header: a cookie would go to every port of localhost.
+/// </summary>
 internal sealed class LocalConsoleDoor
 {
     private const int ShortestToken = 32;
@@ -13,20 +15,29 @@ internal sealed class LocalConsoleDoor
     /// <exception cref="RelayStartException">The settings or the token won't do.</exception>
     public LocalConsoleDoor(RelayOptions options)
     {
-        if (options.LocalConsole is not { } console) return;
-        if (console.Port == options.Port || console.Port == options.HealthPort) throw new RelayStartException($"{RelayOptions.Section}:LocalConsole:Port is another port than Port and HealthPort");
-        if (!CertificateIdentity.Client(console.Client).Is(out var client, out _)) throw new RelayStartException($"{RelayOptions.Section}:LocalConsole:Client is a client's name, such as desk");
+        if (options.LocalConsole is not { } console)
+            return;
+        if (console.Port == options.Port || console.Port == options.HealthPort)
+            throw new RelayStartException($"{RelayOptions.Section}:LocalConsole:Port is another port than Port and HealthPort");
+        if (!CertificateIdentity.Client(console.Client).Is(out var client, out _))
+            throw new RelayStartException($"{RelayOptions.Section}:LocalConsole:Client is a client's name, such as desk");
         var token = IdentityFiles.Contents(console.TokenFile, File.ReadAllText).Trim();
         if (token.Length < ShortestToken || !token.All(char.IsAsciiLetterOrDigit))
-            throw new RelayStartException($"{console.TokenFile} is no token of {ShortestToken} or more letters and digits: 'openssl rand -hex 32' makes one");
+            throw new RelayStartException(
+                $"{console.TokenFile} is no token of {ShortestToken} or more letters and digits: 'openssl rand -hex 32' makes one"
+            );
         _open = (console.Port, new Caller(client, Relay: null), Digest($"Bearer {token}"));
     }
 
     public bool Serves(HttpContext http) => http.Connection.LocalPort == _open?.Port;
 
-    public Outcome<Caller> Check(HttpRequest request) => _open is { } open && CryptographicOperations.FixedTimeEquals(Digest(request.Headers.Authorization.ToString()), open.Authorization)
-        ? open.Caller
-        : new Refusal(RefusalCode.CallerUnauthenticated, "open the console by its whole address, which ends in #token=…; 'vaultgrid grid up' prints it");
+    public Outcome<Caller> Check(HttpRequest request) =>
+        _open is { } open && CryptographicOperations.FixedTimeEquals(Digest(request.Headers.Authorization.ToString()), open.Authorization)
+            ? open.Caller
+            : new Refusal(
+                RefusalCode.CallerUnauthenticated,
+                "open the console by its whole address, which ends in #token=…; 'vaultgrid grid up' prints it"
+            );
 
     private static byte[] Digest(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text));
 }

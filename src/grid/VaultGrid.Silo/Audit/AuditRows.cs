@@ -19,12 +19,15 @@ internal static class AuditRows
     {
         var reader = new WireReader(bytes);
         var batch = AuditBatch.Read(ref reader);
-        return reader.End("a row of the audit log", out _) ? new StoredAuditBatch((ulong)position, new Hash256(chain), (ulong)number, batch) : throw new InvalidOperationException(Lost);
+        return reader.End("a row of the audit log", out _)
+            ? new StoredAuditBatch((ulong)position, new Hash256(chain), (ulong)number, batch)
+            : throw new InvalidOperationException(Lost);
     }
 
     public static byte[] Write(IReadOnlyList<Hash256> hashes) => [.. hashes.SelectMany(hash => hash.ToArray())];
 
-    public static IReadOnlyList<Hash256> ReadHashes(byte[] bytes) => bytes.Length % Hash256.Length == 0
-        ? [.. bytes.Chunk(Hash256.Length).Select(hash => new Hash256(hash))]
-        : throw new InvalidOperationException(Lost);
+    public static IReadOnlyList<Hash256> ReadHashes(byte[] bytes) =>
+        bytes.Length % Hash256.Length == 0
+            ? [.. bytes.Chunk(Hash256.Length).Select(hash => new Hash256(hash))]
+            : throw new InvalidOperationException(Lost);
 }

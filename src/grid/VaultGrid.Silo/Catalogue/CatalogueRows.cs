@@ -14,7 +14,8 @@ internal sealed class CatalogueRows(IGrainStorageSerializer serializer)
 
     public byte[] Of(OperatorReport named) => serializer.Serialize(named).ToArray();
 
-    public T Read<T>(byte[] report) => serializer.Deserialize<T>(new BinaryData(report)) ?? throw new InvalidOperationException("A row of the catalogue is empty.");
+    public T Read<T>(byte[] report) =>
+        serializer.Deserialize<T>(new BinaryData(report)) ?? throw new InvalidOperationException("A row of the catalogue is empty.");
 
     /// <summary>Where a Domain is counted: nowhere once it is retired.</summary>
     public static long? Counted(bool retired, long number) => retired ? null : number;

@@ -4,7 +4,9 @@ using VaultGrid.Grains;
 
 namespace VaultGrid.Silo.Catalogue;
 
-/// <summary>The statements of pages; each filter has an index that ends with the position, so a page costs the same wherever it begins.</summary>
+/// <summary>
+/// The statements of pages; each filter has an index that ends with the position, so a page costs the same wherever it begins.
+/// </summary>
 internal static class CatalogueSql
 {
     /// <param name="query">The query.</param>
@@ -12,12 +14,16 @@ internal static class CatalogueSql
     public static string Trusts(TrustListing query, char mark)
     {
         // An operator's own are found by a table of who is named where.
-        var sql = new StringBuilder(query.Operator is null
-            ? "SELECT t.position, t.report FROM trust_catalogue t WHERE t.position < "
-            : $"SELECT t.position, t.report FROM trust_operator o JOIN trust_catalogue t ON t.position = o.position WHERE o.operator = {mark}operator AND o.position < ");
+        var sql = new StringBuilder(
+            query.Operator is null
+                ? "SELECT t.position, t.report FROM trust_catalogue t WHERE t.position < "
+                : $"SELECT t.position, t.report FROM trust_operator o JOIN trust_catalogue t ON t.position = o.position WHERE o.operator = {mark}operator AND o.position < "
+        );
         sql.Append(mark).Append("below");
-        if (query.Chain is not null) sql.Append(CultureInfo.InvariantCulture, $" AND t.chain = {mark}chain");
-        if (query.State is not null) sql.Append(CultureInfo.InvariantCulture, $" AND t.state = {mark}state");
+        if (query.Chain is not null)
+            sql.Append(CultureInfo.InvariantCulture, $" AND t.chain = {mark}chain");
+        if (query.State is not null)
+            sql.Append(CultureInfo.InvariantCulture, $" AND t.state = {mark}state");
         sql.Append(query.Operator is null ? " ORDER BY t.position" : " ORDER BY o.position");
         return sql.Append(CultureInfo.InvariantCulture, $" DESC LIMIT {mark}limit").ToString();
     }
@@ -25,9 +31,12 @@ internal static class CatalogueSql
     public static List<(string Name, object Value)> Parameters(TrustListing query, long below)
     {
         List<(string, object)> parameters = [("below", below), ("limit", query.Limit + 1)];
-        if (query.Chain is { } chain) parameters.Add(("chain", chain.Value.ToByteArray(bigEndian: true)));
-        if (query.State is { } state) parameters.Add(("state", (int)state));
-        if (query.Operator is { } named) parameters.Add(("operator", named));
+        if (query.Chain is { } chain)
+            parameters.Add(("chain", chain.Value.ToByteArray(bigEndian: true)));
+        if (query.State is { } state)
+            parameters.Add(("state", (int)state));
+        if (query.Operator is { } named)
+            parameters.Add(("operator", named));
         return parameters;
     }
 
@@ -44,16 +53,20 @@ internal static class CatalogueSql
         }
 
         var sql = new StringBuilder($"SELECT position, trust_number, report FROM domain_catalogue WHERE position > {mark}above");
-        if (query.Chain is not null) sql.Append(CultureInfo.InvariantCulture, $" AND chain = {mark}chain");
-        if (query.Owner is not null) sql.Append(CultureInfo.InvariantCulture, $" AND owner = {mark}owner");
+        if (query.Chain is not null)
+            sql.Append(CultureInfo.InvariantCulture, $" AND chain = {mark}chain");
+        if (query.Owner is not null)
+            sql.Append(CultureInfo.InvariantCulture, $" AND owner = {mark}owner");
         return sql.Append(CultureInfo.InvariantCulture, $" ORDER BY position LIMIT {mark}limit").ToString();
     }
 
     public static List<(string Name, object Value)> Parameters(DomainListing query, (long Number, long Position) above)
     {
         List<(string, object)> parameters = [("above", above.Position), ("limit", query.Limit + 1)];
-        if (query.Chain is { } chain) parameters.Add(("chain", chain.Value.ToByteArray(bigEndian: true)));
-        if (query.Owner is { } owner) parameters.Add(("owner", owner));
+        if (query.Chain is { } chain)
+            parameters.Add(("chain", chain.Value.ToByteArray(bigEndian: true)));
+        if (query.Owner is { } owner)
+            parameters.Add(("owner", owner));
         if (query.Below is { } below)
         {
             parameters.Add(("number", checked((long)Math.Min(below, long.MaxValue))));
@@ -64,9 +77,10 @@ internal static class CatalogueSql
     }
 
     /// <summary>HSMs' keys behind a place in their order.</summary>
-    public static string HsmKeys(bool ofChain, char mark) => ofChain
-        ? $"SELECT report FROM hsm_key WHERE chain = {mark}chain AND (cluster, node) > ({mark}cluster, {mark}node) ORDER BY cluster, node LIMIT {mark}limit"
-        : $"SELECT report FROM hsm_key WHERE (cluster, node, chain) > ({mark}cluster, {mark}node, {mark}chain) ORDER BY cluster, node, chain LIMIT {mark}limit";
+    public static string HsmKeys(bool ofChain, char mark) =>
+        ofChain
+            ? $"SELECT report FROM hsm_key WHERE chain = {mark}chain AND (cluster, node) > ({mark}cluster, {mark}node) ORDER BY cluster, node LIMIT {mark}limit"
+            : $"SELECT report FROM hsm_key WHERE (cluster, node, chain) > ({mark}cluster, {mark}node, {mark}chain) ORDER BY cluster, node, chain LIMIT {mark}limit";
 
     /// <summary>Operators behind a place in their order.</summary>
     public static string Operators(char mark) =>

@@ -19,14 +19,19 @@ using VaultGrid.Silo.Storage.Sqlite;
 
 namespace VaultGrid.Silo.Engine;
 
-/// <summary>Adds Orleans to a host: for one silo with its state in a SQLite file, or for several that share a PostgreSQL database.</summary>
+/// <summary>
+/// Adds Orleans to a host: for one silo with its state in a SQLite file, or for several that share a PostgreSQL database.
+/// </summary>
 public static class EngineComposition
 {
     private const string Invariant = "Npgsql";
 
     /// <summary>Registers a silo as a hosted service, with <see cref="IGrainFactory"/> and <see cref="IClusterClient"/>.</summary>
     public static IHostApplicationBuilder AddGridEngine(
-        this IHostApplicationBuilder builder, GridEngineOptions options, Action<ISiloBuilder>? configure = null)
+        this IHostApplicationBuilder builder,
+        GridEngineOptions options,
+        Action<ISiloBuilder>? configure = null
+    )
     {
         ArgumentNullException.ThrowIfNull(builder);
         ArgumentNullException.ThrowIfNull(options);
@@ -39,14 +44,17 @@ public static class EngineComposition
         builder.UseOrleans(silo =>
         {
             silo.Configure<ClusterOptions>(cluster => (cluster.ClusterId, cluster.ServiceId) = (options.ClusterId, options.ServiceId));
-            if (isAlone) StandAlone(silo);
-            else StandTogether(silo, options);
+            if (isAlone)
+                StandAlone(silo);
+            else
+                StandTogether(silo, options);
             ConfigureLimits(silo, options);
             AddEnclavePlacement(silo, options);
             InterfaceNames.Remember(silo.Services);
             configure?.Invoke(silo);
         });
-        builder.Services.AddSingleton(services => new PlaceCheck(options, services))
+        builder
+            .Services.AddSingleton(services => new PlaceCheck(options, services))
             .AddSingleton<IOutgoingGrainCallFilter>(services => services.GetRequiredService<PlaceCheck>())
             .AddHostedService(services => services.GetRequiredService<PlaceCheck>());
         return builder;
@@ -57,8 +65,14 @@ public static class EngineComposition
         silo.UseLocalhostClustering(gatewayPort: 0);
         silo.AddReminders();
         silo.Services.AddSingleton<IReminderTable, SqliteReminderTable>();
-        silo.Services.AddGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, (services, _) => ActivatorUtilities.CreateInstance<SqliteGrainStorage>(services));
-        foreach (var listener in silo.Services.Where(service => service.IsKeyedService && service.ServiceType == typeof(IConnectionListenerFactory)).ToList())
+        silo.Services.AddGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, (services, _) =>
+            ActivatorUtilities.CreateInstance<SqliteGrainStorage>(services)
+        );
+        foreach (
+            var listener in silo
+                .Services.Where(service => service.IsKeyedService && service.ServiceType == typeof(IConnectionListenerFactory))
+                .ToList()
+        )
             silo.Services.Replace(ServiceDescriptor.KeyedSingleton<IConnectionListenerFactory>(listener.ServiceKey, new NoListener()));
     }
 
@@ -67,25 +81,49 @@ public static class EngineComposition
         silo.ConfigureEndpoints(options.Address, options.SiloPort, options.GatewayPort, listenOnAnyHostAddress: false);
         NoticeWhoHangs(silo);
 
-        // Nobody gossips with a silo that joins: after all were killed at once it would probe a neighbour's dead predecessor for the minute until it reads the table again.
+        // Nobody gossips with a silo that joins: after all were killed at once it would probe a neighbour's dead predecessor for the minute
+        // until it reads the table again.
         silo.Configure<ClusterMembershipOptions>(membership => membership.TableRefreshTimeout = TimeSpan.FromSeconds(2));
 
         // An answer whose exception Orleans can't write is dropped, and its caller waits for the whole timeout.
         silo.Configure<ExceptionSerializationOptions>(exceptions => exceptions.SupportedNamespacePrefixes.Add(nameof(Npgsql)));
-        silo.UseAdoNetClustering(store => store.Configure<NpgsqlDataSource>((adoNet, source) => (adoNet.Invariant, adoNet.DataSource) = (Invariant, source)));
-        silo.UseAdoNetReminderService(store => store.Configure<NpgsqlDataSource>((adoNet, source) => (adoNet.Invariant, adoNet.DataSource) = (Invariant, source)));
+        silo.UseAdoNetClustering(store =>
+            store.Configure<NpgsqlDataSource>((adoNet, source) => (adoNet.Invariant, adoNet.DataSource) = (Invariant, source))
+        );
+        silo.UseAdoNetReminderService(store =>
+            store.Configure<NpgsqlDataSource>((adoNet, source) => (adoNet.Invariant, adoNet.DataSource) = (Invariant, source))
+        );
 
         // Records are cleared for good, with requests that expired long ago: nothing of them is to stay.
-        silo.AddAdoNetGrainStorageAsDefault(store => store.Configure<IGrainStorageSerializer, NpgsqlDataSource>((adoNet, serializer, source) =>
-            (adoNet.Invariant, adoNet.DataSource, adoNet.GrainStorageSerializer, adoNet.DeleteStateOnClear) = (Invariant, source, serializer, true)));
-        silo.AddAdoNetGrainStorage(TakenOverState.Storage, store => store.Configure<NpgsqlDataSource>((adoNet, source) =>
-            (adoNet.Invariant, adoNet.DataSource, adoNet.GrainStorageSerializer) = (Invariant, source, new TakenOverState.AsStored())));
+        silo.AddAdoNetGrainStorageAsDefault(store =>
+            store.Configure<IGrainStorageSerializer, NpgsqlDataSource>(
+                (adoNet, serializer, source) =>
+                    (adoNet.Invariant, adoNet.DataSource, adoNet.GrainStorageSerializer, adoNet.DeleteStateOnClear) = (
+                        Invariant,
+                        source,
+                        serializer,
+                        true
+                    )
+            )
+        );
+        silo.AddAdoNetGrainStorage(TakenOverState.Storage, store =>
+            store.Configure<NpgsqlDataSource>(
+                (adoNet, source) =>
+                    (adoNet.Invariant, adoNet.DataSource, adoNet.GrainStorageSerializer) = (
+                        Invariant,
+                        source,
+                        new TakenOverState.AsStored()
+                    )
+            )
+        );
         silo.AddStartupTask<TakenOverState>(ServiceLifecycleStage.ApplicationServices + 1);
     }
 
-    // A silo that hangs counts as alive for three of the longest probe timeouts after its last word, and whoever called it waits. Orleans lets that timeout grow to four times the
-    // first, which makes a minute. Held at the first, 5 s, it is noticed in less than 20 s: sooner than a relay gives a call up, and later than any pause that a silo may outlive.
-    private static void NoticeWhoHangs(ISiloBuilder silo) => silo.Configure<ClusterMembershipOptions>(membership => membership.MaxProbeTimeout = membership.ProbeTimeout);
+    // A silo that hangs counts as alive for three of the longest probe timeouts after its last word, and whoever called it waits. Orleans
+    // lets that timeout grow to four times the first, which makes a minute. Held at the first, 5 s, it is noticed in less than 20 s: sooner
+    // than a relay gives a call up, and later than any pause that a silo may outlive.
+    private static void NoticeWhoHangs(ISiloBuilder silo) =>
+        silo.Configure<ClusterMembershipOptions>(membership => membership.MaxProbeTimeout = membership.ProbeTimeout);
 
     private static void ConfigureLimits(ISiloBuilder silo, GridEngineOptions options)
     {
@@ -110,7 +148,6 @@ public static class EngineComposition
     {
         silo.Configure<SiloOptions>(named => named.SiloName = AttachedEnclaves.SiloName(options.Name, options.Enclaves));
         silo.Services.AddPlacementFilter<EnclaveFilterStrategy, EnclaveFilterDirector>(ServiceLifetime.Transient);
-        silo.Services.AddSingleton<IGrainPropertiesProvider>(provider =>
-            new AttachedGrainProperties(options.AttachedGrains, provider));
+        silo.Services.AddSingleton<IGrainPropertiesProvider>(provider => new AttachedGrainProperties(options.AttachedGrains, provider));
     }
 }

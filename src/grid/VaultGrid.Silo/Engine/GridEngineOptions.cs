@@ -7,7 +7,9 @@ namespace VaultGrid.Silo.Engine;
 /// <summary>How Orleans runs in this process.</summary>
 public sealed class GridEngineOptions
 {
-    /// <summary>Where state is kept. A silo with SQLite files is the only one: it listens to no others, so address and ports mean nothing to it.</summary>
+    /// <summary>
+    /// Where state is kept. A silo with SQLite files is the only one: it listens to no others, so address and ports mean nothing to it.
+    /// </summary>
     public StorageOptions Storage { get; set; } = new();
 
     /// <summary>What other silos call this one.</summary>

@@ -6,7 +6,8 @@ namespace VaultGrid.Silo.Engine;
 /// <summary>Listens nowhere: for a silo that is the only one, which neither other silos nor clients of Orleans may reach.</summary>
 internal sealed class NoListener : IConnectionListenerFactory
 {
-    public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) => new(new Silence(endpoint));
+    public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
+        new(new Silence(endpoint));
 
     private sealed class Silence(EndPoint endpoint) : IConnectionListener
     {
@@ -14,7 +15,8 @@ internal sealed class NoListener : IConnectionListenerFactory
 
         public EndPoint EndPoint => endpoint;
 
-        public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default) => await _end.Task.WaitAsync(cancellationToken);
+        public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default) =>
+            await _end.Task.WaitAsync(cancellationToken);
 
         public ValueTask UnbindAsync(CancellationToken cancellationToken = default)
         {

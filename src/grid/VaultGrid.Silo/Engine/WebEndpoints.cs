@@ -13,13 +13,16 @@ internal sealed class WebEndpoints
     public static void Add(IServiceCollection services)
     {
         services.AddSingleton<WebEndpoints>();
-        services.AddOptions<KestrelServerOptions>().Configure<WebEndpoints>((kestrel, endpoints) => kestrel.ConfigureEndpointDefaults(endpoints.See));
+        services
+            .AddOptions<KestrelServerOptions>()
+            .Configure<WebEndpoints>((kestrel, endpoints) => kestrel.ConfigureEndpointDefaults(endpoints.See));
     }
 
     /// <summary>All of them; none in a process without a web server.</summary>
     public static IReadOnlyList<IPEndPoint> In(IServiceProvider services)
     {
-        if (services.GetService<WebEndpoints>() is not { } endpoints) return [];
+        if (services.GetService<WebEndpoints>() is not { } endpoints)
+            return [];
 
         // Configured once, and then as the server will find it.
         _ = services.GetRequiredService<IOptions<KestrelServerOptions>>().Value;
@@ -28,6 +31,7 @@ internal sealed class WebEndpoints
 
     private void See(ListenOptions listen)
     {
-        if (listen.IPEndPoint is { } endpoint) _all.Add(endpoint);
+        if (listen.IPEndPoint is { } endpoint)
+            _all.Add(endpoint);
     }
 }

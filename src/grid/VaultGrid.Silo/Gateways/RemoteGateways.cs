@@ -6,7 +6,9 @@ using VaultGrid.Grains.Sessions;
 
 namespace VaultGrid.Silo.Gateways;
 
-/// <summary>The way to every cluster: those of other grids through their relays or channels, all else through this grid's bridges.</summary>
+/// <summary>
+/// The way to every cluster: those of other grids through their relays or channels, all else through this grid's bridges.
+/// </summary>
 internal sealed class RemoteGateways(IClusterGateways own, Func<ClusterId, IVaultGrid?> remote) : IClusterGateways
 {
     /// <inheritdoc/>
@@ -23,8 +25,9 @@ internal sealed class RemoteGateway(IClusterDoors doors, ClusterId cluster) : IC
 
     /// <inheritdoc/>
     public async Task<Outcome<ImmutableArray<NodeId>>> GetHoldersAsync(Hash256 key, bool fresh, CancellationToken cancellationToken) =>
-        (await doors.GetHoldersAsync(cluster, key, fresh, cancellationToken))
-        .Then<ImmutableArray<NodeId>>(holders => holders.Nodes.Where(node => node.Cluster == cluster).ToImmutableArray());
+        (await doors.GetHoldersAsync(cluster, key, fresh, cancellationToken)).Then<ImmutableArray<NodeId>>(holders =>
+            holders.Nodes.Where(node => node.Cluster == cluster).ToImmutableArray()
+        );
 
     /// <inheritdoc/>
     public IEnclavePort Enclave(NodeId node) => new Port(doors, node);
@@ -33,14 +36,21 @@ internal sealed class RemoteGateway(IClusterDoors doors, ClusterId cluster) : IC
     public async Task<Outcome<PerformedApproved>> PerformAsync(PerformApproved command, CancellationToken cancellationToken)
     {
         var order = new PartOrder(
-            command.Request, [.. command.Approvals.Select(approval => new RequestApproval(approval.Certificate, approval.Signature))],
-            command.Document.IsEmpty ? default(ReadOnlyMemory<byte>?) : command.Document, command.First);
-        return (await doors.PerformAsync(cluster, order, cancellationToken)).Then<PerformedApproved>(done => new PerformedApproved(done.Node, done.Key));
+            command.Request,
+            [.. command.Approvals.Select(approval => new RequestApproval(approval.Certificate, approval.Signature))],
+            command.Document.IsEmpty ? default(ReadOnlyMemory<byte>?) : command.Document,
+            command.First
+        );
+        return (await doors.PerformAsync(cluster, order, cancellationToken)).Then<PerformedApproved>(done => new PerformedApproved(
+            done.Node,
+            done.Key
+        ));
     }
 
     private Outcome<KeyReport> Report(KeyStatus status)
     {
-        if (status.Cluster != cluster) return new Refusal(RefusalCode.JoinMismatch, $"the grid of cluster {cluster} answered for cluster {status.Cluster}");
+        if (status.Cluster != cluster)
+            return new Refusal(RefusalCode.JoinMismatch, $"the grid of cluster {cluster} answered for cluster {status.Cluster}");
         return new KeyReport
         {
             KeyId = status.KeyId,
@@ -54,14 +64,27 @@ internal sealed class RemoteGateway(IClusterDoors doors, ClusterId cluster) : IC
             Created = status.Created,
             Signatures = status.Signatures,
             Threshold = status.Threshold is { } shared
-                ? new ThresholdReport(shared.PublicKey, shared.ChainCode, shared.Needed, [.. shared.Clusters], (uint)shared.ShareVersion, shared.Manifest)
+                ? new ThresholdReport(
+                    shared.PublicKey,
+                    shared.ChainCode,
+                    shared.Needed,
+                    [.. shared.Clusters],
+                    (uint)shared.ShareVersion,
+                    shared.Manifest
+                )
                 : null,
         };
     }
 
     private sealed class Port(IClusterDoors doors, NodeId node) : IEnclavePort
     {
-        public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(EnclaveCallKind kind, ReadOnlyMemory<byte> body, CancellationToken cancellationToken) =>
-            (await doors.CallAsync(node, new SessionCall((byte)kind, body), cancellationToken)).Then<ReadOnlyMemory<byte>>(answer => answer.Body);
+        public async Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(
+            EnclaveCallKind kind,
+            ReadOnlyMemory<byte> body,
+            CancellationToken cancellationToken
+        ) =>
+            (await doors.CallAsync(node, new SessionCall((byte)kind, body), cancellationToken)).Then<ReadOnlyMemory<byte>>(answer =>
+                answer.Body
+            );
     }
 }

@@ -13,6 +13,10 @@ internal static class HealthEndpoints
 
     private static async Task<IResult> ReadyAsync(SiloReadiness readiness, CancellationToken cancellationToken) =>
         await readiness.CheckAsync(cancellationToken) is { } refusal
-            ? Results.Text($"{{\"status\":\"{refusal.Code.Name()}\"}}", "application/json", statusCode: StatusCodes.Status503ServiceUnavailable)
+            ? Results.Text(
+                $"{{\"status\":\"{refusal.Code.Name()}\"}}",
+                "application/json",
+                statusCode: StatusCodes.Status503ServiceUnavailable
+            )
             : Results.Text("{\"status\":\"ready\"}", "application/json");
 }

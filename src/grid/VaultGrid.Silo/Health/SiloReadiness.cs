@@ -4,8 +4,9 @@ using VaultGrid.Silo.Hosting;
 namespace VaultGrid.Silo.Health;
 
 /// <summary>
-/// Whether this silo serves a request now: the grid has heard of its enclaves, relays had the time to find it, and every enclave of it answers through the grid, is not held, and is known
-/// to its cluster as one that answers. Whoever restarts silos one after the other goes on by this.
+/// Whether this silo serves a request now: the grid has heard of its enclaves, relays had the time to find it, and every enclave of it
+/// answers through the grid, is not held, and is known to its cluster as one that answers. Whoever restarts silos one after the other goes
+/// on by this.
 /// </summary>
 internal sealed class SiloReadiness(IGrainFactory grains, SiloOptions options, TimeProvider time)
 {
@@ -22,8 +23,10 @@ internal sealed class SiloReadiness(IGrainFactory grains, SiloOptions options, T
     public async Task<Refusal?> CheckAsync(CancellationToken cancellationToken)
     {
         var attached = Volatile.Read(ref _attached);
-        if (attached == 0) return Unready("the grid has not heard of this silo's enclaves yet");
-        if (options.Storage.Kind == "postgres" && time.GetElapsedTime(attached) < UntilFound) return Unready("relays have not looked for new silos yet");
+        if (attached == 0)
+            return Unready("the grid has not heard of this silo's enclaves yet");
+        if (options.Storage.Kind == "postgres" && time.GetElapsedTime(attached) < UntilFound)
+            return Unready("relays have not looked for new silos yet");
         using var patience = new CancellationTokenSource(Patience, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellationToken);
         try
@@ -41,11 +44,14 @@ internal sealed class SiloReadiness(IGrainFactory grains, SiloOptions options, T
     private async Task<Refusal?> FaultAsync(NodeId node, CancellationToken cancellationToken)
     {
         var now = await grains.GetGrain<INodeGrain>(node.ToString()).GetAsync(cancellationToken);
-        if (now.Phase is NodeReport.Detached or NodeReport.Held) return Unready($"node {node} is {now.Phase}");
+        if (now.Phase is NodeReport.Detached or NodeReport.Held)
+            return Unready($"node {node} is {now.Phase}");
 
         // Calls are brought to whom the last check found.
         var known = await grains.GetGrain<IClusterGrain>(node.Cluster.ToString()).GetNodesAsync(cancellationToken);
-        return known.Nodes.Any(report => report.Node == node && report.Phase == now.Phase) ? null : Unready($"cluster {node.Cluster} does not know yet that node {node} is back");
+        return known.Nodes.Any(report => report.Node == node && report.Phase == now.Phase)
+            ? null
+            : Unready($"cluster {node.Cluster} does not know yet that node {node} is back");
     }
 
     private static Refusal Unready(string why) => new(RefusalCode.GridUnavailable, why);

@@ -3,8 +3,16 @@ using VaultGrid.Grains.Approvals;
 
 namespace VaultGrid.Silo.History;
 
-/// <summary>Removes requests that expired longer ago than their owner wants to see them. What was signed stays in the audit log, with its approvers.</summary>
-internal sealed partial class HistoryRetention(IGrainFactory grains, IRequestHistory history, TimeSpan keep, TimeProvider time, ILogger<HistoryRetention> logger) : BackgroundService
+/// <summary>
+/// Removes requests that expired longer ago than their owner wants to see them. What was signed stays in the audit log, with its approvers.
+/// </summary>
+internal sealed partial class HistoryRetention(
+    IGrainFactory grains,
+    IRequestHistory history,
+    TimeSpan keep,
+    TimeProvider time,
+    ILogger<HistoryRetention> logger
+) : BackgroundService
 {
     private const int Page = 500;
     private const int AtOnce = 4;
@@ -17,7 +25,8 @@ internal sealed partial class HistoryRetention(IGrainFactory grains, IRequestHis
             try
             {
                 var removed = await RemoveAsync(time.GetUtcNow() - keep, stoppingToken);
-                if (removed > 0) LogRemoved(logger, removed, keep);
+                if (removed > 0)
+                    LogRemoved(logger, removed, keep);
             }
             catch (Exception exception) when (exception.MayPass())
             {
@@ -28,7 +37,9 @@ internal sealed partial class HistoryRetention(IGrainFactory grains, IRequestHis
         }
     }
 
-    /// <summary>Removes everything that expired before a moment. What can't go now is left for the next time, and holds up nothing else.</summary>
+    /// <summary>
+    /// Removes everything that expired before a moment. What can't go now is left for the next time, and holds up nothing else.
+    /// </summary>
     internal async Task<int> RemoveAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
         var (tried, left, last) = (0, new HashSet<RequestId>(), new HashSet<RequestId>());
@@ -38,14 +49,18 @@ internal sealed partial class HistoryRetention(IGrainFactory grains, IRequestHis
             var old = await history.ListExpiredAsync(before, Page + left.Count, cancellationToken);
             left.UnionWith(old.Where(last.Contains));
             last = [.. old.Where(request => !left.Contains(request))];
-            if (last.Count == 0) break;
+            if (last.Count == 0)
+                break;
             tried += last.Count;
             await Parallel.ForEachAsync(
-                last, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
-                async (request, cancellation) => fault = await ForgetAsync(request, before, cancellation) ?? fault);
+                last,
+                new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
+                async (request, cancellation) => fault = await ForgetAsync(request, before, cancellation) ?? fault
+            );
         }
 
-        if (left.Count > 0) LogLeft(logger, fault, left.Count, left.First());
+        if (left.Count > 0)
+            LogLeft(logger, fault, left.Count, left.First());
         return tried - left.Count;
     }
 
@@ -62,12 +77,20 @@ internal sealed partial class HistoryRetention(IGrainFactory grains, IRequestHis
         }
     }
 
-    [LoggerMessage(EventId = 5101, Level = LogLevel.Information, Message = "{Count} requests that had expired more than {Keep} ago were removed from the history")]
+    [LoggerMessage(
+        EventId = 5101,
+        Level = LogLevel.Information,
+        Message = "{Count} requests that had expired more than {Keep} ago were removed from the history"
+    )]
     private static partial void LogRemoved(ILogger logger, int count, TimeSpan keep);
 
     [LoggerMessage(EventId = 5102, Level = LogLevel.Warning, Message = "Old requests could not be removed; it is tried again")]
     private static partial void LogFailed(ILogger logger, Exception exception);
 
-    [LoggerMessage(EventId = 5103, Level = LogLevel.Warning, Message = "{Count} old requests could not be removed, {Request} among them; it is tried again")]
+    [LoggerMessage(
+        EventId = 5103,
+        Level = LogLevel.Warning,
+        Message = "{Count} old requests could not be removed, {Request} among them; it is tried again"
+    )]
     private static partial void LogLeft(ILogger logger, Exception? exception, int count, RequestId request);
 }

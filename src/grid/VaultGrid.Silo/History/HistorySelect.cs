@@ -4,8 +4,8 @@ using VaultGrid.Grains;
 namespace VaultGrid.Silo.History;
 
 /// <summary>
-/// The statement of a page; each combination of filters has an index that ends with the position. A state is written as a number, so that a planner sees
-/// that an index of requests that are not done serves it.
+/// The statement of a page; each combination of filters has an index that ends with the position. A state is written as a number, so that a
+/// planner sees that an index of requests that are not done serves it.
 /// </summary>
 internal static class HistorySelect
 {
@@ -22,20 +22,29 @@ internal static class HistorySelect
             var within = query.Cluster is null
                 ? ""
                 : $" AND (cluster = {mark}cluster OR EXISTS (SELECT 1 FROM request_cluster other WHERE other.cluster = {mark}cluster AND other.position = request_history.position))";
-            return Page("request_customer own JOIN request_history USING (position)", $" AND own.customer = {mark}customer{within}{rest}", mark);
+            return Page(
+                "request_customer own JOIN request_history USING (position)",
+                $" AND own.customer = {mark}customer{within}{rest}",
+                mark
+            );
         }
 
-        string[] clusters = query.Cluster is not null ? [$"{mark}cluster"]
+        string[] clusters =
+            query.Cluster is not null ? [$"{mark}cluster"]
             : query.Among is { IsDefault: false, Length: <= MostClusters } among ? [.. among.Select(cluster => cluster.ToString())]
             : [];
-        if (clusters.Length == 0) return Page("request_history", rest, mark);
+        if (clusters.Length == 0)
+            return Page("request_history", rest, mark);
 
-        // A request of several clusters stands under its first; to the others leads a table that is empty for all else. A page of each, then of all.
-        var pages = clusters.SelectMany(cluster => (string[])
-        [
-            Page("request_history", $" AND cluster = {cluster}{rest}", mark),
-            Page("request_cluster other JOIN request_history USING (position)", $" AND other.cluster = {cluster}{rest}", mark),
-        ]);
+        // A request of several clusters stands under its first; to the others leads a table that is empty for all else. A page of each,
+        // then of all.
+        var pages = clusters.SelectMany(cluster =>
+            (string[])
+                [
+                    Page("request_history", $" AND cluster = {cluster}{rest}", mark),
+                    Page("request_cluster other JOIN request_history USING (position)", $" AND other.cluster = {cluster}{rest}", mark),
+                ]
+        );
         var all = string.Join(clusters.Length == 1 ? " UNION ALL " : " UNION ", pages.Select(page => $"SELECT * FROM ({page}) part"));
         return $"SELECT position, report FROM ({all}) found ORDER BY position DESC LIMIT {mark}limit";
     }
@@ -43,9 +52,12 @@ internal static class HistorySelect
     public static List<(string Name, object Value)> Parameters(HistoryQuery query, long below)
     {
         List<(string, object)> parameters = [("below", below), ("limit", query.Limit + 1)];
-        if (query.Cluster is { } cluster) parameters.Add(("cluster", (long)cluster.Number));
-        if (query.Caller is { } caller) parameters.Add(("caller", caller));
-        if (query.Customer is { } customer) parameters.Add(("customer", customer));
+        if (query.Cluster is { } cluster)
+            parameters.Add(("cluster", (long)cluster.Number));
+        if (query.Caller is { } caller)
+            parameters.Add(("caller", caller));
+        if (query.Customer is { } customer)
+            parameters.Add(("customer", customer));
         return parameters;
     }
 
@@ -55,7 +67,10 @@ internal static class HistorySelect
     private static string Rest(HistoryQuery query, char mark)
     {
         var state = query.State is { } wanted ? string.Create(CultureInfo.InvariantCulture, $" AND state = {(int)wanted}") : "";
-        var open = query.State is { } other && other != RequestState.Done ? string.Create(CultureInfo.InvariantCulture, $" AND state <> {(int)RequestState.Done}") : "";
+        var open =
+            query.State is { } other && other != RequestState.Done
+                ? string.Create(CultureInfo.InvariantCulture, $" AND state <> {(int)RequestState.Done}")
+                : "";
         return state + open + (query.Caller is null ? "" : $" AND caller = {mark}caller");
     }
 }

@@ -6,7 +6,10 @@ namespace VaultGrid.Silo.History;
 
 /// <summary>A silo's one writer of requests: one commit for all that wait, and each is answered after it.</summary>
 /// <param name="serializer">Encodes them.</param>
-/// <param name="commit">Writes rows of different requests, each unless its request has moved past the version before it, and counts their signatures. Says which it wrote.</param>
+/// <param name="commit">
+/// Writes rows of different requests, each unless its request has moved past the version before it, and counts their signatures. Says which
+/// it wrote.
+/// </param>
 internal sealed class RequestWriter(IGrainStorageSerializer serializer, Func<List<HistoryRow>, Task<HashSet<Guid>>> commit)
 {
     // Of two for one request the first wins, as it would have a moment earlier.
@@ -21,7 +24,12 @@ internal sealed class RequestWriter(IGrainStorageSerializer serializer, Func<Lis
     {
         var row = HistoryRow.After(record, serializer);
         return await _rows.AskAsync(row, row.Report.Length + row.Papers.Length)
-            ? record with { Version = row.Version, IsCounted = record.IsCounted || row.SignedWith is not null, IsListingOnly = false }
+            ? record with
+            {
+                Version = row.Version,
+                IsCounted = record.IsCounted || row.SignedWith is not null,
+                IsListingOnly = false,
+            }
             : null;
     }
 }

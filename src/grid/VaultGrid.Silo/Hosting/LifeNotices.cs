@@ -1,7 +1,8 @@
 namespace VaultGrid.Silo.Hosting;
 
 /// <summary>Says in the log when the silo stops, and when it has: whoever reads only the log knows whether it ended in order.</summary>
-internal sealed partial class LifeNotices(IHostApplicationLifetime lifetime, SiloOptions options, ILogger<LifeNotices> logger) : IHostedService
+internal sealed partial class LifeNotices(IHostApplicationLifetime lifetime, SiloOptions options, ILogger<LifeNotices> logger)
+    : IHostedService
 {
     public Task StartAsync(CancellationToken cancellationToken)
     {
@@ -12,7 +13,11 @@ internal sealed partial class LifeNotices(IHostApplicationLifetime lifetime, Sil
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    [LoggerMessage(EventId = 5011, Level = LogLevel.Information, Message = "Silo {Name} stops: it takes no more calls, and ends those it has")]
+    [LoggerMessage(
+        EventId = 5011,
+        Level = LogLevel.Information,
+        Message = "Silo {Name} stops: it takes no more calls, and ends those it has"
+    )]
     private static partial void LogStopping(ILogger logger, string name);
 
     [LoggerMessage(EventId = 5012, Level = LogLevel.Information, Message = "Silo {Name} has stopped")]

@@ -13,11 +13,28 @@ internal static class SiloCommand
 
     private static RootCommand Root()
     {
-        var config = new Option<FileInfo?>("--config") { Description = "JSON file with the section VaultGrid (silo-config/ has profiles)", HelpName = "FILE" };
-        var set = new Option<string[]>("--set") { Description = "one setting, such as VaultGrid:Storage:Kind=sqlite; may be repeated", HelpName = "KEY=VALUE" };
-        var run = new Command("run", "Serve until stopped. Environment variables VaultGrid__… override the file, --set overrides both.") { config, set };
+        var config = new Option<FileInfo?>("--config")
+        {
+            Description = "JSON file with the section VaultGrid (silo-config/ has profiles)",
+            HelpName = "FILE",
+        };
+        var set = new Option<string[]>("--set")
+        {
+            Description = "one setting, such as VaultGrid:Storage:Kind=sqlite; may be repeated",
+            HelpName = "KEY=VALUE",
+        };
+        var run = new Command("run", "Serve until stopped. Environment variables VaultGrid__… override the file, --set overrides both.")
+        {
+            config,
+            set,
+        };
         run.SetAction((parsed, cancel) => RunAsync(parsed.GetValue(config), parsed.GetValue(set) ?? [], cancel));
-        return new RootCommand("A silo of a VaultGrid: runs the grid's grains and reaches the enclaves at its sockets. It holds no secrets.") { run };
+        return new RootCommand(
+            "A silo of a VaultGrid: runs the grid's grains and reaches the enclaves at its sockets. It holds no secrets."
+        )
+        {
+            run,
+        };
     }
 
     private static async Task<int> RunAsync(FileInfo? config, string[] settings, CancellationToken cancellationToken)
@@ -41,7 +58,8 @@ internal static class SiloCommand
         foreach (var (index, setting) in settings.Index())
         {
             var equals = setting.IndexOf('=', StringComparison.Ordinal);
-            if (equals < 1) throw new SiloStartException($"--set number {index + 1} is no setting: KEY=VALUE is expected");
+            if (equals < 1)
+                throw new SiloStartException($"--set number {index + 1} is no setting: KEY=VALUE is expected");
             all[setting[..equals]] = setting[(equals + 1)..];
         }
 

@@ -18,8 +18,15 @@ internal static class SiloHost
 
     private static readonly HashSet<string> Known = new(StringComparer.OrdinalIgnoreCase)
     {
-        nameof(SiloOptions.Name), nameof(SiloOptions.Storage), nameof(SiloOptions.Enclaves), nameof(SiloOptions.Health),
-        nameof(SiloOptions.Membership), "Relay", "Grains", "Telemetry", "Chains",
+        nameof(SiloOptions.Name),
+        nameof(SiloOptions.Storage),
+        nameof(SiloOptions.Enclaves),
+        nameof(SiloOptions.Health),
+        nameof(SiloOptions.Membership),
+        "Relay",
+        "Grains",
+        "Telemetry",
+        "Chains",
     };
 
     /// <param name="config">A JSON file; null for none.</param>
@@ -28,11 +35,15 @@ internal static class SiloHost
     /// <exception cref="SiloStartException">The configuration is wrong.</exception>
     public static WebApplication Build(string? config, IDictionary<string, string?> settings, Action<IServiceCollection>? configure = null)
     {
-        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory, ApplicationName = "vaultgrid-silo" });
-        if (config is not null && ServerProgram.AddFile(builder.Configuration, config) is { } fault) throw new SiloStartException(fault);
+        var builder = WebApplication.CreateEmptyBuilder(
+            new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory, ApplicationName = "vaultgrid-silo" }
+        );
+        if (config is not null && ServerProgram.AddFile(builder.Configuration, config) is { } fault)
+            throw new SiloStartException(fault);
         builder.Configuration.AddEnvironmentVariables().AddInMemoryCollection(settings);
         var options = ReadOptions(builder.Configuration);
-        foreach (var unknown in Unknown(builder.Configuration)) Console.Error.WriteLine($"vaultgrid-silo: warning: {unknown}");
+        foreach (var unknown in Unknown(builder.Configuration))
+            Console.Error.WriteLine($"vaultgrid-silo: warning: {unknown}");
         var stopping = CancellationToken.None;
         AddLogging(builder, () => stopping.IsCancellationRequested);
         builder.WebHost.UseKestrelCore();
@@ -42,13 +53,16 @@ internal static class SiloHost
         AddServices(builder, options, isTraced);
         configure?.Invoke(builder.Services);
         var relay = RelayComposition.TryAdd(builder, options);
-        if (!relay) AddHealthListener(builder, options.Health);
+        if (!relay)
+            AddHealthListener(builder, options.Health);
 
         var app = builder.Build();
         stopping = app.Lifetime.ApplicationStopping;
         app.UseVaultGridTelemetry();
-        if (relay) RelayComposition.Use(app);
-        else HealthEndpoints.Map(app);
+        if (relay)
+            RelayComposition.Use(app);
+        else
+            HealthEndpoints.Map(app);
         return app;
     }
 
@@ -57,7 +71,8 @@ internal static class SiloHost
         var section = configuration.GetSection(SiloOptions.Section);
         foreach (var child in section.GetChildren())
         {
-            if (!Known.Contains(child.Key)) throw new SiloStartException($"{SettingsText.ShownPath(child.Path)} is no setting of a silo");
+            if (!Known.Contains(child.Key))
+                throw new SiloStartException($"{SettingsText.ShownPath(child.Path)} is no setting of a silo");
         }
 
         _ = Bind<GridGrainOptions>(configuration.GetSection(GrainSection));
@@ -67,22 +82,31 @@ internal static class SiloHost
             : options;
     }
 
-    /// <summary>Settings within sections that nothing reads, as sentences: a misspelt one leaves its default in force. They stop no silo, since they never did.</summary>
+    /// <summary>
+    /// Settings within sections that nothing reads, as sentences: a misspelt one leaves its default in force. They stop no silo, since they
+    /// never did.
+    /// </summary>
     internal static IEnumerable<string> Unknown(IConfiguration configuration)
     {
         var section = configuration.GetSection(SiloOptions.Section);
         return
         [
-            .. Unknown<StorageOptions>(section.GetSection(nameof(SiloOptions.Storage))), .. Unknown<HealthOptions>(section.GetSection(nameof(SiloOptions.Health))),
-            .. Unknown<MembershipOptions>(section.GetSection(nameof(SiloOptions.Membership))), .. section.GetSection(nameof(SiloOptions.Enclaves)).GetChildren().SelectMany(Unknown<EnclaveAttachment>),
+            .. Unknown<StorageOptions>(section.GetSection(nameof(SiloOptions.Storage))),
+            .. Unknown<HealthOptions>(section.GetSection(nameof(SiloOptions.Health))),
+            .. Unknown<MembershipOptions>(section.GetSection(nameof(SiloOptions.Membership))),
+            .. section.GetSection(nameof(SiloOptions.Enclaves)).GetChildren().SelectMany(Unknown<EnclaveAttachment>),
         ];
     }
 
     private static IEnumerable<string> Unknown<T>(IConfigurationSection section)
     {
         var known = typeof(T).GetProperties().Select(property => property.Name).ToList();
-        return section.GetChildren().Where(child => !known.Contains(child.Key, StringComparer.OrdinalIgnoreCase))
-            .Select(child => $"{SettingsText.ShownPath(child.Path)} is no setting of a silo and is ignored; {section.Path} has {string.Join(", ", known)}");
+        return section
+            .GetChildren()
+            .Where(child => !known.Contains(child.Key, StringComparer.OrdinalIgnoreCase))
+            .Select(child =>
+                $"{SettingsText.ShownPath(child.Path)} is no setting of a silo and is ignored; {section.Path} has {string.Join(", ", known)}"
+            );
     }
 
     /// <exception cref="SiloStartException">A setting of the section can't be read.</exception>
@@ -94,8 +118,12 @@ internal static class SiloHost
 
     private static void AddLogging(WebApplicationBuilder builder, Func<bool> isStopping)
     {
-        // Orleans' words at each start are advice for large servers and a false alarm (its watchdog counts from the machine's start); whoever asked for a grain's place hears that there was none.
-        builder.Logging.AddFilter("Orleans.Runtime.Silo", LogLevel.Error).AddFilter("Orleans.Runtime.Watchdog", LogLevel.Error).AddFilter("Polly", LogLevel.None);
+        // Orleans' words at each start are advice for large servers and a false alarm (its watchdog counts from the machine's start);
+        // whoever asked for a grain's place hears that there was none.
+        builder
+            .Logging.AddFilter("Orleans.Runtime.Silo", LogLevel.Error)
+            .AddFilter("Orleans.Runtime.Watchdog", LogLevel.Error)
+            .AddFilter("Polly", LogLevel.None);
 
         // So does whoever still waited for a grain when the silo stopped: that is no error of the silo's.
         builder.Logging.AddFilter("Orleans.Messaging", level => level >= LogLevel.Warning && !isStopping());
@@ -109,8 +137,11 @@ internal static class SiloHost
         services.AddSingleton(options);
         services.AddSingleton(TimeProvider.System);
         services.AddHostedService<LifeNotices>();
-        services.AddOptions<GridGrainOptions>().BindConfiguration(GrainSection, binder => binder.ErrorOnUnknownConfiguration = true)
-            .ValidateDataAnnotations().ValidateOnStart();
+        services
+            .AddOptions<GridGrainOptions>()
+            .BindConfiguration(GrainSection, binder => binder.ErrorOnUnknownConfiguration = true)
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
         services.AddVaultGridGrains();
         services.AddSingleton<SocketAttachments>();
         services.AddSingleton<IEnclaveAttachments>(provider => provider.GetRequiredService<SocketAttachments>());
@@ -120,10 +151,12 @@ internal static class SiloHost
         builder.AddGridEngine(EngineOptions(options), isTraced ? Trace : null);
         services.AddHostedService<AttachmentAnnouncer>();
         WalletComposition.Add(services, builder.Configuration);
-        if (options.Storage.KeepRequests is { } keep) services.AddHostedService(provider => ActivatorUtilities.CreateInstance<HistoryRetention>(provider, keep));
+        if (options.Storage.KeepRequests is { } keep)
+            services.AddHostedService(provider => ActivatorUtilities.CreateInstance<HistoryRetention>(provider, keep));
     }
 
-    private static void Trace(ISiloBuilder silo) => silo.AddOutgoingGrainCallFilter<OutgoingTrace>().AddIncomingGrainCallFilter<IncomingTrace>();
+    private static void Trace(ISiloBuilder silo) =>
+        silo.AddOutgoingGrainCallFilter<OutgoingTrace>().AddIncomingGrainCallFilter<IncomingTrace>();
 
     private static GridEngineOptions EngineOptions(SiloOptions options)
     {
@@ -137,15 +170,19 @@ internal static class SiloHost
             SiloPort = options.Membership.SiloPort,
             GatewayPort = options.Membership.GatewayPort,
         };
-        foreach (var assembly in GrainAssemblies.All) engine.Assemblies.Add(assembly);
-        foreach (var enclave in options.Enclaves) engine.Enclaves.Add(enclave.Node);
-        foreach (var grain in GrainServices.AttachedGrains) engine.AttachedGrains.Add(grain);
+        foreach (var assembly in GrainAssemblies.All)
+            engine.Assemblies.Add(assembly);
+        foreach (var enclave in options.Enclaves)
+            engine.Enclaves.Add(enclave.Node);
+        foreach (var grain in GrainServices.AttachedGrains)
+            engine.AttachedGrains.Add(grain);
         return engine;
     }
 
-    private static void AddHealthListener(WebApplicationBuilder builder, HealthOptions health) => builder.WebHost.ConfigureKestrel(kestrel =>
-    {
-        kestrel.AddServerHeader = false;
-        kestrel.Listen(IPAddress.Parse(health.Listen), health.Port ?? 0);
-    });
+    private static void AddHealthListener(WebApplicationBuilder builder, HealthOptions health) =>
+        builder.WebHost.ConfigureKestrel(kestrel =>
+        {
+            kestrel.AddServerHeader = false;
+            kestrel.Listen(IPAddress.Parse(health.Listen), health.Port ?? 0);
+        });
 }

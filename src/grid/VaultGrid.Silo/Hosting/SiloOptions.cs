@@ -1,6 +1,8 @@
 namespace VaultGrid.Silo.Hosting;
 
-/// <summary>How a silo runs. Bound from the section <see cref="Section"/>; the relay's options stand beside these under <c>Relay</c>.</summary>
+/// <summary>
+/// How a silo runs. Bound from the section <see cref="Section"/>; the relay's options stand beside these under <c>Relay</c>.
+/// </summary>
 public sealed class SiloOptions
 {
     /// <summary>Where these options stand in the configuration.</summary>
@@ -36,7 +38,10 @@ public sealed class StorageOptions
     /// <summary>For <c>postgres</c>, the connection string.</summary>
     public string? Connection { get; set; }
 
-    /// <summary>How long requests stay in the history after they expired, such as <c>365.00:00:00</c>; the audit log keeps what was signed, and who approved it.</summary>
+    /// <summary>
+    /// How long requests stay in the history after they expired, such as <c>365.00:00:00</c>; the audit log keeps what was signed, and who
+    /// approved it.
+    /// </summary>
     /// <value>For ever.</value>
     public TimeSpan? KeepRequests { get; set; }
 }

@@ -13,22 +13,27 @@ internal static class SiloOptionsCheck
     private const int MostDays = 36_500;
 
     public static string? Fault(SiloOptions options) =>
-        Storage(options.Storage) ?? Enclaves(options.Enclaves) ?? Listeners(options)
+        Storage(options.Storage)
+        ?? Enclaves(options.Enclaves)
+        ?? Listeners(options)
         ?? (string.IsNullOrWhiteSpace(options.Name) ? "VaultGrid:Name must not be empty" : null);
 
-    private static string? Storage(StorageOptions storage) => storage.Kind switch
-    {
-        _ when storage.KeepRequests < TimeSpan.FromDays(1) || storage.KeepRequests > TimeSpan.FromDays(MostDays) =>
-            $"VaultGrid:Storage:KeepRequests is 1 to {MostDays} days, such as 365.00:00:00; leave it out to keep them for ever",
-        "sqlite" when storage.Connection is not null => "VaultGrid:Storage:Connection belongs to postgres, not to sqlite",
-        "sqlite" when string.IsNullOrWhiteSpace(storage.Directory) => "VaultGrid:Storage:Directory must name the directory of the SQLite files",
-        "postgres" when storage.Directory is not null => "VaultGrid:Storage:Directory belongs to sqlite, not to postgres",
-        "postgres" when string.IsNullOrWhiteSpace(storage.Connection) => "VaultGrid:Storage:Connection must be a PostgreSQL connection string",
-        "postgres" => SettingsBinder.ConnectionFault("VaultGrid:Storage:Connection", storage.Connection!),
-        "sqlite" => null,
-        "" => "VaultGrid:Storage:Kind must be chosen: sqlite or postgres",
-        var other => $"VaultGrid:Storage:Kind is {SettingsText.Quoted(other) ?? "wrong"}: sqlite or postgres is expected",
-    };
+    private static string? Storage(StorageOptions storage) =>
+        storage.Kind switch
+        {
+            _ when storage.KeepRequests < TimeSpan.FromDays(1) || storage.KeepRequests > TimeSpan.FromDays(MostDays) =>
+                $"VaultGrid:Storage:KeepRequests is 1 to {MostDays} days, such as 365.00:00:00; leave it out to keep them for ever",
+            "sqlite" when storage.Connection is not null => "VaultGrid:Storage:Connection belongs to postgres, not to sqlite",
+            "sqlite" when string.IsNullOrWhiteSpace(storage.Directory) =>
+                "VaultGrid:Storage:Directory must name the directory of the SQLite files",
+            "postgres" when storage.Directory is not null => "VaultGrid:Storage:Directory belongs to sqlite, not to postgres",
+            "postgres" when string.IsNullOrWhiteSpace(storage.Connection) =>
+                "VaultGrid:Storage:Connection must be a PostgreSQL connection string",
+            "postgres" => SettingsBinder.ConnectionFault("VaultGrid:Storage:Connection", storage.Connection!),
+            "sqlite" => null,
+            "" => "VaultGrid:Storage:Kind must be chosen: sqlite or postgres",
+            var other => $"VaultGrid:Storage:Kind is {SettingsText.Quoted(other) ?? "wrong"}: sqlite or postgres is expected",
+        };
 
     private static string? Enclaves(IList<EnclaveAttachment> enclaves)
     {
@@ -39,11 +44,14 @@ internal static class SiloOptionsCheck
             var (node, socket) = (enclaves[i].Node, enclaves[i].Socket);
             if (!NodeId.TryParse(node, out _))
                 return $"VaultGrid:Enclaves:{i}:Node is {SettingsText.Quoted(node) ?? "wrong"}: cluster/node is expected, such as 1/2";
-            if (!nodes.Add(node)) return $"VaultGrid:Enclaves names node {node} twice";
-            if (!Path.IsPathFullyQualified(socket)) return $"VaultGrid:Enclaves:{i}:Socket must be the full path of the enclave's socket";
+            if (!nodes.Add(node))
+                return $"VaultGrid:Enclaves names node {node} twice";
+            if (!Path.IsPathFullyQualified(socket))
+                return $"VaultGrid:Enclaves:{i}:Socket must be the full path of the enclave's socket";
             if (System.Text.Encoding.UTF8.GetByteCount(socket) > SocketPathMax)
                 return $"VaultGrid:Enclaves:{i}:Socket is longer than the {SocketPathMax} bytes that a socket's path may have";
-            if (!sockets.Add(socket)) return $"VaultGrid:Enclaves names the socket {socket} twice";
+            if (!sockets.Add(socket))
+                return $"VaultGrid:Enclaves names the socket {socket} twice";
         }
 
         return null;
@@ -51,9 +59,12 @@ internal static class SiloOptionsCheck
 
     private static string? Listeners(SiloOptions options)
     {
-        if (options.Health.Port is { } port && !IsPort(port)) return "VaultGrid:Health:Port must lie between 0 and 65535";
-        if (!IPAddress.TryParse(options.Health.Listen, out _)) return "VaultGrid:Health:Listen must be an IP address";
-        if (!IPAddress.TryParse(options.Membership.Address, out _)) return "VaultGrid:Membership:Address must be an IP address";
+        if (options.Health.Port is { } port && !IsPort(port))
+            return "VaultGrid:Health:Port must lie between 0 and 65535";
+        if (!IPAddress.TryParse(options.Health.Listen, out _))
+            return "VaultGrid:Health:Listen must be an IP address";
+        if (!IPAddress.TryParse(options.Membership.Address, out _))
+            return "VaultGrid:Membership:Address must be an IP address";
         return IsPort(options.Membership.SiloPort) && IsPort(options.Membership.GatewayPort)
             ? null
             : "VaultGrid:Membership:SiloPort and GatewayPort must lie between 0 and 65535";

@@ -1,8 +1,8 @@
 namespace VaultGrid.Silo.Storage;
 
 /// <summary>
-/// Serves all who wait with one trip to the database. One group is under way at a time, and who comes meanwhile is in the next: a caller alone waits for nobody,
-/// and the more there are, the less each costs.
+/// Serves all who wait with one trip to the database. One group is under way at a time, and who comes meanwhile is in the next: a caller
+/// alone waits for nobody, and the more there are, the less each costs.
 /// </summary>
 /// <param name="time">Measures how long a trip takes.</param>
 /// <param name="serve">Answers a group, each in its place. What it throws, the whole group hears.</param>
@@ -26,7 +26,8 @@ internal sealed class Grouped<TAsked, TAnswer>(TimeProvider time, Func<IReadOnly
         lock (_gate)
         {
             _waiting.Enqueue(waiting);
-            if (_isServing) return waiting.Task;
+            if (_isServing)
+                return waiting.Task;
             _isServing = true;
         }
 
@@ -45,7 +46,8 @@ internal sealed class Grouped<TAsked, TAnswer>(TimeProvider time, Func<IReadOnly
         lock (_gate)
         {
             _isServing = _waiting.Count > 0;
-            if (!_isServing) return;
+            if (!_isServing)
+                return;
         }
 
         ServeNext();
@@ -56,11 +58,13 @@ internal sealed class Grouped<TAsked, TAnswer>(TimeProvider time, Func<IReadOnly
         try
         {
             var answers = await serve(group.ConvertAll(waiting => waiting.Asked));
-            for (var at = 0; at < group.Count; at++) group[at].SetResult(answers[at]);
+            for (var at = 0; at < group.Count; at++)
+                group[at].SetResult(answers[at]);
         }
         catch (Exception failure)
         {
-            foreach (var waiting in group) waiting.TrySetException(failure);
+            foreach (var waiting in group)
+                waiting.TrySetException(failure);
         }
     }
 
@@ -69,13 +73,15 @@ internal sealed class Grouped<TAsked, TAnswer>(TimeProvider time, Func<IReadOnly
         var group = new List<Waiting>();
         lock (_gate)
         {
-            for (var bytes = 0; bytes < MostBytes && group.Count < LargestGroup && _waiting.TryDequeue(out var next); bytes += next.Bytes) group.Add(next);
+            for (var bytes = 0; bytes < MostBytes && group.Count < LargestGroup && _waiting.TryDequeue(out var next); bytes += next.Bytes)
+                group.Add(next);
         }
 
         return group;
     }
 
-    private sealed class Waiting(TAsked asked, int bytes) : TaskCompletionSource<TAnswer>(TaskCreationOptions.RunContinuationsAsynchronously)
+    private sealed class Waiting(TAsked asked, int bytes)
+        : TaskCompletionSource<TAnswer>(TaskCreationOptions.RunContinuationsAsynchronously)
     {
         public TAsked Asked => asked;
 

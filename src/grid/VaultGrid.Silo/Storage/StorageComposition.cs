@@ -14,14 +14,18 @@ using VaultGrid.Silo.Wallets;
 
 namespace VaultGrid.Silo.Storage;
 
-/// <summary>Chooses where a silo keeps grain state, the request history, the catalogue of Trusts and Domains, and the merged audit logs.</summary>
+/// <summary>
+/// Chooses where a silo keeps grain state, the request history, the catalogue of Trusts and Domains, and the merged audit logs.
+/// </summary>
 internal static class StorageComposition
 {
     /// <summary>To be called before Orleans is added: hosted services start in order, and a silo finds its storage ready.</summary>
     public static void Add(IServiceCollection services, StorageOptions storage)
     {
-        if (storage.Kind == "postgres") AddPostgres(services, storage.Connection!);
-        else AddSqlite(services, storage.Directory!);
+        if (storage.Kind == "postgres")
+            AddPostgres(services, storage.Connection!);
+        else
+            AddSqlite(services, storage.Directory!);
         services.AddSingleton<WalletAlarms>().AddHostedService(provider => provider.GetRequiredService<WalletAlarms>());
     }
 
@@ -48,7 +52,9 @@ internal static class StorageComposition
         services.AddTables(provider => new SqliteTrustCatalogue(grains, provider.GetRequiredService<IGrainStorageSerializer>()));
         services.AddTables(_ => new SqliteAuditStore(Path.Combine(directory, "audit.db")));
         services.AddTables(_ => new SqliteWalletTables(grains));
-        services.AddSingleton<IWalletStore, WalletStore>().AddSingleton<IWalletTables>(provider => provider.GetRequiredService<SqliteWalletTables>());
+        services
+            .AddSingleton<IWalletStore, WalletStore>()
+            .AddSingleton<IWalletTables>(provider => provider.GetRequiredService<SqliteWalletTables>());
         services.AddSingleton<IRequestHistory>(provider => provider.GetRequiredService<SqliteRequestHistory>());
         services.AddSingleton<ITrustCatalogue>(provider => provider.GetRequiredService<SqliteTrustCatalogue>());
         services.AddSingleton<IAuditStore>(provider => provider.GetRequiredService<SqliteAuditStore>());

@@ -8,7 +8,12 @@ namespace VaultGrid.Silo.Wallets;
 /// this needs no second write that a crash could lose.
 /// </summary>
 internal sealed partial class AccountWaker(
-    IGrainFactory grains, IWalletStore store, WalletAlarms alarms, TimeProvider time, ILogger<AccountWaker> logger) : BackgroundService
+    IGrainFactory grains,
+    IWalletStore store,
+    WalletAlarms alarms,
+    TimeProvider time,
+    ILogger<AccountWaker> logger
+) : BackgroundService
 {
     private const int AtOnce = 8;
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);

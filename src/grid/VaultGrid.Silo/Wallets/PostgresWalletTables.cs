@@ -12,7 +12,8 @@ internal sealed class PostgresWalletTables(NpgsqlDataSource source) : IWalletTab
         await batch.PrepareAsync(cancellationToken);
         await using var reader = await batch.ExecuteReaderAsync(cancellationToken);
         var rows = new List<byte[]>();
-        while (await reader.ReadAsync(cancellationToken)) rows.Add(reader.GetFieldValue<byte[]>(0));
+        while (await reader.ReadAsync(cancellationToken))
+            rows.Add(reader.GetFieldValue<byte[]>(0));
         return rows;
     }
 
@@ -20,8 +21,10 @@ internal sealed class PostgresWalletTables(NpgsqlDataSource source) : IWalletTab
     {
         await using var session = await source.OpenConnectionAsync();
         await using var transaction = await session.BeginTransactionAsync();
-        if (await RunAsync(session, [first]) == 0) return false;
-        if (others.Count > 0) await RunAsync(session, others);
+        if (await RunAsync(session, [first]) == 0)
+            return false;
+        if (others.Count > 0)
+            await RunAsync(session, others);
         await transaction.CommitAsync();
         return true;
     }
@@ -39,7 +42,8 @@ internal sealed class PostgresWalletTables(NpgsqlDataSource source) : IWalletTab
         foreach (var statement in statements)
         {
             var command = new NpgsqlBatchCommand(statement.Sql);
-            foreach (var (name, value) in statement.Parameters) command.Parameters.Add(new NpgsqlParameter(name, value));
+            foreach (var (name, value) in statement.Parameters)
+                command.Parameters.Add(new NpgsqlParameter(name, value));
             batch.BatchCommands.Add(command);
         }
 

@@ -11,10 +11,13 @@ internal sealed class WalletAlarms(IMeterFactory meters) : IHostedService
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        meters.Create("VaultGrid.Wallet").CreateObservableGauge(
-            "vaultgrid.wallet.alarms",
-            () => _count,
-            description: "Accounts whose chain has lost a final block with one of their payments.");
+        meters
+            .Create("VaultGrid.Wallet")
+            .CreateObservableGauge(
+                "vaultgrid.wallet.alarms",
+                () => _count,
+                description: "Accounts whose chain has lost a final block with one of their payments."
+            );
         return Task.CompletedTask;
     }
 

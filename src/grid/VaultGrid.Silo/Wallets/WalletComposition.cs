@@ -15,14 +15,21 @@ internal static class WalletComposition
     {
         var chains = ChainsOf(configuration);
         services.AddSingleton(provider => new WalletChains(chains, provider.GetRequiredService<TimeProvider>()));
-        if (chains.Count > 0) services.AddHostedService<AccountWaker>();
+        if (chains.Count > 0)
+            services.AddHostedService<AccountWaker>();
     }
 
     internal static Dictionary<string, ChainSettings> ChainsOf(IConfiguration configuration)
     {
         var chains = configuration.GetSection(Section).GetChildren().ToDictionary(chain => chain.Key, Bind);
-        return chains.GroupBy(chain => (chain.Value.ChainId, chain.Value.Network), chain => chain.Key).FirstOrDefault(names => names.Count() > 1) is { } same
-            ? throw new SiloStartException($"{string.Join(" and ", same)} in {Section} are the same chain; list all its nodes under one name")
+        return
+            chains
+                .GroupBy(chain => (chain.Value.ChainId, chain.Value.Network), chain => chain.Key)
+                .FirstOrDefault(names => names.Count() > 1)
+                is { } same
+            ? throw new SiloStartException(
+                $"{string.Join(" and ", same)} in {Section} are the same chain; list all its nodes under one name"
+            )
             : chains;
     }
 

@@ -7,25 +7,41 @@ namespace VaultGrid.Silo.Wallets;
 /// <summary>Accounts and payments as rows: each is its record in the form of grain state, beside the columns that it is found by.</summary>
 internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer serializer) : IWalletStore
 {
-    public Task AddAsync(WalletAccount account, string place) => tables.WriteAsync(
-        new("INSERT INTO wallet_account (name, place, version, record) VALUES (@name, @place, 0, @record) ON CONFLICT DO NOTHING", ("@name", account.Name), ("@place", place), Record(account)), []);
+    public Task AddAsync(WalletAccount account, string place) =>
+        tables.WriteAsync(
+            new(
+                "INSERT INTO wallet_account (name, place, version, record) VALUES (@name, @place, 0, @record) ON CONFLICT DO NOTHING",
+                ("@name", account.Name),
+                ("@place", place),
+                Record(account)
+            ),
+            []
+        );
 
-    public Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments) => tables.WriteAsync(
-        new(
-            """
-            UPDATE wallet_account SET version = @version, watched = @watched, record = @record
-            WHERE name = @name AND version = @version - 1
-            """,
-            ("@name", account.Name), ("@version", account.Version), ("@watched", account is not { WatchedUntil: null, Alarm: null }),
-            Record(account)),
-        [.. payments.SelectMany(Statements)]);
+    public Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments) =>
+        tables.WriteAsync(
+            new(
+                """
+                UPDATE wallet_account SET version = @version, watched = @watched, record = @record
+                WHERE name = @name AND version = @version - 1
+                """,
+                ("@name", account.Name),
+                ("@version", account.Version),
+                ("@watched", account is not { WatchedUntil: null, Alarm: null }),
+                Record(account)
+            ),
+            [.. payments.SelectMany(Statements)]
+        );
 
     public async Task<bool> ClaimAsync(WalletAccount account, string hash)
     {
-        if (await tables.WriteAsync(Claim(account.Chain, hash, account.Name), [])) return true;
+        if (await tables.WriteAsync(Claim(account.Chain, hash, account.Name), []))
+            return true;
         var first = new WalletStatement(
             "SELECT record FROM wallet_transaction JOIN wallet_account ON name = account WHERE chain = @chain AND hash = @hash",
-            ("@chain", account.Chain), ("@hash", hash));
+            ("@chain", account.Chain),
+            ("@hash", hash)
+        );
         return (await OneAsync<WalletAccount>(first, CancellationToken.None))?.Name == account.Name;
     }
 
@@ -36,38 +52,70 @@ internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer 
                 "SELECT record FROM wallet_account WHERE place > @after AND place < @before AND name <> @name",
                 ("@after", $"{account.Chain} {account.Address} "),
                 ("@before", $"{account.Chain} {account.Address}!"),
-                ("@name", account.Name)),
-            cancellationToken);
+                ("@name", account.Name)
+            ),
+            cancellationToken
+        );
 
     public Task<WalletAccount?> FindAccountAsync(string name, CancellationToken cancellationToken) =>
         OneAsync<WalletAccount>(new("SELECT record FROM wallet_account WHERE name = @name", ("@name", name)), cancellationToken);
 
     public Task<IReadOnlyList<WalletAccount>> ListAccountsAsync(string after, int limit, CancellationToken cancellationToken) =>
-        AllAsync<WalletAccount>(new("SELECT record FROM wallet_account WHERE name > @after ORDER BY name LIMIT @limit", ("@after", after), ("@limit", limit)), cancellationToken);
+        AllAsync<WalletAccount>(
+            new("SELECT record FROM wallet_account WHERE name > @after ORDER BY name LIMIT @limit", ("@after", after), ("@limit", limit)),
+            cancellationToken
+        );
 
-    public Task<IReadOnlyList<WalletAccount>> ListBusyAsync(CancellationToken cancellationToken) => AllAsync<WalletAccount>(
-        new("""
-            SELECT record FROM wallet_account
-            WHERE name IN (SELECT account FROM wallet_payment WHERE under_way UNION SELECT name FROM wallet_account WHERE watched)
-            """),
-        cancellationToken);
+    public Task<IReadOnlyList<WalletAccount>> ListBusyAsync(CancellationToken cancellationToken) =>
+        AllAsync<WalletAccount>(
+            new(
+                """
+                SELECT record FROM wallet_account
+                WHERE name IN (SELECT account FROM wallet_payment WHERE under_way UNION SELECT name FROM wallet_account WHERE watched)
+                """
+            ),
+            cancellationToken
+        );
 
     public Task<Payment?> FindPaymentAsync(string account, string id, CancellationToken cancellationToken) =>
-        OneAsync<Payment>(new("SELECT record FROM wallet_payment WHERE account = @account AND id = @id", ("@account", account), ("@id", id)), cancellationToken);
+        OneAsync<Payment>(
+            new("SELECT record FROM wallet_payment WHERE account = @account AND id = @id", ("@account", account), ("@id", id)),
+            cancellationToken
+        );
 
     public Task<Payment?> FindPaymentAsync(RequestId request, CancellationToken cancellationToken) =>
-        OneAsync<Payment>(new("SELECT record FROM wallet_request JOIN wallet_payment USING (account, number) WHERE request = @request", ("@request", request.ToString())), cancellationToken);
+        OneAsync<Payment>(
+            new(
+                "SELECT record FROM wallet_request JOIN wallet_payment USING (account, number) WHERE request = @request",
+                ("@request", request.ToString())
+            ),
+            cancellationToken
+        );
 
-    public Task<IReadOnlyList<Payment>> ListPaymentsAsync(string account, long below, int limit, CancellationToken cancellationToken) => AllAsync<Payment>(
-        new("SELECT record FROM wallet_payment WHERE account = @account AND number < @below ORDER BY number DESC LIMIT @limit", ("@account", account), ("@below", below), ("@limit", limit)),
-        cancellationToken);
+    public Task<IReadOnlyList<Payment>> ListPaymentsAsync(string account, long below, int limit, CancellationToken cancellationToken) =>
+        AllAsync<Payment>(
+            new(
+                "SELECT record FROM wallet_payment WHERE account = @account AND number < @below ORDER BY number DESC LIMIT @limit",
+                ("@account", account),
+                ("@below", below),
+                ("@limit", limit)
+            ),
+            cancellationToken
+        );
 
     public Task<IReadOnlyList<Payment>> ListUnderWayAsync(string account, CancellationToken cancellationToken) =>
-        AllAsync<Payment>(new("SELECT record FROM wallet_payment WHERE account = @account AND under_way", ("@account", account)), cancellationToken);
+        AllAsync<Payment>(
+            new("SELECT record FROM wallet_payment WHERE account = @account AND under_way", ("@account", account)),
+            cancellationToken
+        );
 
-    private static WalletStatement Claim(string chain, string hash, string account) => new(
-        "INSERT INTO wallet_transaction (chain, hash, account) VALUES (@chain, @hash, @account) ON CONFLICT DO NOTHING",
-        ("@chain", chain), ("@hash", hash), ("@account", account));
+    private static WalletStatement Claim(string chain, string hash, string account) =>
+        new(
+            "INSERT INTO wallet_transaction (chain, hash, account) VALUES (@chain, @hash, @account) ON CONFLICT DO NOTHING",
+            ("@chain", chain),
+            ("@hash", hash),
+            ("@account", account)
+        );
 
     private IEnumerable<WalletStatement> Statements(Payment payment)
     {
@@ -76,18 +124,31 @@ internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer 
             INSERT INTO wallet_payment (account, id, number, under_way, record) VALUES (@account, @id, @number, @under_way, @record)
             ON CONFLICT (account, id) DO UPDATE SET number = excluded.number, under_way = excluded.under_way, record = excluded.record
             """,
-            ("@account", payment.Account), ("@id", payment.Id), ("@number", payment.Number), ("@under_way", !payment.HasEnded()), Record(payment));
-        if (payment.State == PaymentState.AwaitsNode) yield return Claim(payment.Chain, payment.LastSigned()!.Hash!, payment.Account);
-        if (payment.Pending()?.RequestId is not { } request) yield break;
+            ("@account", payment.Account),
+            ("@id", payment.Id),
+            ("@number", payment.Number),
+            ("@under_way", !payment.HasEnded()),
+            Record(payment)
+        );
+        if (payment.State == PaymentState.AwaitsNode)
+            yield return Claim(payment.Chain, payment.LastSigned()!.Hash!, payment.Account);
+        if (payment.Pending()?.RequestId is not { } request)
+            yield break;
         yield return new(
             "INSERT INTO wallet_request (request, account, number) VALUES (@request, @account, @number) ON CONFLICT DO NOTHING",
-            ("@request", request.ToString()), ("@account", payment.Account), ("@number", payment.Number));
+            ("@request", request.ToString()),
+            ("@account", payment.Account),
+            ("@number", payment.Number)
+        );
     }
 
     private (string, object?) Record<T>(T record) => ("@record", serializer.Serialize(record).ToArray());
 
-    private async Task<T?> OneAsync<T>(WalletStatement query, CancellationToken cancellationToken) => (await AllAsync<T>(query, cancellationToken)).SingleOrDefault();
+    private async Task<T?> OneAsync<T>(WalletStatement query, CancellationToken cancellationToken) =>
+        (await AllAsync<T>(query, cancellationToken)).SingleOrDefault();
 
     private async Task<IReadOnlyList<T>> AllAsync<T>(WalletStatement query, CancellationToken cancellationToken) =>
-        (await tables.ReadAsync(query, cancellationToken)).ConvertAll(row => serializer.Deserialize<T>(new BinaryData(row)) ?? throw new InvalidOperationException("A row of the wallet is empty."));
+        (await tables.ReadAsync(query, cancellationToken)).ConvertAll(row =>
+            serializer.Deserialize<T>(new BinaryData(row)) ?? throw new InvalidOperationException("A row of the wallet is empty.")
+        );
 }

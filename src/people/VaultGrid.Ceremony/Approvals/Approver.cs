@@ -8,8 +8,9 @@ namespace VaultGrid.Ceremony.Approvals;
 public static class Approver
 {
     /// <summary>
-    /// Signs a request. The admin has been shown the request itself, decoded by the admin's own tool. <c>certificate.role</c>: not an admin's
-    /// certificate; <c>certificate.key</c>: not the key of that certificate. Whether certificate and request count is the enclave's to say.
+    /// Signs a request. The admin has been shown the request itself, decoded by the admin's own tool. <c>certificate.role</c>: not an
+    /// admin's certificate; <c>certificate.key</c>: not the key of that certificate. Whether certificate and request count is the enclave's
+    /// to say.
     /// </summary>
     /// <param name="request">The request, parsed strictly from the exact bytes that enclaves will get.</param>
     /// <param name="certificate">The admin's certificate.</param>

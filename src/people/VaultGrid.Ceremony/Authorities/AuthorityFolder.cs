@@ -8,7 +8,10 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Ceremony.Authorities;
 
-/// <summary>One CA on disk: <c>key.pem</c> (encrypted), <c>certificate.pem</c>, <c>list.pem</c>, <c>ledger</c>, perhaps <c>list-lifetime</c> (seconds), and <c>issued/{serial}.pem</c>.</summary>
+/// <summary>
+/// One CA on disk: <c>key.pem</c> (encrypted), <c>certificate.pem</c>, <c>list.pem</c>, <c>ledger</c>, perhaps <c>list-lifetime</c>
+/// (seconds), and <c>issued/{serial}.pem</c>.
+/// </summary>
 internal sealed class AuthorityFolder
 {
     private readonly string _path;
@@ -37,10 +40,17 @@ internal sealed class AuthorityFolder
     }
 
     /// <summary><c>root</c>, <c>admin-ca</c>, … <c>cluster-1</c>.</summary>
-    public static string NameOf(CertificateIdentity authority) => authority.Cluster is { } cluster ? $"cluster-{cluster}" : authority.Role.Name();
+    public static string NameOf(CertificateIdentity authority) =>
+        authority.Cluster is { } cluster ? $"cluster-{cluster}" : authority.Role.Name();
 
     /// <summary>Makes the folder of a new CA.</summary>
-    public static AuthorityFolder Create(string parent, RoleCertificate certificate, SigningKey key, SecretBytes passphrase, KeyProtection protection)
+    public static AuthorityFolder Create(
+        string parent,
+        RoleCertificate certificate,
+        SigningKey key,
+        SecretBytes passphrase,
+        KeyProtection protection
+    )
     {
         var path = Path.Combine(parent, NameOf(certificate.Identity));
         AtomicFile.CreateDirectory(path);
@@ -58,15 +68,18 @@ internal sealed class AuthorityFolder
     public static Outcome<AuthorityFolder> Open(string path)
     {
         var name = Path.GetFileName(path);
-        if (!ReadPem(Path.Combine(path, "certificate.pem")).Is(out var bundle, out var refusal)) return refusal;
+        if (!ReadPem(Path.Combine(path, "certificate.pem")).Is(out var bundle, out var refusal))
+            return refusal;
         if (bundle.Certificates.Length != 1 || !RoleCertificate.Parse(bundle.Certificates[0].Span).Is(out var certificate, out _))
             return new Refusal(RefusalCode.StoreTampered, $"certificate.pem of {name} holds no certificate of VaultGrid's");
         if (!certificate.Role.IsAuthority() || NameOf(certificate.Identity) != name)
             return new Refusal(RefusalCode.StoreTampered, $"the folder {name} holds the certificate of {certificate}");
 
         var ledgerPath = Path.Combine(path, "ledger");
-        if (!File.Exists(ledgerPath)) return new Refusal(RefusalCode.StoreTampered, $"the folder {name} has no ledger");
-        if (!Ledger.Parse(File.ReadAllText(ledgerPath)).Is(out var ledger, out refusal)) return refusal with { Detail = $"{name}: {refusal.Detail}" };
+        if (!File.Exists(ledgerPath))
+            return new Refusal(RefusalCode.StoreTampered, $"the folder {name} has no ledger");
+        if (!Ledger.Parse(File.ReadAllText(ledgerPath)).Is(out var ledger, out refusal))
+            return refusal with { Detail = $"{name}: {refusal.Detail}" };
 
         var folder = new AuthorityFolder(path, certificate, ledger, null);
         return (folder.ReadList() ?? folder.ReadListLifetime()) is { } damaged ? damaged : folder;
@@ -74,8 +87,10 @@ internal sealed class AuthorityFolder
 
     public Outcome<SigningKey> OpenKey(SecretBytes passphrase)
     {
-        if (!SigningKeyFile.Read(Path.Combine(_path, "key.pem"), passphrase).Is(out var key, out var refusal)) return refusal;
-        if (key.Public.Equals(Certificate.Key)) return key;
+        if (!SigningKeyFile.Read(Path.Combine(_path, "key.pem"), passphrase).Is(out var key, out var refusal))
+            return refusal;
+        if (key.Public.Equals(Certificate.Key))
+            return key;
 
         key.Dispose();
         return new Refusal(RefusalCode.CertificateKey, $"key.pem is not the key of {Certificate}");
@@ -116,7 +131,8 @@ internal sealed class AuthorityFolder
 
     private Refusal? ReadListLifetime()
     {
-        if (!File.Exists(ListLifetimePath)) return null;
+        if (!File.Exists(ListLifetimePath))
+            return null;
         if (!int.TryParse(File.ReadAllText(ListLifetimePath), CultureInfo.InvariantCulture, out var seconds) || seconds <= 0)
             return new(RefusalCode.StoreTampered, $"{ListLifetimePath} holds no number of seconds");
         ListLifetime = TimeSpan.FromSeconds(seconds);
@@ -125,17 +141,30 @@ internal sealed class AuthorityFolder
 
     private Refusal? ReadList()
     {
-        if (!File.Exists(ListPath)) return null;
-        if (!ReadPem(ListPath).Is(out var bundle, out var refusal)) return refusal;
-        if (bundle.Lists.Length != 1 || !RevocationList.Parse(bundle.Lists[0].Span).Is(out var list, out _) 
-            || list.Number > Ledger.LastNumber || !list.IsIssuedBy(Certificate))
-            return new(RefusalCode.StoreTampered, $"list.pem of {Certificate} is no list of its ledger: restore the directory from its backup");
+        if (!File.Exists(ListPath))
+            return null;
+        if (!ReadPem(ListPath).Is(out var bundle, out var refusal))
+            return refusal;
+        if (
+            bundle.Lists.Length != 1
+            || !RevocationList.Parse(bundle.Lists[0].Span).Is(out var list, out _)
+            || list.Number > Ledger.LastNumber
+            || !list.IsIssuedBy(Certificate)
+        )
+            return new(
+                RefusalCode.StoreTampered,
+                $"list.pem of {Certificate} is no list of its ledger: restore the directory from its backup"
+            );
 
         List = list;
         return null;
     }
 
-    private static Outcome<AuthorityBundle> ReadPem(string path) => File.Exists(path)
-        ? AuthorityBundle.ParsePem(File.ReadAllText(path))
-        : new Refusal(RefusalCode.StoreTampered, $"there is no {Path.GetFileName(path)} in {Path.GetFileName(Path.GetDirectoryName(path))}");
+    private static Outcome<AuthorityBundle> ReadPem(string path) =>
+        File.Exists(path)
+            ? AuthorityBundle.ParsePem(File.ReadAllText(path))
+            : new Refusal(
+                RefusalCode.StoreTampered,
+                $"there is no {Path.GetFileName(path)} in {Path.GetFileName(Path.GetDirectoryName(path))}"
+            );
 }

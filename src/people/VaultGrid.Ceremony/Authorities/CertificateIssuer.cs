@@ -39,7 +39,8 @@ internal sealed class CertificateIssuer(X500DistinguishedName name, SigningKey k
         CertificateSerial serial,
         DateTimeOffset notBefore,
         DateTimeOffset notAfter,
-        ClientClaims? claims = null)
+        ClientClaims? claims = null
+    )
     {
         var role = identity.Role;
         var publicKey = PublicKey.CreateFromSubjectPublicKeyInfo(subjectKey.Spki.Span, out _);
@@ -50,10 +51,18 @@ internal sealed class CertificateIssuer(X500DistinguishedName name, SigningKey k
         Add("2.5.29.15", RoleProfile.KeyUsage(role), critical: true);
         Add("2.5.29.32", RoleProfile.Policies(role, identity.Cluster), critical: true);
         Add("2.5.29.17", RoleProfile.SubjectAltName(identity, names.Dns, names.Addresses, qualifiesUri), critical: false);
-        if (RoleProfile.ExtendedKeyUsage(role) is { } purposes) Add("2.5.29.37", purposes, critical: false);
-        if (claims is not null) request.CertificateExtensions.Add(claims.ToExtension());
+        if (RoleProfile.ExtendedKeyUsage(role) is { } purposes)
+            Add("2.5.29.37", purposes, critical: false);
+        if (claims is not null)
+            request.CertificateExtensions.Add(claims.ToExtension());
 
-        using var certificate = request.Create(name, key.CertificateSigner(), notBefore, notAfter, Convert.FromHexString(serial.ToString()));
+        using var certificate = request.Create(
+            name,
+            key.CertificateSigner(),
+            notBefore,
+            notAfter,
+            Convert.FromHexString(serial.ToString())
+        );
         return certificate.RawData;
 
         void Add(string oid, byte[] value, bool critical) => request.CertificateExtensions.Add(new X509Extension(oid, value, critical));

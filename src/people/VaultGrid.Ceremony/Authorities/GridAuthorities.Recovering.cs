@@ -5,16 +5,19 @@ namespace VaultGrid.Ceremony.Authorities;
 /// <content>A directory that came from a backup learns what its CAs have signed since.</content>
 public sealed partial class GridAuthorities
 {
-    /// <summary>The CAs that are in force but not in this directory, as one that was added after its backup. Nobody can write their next list.</summary>
+    /// <summary>
+    /// The CAs that are in force but not in this directory, as one that was added after its backup. Nobody can write their next list.
+    /// </summary>
     public IReadOnlyList<CertificateIdentity> MissingAuthorities =>
-    [
-        .. from issued in Issued
-           where issued.Identity.Role.IsAuthority() && issued.RevokedSince is null && Folder(issued.Identity) is null
-           select issued.Identity,
-    ];
+        [
+            .. from issued in Issued
+            where issued.Identity.Role.IsAuthority() && issued.RevokedSince is null && Folder(issued.Identity) is null
+            select issued.Identity,
+        ];
 
     /// <summary>
-    /// Takes CA certificates, list numbers and revocations from a bundle into the ledgers. Without them the next lists would reuse numbers or forget revocations, and no enclave would take those.
+    /// Takes CA certificates, list numbers and revocations from a bundle into the ledgers. Without them the next lists would reuse numbers
+    /// or forget revocations, and no enclave would take those.
     /// Only lists that a CA here signed count, and nothing is ever taken back. <c>certificate.untrusted</c>: the bundle has no such list.
     /// </summary>
     /// <returns>The CAs that learned something.</returns>
@@ -24,15 +27,20 @@ public sealed partial class GridAuthorities
         var own = new List<(AuthorityFolder Folder, RevocationList List)>();
         foreach (var der in published.Lists)
         {
-            if (!RevocationList.Parse(der.Span).Is(out var list, out var refusal)) return refusal;
-            if (_folders.Values.FirstOrDefault(folder => list.IsIssuedBy(folder.Certificate)) is { } issuer) own.Add((issuer, list));
+            if (!RevocationList.Parse(der.Span).Is(out var list, out var refusal))
+                return refusal;
+            if (_folders.Values.FirstOrDefault(folder => list.IsIssuedBy(folder.Certificate)) is { } issuer)
+                own.Add((issuer, list));
         }
 
-        if (own.Count == 0) return new Refusal(RefusalCode.CertificateUntrusted, "the bundle has no revocation list of these CAs");
+        if (own.Count == 0)
+            return new Refusal(RefusalCode.CertificateUntrusted, "the bundle has no revocation list of these CAs");
         foreach (var der in published.Certificates)
         {
-            if (!RoleCertificate.Parse(der.Span).Is(out var authority, out var refusal)) return refusal;
-            if (authority.Role != CertificateRole.Root) Recall(authority);
+            if (!RoleCertificate.Parse(der.Span).Is(out var authority, out var refusal))
+                return refusal;
+            if (authority.Role != CertificateRole.Root)
+                Recall(authority);
         }
 
         var behind = new List<CertificateIdentity>();
@@ -45,7 +53,8 @@ public sealed partial class GridAuthorities
                 behind.Add(folder.Certificate.Identity);
             }
 
-            if (list.Number > (folder.List?.Number ?? 0)) folder.Publish(list);
+            if (list.Number > (folder.List?.Number ?? 0))
+                folder.Publish(list);
         }
 
         return behind;
@@ -54,7 +63,12 @@ public sealed partial class GridAuthorities
     // A certificate that was issued after the backup proves itself by its signature.
     private void Recall(RoleCertificate certificate)
     {
-        if (IssuerOf(certificate.Identity) is not { } folder || folder.Ledger.Issued.Any(entry => entry.Serial == certificate.Serial) || !certificate.IsIssuedBy(folder.Certificate)) return;
+        if (
+            IssuerOf(certificate.Identity) is not { } folder
+            || folder.Ledger.Issued.Any(entry => entry.Serial == certificate.Serial)
+            || !certificate.IsIssuedBy(folder.Certificate)
+        )
+            return;
         folder.Record(new LedgerEntry.Issued(certificate.Serial, certificate.NotAfter, certificate.Key.Fingerprint, certificate.Identity));
         folder.Keep(certificate);
     }

@@ -28,14 +28,20 @@ public sealed partial class GridAuthorities : IDisposable
 
     /// <summary>What all CAs gave out, oldest first per CA.</summary>
     public IReadOnlyList<IssueRecord> Issued =>
-    [
-        .. _folders.Values.SelectMany(folder => folder.Ledger.Issued.Select(entry => new IssueRecord(
-            folder.Certificate.Identity,
-            entry.Serial,
-            entry.Identity,
-            entry.NotAfter,
-            folder.Ledger.Revoked.FirstOrDefault(revoked => revoked.Serial == entry.Serial)?.Since) { KeyFingerprint = entry.KeyFingerprint })),
-    ];
+        [
+            .. _folders.Values.SelectMany(folder =>
+                folder.Ledger.Issued.Select(entry => new IssueRecord(
+                    folder.Certificate.Identity,
+                    entry.Serial,
+                    entry.Identity,
+                    entry.NotAfter,
+                    folder.Ledger.Revoked.FirstOrDefault(revoked => revoked.Serial == entry.Serial)?.Since
+                )
+                {
+                    KeyFingerprint = entry.KeyFingerprint,
+                })
+            ),
+        ];
 
     private DateTimeOffset Now => DateTimeOffset.FromUnixTimeSeconds(_time.GetUtcNow().ToUnixTimeSeconds());
 
@@ -48,30 +54,35 @@ public sealed partial class GridAuthorities : IDisposable
         IReadOnlyCollection<ClusterId> clusters,
         AuthorityOptions options,
         SecretBytes passphrase,
-        TimeProvider time)
+        TimeProvider time
+    )
     {
         ArgumentNullException.ThrowIfNull(clusters);
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(passphrase);
         ArgumentNullException.ThrowIfNull(time);
         var path = Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory));
-        if (Path.Exists(path)) return new Refusal(RefusalCode.StateConflict, $"{directory} exists already");
+        if (Path.Exists(path))
+            return new Refusal(RefusalCode.StateConflict, $"{directory} exists already");
 
         var partial = path + ".partial";
-        if (Directory.Exists(partial)) Directory.Delete(partial, recursive: true);
+        if (Directory.Exists(partial))
+            Directory.Delete(partial, recursive: true);
         AtomicFile.CreateDirectory(partial);
         try
         {
             using (var draft = new GridAuthorities(partial, options, time, Lock(partial)))
             {
-                if (draft.CreateAll(clusters, passphrase) is { } refusal) return refusal;
+                if (draft.CreateAll(clusters, passphrase) is { } refusal)
+                    return refusal;
             }
 
             Directory.Move(partial, path);
         }
         finally
         {
-            if (Directory.Exists(partial)) Directory.Delete(partial, recursive: true);
+            if (Directory.Exists(partial))
+                Directory.Delete(partial, recursive: true);
         }
 
         DirectorySync.Flush(Path.GetDirectoryName(path)!);
@@ -87,7 +98,8 @@ public sealed partial class GridAuthorities : IDisposable
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(time);
         var path = Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory));
-        if (!Directory.Exists(path)) return new Refusal(RefusalCode.ResourceUnknown, $"there is no directory {directory}");
+        if (!Directory.Exists(path))
+            return new Refusal(RefusalCode.ResourceUnknown, $"there is no directory {directory}");
 
         FileStream held;
         try
@@ -101,7 +113,8 @@ public sealed partial class GridAuthorities : IDisposable
 
         var grid = new GridAuthorities(path, options, time, held);
         var refusal = grid.Load();
-        if (refusal is null) return grid;
+        if (refusal is null)
+            return grid;
 
         grid.Dispose();
         return refusal;
@@ -113,19 +126,23 @@ public sealed partial class GridAuthorities : IDisposable
         var folders = _folders.Values.OrderBy(folder => folder.Certificate.Role).ToList();
         return new(
             [.. folders.Select(folder => folder.Certificate.Der)],
-            [.. folders.Select(folder => folder.List).OfType<RevocationList>().Select(list => list.Der)]);
+            [.. folders.Select(folder => folder.List).OfType<RevocationList>().Select(list => list.Der)]
+        );
     }
 
     /// <summary>The bundle as everyone else will read it: pinned root, all signatures and rules checked.</summary>
-    public Outcome<TrustedAuthorities> Trusted() =>
-        TrustedAuthorities.Pin(Root.Der.Span).Then(pinned => pinned.TryAdd(Bundle(), Now));
+    public Outcome<TrustedAuthorities> Trusted() => TrustedAuthorities.Pin(Root.Der.Span).Then(pinned => pinned.TryAdd(Bundle(), Now));
 
     /// <summary>The certificate and the CAs above it, without the root, in PEM.</summary>
     public string FullChainPem(RoleCertificate certificate)
     {
         ArgumentNullException.ThrowIfNull(certificate);
         var pem = AuthorityFolder.Pem(certificate);
-        for (var above = IssuerOf(certificate.Identity); above is not null && above.Certificate.Role != CertificateRole.Root; above = IssuerOf(above.Certificate.Identity))
+        for (
+            var above = IssuerOf(certificate.Identity);
+            above is not null && above.Certificate.Role != CertificateRole.Root;
+            above = IssuerOf(above.Certificate.Identity)
+        )
             pem += AuthorityFolder.Pem(above.Certificate);
         return pem;
     }
@@ -140,21 +157,26 @@ public sealed partial class GridAuthorities : IDisposable
         foreach (var path in Directory.GetDirectories(_path))
         {
             // A CA's folder without certificate is what a crash left of one that never was.
-            if (!File.Exists(Path.Combine(path, "certificate.pem"))) continue;
-            if (!AuthorityFolder.Open(path).Is(out var folder, out var refusal)) return refusal;
+            if (!File.Exists(Path.Combine(path, "certificate.pem")))
+                continue;
+            if (!AuthorityFolder.Open(path).Is(out var folder, out var refusal))
+                return refusal;
             _folders.Add(Path.GetFileName(path), folder);
         }
 
         if (Folder(CertificateIdentity.Authority(CertificateRole.Root)) is null)
             return new(RefusalCode.StoreTampered, $"{_path} has no root CA");
-        return Trusted().Refusal is { } broken ? new(RefusalCode.StoreTampered, $"the CAs in {_path} don't fit together: {broken.Detail}") : null;
+        return Trusted().Refusal is { } broken
+            ? new(RefusalCode.StoreTampered, $"the CAs in {_path} don't fit together: {broken.Detail}")
+            : null;
     }
 
     private AuthorityFolder? Folder(CertificateIdentity authority) => _folders.GetValueOrDefault(AuthorityFolder.NameOf(authority));
 
     private AuthorityFolder? IssuerOf(CertificateIdentity identity) => Folder(IssuerIdentity(identity));
 
-    private static CertificateIdentity IssuerIdentity(CertificateIdentity identity) => identity.Role == CertificateRole.Device
-        ? CertificateIdentity.ClusterAuthority(identity.Cluster!.Value)
-        : CertificateIdentity.Authority(identity.Role.Issuer());
+    private static CertificateIdentity IssuerIdentity(CertificateIdentity identity) =>
+        identity.Role == CertificateRole.Device
+            ? CertificateIdentity.ClusterAuthority(identity.Cluster!.Value)
+            : CertificateIdentity.Authority(identity.Role.Issuer());
 }

@@ -13,7 +13,8 @@ public sealed record IssueRecord(
     CertificateSerial Serial,
     CertificateIdentity Identity,
     DateTimeOffset NotAfter,
-    DateTimeOffset? RevokedSince)
+    DateTimeOffset? RevokedSince
+)
 {
     /// <summary>Tells a renewal from another key of the same identity, such as a passkey.</summary>
     public string KeyFingerprint { get; init; } = "";

@@ -8,7 +8,8 @@ internal abstract record LedgerEntry
     private LedgerEntry() { }
 
     /// <summary>A serial number given away: recorded before the certificate exists.</summary>
-    public sealed record Issued(CertificateSerial Serial, DateTimeOffset NotAfter, string KeyFingerprint, CertificateIdentity Identity) : LedgerEntry;
+    public sealed record Issued(CertificateSerial Serial, DateTimeOffset NotAfter, string KeyFingerprint, CertificateIdentity Identity)
+        : LedgerEntry;
 
     /// <summary>A certificate revoked: recorded before a list says so.</summary>
     public sealed record Revoked(CertificateSerial Serial, DateTimeOffset Since, RevocationReason Reason) : LedgerEntry;

@@ -3,7 +3,9 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Ceremony.Authorities;
 
-/// <summary>The entries of a list with their reasons, which <see cref="RevocationList"/> has checked but doesn't keep: no verifier needs them.</summary>
+/// <summary>
+/// The entries of a list with their reasons, which <see cref="RevocationList"/> has checked but doesn't keep: no verifier needs them.
+/// </summary>
 internal static class ListedRevocations
 {
     // Version, algorithm, issuer, thisUpdate and nextUpdate (RFC 5280 §5.1).
@@ -11,9 +13,11 @@ internal static class ListedRevocations
 
     public static IEnumerable<LedgerEntry.Revoked> Of(RevocationList list)
     {
-        if (list.Revoked.Count == 0) yield break;
+        if (list.Revoked.Count == 0)
+            yield break;
         var body = new AsnReader(list.Der, AsnEncodingRules.DER).ReadSequence().ReadSequence();
-        for (var field = 0; field < FieldsBeforeEntries; field++) body.ReadEncodedValue();
+        for (var field = 0; field < FieldsBeforeEntries; field++)
+            body.ReadEncodedValue();
         var entries = body.ReadSequence();
         while (entries.HasData)
         {

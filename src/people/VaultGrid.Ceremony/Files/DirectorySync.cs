@@ -12,11 +12,13 @@ internal static class DirectorySync
     public static void Flush(string directory)
     {
         var descriptor = Open(directory, ReadOnly);
-        if (descriptor < 0) throw new IOException($"can't open {directory} to sync it (errno {Marshal.GetLastPInvokeError()})");
+        if (descriptor < 0)
+            throw new IOException($"can't open {directory} to sync it (errno {Marshal.GetLastPInvokeError()})");
         var result = Sync(descriptor);
         var error = Marshal.GetLastPInvokeError();
         _ = Close(descriptor);
-        if (result != 0) throw new IOException($"can't sync {directory} (errno {error})");
+        if (result != 0)
+            throw new IOException($"can't sync {directory} (errno {error})");
     }
 
     // int open(const char *path, int flags)

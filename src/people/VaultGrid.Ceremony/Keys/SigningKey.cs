@@ -24,19 +24,26 @@ public sealed class SigningKey : IDisposable
     public CertificateKey Public { get; }
 
     /// <summary>Draws a new key.</summary>
-    public static SigningKey Generate(SigningKeyKind kind) => Own(kind switch
-    {
-        SigningKeyKind.P256 => ECDsa.Create(ECCurve.NamedCurves.nistP256),
-        SigningKeyKind.Rsa3072 => RSA.Create(3072),
-        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of key."),
-    }).Value;
+    public static SigningKey Generate(SigningKeyKind kind) =>
+        Own(
+            kind switch
+            {
+                SigningKeyKind.P256 => ECDsa.Create(ECCurve.NamedCurves.nistP256),
+                SigningKeyKind.Rsa3072 => RSA.Create(3072),
+                _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of key."),
+            }
+        ).Value;
 
     /// <summary>Signs a tagged statement: ECDSA with SHA-256 as DER, or RSA-PSS with SHA-256 and a salt of 32 bytes.</summary>
-    public byte[] SignStatement(ReadOnlySpan<byte> statement) => _rsa is null
-        ? _p256!.SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence)
-        : _rsa.SignData(statement.ToArray(), HashAlgorithmName.SHA256, RSASignaturePadding.Pss);
+    public byte[] SignStatement(ReadOnlySpan<byte> statement) =>
+        _rsa is null
+            ? _p256!.SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence)
+            : _rsa.SignData(statement.ToArray(), HashAlgorithmName.SHA256, RSASignaturePadding.Pss);
 
-    /// <summary>Opens what was sealed to this key as an administrator's: to a P-256 key a sealed box with the header as transcript and additional data, to an RSA key OAEP with SHA-256.</summary>
+    /// <summary>
+    /// Opens what was sealed to this key as an administrator's: to a P-256 key a sealed box with the header as transcript and additional
+    /// data, to an RSA key OAEP with SHA-256.
+    /// </summary>
     /// <param name="box">What was sealed.</param>
     /// <param name="header">What it is bound to.</param>
     public Outcome<SecretBytes> Open(ReadOnlySpan<byte> box, ReadOnlySpan<byte> header)
@@ -45,14 +52,18 @@ public sealed class SigningKey : IDisposable
         {
             var pkcs8 = _rsa.ExportPkcs8PrivateKey();
             using var exported = SecretBytes.Take(pkcs8);
-            if (!RsaOaepPrivateKey.Import(exported).Is(out var rsa, out var refusal)) return refusal;
-            using (rsa) return rsa.Decrypt(box);
+            if (!RsaOaepPrivateKey.Import(exported).Is(out var rsa, out var refusal))
+                return refusal;
+            using (rsa)
+                return rsa.Decrypt(box);
         }
 
         var parameters = _p256!.ExportParameters(includePrivateParameters: true);
         using var scalar = SecretBytes.Take(parameters.D);
-        if (!P256AgreementKey.Import(scalar).Is(out var key, out var refused)) return refused;
-        using (key) return SealedBox.Open(key, header, header, box);
+        if (!P256AgreementKey.Import(scalar).Is(out var key, out var refused))
+            return refused;
+        using (key)
+            return SealedBox.Open(key, header, header, box);
     }
 
     /// <inheritdoc/>
@@ -65,16 +76,19 @@ public sealed class SigningKey : IDisposable
     /// <summary>Takes the key over: disposed here where it is refused.</summary>
     internal static Outcome<SigningKey> Own(AsymmetricAlgorithm key)
     {
-        if (CertificateKey.Parse(key.ExportSubjectPublicKeyInfo()).Is(out var publicKey, out var refusal)) return new SigningKey(key, publicKey);
+        if (CertificateKey.Parse(key.ExportSubjectPublicKeyInfo()).Is(out var publicKey, out var refusal))
+            return new SigningKey(key, publicKey);
 
         key.Dispose();
         return refusal;
     }
 
-    internal X509SignatureGenerator CertificateSigner() => _rsa is null
-        ? X509SignatureGenerator.CreateForECDsa(_p256!)
-        : X509SignatureGenerator.CreateForRSA(_rsa, RSASignaturePadding.Pkcs1);
+    internal X509SignatureGenerator CertificateSigner() =>
+        _rsa is null ? X509SignatureGenerator.CreateForECDsa(_p256!) : X509SignatureGenerator.CreateForRSA(_rsa, RSASignaturePadding.Pkcs1);
 
-    internal string ExportEncrypted(ReadOnlySpan<byte> passphrase, KeyProtection protection) => ((AsymmetricAlgorithm?)_rsa ?? _p256!)
-        .ExportEncryptedPkcs8PrivateKeyPem(passphrase, new PbeParameters(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, protection.Iterations));
+    internal string ExportEncrypted(ReadOnlySpan<byte> passphrase, KeyProtection protection) =>
+        ((AsymmetricAlgorithm?)_rsa ?? _p256!).ExportEncryptedPkcs8PrivateKeyPem(
+            passphrase,
+            new PbeParameters(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, protection.Iterations)
+        );
 }

@@ -4,12 +4,14 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Ceremony.Trusts;
 
-/// <summary>Makes an operator's signature under a Trust on the operator's own machine; whoever has but OpenSSL makes the same one (docs/formats.md).</summary>
+/// <summary>
+/// Makes an operator's signature under a Trust on the operator's own machine; whoever has but OpenSSL makes the same one (docs/formats.md).
+/// </summary>
 public static class TrustSigner
 {
     /// <summary>
-    /// Signs. The operator was shown what the Trust says, decoded by the operator's own tool. <c>certificate.role</c>: not an operator's certificate;
-    /// <c>certificate.key</c>: not the key of that certificate. Whether the Trust counts is the enclaves' to say.
+    /// Signs. The operator was shown what the Trust says, decoded by the operator's own tool. <c>certificate.role</c>: not an operator's
+    /// certificate; <c>certificate.key</c>: not the key of that certificate. Whether the Trust counts is the enclaves' to say.
     /// </summary>
     /// <param name="trust">The Trust.</param>
     /// <param name="certificate">The operator's certificate.</param>
@@ -27,7 +29,10 @@ public static class TrustSigner
         return new OperatorSignature(certificate, key.SignStatement(OperatorSignature.Statement(trust.Hash)));
     }
 
-    /// <summary>Takes in a signature that was made elsewhere: with OpenSSL, a PIV token or a Domain. <c>trust.signature</c> where it is none over this Trust.</summary>
+    /// <summary>
+    /// Takes in a signature that was made elsewhere: with OpenSSL, a PIV token or a Domain. <c>trust.signature</c> where it is none over
+    /// this Trust.
+    /// </summary>
     public static Outcome<OperatorSignature> TakeIn(TrustBody trust, RoleCertificate certificate, ReadOnlyMemory<byte> signature)
     {
         ArgumentNullException.ThrowIfNull(trust);

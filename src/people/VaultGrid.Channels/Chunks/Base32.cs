@@ -12,10 +12,12 @@ internal static class Base32
         foreach (var value in bytes)
         {
             buffer = (buffer << 8) | value;
-            for (bits += 8; bits >= 5; bits -= 5) text[at++] = Alphabet[(int)(buffer >> (bits - 5)) & 31];
+            for (bits += 8; bits >= 5; bits -= 5)
+                text[at++] = Alphabet[(int)(buffer >> (bits - 5)) & 31];
         }
 
-        if (bits > 0) text[at] = Alphabet[(int)(buffer << (5 - bits)) & 31];
+        if (bits > 0)
+            text[at] = Alphabet[(int)(buffer << (5 - bits)) & 31];
         return new string(text);
     }
 
@@ -26,9 +28,11 @@ internal static class Base32
         foreach (var letter in text)
         {
             var value = Alphabet.IndexOf(letter, StringComparison.Ordinal);
-            if (value < 0) return false;
+            if (value < 0)
+                return false;
             buffer = (buffer << 5) | (uint)value;
-            if ((bits += 5) < 8) continue;
+            if ((bits += 5) < 8)
+                continue;
             bytes[at++] = (byte)(buffer >> (bits -= 8));
         }
 

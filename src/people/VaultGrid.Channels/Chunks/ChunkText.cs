@@ -3,9 +3,10 @@ using System.Globalization;
 namespace VaultGrid.Channels;
 
 /// <summary>
-/// A message as short lines of capital letters, digits and a few signs (the alphanumeric mode of QR codes, ISO/IEC 18004): each says to which message it
-/// belongs, which part of how many it is, and carries a checksum. Lines may come in any order, and more than once.
-/// <c>VGC1:&lt;message&gt;:&lt;part&gt;/&lt;parts&gt;:&lt;checksum&gt;:&lt;bytes in Base32&gt;</c>; the lines of a parcel begin with <c>VGC2</c>.
+/// A message as short lines of capital letters, digits and a few signs (the alphanumeric mode of QR codes, ISO/IEC 18004): each says to
+/// which message it belongs, which part of how many it is, and carries a checksum. Lines may come in any order, and more than once.
+/// <c>VGC1:&lt;message&gt;:&lt;part&gt;/&lt;parts&gt;:&lt;checksum&gt;:&lt;bytes in Base32&gt;</c>; the lines of a parcel begin with
+/// <c>VGC2</c>.
 /// </summary>
 public static class ChunkText
 {
@@ -31,7 +32,10 @@ public static class ChunkText
         return Split(parcel, ParcelPrefix, (parcel.Length + parts - 1) / parts);
     }
 
-    /// <summary>Whether a line holds a part of a message, be it a damaged one. Readers of pictures also see bar codes of other kinds where there are none.</summary>
+    /// <summary>
+    /// Whether a line holds a part of a message, be it a damaged one. Readers of pictures also see bar codes of other kinds where there are
+    /// none.
+    /// </summary>
     public static bool IsIn(string line)
     {
         ArgumentNullException.ThrowIfNull(line);
@@ -46,7 +50,8 @@ public static class ChunkText
 
     private static string[] Split(ReadOnlySpan<byte> message, string prefix, int length)
     {
-        if (message.IsEmpty || message.Length > ChannelMessage.Limit) throw new ArgumentException($"A message has 1 to {ChannelMessage.Limit} bytes.", nameof(message));
+        if (message.IsEmpty || message.Length > ChannelMessage.Limit)
+            throw new ArgumentException($"A message has 1 to {ChannelMessage.Limit} bytes.", nameof(message));
         var name = Base32.Encode(NameOf(message));
         var parts = (message.Length + length - 1) / length;
         var lines = new string[parts];

@@ -4,7 +4,10 @@ namespace VaultGrid.Channels;
 internal static class MovingPicture
 {
     // The format has no fewer than 2 bits for a pixel, and codes of at most 12.
-    private const int PixelBits = 2, Clear = 1 << PixelBits, End = Clear + 1, Codes = 1 << 12;
+    private const int PixelBits = 2,
+        Clear = 1 << PixelBits,
+        End = Clear + 1,
+        Codes = 1 << 12;
 
     /// <param name="side">Width and height in pixels.</param>
     /// <param name="frames">How many frames.</param>
@@ -21,7 +24,8 @@ internal static class MovingPicture
         foreach (var frame in Enumerable.Range(0, frames))
         {
             file.AddRange([.. delay, .. wholeImage]);
-            foreach (var block in Lzw(side * side, at => isBlack(frame, at % side, at / side) ? 1 : 0).Chunk(byte.MaxValue)) file.AddRange([(byte)block.Length, .. block]);
+            foreach (var block in Lzw(side * side, at => isBlack(frame, at % side, at / side) ? 1 : 0).Chunk(byte.MaxValue))
+                file.AddRange([(byte)block.Length, .. block]);
             file.Add(0);
         }
 
@@ -47,7 +51,8 @@ internal static class MovingPicture
 
             Put(run);
             (known, run) = (++last, pixel);
-            if (last < Codes - 1) continue;
+            if (last < Codes - 1)
+                continue;
             Put(Clear);
             Array.Clear(longer);
             last = End;
@@ -57,13 +62,15 @@ internal static class MovingPicture
         Put(run);
         last++;
         Put(End);
-        if (bits > 0) bytes.Add((byte)pending);
+        if (bits > 0)
+            bytes.Add((byte)pending);
         return bytes;
 
         void Put(int code)
         {
             pending |= code << bits;
-            for (bits += int.Log2(last) + 1; bits >= 8; bits -= 8, pending >>= 8) bytes.Add((byte)(pending & 0xFF));
+            for (bits += int.Log2(last) + 1; bits >= 8; bits -= 8, pending >>= 8)
+                bytes.Add((byte)(pending & 0xFF));
         }
     }
 }

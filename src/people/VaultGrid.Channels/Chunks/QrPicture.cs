@@ -25,11 +25,13 @@ public static class QrPicture
     /// <summary>One line or more as a GIF file that shows them in turn, for ever.</summary>
     public static byte[] Gif(IEnumerable<string> lines)
     {
-        var codes = lines.Select(line =>
-        {
-            using var code = Code(line);
-            return code.ModuleMatrix;
-        }).ToList();
+        var codes = lines
+            .Select(line =>
+            {
+                using var code = Code(line);
+                return code.ModuleMatrix;
+            })
+            .ToList();
         var side = codes.Max(modules => modules.Count);
         return MovingPicture.Gif(side * PixelsPerModule, codes.Count, FrameTime, (frame, x, y) =>
         {
@@ -42,5 +44,6 @@ public static class QrPicture
         });
     }
 
-    private static QRCodeData Code(string line) => QRCodeGenerator.GenerateQrCode(line, line.Length <= LongestSturdy ? QRCodeGenerator.ECCLevel.M : QRCodeGenerator.ECCLevel.L);
+    private static QRCodeData Code(string line) =>
+        QRCodeGenerator.GenerateQrCode(line, line.Length <= LongestSturdy ? QRCodeGenerator.ECCLevel.M : QRCodeGenerator.ECCLevel.L);
 }

@@ -3,8 +3,9 @@ using System.Security.Cryptography;
 namespace VaultGrid.Channels;
 
 /// <summary>
-/// A channel as a directory: <c>requests/</c> and <c>answers/</c>, one file for each message, named by its subject. Both sides may have the directory
-/// mounted, or files are carried between two of them by whatever means. Files appear whole; nothing that stands in one is believed.
+/// A channel as a directory: <c>requests/</c> and <c>answers/</c>, one file for each message, named by its subject. Both sides may have the
+/// directory mounted, or files are carried between two of them by whatever means. Files appear whole; nothing that stands in one is
+/// believed.
 /// </summary>
 public sealed class ChannelDirectory
 {
@@ -60,15 +61,23 @@ public sealed class ChannelDirectory
     /// <summary>Removes the answer.</summary>
     public void DropAnswer(Hash256 subject) => System.IO.File.Delete(File(_answers, subject));
 
-    /// <summary>Removes what has run out: requests that nobody may carry out any more, with their answers, and whatever else lies there longer than any message lives.</summary>
+    /// <summary>
+    /// Removes what has run out: requests that nobody may carry out any more, with their answers, and whatever else lies there longer than
+    /// any message lives.
+    /// </summary>
     /// <returns>The requests that ran out, and until when they could be carried out.</returns>
     public IReadOnlyList<(Hash256 Subject, DateTimeOffset Expired)> DropExpired(DateTimeOffset now)
     {
         var gone = new List<(Hash256 Subject, DateTimeOffset Expired)>();
         foreach (var (subject, _) in List(_requests))
         {
-            if (Request(subject) is not { } outcome || !outcome.Then(message => ChannelRequest.Parse(message.Content.Span)).Is(out var request, out _)) continue;
-            if (now - request.Expires <= Grace) continue;
+            if (
+                Request(subject) is not { } outcome
+                || !outcome.Then(message => ChannelRequest.Parse(message.Content.Span)).Is(out var request, out _)
+            )
+                continue;
+            if (now - request.Expires <= Grace)
+                continue;
             DropRequest(subject);
             DropAnswer(subject);
             gone.Add((subject, request.Expires));
@@ -77,13 +86,16 @@ public sealed class ChannelDirectory
         foreach (var file in new[] { _requests, _answers }.SelectMany(directory => new DirectoryInfo(directory).EnumerateFiles()))
         {
             var isOurs = file.Name.EndsWith(Extension, StringComparison.Ordinal) || file.Name.EndsWith(Partial, StringComparison.Ordinal);
-            if (isOurs && now.UtcDateTime - file.LastWriteTimeUtc > ChannelRequest.LongestLife + Grace) file.Delete();
+            if (isOurs && now.UtcDateTime - file.LastWriteTimeUtc > ChannelRequest.LongestLife + Grace)
+                file.Delete();
         }
 
         return gone;
     }
 
-    /// <summary>Requests that lie there, the oldest first, each with when it and its answer were written: while those stay, nothing is new about it.</summary>
+    /// <summary>
+    /// Requests that lie there, the oldest first, each with when it and its answer were written: while those stay, nothing is new about it.
+    /// </summary>
     internal IReadOnlyList<(Hash256 Subject, (DateTime Request, DateTime Answer) Written)> Marks()
     {
         var answers = List(_answers).ToDictionary(file => file.Subject, file => file.Written);
@@ -109,21 +121,35 @@ public sealed class ChannelDirectory
     private static string File(string directory, Hash256 subject) => System.IO.Path.Combine(directory, subject.ToString()[2..] + Extension);
 
     private static IReadOnlyList<(Hash256 Subject, DateTime Written)> List(string directory) =>
-    [
-        .. new DirectoryInfo(directory).EnumerateFiles("*" + Extension)
-            .Select(file => (IsNamed: Hash256.TryParse("0x" + System.IO.Path.GetFileNameWithoutExtension(file.Name), out var subject), subject, file.LastWriteTimeUtc))
-            .Where(file => file.IsNamed).Select(file => (file.subject, file.LastWriteTimeUtc)).OrderBy(file => file.LastWriteTimeUtc),
-    ];
+        [
+            .. new DirectoryInfo(directory)
+                .EnumerateFiles("*" + Extension)
+                .Select(file =>
+                    (
+                        IsNamed: Hash256.TryParse("0x" + System.IO.Path.GetFileNameWithoutExtension(file.Name), out var subject),
+                        subject,
+                        file.LastWriteTimeUtc
+                    )
+                )
+                .Where(file => file.IsNamed)
+                .Select(file => (file.subject, file.LastWriteTimeUtc))
+                .OrderBy(file => file.LastWriteTimeUtc),
+        ];
 
     // Never more than a message can have, whatever lies there. A link leads elsewhere, and at a pipe one waits for ever.
     private static Outcome<ChannelMessage>? Read(string file)
     {
         var lying = new FileInfo(file);
-        if (lying.LinkTarget is not null || lying is { Exists: true, Length: 0 }) return new Refusal(RefusalCode.InputMalformed, $"{lying.Name} is no message");
+        if (lying.LinkTarget is not null || lying is { Exists: true, Length: 0 })
+            return new Refusal(RefusalCode.InputMalformed, $"{lying.Name} is no message");
         try
         {
             using var stream = System.IO.File.OpenRead(file);
-            if (stream.Length > ChannelMessage.Limit) return new Refusal(RefusalCode.InputTooLarge, $"{System.IO.Path.GetFileName(file)} has more than {ChannelMessage.Limit} bytes");
+            if (stream.Length > ChannelMessage.Limit)
+                return new Refusal(
+                    RefusalCode.InputTooLarge,
+                    $"{System.IO.Path.GetFileName(file)} has more than {ChannelMessage.Limit} bytes"
+                );
             var bytes = new byte[stream.Length];
             stream.ReadExactly(bytes);
             return ChannelMessage.Parse(bytes);

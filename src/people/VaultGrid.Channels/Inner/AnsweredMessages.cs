@@ -4,8 +4,8 @@ using System.Security.Cryptography;
 namespace VaultGrid.Channels;
 
 /// <summary>
-/// What was answered to which message, kept until the message expires: the same message again gets the same answer, and nothing is carried out twice
-/// after it was answered. A directory of its own, which the channel's other side can't write to.
+/// What was answered to which message, kept until the message expires: the same message again gets the same answer, and nothing is carried
+/// out twice after it was answered. A directory of its own, which the channel's other side can't write to.
 /// </summary>
 public sealed class AnsweredMessages
 {
@@ -37,7 +37,8 @@ public sealed class AnsweredMessages
     {
         get
         {
-            if (Volatile.Read(ref _count) >= Capacity && (_time.GetUtcNow() - _pruned).Duration() >= PruneEvery) Prune();
+            if (Volatile.Read(ref _count) >= Capacity && (_time.GetUtcNow() - _pruned).Duration() >= PruneEvery)
+                Prune();
             return Volatile.Read(ref _count) < Capacity;
         }
     }
@@ -64,7 +65,8 @@ public sealed class AnsweredMessages
         }
 
         System.IO.File.Move(partial, file, overwrite: true);
-        if (isNew) Interlocked.Increment(ref _count);
+        if (isNew)
+            Interlocked.Increment(ref _count);
     }
 
     /// <summary>Forgets what has expired: such a message is refused for its time.</summary>
@@ -76,8 +78,10 @@ public sealed class AnsweredMessages
             var left = 0;
             foreach (var file in Directory.EnumerateFiles(_directory, "*" + Extension))
             {
-                if (Until(file) >= _pruned.ToUnixTimeSeconds()) left++;
-                else System.IO.File.Delete(file);
+                if (Until(file) >= _pruned.ToUnixTimeSeconds())
+                    left++;
+                else
+                    System.IO.File.Delete(file);
             }
 
             Volatile.Write(ref _count, left);
@@ -88,12 +92,15 @@ public sealed class AnsweredMessages
     {
         Span<byte> until = stackalloc byte[sizeof(long)];
         using var stream = System.IO.File.OpenRead(file);
-        return stream.ReadAtLeast(until, until.Length, throwOnEndOfStream: false) == until.Length ? BinaryPrimitives.ReadInt64BigEndian(until) : null;
+        return stream.ReadAtLeast(until, until.Length, throwOnEndOfStream: false) == until.Length
+            ? BinaryPrimitives.ReadInt64BigEndian(until)
+            : null;
     }
 
     private static (long Until, byte[] Answer)? Read(string file)
     {
-        if (!System.IO.File.Exists(file)) return null;
+        if (!System.IO.File.Exists(file))
+            return null;
         var bytes = System.IO.File.ReadAllBytes(file);
         return bytes.Length > sizeof(long) ? (BinaryPrimitives.ReadInt64BigEndian(bytes), bytes[sizeof(long)..]) : null;
     }

@@ -7,8 +7,8 @@ using VaultGrid.Client.Json;
 namespace VaultGrid.Channels;
 
 /// <summary>
-/// The internal relay's side: takes messages out of a channel, verifies sender, receiver, time and size, has the internal relay carry out what they ask, and
-/// puts signed answers back. It decides nothing else: approvals and calls are checked in enclaves.
+/// The internal relay's side: takes messages out of a channel, verifies sender, receiver, time and size, has the internal relay carry out
+/// what they ask, and puts signed answers back. It decides nothing else: approvals and calls are checked in enclaves.
 /// </summary>
 public sealed class ChannelServer : IDisposable
 {
@@ -34,30 +34,48 @@ public sealed class ChannelServer : IDisposable
     /// <param name="authorities">What peers are verified by.</param>
     /// <param name="time">The clock.</param>
     public ChannelServer(
-        ChannelDirectory channel, AnsweredMessages answered, ChannelServerOptions options, TlsIdentity identity, KnownAuthorities authorities, TimeProvider time)
+        ChannelDirectory channel,
+        AnsweredMessages answered,
+        ChannelServerOptions options,
+        TlsIdentity identity,
+        KnownAuthorities authorities,
+        TimeProvider time
+    )
     {
         (_channel, _answered, _options, _identity, _authorities, _time) = (channel, answered, options, identity, authorities, time);
         var reach = new VaultGridClientOptions { Address = options.Address, Timeout = options.Timeout };
-        _http = new HttpMessageInvoker(VaultGridClient.Handler(reach, identity, authorities, time, OverdueLists.Refused), disposeHandler: true);
-        _news = new HttpMessageInvoker(VaultGridClient.Handler(reach, identity, authorities, time, OverdueLists.Tolerated), disposeHandler: true);
+        _http = new HttpMessageInvoker(
+            VaultGridClient.Handler(reach, identity, authorities, time, OverdueLists.Refused),
+            disposeHandler: true
+        );
+        _news = new HttpMessageInvoker(
+            VaultGridClient.Handler(reach, identity, authorities, time, OverdueLists.Tolerated),
+            disposeHandler: true
+        );
     }
 
     private string Self => _identity.Certificate.Identity.Uri;
 
     /// <summary>Serves what lies in the channel now, and no more.</summary>
     /// <returns>
-    /// What came of every message that was looked at; left out are those that were answered before and still lie there, and those that are tried again later.
+    /// What came of every message that was looked at; left out are those that were answered before and still lie there, and those that are
+    /// tried again later.
     /// </returns>
     public async Task<IReadOnlyList<ServedMessage>> ServeAsync(CancellationToken cancellationToken)
     {
         var served = new ConcurrentQueue<ServedMessage>(Tidy());
         var waiting = Waiting();
-        await Parallel.ForEachAsync(
-            waiting, new ParallelOptions { MaxDegreeOfParallelism = _options.AtOnce, CancellationToken = cancellationToken },
-            async (subject, cancel) =>
-            {
-                if (await ServeOneAsync(subject, cancel).ConfigureAwait(false) is { } one) served.Enqueue(one);
-            }).ConfigureAwait(false);
+        await Parallel
+            .ForEachAsync(
+                waiting,
+                new ParallelOptions { MaxDegreeOfParallelism = _options.AtOnce, CancellationToken = cancellationToken },
+                async (subject, cancel) =>
+                {
+                    if (await ServeOneAsync(subject, cancel).ConfigureAwait(false) is { } one)
+                        served.Enqueue(one);
+                }
+            )
+            .ConfigureAwait(false);
         return [.. served];
     }
 
@@ -71,54 +89,85 @@ public sealed class ChannelServer : IDisposable
     private IEnumerable<ServedMessage> Tidy()
     {
         var now = _time.GetUtcNow();
-        if ((now - _tidied).Duration() < TidyEvery) return [];
+        if ((now - _tidied).Duration() < TidyEvery)
+            return [];
         _tidied = now;
         _answered.Prune();
-        return _channel.DropExpired(now).Select(gone => new ServedMessage(
-            gone.Subject, new Refusal(RefusalCode.CallExpired, $"the message ran out at {gone.Expired:u}, and nobody came for it"), IsRepeated: false));
+        return _channel
+            .DropExpired(now)
+            .Select(gone => new ServedMessage(
+                gone.Subject,
+                new Refusal(RefusalCode.CallExpired, $"the message ran out at {gone.Expired:u}, and nobody came for it"),
+                IsRepeated: false
+            ));
     }
 
     // An answered message lies there until its answer was fetched: it is verified once, and not again at each look, and hides no new one.
     private List<Hash256> Waiting()
     {
-        var (now, settled, waiting) = (_time.GetUtcNow(), new Dictionary<Hash256, (DateTime Request, DateTime Answer)>(), new List<Hash256>());
+        var (now, settled, waiting) = (
+            _time.GetUtcNow(),
+            new Dictionary<Hash256, (DateTime Request, DateTime Answer)>(),
+            new List<Hash256>()
+        );
         var lying = _channel.Marks();
         foreach (var (subject, written) in lying)
         {
-            if ((_settled.TryGetValue(subject, out var known) && known == written) || IsAnswered(subject)) settled.Add(subject, written);
-            else if (waiting.Count < ChannelDirectory.MostFiles && !(_pauses.TryGetValue(subject, out var pause) && (now - pause.Since).Duration() < pause.Length)) waiting.Add(subject);
+            if ((_settled.TryGetValue(subject, out var known) && known == written) || IsAnswered(subject))
+                settled.Add(subject, written);
+            else if (
+                waiting.Count < ChannelDirectory.MostFiles
+                && !(_pauses.TryGetValue(subject, out var pause) && (now - pause.Since).Duration() < pause.Length)
+            )
+                waiting.Add(subject);
         }
 
-        foreach (var gone in _pauses.Keys.Except(lying.Select(request => request.Subject))) _pauses.TryRemove(gone, out _);
+        foreach (var gone in _pauses.Keys.Except(lying.Select(request => request.Subject)))
+            _pauses.TryRemove(gone, out _);
         _settled = settled;
         return waiting;
     }
 
     // An answer that lies there counts only if it is this server's and to the very message that lies beside it.
     private bool IsAnswered(Hash256 subject) =>
-        _channel.Answer(subject) is { } answer && answer.Is(out var message, out _) && message.Sender(_authorities, _time.GetUtcNow(), OverdueLists.Tolerated).Is(out var sender, out _) && sender.Uri == Self
+        _channel.Answer(subject) is { } answer
+        && answer.Is(out var message, out _)
+        && message.Sender(_authorities, _time.GetUtcNow(), OverdueLists.Tolerated).Is(out var sender, out _)
+        && sender.Uri == Self
         && ChannelAnswer.Parse(message.Content.Span).Is(out var said, out _)
-        && _channel.Request(subject) is { } request && request.Is(out var asked, out _) && Hash256.Sha256(asked.Content.Span) == said.Request;
+        && _channel.Request(subject) is { } request
+        && request.Is(out var asked, out _)
+        && Hash256.Sha256(asked.Content.Span) == said.Request;
 
     private async Task<ServedMessage?> ServeOneAsync(Hash256 subject, CancellationToken cancellationToken)
     {
-        if (_channel.Request(subject) is not { } outcome) return null;
+        if (_channel.Request(subject) is not { } outcome)
+            return null;
         if (!outcome.Then(message => Admit(message, subject)).Is(out var request, out var refusal))
         {
-            // Nobody is answered whom this side can't tell to be a peer: the file is only taken away, but where all that is wrong are lists that have run out.
-            if (refusal.Code == RefusalCode.RevocationsOverdue) Rest(subject);
-            else _channel.DropRequest(subject);
+            // Nobody is answered whom this side can't tell to be a peer: the file is only taken away, but where all that is wrong are lists
+            // that have run out.
+            if (refusal.Code == RefusalCode.RevocationsOverdue)
+                Rest(subject);
+            else
+                _channel.DropRequest(subject);
             return new ServedMessage(subject, refusal, IsRepeated: false);
         }
 
         if (_answered.Find(request.Id) is { } before)
         {
-            if (!IsTo(before, request)) return new ServedMessage(subject, new Refusal(RefusalCode.CallReplayed, "another message had this id"), IsRepeated: false);
+            if (!IsTo(before, request))
+                return new ServedMessage(subject, new Refusal(RefusalCode.CallReplayed, "another message had this id"), IsRepeated: false);
             _channel.Put(subject, before);
             return new ServedMessage(subject, null, IsRepeated: true);
         }
 
-        if (!_answered.HasRoom) return new ServedMessage(subject, new Refusal(RefusalCode.GridOverloaded, $"{AnsweredMessages.Capacity} answers are remembered already"), false);
+        if (!_answered.HasRoom)
+            return new ServedMessage(
+                subject,
+                new Refusal(RefusalCode.GridOverloaded, $"{AnsweredMessages.Capacity} answers are remembered already"),
+                false
+            );
         if (!(await CarryAsync(request, cancellationToken).ConfigureAwait(false)).Is(out var answer, out refusal))
         {
             Rest(subject);
@@ -141,7 +190,8 @@ public sealed class ChannelServer : IDisposable
         }
     }
 
-    private void Rest(Hash256 subject) => _pauses.AddOrUpdate(subject, _ => Pause.First(_time.GetUtcNow()), (_, before) => before.Next(_time.GetUtcNow()));
+    private void Rest(Hash256 subject) =>
+        _pauses.AddOrUpdate(subject, _ => Pause.First(_time.GetUtcNow()), (_, before) => before.Next(_time.GetUtcNow()));
 
     private static bool IsTo(ChannelMessage answer, ChannelRequest request) =>
         ChannelAnswer.Parse(answer.Content.Span).Is(out var said, out _) && said.Request == Hash256.Sha256(request.ToBytes());
@@ -152,39 +202,58 @@ public sealed class ChannelServer : IDisposable
         var now = _time.GetUtcNow();
         var parsed = ChannelRequest.Parse(message.Content.Span);
         var overdue = parsed.Is(out var request, out var malformed) ? request.Overdue : OverdueLists.Refused;
-        if (!message.Sender(_authorities, now, overdue).Is(out var sender, out var refusal)) return refusal;
-        if (request is null) return malformed!;
-        if (request.From != sender.Uri) return Refused($"the message says it is from {request.From}, but {sender} signed it");
-        if (!_options.Peers.Contains(request.From)) return Refused($"{request.From} is no peer of this channel");
-        if (request.To != Self) return Refused($"the message is for {request.To}, this is {Self}");
+        if (!message.Sender(_authorities, now, overdue).Is(out var sender, out var refusal))
+            return refusal;
+        if (request is null)
+            return malformed!;
+        if (request.From != sender.Uri)
+            return Refused($"the message says it is from {request.From}, but {sender} signed it");
+        if (!_options.Peers.Contains(request.From))
+            return Refused($"{request.From} is no peer of this channel");
+        if (request.To != Self)
+            return Refused($"the message is for {request.To}, this is {Self}");
         if (request.Made > now + _options.Skew || request.Expires - request.Made > ChannelRequest.LongestLife)
             return new Refusal(RefusalCode.CallInvalid, "the message comes from the future, or lives too long");
-        if (request.Expires < now) return new Refusal(RefusalCode.CallExpired, $"the message could be carried out until {request.Expires:u}");
-        if (request.Hops > GridHeaders.HopsMax) return Refused("the message has passed too many relays");
-        return request.Subject == subject ? request : new Refusal(RefusalCode.InputMalformed, "the message lies under another name than its own");
+        if (request.Expires < now)
+            return new Refusal(RefusalCode.CallExpired, $"the message could be carried out until {request.Expires:u}");
+        if (request.Hops > GridHeaders.HopsMax)
+            return Refused("the message has passed too many relays");
+        return request.Subject == subject
+            ? request
+            : new Refusal(RefusalCode.InputMalformed, "the message lies under another name than its own");
     }
 
-    // Refused where the grid can't answer now, or the internal relay wasn't reached: the message is tried again, and nobody is told a failure that may pass.
+    // Refused where the grid can't answer now, or the internal relay wasn't reached: the message is tried again, and nobody is told a
+    // failure that may pass.
     private async Task<Outcome<ChannelAnswer>> CarryAsync(ChannelRequest request, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(_options.Timeout);
-        using var call = new HttpRequestMessage(new HttpMethod(request.Method), new Uri(_options.Address, request.Route)) { Version = new Version(2, 0) };
+        using var call = new HttpRequestMessage(new HttpMethod(request.Method), new Uri(_options.Address, request.Route))
+        {
+            Version = new Version(2, 0),
+        };
         if (request.Caller.Length > 0)
         {
             call.Headers.Add(GridHeaders.Caller, request.Caller);
             call.Headers.Add(GridHeaders.Hops, request.Hops.ToString(System.Globalization.CultureInfo.InvariantCulture));
         }
 
-        if (!request.Body.IsEmpty) call.Content = new ByteArrayContent(request.Body.ToArray()) { Headers = { ContentType = new MediaTypeHeaderValue("application/json") } };
+        if (!request.Body.IsEmpty)
+            call.Content = new ByteArrayContent(request.Body.ToArray())
+            {
+                Headers = { ContentType = new MediaTypeHeaderValue("application/json") },
+            };
         try
         {
             var way = request.Overdue == OverdueLists.Tolerated ? _news : _http;
             using var response = await way.SendAsync(call, limit.Token).ConfigureAwait(false);
             await response.Content.LoadIntoBufferAsync(ChannelAnswer.BodyLimit, limit.Token).ConfigureAwait(false);
             var body = await response.Content.ReadAsByteArrayAsync(limit.Token).ConfigureAwait(false);
-            if (MayPass(response.StatusCode)) return Passing(Why(body) ?? $"the internal relay answered {(int)response.StatusCode}");
-            if (request.Overdue == OverdueLists.Tolerated && response.IsSuccessStatusCode) Learn(request.Body.IsEmpty ? body : request.Body.Span);
+            if (MayPass(response.StatusCode))
+                return Passing(Why(body) ?? $"the internal relay answered {(int)response.StatusCode}");
+            if (request.Overdue == OverdueLists.Tolerated && response.IsSuccessStatusCode)
+                Learn(request.Body.IsEmpty ? body : request.Body.Span);
             return new ChannelAnswer
             {
                 Request = Hash256.Sha256(request.ToBytes()),
@@ -197,14 +266,21 @@ public sealed class ChannelServer : IDisposable
                 Body = body,
             };
         }
-        catch (Exception failure) when (failure is HttpRequestException || (failure is OperationCanceledException && !cancellationToken.IsCancellationRequested))
+        catch (Exception failure)
+            when (failure is HttpRequestException || (failure is OperationCanceledException && !cancellationToken.IsCancellationRequested))
         {
             return Passing("the internal relay did not answer");
         }
     }
 
-    // Too busy, away for now, or not content with this relay's own certificate: all that is mended on this side, and the sender can do nothing about it.
-    private static bool MayPass(HttpStatusCode status) => status is HttpStatusCode.ServiceUnavailable or HttpStatusCode.TooManyRequests or HttpStatusCode.RequestTimeout or HttpStatusCode.Unauthorized;
+    // Too busy, away for now, or not content with this relay's own certificate: all that is mended on this side, and the sender can do
+    // nothing about it.
+    private static bool MayPass(HttpStatusCode status) =>
+        status
+            is HttpStatusCode.ServiceUnavailable
+                or HttpStatusCode.TooManyRequests
+                or HttpStatusCode.RequestTimeout
+                or HttpStatusCode.Unauthorized;
 
     private static Refusal Passing(string why) => new(RefusalCode.GridUnavailable, $"{why}; the message stays and is tried again");
 
@@ -213,7 +289,10 @@ public sealed class ChannelServer : IDisposable
     {
         try
         {
-            if (JsonSerializer.Deserialize(json, VaultGridJson.Answers.AuthorityFile) is { } file && AuthorityBundle.ParsePem(file.Pem).Is(out var bundle, out _))
+            if (
+                JsonSerializer.Deserialize(json, VaultGridJson.Answers.AuthorityFile) is { } file
+                && AuthorityBundle.ParsePem(file.Pem).Is(out var bundle, out _)
+            )
                 _ = _authorities.Take(bundle, _time.GetUtcNow());
         }
         catch (JsonException)
@@ -226,7 +305,9 @@ public sealed class ChannelServer : IDisposable
     {
         try
         {
-            return JsonSerializer.Deserialize(problem, VaultGridJson.Answers.ProblemDetails) is { } details ? $"{details.Code}: {details.Detail}" : null;
+            return JsonSerializer.Deserialize(problem, VaultGridJson.Answers.ProblemDetails) is { } details
+                ? $"{details.Code}: {details.Detail}"
+                : null;
         }
         catch (JsonException)
         {

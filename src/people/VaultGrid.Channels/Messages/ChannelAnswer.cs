@@ -35,13 +35,25 @@ public sealed record ChannelAnswer
     public required ReadOnlyMemory<byte> Body { get; init; }
 
     /// <summary>The bytes that the sender signs.</summary>
-    public byte[] ToBytes() => new WireWriter().Fixed(Tag).Hash(Request).Hash(Subject).Text(From).Text(To).Time(Made).U32(Status).Text(MediaType).Bytes(Body.Span).ToArray();
+    public byte[] ToBytes() =>
+        new WireWriter()
+            .Fixed(Tag)
+            .Hash(Request)
+            .Hash(Subject)
+            .Text(From)
+            .Text(To)
+            .Time(Made)
+            .U32(Status)
+            .Text(MediaType)
+            .Bytes(Body.Span)
+            .ToArray();
 
     /// <summary>Reads an answer: <c>input.malformed</c>.</summary>
     public static Outcome<ChannelAnswer> Parse(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag)) reader.Fail("its tag is not that of an answer");
+        if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag))
+            reader.Fail("its tag is not that of an answer");
         var answer = new ChannelAnswer
         {
             Request = reader.Hash(),
@@ -53,7 +65,8 @@ public sealed record ChannelAnswer
             MediaType = reader.Text(TextLimit),
             Body = reader.Bytes(BodyLimit).ToArray(),
         };
-        if (answer.Status is < 200 or > 599) reader.Fail("its status is none of HTTP");
+        if (answer.Status is < 200 or > 599)
+            reader.Fail("its status is none of HTTP");
         return reader.End("a channel's answer", out var refusal) ? answer : refusal;
     }
 }

@@ -30,27 +30,37 @@ public sealed record ChannelMessage(ReadOnlyMemory<byte> Content, ReadOnlyMemory
     /// <summary>Reads a message; nothing of it is verified yet. <c>input.malformed</c>, <c>input.too-large</c>.</summary>
     public static Outcome<ChannelMessage> Parse(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length > Limit) return new Refusal(RefusalCode.InputTooLarge, $"a channel's message has at most {Limit} bytes");
+        if (bytes.Length > Limit)
+            return new Refusal(RefusalCode.InputTooLarge, $"a channel's message has at most {Limit} bytes");
         var reader = new WireReader(bytes);
-        if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag)) reader.Fail("its tag is not that of a channel's message");
-        var message = new ChannelMessage(reader.Bytes(Limit).ToArray(), reader.Bytes(CertificateLimit).ToArray(), reader.Bytes(CertificateLimit).ToArray());
+        if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag))
+            reader.Fail("its tag is not that of a channel's message");
+        var message = new ChannelMessage(
+            reader.Bytes(Limit).ToArray(),
+            reader.Bytes(CertificateLimit).ToArray(),
+            reader.Bytes(CertificateLimit).ToArray()
+        );
         return reader.End("a channel's message", out var refusal) ? message : refusal;
     }
 
     /// <summary>The subject that it is about, for its name in a channel; unverified.</summary>
-    public Outcome<Hash256> Subject() => IsAnswer
-        ? ChannelAnswer.Parse(Content.Span).Then<Hash256>(answer => answer.Subject)
-        : ChannelRequest.Parse(Content.Span).Then<Hash256>(request => request.Subject);
+    public Outcome<Hash256> Subject() =>
+        IsAnswer
+            ? ChannelAnswer.Parse(Content.Span).Then<Hash256>(answer => answer.Subject)
+            : ChannelRequest.Parse(Content.Span).Then<Hash256>(request => request.Subject);
 
     /// <summary>Verifies who sent it: a relay whose certificate counts now, and its signature.</summary>
     /// <returns>The sender, or the certificate's refusal, <c>caller.unauthenticated</c> for a false signature.</returns>
-    public Outcome<CertificateIdentity> Sender(KnownAuthorities authorities, DateTimeOffset now) => Sender(authorities, now, OverdueLists.Refused);
+    public Outcome<CertificateIdentity> Sender(KnownAuthorities authorities, DateTimeOffset now) =>
+        Sender(authorities, now, OverdueLists.Refused);
 
     internal Outcome<CertificateIdentity> Sender(KnownAuthorities authorities, DateTimeOffset now, OverdueLists overdue)
     {
         ArgumentNullException.ThrowIfNull(authorities);
-        if (!RoleCertificate.Parse(Certificate.Span).Is(out var parsed, out var refusal)) return refusal;
-        if (!authorities.Verify(parsed, CertificateRole.Relay, now, overdue).Is(out var relay, out refusal)) return refusal;
+        if (!RoleCertificate.Parse(Certificate.Span).Is(out var parsed, out var refusal))
+            return refusal;
+        if (!authorities.Verify(parsed, CertificateRole.Relay, now, overdue).Is(out var relay, out refusal))
+            return refusal;
         return relay.Key.VerifiesStatement(Content.Span, Signature.Span)
             ? relay.Identity
             : new Refusal(RefusalCode.CallerUnauthenticated, $"the message is not signed by {relay.Identity}");

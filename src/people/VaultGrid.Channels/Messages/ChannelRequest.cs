@@ -3,8 +3,8 @@ using System.Buffers;
 namespace VaultGrid.Channels;
 
 /// <summary>
-/// One call of the REST interface on its way through a channel: what an HTTP request would say, for whom, and until when it may be carried out. So
-/// whatever the interface can ask, a channel carries.
+/// One call of the REST interface on its way through a channel: what an HTTP request would say, for whom, and until when it may be carried
+/// out. So whatever the interface can ask, a channel carries.
 /// </summary>
 public sealed record ChannelRequest
 {
@@ -20,7 +20,9 @@ public sealed record ChannelRequest
 
     private static readonly string[] Methods = ["GET", "POST"];
     private static readonly SearchValues<char> OfPaths = SearchValues.Create("abcdefghijklmnopqrstuvwxyz0123456789-/");
-    private static readonly SearchValues<char> OfQueries = SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~%!$&'()*+,;=:@/?");
+    private static readonly SearchValues<char> OfQueries = SearchValues.Create(
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~%!$&'()*+,;=:@/?"
+    );
 
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/channel-request\0"u8;
 
@@ -55,20 +57,36 @@ public sealed record ChannelRequest
     public required ReadOnlyMemory<byte> Body { get; init; }
 
     /// <summary>What is asked, whoever sends it how often: the name under which a channel keeps it and its answer.</summary>
-    public Hash256 Subject => Hash256.Of("channel-subject", new WireWriter().Text(From).Text(To).Text(Caller).Text(Method).Text(Route).Bytes(Body.Span).Written);
+    public Hash256 Subject =>
+        Hash256.Of("channel-subject", new WireWriter().Text(From).Text(To).Text(Caller).Text(Method).Text(Route).Bytes(Body.Span).Written);
 
-    /// <summary>What overdue revocation lists are to whoever verifies this message or its answer: newer ones have to pass, and prove themselves.</summary>
+    /// <summary>
+    /// What overdue revocation lists are to whoever verifies this message or its answer: newer ones have to pass, and prove themselves.
+    /// </summary>
     internal OverdueLists Overdue => Route == Authorities ? OverdueLists.Tolerated : OverdueLists.Refused;
 
     /// <summary>The bytes that the sender signs.</summary>
-    public byte[] ToBytes() => new WireWriter().Fixed(Tag).Hash(Id).Text(From).Text(To).Time(Made).Time(Expires)
-        .Text(Caller).U8(Hops).Text(Method).Text(Route).Bytes(Body.Span).ToArray();
+    public byte[] ToBytes() =>
+        new WireWriter()
+            .Fixed(Tag)
+            .Hash(Id)
+            .Text(From)
+            .Text(To)
+            .Time(Made)
+            .Time(Expires)
+            .Text(Caller)
+            .U8(Hops)
+            .Text(Method)
+            .Text(Route)
+            .Bytes(Body.Span)
+            .ToArray();
 
     /// <summary>Reads a request: <c>input.malformed</c>.</summary>
     public static Outcome<ChannelRequest> Parse(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag)) reader.Fail("its tag is not that of a request");
+        if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag))
+            reader.Fail("its tag is not that of a request");
         var request = new ChannelRequest
         {
             Id = reader.Hash(),
@@ -82,17 +100,23 @@ public sealed record ChannelRequest
             Route = reader.Text(TextLimit),
             Body = reader.Bytes(BodyLimit).ToArray(),
         };
-        if (!Methods.Contains(request.Method)) reader.Fail("its method is neither GET nor POST");
-        if (!IsRoute(request.Route)) reader.Fail("its route is not one of the interface");
+        if (!Methods.Contains(request.Method))
+            reader.Fail("its method is neither GET nor POST");
+        if (!IsRoute(request.Route))
+            reader.Fail("its route is not one of the interface");
         return reader.End("a channel's request", out var refusal) ? request : refusal;
     }
 
-    // Below /v1 and nowhere else. The interface's paths have neither dots nor anything encoded, so there is one way to write each and no way out.
+    // Below /v1 and nowhere else. The interface's paths have neither dots nor anything encoded, so there is one way to write each and no
+    // way out.
     private static bool IsRoute(ReadOnlySpan<char> route)
     {
         var end = route.IndexOf('?');
         var path = end < 0 ? route : route[..end];
-        return path.StartsWith("v1/", StringComparison.Ordinal) && !path.ContainsAnyExcept(OfPaths) && !path.Contains("//", StringComparison.Ordinal) && path[^1] != '/'
+        return path.StartsWith("v1/", StringComparison.Ordinal)
+            && !path.ContainsAnyExcept(OfPaths)
+            && !path.Contains("//", StringComparison.Ordinal)
+            && path[^1] != '/'
             && (end < 0 || !route[(end + 1)..].ContainsAnyExcept(OfQueries));
     }
 }

@@ -3,7 +3,9 @@ namespace VaultGrid.Channels;
 /// <summary>How the sending side uses a channel.</summary>
 public sealed record ChannelOptions
 {
-    /// <summary>The relay at the other end, such as <c>vaultgrid://relay/inner</c>: it alone is believed, and it alone carries messages out.</summary>
+    /// <summary>
+    /// The relay at the other end, such as <c>vaultgrid://relay/inner</c>: it alone is believed, and it alone carries messages out.
+    /// </summary>
     public required string Peer { get; init; }
 
     /// <summary>How long a message may be carried out.</summary>

@@ -1,8 +1,8 @@
 namespace VaultGrid.Channels;
 
 /// <summary>
-/// The messages of one walk over the gap, packed: certificates, lists and requests that the other side has from the walks before are only pointed at. Messages come out byte for byte as they
-/// were signed, so nothing is believed for having been in a parcel.
+/// The messages of one walk over the gap, packed: certificates, lists and requests that the other side has from the walks before are only
+/// pointed at. Messages come out byte for byte as they were signed, so nothing is believed for having been in a parcel.
 /// </summary>
 public static class Parcel
 {
@@ -22,7 +22,10 @@ public static class Parcel
         {
             // With room for what doesn't get smaller.
             if (all.Bytes(message.ToBytes()).Written.Length > ChannelAnswer.BodyLimit || messages.Count > ChannelDirectory.MostFiles)
-                return new Refusal(RefusalCode.InputTooLarge, $"a parcel holds {ChannelDirectory.MostFiles} messages and {ChannelAnswer.BodyLimit} bytes: carry these as lines");
+                return new Refusal(
+                    RefusalCode.InputTooLarge,
+                    $"a parcel holds {ChannelDirectory.MostFiles} messages and {ChannelAnswer.BodyLimit} bytes: carry these as lines"
+                );
         }
 
         // Twice: a request is JSON with hex in it, and travels as hex.
@@ -34,7 +37,10 @@ public static class Parcel
         return new WireWriter().Bytes([.. bases.SelectMany(name => name)]).U32((uint)folded.Length).Bytes(packed).ToArray();
     }
 
-    /// <summary>The messages of a parcel, unverified: <c>input.malformed</c>; <c>state.stale</c> where it builds on a parcel that this channel doesn't remember.</summary>
+    /// <summary>
+    /// The messages of a parcel, unverified: <c>input.malformed</c>; <c>state.stale</c> where it builds on a parcel that this channel
+    /// doesn't remember.
+    /// </summary>
     /// <param name="channel">Whom it is for; it remembers the parcel.</param>
     /// <param name="parcel">The parcel.</param>
     public static Outcome<List<ChannelMessage>> Unpack(ChannelDirectory channel, ReadOnlySpan<byte> parcel)
@@ -44,15 +50,25 @@ public static class Parcel
         var bases = reader.Bytes(ParcelMemory.MostBases * ParcelMemory.NameLength).ToArray().Chunk(ParcelMemory.NameLength).ToList();
         var length = reader.U32();
         var packed = reader.Bytes(Limit);
-        if (!reader.End("a parcel", out var refusal)) return refusal;
+        if (!reader.End("a parcel", out var refusal))
+            return refusal;
 
         var memory = new ParcelMemory(channel);
         var known = bases.Select(memory.Find).OfType<byte[]>().ToList();
-        if (known.Count < bases.Count) return new Refusal(RefusalCode.StateStale, $"the pictures leave out what was carried before, and {channel.Path} doesn't have that");
-        if (length > Limit || PresetDeflate.Expand([.. known.SelectMany(kept => kept)], packed, (int)length) is not { } folded
-            || Spelling.Unfold(folded, Limit) is not { } once || Spelling.Unfold(once, Limit) is not { } all)
+        if (known.Count < bases.Count)
+            return new Refusal(
+                RefusalCode.StateStale,
+                $"the pictures leave out what was carried before, and {channel.Path} doesn't have that"
+            );
+        if (
+            length > Limit
+            || PresetDeflate.Expand([.. known.SelectMany(kept => kept)], packed, (int)length) is not { } folded
+            || Spelling.Unfold(folded, Limit) is not { } once
+            || Spelling.Unfold(once, Limit) is not { } all
+        )
             return new Refusal(RefusalCode.InputMalformed, $"a parcel is damaged, or unpacks to more than {Limit} bytes");
-        if (!Messages(all).Is(out var messages, out refusal)) return refusal;
+        if (!Messages(all).Is(out var messages, out refusal))
+            return refusal;
         memory.Common = [.. bases.TakeLast(1), memory.Keep(folded)];
         return messages;
     }
@@ -61,10 +77,12 @@ public static class Parcel
     {
         var reader = new WireReader(all);
         var (count, messages) = (reader.U32(), new List<ChannelMessage>());
-        if (count > ChannelDirectory.MostFiles) return new Refusal(RefusalCode.InputMalformed, $"a parcel has at most {ChannelDirectory.MostFiles} messages");
+        if (count > ChannelDirectory.MostFiles)
+            return new Refusal(RefusalCode.InputMalformed, $"a parcel has at most {ChannelDirectory.MostFiles} messages");
         while (messages.Count < count)
         {
-            if (!ChannelMessage.Parse(reader.Bytes(Limit)).Is(out var message, out var malformed)) return malformed;
+            if (!ChannelMessage.Parse(reader.Bytes(Limit)).Is(out var message, out var malformed))
+                return malformed;
             messages.Add(message);
         }
 

@@ -2,7 +2,10 @@ using System.IO.Compression;
 
 namespace VaultGrid.Channels;
 
-/// <summary>Deflate (RFC 1951) with a preset dictionary of at most 32 KiB. The platform has no call for that: the dictionary goes through the stream first, and what it came to is left out.</summary>
+/// <summary>
+/// Deflate (RFC 1951) with a preset dictionary of at most 32 KiB. The platform has no call for that: the dictionary goes through the stream
+/// first, and what it came to is left out.
+/// </summary>
 internal static class PresetDeflate
 {
     public static byte[] Compress(ReadOnlySpan<byte> dictionary, ReadOnlySpan<byte> bytes)

@@ -5,7 +5,10 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Cli.Approvals;
 
-/// <summary>What a grid is asked to sign for a request file: the request itself, a call of one's own in its place, or what replaces the approved transaction.</summary>
+/// <summary>
+/// What a grid is asked to sign for a request file: the request itself, a call of one's own in its place, or what replaces the approved
+/// transaction.
+/// </summary>
 /// <param name="Submission">What is sent.</param>
 /// <param name="Request">What it asks, to compare the answer with.</param>
 /// <param name="Document">What is signed, where it travels beside the request.</param>
@@ -21,10 +24,28 @@ internal sealed record SigningOrder(RequestSubmission Submission, SignRequest Re
         var (subject, document) = request.Subject switch
         {
             SigningSubject.Document named => (named, file.Document!),
-            SigningSubject.EthereumTransaction inline => (new SigningSubject.Document(request.Algorithm, Hash256.Sha256(inline.Unsigned.Span)), inline.Unsigned.ToArray()),
-            _ => throw CommandEndedException.Refused(new Refusal(RefusalCode.PolicyRules, "nobody can read what this signature would do, so no rule permits it without approvals")),
+            SigningSubject.EthereumTransaction inline => (
+                new SigningSubject.Document(request.Algorithm, Hash256.Sha256(inline.Unsigned.Span)),
+                inline.Unsigned.ToArray()
+            ),
+            _ => throw CommandEndedException.Refused(
+                new Refusal(
+                    RefusalCode.PolicyRules,
+                    "nobody can read what this signature would do, so no rule permits it without approvals"
+                )
+            ),
         };
-        return Of(Client.OwnCall.ToSign(run.Identity, request.Key, request.Clusters?.All ?? [request.Cluster], new SubjectParameters(subject, request.Path), document, run.Now), document);
+        return Of(
+            Client.OwnCall.ToSign(
+                run.Identity,
+                request.Key,
+                request.Clusters?.All ?? [request.Cluster],
+                new SubjectParameters(subject, request.Path),
+                document,
+                run.Now
+            ),
+            document
+        );
     }
 
     /// <summary>Another transaction under the same approvals.</summary>
@@ -34,20 +55,49 @@ internal sealed record SigningOrder(RequestSubmission Submission, SignRequest Re
     public static SigningOrder Replacing(Invocation run, RequestFile file, string replacement)
     {
         if (file.Request.Request is not SignRequest { FeeCeiling: not null } request)
-            throw CommandEndedException.Usage("the request lets nothing replace its transaction", "write such a request with --fee-ceiling; it has to be approved anew");
-        var document = request.Algorithm == SigningAlgorithm.BitcoinTransaction ? PsbtFile.Read(replacement).ToBytes() : Raised(run, request, file, TransactionFile.Read(replacement).Transaction).EncodeUnsigned();
-        return Of(new RequestSubmission(new ReplacementDocument(file.Request.Utf8, file.Document ?? default(ReadOnlyMemory<byte>), Hash256.Sha256(document)).ToBytes(), document), document);
+            throw CommandEndedException.Usage(
+                "the request lets nothing replace its transaction",
+                "write such a request with --fee-ceiling; it has to be approved anew"
+            );
+        var document =
+            request.Algorithm == SigningAlgorithm.BitcoinTransaction
+                ? PsbtFile.Read(replacement).ToBytes()
+                : Raised(run, request, file, TransactionFile.Read(replacement).Transaction).EncodeUnsigned();
+        return Of(
+            new RequestSubmission(
+                new ReplacementDocument(
+                    file.Request.Utf8,
+                    file.Document ?? default(ReadOnlyMemory<byte>),
+                    Hash256.Sha256(document)
+                ).ToBytes(),
+                document
+            ),
+            document
+        );
     }
 
     private static EthereumTransaction Raised(Invocation run, SignRequest request, RequestFile file, EthereumTransaction next)
     {
-        var first = EthereumTransaction.DecodeUnsigned((request.Subject is SigningSubject.EthereumTransaction inline ? inline.Unsigned : file.Document).Span).OrEnd();
-        if (!IsTenthMore(first.GasPriceLimit, next.GasPriceLimit) || (first is FeeMarketTransaction before && next is FeeMarketTransaction after && !IsTenthMore(before.MaxPriorityFeePerGas, after.MaxPriorityFeePerGas)))
-            run.Screen.Progress("note: nodes take a transaction in another's place only where each of its fees, the priority fee too, is higher by a tenth or more");
+        var first = EthereumTransaction
+            .DecodeUnsigned((request.Subject is SigningSubject.EthereumTransaction inline ? inline.Unsigned : file.Document).Span)
+            .OrEnd();
+        if (
+            !IsTenthMore(first.GasPriceLimit, next.GasPriceLimit)
+            || (
+                first is FeeMarketTransaction before
+                && next is FeeMarketTransaction after
+                && !IsTenthMore(before.MaxPriorityFeePerGas, after.MaxPriorityFeePerGas)
+            )
+        )
+            run.Screen.Progress(
+                "note: nodes take a transaction in another's place only where each of its fees, the priority fee too, is higher by a tenth or more"
+            );
         return next;
     }
 
-    private static bool IsTenthMore(UInt256 before, UInt256 after) => before.TryMultiply(11, out var least) && after.TryMultiply(10, out var most) && most >= least;
+    private static bool IsTenthMore(UInt256 before, UInt256 after) =>
+        before.TryMultiply(11, out var least) && after.TryMultiply(10, out var most) && most >= least;
 
-    private static SigningOrder Of(RequestSubmission submission, byte[] document) => new(submission, (SignRequest)RequestDocument.ParseAsked(submission.Request.Span).OrEnd().Request, document);
+    private static SigningOrder Of(RequestSubmission submission, byte[] document) =>
+        new(submission, (SignRequest)RequestDocument.ParseAsked(submission.Request.Span).OrEnd().Request, document);
 }

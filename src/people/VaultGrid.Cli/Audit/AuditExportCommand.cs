@@ -8,10 +8,19 @@ namespace VaultGrid.Cli.Audit;
 internal sealed class AuditExportCommand : LeafCommand
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
-    private readonly Option<string> _out = new("--out") { Description = "The file to write", HelpName = "FILE", Required = true };
+    private readonly Option<string> _out = new("--out")
+    {
+        Description = "The file to write",
+        HelpName = "FILE",
+        Required = true,
+    };
 
     public AuditExportCommand()
-        : base("export", "Write a cluster's merged audit log as JSON lines, with the ends that its enclaves sign", "vaultgrid audit export 1 --out audit-1.jsonl")
+        : base(
+            "export",
+            "Write a cluster's merged audit log as JSON lines, with the ends that its enclaves sign",
+            "vaultgrid audit export 1 --out audit-1.jsonl"
+        )
     {
         Arguments.Add(_cluster);
         Options.Add(_out);
@@ -22,8 +31,13 @@ internal sealed class AuditExportCommand : LeafCommand
         var path = OutputFiles.Check(run.Get(_out));
         var source = await AuditSource.AskAsync(run.Grid, run.Get(_cluster), run.Cancellation).OrEnd();
         var entries = await AuditFile.WriteAsync(path, source, run.Cancellation);
-        return new Report(new JsonObject { ["file"] = path, ["entries"] = entries, ["root"] = source.Log.Root.ToString() })
-            .Line($"{entries} entries in {path}")
-            .Field("root", source.Log.Root);
+        return new Report(
+            new JsonObject
+            {
+                ["file"] = path,
+                ["entries"] = entries,
+                ["root"] = source.Log.Root.ToString(),
+            }
+        ).Line($"{entries} entries in {path}").Field("root", source.Log.Root);
     }
 }

@@ -7,7 +7,10 @@ using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Audit;
 
-/// <summary>An exported log: JSON lines, each an object whose only member says what it is: <c>log</c>, then <c>end</c>s, then <c>entry</c> by <c>entry</c>.</summary>
+/// <summary>
+/// An exported log: JSON lines, each an object whose only member says what it is: <c>log</c>, then <c>end</c>s, then <c>entry</c> by
+/// <c>entry</c>.
+/// </summary>
 internal static class AuditFile
 {
     private const int LineLimit = 1 << 20;
@@ -23,10 +26,17 @@ internal static class AuditFile
             await LineAsync(file, "log", JsonSerializer.SerializeToNode(source.Log, VaultGridJson.Answers.AuditLogStatus)!);
             foreach (var end in source.Ends)
             {
-                await LineAsync(file, "end", new JsonObject
-                {
-                    ["chain"] = end.Chain.ToString(), ["statement"] = Hex.Encode(end.Statement.Span), ["signature"] = Hex.Encode(end.Signature.Span), ["nonce"] = Hex.Encode(end.Nonce.Span),
-                });
+                await LineAsync(
+                    file,
+                    "end",
+                    new JsonObject
+                    {
+                        ["chain"] = end.Chain.ToString(),
+                        ["statement"] = Hex.Encode(end.Statement.Span),
+                        ["signature"] = Hex.Encode(end.Signature.Span),
+                        ["nonce"] = Hex.Encode(end.Nonce.Span),
+                    }
+                );
             }
 
             await foreach (var entry in source.Entries)
@@ -47,10 +57,14 @@ internal static class AuditFile
         AuditLogStatus? log = null;
         foreach (var (kind, node) in Lines(path))
         {
-            if (kind == "entry") break;
-            if (kind == "log") log = Value(node, VaultGridJson.Requests.AuditLogStatus, path);
-            else if (kind == "end") ends.Add(End(node, path));
-            else throw Damaged(path, $"a line is a '{kind}'");
+            if (kind == "entry")
+                break;
+            if (kind == "log")
+                log = Value(node, VaultGridJson.Requests.AuditLogStatus, path);
+            else if (kind == "end")
+                ends.Add(End(node, path));
+            else
+                throw Damaged(path, $"a line is a '{kind}'");
         }
 
         return new AuditSource(log ?? throw Damaged(path, "its first line is no log"), ends, EntriesAsync(path));
@@ -61,8 +75,10 @@ internal static class AuditFile
         var begun = false;
         foreach (var (kind, node) in Lines(path))
         {
-            if (kind != "entry" && begun) throw Damaged(path, "something stands between entries");
-            if (kind != "entry") continue;
+            if (kind != "entry" && begun)
+                throw Damaged(path, "something stands between entries");
+            if (kind != "entry")
+                continue;
             begun = true;
             yield return Value(node, VaultGridJson.Requests.AuditEntryStatus, path);
         }
@@ -72,25 +88,31 @@ internal static class AuditFile
 
     private static IEnumerable<(string Kind, JsonNode Node)> Lines(string path)
     {
-        if (!File.Exists(path)) throw CommandEndedException.Usage($"there is no file {path}");
+        if (!File.Exists(path))
+            throw CommandEndedException.Usage($"there is no file {path}");
         var number = 0;
         foreach (var line in File.ReadLines(path))
         {
             number++;
-            if (line.Length > LineLimit) throw Damaged(path, $"line {number} is too long");
+            if (line.Length > LineLimit)
+                throw Damaged(path, $"line {number} is too long");
             if (line.Contains("\\u", StringComparison.Ordinal) && JsonFault.Of(System.Text.Encoding.UTF8.GetBytes(line)) is not null)
                 throw Damaged(path, $"line {number} is no JSON");
             JsonNode? read;
             try
             {
-                read = JsonNode.Parse(line, documentOptions: new JsonDocumentOptions { MaxDepth = VaultGridJson.DepthMax, AllowDuplicateProperties = false });
+                read = JsonNode.Parse(
+                    line,
+                    documentOptions: new JsonDocumentOptions { MaxDepth = VaultGridJson.DepthMax, AllowDuplicateProperties = false }
+                );
             }
             catch (JsonException)
             {
                 throw Damaged(path, $"line {number} is no JSON");
             }
 
-            if (read is not JsonObject { Count: 1 } single || single.First() is not { Value: { } value } member) throw Damaged(path, $"line {number} is no object of one member");
+            if (read is not JsonObject { Count: 1 } single || single.First() is not { Value: { } value } member)
+                throw Damaged(path, $"line {number} is no object of one member");
             yield return (member.Key, value);
         }
     }
@@ -109,15 +131,22 @@ internal static class AuditFile
 
     private static SignedAuditEnd End(JsonNode node, string path)
     {
-        if (node is JsonObject end && Hash256.TryParse(Text(end, "chain"), out var chain) && Hex.TryDecode(Text(end, "statement"), out var statement)
-            && Hex.TryDecode(Text(end, "signature"), out var signature) && Hex.TryDecode(Text(end, "nonce"), out var nonce))
+        if (
+            node is JsonObject end
+            && Hash256.TryParse(Text(end, "chain"), out var chain)
+            && Hex.TryDecode(Text(end, "statement"), out var statement)
+            && Hex.TryDecode(Text(end, "signature"), out var signature)
+            && Hex.TryDecode(Text(end, "nonce"), out var nonce)
+        )
             return new SignedAuditEnd(chain, statement, signature, nonce);
         throw Damaged(path, "an end is none");
     }
 
-    private static string Text(JsonObject from, string name) => from[name] is JsonValue value && value.TryGetValue<string>(out var text) ? text : "";
+    private static string Text(JsonObject from, string name) =>
+        from[name] is JsonValue value && value.TryGetValue<string>(out var text) ? text : "";
 
-    private static async Task LineAsync(StreamWriter file, string kind, JsonNode node) => await file.WriteAsync(new JsonObject { [kind] = node }.ToJsonString() + "\n");
+    private static async Task LineAsync(StreamWriter file, string kind, JsonNode node) =>
+        await file.WriteAsync(new JsonObject { [kind] = node }.ToJsonString() + "\n");
 
     private static CommandEndedException Damaged(string path, string why) =>
         CommandEndedException.Refused(new Refusal(RefusalCode.AuditTampered, $"{path} is no export of an audit log any more: {why}"));

@@ -13,54 +13,78 @@ internal sealed class AuditVerifyCommand : LeafCommand
         Arity = ArgumentArity.ZeroOrOne,
         CustomParser = result =>
         {
-            if (result.Tokens is not [var token]) return null;
-            if (ClusterId.TryParse(token.Value, out var id)) return id;
+            if (result.Tokens is not [var token])
+                return null;
+            if (ClusterId.TryParse(token.Value, out var id))
+                return id;
             result.AddError($"'{token.Value}' is not a cluster's number, such as 1");
             return null;
         },
     };
 
     private readonly Option<string?> _export = new("--export") { Description = "Verify an exported log instead", HelpName = "FILE" };
-    private readonly Option<string?> _authorities = new("--authorities") { Description = "CA bundle that the nodes' certificates are verified by (else --grid-authorities)", HelpName = "FILE" };
+    private readonly Option<string?> _authorities = new("--authorities")
+    {
+        Description = "CA bundle that the nodes' certificates are verified by (else --grid-authorities)",
+        HelpName = "FILE",
+    };
 
     public AuditVerifyCommand()
-        : base("verify", "Verify a merged audit log: chains, signatures, Merkle root, checkpoints, and the ends that enclaves sign", "vaultgrid audit verify 1 --authorities authorities.pem")
+        : base(
+            "verify",
+            "Verify a merged audit log: chains, signatures, Merkle root, checkpoints, and the ends that enclaves sign",
+            "vaultgrid audit verify 1 --authorities authorities.pem"
+        )
     {
         Arguments.Add(_cluster);
-        foreach (var option in new Option[] { _export, _authorities }) Options.Add(option);
+        foreach (var option in new Option[] { _export, _authorities })
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var (cluster, export) = (run.Get(_cluster), run.Get(_export));
-        if ((cluster is null) == (export is null)) throw CommandEndedException.Usage("give a cluster's number, or --export FILE");
-        var bundle = run.Get(_authorities) ?? Grids.GridSettings.Of(run).Authorities
+        if ((cluster is null) == (export is null))
+            throw CommandEndedException.Usage("give a cluster's number, or --export FILE");
+        var bundle = run.Get(_authorities)
+            ?? Grids.GridSettings.Of(run).Authorities
             ?? throw CommandEndedException.Usage("the CA bundle is not given", "give it by --authorities or --grid-authorities");
         var trusted = CertificateFile.ReadTrusted(bundle, run.Now);
-        var source = export is not null ? AuditFile.Read(export) : await AuditSource.AskAsync(run.Grid, cluster!.Value, run.Cancellation).OrEnd();
+        var source = export is not null
+            ? AuditFile.Read(export)
+            : await AuditSource.AskAsync(run.Grid, cluster!.Value, run.Cancellation).OrEnd();
         return Told(await source.VerifyAsync(trusted).OrEnd());
     }
 
     private static Report Told(AuditVerdict verdict)
     {
         var (found, open) = (verdict.Findings, verdict.Unconfirmed);
-        var report = new Report(new JsonObject
-        {
-            ["valid"] = found.Count == 0,
-            ["entries"] = verdict.Entries,
-            ["root"] = verdict.Root.ToString(),
-            ["checkpoints"] = verdict.Checkpoints,
-            ["unconfirmed"] = new JsonArray([.. open.Select(node => (JsonNode)node.ToString())]),
-            ["findings"] = new JsonArray([.. found.Select(finding => (JsonNode)finding)]),
-        })
+        var report = new Report(
+            new JsonObject
+            {
+                ["valid"] = found.Count == 0,
+                ["entries"] = verdict.Entries,
+                ["root"] = verdict.Root.ToString(),
+                ["checkpoints"] = verdict.Checkpoints,
+                ["unconfirmed"] = new JsonArray([.. open.Select(node => (JsonNode)node.ToString())]),
+                ["findings"] = new JsonArray([.. found.Select(finding => (JsonNode)finding)]),
+            }
+        )
         {
             Exit = found.Count == 0 ? ExitCode.Done : ExitCode.Refused,
         };
-        report.Line(found.Count == 0 ? $"{verdict.Entries} entries verified" : $"{verdict.Entries} entries verified, but the grid could not follow every enclave:")
+        report
+            .Line(
+                found.Count == 0
+                    ? $"{verdict.Entries} entries verified"
+                    : $"{verdict.Entries} entries verified, but the grid could not follow every enclave:"
+            )
             .Field("root", verdict.Root)
             .Field("checkpoints that enclaves noted", verdict.Checkpoints);
-        foreach (var finding in found) report.Line(finding);
-        if (open.Count > 0) report.Line($"ends that no enclave confirmed now: {string.Join(", ", open)}");
+        foreach (var finding in found)
+            report.Line(finding);
+        if (open.Count > 0)
+            report.Line($"ends that no enclave confirmed now: {string.Join(", ", open)}");
         return report;
     }
 }

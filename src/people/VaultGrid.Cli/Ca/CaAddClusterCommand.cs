@@ -20,7 +20,10 @@ internal sealed class CaAddClusterCommand : LeafCommand
         using var authorities = CaDirectory.Open(run, _directory);
         using var passphrase = CaDirectory.Passphrase(run);
         var made = authorities.AddCluster(run.Get(_cluster), passphrase).OrEnd();
-        return Task.FromResult(new Report(new JsonObject { ["identity"] = made.Identity.Uri, ["certificate"] = Files.CertificateFile.ToPem(made.Der) })
-            .Line($"made {made.Identity}"));
+        return Task.FromResult(
+            new Report(new JsonObject { ["identity"] = made.Identity.Uri, ["certificate"] = Files.CertificateFile.ToPem(made.Der) }).Line(
+                $"made {made.Identity}"
+            )
+        );
     }
 }

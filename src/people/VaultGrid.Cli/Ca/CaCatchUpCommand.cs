@@ -8,10 +8,19 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaCatchUpCommand : LeafCommand
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
-    private readonly Option<string> _bundle = new("--authorities") { Description = "The CA bundle that was published last", HelpName = "FILE", Required = true };
+    private readonly Option<string> _bundle = new("--authorities")
+    {
+        Description = "The CA bundle that was published last",
+        HelpName = "FILE",
+        Required = true,
+    };
 
     public CaCatchUpCommand()
-        : base("catch-up", "Bring a CA directory from a backup up to date with the lists and revocations published since", "vaultgrid ca catch-up ca --authorities authorities.pem")
+        : base(
+            "catch-up",
+            "Bring a CA directory from a backup up to date with the lists and revocations published since",
+            "vaultgrid ca catch-up ca --authorities authorities.pem"
+        )
     {
         Arguments.Add(_directory);
         Options.Add(_bundle);
@@ -24,14 +33,22 @@ internal sealed class CaCatchUpCommand : LeafCommand
         var behind = authorities.CatchUp(bundle).OrEnd(run.Get(_bundle));
         var missing = authorities.MissingAuthorities;
         foreach (var ca in missing)
-            run.Screen.Progress($"warning: the key of {ca} is not in this backup, so its nodes stop when its list expires: restore a newer backup, or replace that CA (docs/backup.md)");
+            run.Screen.Progress(
+                $"warning: the key of {ca} is not in this backup, so its nodes stop when its list expires: restore a newer backup, or replace that CA (docs/backup.md)"
+            );
 
         var report = new Report(new JsonObject { ["caughtUp"] = Uris(behind), ["missing"] = Uris(missing) });
-        foreach (var ca in behind) report.Line($"caught up {ca}");
-        if (behind.Count == 0) report.Line("the directory knows all revocations of the bundle");
-        return Task.FromResult(report
-            .Line("certificates issued or renewed after the backup are unknown here: 'vaultgrid ca revoke' finds them only with --certificate")
-            .Line("next: 'vaultgrid ca refresh-lists'"));
+        foreach (var ca in behind)
+            report.Line($"caught up {ca}");
+        if (behind.Count == 0)
+            report.Line("the directory knows all revocations of the bundle");
+        return Task.FromResult(
+            report
+                .Line(
+                    "certificates issued or renewed after the backup are unknown here: 'vaultgrid ca revoke' finds them only with --certificate"
+                )
+                .Line("next: 'vaultgrid ca refresh-lists'")
+        );
     }
 
     private static JsonArray Uris(IEnumerable<CertificateIdentity> authorities) => [.. authorities.Select(ca => (JsonNode)ca.Uri)];

@@ -4,9 +4,21 @@ namespace VaultGrid.Cli.Ca;
 
 internal static class CaCommands
 {
-    public static Command Group() => new GroupCommand(
-        "ca",
-        "Certificate authorities: issue, renew and revoke certificates, offline",
-        new CaInitCommand(), new CaAddClusterCommand(), new CaIssueCommand(), new CaAdminsCommand(), new CaSignDeviceCommand(), new CaRevokeCommand(),
-        new CaRenewCommand(), new CaRefreshListsCommand(), new CaBundleCommand(), new CaCatchUpCommand(), new CaShowCommand(), new CaUpgradeCommand());
+    public static Command Group() =>
+        new GroupCommand(
+            "ca",
+            "Certificate authorities: issue, renew and revoke certificates, offline",
+            new CaInitCommand(),
+            new CaAddClusterCommand(),
+            new CaIssueCommand(),
+            new CaAdminsCommand(),
+            new CaSignDeviceCommand(),
+            new CaRevokeCommand(),
+            new CaRenewCommand(),
+            new CaRefreshListsCommand(),
+            new CaBundleCommand(),
+            new CaCatchUpCommand(),
+            new CaShowCommand(),
+            new CaUpgradeCommand()
+        );
 }

@@ -10,13 +10,17 @@ internal static class CaDirectory
 {
     public static Argument<string> Argument() => new("DIR") { Description = "Directory of the CAs" };
 
-    public static Option<string> KeyKind() => new Option<string>("--key-kind") { Description = "Kind of key to make", DefaultValueFactory = _ => "p256" }
-        .Among("p256", "rsa3072");
+    public static Option<string> KeyKind() =>
+        new Option<string>("--key-kind") { Description = "Kind of key to make", DefaultValueFactory = _ => "p256" }.Among(
+            "p256",
+            "rsa3072"
+        );
 
-    public static Option<bool> UnsafeFast() => new("--unsafe-fast-passphrase")
-    {
-        Description = "Protect new key files with few rounds of PBKDF2: for tests and demonstrations only",
-    };
+    public static Option<bool> UnsafeFast() =>
+        new("--unsafe-fast-passphrase")
+        {
+            Description = "Protect new key files with few rounds of PBKDF2: for tests and demonstrations only",
+        };
 
     public static SigningKeyKind ParseKind(string text) => text == "rsa3072" ? SigningKeyKind.Rsa3072 : SigningKeyKind.P256;
 
@@ -25,11 +29,16 @@ internal static class CaDirectory
 
     public static SecretBytes Passphrase(Invocation run) => PassphraseSource.Read(PassphraseFile(run), "the CA");
 
-    /// <summary>The option, else the variable, which may have been set for a client's key and so is named; never what <c>grid use</c> keeps, which was.</summary>
+    /// <summary>
+    /// The option, else the variable, which may have been set for a client's key and so is named; never what <c>grid use</c> keeps, which
+    /// was.
+    /// </summary>
     public static string? PassphraseFile(Invocation run)
     {
-        if (run.Get(CommonOptions.PassphraseFile) is { } given) return given;
-        if (Environment.GetEnvironmentVariable("VAULTGRID_PASSPHRASE_FILE") is not { Length: > 0 } file) return null;
+        if (run.Get(CommonOptions.PassphraseFile) is { } given)
+            return given;
+        if (Environment.GetEnvironmentVariable("VAULTGRID_PASSPHRASE_FILE") is not { Length: > 0 } file)
+            return null;
         run.Screen.Progress($"the CA's passphrase is taken from {file} (VAULTGRID_PASSPHRASE_FILE)");
         return file;
     }

@@ -6,11 +6,25 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaRenewCommand : LeafCommand
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
-    private readonly Option<string> _certificate = new("--certificate") { Description = "The certificate of an admin, operator, client, relay or node; it may have expired", HelpName = "FILE", Required = true };
-    private readonly Option<string> _out = new("--out") { Description = "Where the new certificate goes", HelpName = "FILE", Required = true };
+    private readonly Option<string> _certificate = new("--certificate")
+    {
+        Description = "The certificate of an admin, operator, client, relay or node; it may have expired",
+        HelpName = "FILE",
+        Required = true,
+    };
+    private readonly Option<string> _out = new("--out")
+    {
+        Description = "Where the new certificate goes",
+        HelpName = "FILE",
+        Required = true,
+    };
 
     public CaRenewCommand()
-        : base("renew", "Issue a certificate again for a year, with the same key, names and claims", "vaultgrid ca renew ca --certificate admin-1.pem --out admin-1.new.pem --passphrase-file ca.pass")
+        : base(
+            "renew",
+            "Issue a certificate again for a year, with the same key, names and claims",
+            "vaultgrid ca renew ca --certificate admin-1.pem --out admin-1.new.pem --passphrase-file ca.pass"
+        )
     {
         Arguments.Add(_directory);
         Options.Add(_certificate);

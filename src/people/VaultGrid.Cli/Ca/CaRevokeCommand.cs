@@ -19,34 +19,64 @@ internal sealed class CaRevokeCommand : LeafCommand
 
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Option<string?> _certificate = new("--certificate") { Description = "The certificate to revoke", HelpName = "FILE" };
-    private readonly Option<string?> _identity = new("--identity") { Description = "Revoke all certificates of this identity, such as vaultgrid://admin/3", HelpName = "URI" };
-    private readonly Option<string> _reason = new Option<string>("--reason") { Description = "Why", DefaultValueFactory = _ => "unspecified" }.Among([.. Reasons.Keys]);
+    private readonly Option<string?> _identity = new("--identity")
+    {
+        Description = "Revoke all certificates of this identity, such as vaultgrid://admin/3",
+        HelpName = "URI",
+    };
+    private readonly Option<string> _reason = new Option<string>("--reason")
+    {
+        Description = "Why",
+        DefaultValueFactory = _ => "unspecified",
+    }.Among([.. Reasons.Keys]);
 
     public CaRevokeCommand()
-        : base("revoke", "Revoke a certificate and write its CA's next revocation list", "vaultgrid ca revoke ca --identity vaultgrid://admin/3 --reason key-compromise --passphrase-file ca.pass")
+        : base(
+            "revoke",
+            "Revoke a certificate and write its CA's next revocation list",
+            "vaultgrid ca revoke ca --identity vaultgrid://admin/3 --reason key-compromise --passphrase-file ca.pass"
+        )
     {
         Arguments.Add(_directory);
-        foreach (var option in new Option[] { _certificate, _identity, _reason }) Options.Add(option);
+        foreach (var option in new Option[] { _certificate, _identity, _reason })
+            Options.Add(option);
     }
 
     protected override Task<Report> RunAsync(Invocation run)
     {
-        if ((run.Get(_certificate) is null) == (run.Get(_identity) is null)) throw CommandEndedException.Usage("give either --certificate or --identity");
+        if ((run.Get(_certificate) is null) == (run.Get(_identity) is null))
+            throw CommandEndedException.Usage("give either --certificate or --identity");
         var reason = Reasons[run.Get(_reason)];
         var certificate = run.Get(_certificate) is { } file ? CertificateFile.Read(file) : null;
         var identity = run.Get(_identity) is { } uri ? CertificateIdentity.Parse(uri).OrEnd(uri) : null;
 
         using var authorities = CaDirectory.Open(run, _directory);
         using var passphrase = CaDirectory.Passphrase(run);
-        var list = (certificate is not null ? authorities.Revoke(certificate, reason, passphrase) : authorities.Revoke(identity!, reason, passphrase)).OrEnd();
-        if (certificate is not null && reason != RevocationReason.Superseded) WarnOfRenewals(run, authorities, certificate);
-        return Task.FromResult(Lists.Report([list], authorities)
-            .Line("it takes effect when the list is published: 'vaultgrid ca bundle DIR --out FILE' here, then 'vaultgrid ca bundle FILE --publish'"));
+        var list = (
+            certificate is not null
+                ? authorities.Revoke(certificate, reason, passphrase)
+                : authorities.Revoke(identity!, reason, passphrase)
+        ).OrEnd();
+        if (certificate is not null && reason != RevocationReason.Superseded)
+            WarnOfRenewals(run, authorities, certificate);
+        return Task.FromResult(
+            Lists
+                .Report([list], authorities)
+                .Line(
+                    "it takes effect when the list is published: 'vaultgrid ca bundle DIR --out FILE' here, then 'vaultgrid ca bundle FILE --publish'"
+                )
+        );
     }
 
     private static void WarnOfRenewals(Invocation run, GridAuthorities authorities, RoleCertificate revoked)
     {
-        foreach (var other in authorities.Issued.Where(issued => issued.KeyFingerprint == revoked.Key.Fingerprint && issued.RevokedSince is null && issued.NotAfter > run.Now))
-            run.Screen.Progress($"warning: certificate {other.Serial} has the same key and stays valid: --identity or --reason key-compromise revokes it too");
+        foreach (
+            var other in authorities.Issued.Where(issued =>
+                issued.KeyFingerprint == revoked.Key.Fingerprint && issued.RevokedSince is null && issued.NotAfter > run.Now
+            )
+        )
+            run.Screen.Progress(
+                $"warning: certificate {other.Serial} has the same key and stays valid: --identity or --reason key-compromise revokes it too"
+            );
     }
 }

@@ -8,7 +8,10 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaShowCommand : LeafCommand
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
-    private readonly Option<TimeSpan?> _expiring = Inputs.Span("--expiring", "List only certificates that expire within this time, such as 60d, and were neither renewed nor revoked");
+    private readonly Option<TimeSpan?> _expiring = Inputs.Span(
+        "--expiring",
+        "List only certificates that expire within this time, such as 60d, and were neither renewed nor revoked"
+    );
 
     public CaShowCommand()
         : base("show", "List the CAs, their revocation lists and what they certified", "vaultgrid ca show ca")
@@ -23,37 +26,72 @@ internal sealed class CaShowCommand : LeafCommand
         var trusted = authorities.Trusted().OrEnd();
         var cas = trusted.Authorities.Select(ca => (Ca: ca, List: trusted.ListOf(ca))).ToList();
         var issued = run.Get(_expiring) is { } within
-            ? [.. authorities.Issued.Where(entry => entry.RevokedSince is null).OrderByDescending(entry => entry.NotAfter).DistinctBy(entry => entry.KeyFingerprint).Where(entry => entry.NotAfter <= run.Now + within).Reverse()]
+            ?
+            [
+                .. authorities
+                    .Issued.Where(entry => entry.RevokedSince is null)
+                    .OrderByDescending(entry => entry.NotAfter)
+                    .DistinctBy(entry => entry.KeyFingerprint)
+                    .Where(entry => entry.NotAfter <= run.Now + within)
+                    .Reverse(),
+            ]
             : authorities.Issued;
         var json = new JsonObject
         {
             ["root"] = Hex.Encode(authorities.Root.Thumbprint.Span),
-            ["authorities"] = new JsonArray([.. cas.Select(entry => (JsonNode)new JsonObject
-            {
-                ["identity"] = entry.Ca.Identity.Uri,
-                ["notAfter"] = UtcTime.Format(entry.Ca.NotAfter),
-                ["list"] = entry.List?.Number,
-                ["nextUpdate"] = entry.List is { } list ? UtcTime.Format(list.NextUpdate) : null,
-            })]),
-            ["issued"] = new JsonArray([.. issued.Select(entry => (JsonNode)new JsonObject
-            {
-                ["identity"] = entry.Identity.Uri,
-                ["issuer"] = entry.Authority.Uri,
-                ["serial"] = entry.Serial.ToString(),
-                ["notAfter"] = UtcTime.Format(entry.NotAfter),
-                ["revoked"] = entry.RevokedSince is { } since ? UtcTime.Format(since) : null,
-            })]),
+            ["authorities"] = new JsonArray([
+                .. cas.Select(entry =>
+                    (JsonNode)
+                        new JsonObject
+                        {
+                            ["identity"] = entry.Ca.Identity.Uri,
+                            ["notAfter"] = UtcTime.Format(entry.Ca.NotAfter),
+                            ["list"] = entry.List?.Number,
+                            ["nextUpdate"] = entry.List is { } list ? UtcTime.Format(list.NextUpdate) : null,
+                        }
+                ),
+            ]),
+            ["issued"] = new JsonArray([
+                .. issued.Select(entry =>
+                    (JsonNode)
+                        new JsonObject
+                        {
+                            ["identity"] = entry.Identity.Uri,
+                            ["issuer"] = entry.Authority.Uri,
+                            ["serial"] = entry.Serial.ToString(),
+                            ["notAfter"] = UtcTime.Format(entry.NotAfter),
+                            ["revoked"] = entry.RevokedSince is { } since ? UtcTime.Format(since) : null,
+                        }
+                ),
+            ]),
         };
-        return Task.FromResult(new Report(json)
-            .Field("root, SHA-256", Hex.Encode(authorities.Root.Thumbprint.Span))
-            .Table(["CA", "valid until", "list", "due again"], cas.Select(entry => new[]
-            {
-                entry.Ca.Identity.Uri, UtcTime.Format(entry.Ca.NotAfter), entry.List?.Number.ToString(CultureInfo.InvariantCulture) ?? "none",
-                entry.List is { } list ? UtcTime.Format(list.NextUpdate) : "-",
-            }))
-            .Table(["certified", "serial", "valid until", "revoked"], issued.Select(entry => new[]
-            {
-                entry.Identity.Uri, entry.Serial.ToString(), UtcTime.Format(entry.NotAfter), entry.RevokedSince is { } since ? UtcTime.Format(since) : "no",
-            })));
+        return Task.FromResult(
+            new Report(json)
+                .Field("root, SHA-256", Hex.Encode(authorities.Root.Thumbprint.Span))
+                .Table(
+                    ["CA", "valid until", "list", "due again"],
+                    cas.Select(entry =>
+                        new[]
+                        {
+                            entry.Ca.Identity.Uri,
+                            UtcTime.Format(entry.Ca.NotAfter),
+                            entry.List?.Number.ToString(CultureInfo.InvariantCulture) ?? "none",
+                            entry.List is { } list ? UtcTime.Format(list.NextUpdate) : "-",
+                        }
+                    )
+                )
+                .Table(
+                    ["certified", "serial", "valid until", "revoked"],
+                    issued.Select(entry =>
+                        new[]
+                        {
+                            entry.Identity.Uri,
+                            entry.Serial.ToString(),
+                            UtcTime.Format(entry.NotAfter),
+                            entry.RevokedSince is { } since ? UtcTime.Format(since) : "no",
+                        }
+                    )
+                )
+        );
     }
 }

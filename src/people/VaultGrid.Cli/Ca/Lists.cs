@@ -12,26 +12,38 @@ internal static class Lists
     public static Report Report(IReadOnlyList<RevocationList> lists, GridAuthorities authorities)
     {
         var trusted = authorities.Trusted().OrEnd();
-        var rows = trusted.Authorities
-            .Select(authority => (Authority: authority, List: trusted.ListOf(authority)))
+        var rows = trusted
+            .Authorities.Select(authority => (Authority: authority, List: trusted.ListOf(authority)))
             .Where(pair => pair.List is not null && lists.Any(list => PublicBytes.Equal(list.Der.Span, pair.List.Der.Span)))
             .Select(pair => (pair.Authority.Identity.Uri, List: pair.List!))
             .ToList();
-        var json = new JsonArray([.. rows.Select(row => (JsonNode)new JsonObject
-        {
-            ["issuer"] = row.Uri,
-            ["number"] = row.List.Number,
-            ["revoked"] = row.List.Revoked.Count,
-            ["nearlyFull"] = row.List.IsNearlyFull,
-            ["nextUpdate"] = UtcTime.Format(row.List.NextUpdate),
-        })]);
+        var json = new JsonArray([
+            .. rows.Select(row =>
+                (JsonNode)
+                    new JsonObject
+                    {
+                        ["issuer"] = row.Uri,
+                        ["number"] = row.List.Number,
+                        ["revoked"] = row.List.Revoked.Count,
+                        ["nearlyFull"] = row.List.IsNearlyFull,
+                        ["nextUpdate"] = UtcTime.Format(row.List.NextUpdate),
+                    }
+            ),
+        ]);
         var report = new Report(new JsonObject { ["lists"] = json }).Table(
             ["CA", "list", "revoked", "due again"],
-            rows.Select(row => new[]
-            {
-                row.Uri, row.List.Number.ToString(CultureInfo.InvariantCulture), row.List.Revoked.Count.ToString(CultureInfo.InvariantCulture), UtcTime.Format(row.List.NextUpdate),
-            }));
-        foreach (var row in rows.Where(row => row.List.IsNearlyFull)) report.Line($"warning: the list of {row.Uri} is nearly full: have another CA take its place before it can't revoke any more");
+            rows.Select(row =>
+                new[]
+                {
+                    row.Uri,
+                    row.List.Number.ToString(CultureInfo.InvariantCulture),
+                    row.List.Revoked.Count.ToString(CultureInfo.InvariantCulture),
+                    UtcTime.Format(row.List.NextUpdate),
+                }
+            )
+        );
+        foreach (var row in rows.Where(row => row.List.IsNearlyFull))
+            report.Line($"warning: the list of {row.Uri} is nearly full: have another CA take its place before it can't revoke any more");
         return report;
     }
 }

@@ -8,7 +8,11 @@ internal sealed class ChangeMembershipCommand : LeafCommand
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
     private readonly MembershipOptions _membership = new();
-    private readonly Option<string?> _predecessor = new("--predecessor") { Description = "The membership record in force (else number and hash are asked of the grid)", HelpName = "FILE" };
+    private readonly Option<string?> _predecessor = new("--predecessor")
+    {
+        Description = "The membership record in force (else number and hash are asked of the grid)",
+        HelpName = "FILE",
+    };
     private readonly RequestOptions _request = new();
     private readonly Option<string?> _admins = AdminsInForce.Option();
 
@@ -16,9 +20,11 @@ internal sealed class ChangeMembershipCommand : LeafCommand
         : base(
             "change-membership",
             "Write the request that sets which nodes a cluster has",
-            "vaultgrid request new change-membership --cluster 1 --nodes 1,2,4 --purpose 'node 4 replaces node 3' --out members.json")
+            "vaultgrid request new change-membership --cluster 1 --nodes 1,2,4 --purpose 'node 4 replaces node 3' --out members.json"
+        )
     {
-        foreach (var option in _membership.All.Prepend(_cluster).Append(_predecessor).Append(_admins).Concat(_request.All)) Options.Add(option);
+        foreach (var option in _membership.All.Prepend(_cluster).Append(_predecessor).Append(_admins).Concat(_request.All))
+            Options.Add(option);
     }
 
     public static async Task<Report> WriteAsync(Invocation run, RequestOptions options, Option<string?> admins, MembershipRecord record)
@@ -52,7 +58,9 @@ internal sealed class ChangeMembershipCommand : LeafCommand
             var record = MembershipRecord.Parse(InputFile.Utf8(path)).OrEnd(path);
             return record.Cluster == cluster
                 ? (record.Number, record.Hash())
-                : throw CommandEndedException.Refused(new Refusal(RefusalCode.RequestCluster, $"{path} is a record of cluster {record.Cluster}"));
+                : throw CommandEndedException.Refused(
+                    new Refusal(RefusalCode.RequestCluster, $"{path} is a record of cluster {record.Cluster}")
+                );
         }
 
         var status = await run.Grid.GetClusterAsync(cluster, run.Cancellation).OrEnd();

@@ -15,10 +15,12 @@ internal sealed class ClusterCreateCommand : LeafCommand
         : base(
             "create",
             "Write the request that gives a cluster its first members",
-            "vaultgrid cluster create 1 --nodes 1,2,3 --admins admins.json --authorities authorities.pem --purpose 'first members' --out members.json")
+            "vaultgrid cluster create 1 --nodes 1,2,3 --admins admins.json --authorities authorities.pem --purpose 'first members' --out members.json"
+        )
     {
         Arguments.Add(_cluster);
-        foreach (var option in _membership.All.Append(_admins).Concat(_request.All)) Options.Add(option);
+        foreach (var option in _membership.All.Append(_admins).Concat(_request.All))
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)

@@ -18,13 +18,32 @@ internal sealed class ClusterStatusCommand : LeafCommand
         var status = await run.Grid.GetClusterAsync(run.Get(_cluster), run.Cancellation).OrEnd();
         return new Report(JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.ClusterStatus)!)
             .Field("cluster", status.Cluster)
-            .Field("membership", status.Membership is { } record ? $"{record}, number {status.MembershipNumber.ToString(CultureInfo.InvariantCulture)}" : "none yet")
-            .Field("keys", status.Assignment?.MaxKeys is { } most ? $"{status.Keys} of at most {most.ToString(CultureInfo.InvariantCulture)}" : status.Keys)
+            .Field(
+                "membership",
+                status.Membership is { } record
+                    ? $"{record}, number {status.MembershipNumber.ToString(CultureInfo.InvariantCulture)}"
+                    : "none yet"
+            )
+            .Field(
+                "keys",
+                status.Assignment?.MaxKeys is { } most
+                    ? $"{status.Keys} of at most {most.ToString(CultureInfo.InvariantCulture)}"
+                    : status.Keys
+            )
             .Field("customer", status.Assignment?.Customer ?? "nobody")
-            .Table(["node", "phase", "keys", "membership", "store", "last seen"], status.Nodes.Select(node => new[]
-            {
-                node.Node.ToString(), node.Phase, node.Keys.Count.ToString(CultureInfo.InvariantCulture), node.MembershipNumber?.ToString(CultureInfo.InvariantCulture) ?? "-",
-                node.StoreVersion?.ToString(CultureInfo.InvariantCulture) ?? "-", node.LastSeen is { } seen ? UtcTime.Format(seen) : "never",
-            }));
+            .Table(
+                ["node", "phase", "keys", "membership", "store", "last seen"],
+                status.Nodes.Select(node =>
+                    new[]
+                    {
+                        node.Node.ToString(),
+                        node.Phase,
+                        node.Keys.Count.ToString(CultureInfo.InvariantCulture),
+                        node.MembershipNumber?.ToString(CultureInfo.InvariantCulture) ?? "-",
+                        node.StoreVersion?.ToString(CultureInfo.InvariantCulture) ?? "-",
+                        node.LastSeen is { } seen ? UtcTime.Format(seen) : "never",
+                    }
+                )
+            );
     }
 }

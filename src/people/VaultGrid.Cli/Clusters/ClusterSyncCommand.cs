@@ -12,7 +12,8 @@ internal sealed class ClusterSyncCommand : LeafCommand
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
 
     public ClusterSyncCommand()
-        : base("sync", "Bring every node of a cluster to the same records, lists and keys", "vaultgrid cluster sync 1") => Arguments.Add(_cluster);
+        : base("sync", "Bring every node of a cluster to the same records, lists and keys", "vaultgrid cluster sync 1") =>
+        Arguments.Add(_cluster);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
@@ -22,11 +23,17 @@ internal sealed class ClusterSyncCommand : LeafCommand
         if (outcome.Refusal is { Code: RefusalCode.StateStale } behind)
             throw new CommandEndedException(ExitCode.Refused, behind.Code.Name(), behind.Detail, BehindHint);
         var sync = outcome.OrEnd();
-        return new Report(JsonSerializer.SerializeToNode(sync, VaultGridJson.Answers.SyncReport)!)
-            .Table(["node", "records brought", "keys copied", "refusal"], sync.Nodes.Select(node => new[]
-            {
-                node.Node.ToString(), node.Records.ToString(CultureInfo.InvariantCulture), node.KeysCopied.Count == 0 ? "none" : string.Join(", ", node.KeysCopied),
-                node.Refusal is { } refusal ? $"{refusal.Code}: {refusal.Detail}" : "-",
-            }));
+        return new Report(JsonSerializer.SerializeToNode(sync, VaultGridJson.Answers.SyncReport)!).Table(
+            ["node", "records brought", "keys copied", "refusal"],
+            sync.Nodes.Select(node =>
+                new[]
+                {
+                    node.Node.ToString(),
+                    node.Records.ToString(CultureInfo.InvariantCulture),
+                    node.KeysCopied.Count == 0 ? "none" : string.Join(", ", node.KeysCopied),
+                    node.Refusal is { } refusal ? $"{refusal.Code}: {refusal.Detail}" : "-",
+                }
+            )
+        );
     }
 }

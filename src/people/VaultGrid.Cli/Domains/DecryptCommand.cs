@@ -5,15 +5,29 @@ using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Domains;
 
-/// <summary>Decrypts a file here; an HSM opens its key. A chunk's plaintext is written only after the chunk was verified, and a file gets its name only when its end was.</summary>
+/// <summary>
+/// Decrypts a file here; an HSM opens its key. A chunk's plaintext is written only after the chunk was verified, and a file gets its name
+/// only when its end was.
+/// </summary>
 internal sealed class DecryptCommand : LeafCommand
 {
-    private readonly Option<string?> _domain = new("--domain") { Description = DomainInput.Description + " (else the grid's, by the file's header)", HelpName = "ID|FILE" };
+    private readonly Option<string?> _domain = new("--domain")
+    {
+        Description = DomainInput.Description + " (else the grid's, by the file's header)",
+        HelpName = "ID|FILE",
+    };
     private readonly Argument<string> _input = new("IN") { Description = "The encrypted file ('-': standard input)" };
-    private readonly Argument<string> _output = new("OUT") { Description = "Where the plaintext goes ('-': standard output, each chunk once it is verified: mind the exit code)" };
+    private readonly Argument<string> _output = new("OUT")
+    {
+        Description = "Where the plaintext goes ('-': standard output, each chunk once it is verified: mind the exit code)",
+    };
 
     public DecryptCommand()
-        : base("decrypt", "Decrypt a file of a Domain", "vaultgrid decrypt report.pdf.vault report.pdf\nvaultgrid decrypt - - < folder.tar.vault | tar x")
+        : base(
+            "decrypt",
+            "Decrypt a file of a Domain",
+            "vaultgrid decrypt report.pdf.vault report.pdf\nvaultgrid decrypt - - < folder.tar.vault | tar x"
+        )
     {
         Options.Add(_domain);
         Arguments.Add(_input);
@@ -34,9 +48,20 @@ internal sealed class DecryptCommand : LeafCommand
         await using var output = OutputData.Open(outPath);
         var outcome = await FileEncryption.DecryptAsync(fileKey, header, input, output.Stream, progress, run.Cancellation);
         progress.Dispose();
-        if (outcome.Refusal is { } refusal) throw Failed(refusal, progress.Done, outPath);
+        if (outcome.Refusal is { } refusal)
+            throw Failed(refusal, progress.Done, outPath);
         await output.CommitAsync(run.Cancellation);
-        return FileReport.Of(run, outPath, new JsonObject { ["domain"] = id.ToString(), ["masterVersion"] = header.MasterVersion, ["bytes"] = progress.Done }, $"decrypted a file of Domain {id}");
+        return FileReport.Of(
+            run,
+            outPath,
+            new JsonObject
+            {
+                ["domain"] = id.ToString(),
+                ["masterVersion"] = header.MasterVersion,
+                ["bytes"] = progress.Done,
+            },
+            $"decrypted a file of Domain {id}"
+        );
     }
 
     // The chunks before are good: a transfer can be taken up behind them, whatever became of the rest.
@@ -45,7 +70,8 @@ internal sealed class DecryptCommand : LeafCommand
         var written = OutputFiles.IsStream(output) ? "what was written is a true beginning, but not the file" : "nothing was written";
         var hint = string.Create(
             CultureInfo.InvariantCulture,
-            $"{written}; the file's first {FileHeader.Length + good} bytes are whole: fetch it again from there ('curl -C {FileHeader.Length + good}'), then decrypt again");
+            $"{written}; the file's first {FileHeader.Length + good} bytes are whole: fetch it again from there ('curl -C {FileHeader.Length + good}'), then decrypt again"
+        );
         return new CommandEndedException(ExitCode.Refused, refusal.Code.Name(), refusal.Detail, hint);
     }
 }

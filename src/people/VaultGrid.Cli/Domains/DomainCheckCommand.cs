@@ -12,9 +12,14 @@ internal sealed class DomainCheckCommand : LeafCommand
     private readonly Argument<string> _signature = new("SIGNATURE") { Description = "The signature" };
 
     public DomainCheckCommand()
-        : base("verify", "Verify what a key-pair Domain signed; with the Domain's file no grid is needed", "vaultgrid domain use verify d.json contract.pdf contract.sig")
+        : base(
+            "verify",
+            "Verify what a key-pair Domain signed; with the Domain's file no grid is needed",
+            "vaultgrid domain use verify d.json contract.pdf contract.sig"
+        )
     {
-        foreach (var argument in new[] { _domain, _message, _signature }) Arguments.Add(argument);
+        foreach (var argument in new[] { _domain, _message, _signature })
+            Arguments.Add(argument);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -22,7 +27,12 @@ internal sealed class DomainCheckCommand : LeafCommand
         var (message, signature) = (InputFile.Bytes(run.Get(_message), 16 * 1024 * 1024), InputFile.Bytes(run.Get(_signature), 1024));
         var domain = await DomainInput.ReadAsync(run, run.Get(_domain));
         var made = domain.Keys.Masters.FirstOrDefault(master => DomainSignatures.Verify(master, message, signature));
-        var json = new JsonObject { ["domain"] = domain.Keys.Id.ToString(), ["good"] = made is not null, ["version"] = made?.Version };
+        var json = new JsonObject
+        {
+            ["domain"] = domain.Keys.Id.ToString(),
+            ["good"] = made is not null,
+            ["version"] = made?.Version,
+        };
         return made is not null
             ? new Report(json).Line($"a signature of Domain {domain.Keys.Id}, {MasterKeyKinds.Name(made.Kind)} version {made.Version}")
             : new Report(json) { Exit = ExitCode.Refused }.Line($"not a signature of Domain {domain.Keys.Id} over this file");

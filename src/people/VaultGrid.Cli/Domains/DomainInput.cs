@@ -5,14 +5,17 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Domains;
 
-/// <summary>A Domain that a command is about: the grid's by its id, or a file of the user's own, which may be of any revision and from any grid.</summary>
+/// <summary>
+/// A Domain that a command is about: the grid's by its id, or a file of the user's own, which may be of any revision and from any grid.
+/// </summary>
 internal static class DomainInput
 {
     public const string Description = "The Domain: its id, or the file of its document";
 
     public static async Task<Domain> ReadAsync(Invocation run, string text)
     {
-        if (DomainId.TryParse(text, out var id)) return await run.Domains.GetAsync(id, run.Cancellation).OrEnd();
+        if (DomainId.TryParse(text, out var id))
+            return await run.Domains.GetAsync(id, run.Cancellation).OrEnd();
         var domain = TrustFile.ReadDomain(text);
         _ = DomainAssurance.Check(domain, run.Authorities.Current).OrEnd(text);
         return domain;
@@ -27,7 +30,8 @@ internal static class DomainInput
     }
 
     /// <summary>What the enclave is given to sign: ed25519 the message, all others its digest.</summary>
-    public static byte[] Digest(MasterKeyKind kind, byte[] message) => kind == MasterKeyKind.Ed25519 ? message : Hash256.Sha256(message).ToArray();
+    public static byte[] Digest(MasterKeyKind kind, byte[] message) =>
+        kind == MasterKeyKind.Ed25519 ? message : Hash256.Sha256(message).ToArray();
 
     public static byte[] ToFile(Domain domain) => TrustFile.ToFile(TrustFile.DomainKind, domain.ToBytes());
 

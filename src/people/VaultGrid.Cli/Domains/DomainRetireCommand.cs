@@ -15,6 +15,8 @@ internal sealed class DomainRetireCommand : LeafCommand
         var status = await run.Domains.RetireAsync(domain, run.Cancellation).OrEnd();
         return new Report(DomainText.Json(status))
             .Line($"the grid serves Domain {status.Domain} no more")
-            .Line("whoever kept its document can still store it in another grid with the same HSMs: those stop with the chain's next Trust");
+            .Line(
+                "whoever kept its document can still store it in another grid with the same HSMs: those stop with the chain's next Trust"
+            );
     }
 }

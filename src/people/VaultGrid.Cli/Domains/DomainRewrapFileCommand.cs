@@ -7,10 +7,18 @@ namespace VaultGrid.Cli.Domains;
 internal sealed class DomainRewrapFileCommand : LeafCommand
 {
     private readonly Argument<string> _file = new("FILE") { Description = "An encrypted file; its header is changed in place" };
-    private readonly Option<string?> _domain = new("--domain") { Description = DomainInput.Description + " (else the grid's, by the file's header)", HelpName = "ID|FILE" };
+    private readonly Option<string?> _domain = new("--domain")
+    {
+        Description = DomainInput.Description + " (else the grid's, by the file's header)",
+        HelpName = "ID|FILE",
+    };
 
     public DomainRewrapFileCommand()
-        : base("rewrap-file", "Put a file's key under the Domain's newest master key; the chunks stay as they are", "vaultgrid domain rewrap-file report.pdf.vault")
+        : base(
+            "rewrap-file",
+            "Put a file's key under the Domain's newest master key; the chunks stay as they are",
+            "vaultgrid domain rewrap-file report.pdf.vault"
+        )
     {
         Arguments.Add(_file);
         Options.Add(_domain);
@@ -19,12 +27,28 @@ internal sealed class DomainRewrapFileCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var path = run.Get(_file);
-        if (!File.Exists(path)) throw CommandEndedException.Usage($"there is no file {path}");
-        await using var file = new FileStream(path, new FileStreamOptions { Mode = FileMode.Open, Access = FileAccess.ReadWrite, Share = FileShare.None });
+        if (!File.Exists(path))
+            throw CommandEndedException.Usage($"there is no file {path}");
+        await using var file = new FileStream(
+            path,
+            new FileStreamOptions
+            {
+                Mode = FileMode.Open,
+                Access = FileAccess.ReadWrite,
+                Share = FileShare.None,
+            }
+        );
         var header = (await FileHeader.ReadAsync(file, run.Cancellation)).OrEnd(path);
         var domain = await DomainInput.ReadAsync(run, run.Get(_domain) ?? new DomainId(header.Domain).ToString());
-        var json = new JsonObject { ["file"] = path, ["domain"] = domain.Keys.Id.ToString(), ["from"] = header.MasterVersion, ["to"] = domain.Keys.Current.Version };
-        if (header.MasterVersion == domain.Keys.Current.Version) return new Report(json).Line($"{path} is under master key {header.MasterVersion}, the newest, already");
+        var json = new JsonObject
+        {
+            ["file"] = path,
+            ["domain"] = domain.Keys.Id.ToString(),
+            ["from"] = header.MasterVersion,
+            ["to"] = domain.Keys.Current.Version,
+        };
+        if (header.MasterVersion == domain.Keys.Current.Version)
+            return new Report(json).Line($"{path} is under master key {header.MasterVersion}, the newest, already");
 
         var next = await run.Domains.RewrapAsync(domain, header, run.Cancellation).OrEnd();
         json["to"] = next.MasterVersion;

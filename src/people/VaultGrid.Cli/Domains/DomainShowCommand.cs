@@ -17,9 +17,11 @@ internal sealed class DomainShowCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        if (run.Get(_out) is { } path) _ = OutputFiles.Check(path);
+        if (run.Get(_out) is { } path)
+            _ = OutputFiles.Check(path);
         var domain = await DomainInput.ReadAsync(run, run.Get(_domain));
-        if (run.Get(_out) is not { } target) return DomainText.Report(domain);
+        if (run.Get(_out) is not { } target)
+            return DomainText.Report(domain);
         DomainInput.Write(target, domain);
         return DomainText.Report(domain, $"wrote {target}");
     }

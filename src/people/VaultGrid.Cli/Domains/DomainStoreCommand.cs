@@ -9,7 +9,8 @@ internal sealed class DomainStoreCommand : LeafCommand
     private readonly Argument<string> _file = new("FILE") { Description = "The Domain's document" };
 
     public DomainStoreCommand()
-        : base("store", "Give the grid a Domain's document that was kept elsewhere", "vaultgrid domain store d.json") => Arguments.Add(_file);
+        : base("store", "Give the grid a Domain's document that was kept elsewhere", "vaultgrid domain store d.json") =>
+        Arguments.Add(_file);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

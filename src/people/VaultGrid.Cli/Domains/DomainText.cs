@@ -13,7 +13,8 @@ internal static class DomainText
     public static Report Report(Domain domain, string? line = null)
     {
         var report = new Report(Json(domain));
-        if (line is not null) report.Line(line);
+        if (line is not null)
+            report.Line(line);
         var (keys, body) = (domain.Keys, domain.Trust.Body);
         return report
             .Field("Domain", keys.Id)
@@ -21,7 +22,10 @@ internal static class DomainText
             .Field("chain", $"{body.Id}, Trust number {body.Number}")
             .Field("Trust", keys.Trust)
             .Field("owner", keys.Owner.Length == 0 ? "nobody" : keys.Owner)
-            .Field("master keys", string.Join(", ", keys.Masters.Select(master => $"{MasterKeyKinds.Name(master.Kind)} version {master.Version}")))
+            .Field(
+                "master keys",
+                string.Join(", ", keys.Masters.Select(master => $"{MasterKeyKinds.Name(master.Kind)} version {master.Version}"))
+            )
             .Field("HSMs", string.Join(", ", body.Hsms.Select(hsm => hsm.Signatory.Identity)))
             .Field("sealed by", $"{domain.Seal.Signatory} at {UtcTime.Format(domain.Seal.Time)}");
     }
@@ -38,13 +42,21 @@ internal static class DomainText
             ["trustNumber"] = body.Number,
             ["owner"] = keys.Owner,
             ["keys"] = keys.Hash.ToString(),
-            ["masterKeys"] = new JsonArray([.. keys.Masters.Select(master => (JsonNode)new JsonObject
-            {
-                ["version"] = master.Version, ["kind"] = MasterKeyKinds.Name(master.Kind), ["publicKey"] = Hex.Encode(master.Public.Span),
-            })]),
+            ["masterKeys"] = new JsonArray([
+                .. keys.Masters.Select(master =>
+                    (JsonNode)
+                        new JsonObject
+                        {
+                            ["version"] = master.Version,
+                            ["kind"] = MasterKeyKinds.Name(master.Kind),
+                            ["publicKey"] = Hex.Encode(master.Public.Span),
+                        }
+                ),
+            ]),
             ["hsms"] = new JsonArray([.. body.Hsms.Select(hsm => (JsonNode)hsm.Signatory.Identity)]),
         };
     }
 
-    public static JsonNode Json(DomainStatus status) => JsonSerializer.SerializeToNode(status with { Document = null }, VaultGridJson.Answers.DomainStatus)!;
+    public static JsonNode Json(DomainStatus status) =>
+        JsonSerializer.SerializeToNode(status with { Document = null }, VaultGridJson.Answers.DomainStatus)!;
 }

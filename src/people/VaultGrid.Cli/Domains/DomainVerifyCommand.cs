@@ -11,10 +11,15 @@ internal sealed class DomainVerifyCommand : LeafCommand
     private readonly ChainInput _chain = new();
 
     public DomainVerifyCommand()
-        : base("verify", "Verify all signatures of a Domain and of its chain of Trusts, by your own copy of the root", "vaultgrid domain verify d.json --before trust-1.json --authorities authorities.pem")
+        : base(
+            "verify",
+            "Verify all signatures of a Domain and of its chain of Trusts, by your own copy of the root",
+            "vaultgrid domain verify d.json --before trust-1.json --authorities authorities.pem"
+        )
     {
         Arguments.Add(_domain);
-        foreach (var option in new Option[] { _trust.Authorities }.Concat(_chain.All)) Options.Add(option);
+        foreach (var option in new Option[] { _trust.Authorities }.Concat(_chain.All))
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -26,7 +31,10 @@ internal sealed class DomainVerifyCommand : LeafCommand
             : TrustFile.ReadDomain(text);
         _ = domain.Check(authorities).OrEnd();
         var chain = await _chain.VerifyAsync(run, domain.Trust, domain.Keys.First, authorities);
-        var report = DomainText.Report(domain, $"verified: the Domain and {chain.Trusts.Length} Trust{(chain.Trusts.Length == 1 ? "" : "s")}, every signature");
+        var report = DomainText.Report(
+            domain,
+            $"verified: the Domain and {chain.Trusts.Length} Trust{(chain.Trusts.Length == 1 ? "" : "s")}, every signature"
+        );
         report.Json["verified"] = true;
         return report;
     }

@@ -10,24 +10,46 @@ namespace VaultGrid.Cli.Dpk;
 /// <summary>Options that several commands of DPK have, and how they are read.</summary>
 internal static class DpkInputs
 {
-    public static Option<string> Device() => new("--device") { Description = "The directory of this device's module", HelpName = "DIR", DefaultValueFactory = _ => "dpk-device" };
+    public static Option<string> Device() =>
+        new("--device")
+        {
+            Description = "The directory of this device's module",
+            HelpName = "DIR",
+            DefaultValueFactory = _ => "dpk-device",
+        };
 
-    public static Option<string> Network(bool required = true) => new("--network") { Description = "The network file, from 'dpk init'", HelpName = "FILE", Required = required };
+    public static Option<string> Network(bool required = true) =>
+        new("--network")
+        {
+            Description = "The network file, from 'dpk init'",
+            HelpName = "FILE",
+            Required = required,
+        };
 
-    public static Argument<string> Identity(string name = "IDENTITY", string who = "The device") => new(name) { Description = $"{who}: a UUID, domain name or IP address" };
+    public static Argument<string> Identity(string name = "IDENTITY", string who = "The device") =>
+        new(name) { Description = $"{who}: a UUID, domain name or IP address" };
 
-    public static Option<string> Ether(string name, string description, string fallback) => new(name) { Description = description, HelpName = "ETH", DefaultValueFactory = _ => fallback };
+    public static Option<string> Ether(string name, string description, string fallback) =>
+        new(name)
+        {
+            Description = description,
+            HelpName = "ETH",
+            DefaultValueFactory = _ => fallback,
+        };
 
     public static DpkNetwork ReadNetwork(string path) => DpkNetwork.Parse(InputFile.Bytes(path)).OrEnd(path);
 
     public static DeviceId Id(this Invocation run, Argument<string> argument) => DeviceId.Parse(run.Get(argument)).OrUsage(argument);
 
-    public static UInt256 Wei(this Invocation run, Option<string> option) => new Asset("ETH", 18).ParseAmount(run.Get(option)).OrUsage(option);
+    public static UInt256 Wei(this Invocation run, Option<string> option) =>
+        new Asset("ETH", 18).ParseAmount(run.Get(option)).OrUsage(option);
 
-    public static IPEndPoint? Endpoint(this Invocation run, Option<string?> option) => run.Get(option) is not { } text ? null
+    public static IPEndPoint? Endpoint(this Invocation run, Option<string?> option) =>
+        run.Get(option) is not { } text ? null
         : IPEndPoint.TryParse(text, out var endpoint) && endpoint.Port != 0 ? endpoint
         : throw CommandEndedException.Usage($"{option.Name} takes an IP address and a port, such as 127.0.0.1:7461 or [::]:7461");
 
     public static T OrUsage<T>(this Outcome<T> outcome, Symbol input)
-        where T : notnull => outcome.Is(out var value, out var refusal) ? value : throw CommandEndedException.Usage($"{input.Name}: {refusal.Detail}");
+        where T : notnull =>
+        outcome.Is(out var value, out var refusal) ? value : throw CommandEndedException.Usage($"{input.Name}: {refusal.Detail}");
 }

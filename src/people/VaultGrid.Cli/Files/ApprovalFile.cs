@@ -14,13 +14,18 @@ internal static class ApprovalFile
 
     public static Approval Read(string path)
     {
-        var fault = new Refusal(RefusalCode.ApprovalMalformed, $"{path} is not an approval: expected {{\"certificate\": PEM, \"signature\": \"0x…\"}} and nothing else");
+        var fault = new Refusal(
+            RefusalCode.ApprovalMalformed,
+            $"{path} is not an approval: expected {{\"certificate\": PEM, \"signature\": \"0x…\"}} and nothing else"
+        );
         JsonObject? json;
         try
         {
             json = JsonNode.Parse(InputFile.Json(path, "an approval", fault.Code, Limit)) as JsonObject;
-            if (json is not { Count: 2 }) throw CommandEndedException.Refused(fault);
-            if (Text(json, "certificate") is not { } pem || !Hex.TryDecode(Text(json, "signature"), out var signature)) throw CommandEndedException.Refused(fault);
+            if (json is not { Count: 2 })
+                throw CommandEndedException.Refused(fault);
+            if (Text(json, "certificate") is not { } pem || !Hex.TryDecode(Text(json, "signature"), out var signature))
+                throw CommandEndedException.Refused(fault);
             using var certificate = CredentialFile.OfPem(pem, path).OrEnd();
             return new Approval(CertificateFile.In(certificate).Der, signature);
         }
@@ -30,11 +35,8 @@ internal static class ApprovalFile
         }
     }
 
-    public static JsonObject ToJson(Approval approval) => new()
-    {
-        ["certificate"] = CertificateFile.ToPem(approval.Certificate),
-        ["signature"] = Hex.Encode(approval.Signature.Span),
-    };
+    public static JsonObject ToJson(Approval approval) =>
+        new() { ["certificate"] = CertificateFile.ToPem(approval.Certificate), ["signature"] = Hex.Encode(approval.Signature.Span) };
 
     public static string ToText(Approval approval) => ToJson(approval).ToJsonString(Indented) + "\n";
 
@@ -42,5 +44,6 @@ internal static class ApprovalFile
 
     public static RoleCertificate CertificateOf(Approval approval) => RoleCertificate.Parse(approval.Certificate.Span).OrEnd();
 
-    private static string? Text(JsonObject json, string member) => json[member] is JsonValue value && value.TryGetValue(out string? text) ? text : null;
+    private static string? Text(JsonObject json, string member) =>
+        json[member] is JsonValue value && value.TryGetValue(out string? text) ? text : null;
 }

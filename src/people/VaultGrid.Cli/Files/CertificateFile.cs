@@ -11,23 +11,48 @@ internal static class CertificateFile
     {
         using var file = InputFile.Credentials(path);
         return file.HidesCertificates
-            ? throw CommandEndedException.Usage($"{path} is PKCS#12 under its owner's passphrase, and only the certificate is needed here", $"'openssl pkcs12 -nokeys -in {path} -out NEW' takes it out")
+            ? throw CommandEndedException.Usage(
+                $"{path} is PKCS#12 under its owner's passphrase, and only the certificate is needed here",
+                $"'openssl pkcs12 -nokeys -in {path} -out NEW' takes it out"
+            )
             : In(file);
     }
 
-    public static RoleCertificate In(CredentialFile file) => HeldCertificate.In(file).Is(out var held, out var refusal)
-        ? held.Certificate
-        : throw CommandEndedException.Refused(refusal.Code == RefusalCode.InputMalformed ? refusal with { Code = RefusalCode.CertificateMalformed } : refusal);
+    public static RoleCertificate In(CredentialFile file) =>
+        HeldCertificate.In(file).Is(out var held, out var refusal)
+            ? held.Certificate
+            : throw CommandEndedException.Refused(
+                refusal.Code == RefusalCode.InputMalformed ? refusal with { Code = RefusalCode.CertificateMalformed } : refusal
+            );
 
     public static string ToPem(ReadOnlyMemory<byte> der) => PemEncoding.WriteString("CERTIFICATE", der.Span) + "\n";
 
     public static DeviceRequest ReadDeviceRequest(string path) =>
-        DeviceRequest.Parse(First(path, CredentialKind.CertificateRequest, new Refusal(RefusalCode.CertificateMalformed, "it holds no CERTIFICATE REQUEST in PEM or DER")).Span).OrEnd(path);
+        DeviceRequest
+            .Parse(
+                First(
+                    path,
+                    CredentialKind.CertificateRequest,
+                    new Refusal(RefusalCode.CertificateMalformed, "it holds no CERTIFICATE REQUEST in PEM or DER")
+                ).Span
+            )
+            .OrEnd(path);
 
     public static string DeviceRequestToPem(ReadOnlyMemory<byte> der) => PemEncoding.WriteString("CERTIFICATE REQUEST", der.Span) + "\n";
 
     public static CertificateKey ReadPublicKey(string path) =>
-        CertificateKey.Parse(First(path, CredentialKind.PublicKey, new Refusal(RefusalCode.InputMalformed, "it holds no PUBLIC KEY in PEM or DER ('openssl pkey -pubout' writes a private key's)")).Span).OrEnd(path);
+        CertificateKey
+            .Parse(
+                First(
+                    path,
+                    CredentialKind.PublicKey,
+                    new Refusal(
+                        RefusalCode.InputMalformed,
+                        "it holds no PUBLIC KEY in PEM or DER ('openssl pkey -pubout' writes a private key's)"
+                    )
+                ).Span
+            )
+            .OrEnd(path);
 
     public static AuthorityBundle ReadBundle(string path)
     {
@@ -36,13 +61,17 @@ internal static class CertificateFile
     }
 
     /// <summary>The one root in a file of certificates.</summary>
-    public static RoleCertificate ReadRoot(string path) => ReadBundle(path).Certificates
-        .Select(der => RoleCertificate.Parse(der.Span).OrEnd(path))
-        .FirstOrDefault(certificate => certificate.Role == CertificateRole.Root)
-        ?? throw Running.CommandEndedException.Refused(new Refusal(RefusalCode.CertificateUntrusted, $"{path} holds no Root CA's certificate"));
+    public static RoleCertificate ReadRoot(string path) =>
+        ReadBundle(path)
+            .Certificates.Select(der => RoleCertificate.Parse(der.Span).OrEnd(path))
+            .FirstOrDefault(certificate => certificate.Role == CertificateRole.Root)
+        ?? throw Running.CommandEndedException.Refused(
+            new Refusal(RefusalCode.CertificateUntrusted, $"{path} holds no Root CA's certificate")
+        );
 
     /// <summary>A bundle as its readers check it: the root in it pinned, every signature and rule verified.</summary>
-    public static TrustedAuthorities ReadTrusted(string path, DateTimeOffset now) => TrustedAuthorities.Of(ReadBundle(path), now).OrEnd(path);
+    public static TrustedAuthorities ReadTrusted(string path, DateTimeOffset now) =>
+        TrustedAuthorities.Of(ReadBundle(path), now).OrEnd(path);
 
     private static ReadOnlyMemory<byte> First(string path, CredentialKind kind, Refusal none)
     {

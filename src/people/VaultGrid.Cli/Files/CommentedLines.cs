@@ -21,13 +21,17 @@ internal static class CommentedLines
             // One editor shows a statement there and another a comment, so either reading would hide something from somebody.
             if (line.IndexOfAny(OtherLineEnds, comment) is >= 0 and var end && StatementsIn(line[end..]).Any())
             {
-                throw CommandEndedException.Refused(new Refusal(
-                    code,
-                    $"{where}: a comment holds the line end U+{(int)line[end]:X4}, and editors disagree on whether the text behind it "
-                        + "is part of the comment: put an ordinary line end in its place, or remove it"));
+                throw CommandEndedException.Refused(
+                    new Refusal(
+                        code,
+                        $"{where}: a comment holds the line end U+{(int)line[end]:X4}, and editors disagree on whether the text behind it "
+                            + "is part of the comment: put an ordinary line end in its place, or remove it"
+                    )
+                );
             }
 
-            foreach (var statement in StatementsIn(line[..comment])) yield return (where, statement);
+            foreach (var statement in StatementsIn(line[..comment]))
+                yield return (where, statement);
         }
     }
 

@@ -4,7 +4,10 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Files;
 
-/// <summary>The user's own certificate and private key, in two files or one. Each file is read once, and a passphrase is asked for once, when something takes it.</summary>
+/// <summary>
+/// The user's own certificate and private key, in two files or one. Each file is read once, and a passphrase is asked for once, when
+/// something takes it.
+/// </summary>
 internal sealed class OwnKey(Invocation run, string certificatePath, string keyPath, string? passphraseFile) : IDisposable
 {
     private readonly CredentialFile _certificate = InputFile.Credentials(certificatePath);
@@ -33,13 +36,15 @@ internal sealed class OwnKey(Invocation run, string certificatePath, string keyP
 
     private CredentialFile Unlocked(CredentialFile file)
     {
-        if (file.IsEncrypted) file.UsePassphrase(_passphrase ??= PassphraseSource.Read(passphraseFile, file.Name));
+        if (file.IsEncrypted)
+            file.UsePassphrase(_passphrase ??= PassphraseSource.Read(passphraseFile, file.Name));
         return file;
     }
 
     private T Warned<T>(T opened)
     {
-        if (Key.Warning is { } warning) run.Screen.Progress($"warning: {warning}");
+        if (Key.Warning is { } warning)
+            run.Screen.Progress($"warning: {warning}");
         return opened;
     }
 }

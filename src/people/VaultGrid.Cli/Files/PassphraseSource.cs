@@ -14,10 +14,12 @@ internal static class PassphraseSource
     /// <summary>Reads a passphrase for a new key; on a terminal it is asked for twice.</summary>
     public static SecretBytes ReadNew(string? file, string of)
     {
-        if (file is not null) return FromFile(file);
+        if (file is not null)
+            return FromFile(file);
         using var first = Ask($"new passphrase of {of}: ");
         var second = Ask("the same again: ");
-        if (Same(first, second)) return second;
+        if (Same(first, second))
+            return second;
         second.Dispose();
         throw CommandEndedException.Usage("the two passphrases differ");
     }
@@ -37,7 +39,8 @@ internal static class PassphraseSource
 
     private static SecretBytes Ask(string prompt)
     {
-        if (Console.IsInputRedirected) throw CommandEndedException.Usage("a passphrase is needed", "give --passphrase-file; there is no terminal to ask on");
+        if (Console.IsInputRedirected)
+            throw CommandEndedException.Usage("a passphrase is needed", "give --passphrase-file; there is no terminal to ask on");
 
         Console.Error.Write(prompt);
         Span<char> typed = stackalloc char[Longest];
@@ -47,8 +50,10 @@ internal static class PassphraseSource
         {
             while (Console.ReadKey(intercept: true) is { Key: not ConsoleKey.Enter } key)
             {
-                if (key.Key == ConsoleKey.Backspace) count = Math.Max(0, count - 1);
-                else if (key.KeyChar != '\0' && count < Longest) typed[count++] = key.KeyChar;
+                if (key.Key == ConsoleKey.Backspace)
+                    count = Math.Max(0, count - 1);
+                else if (key.KeyChar != '\0' && count < Longest)
+                    typed[count++] = key.KeyChar;
             }
 
             Console.Error.WriteLine();
@@ -64,7 +69,8 @@ internal static class PassphraseSource
 
     private static bool Same(SecretBytes one, SecretBytes other)
     {
-        if (one.Length != other.Length) return false;
+        if (one.Length != other.Length)
+            return false;
         var (left, right) = (new byte[one.Length], new byte[other.Length]);
         try
         {

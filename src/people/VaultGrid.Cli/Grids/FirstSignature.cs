@@ -2,7 +2,9 @@ using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Cli.Grids;
 
-/// <summary>The commands with which somebody new gets a first signature out of a development grid, and the transaction that they sign.</summary>
+/// <summary>
+/// The commands with which somebody new gets a first signature out of a development grid, and the transaction that they sign.
+/// </summary>
 internal static class FirstSignature
 {
     private const string Transfer = "transfer.json";
@@ -19,8 +21,15 @@ internal static class FirstSignature
 
         // Nothing is overwritten: a grid that goes on is given names that its last run didn't use.
         var admins = ceremony.Admins.Take(2).Select(admin => Path.GetFileNameWithoutExtension(admin.CertificateFile)).ToList();
-        var run = Enumerable.Range(1, int.MaxValue).Select(number => number == 1 ? "" : $"-{number}")
-            .First(run => admins.Select(admin => $"{admin}{run}.approval").Append($"first{run}.json").All(name => !File.Exists(Path.Combine(ceremony.Directory, name))));
+        var run = Enumerable
+            .Range(1, int.MaxValue)
+            .Select(number => number == 1 ? "" : $"-{number}")
+            .First(run =>
+                admins
+                    .Select(admin => $"{admin}{run}.approval")
+                    .Append($"first{run}.json")
+                    .All(name => !File.Exists(Path.Combine(ceremony.Directory, name)))
+            );
 
         yield return $"cd {ceremony.Directory}";
         yield return $"vaultgrid key accounts {key} --cluster 1";

@@ -4,6 +4,6 @@ namespace VaultGrid.Cli.Grids;
 
 internal static class GridCommands
 {
-    public static Command Group() => new GroupCommand(
-        "grid", "The grid as a whole", new GridUpCommand(), new GridStatusCommand(), new GridUseCommand());
+    public static Command Group() =>
+        new GroupCommand("grid", "The grid as a whole", new GridUpCommand(), new GridStatusCommand(), new GridUseCommand());
 }

@@ -37,22 +37,34 @@ internal sealed class GridDoor : IDisposable
         if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri.Scheme != Uri.UriSchemeHttps)
             throw CommandEndedException.Usage($"'{address}' is not the address of a grid: expected https://host:port");
 
-        var trusted = CertificateFile.ReadTrusted(settings.Authorities ?? throw Missing("the CA bundle", "--grid-authorities or VAULTGRID_AUTHORITIES"), run.Now);
+        var trusted = CertificateFile.ReadTrusted(
+            settings.Authorities ?? throw Missing("the CA bundle", "--grid-authorities or VAULTGRID_AUTHORITIES"),
+            run.Now
+        );
         using var own = Own(run, settings);
         var identity = own.ForTls();
         var authorities = new KnownAuthorities(trusted);
-        var options = new VaultGridClientOptions { Address = uri, Retries = 1, ConnectTimeout = TimeSpan.FromSeconds(5) };
+        var options = new VaultGridClientOptions
+        {
+            Address = uri,
+            Retries = 1,
+            ConnectTimeout = TimeSpan.FromSeconds(5),
+        };
         return new GridDoor(VaultGridClient.Create(options, identity, authorities, run.Time).OrEnd(), uri, identity, authorities, run.Time);
     }
 
-    /// <summary>For commands that run for months: takes a renewed certificate from its files. One whose passphrase was typed stays as it is.</summary>
+    /// <summary>
+    /// For commands that run for months: takes a renewed certificate from its files. One whose passphrase was typed stays as it is.
+    /// </summary>
     /// <exception cref="CommandEndedException">Another certificate lies there, and it can't be taken; the one in use stays.</exception>
     public void Renew(Invocation run)
     {
         using var own = Own(run, GridSettings.Of(run));
-        if (!own.OpensUnattended || own.Certificate.Equals(Identity.Certificate)) return;
+        if (!own.OpensUnattended || own.Certificate.Equals(Identity.Certificate))
+            return;
         var renewed = own.ForTls();
-        if (Identity.Renew(renewed) is not { } refusal) return;
+        if (Identity.Renew(renewed) is not { } refusal)
+            return;
         renewed.Dispose();
         throw CommandEndedException.Refused(refusal);
     }
@@ -63,11 +75,13 @@ internal sealed class GridDoor : IDisposable
         Identity.Dispose();
     }
 
-    private static OwnKey Own(Invocation run, GridSettings settings) => new(
-        run,
-        settings.ClientCertificate ?? throw Missing("your certificate", "--client-cert or VAULTGRID_CLIENT_CERT"),
-        settings.ClientKey ?? throw Missing("your private key", "--client-key or VAULTGRID_CLIENT_KEY"),
-        settings.PassphraseFile);
+    private static OwnKey Own(Invocation run, GridSettings settings) =>
+        new(
+            run,
+            settings.ClientCertificate ?? throw Missing("your certificate", "--client-cert or VAULTGRID_CLIENT_CERT"),
+            settings.ClientKey ?? throw Missing("your private key", "--client-key or VAULTGRID_CLIENT_KEY"),
+            settings.PassphraseFile
+        );
 
     private static CommandEndedException Missing(string what, string where) =>
         CommandEndedException.Usage($"{what} is not given", $"give it by {where}, or once by 'vaultgrid grid use'");

@@ -29,19 +29,25 @@ internal sealed record GridSettings
     public string? PassphraseFile { get; init; }
 
     /// <summary>Where the context file is: VAULTGRID_CONTEXT, else under the user's configuration.</summary>
-    public static string ContextPath => Environment.GetEnvironmentVariable("VAULTGRID_CONTEXT")
+    public static string ContextPath =>
+        Environment.GetEnvironmentVariable("VAULTGRID_CONTEXT")
         ?? Path.Combine(
-            Environment.GetEnvironmentVariable("XDG_CONFIG_HOME") is { Length: > 0 } configuration ? configuration : Path.Combine(Home, ".config"),
+            Environment.GetEnvironmentVariable("XDG_CONFIG_HOME") is { Length: > 0 } configuration
+                ? configuration
+                : Path.Combine(Home, ".config"),
             "vaultgrid",
-            "context.json");
+            "context.json"
+        );
 
     // Unverified: a home that isn't there yet would else be none, and the file would lie in whatever directory the command runs in.
-    private static string Home => Environment.GetFolderPath(Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify);
+    private static string Home =>
+        Environment.GetFolderPath(Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify);
 
     public static GridSettings Of(Invocation run)
     {
         var context = ReadContext();
-        string? Pick(Option<string?> option, string variable, string? saved) => run.Get(option) ?? Environment.GetEnvironmentVariable(variable) ?? saved;
+        string? Pick(Option<string?> option, string variable, string? saved) =>
+            run.Get(option) ?? Environment.GetEnvironmentVariable(variable) ?? saved;
         return new GridSettings
         {
             Address = Pick(CommonOptions.Grid, "VAULTGRID_GRID", context.Address),
@@ -59,7 +65,10 @@ internal sealed record GridSettings
         AtomicFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
         var full = this with
         {
-            Authorities = Full(Authorities), ClientCertificate = Full(ClientCertificate), ClientKey = Full(ClientKey), PassphraseFile = Full(PassphraseFile),
+            Authorities = Full(Authorities),
+            ClientCertificate = Full(ClientCertificate),
+            ClientKey = Full(ClientKey),
+            PassphraseFile = Full(PassphraseFile),
         };
         AtomicFile.Write(path, JsonSerializer.Serialize(full, Format) + "\n");
     }
@@ -68,7 +77,8 @@ internal sealed record GridSettings
 
     private static GridSettings ReadContext()
     {
-        if (!File.Exists(ContextPath)) return new GridSettings();
+        if (!File.Exists(ContextPath))
+            return new GridSettings();
         var utf8 = Files.InputFile.Utf8(ContextPath);
         try
         {
@@ -76,7 +86,10 @@ internal sealed record GridSettings
         }
         catch (JsonException fault)
         {
-            throw CommandEndedException.Usage($"the context file {ContextPath} is damaged: {JsonFault.Of(utf8) ?? $"{fault.Path} in line {fault.LineNumber + 1} is no setting"}", "remove it and write it anew with 'vaultgrid grid use'");
+            throw CommandEndedException.Usage(
+                $"the context file {ContextPath} is damaged: {JsonFault.Of(utf8) ?? $"{fault.Path} in line {fault.LineNumber + 1} is no setting"}",
+                "remove it and write it anew with 'vaultgrid grid use'"
+            );
         }
     }
 }

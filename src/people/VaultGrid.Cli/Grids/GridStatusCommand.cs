@@ -8,9 +8,7 @@ namespace VaultGrid.Cli.Grids;
 internal sealed class GridStatusCommand : LeafCommand
 {
     public GridStatusCommand()
-        : base("status", "Show the grid: its engine and its clusters", "vaultgrid grid status --json")
-    {
-    }
+        : base("status", "Show the grid: its engine and its clusters", "vaultgrid grid status --json") { }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
@@ -19,9 +17,16 @@ internal sealed class GridStatusCommand : LeafCommand
             .Field("engine", status.Engine)
             .Field("version", status.Version)
             .Field("rights", RightsCommands.Words(status.Rights))
-            .Table(["cluster", "nodes", "serving"], status.Clusters.Select(cluster => new[]
-            {
-                cluster.Cluster.ToString(), cluster.Nodes.ToString(CultureInfo.InvariantCulture), cluster.Serving.ToString(CultureInfo.InvariantCulture),
-            }));
+            .Table(
+                ["cluster", "nodes", "serving"],
+                status.Clusters.Select(cluster =>
+                    new[]
+                    {
+                        cluster.Cluster.ToString(),
+                        cluster.Nodes.ToString(CultureInfo.InvariantCulture),
+                        cluster.Serving.ToString(CultureInfo.InvariantCulture),
+                    }
+                )
+            );
     }
 }

@@ -10,50 +10,102 @@ internal sealed class GridUpCommand : LeafCommand
 {
     private readonly Option<int> _clusters = new("--clusters") { Description = "How many clusters", DefaultValueFactory = _ => 1 };
     private readonly Option<int> _nodes = new("--nodes") { Description = "How many nodes in each", DefaultValueFactory = _ => 3 };
-    private readonly Option<int> _port = new("--port") { Description = "Port of the relay; 0 takes a free one", DefaultValueFactory = _ => 8443 };
-    private readonly Option<int> _consolePort = new("--console-port") { Description = "Port of the web console on localhost [default: as before, 8444 beside 8443, or a free one]", HelpName = "PORT" };
+    private readonly Option<int> _port = new("--port")
+    {
+        Description = "Port of the relay; 0 takes a free one",
+        DefaultValueFactory = _ => 8443,
+    };
+    private readonly Option<int> _consolePort = new("--console-port")
+    {
+        Description = "Port of the web console on localhost [default: as before, 8444 beside 8443, or a free one]",
+        HelpName = "PORT",
+    };
     private readonly Option<string?> _directory = new("--directory")
     {
-        Description = "Where the files go, and stay: a grid that was left there goes on [default: a temporary directory, removed at the end]", HelpName = "DIR",
+        Description =
+            "Where the files go, and stay: a grid that was left there goes on [default: a temporary directory, removed at the end]",
+        HelpName = "DIR",
     };
 
     private readonly Option<string> _adapter = new Option<string>("--adapter")
     {
-        Description = "What the enclaves rest on; hardware is emulated by SoftHSM2 and swtpm", DefaultValueFactory = _ => "software",
+        Description = "What the enclaves rest on; hardware is emulated by SoftHSM2 and swtpm",
+        DefaultValueFactory = _ => "software",
     }.Among("software", "pkcs11", "tpm");
 
-    private readonly Option<int?> _metricsPort = new("--metrics-port") { Description = "Port at which the silo's metrics can be fetched by Prometheus", HelpName = "PORT" };
+    private readonly Option<int?> _metricsPort = new("--metrics-port")
+    {
+        Description = "Port at which the silo's metrics can be fetched by Prometheus",
+        HelpName = "PORT",
+    };
     private readonly Option<Uri?> _collector = new("--collector")
     {
         Description = "Where traces and metrics go: OTLP over HTTP",
         HelpName = "URL",
         CustomParser = result =>
         {
-            if (Uri.TryCreate(result.Tokens[0].Value, UriKind.Absolute, out var url) && url.Scheme is "http" or "https") return url;
+            if (Uri.TryCreate(result.Tokens[0].Value, UriKind.Absolute, out var url) && url.Scheme is "http" or "https")
+                return url;
             result.AddError("--collector is a URL: http://host:4318");
             return null;
         },
     };
 
     private readonly Option<KeyId> _key = Inputs.KeyOption("--key", "Name of the key made in each cluster", "treasury");
-    private readonly Option<bool> _bootstrap = new("--bootstrap-trust") { Description = "Make the Bootstrap Trust for operators' own keys, of the nodes of cluster 1, unless there is one" };
-    private readonly Option<bool> _chain = new("--chain") { Description = "Start a local EVM chain (anvil) too, and give the key a funded account for 'vaultgrid wallet'" };
-    private readonly Option<int> _chainPort = new("--chain-port") { Description = "Port of that chain's node; implies --chain [default: a free one]", HelpName = "PORT" };
+    private readonly Option<bool> _bootstrap = new("--bootstrap-trust")
+    {
+        Description = "Make the Bootstrap Trust for operators' own keys, of the nodes of cluster 1, unless there is one",
+    };
+    private readonly Option<bool> _chain = new("--chain")
+    {
+        Description = "Start a local EVM chain (anvil) too, and give the key a funded account for 'vaultgrid wallet'",
+    };
+    private readonly Option<int> _chainPort = new("--chain-port")
+    {
+        Description = "Port of that chain's node; implies --chain [default: a free one]",
+        HelpName = "PORT",
+    };
 
     public GridUpCommand()
-        : base("up", "Bring up a development grid on this machine; Ctrl-C stops it", "vaultgrid grid up --clusters 3 --nodes 3 --directory .grid")
+        : base(
+            "up",
+            "Bring up a development grid on this machine; Ctrl-C stops it",
+            "vaultgrid grid up --clusters 3 --nodes 3 --directory .grid"
+        )
     {
-        foreach (var option in new Option[] { _clusters, _nodes, _port, _consolePort, _directory, _key, _bootstrap, _chain, _chainPort, _adapter, _metricsPort, _collector }) Options.Add(option);
+        foreach (
+            var option in new Option[]
+            {
+                _clusters,
+                _nodes,
+                _port,
+                _consolePort,
+                _directory,
+                _key,
+                _bootstrap,
+                _chain,
+                _chainPort,
+                _adapter,
+                _metricsPort,
+                _collector,
+            }
+        )
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var (clusters, nodes, port) = (run.Get(_clusters), run.Get(_nodes), run.Get(_port));
-        if (clusters is < 1 or > 16 || nodes is < 1 or > 16) throw CommandEndedException.Usage("--clusters and --nodes are 1 to 16");
-        if (port is < 0 or > 65535) throw CommandEndedException.Usage("--port is 0 to 65535");
-        if (run.Get(_consolePort) is < 0 or > 65535) throw CommandEndedException.Usage("--console-port is 0 to 65535");
-        if (run.Get(_metricsPort) is < 1 or > 65535) throw CommandEndedException.Usage("--metrics-port is 1 to 65535");
-        if (run.Get(_chainPort) is < 0 or > 65535) throw CommandEndedException.Usage("--chain-port is 0 to 65535");
+        if (clusters is < 1 or > 16 || nodes is < 1 or > 16)
+            throw CommandEndedException.Usage("--clusters and --nodes are 1 to 16");
+        if (port is < 0 or > 65535)
+            throw CommandEndedException.Usage("--port is 0 to 65535");
+        if (run.Get(_consolePort) is < 0 or > 65535)
+            throw CommandEndedException.Usage("--console-port is 0 to 65535");
+        if (run.Get(_metricsPort) is < 1 or > 65535)
+            throw CommandEndedException.Usage("--metrics-port is 1 to 65535");
+        if (run.Get(_chainPort) is < 0 or > 65535)
+            throw CommandEndedException.Usage("--chain-port is 0 to 65535");
         try
         {
             var options = Asked(run, out var isLeft);
@@ -61,7 +113,8 @@ internal sealed class GridUpCommand : LeafCommand
             await using var grid = await LocalVaultGrid.BringUpAsync(options, key, run.Time, run.Cancellation);
             TrustId? chain = run.Get(_bootstrap) ? await LocalTrusts.BootstrapAsync(grid, run.Cancellation) : null;
             key ??= await FirstKeyAsync(grid, run.Cancellation);
-            if (grid.Chain is not null) await OpenAccountAsync(run, grid, key.Value);
+            if (grid.Chain is not null)
+                await OpenAccountAsync(run, grid, key.Value);
 
             // Shown now, because the command's end is the grid's.
             run.Screen.Show(Ready(grid, key.Value, chain));
@@ -90,13 +143,23 @@ internal sealed class GridUpCommand : LeafCommand
             ConsolePort = run.Get(_consolePort),
             MetricsPort = run.Get(_metricsPort),
             Collector = run.Get(_collector),
-            Chain = run.Get(_chain) || run.IsGiven(_chainPort) ? new LocalChainOptions { Port = run.Get(_chainPort), BlockTime = TimeSpan.FromSeconds(1), KeepsState = directory is not null } : null,
+            Chain =
+                run.Get(_chain) || run.IsGiven(_chainPort)
+                    ? new LocalChainOptions
+                    {
+                        Port = run.Get(_chainPort),
+                        BlockTime = TimeSpan.FromSeconds(1),
+                        KeepsState = directory is not null,
+                    }
+                    : null,
             Progress = new Lines(run.Screen),
         };
     }
 
     private static async Task<KeyId> FirstKeyAsync(LocalVaultGrid grid, CancellationToken cancellationToken) =>
-        await grid.KeysAsync(cancellationToken) is [var first, ..] ? first : throw new LocalGridException($"the grid in {grid.Directory} was never finished: remove the directory, and start anew");
+        await grid.KeysAsync(cancellationToken) is [var first, ..]
+            ? first
+            : throw new LocalGridException($"the grid in {grid.Directory} was never finished: remove the directory, and start anew");
 
     // A grid that goes on may have other policies, rights and accounts by now: it comes up all the same.
     private static async Task OpenAccountAsync(Invocation run, LocalVaultGrid grid, KeyId key)
@@ -140,30 +203,53 @@ internal sealed class GridUpCommand : LeafCommand
             ["console"] = grid.ConsoleAddress?.ToString(),
             ["directory"] = grid.Directory,
             ["key"] = key.ToString(),
-            ["nodes"] = new JsonArray([.. grid.Nodes.Select(node => (JsonNode)new JsonObject { ["node"] = node.Id.ToString(), ["socket"] = node.Socket, ["process"] = node.Process.Id })]),
-            ["admins"] = new JsonArray([.. ceremony.Admins.Select(admin => (JsonNode)new JsonObject { ["certificate"] = admin.CertificateFile, ["key"] = admin.KeyFile })]),
+            ["nodes"] = new JsonArray([
+                .. grid.Nodes.Select(node =>
+                    (JsonNode)
+                        new JsonObject
+                        {
+                            ["node"] = node.Id.ToString(),
+                            ["socket"] = node.Socket,
+                            ["process"] = node.Process.Id,
+                        }
+                ),
+            ]),
+            ["admins"] = new JsonArray([
+                .. ceremony.Admins.Select(admin =>
+                    (JsonNode)new JsonObject { ["certificate"] = admin.CertificateFile, ["key"] = admin.KeyFile }
+                ),
+            ]),
             ["adminsPolicy"] = ceremony.AdminsPolicyFile,
             ["bootstrapChain"] = chain?.ToString(),
             ["chainNode"] = grid.Chain?.Url.ToString(),
             ["environment"] = settings,
         };
-        var report = new Report(json)
-            .Line("the grid is up; in another terminal:")
-            .Line("");
-        foreach (var (name, value) in settings) report.Line($"  export {name}={value}");
-        foreach (var command in FirstSignature.Commands(ceremony, key)) report.Line($"  {command}");
+        var report = new Report(json).Line("the grid is up; in another terminal:").Line("");
+        foreach (var (name, value) in settings)
+            report.Line($"  export {name}={value}");
+        foreach (var command in FirstSignature.Commands(ceremony, key))
+            report.Line($"  {command}");
         return report
             .Line("")
             .Field("REST", grid.Address.GetLeftPart(UriPartial.Authority))
             .Field("console", grid.ConsoleAddress)
-            .Field("admins", string.Join(", ", ceremony.Admins.Select(admin => Path.GetFileName(admin.CertificateFile))) + $" in {ceremony.Directory}")
+            .Field(
+                "admins",
+                string.Join(", ", ceremony.Admins.Select(admin => Path.GetFileName(admin.CertificateFile))) + $" in {ceremony.Directory}"
+            )
             .Field("passphrase", $"of every key: {ceremony.PassphraseFile} (development only)")
             .AddAll(chain is null ? [] : [new Report.Part.Field("bootstrap", $"chain {chain}")])
-            .AddAll(grid.Chain is { } local ? [new Report.Part.Field("chain", $"{LocalVaultGrid.ChainName} at {local.Url}; try 'vaultgrid wallet show {key}'")] : [])
-            .Table(["node", "process", "socket"], grid.Nodes.Select(node => new[]
-            {
-                node.Id.ToString(), node.Process.Id.ToString(System.Globalization.CultureInfo.InvariantCulture), node.Socket,
-            }))
+            .AddAll(
+                grid.Chain is { } local
+                    ? [new Report.Part.Field("chain", $"{LocalVaultGrid.ChainName} at {local.Url}; try 'vaultgrid wallet show {key}'")]
+                    : []
+            )
+            .Table(
+                ["node", "process", "socket"],
+                grid.Nodes.Select(node =>
+                    new[] { node.Id.ToString(), node.Process.Id.ToString(System.Globalization.CultureInfo.InvariantCulture), node.Socket }
+                )
+            )
             .Line("Ctrl-C stops it");
     }
 

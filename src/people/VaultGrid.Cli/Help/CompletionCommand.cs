@@ -9,11 +9,17 @@ internal sealed class CompletionCommand : LeafCommand
     private readonly Argument<string> _shell = new Argument<string>("SHELL") { Description = "bash or zsh" }.Among("bash", "zsh");
 
     public CompletionCommand()
-        : base("completion", "Print the script that completes commands and options in a shell", "vaultgrid completion bash\nin ~/.bashrc:  source <(vaultgrid completion bash)") => Arguments.Add(_shell);
+        : base(
+            "completion",
+            "Print the script that completes commands and options in a shell",
+            "vaultgrid completion bash\nin ~/.bashrc:  source <(vaultgrid completion bash)"
+        ) => Arguments.Add(_shell);
 
     protected override Task<Report> RunAsync(Invocation run)
     {
         var script = run.Get(_shell) == "zsh" ? CompletionScript.Zsh(CommandLine.Root()) : CompletionScript.Bash(CommandLine.Root());
-        return Task.FromResult(new Report(new JsonObject { ["script"] = script }).AddAll(script.Split('\n').Select(line => new Report.Part.Line(line))));
+        return Task.FromResult(
+            new Report(new JsonObject { ["script"] = script }).AddAll(script.Split('\n').Select(line => new Report.Part.Line(line)))
+        );
     }
 }

@@ -5,7 +5,10 @@ namespace VaultGrid.Cli.Help;
 
 internal sealed class ManCommand : LeafCommand
 {
-    private readonly Argument<string> _directory = new("DIR") { Description = "A directory that man searches; earlier pages of VaultGrid in it are replaced" };
+    private readonly Argument<string> _directory = new("DIR")
+    {
+        Description = "A directory that man searches; earlier pages of VaultGrid in it are replaced",
+    };
 
     public ManCommand()
         : base("man", "Install the man pages", "vaultgrid man ~/.local/share/man") => Arguments.Add(_directory);
@@ -25,7 +28,10 @@ internal sealed class ManCommand : LeafCommand
     }
 
     // Installed, the command line brings the servers, and each of them its page.
-    private static IEnumerable<(string File, string Text)> ServerPages() => new DirectoryInfo(Path.Combine(AppContext.BaseDirectory, "programs")) is { Exists: true } programs
-        ? programs.EnumerateFiles("vaultgrid-*.8", SearchOption.AllDirectories).Select(page => (Path.Combine("man8", page.Name), File.ReadAllText(page.FullName)))
-        : [];
+    private static IEnumerable<(string File, string Text)> ServerPages() =>
+        new DirectoryInfo(Path.Combine(AppContext.BaseDirectory, "programs")) is { Exists: true } programs
+            ? programs
+                .EnumerateFiles("vaultgrid-*.8", SearchOption.AllDirectories)
+                .Select(page => (Path.Combine("man8", page.Name), File.ReadAllText(page.FullName)))
+            : [];
 }

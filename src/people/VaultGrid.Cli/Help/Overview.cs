@@ -29,8 +29,17 @@ internal static class Overview
     public static string Of(Command root)
     {
         var width = root.Subcommands.Max(command => command.Name.Length);
-        var sections = ByAudience(root).Select(group => string.Join('\n', group.Select(command => $"  {command.Name.PadRight(width)}  {command.Description}").Prepend($"{group.Key}:")));
-        return string.Join("\n\n", [root.Description, FirstMinute, .. sections, "'vaultgrid COMMAND --help' shows options and an example.\n"]);
+        var sections = ByAudience(root)
+            .Select(group =>
+                string.Join(
+                    '\n',
+                    group.Select(command => $"  {command.Name.PadRight(width)}  {command.Description}").Prepend($"{group.Key}:")
+                )
+            );
+        return string.Join(
+            "\n\n",
+            [root.Description, FirstMinute, .. sections, "'vaultgrid COMMAND --help' shows options and an example.\n"]
+        );
     }
 
     public static IEnumerable<IGrouping<string, Command>> ByAudience(Command root)
@@ -40,6 +49,8 @@ internal static class Overview
             from name in audience.Commands
             join command in root.Subcommands on name equals command.Name
             select (audience.Heading, Command: command);
-        return placed.UnionBy(root.Subcommands.Select(command => (Heading: Everybody, Command: command)), each => each.Command).GroupBy(each => each.Heading, each => each.Command);
+        return placed
+            .UnionBy(root.Subcommands.Select(command => (Heading: Everybody, Command: command)), each => each.Command)
+            .GroupBy(each => each.Heading, each => each.Command);
     }
 }

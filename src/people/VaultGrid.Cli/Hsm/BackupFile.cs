@@ -21,7 +21,9 @@ internal static class BackupFile
     {
         var reader = new WireReader(InputFile.Bytes(path, SigningSubject.Document.Limit));
         var statement = SignedStatement.Read(ref reader);
-        return reader.End("a backup", out var refusal) ? statement : throw CommandEndedException.Refused(refusal with { Detail = $"{path}: {refusal.Detail}" });
+        return reader.End("a backup", out var refusal)
+            ? statement
+            : throw CommandEndedException.Refused(refusal with { Detail = $"{path}: {refusal.Detail}" });
     }
 
     public static byte[] Piece(Hash256 backup, OpenedPiece piece) =>
@@ -31,7 +33,9 @@ internal static class BackupFile
     public static IReadOnlyList<OpenedPiece> ReadPieces(string[] paths, Hash256 backup, int quorum)
     {
         var pieces = paths.Select(path => ReadPiece(path, backup)).OrderBy(piece => piece.Number).ToList();
-        return pieces.DistinctBy(piece => piece.Number).Count() >= quorum ? pieces : throw CommandEndedException.Usage($"the backup opens with {quorum} pieces; {pieces.Count} are given");
+        return pieces.DistinctBy(piece => piece.Number).Count() >= quorum
+            ? pieces
+            : throw CommandEndedException.Usage($"the backup opens with {quorum} pieces; {pieces.Count} are given");
     }
 
     private static OpenedPiece ReadPiece(string path, Hash256 backup)
@@ -39,7 +43,8 @@ internal static class BackupFile
         var reader = new WireReader(InputFile.Bytes(path));
         reader.Tag(PieceTag);
         var (of, piece) = (reader.Hash(), new OpenedPiece(reader.U8(), reader.Hash(), reader.Bytes(SealedLimit).ToArray()));
-        if (!reader.End("an opened piece", out var refusal)) throw CommandEndedException.Refused(refusal with { Detail = $"{path}: {refusal.Detail}" });
+        if (!reader.End("an opened piece", out var refusal))
+            throw CommandEndedException.Refused(refusal with { Detail = $"{path}: {refusal.Detail}" });
         return of == backup ? piece : throw CommandEndedException.Usage($"{path} is a piece of another backup");
     }
 }

@@ -11,18 +11,29 @@ internal sealed class HsmBackupCommand : LeafCommand
 {
     private readonly SharedKeyInput _key = new();
     private readonly Option<string[]> _admins = PolicyAdministrators.Option();
-    private readonly Option<DirectoryInfo> _out = new("--out") { Description = "The folder for the backups, one file for each share", HelpName = "DIR", Required = true };
+    private readonly Option<DirectoryInfo> _out = new("--out")
+    {
+        Description = "The folder for the backups, one file for each share",
+        HelpName = "DIR",
+        Required = true,
+    };
 
     public HsmBackupCommand()
-        : base("backup", "Fetch encrypted backups of a key's shares, which a quorum of its administrators opens", "vaultgrid hsm backup vault --admin admin-1.pem --admin admin-2.pem --out backups")
+        : base(
+            "backup",
+            "Fetch encrypted backups of a key's shares, which a quorum of its administrators opens",
+            "vaultgrid hsm backup vault --admin admin-1.pem --admin admin-2.pem --out backups"
+        )
     {
         Arguments.Add(_key.Key);
-        foreach (var option in new Option[] { _key.Scheme, _admins, _out }) Options.Add(option);
+        foreach (var option in new Option[] { _key.Scheme, _admins, _out })
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        if (OutputFiles.IsStream(run.Get(_out).ToString())) throw CommandEndedException.Usage("backups are several files: give --out the name of a folder");
+        if (OutputFiles.IsStream(run.Get(_out).ToString()))
+            throw CommandEndedException.Usage("backups are several files: give --out the name of a folder");
         var key = await _key.ReadAsync(run);
         var policy = KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd("the key's policy");
         var order = PolicyAdministrators.Order(run.Get(_admins), policy);
@@ -37,11 +48,22 @@ internal sealed class HsmBackupCommand : LeafCommand
             var writer = new WireWriter();
             SignedStatement.Write(writer, new SignedStatement(statement.Statement, statement.Certificate, statement.Signature));
             files.Add(path, writer.Written);
-            written.Add((JsonNode)new JsonObject { ["node"] = share.Node.ToString(), ["share"] = share.Share, ["hash"] = share.Hash().ToString(), ["file"] = path });
+            written.Add(
+                (JsonNode)
+                    new JsonObject
+                    {
+                        ["node"] = share.Node.ToString(),
+                        ["share"] = share.Share,
+                        ["hash"] = share.Hash().ToString(),
+                        ["file"] = path,
+                    }
+            );
         }
 
         files.Write();
-        var report = new Report(new JsonObject { ["backups"] = written }).Line($"wrote {written.Count} backups of version {key.Version} into {run.Get(_out)}; they count as long as that version is in force");
+        var report = new Report(new JsonObject { ["backups"] = written }).Line(
+            $"wrote {written.Count} backups of version {key.Version} into {run.Get(_out)}; they count as long as that version is in force"
+        );
         return HsmText.Blamed(report, backup.Blamed);
     }
 }

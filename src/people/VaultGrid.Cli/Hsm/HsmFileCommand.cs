@@ -12,8 +12,18 @@ namespace VaultGrid.Cli.Hsm;
 internal abstract class HsmFileCommand : LeafCommand
 {
     private readonly SharedKeyInput _key = new();
-    private readonly Option<string> _in = new("--in") { Description = "The file to read", HelpName = "FILE", Required = true };
-    private readonly Option<string> _out = new("--out") { Description = "The file to write; it must not exist", HelpName = "FILE", Required = true };
+    private readonly Option<string> _in = new("--in")
+    {
+        Description = "The file to read",
+        HelpName = "FILE",
+        Required = true,
+    };
+    private readonly Option<string> _out = new("--out")
+    {
+        Description = "The file to write; it must not exist",
+        HelpName = "FILE",
+        Required = true,
+    };
     private readonly Transform _transform;
 
     protected HsmFileCommand(string name, string description, string example, Transform transform)
@@ -21,10 +31,17 @@ internal abstract class HsmFileCommand : LeafCommand
     {
         _transform = transform;
         Arguments.Add(_key.Key);
-        foreach (var option in new Option[] { _key.Scheme, _in, _out }) Options.Add(option);
+        foreach (var option in new Option[] { _key.Scheme, _in, _out })
+            Options.Add(option);
     }
 
-    protected delegate Task<Outcome<IReadOnlyList<Blame>>> Transform(SharedKeyCaller caller, VerifiedKey key, Stream input, Stream output, CancellationToken cancellationToken);
+    protected delegate Task<Outcome<IReadOnlyList<Blame>>> Transform(
+        SharedKeyCaller caller,
+        VerifiedKey key,
+        Stream input,
+        Stream output,
+        CancellationToken cancellationToken
+    );
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
@@ -35,7 +52,11 @@ internal abstract class HsmFileCommand : LeafCommand
         var blamed = await _transform(caller, key, from, to.Stream, run.Cancellation).OrEnd();
         await to.CommitAsync(run.Cancellation);
 
-        var json = new JsonObject { ["file"] = output, ["blamed"] = new JsonArray([.. blamed.Select(blame => JsonSerializer.SerializeToNode(blame, VaultGridJson.Answers.Blame))]) };
+        var json = new JsonObject
+        {
+            ["file"] = output,
+            ["blamed"] = new JsonArray([.. blamed.Select(blame => JsonSerializer.SerializeToNode(blame, VaultGridJson.Answers.Blame))]),
+        };
         return HsmText.Blamed(new Report(json).Line($"wrote {output}"), blamed);
     }
 }

@@ -13,10 +13,15 @@ internal sealed class HsmGetpkCommand : LeafCommand
     private readonly Option<string?> _tweak = TweakOption.Option();
 
     public HsmGetpkCommand()
-        : base("getpk", "Show a public key, verified by its holders' signatures", "vaultgrid hsm getpk vault --scheme taproot --path m/0/7 --tweak key")
+        : base(
+            "getpk",
+            "Show a public key, verified by its holders' signatures",
+            "vaultgrid hsm getpk vault --scheme taproot --path m/0/7 --tweak key"
+        )
     {
         Arguments.Add(_key.Key);
-        foreach (var option in new Option[] { _key.Scheme, _path, _tweak }) Options.Add(option);
+        foreach (var option in new Option[] { _key.Scheme, _path, _tweak })
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -26,14 +31,27 @@ internal sealed class HsmGetpkCommand : LeafCommand
         var publicKey = key.PublicKeyOf(run.Get(_path) ?? DerivationPath.Master, tweak).OrEnd();
         var json = new JsonObject
         {
-            ["keyId"] = key.Birth.KeyId.ToString(), ["key"] = key.Key.ToString(), ["kind"] = key.Birth.Kind.Name(), ["version"] = key.Certified.Version.Number,
+            ["keyId"] = key.Birth.KeyId.ToString(),
+            ["key"] = key.Key.ToString(),
+            ["kind"] = key.Birth.Kind.Name(),
+            ["version"] = key.Certified.Version.Number,
             ["publicKey"] = Hex.Encode(publicKey),
         };
         var report = new Report(json).Field("public key", Hex.Encode(publicKey)).Field("of", $"{key.Birth.KeyId} ({key.Key})");
-        if (tweak is not { IsOutput: true } output) return report;
-        if (AddressUse.Check(key.Birth.Kind, key.Policy, run.Get(_path) ?? DerivationPath.Master, BitcoinAccountType.P2tr).Refusal is { } stuck) return report.Line($"no address: {stuck.Detail}, and what is paid there could not be spent");
+        if (tweak is not { IsOutput: true } output)
+            return report;
+        if (
+            AddressUse.Check(key.Birth.Kind, key.Policy, run.Get(_path) ?? DerivationPath.Master, BitcoinAccountType.P2tr).Refusal is
+            { } stuck
+        )
+            return report.Line($"no address: {stuck.Detail}, and what is paid there could not be spent");
         var inner = XOnlyPublicKey.Parse(key.PublicKeyOf(run.Get(_path) ?? DerivationPath.Master, null).OrEnd()).OrEnd();
-        var address = SegwitAddress.P2tr(output.MerkleRoot is { } root ? TaprootOutput.Of(inner, root) : TaprootOutput.Of(inner), BitcoinAccount.NetworkOf(run.Get(_path) ?? DerivationPath.Master)).ToString();
+        var address = SegwitAddress
+            .P2tr(
+                output.MerkleRoot is { } root ? TaprootOutput.Of(inner, root) : TaprootOutput.Of(inner),
+                BitcoinAccount.NetworkOf(run.Get(_path) ?? DerivationPath.Master)
+            )
+            .ToString();
         json["address"] = address;
         return report.Field("address", address);
     }

@@ -10,10 +10,15 @@ internal sealed class HsmOpenCommand : LeafCommand
     private readonly PieceOpening _opening = new();
 
     public HsmOpenCommand()
-        : base("open", "Open your piece of a backup for the enclave that restores its share", "vaultgrid hsm open vault-v2-share-3.backup --admin-cert admin-1.pem --admin-key admin-1.key --out 1.piece")
+        : base(
+            "open",
+            "Open your piece of a backup for the enclave that restores its share",
+            "vaultgrid hsm open vault-v2-share-3.backup --admin-cert admin-1.pem --admin-key admin-1.key --out 1.piece"
+        )
     {
         Arguments.Add(_backup);
-        foreach (var option in _opening.All) Options.Add(option);
+        foreach (var option in _opening.All)
+            Options.Add(option);
     }
 
     protected override Task<Report> RunAsync(Invocation run)

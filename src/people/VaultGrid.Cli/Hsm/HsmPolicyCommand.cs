@@ -5,38 +5,78 @@ using VaultGrid.Cli.Requests;
 
 namespace VaultGrid.Cli.Hsm;
 
-/// <summary>Writes the request to replace a shared key's policy and, beside it, the next policy. What isn't given stays; the quorum in force approves it.</summary>
+/// <summary>
+/// Writes the request to replace a shared key's policy and, beside it, the next policy. What isn't given stays; the quorum in force
+/// approves it.
+/// </summary>
 internal sealed class HsmPolicyCommand : LeafCommand
 {
     private readonly SharedKeyInput _key = new();
-    private readonly Option<int?> _quorum = new("--quorum") { Description = "How many administrators must approve [default: as before]", HelpName = "M" };
+    private readonly Option<int?> _quorum = new("--quorum")
+    {
+        Description = "How many administrators must approve [default: as before]",
+        HelpName = "M",
+    };
     private readonly Option<string[]> _keyAdmins = new("--admin")
     {
-        Description = "Certificate of an administrator, given once for each, all of them [default: as before]", HelpName = "FILE", DefaultValueFactory = _ => [],
+        Description = "Certificate of an administrator, given once for each, all of them [default: as before]",
+        HelpName = "FILE",
+        DefaultValueFactory = _ => [],
     };
 
     private readonly Option<string[]> _algorithms = SharedAlgorithms.Option("as before");
-    private readonly Option<string[]> _paths = new("--allow-path") { Description = "Where the key may sign, all patterns [default: as before]", HelpName = "PATTERN", DefaultValueFactory = _ => [] };
+    private readonly Option<string[]> _paths = new("--allow-path")
+    {
+        Description = "Where the key may sign, all patterns [default: as before]",
+        HelpName = "PATTERN",
+        DefaultValueFactory = _ => [],
+    };
     private readonly Option<string[]> _clients = PermitOption.Option();
-    private readonly Option<bool> _nobody = new("--permit-nobody") { Description = "No client may use the key without approvals from now on" };
-    private readonly Option<TimeSpan?> _refresh = Inputs.Span("--refresh", "How old shares may get before their holders refresh them by themselves [default: as before]");
-    private readonly Option<bool> _never = new("--refresh-never") { Description = "Shares are refreshed only when administrators approve it" };
+    private readonly Option<bool> _nobody = new("--permit-nobody")
+    {
+        Description = "No client may use the key without approvals from now on",
+    };
+    private readonly Option<TimeSpan?> _refresh = Inputs.Span(
+        "--refresh",
+        "How old shares may get before their holders refresh them by themselves [default: as before]"
+    );
+    private readonly Option<bool> _never = new("--refresh-never")
+    {
+        Description = "Shares are refreshed only when administrators approve it",
+    };
     private readonly RequestOptions _request = new();
 
     public HsmPolicyCommand()
         : base(
             "policy",
             "Write the request to replace a key's policy: who approves, who may use it without approvals, when it is refreshed",
-            "vaultgrid hsm policy vault --permit desk.pem --permit ops.pem --purpose 'a second desk' --out policy.json")
+            "vaultgrid hsm policy vault --permit desk.pem --permit ops.pem --purpose 'a second desk' --out policy.json"
+        )
     {
         Arguments.Add(_key.Key);
-        foreach (var option in new Option[] { _key.Scheme, _quorum, _keyAdmins, _algorithms, _paths, _clients, _nobody, _refresh, _never }.Concat(_request.All)) Options.Add(option);
+        foreach (
+            var option in new Option[]
+            {
+                _key.Scheme,
+                _quorum,
+                _keyAdmins,
+                _algorithms,
+                _paths,
+                _clients,
+                _nobody,
+                _refresh,
+                _never,
+            }.Concat(_request.All)
+        )
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        if (run.Get(_nobody) && run.Get(_clients).Length > 0) throw CommandEndedException.Usage("give --permit or --permit-nobody, not both");
-        if (run.Get(_never) && run.Get(_refresh) is not null) throw CommandEndedException.Usage("give --refresh or --refresh-never, not both");
+        if (run.Get(_nobody) && run.Get(_clients).Length > 0)
+            throw CommandEndedException.Usage("give --permit or --permit-nobody, not both");
+        if (run.Get(_never) && run.Get(_refresh) is not null)
+            throw CommandEndedException.Usage("give --refresh or --refresh-never, not both");
         var (key, _) = await _key.VerifyAsync(run);
         var next = PolicyInputs.Checked(Next(run, key.Policy, key.Birth.Kind));
         _ = next.CheckFollows(key.Policy).OrEnd();
@@ -59,7 +99,10 @@ internal sealed class HsmPolicyCommand : LeafCommand
 
     private KeyPolicy Next(Invocation run, KeyPolicy before, KeyKind kind)
     {
-        ImmutableArray<KeyGrant> permissions = run.Get(_nobody) ? [] : run.Get(_clients) is { Length: > 0 } clients ? PermitOption.Read(clients, kind) : before.Permissions;
+        ImmutableArray<KeyGrant> permissions =
+            run.Get(_nobody) ? []
+            : run.Get(_clients) is { Length: > 0 } clients ? PermitOption.Read(clients, kind)
+            : before.Permissions;
         var admins = run.Get(_keyAdmins) is { Length: > 0 } files ? PolicyInputs.ReadAdmins(files) : before.Admins;
         return before with
         {

@@ -6,7 +6,12 @@ namespace VaultGrid.Cli.Hsm;
 internal sealed class HsmRepairCommand : LeafCommand
 {
     private readonly SharedKeyInput _key = new();
-    private readonly Option<string> _node = new("--node") { Description = "The holder that has lost its share, as cluster/node", HelpName = "NODE", Required = true };
+    private readonly Option<string> _node = new("--node")
+    {
+        Description = "The holder that has lost its share, as cluster/node",
+        HelpName = "NODE",
+        Required = true,
+    };
 
     public HsmRepairCommand()
         : base("repair", "Have a lost share repaired by other holders, who don't learn it", "vaultgrid hsm repair vault --node 1/3")
@@ -18,9 +23,11 @@ internal sealed class HsmRepairCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        if (!NodeId.TryParse(run.Get(_node), out var node)) throw CommandEndedException.Usage($"'{run.Get(_node)}' is not a node: expected cluster/node, such as 1/2");
+        if (!NodeId.TryParse(run.Get(_node), out var node))
+            throw CommandEndedException.Usage($"'{run.Get(_node)}' is not a node: expected cluster/node, such as 1/2");
         var key = await _key.ReadAsync(run);
-        if (key.Holders.Any(holder => holder.Node == node && holder.State == "held")) run.Screen.Progress($"note: node {node} says that it has its share: there is nothing to repair");
+        if (key.Holders.Any(holder => holder.Node == node && holder.State == "held"))
+            run.Screen.Progress($"note: node {node} says that it has its share: there is nothing to repair");
         return HsmText.Ceremony(await run.Grid.SharedKeys.RepairAsync(key.Key, node, run.Cancellation).OrEnd());
     }
 }

@@ -10,17 +10,15 @@ internal sealed class HsmReshareCommand : SharedKeyRequestCommand
     private readonly HolderOptions _holders;
 
     public HsmReshareCommand(string name)
-        : this(name, new HolderOptions())
-    {
-    }
+        : this(name, new HolderOptions()) { }
 
     private HsmReshareCommand(string name, HolderOptions holders)
         : base(
             name,
             "Write the request to share a key among other nodes, or with another number of faulty ones; the public key stays",
             "vaultgrid hsm reshare vault --holders 1/1,1/2,1/3,2/1,2/2,2/3,2/4 --faulty 2 --purpose 'second site' --out reshare.json",
-            holders.All) =>
-        _holders = holders;
+            holders.All
+        ) => _holders = holders;
 
     protected override async Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms, Hash256 admins)
     {
@@ -29,8 +27,16 @@ internal sealed class HsmReshareCommand : SharedKeyRequestCommand
         var (cluster, clusters) = HolderOptions.Scope(ClustersOf(key).Concat(holders.Clusters));
         return new ReshareKeyRequest
         {
-            Id = terms.Id, Cluster = cluster, Clusters = clusters, Policy = admins, Revocations = terms.Revocations, Expires = terms.Expires, Purpose = terms.Purpose,
-            Key = key.Key, Holders = holders, Replaces = key.VersionHash,
+            Id = terms.Id,
+            Cluster = cluster,
+            Clusters = clusters,
+            Policy = admins,
+            Revocations = terms.Revocations,
+            Expires = terms.Expires,
+            Purpose = terms.Purpose,
+            Key = key.Key,
+            Holders = holders,
+            Replaces = key.VersionHash,
         };
     }
 }

@@ -8,7 +8,12 @@ namespace VaultGrid.Cli.Hsm;
 internal sealed class HsmRestoreCommand : LeafCommand
 {
     private readonly Argument<string> _backup = new("BACKUP") { Description = "The backup's file" };
-    private readonly Option<string[]> _pieces = new("--piece") { Description = "An administrator's opened piece; as many as the quorum", HelpName = "FILE", Required = true };
+    private readonly Option<string[]> _pieces = new("--piece")
+    {
+        Description = "An administrator's opened piece; as many as the quorum",
+        HelpName = "FILE",
+        Required = true,
+    };
     private readonly Option<string?> _admins = AdminsInForce.Option();
     private readonly RequestOptions _request = new();
 
@@ -16,10 +21,12 @@ internal sealed class HsmRestoreCommand : LeafCommand
         : base(
             name,
             "Write the request to restore a share from its backup, of the version in force",
-            "vaultgrid hsm restore vault-v2-share-3.backup --piece 1.piece --piece 2.piece --purpose 'node 1/3 was replaced' --out restore.json")
+            "vaultgrid hsm restore vault-v2-share-3.backup --piece 1.piece --piece 2.piece --purpose 'node 1/3 was replaced' --out restore.json"
+        )
     {
         Arguments.Add(_backup);
-        foreach (var option in new Option[] { _pieces, _admins }.Concat(_request.All)) Options.Add(option);
+        foreach (var option in new Option[] { _pieces, _admins }.Concat(_request.All))
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)

@@ -22,11 +22,20 @@ internal static class HsmText
             .Field("version", $"{key.Version.ToString(CultureInfo.InvariantCulture)} ({key.VersionHash})")
             .Field("shared by", $"({key.Holders.Count}, {key.Faulty}): any {key.Faulty + 1} use it")
             .Field("born", UtcTime.Format(key.Created));
-        if (key.IsRefreshDue) report.Field("refresh", "due");
-        report.Table(["share", "node", "state", "version"], key.Holders.Select(holder => new[]
-        {
-            holder.Share.ToString(CultureInfo.InvariantCulture), holder.Node.ToString(), holder.State, holder.Version.ToString(CultureInfo.InvariantCulture),
-        }));
+        if (key.IsRefreshDue)
+            report.Field("refresh", "due");
+        report.Table(
+            ["share", "node", "state", "version"],
+            key.Holders.Select(holder =>
+                new[]
+                {
+                    holder.Share.ToString(CultureInfo.InvariantCulture),
+                    holder.Node.ToString(),
+                    holder.State,
+                    holder.Version.ToString(CultureInfo.InvariantCulture),
+                }
+            )
+        );
         return KeyPolicy.Parse(key.PolicyDocument.Span).Is(out var policy, out _) ? report.AddAll(PolicyText.Lines(policy)) : report;
     }
 
@@ -43,13 +52,20 @@ internal static class HsmText
 
     public static Report Ceremony(CeremonyStatus ceremony)
     {
-        var report = new Report(JsonSerializer.SerializeToNode(ceremony, VaultGridJson.Answers.CeremonyStatus)!) { Exit = ceremony.State == "failed" ? ExitCode.Refused : ExitCode.Done }
+        var report = new Report(JsonSerializer.SerializeToNode(ceremony, VaultGridJson.Answers.CeremonyStatus)!)
+        {
+            Exit = ceremony.State == "failed" ? ExitCode.Refused : ExitCode.Done,
+        }
             .Field("ceremony", ceremony.Ceremony)
             .Field("kind", ceremony.Kind)
             .Field("state", $"{ceremony.State} after {ceremony.Milliseconds.ToString(CultureInfo.InvariantCulture)} ms")
             .Field("key", ceremony.Key)
-            .Table(["node", "stage"], ceremony.Members.Select(member => new[] { member.Node.ToString(), member.Stage.Length == 0 ? "silent" : member.Stage }));
-        if (ceremony.Refusal is { } refusal) report.Field("refusal", $"{refusal.Code}: {refusal.Detail}");
+            .Table(
+                ["node", "stage"],
+                ceremony.Members.Select(member => new[] { member.Node.ToString(), member.Stage.Length == 0 ? "silent" : member.Stage })
+            );
+        if (ceremony.Refusal is { } refusal)
+            report.Field("refusal", $"{refusal.Code}: {refusal.Detail}");
         return Blamed(report, ceremony.Blamed);
     }
 
@@ -57,7 +73,10 @@ internal static class HsmText
     {
         foreach (var blame in blamed)
         {
-            var by = blame.Proven ? "proven by its own messages" : blame.By.Count > 0 ? $"says {string.Join(", ", blame.By)}" : "the grid heard nothing better";
+            var by =
+                blame.Proven ? "proven by its own messages"
+                : blame.By.Count > 0 ? $"says {string.Join(", ", blame.By)}"
+                : "the grid heard nothing better";
             report.Field("blamed", $"{blame.Node}: {blame.Why} ({by})");
         }
 

@@ -6,13 +6,34 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Hsm;
 
-/// <summary>An administrator opens their piece of a backup on their own machine and seals it to the enclave that restores, for an hour or two.</summary>
+/// <summary>
+/// An administrator opens their piece of a backup on their own machine and seals it to the enclave that restores, for an hour or two.
+/// </summary>
 internal sealed class PieceOpening
 {
-    private readonly Option<string> _certificate = new("--admin-cert") { Description = "Your administrator's certificate", HelpName = "FILE", Required = true };
-    private readonly Option<string> _key = new("--admin-key") { Description = "Its private key", HelpName = "FILE", Required = true };
-    private readonly Option<string?> _passphrase = new("--admin-passphrase-file") { Description = "File with that key's passphrase (else asked for)", HelpName = "FILE" };
-    private readonly Option<string> _out = new("--out") { Description = "Where the opened piece goes, sealed to the node's enclave", HelpName = "FILE", Required = true };
+    private readonly Option<string> _certificate = new("--admin-cert")
+    {
+        Description = "Your administrator's certificate",
+        HelpName = "FILE",
+        Required = true,
+    };
+    private readonly Option<string> _key = new("--admin-key")
+    {
+        Description = "Its private key",
+        HelpName = "FILE",
+        Required = true,
+    };
+    private readonly Option<string?> _passphrase = new("--admin-passphrase-file")
+    {
+        Description = "File with that key's passphrase (else asked for)",
+        HelpName = "FILE",
+    };
+    private readonly Option<string> _out = new("--out")
+    {
+        Description = "Where the opened piece goes, sealed to the node's enclave",
+        HelpName = "FILE",
+        Required = true,
+    };
 
     public IEnumerable<Option> All => [_certificate, _key, _passphrase, _out];
 
@@ -24,21 +45,44 @@ internal sealed class PieceOpening
     /// <param name="pieces">Its pieces.</param>
     /// <param name="quorum">How many are needed.</param>
     /// <param name="node">Whose enclave restores.</param>
-    public async Task<Report> OpenAsync(Invocation run, string path, Hash256 backup, byte[] header, IReadOnlyList<BackupPiece> pieces, int quorum, NodeId node)
+    public async Task<Report> OpenAsync(
+        Invocation run,
+        string path,
+        Hash256 backup,
+        byte[] header,
+        IReadOnlyList<BackupPiece> pieces,
+        int quorum,
+        NodeId node
+    )
     {
         using var own = new OwnKey(run, run.Get(_certificate), run.Get(_key), run.Get(_passphrase));
         var certificate = own.Certificate;
         var place = pieces.ToList().FindIndex(piece => piece.Admin == new Hash256(certificate.Key.SpkiHash.Span));
-        if (place < 0) throw CommandEndedException.Refused(new Refusal(RefusalCode.ApprovalStranger, $"{path} has no piece for {certificate.Identity}"));
+        if (place < 0)
+            throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.ApprovalStranger, $"{path} has no piece for {certificate.Identity}")
+            );
 
         var session = await SessionKeyAsync(run, node);
         using var key = own.ForSigning();
         using var opened = key.Open(pieces[place].Sealed.Span, header).OrEnd("the piece");
         var recipient = P256PublicKey.Parse(session.PublicKey.Span).OrEnd("the session key");
-        var piece = new OpenedPiece((byte)(place + 1), Hash256.Sha256(session.PublicKey.Span), SealedBox.Seal(recipient, header, header, opened));
+        var piece = new OpenedPiece(
+            (byte)(place + 1),
+            Hash256.Sha256(session.PublicKey.Span),
+            SealedBox.Seal(recipient, header, header, opened)
+        );
         new OutputFiles().Add(run.Get(_out), BackupFile.Piece(backup, piece)).Write();
-        return new Report(new JsonObject { ["backup"] = backup.ToString(), ["piece"] = place + 1, ["file"] = run.Get(_out) })
-            .Line($"wrote {run.Get(_out)}: piece {place + 1} of {pieces.Count}, of which {quorum} are needed; only the enclave of node {node} opens it");
+        return new Report(
+            new JsonObject
+            {
+                ["backup"] = backup.ToString(),
+                ["piece"] = place + 1,
+                ["file"] = run.Get(_out),
+            }
+        ).Line(
+            $"wrote {run.Get(_out)}: piece {place + 1} of {pieces.Count}, of which {quorum} are needed; only the enclave of node {node} opens it"
+        );
     }
 
     /// <summary>Refuses an output that can't be written, before anything is done.</summary>
@@ -48,9 +92,13 @@ internal sealed class PieceOpening
     private static async Task<SessionKeyStatement> SessionKeyAsync(Invocation run, NodeId node)
     {
         var said = await run.Trusts.GetSessionKeyAsync(node, run.Cancellation).OrEnd();
-        var device = RoleCertificate.Parse(said.Certificate.Span).Then(parsed => run.Authorities.Verify(parsed, CertificateRole.Device, run.Now)).OrEnd("the node's certificate");
+        var device = RoleCertificate
+            .Parse(said.Certificate.Span)
+            .Then(parsed => run.Authorities.Verify(parsed, CertificateRole.Device, run.Now))
+            .OrEnd("the node's certificate");
         var statement = SessionKeyStatement.Parse(said.Statement.Span, said.Signature).OrEnd("the node's session key");
-        return device.Identity.Node == node && statement.Node == node && device.Key.VerifiesStatement(said.Statement.Span, said.Signature.Span)
+        return
+            device.Identity.Node == node && statement.Node == node && device.Key.VerifiesStatement(said.Statement.Span, said.Signature.Span)
             ? statement
             : throw CommandEndedException.Refused(new Refusal(RefusalCode.SessionMismatch, $"the session key is not node {node}'s"));
     }

@@ -8,13 +8,28 @@ namespace VaultGrid.Cli.Hsm;
 internal static class PolicyAdministrators
 {
     public static Option<string[]> Option() =>
-        new("--admin") { Description = "Certificate of an administrator of the key's policy; all of them, given once for each", HelpName = "FILE", Required = true };
+        new("--admin")
+        {
+            Description = "Certificate of an administrator of the key's policy; all of them, given once for each",
+            HelpName = "FILE",
+            Required = true,
+        };
 
     public static BackupOrder Order(string[] files, KeyPolicy policy)
     {
-        var given = files.Select(CertificateFile.Read).DistinctBy(certificate => certificate.Identity.Uri).ToDictionary(certificate => certificate.Identity.Uri, StringComparer.Ordinal);
-        return new BackupOrder([.. policy.Admins.Select(admin => given.TryGetValue(admin.Identity, out var certificate)
-            ? certificate.Der
-            : throw CommandEndedException.Usage($"the certificate of {admin.Identity} is missing", "give --admin for every administrator of the key's policy"))]);
+        var given = files
+            .Select(CertificateFile.Read)
+            .DistinctBy(certificate => certificate.Identity.Uri)
+            .ToDictionary(certificate => certificate.Identity.Uri, StringComparer.Ordinal);
+        return new BackupOrder([
+            .. policy.Admins.Select(admin =>
+                given.TryGetValue(admin.Identity, out var certificate)
+                    ? certificate.Der
+                    : throw CommandEndedException.Usage(
+                        $"the certificate of {admin.Identity} is missing",
+                        "give --admin for every administrator of the key's policy"
+                    )
+            ),
+        ]);
     }
 }

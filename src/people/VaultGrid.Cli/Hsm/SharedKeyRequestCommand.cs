@@ -15,7 +15,13 @@ internal abstract class SharedKeyRequestCommand : LeafCommand
         : base(name, description, example)
     {
         Arguments.Add(_key.Key);
-        foreach (var option in new Option[] { _key.Scheme }.Concat(options).Concat([_admins]).Concat(_request.All)) Options.Add(option);
+        foreach (
+            var option in new Option[] { _key.Scheme }
+                .Concat(options)
+                .Concat([_admins])
+                .Concat(_request.All)
+        )
+            Options.Add(option);
     }
 
     /// <summary>The request.</summary>

@@ -16,10 +16,17 @@ internal sealed class SignMessageCommand : LeafCommand
         : base(
             "sign-message",
             "Write a request that a key of several nodes signs a message; the quorum of the key's policy approves it",
-            "vaultgrid request new sign-message vault --message-hex 0x00 --tweak key --purpose 'withdrawal 17' --out request.json")
+            "vaultgrid request new sign-message vault --message-hex 0x00 --tweak key --purpose 'withdrawal 17' --out request.json"
+        )
     {
         Arguments.Add(_key.Key);
-        foreach (var option in new Option[] { _key.Scheme }.Concat(_message.All).Concat([_path, _tweak]).Concat(_request.All)) Options.Add(option);
+        foreach (
+            var option in new Option[] { _key.Scheme }
+                .Concat(_message.All)
+                .Concat([_path, _tweak])
+                .Concat(_request.All)
+        )
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -43,7 +50,8 @@ internal sealed class SignMessageCommand : LeafCommand
         };
 
         // The holders decide; this only spares administrators a request that can't succeed.
-        if (key.Policy.CheckUse(request).Refusal is { } refusal) run.Screen.Progress($"note: {refusal.Detail}; enclaves will refuse this request");
+        if (key.Policy.CheckUse(request).Refusal is { } refusal)
+            run.Screen.Progress($"note: {refusal.Detail}; enclaves will refuse this request");
         return _request.Write(run, request, document: null);
     }
 }

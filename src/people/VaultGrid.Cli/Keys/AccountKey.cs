@@ -12,7 +12,8 @@ internal sealed class AccountKey
     private readonly KeyKind _kind;
     private uint? _fingerprint;
 
-    private AccountKey(Invocation run, ClusterId cluster, NamedKey key, KeyKind kind) => (_run, _cluster, _key, _kind) = (run, cluster, key, kind);
+    private AccountKey(Invocation run, ClusterId cluster, NamedKey key, KeyKind kind) =>
+        (_run, _cluster, _key, _kind) = (run, cluster, key, kind);
 
     /// <summary>Only a key of one cluster has hardened children; others have accounts at the same numbers without the mark.</summary>
     public bool HasHardened => _kind == KeyKind.Bip32;
@@ -24,10 +25,15 @@ internal sealed class AccountKey
         var key = await NamedKey.FindAsync(run, cluster, name);
         return KeyKinds.TryParse(key.Kind, out var kind)
             ? new AccountKey(run, cluster, key, kind)
-            : throw CommandEndedException.Refused(new Refusal(RefusalCode.InputUnsupported, $"'{name}' is of a kind that this program doesn't know"));
+            : throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.InputUnsupported, $"'{name}' is of a kind that this program doesn't know")
+            );
     }
 
-    /// <summary>The extended public key at a path: of a shared key as its holders have it, else as a grid answers it, checked to belong to the path and to the address beside it.</summary>
+    /// <summary>
+    /// The extended public key at a path: of a shared key as its holders have it, else as a grid answers it, checked to belong to the path
+    /// and to the address beside it.
+    /// </summary>
     public async Task<Outcome<ExtendedPublicKey>> ExtendedAsync(DerivationPath path)
     {
         if (_key.Shared is { } shared)
@@ -37,41 +43,72 @@ internal sealed class AccountKey
                 : new Refusal(RefusalCode.PolicyPath, $"the policy of '{Policy.KeyId}' does not lead to the path {path}");
         }
 
-        if (!(await _run.Grid.GetAccountAsync(_cluster, Policy.KeyId, path, _run.Cancellation)).Is(out var status, out var refusal)) return refusal;
+        if (!(await _run.Grid.GetAccountAsync(_cluster, Policy.KeyId, path, _run.Cancellation)).Is(out var status, out var refusal))
+            return refusal;
         var extended = ExtendedPublicKey.Parse(status.ExtendedPublicKey).OrEnd("the grid's extended public key");
-        return extended.Depth == path.Depth && PublicBytes.Equal(status.PublicKey.Span, extended.PublicKey.Compressed) && status.Ethereum == Account.EthereumOf(extended.PublicKey)
+        return
+            extended.Depth == path.Depth
+            && PublicBytes.Equal(status.PublicKey.Span, extended.PublicKey.Compressed)
+            && status.Ethereum == Account.EthereumOf(extended.PublicKey)
             ? extended
             : new Refusal(RefusalCode.JoinMismatch, $"the grid's answer for {path} contradicts itself: don't use its addresses");
     }
 
     public Account At(DerivationPath path, PublicKey key, BitcoinNetwork? network = null)
     {
-        string? Bitcoin(BitcoinAccountType type) => AddressAt(path, key, type, network ?? BitcoinAccount.NetworkOf(path)).Is(out var address, out _) ? address : null;
+        string? Bitcoin(BitcoinAccountType type) =>
+            AddressAt(path, key, type, network ?? BitcoinAccount.NetworkOf(path)).Is(out var address, out _) ? address : null;
         return new Account(
-            path, key, AddressUse.CheckEthereum(_kind, Policy, path).Refusal is null ? Account.EthereumOf(key) : null, Bitcoin(BitcoinAccountType.P2wpkh), Bitcoin(BitcoinAccountType.P2tr));
+            path,
+            key,
+            AddressUse.CheckEthereum(_kind, Policy, path).Refusal is null ? Account.EthereumOf(key) : null,
+            Bitcoin(BitcoinAccountType.P2wpkh),
+            Bitcoin(BitcoinAccountType.P2tr)
+        );
     }
 
-    /// <summary>An address; or why the key can't spend what is paid there, and how to allow it where that is all that is missing. Without a type it is Ethereum's.</summary>
-    public Outcome<string> AddressAt(DerivationPath path, PublicKey key, BitcoinAccountType? type, BitcoinNetwork network) => SpendsAt(path, type).Then<string>(
-        _ => type is { } bitcoin ? bitcoin.AddressOf(key, network).ToString() : Account.EthereumOf(key));
+    /// <summary>
+    /// An address; or why the key can't spend what is paid there, and how to allow it where that is all that is missing. Without a type it
+    /// is Ethereum's.
+    /// </summary>
+    public Outcome<string> AddressAt(DerivationPath path, PublicKey key, BitcoinAccountType? type, BitcoinNetwork network) =>
+        SpendsAt(path, type).Then<string>(_ => type is { } bitcoin ? bitcoin.AddressOf(key, network).ToString() : Account.EthereumOf(key));
 
     /// <summary>Whether the key can spend what is paid to an address.</summary>
     public Outcome<Done> SpendsAt(DerivationPath path, BitcoinAccountType? type)
     {
-        if ((type is { } bitcoin ? AddressUse.Check(_kind, Policy, path, bitcoin) : AddressUse.CheckEthereum(_kind, Policy, path)).Is(out var done, out var refusal)) return done;
-        if (refusal.Code == RefusalCode.InputUnsupported) return refusal;
+        if (
+            (type is { } bitcoin ? AddressUse.Check(_kind, Policy, path, bitcoin) : AddressUse.CheckEthereum(_kind, Policy, path)).Is(
+                out var done,
+                out var refusal
+            )
+        )
+            return done;
+        if (refusal.Code == RefusalCode.InputUnsupported)
+            return refusal;
         var algorithm = (type is null ? SigningAlgorithm.EthereumTransaction : SigningAlgorithm.BitcoinTransaction).Name();
         var command = _key.Shared is null ? "key policy" : "hsm policy";
-        return refusal with { Detail = $"{refusal.Detail}: what is paid there could not be spent. A new policy can allow it: vaultgrid {command} {Policy.KeyId} … --algorithm {algorithm} --allow-path \"{Pattern(path)}\"" };
+        return refusal with
+        {
+            Detail =
+                $"{refusal.Detail}: what is paid there could not be spent. A new policy can allow it: vaultgrid {command} {Policy.KeyId} … --algorithm {algorithm} --allow-path \"{Pattern(path)}\"",
+        };
     }
 
     /// <summary>What wallets import to watch an account; null where it is none of Bitcoin, or nothing could be spent from it.</summary>
     public async Task<WalletAccount?> WalletAsync(DerivationPath path, ExtendedPublicKey extended, BitcoinNetwork? network = null)
     {
-        if (path.Depth != 3 || BitcoinAccount.TypeOf(path) is not { } type || SpendsAt(path.Child(0).Child(0), type).Refusal is not null) return null;
+        if (path.Depth != 3 || BitcoinAccount.TypeOf(path) is not { } type || SpendsAt(path.Child(0).Child(0), type).Refusal is not null)
+            return null;
         _fingerprint ??= (await ExtendedAsync(DerivationPath.Master).OrEnd()).Fingerprint;
         return new WalletAccount(
-            path, type, network ?? BitcoinAccount.NetworkOf(path), extended, _fingerprint.Value, HasChange: SpendsAt(path.Child(1).Child(0), type).Refusal is null);
+            path,
+            type,
+            network ?? BitcoinAccount.NetworkOf(path),
+            extended,
+            _fingerprint.Value,
+            HasChange: SpendsAt(path.Child(1).Child(0), type).Refusal is null
+        );
     }
 
     // All accounts of the address's kind.

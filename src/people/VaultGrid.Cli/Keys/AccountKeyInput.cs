@@ -10,10 +10,12 @@ internal static class AccountKeyInput
     private const string Name = "--xpub";
 
     /// <summary>The option <c>--xpub</c>; <paramref name="use"/> says what the command needs it for.</summary>
-    public static Option<string?> Option(string use) => new(Name)
-    {
-        Description = $"The account's extended public key or descriptor, or a file that a wallet exported: {use}", HelpName = "XPUB",
-    };
+    public static Option<string?> Option(string use) =>
+        new(Name)
+        {
+            Description = $"The account's extended public key or descriptor, or a file that a wallet exported: {use}",
+            HelpName = "XPUB",
+        };
 
     /// <summary>The option of commands that write Bitcoin requests.</summary>
     public static Option<string?> RequestOption() => Option("else asked of the grid");
@@ -23,7 +25,8 @@ internal static class AccountKeyInput
     {
         if (given == "-" || File.Exists(given))
             return ExportedKey.From(InputFile.Text(given, ExportedKey.MaxLength), path, fingerprint).OrEnd(given);
-        if (ExportedKey.From(given, path, fingerprint).Is(out var key, out var refusal)) return key;
+        if (ExportedKey.From(given, path, fingerprint).Is(out var key, out var refusal))
+            return key;
 
         // The text is not quoted, since it may be a private key.
         throw Path.GetExtension(given) is ".json" or ".txt"
@@ -34,8 +37,10 @@ internal static class AccountKeyInput
     /// <summary>The extended public key of a grid's key at a path: as given, which needs no grid, or asked of the grid.</summary>
     public static async Task<ExtendedPublicKey> OfAsync(Invocation run, string? given, ClusterId cluster, KeyId key, DerivationPath path)
     {
-        if (given is not null) return Read(given, path).Key;
-        if (!run.HasGrid) throw CommandEndedException.Usage($"give --grid, or {Name}", $"'vaultgrid key xpub' prints the key of {path}");
+        if (given is not null)
+            return Read(given, path).Key;
+        if (!run.HasGrid)
+            throw CommandEndedException.Usage($"give --grid, or {Name}", $"'vaultgrid key xpub' prints the key of {path}");
         return await (await AccountKey.FetchAsync(run, cluster, key)).ExtendedAsync(path).OrEnd();
     }
 }

@@ -10,7 +10,12 @@ internal sealed class CreateKeyCommand : LeafCommand
 {
     private readonly Argument<KeyId> _key = Inputs.KeyArgument();
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
-    private readonly Option<uint> _node = new("--node") { Description = "Number of the node that makes it", HelpName = "N", DefaultValueFactory = _ => 1 };
+    private readonly Option<uint> _node = new("--node")
+    {
+        Description = "Number of the node that makes it",
+        HelpName = "N",
+        DefaultValueFactory = _ => 1,
+    };
     private readonly Option<int> _quorum = PolicyInputs.Quorum();
     private readonly Option<string[]> _keyAdmins = PolicyInputs.Admins();
     private readonly Option<string[]> _algorithms = PolicyInputs.Algorithms();
@@ -24,25 +29,33 @@ internal sealed class CreateKeyCommand : LeafCommand
         : base(name, "Write the request for a new cluster key and its first policy", example)
     {
         Arguments.Add(_key);
-        foreach (var option in new Option[] { _cluster, _node, _quorum, _keyAdmins, _algorithms, _paths, _rules, _clients, _admins }.Concat(_request.All)) Options.Add(option);
+        foreach (
+            var option in new Option[] { _cluster, _node, _quorum, _keyAdmins, _algorithms, _paths, _rules, _clients, _admins }.Concat(
+                _request.All
+            )
+        )
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var cluster = run.Get(_cluster);
-        if (run.Get(_node) == 0) throw CommandEndedException.Usage("--node is a node's number, from 1");
-        var policy = PolicyInputs.Checked(new KeyPolicy
-        {
-            KeyId = run.Get(_key),
-            Number = 1,
-            Predecessor = null,
-            Quorum = run.Get(_quorum),
-            Admins = PolicyInputs.ReadAdmins(run.Get(_keyAdmins)),
-            Algorithms = PolicyInputs.ReadAlgorithms(run.Get(_algorithms)),
-            Paths = PolicyInputs.ReadPaths(run.Get(_paths)),
-            Permissions = PermitOption.Read(run.Get(_clients), KeyKind.Bip32),
-            Rules = run.Get(_rules) is { } rules ? RuleFile.Read(rules) : null,
-        });
+        if (run.Get(_node) == 0)
+            throw CommandEndedException.Usage("--node is a node's number, from 1");
+        var policy = PolicyInputs.Checked(
+            new KeyPolicy
+            {
+                KeyId = run.Get(_key),
+                Number = 1,
+                Predecessor = null,
+                Quorum = run.Get(_quorum),
+                Admins = PolicyInputs.ReadAdmins(run.Get(_keyAdmins)),
+                Algorithms = PolicyInputs.ReadAlgorithms(run.Get(_algorithms)),
+                Paths = PolicyInputs.ReadPaths(run.Get(_paths)),
+                Permissions = PermitOption.Read(run.Get(_clients), KeyKind.Bip32),
+                Rules = run.Get(_rules) is { } rules ? RuleFile.Read(rules) : null,
+            }
+        );
         NewRules.Check(run, policy, run.Get(_rules));
         var terms = await _request.ReadAsync(run);
         var request = new CreateKeyRequest

@@ -6,75 +6,130 @@ namespace VaultGrid.Cli.Keys;
 
 internal sealed class KeyAccountsCommand : LeafCommand
 {
-    // The account levels of BIP-44; what is below is derived here from their extended public keys. Null is Ethereum. The first three are what most keys are for: where there are none, that is said.
+    // The account levels of BIP-44; what is below is derived here from their extended public keys. Null is Ethereum. The first three are
+    // what most keys are for: where there are none, that is said.
     private static readonly BitcoinAccountType?[] Types =
-        [null, BitcoinAccountType.P2wpkh, BitcoinAccountType.P2tr, BitcoinAccountType.P2pkh, BitcoinAccountType.P2shP2wpkh];
+    [
+        null,
+        BitcoinAccountType.P2wpkh,
+        BitcoinAccountType.P2tr,
+        BitcoinAccountType.P2pkh,
+        BitcoinAccountType.P2shP2wpkh,
+    ];
 
     private const int Usual = 3;
 
     private readonly Argument<KeyId> _key = Inputs.KeyArgument();
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
-    private readonly Option<uint> _account = new("--account") { Description = "Which account, from 0", HelpName = "N", DefaultValueFactory = _ => 0 };
-    private readonly Option<uint> _count = new("--count") { Description = "How many addresses of each kind, at most 100", HelpName = "N", DefaultValueFactory = _ => 1 };
-    private readonly Option<string> _network = new("--network") { Description = "Whose Bitcoin accounts and addresses", DefaultValueFactory = _ => BitcoinNetwork.Mainnet.Name() };
+    private readonly Option<uint> _account = new("--account")
+    {
+        Description = "Which account, from 0",
+        HelpName = "N",
+        DefaultValueFactory = _ => 0,
+    };
+    private readonly Option<uint> _count = new("--count")
+    {
+        Description = "How many addresses of each kind, at most 100",
+        HelpName = "N",
+        DefaultValueFactory = _ => 1,
+    };
+    private readonly Option<string> _network = new("--network")
+    {
+        Description = "Whose Bitcoin accounts and addresses",
+        DefaultValueFactory = _ => BitcoinNetwork.Mainnet.Name(),
+    };
 
-    private readonly Option<bool> _wallets = new("--wallets") { Description = "Also show what Bitcoin wallets import to watch the accounts: extended public keys and output descriptors" };
+    private readonly Option<bool> _wallets = new("--wallets")
+    {
+        Description = "Also show what Bitcoin wallets import to watch the accounts: extended public keys and output descriptors",
+    };
 
     public KeyAccountsCommand()
         : base("accounts", "List derived accounts with their addresses", "vaultgrid key accounts treasury --cluster 1 --count 3")
     {
         _network.AcceptOnlyFromAmong([.. Enum.GetValues<BitcoinNetwork>().Select(network => network.Name())]);
         Arguments.Add(_key);
-        foreach (var option in new Option[] { _cluster, _account, _count, _network, _wallets }) Options.Add(option);
+        foreach (var option in new Option[] { _cluster, _account, _count, _network, _wallets })
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var (number, count, network) = (run.Get(_account), run.Get(_count), Enum.GetValues<BitcoinNetwork>().First(network => network.Name() == run.Get(_network)));
-        if (count is 0 or > 100 || number >= DerivationPath.Hardened) throw CommandEndedException.Usage("--count is 1 to 100, --account below 2^31");
+        var (number, count, network) = (
+            run.Get(_account),
+            run.Get(_count),
+            Enum.GetValues<BitcoinNetwork>().First(network => network.Name() == run.Get(_network))
+        );
+        if (count is 0 or > 100 || number >= DerivationPath.Hardened)
+            throw CommandEndedException.Usage("--count is 1 to 100, --account below 2^31");
 
         var key = await AccountKey.FetchAsync(run, run.Get(_cluster), run.Get(_key));
-        var (found, wallets, refused) = (new List<(Account Account, string? Address, string Extended)>(), new List<WalletAccount>(), new List<(DerivationPath Path, Refusal Refusal)>());
+        var (found, wallets, refused) = (
+            new List<(Account Account, string? Address, string Extended)>(),
+            new List<WalletAccount>(),
+            new List<(DerivationPath Path, Refusal Refusal)>()
+        );
         for (var place = 0; place < Types.Length; place++)
         {
             var (type, mark) = (Types[place], key.HasHardened ? DerivationPath.Hardened : 0);
-            var path = type is { } bitcoin ? new DerivationPath(bitcoin.Purpose() | mark, (network == BitcoinNetwork.Mainnet ? 0u : 1u) | mark, number | mark) : new DerivationPath(44 | mark, 60 | mark, number | mark);
+            var path = type is { } bitcoin
+                ? new DerivationPath(bitcoin.Purpose() | mark, (network == BitcoinNetwork.Mainnet ? 0u : 1u) | mark, number | mark)
+                : new DerivationPath(44 | mark, 60 | mark, number | mark);
             var stuck = key.SpendsAt(path.Child(0).Child(0), type).Refusal;
             if (!(await key.ExtendedAsync(path)).Is(out var extended, out var refusal))
             {
                 // A policy leads to some kinds of account and not to others: show those that there are.
-                if (refusal.Code != RefusalCode.PolicyPath) throw CommandEndedException.Refused(refusal);
-                if (place < Usual) refused.Add((path, stuck ?? refusal));
+                if (refusal.Code != RefusalCode.PolicyPath)
+                    throw CommandEndedException.Refused(refusal);
+                if (place < Usual)
+                    refused.Add((path, stuck ?? refusal));
                 continue;
             }
 
-            if (stuck is not null && place < Usual) refused.Add((path, stuck));
+            if (stuck is not null && place < Usual)
+                refused.Add((path, stuck));
             for (var index = 0u; index < count; index++)
             {
                 var account = key.At(path.Child(0).Child(index), extended.Derive(0, index).OrEnd().PublicKey, network);
-                found.Add((account, key.AddressAt(account.Path, account.Key, type, network).Is(out var address, out _) ? address : null, extended.ToString()));
+                found.Add(
+                    (
+                        account,
+                        key.AddressAt(account.Path, account.Key, type, network).Is(out var address, out _) ? address : null,
+                        extended.ToString()
+                    )
+                );
             }
 
-            if (run.Get(_wallets) && await key.WalletAsync(path, extended, network) is { } wallet) wallets.Add(wallet);
+            if (run.Get(_wallets) && await key.WalletAsync(path, extended, network) is { } wallet)
+                wallets.Add(wallet);
         }
 
-        if (found.TrueForAll(entry => entry.Address is null)) throw CommandEndedException.Refused(refused.MinBy(entry => entry.Refusal.Code == RefusalCode.InputUnsupported).Refusal);
+        if (found.TrueForAll(entry => entry.Address is null))
+            throw CommandEndedException.Refused(refused.MinBy(entry => entry.Refusal.Code == RefusalCode.InputUnsupported).Refusal);
         var json = new JsonObject
         {
             ["key"] = run.Get(_key).ToString(),
-            ["accounts"] = new JsonArray([.. found.Select(entry =>
-            {
-                var account = entry.Account.Json();
-                account["address"] = entry.Address;
-                account["accountXpub"] = entry.Extended;
-                return (JsonNode)account;
-            })]),
+            ["accounts"] = new JsonArray([
+                .. found.Select(entry =>
+                {
+                    var account = entry.Account.Json();
+                    account["address"] = entry.Address;
+                    account["accountXpub"] = entry.Extended;
+                    return (JsonNode)account;
+                }),
+            ]),
         };
-        var report = new Report(json).Table(["path", "address"], found.Where(entry => entry.Address is not null).Select(entry => new[] { entry.Account.Path.ToString(), entry.Address! }));
+        var report = new Report(json).Table(
+            ["path", "address"],
+            found.Where(entry => entry.Address is not null).Select(entry => new[] { entry.Account.Path.ToString(), entry.Address! })
+        );
         if (run.Get(_wallets))
         {
             json["bitcoinAccounts"] = new JsonArray([.. wallets.Select(wallet => (JsonNode)wallet.Json())]);
-            report.Table(["account", "for", "wallets"], wallets.SelectMany(wallet => wallet.Lines.Select(line => new[] { wallet.Path.ToString(), line.Label, line.Text })));
+            report.Table(
+                ["account", "for", "wallets"],
+                wallets.SelectMany(wallet => wallet.Lines.Select(line => new[] { wallet.Path.ToString(), line.Label, line.Text }))
+            );
         }
 
         return report.AddAll(refused.Select(entry => new Report.Part.Line($"none at {entry.Path}: {entry.Refusal.Detail}")));

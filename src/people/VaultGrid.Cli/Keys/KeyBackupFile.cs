@@ -11,9 +11,12 @@ internal static class KeyBackupFile
     {
         var statement = BackupFile.ReadStatement(path);
         var backup = ClusterKeyBackup.Parse(statement.Statement.Span).OrEnd(path);
-        return node.Cluster == backup.Node.Cluster ? (statement, backup) : throw CommandEndedException.Usage($"{path} is of cluster {backup.Node.Cluster}, and restores the key there");
+        return node.Cluster == backup.Node.Cluster
+            ? (statement, backup)
+            : throw CommandEndedException.Usage($"{path} is of cluster {backup.Node.Cluster}, and restores the key there");
     }
 
     /// <summary>The backup beside a request that restores it.</summary>
-    public static Outcome<ClusterKeyBackup> InDocument(ReadOnlySpan<byte> document) => RestoreDocument.Parse(document).Then(restore => ClusterKeyBackup.Parse(restore.Backup.Statement.Span));
+    public static Outcome<ClusterKeyBackup> InDocument(ReadOnlySpan<byte> document) =>
+        RestoreDocument.Parse(document).Then(restore => ClusterKeyBackup.Parse(restore.Backup.Statement.Span));
 }

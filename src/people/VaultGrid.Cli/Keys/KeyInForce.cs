@@ -7,11 +7,16 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyInForce
 {
     private readonly Option<Hash256?> _hash = Inputs.Hash("--key-hash", "Hash of the key's birth record (else asked of the grid)");
-    private readonly Option<string?> _policy = new("--policy") { Description = "The key's policy in force (else asked of the grid)", HelpName = "FILE" };
+    private readonly Option<string?> _policy = new("--policy")
+    {
+        Description = "The key's policy in force (else asked of the grid)",
+        HelpName = "FILE",
+    };
 
     private readonly Option<string?> _clusters = new("--clusters")
     {
-        Description = "The clusters that hold the key, such as 1,2,3, where several do (else asked of the grid)", HelpName = "LIST",
+        Description = "The clusters that hold the key, such as 1,2,3, where several do (else asked of the grid)",
+        HelpName = "LIST",
     };
 
     public IEnumerable<Option> All => [_hash, _policy, _clusters];
@@ -26,7 +31,11 @@ internal sealed class KeyInForce
         var clusters = run.Get(_clusters) is { } list ? ClusterList.Read(list, "--clusters") : null;
         if (hash is null || policy is null)
         {
-            if (!run.HasGrid) throw CommandEndedException.Usage("give --grid, or both --key-hash and --policy", "a request names its key and the policy in force by hash");
+            if (!run.HasGrid)
+                throw CommandEndedException.Usage(
+                    "give --grid, or both --key-hash and --policy",
+                    "a request names its key and the policy in force by hash"
+                );
             var named = await NamedKey.FindAsync(run, cluster, key);
             hash ??= named.Key;
             clusters ??= named.Clusters;
@@ -35,7 +44,9 @@ internal sealed class KeyInForce
 
         return policy.KeyId == key
             ? new KeyTerms(hash.Value, policy, clusters)
-            : throw CommandEndedException.Refused(new Refusal(RefusalCode.PolicyMalformed, $"the policy is that of '{policy.KeyId}', not of '{key}'"));
+            : throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.PolicyMalformed, $"the policy is that of '{policy.KeyId}', not of '{key}'")
+            );
     }
 }
 

@@ -16,9 +16,12 @@ internal sealed class KeyListCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var clusters = run.IsGiven(_cluster) ? [run.Get(_cluster)] : (await run.Grid.GetGridAsync(run.Cancellation).OrEnd()).Clusters.Select(line => line.Cluster);
+        var clusters = run.IsGiven(_cluster)
+            ? [run.Get(_cluster)]
+            : (await run.Grid.GetGridAsync(run.Cancellation).OrEnd()).Clusters.Select(line => line.Cluster);
         var keys = new List<KeyStatus>();
-        foreach (var cluster in clusters) keys.AddRange(await KeyText.AllAsync(run, cluster));
+        foreach (var cluster in clusters)
+            keys.AddRange(await KeyText.AllAsync(run, cluster));
         return KeyText.Report(keys);
     }
 }

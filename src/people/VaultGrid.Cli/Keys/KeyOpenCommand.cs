@@ -7,14 +7,25 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyOpenCommand : LeafCommand
 {
     private readonly Argument<string> _backup = new("BACKUP") { Description = "The backup's file" };
-    private readonly Option<NodeId> _node = new("--node") { Description = "The node that is to restore the key, such as 1/1", HelpName = "NODE", Required = true, CustomParser = Inputs.Node };
+    private readonly Option<NodeId> _node = new("--node")
+    {
+        Description = "The node that is to restore the key, such as 1/1",
+        HelpName = "NODE",
+        Required = true,
+        CustomParser = Inputs.Node,
+    };
     private readonly PieceOpening _opening = new();
 
     public KeyOpenCommand()
-        : base("open", "Open your piece of a key's backup for the enclave that restores it", "vaultgrid key open treasury.backup --node 1/1 --admin-cert admin-1.pem --admin-key admin-1.key --out 1.piece")
+        : base(
+            "open",
+            "Open your piece of a key's backup for the enclave that restores it",
+            "vaultgrid key open treasury.backup --node 1/1 --admin-cert admin-1.pem --admin-key admin-1.key --out 1.piece"
+        )
     {
         Arguments.Add(_backup);
-        foreach (var option in _opening.All.Prepend(_node)) Options.Add(option);
+        foreach (var option in _opening.All.Prepend(_node))
+            Options.Add(option);
     }
 
     protected override Task<Report> RunAsync(Invocation run)

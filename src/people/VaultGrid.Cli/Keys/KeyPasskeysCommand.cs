@@ -9,16 +9,29 @@ internal sealed class KeyPasskeysCommand : LeafCommand
 {
     private readonly Argument<KeyId> _key = Inputs.KeyArgument();
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
-    private readonly Option<string[]> _add = new("--add") { Description = "Certificate of a passkey that may approve; may be given again", HelpName = "FILE", DefaultValueFactory = _ => [] };
-    private readonly Option<string?> _origin = new("--origin") { Description = "Where the console is on which the added passkeys were made, such as https://vault.example:8443", HelpName = "URL" };
+    private readonly Option<string[]> _add = new("--add")
+    {
+        Description = "Certificate of a passkey that may approve; may be given again",
+        HelpName = "FILE",
+        DefaultValueFactory = _ => [],
+    };
+    private readonly Option<string?> _origin = new("--origin")
+    {
+        Description = "Where the console is on which the added passkeys were made, such as https://vault.example:8443",
+        HelpName = "URL",
+    };
     private readonly Option<string[]> _remove = new("--remove")
     {
-        Description = "An administrator's number for all their passkeys, or the hash of one as 'key show' prints it; may be given again", HelpName = "WHOSE", DefaultValueFactory = _ => [],
+        Description = "An administrator's number for all their passkeys, or the hash of one as 'key show' prints it; may be given again",
+        HelpName = "WHOSE",
+        DefaultValueFactory = _ => [],
     };
 
     private readonly Option<uint?> _beside = new("--beside")
     {
-        Description = "How many must approve with 'vaultgrid approve' before passkeys count; 0 trusts whoever serves the console [default: as before, at first 1]", HelpName = "N",
+        Description =
+            "How many must approve with 'vaultgrid approve' before passkeys count; 0 trusts whoever serves the console [default: as before, at first 1]",
+        HelpName = "N",
     };
 
     private readonly Option<string?> _kind = new Option<string?>("--kind")
@@ -33,10 +46,16 @@ internal sealed class KeyPasskeysCommand : LeafCommand
         : base(
             "passkeys",
             "Write the request that says which passkeys approve a key's signatures in the web console",
-            "vaultgrid key passkeys treasury --cluster 1 --add passkey-1.pem --origin https://vault.example:8443 --purpose 'a passkey for admin 1' --out passkeys.json")
+            "vaultgrid key passkeys treasury --cluster 1 --add passkey-1.pem --origin https://vault.example:8443 --purpose 'a passkey for admin 1' --out passkeys.json"
+        )
     {
         Arguments.Add(_key);
-        foreach (var option in new Option[] { _cluster, _add, _origin, _remove, _beside, _kind }.Concat(_inForce.All).Concat(_request.All)) Options.Add(option);
+        foreach (
+            var option in new Option[] { _cluster, _add, _origin, _remove, _beside, _kind }
+                .Concat(_inForce.All)
+                .Concat(_request.All)
+        )
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -51,18 +70,40 @@ internal sealed class KeyPasskeysCommand : LeafCommand
         };
         var kept = before.Keys.Except(run.Get(_remove).SelectMany(whose => Named(before, whose)));
         var changed = key.Policy with { Passkeys = rules.For(added.UnionBy(kept, passkey => passkey.Holder)) };
-        if (changed == key.Policy) throw CommandEndedException.Usage("this changes nothing", "give --add or --remove; --beside and --kind need a passkey in the policy");
-        return await _request.WriteChangeAsync(run, run.Get(_cluster), key, PolicyInputs.Checked(changed with { Number = key.Policy.Number + 1, Predecessor = key.Policy.Hash() }));
+        if (changed == key.Policy)
+            throw CommandEndedException.Usage(
+                "this changes nothing",
+                "give --add or --remove; --beside and --kind need a passkey in the policy"
+            );
+        return await _request.WriteChangeAsync(
+            run,
+            run.Get(_cluster),
+            key,
+            PolicyInputs.Checked(changed with { Number = key.Policy.Number + 1, Predecessor = key.Policy.Hash() })
+        );
     }
 
     private static List<Passkey> Named(PasskeyRules rules, string whose) =>
-        rules.Keys.Where(passkey => passkey.Holder.Key.ToString() == whose || passkey.Holder.Identity.EndsWith($"/{whose}", StringComparison.Ordinal)).ToList() is { Count: > 0 } named
+        rules
+            .Keys.Where(passkey =>
+                passkey.Holder.Key.ToString() == whose || passkey.Holder.Identity.EndsWith($"/{whose}", StringComparison.Ordinal)
+            )
+            .ToList()
+            is { Count: > 0 } named
             ? named
-            : throw CommandEndedException.Usage($"the policy lists no passkey '{whose}'", "'vaultgrid key show' prints those that it lists");
+            : throw CommandEndedException.Usage(
+                $"the policy lists no passkey '{whose}'",
+                "'vaultgrid key show' prints those that it lists"
+            );
 
     // People paste the whole address of the page.
     private string Origin(Invocation run) =>
-        Uri.TryCreate(run.Need(_origin, "a passkey counts on one site"), UriKind.Absolute, out var uri) && $"{uri.Scheme}://{uri.Authority}" is var origin && Passkey.IsOrigin(origin)
+        Uri.TryCreate(run.Need(_origin, "a passkey counts on one site"), UriKind.Absolute, out var uri)
+        && $"{uri.Scheme}://{uri.Authority}" is var origin
+        && Passkey.IsOrigin(origin)
             ? origin
-            : throw CommandEndedException.Usage("--origin is https://NAME:PORT or http://localhost:PORT", "browsers offer no passkeys at an IP address");
+            : throw CommandEndedException.Usage(
+                "--origin is https://NAME:PORT or http://localhost:PORT",
+                "browsers offer no passkeys at an IP address"
+            );
 }

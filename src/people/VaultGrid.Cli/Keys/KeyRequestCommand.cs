@@ -3,7 +3,10 @@ using VaultGrid.Cli.Requests;
 
 namespace VaultGrid.Cli.Keys;
 
-/// <summary>Writes a request about a key of one cluster, or a dealt one in all of its clusters, that the cluster's administrators approve. It names the key's policy in force.</summary>
+/// <summary>
+/// Writes a request about a key of one cluster, or a dealt one in all of its clusters, that the cluster's administrators approve. It names
+/// the key's policy in force.
+/// </summary>
 internal abstract class KeyRequestCommand : LeafCommand
 {
     private readonly Argument<KeyId> _key = Inputs.KeyArgument();
@@ -16,7 +19,12 @@ internal abstract class KeyRequestCommand : LeafCommand
         : base(name, description, example)
     {
         Arguments.Add(_key);
-        foreach (var option in new Option[] { _cluster, _admins }.Concat(_inForce.All).Concat(_request.All)) Options.Add(option);
+        foreach (
+            var option in new Option[] { _cluster, _admins }
+                .Concat(_inForce.All)
+                .Concat(_request.All)
+        )
+            Options.Add(option);
     }
 
     /// <summary>The request.</summary>
@@ -31,6 +39,10 @@ internal abstract class KeyRequestCommand : LeafCommand
         var cluster = run.Get(_cluster);
         var key = await _inForce.ReadAsync(run, cluster, run.Get(_key));
         var terms = await _request.ReadAsync(run);
-        return _request.Write(run, Make(terms, key.Clusters?.All[0] ?? cluster, key, await AdminsInForce.HashAsync(run, _admins, cluster)), document: null);
+        return _request.Write(
+            run,
+            Make(terms, key.Clusters?.All[0] ?? cluster, key, await AdminsInForce.HashAsync(run, _admins, cluster)),
+            document: null
+        );
     }
 }

@@ -9,8 +9,19 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyRestoreCommand : LeafCommand
 {
     private readonly Argument<string> _backup = new("BACKUP") { Description = "The backup's file" };
-    private readonly Option<NodeId> _node = new("--node") { Description = "The node for which the pieces were opened, such as 1/1", HelpName = "NODE", Required = true, CustomParser = Inputs.Node };
-    private readonly Option<string[]> _pieces = new("--piece") { Description = "An administrator's opened piece; as many as the quorum", HelpName = "FILE", Required = true };
+    private readonly Option<NodeId> _node = new("--node")
+    {
+        Description = "The node for which the pieces were opened, such as 1/1",
+        HelpName = "NODE",
+        Required = true,
+        CustomParser = Inputs.Node,
+    };
+    private readonly Option<string[]> _pieces = new("--piece")
+    {
+        Description = "An administrator's opened piece; as many as the quorum",
+        HelpName = "FILE",
+        Required = true,
+    };
     private readonly Option<string?> _admins = AdminsInForce.Option();
     private readonly RequestOptions _request = new();
 
@@ -18,7 +29,8 @@ internal sealed class KeyRestoreCommand : LeafCommand
         : base(name, "Write the request to restore a key from its backup, where all nodes of its cluster have lost it", example)
     {
         Arguments.Add(_backup);
-        foreach (var option in new Option[] { _node, _pieces, _admins }.Concat(_request.All)) Options.Add(option);
+        foreach (var option in new Option[] { _node, _pieces, _admins }.Concat(_request.All))
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)

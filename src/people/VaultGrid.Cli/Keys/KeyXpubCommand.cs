@@ -9,7 +9,11 @@ internal sealed class KeyXpubCommand : LeafCommand
     private readonly Option<DerivationPath?> _path = Inputs.Path("Where, such as m/44'/60'/0'");
 
     public KeyXpubCommand()
-        : base("xpub", "Export the extended public key at a path; of a Bitcoin account also as wallets import it", "vaultgrid key xpub treasury --cluster 1 --path \"m/84'/0'/0'\"")
+        : base(
+            "xpub",
+            "Export the extended public key at a path; of a Bitcoin account also as wallets import it",
+            "vaultgrid key xpub treasury --cluster 1 --path \"m/84'/0'/0'\""
+        )
     {
         _path.Required = true;
         Arguments.Add(_key);
@@ -25,15 +29,15 @@ internal sealed class KeyXpubCommand : LeafCommand
         var account = key.At(path, extended.PublicKey);
         var json = account.Json();
         json["xpub"] = extended.ToString();
-        var report = new Report(json)
-            .Field("path", path)
-            .Field("xpub", extended)
-            .Field("public key", extended.PublicKey);
-        if (account.Ethereum is { } ethereum) report.Field("Ethereum", ethereum);
-        if (await key.WalletAsync(path, extended) is not { } wallet) return report;
+        var report = new Report(json).Field("path", path).Field("xpub", extended).Field("public key", extended.PublicKey);
+        if (account.Ethereum is { } ethereum)
+            report.Field("Ethereum", ethereum);
+        if (await key.WalletAsync(path, extended) is not { } wallet)
+            return report;
 
         json["bitcoinAccount"] = wallet.Json();
-        foreach (var (label, text) in wallet.Lines.Where(line => line.Label != "xpub")) report.Field(label, text);
+        foreach (var (label, text) in wallet.Lines.Where(line => line.Label != "xpub"))
+            report.Field(label, text);
         return report;
     }
 }

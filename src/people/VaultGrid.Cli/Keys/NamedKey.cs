@@ -3,7 +3,9 @@ using VaultGrid.Client.Secrets;
 
 namespace VaultGrid.Cli.Keys;
 
-/// <summary>A key as people name it, by its name in a cluster: that cluster's own, one that several clusters hold, or one that nodes of it share.</summary>
+/// <summary>
+/// A key as people name it, by its name in a cluster: that cluster's own, one that several clusters hold, or one that nodes of it share.
+/// </summary>
 /// <param name="Key">The hash of its birth record.</param>
 /// <param name="Kind">Its kind, as the grid names it.</param>
 /// <param name="Policy">The policy in force.</param>
@@ -14,16 +16,27 @@ internal sealed record NamedKey(Hash256 Key, string Kind, KeyPolicy Policy, Clus
     public static async Task<NamedKey> FindAsync(Invocation run, ClusterId cluster, KeyId name)
     {
         if (!(await run.Grid.GetKeyAsync(cluster, name, run.Cancellation)).Is(out var status, out var refusal))
-            return (refusal.Code == RefusalCode.KeyUnknown ? await FindSharedAsync(run, cluster, name) : null) ?? throw CommandEndedException.Refused(refusal);
+            return (refusal.Code == RefusalCode.KeyUnknown ? await FindSharedAsync(run, cluster, name) : null)
+                ?? throw CommandEndedException.Refused(refusal);
         var clusters = status.Threshold is { } threshold ? ClusterSet.Of(threshold.Clusters.Select(holder => holder.Number)) : null;
-        return new NamedKey(status.Key, status.Kind, KeyPolicy.Parse(status.PolicyDocument.Span).OrEnd("the grid's copy of the policy"), clusters, null);
+        return new NamedKey(
+            status.Key,
+            status.Kind,
+            KeyPolicy.Parse(status.PolicyDocument.Span).OrEnd("the grid's copy of the policy"),
+            clusters,
+            null
+        );
     }
 
     // The holders answer for it, not the grid.
     private static async Task<NamedKey?> FindSharedAsync(Invocation run, ClusterId cluster, KeyId name)
     {
         var found = await run.Grid.SharedKeys.ListAsync(new SharedKeyQuery { Name = name }, run.Cancellation).OrEnd();
-        if (found.Items.FirstOrDefault(key => key.State == "in-use" && key.Holders.Any(holder => holder.Node.Cluster == cluster)) is not { } status) return null;
+        if (
+            found.Items.FirstOrDefault(key => key.State == "in-use" && key.Holders.Any(holder => holder.Node.Cluster == cluster))
+            is not { } status
+        )
+            return null;
         var key = await run.SharedKeys.VerifyAsync(status.Key, run.Cancellation).OrEnd();
         return key.Birth.KeyId == name
             ? new NamedKey(key.Key, key.Birth.Kind.Name(), key.Policy, key.Clusters, key)

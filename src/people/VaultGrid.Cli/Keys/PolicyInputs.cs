@@ -8,60 +8,91 @@ namespace VaultGrid.Cli.Keys;
 /// <summary>How a policy is given on the command line.</summary>
 internal static class PolicyInputs
 {
-    private static IEnumerable<string> AlgorithmNames => Enum.GetValues<SigningAlgorithm>()
-        .Where(algorithm => algorithm is not (SigningAlgorithm.Schnorr or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls)).Select(algorithm => algorithm.Name());
+    private static IEnumerable<string> AlgorithmNames =>
+        Enum.GetValues<SigningAlgorithm>()
+            .Where(algorithm => algorithm is not (SigningAlgorithm.Schnorr or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls))
+            .Select(algorithm => algorithm.Name());
 
-    public static Option<int> Quorum() => new("--quorum") { Description = "How many administrators must approve", HelpName = "M", Required = true };
+    public static Option<int> Quorum() =>
+        new("--quorum")
+        {
+            Description = "How many administrators must approve",
+            HelpName = "M",
+            Required = true,
+        };
 
-    public static Option<string[]> Admins() => new("--admin")
-    {
-        Description = "Certificate of an administrator; given once for each", HelpName = "FILE", Required = true, AllowMultipleArgumentsPerToken = false,
-    };
+    public static Option<string[]> Admins() =>
+        new("--admin")
+        {
+            Description = "Certificate of an administrator; given once for each",
+            HelpName = "FILE",
+            Required = true,
+            AllowMultipleArgumentsPerToken = false,
+        };
 
-    public static Option<string[]> Algorithms() => new("--algorithm")
-    {
-        Description = $"What the key may sign: {string.Join(", ", AlgorithmNames)}; raw digests are ecdsa-secp256k1 and taproot; may be given again",
-        DefaultValueFactory = _ => [SigningAlgorithm.EthereumTransaction.Name()],
-    };
+    public static Option<string[]> Algorithms() =>
+        new("--algorithm")
+        {
+            Description =
+                $"What the key may sign: {string.Join(", ", AlgorithmNames)}; raw digests are ecdsa-secp256k1 and taproot; may be given again",
+            DefaultValueFactory = _ => [SigningAlgorithm.EthereumTransaction.Name()],
+        };
 
-    public static Option<string[]> Paths() => new("--allow-path")
-    {
-        Description = "Where the key may sign, * for any index; may be given again",
-        HelpName = "PATTERN",
-        DefaultValueFactory = _ => ["m/44'/60'/*'/0/*"],
-    };
+    public static Option<string[]> Paths() =>
+        new("--allow-path")
+        {
+            Description = "Where the key may sign, * for any index; may be given again",
+            HelpName = "PATTERN",
+            DefaultValueFactory = _ => ["m/44'/60'/*'/0/*"],
+        };
 
-    public static Option<string?> Rules() => new("--rules")
-    {
-        Description = "What the key may do with what it signs: a file of rules, one a line (docs/policies.md)", HelpName = "FILE",
-    };
+    public static Option<string?> Rules() =>
+        new("--rules")
+        {
+            Description = "What the key may do with what it signs: a file of rules, one a line (docs/policies.md)",
+            HelpName = "FILE",
+        };
 
     public static ImmutableArray<PolicyAdmin> ReadAdmins(string[] files) =>
-    [
-        .. files.Select(file => (File: file, Certificate: CertificateFile.Read(file)))
-            .Select(entry => entry.Certificate.Role == CertificateRole.Admin
-                ? PolicyAdmin.Of(entry.Certificate)
-                : throw CommandEndedException.Refused(new Refusal(RefusalCode.CertificateRole, $"{entry.File} is the certificate of {entry.Certificate.Identity}, not of an administrator")))
-            .OrderBy(admin => admin.Identity, StringComparer.Ordinal),
-    ];
+        [
+            .. files
+                .Select(file => (File: file, Certificate: CertificateFile.Read(file)))
+                .Select(entry =>
+                    entry.Certificate.Role == CertificateRole.Admin
+                        ? PolicyAdmin.Of(entry.Certificate)
+                        : throw CommandEndedException.Refused(
+                            new Refusal(
+                                RefusalCode.CertificateRole,
+                                $"{entry.File} is the certificate of {entry.Certificate.Identity}, not of an administrator"
+                            )
+                        )
+                )
+                .OrderBy(admin => admin.Identity, StringComparer.Ordinal),
+        ];
 
     public static ImmutableArray<SigningAlgorithm> ReadAlgorithms(string[] names) =>
-    [
-        .. names.Select(name => SigningAlgorithms.TryParse(name, out var algorithm)
-            ? algorithm
-            : throw CommandEndedException.Usage($"'{name}' is not an algorithm: {string.Join(", ", AlgorithmNames)}")),
-    ];
+        [
+            .. names.Select(name =>
+                SigningAlgorithms.TryParse(name, out var algorithm)
+                    ? algorithm
+                    : throw CommandEndedException.Usage($"'{name}' is not an algorithm: {string.Join(", ", AlgorithmNames)}")
+            ),
+        ];
 
     public static ImmutableArray<PathPattern> ReadPaths(string[] patterns) =>
-    [
-        .. patterns.Select(text => PathPattern.TryParse(Inputs.PathText(text), out var pattern)
-            ? pattern
-            : throw CommandEndedException.Usage($"'{text}' is not a path pattern, such as m/44'/60'/*'/0/*")),
-    ];
+        [
+            .. patterns.Select(text =>
+                PathPattern.TryParse(Inputs.PathText(text), out var pattern)
+                    ? pattern
+                    : throw CommandEndedException.Usage($"'{text}' is not a path pattern, such as m/44'/60'/*'/0/*")
+            ),
+        ];
 
     /// <summary>The passkeys of those who stay with the same key: a number with another key may be another person.</summary>
     public static PasskeyRules? KeptPasskeys(KeyPolicy before, ImmutableArray<PolicyAdmin> admins) =>
-        before.Passkeys?.For(before.Passkeys.Keys.Where(passkey => before.Admins.Intersect(admins).Any(admin => admin.Identity == passkey.Holder.Identity)));
+        before.Passkeys?.For(
+            before.Passkeys.Keys.Where(passkey => before.Admins.Intersect(admins).Any(admin => admin.Identity == passkey.Holder.Identity))
+        );
 
     /// <summary>The policy as everyone else will read it.</summary>
     public static KeyPolicy Checked(KeyPolicy policy) => policy.CheckSize().Then(_ => KeyPolicy.Parse(policy.ToUtf8())).OrEnd();

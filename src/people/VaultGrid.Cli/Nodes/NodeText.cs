@@ -24,19 +24,26 @@ internal static class NodeText
             .Field("store version", Number(status.StoreVersion))
             .Field("versioned part", status.VersionedPart);
         if (status.Keys.Count > 0)
-            report.Table(["key", "hash", "policy"], status.Keys.Select(key => new[] { key.KeyId.ToString(), key.Key.ToString(), Number(key.PolicyNumber) }));
+            report.Table(
+                ["key", "hash", "policy"],
+                status.Keys.Select(key => new[] { key.KeyId.ToString(), key.Key.ToString(), Number(key.PolicyNumber) })
+            );
         if (status.RevocationLists.Count > 0)
         {
             report.Table(
                 ["list of", "number", "due again"],
-                status.RevocationLists.Select(list => new[] { list.Issuer, Number(list.Number), UtcTime.Format(list.NextUpdate) }));
+                status.RevocationLists.Select(list => new[] { list.Issuer, Number(list.Number), UtcTime.Format(list.NextUpdate) })
+            );
         }
 
         if (status.Alarms.Count > 0)
         {
-            report.Field("alarms", status.AlarmsHash).Table(
-                ["alarm about", "key", "count"],
-                status.Alarms.Select(alarm => new[] { string.Join(", ", alarm.Nodes), alarm.Key.ToString(), Number(alarm.Count) }));
+            report
+                .Field("alarms", status.AlarmsHash)
+                .Table(
+                    ["alarm about", "key", "count"],
+                    status.Alarms.Select(alarm => new[] { string.Join(", ", alarm.Nodes), alarm.Key.ToString(), Number(alarm.Count) })
+                );
         }
 
         return report;

@@ -14,20 +14,33 @@ internal sealed class OperatorHsmsCommand : LeafCommand
     public OperatorHsmsCommand()
         : base("hsms", "List HSMs' public keys by page", "vaultgrid operator hsms --chain 3f0c…")
     {
-        foreach (var option in new Option[] { _chain }.Concat(_page.All)) Options.Add(option);
+        foreach (var option in new Option[] { _chain }.Concat(_page.All))
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = new HsmKeyQuery { Chain = run.Get(_chain), Limit = _page.ReadLimit(run), After = run.Get(_page.After) };
+        var query = new HsmKeyQuery
+        {
+            Chain = run.Get(_chain),
+            Limit = _page.ReadLimit(run),
+            After = run.Get(_page.After),
+        };
         var page = await run.Trusts.ListHsmKeysAsync(query, run.Cancellation).OrEnd();
-        var report = new Report(new JsonObject
-        {
-            ["hsms"] = new JsonArray([.. page.Items.Select(item => JsonSerializer.SerializeToNode(item, VaultGridJson.Answers.HsmKeyStatus)!)]), ["next"] = page.Next,
-        }).Table(["HSM", "chain", "kind", "wrap key", ""], page.Items.Select(item => new[]
-        {
-            item.Node.ToString(), item.Chain.ToString(), item.Kind, item.WrapKey.ToString(), item.Retired ? "retired" : "",
-        }));
+        var report = new Report(
+            new JsonObject
+            {
+                ["hsms"] = new JsonArray([
+                    .. page.Items.Select(item => JsonSerializer.SerializeToNode(item, VaultGridJson.Answers.HsmKeyStatus)!),
+                ]),
+                ["next"] = page.Next,
+            }
+        ).Table(
+            ["HSM", "chain", "kind", "wrap key", ""],
+            page.Items.Select(item =>
+                new[] { item.Node.ToString(), item.Chain.ToString(), item.Kind, item.WrapKey.ToString(), item.Retired ? "retired" : "" }
+            )
+        );
         return _page.More(report, page.Next);
     }
 }

@@ -7,7 +7,8 @@ namespace VaultGrid.Cli.Policies;
 internal static class NewRules
 {
     // A file of rules doesn't say its key's name, or how many administrators it will have.
-    private const int UsualAdmins = 5, LongestKeyName = 64;
+    private const int UsualAdmins = 5,
+        LongestKeyName = 64;
 
     /// <summary>Checks the rules of a key's first or next policy.</summary>
     /// <param name="run">The command.</param>
@@ -17,7 +18,10 @@ internal static class NewRules
     public static void Check(Invocation run, KeyPolicy policy, string? file, KeyPolicy? inForce = null)
     {
         var mistakes = RuleReview.Mistakes(policy, run.Now);
-        var kept = file is null ? mistakes : inForce is null ? [] : RuleReview.Mistakes(inForce, run.Now);
+        var kept =
+            file is null ? mistakes
+            : inForce is null ? []
+            : RuleReview.Mistakes(inForce, run.Now);
         Check(run, file ?? "", mistakes, kept);
     }
 
@@ -51,6 +55,7 @@ internal static class NewRules
     {
         if (mistakes.Except(kept).FirstOrDefault() is { } mistake)
             throw CommandEndedException.Refused(new Refusal(RefusalCode.PolicyMalformed, $"{file}: {mistake}"));
-        foreach (var old in mistakes) run.Screen.Progress($"note: {old}");
+        foreach (var old in mistakes)
+            run.Screen.Progress($"note: {old}");
     }
 }

@@ -4,5 +4,6 @@ namespace VaultGrid.Cli.Policies;
 
 internal static class PolicyCommands
 {
-    public static Command Group() => new GroupCommand("policy", "What policies allow, before they are asked", new PolicyShowCommand(), new PolicyTestCommand());
+    public static Command Group() =>
+        new GroupCommand("policy", "What policies allow, before they are asked", new PolicyShowCommand(), new PolicyTestCommand());
 }

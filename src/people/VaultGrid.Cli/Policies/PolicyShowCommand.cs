@@ -9,8 +9,15 @@ namespace VaultGrid.Cli.Policies;
 /// <summary>Shows a policy's document; or its rules as a file that can be changed and given to <c>key policy --rules</c>.</summary>
 internal sealed class PolicyShowCommand : LeafCommand
 {
-    private readonly Argument<string> _policy = new("POLICY") { Description = "The policy's document, such as create.document.json, or what 'key show --json' answered" };
-    private readonly Option<string?> _rules = new("--rules-out") { Description = "Also write its rules to a file, one a line, to be changed and given to --rules", HelpName = "FILE" };
+    private readonly Argument<string> _policy = new("POLICY")
+    {
+        Description = "The policy's document, such as create.document.json, or what 'key show --json' answered",
+    };
+    private readonly Option<string?> _rules = new("--rules-out")
+    {
+        Description = "Also write its rules to a file, one a line, to be changed and given to --rules",
+        HelpName = "FILE",
+    };
 
     public PolicyShowCommand()
         : base("show", "Show a policy: who approves what, in words", "vaultgrid policy show create.document.json --rules-out rules.txt")
@@ -25,20 +32,25 @@ internal sealed class PolicyShowCommand : LeafCommand
         var policy = PolicyFile.Read(path);
         if (run.Get(_rules) is { } file)
             new OutputFiles().Add(file, RuleFile.Write(policy.Rules ?? throw CommandEndedException.Usage($"{path} has no rules"))).Write();
-        foreach (var mistake in RuleReview.Mistakes(policy, run.Now)) run.Screen.Progress($"note: {mistake}");
+        foreach (var mistake in RuleReview.Mistakes(policy, run.Now))
+            run.Screen.Progress($"note: {mistake}");
 
         var json = PolicyText.Json(policy);
-        if (policy.Rules is { } rules && FeeCeilings(rules) is { Count: > 0 } ceilings) json["defaultFeeCeilings"] = ceilings;
+        if (policy.Rules is { } rules && FeeCeilings(rules) is { Count: > 0 } ceilings)
+            json["defaultFeeCeilings"] = ceilings;
         return Task.FromResult(new Report(json).AddAll(PolicyText.Lines(policy)));
     }
 
-    private static JsonArray FeeCeilings(PolicyRules rules) => new(
-    [
-        .. from rule in rules.Rules
-           from ceiling in rules.DefaultFeeCeilingsOf(rule)
-           select new JsonObject
-           {
-               ["rule"] = rule.ToString(), ["chain"] = ceiling.Chain, ["amount"] = ceiling.Amount, ["coin"] = ceiling.Coin,
-           },
-    ]);
+    private static JsonArray FeeCeilings(PolicyRules rules) =>
+        new([
+            .. from rule in rules.Rules
+            from ceiling in rules.DefaultFeeCeilingsOf(rule)
+            select new JsonObject
+            {
+                ["rule"] = rule.ToString(),
+                ["chain"] = ceiling.Chain,
+                ["amount"] = ceiling.Amount,
+                ["coin"] = ceiling.Coin,
+            },
+        ]);
 }

@@ -7,24 +7,52 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Policies;
 
-/// <summary>Says what a policy's rules would make of something, and which of them decides: enclaves tell nobody. Uses no grid and counts nothing.</summary>
+/// <summary>
+/// Says what a policy's rules would make of something, and which of them decides: enclaves tell nobody. Uses no grid and counts nothing.
+/// </summary>
 internal sealed class PolicyTestCommand : LeafCommand
 {
-    private readonly Argument<string> _policy = new("POLICY") { Description = "A policy's document, what 'key show --json' answered, or a file of rules as --rules takes it" };
-    private readonly Argument<string> _subject = new("FILE") { Description = "What would be signed: a request, a transaction (JSON or 0x hex), typed data or a PSBT" };
-    private readonly Option<DerivationPath?> _path = Inputs.Path("The account that would sign; a request names its own [default: m/44'/60'/0'/0/0]");
+    private readonly Argument<string> _policy = new("POLICY")
+    {
+        Description = "A policy's document, what 'key show --json' answered, or a file of rules as --rules takes it",
+    };
+    private readonly Argument<string> _subject = new("FILE")
+    {
+        Description = "What would be signed: a request, a transaction (JSON or 0x hex), typed data or a PSBT",
+    };
+    private readonly Option<DerivationPath?> _path = Inputs.Path(
+        "The account that would sign; a request names its own [default: m/44'/60'/0'/0/0]"
+    );
     private readonly Option<string?> _account = AccountKeyInput.Option("PSBTs are read with it");
-    private readonly Option<string?> _self = new("--address") { Description = "The account's address, where rules say 'self'", HelpName = "0x…" };
-    private readonly Option<uint[]> _approvers = new("--approved-by") { Description = "Number of an administrator who approved; may be given again", HelpName = "N", DefaultValueFactory = _ => [] };
-    private readonly Option<string?> _caller = new("--caller") { Description = "Name of a client who calls without people", HelpName = "NAME" };
+    private readonly Option<string?> _self = new("--address")
+    {
+        Description = "The account's address, where rules say 'self'",
+        HelpName = "0x…",
+    };
+    private readonly Option<uint[]> _approvers = new("--approved-by")
+    {
+        Description = "Number of an administrator who approved; may be given again",
+        HelpName = "N",
+        DefaultValueFactory = _ => [],
+    };
+    private readonly Option<string?> _caller = new("--caller")
+    {
+        Description = "Name of a client who calls without people",
+        HelpName = "NAME",
+    };
     private readonly Option<TimeSpan?> _waited = Inputs.Span("--waited", "How long the approved request has waited");
 
     public PolicyTestCommand()
-        : base("test", "Say what a policy's rules would make of something, and which rule decides", "vaultgrid policy test rules.txt transfer.json --approved-by 1 --approved-by 3")
+        : base(
+            "test",
+            "Say what a policy's rules would make of something, and which rule decides",
+            "vaultgrid policy test rules.txt transfer.json --approved-by 1 --approved-by 3"
+        )
     {
         Arguments.Add(_policy);
         Arguments.Add(_subject);
-        foreach (var option in new Option[] { _path, _account, _self, _approvers, _caller, _waited }) Options.Add(option);
+        foreach (var option in new Option[] { _path, _account, _self, _approvers, _caller, _waited })
+            Options.Add(option);
     }
 
     protected override Task<Report> RunAsync(Invocation run)
@@ -33,13 +61,20 @@ internal sealed class PolicyTestCommand : LeafCommand
         var quorum = policy?.Quorum ?? 1;
         var self = run.Get(_self) is { } address ? WrittenAddress.ReadEthereum(address).OrEnd("--address").ToString() : null;
         var (algorithm, reading) = SubjectFile.Read(run.Get(_subject), run.Get(_path), run.Get(_account), rules.Book);
-        if (policy is not null && reading.Parts.FirstOrDefault(part => policy.CheckUse(algorithm, part.Path).Refusal is not null) is { } part) return Task.FromResult(Outside(policy, algorithm, part.Path));
+        if (
+            policy is not null
+            && reading.Parts.FirstOrDefault(part => policy.CheckUse(algorithm, part.Path).Refusal is not null) is { } part
+        )
+            return Task.FromResult(Outside(policy, algorithm, part.Path));
 
         var judged = rules.Judge(reading, self, quorum);
-        if (judged is not Judgement.Permitted { Settlement: var settlement }) return Task.FromResult(VerdictText.Refused(reading, judged));
-        return Task.FromResult(run.Get(_approvers).Length == 0 && run.Get(_caller) is null
-            ? VerdictText.Permits(reading, settlement, quorum)
-            : VerdictText.Decided(reading, settlement.Decide(Claim(run), use => use.Amount <= use.Limit.Most), rules));
+        if (judged is not Judgement.Permitted { Settlement: var settlement })
+            return Task.FromResult(VerdictText.Refused(reading, judged));
+        return Task.FromResult(
+            run.Get(_approvers).Length == 0 && run.Get(_caller) is null
+                ? VerdictText.Permits(reading, settlement, quorum)
+                : VerdictText.Decided(reading, settlement.Decide(Claim(run), use => use.Amount <= use.Limit.Most), rules)
+        );
     }
 
     private static Report Outside(KeyPolicy policy, SigningAlgorithm algorithm, DerivationPath path)
@@ -66,15 +101,26 @@ internal sealed class PolicyTestCommand : LeafCommand
         var policy = PolicyFile.Read(utf8, path);
         return policy.Rules is { } rules
             ? (rules, policy)
-            : throw CommandEndedException.Refused(new Refusal(RefusalCode.PolicyRules, $"{path} has no rules: {policy.Quorum} of {policy.Admins.Length} administrators approve whatever its algorithms and paths allow"));
+            : throw CommandEndedException.Refused(
+                new Refusal(
+                    RefusalCode.PolicyRules,
+                    $"{path} has no rules: {policy.Quorum} of {policy.Admins.Length} administrators approve whatever its algorithms and paths allow"
+                )
+            );
     }
 
     // Who approved is taken at its word here: signatures and certificates are 'vaultgrid verify approvals'.
-    private RuleClaim Claim(Invocation run) => new()
-    {
-        Approvers = [.. run.Get(_approvers).Distinct().Select(number => new PolicyAdmin(Model.Certificates.CertificateIdentity.Admin(Math.Max(1, number)).Uri, default))],
-        Caller = run.Get(_caller),
-        Now = run.Now,
-        Since = _ => run.Now - run.Get(_waited),
-    };
+    private RuleClaim Claim(Invocation run) =>
+        new()
+        {
+            Approvers =
+            [
+                .. run.Get(_approvers)
+                    .Distinct()
+                    .Select(number => new PolicyAdmin(Model.Certificates.CertificateIdentity.Admin(Math.Max(1, number)).Uri, default)),
+            ],
+            Caller = run.Get(_caller),
+            Now = run.Now,
+            Since = _ => run.Now - run.Get(_waited),
+        };
 }

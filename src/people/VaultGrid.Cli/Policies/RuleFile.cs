@@ -5,11 +5,15 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Cli.Policies;
 
 /// <summary>
-/// Rules as people write them: one a line, in any order, with what they name (<c>token</c>, <c>list</c>, <c>group</c>, <c>descriptor</c>) and comments behind <c>#</c>. A policy has the same in its one spelling.
+/// Rules as people write them: one a line, in any order, with what they name (<c>token</c>, <c>list</c>, <c>group</c>, <c>descriptor</c>)
+/// and comments behind <c>#</c>. A policy has the same in its one spelling.
 /// </summary>
 internal static class RuleFile
 {
-    private const string Token = "token", List = "list", Group = "group", Descriptor = "descriptor";
+    private const string Token = "token",
+        List = "list",
+        Group = "group",
+        Descriptor = "descriptor";
 
     /// <summary>Reads a file; whatever is wrong is told with its line.</summary>
     public static PolicyRules Read(string path) => Parse(InputFile.Text(path), path);
@@ -17,7 +21,12 @@ internal static class RuleFile
     /// <summary>Reads the text of one.</summary>
     public static PolicyRules Parse(string text, string path)
     {
-        var (rules, tokens, addresses, groups) = (new List<PolicyRule>(), new List<PolicyToken>(), new List<NamedAddress>(), new List<ApproverGroup>());
+        var (rules, tokens, addresses, groups) = (
+            new List<PolicyRule>(),
+            new List<PolicyToken>(),
+            new List<NamedAddress>(),
+            new List<ApproverGroup>()
+        );
         var descriptors = new List<Hash256>();
         foreach (var (where, words) in CommentedLines.Of(text, path, RefusalCode.PolicyMalformed))
         {
@@ -32,10 +41,18 @@ internal static class RuleFile
                     addresses.Add(NamedAddress.Understand(rest).OrEnd(where));
                     break;
                 case Group:
-                    groups.Add(ApproverGroup.TryParse(rest, out var group) ? group : throw Wrong(where, "a group has its name and the numbers of its administrators: group desk 1 2 3"));
+                    groups.Add(
+                        ApproverGroup.TryParse(rest, out var group)
+                            ? group
+                            : throw Wrong(where, "a group has its name and the numbers of its administrators: group desk 1 2 3")
+                    );
                     break;
                 case Descriptor:
-                    descriptors.Add(Hash256.TryParse(rest, out var descriptor) ? descriptor : throw Wrong(where, "a descriptor is SHA-256 of its file: descriptor 0x… ('sha256sum FILE')"));
+                    descriptors.Add(
+                        Hash256.TryParse(rest, out var descriptor)
+                            ? descriptor
+                            : throw Wrong(where, "a descriptor is SHA-256 of its file: descriptor 0x… ('sha256sum FILE')")
+                    );
                     break;
                 default:
                     rules.Add(PolicyRule.Understand(words).OrEnd(where));
@@ -50,13 +67,19 @@ internal static class RuleFile
     public static string Write(PolicyRules rules)
     {
         var text = new StringBuilder();
-        foreach (var token in rules.Tokens) text.Append($"{Token} {token}\n");
-        foreach (var address in rules.Addresses) text.Append($"{List} {address}\n");
-        foreach (var group in rules.Groups) text.Append($"{Group} {group}\n");
-        foreach (var descriptor in rules.Descriptors) text.Append($"{Descriptor} {descriptor}\n");
-        foreach (var rule in rules.Rules) text.Append($"{rule}\n");
+        foreach (var token in rules.Tokens)
+            text.Append($"{Token} {token}\n");
+        foreach (var address in rules.Addresses)
+            text.Append($"{List} {address}\n");
+        foreach (var group in rules.Groups)
+            text.Append($"{Group} {group}\n");
+        foreach (var descriptor in rules.Descriptors)
+            text.Append($"{Descriptor} {descriptor}\n");
+        foreach (var rule in rules.Rules)
+            text.Append($"{rule}\n");
         return text.ToString();
     }
 
-    private static CommandEndedException Wrong(string where, string what) => CommandEndedException.Refused(new Refusal(RefusalCode.PolicyMalformed, $"{where}: {what}"));
+    private static CommandEndedException Wrong(string where, string what) =>
+        CommandEndedException.Refused(new Refusal(RefusalCode.PolicyMalformed, $"{where}: {what}"));
 }

@@ -7,7 +7,12 @@ namespace VaultGrid.Cli.Requests;
 internal sealed class ChangeAdminsCommand : LeafCommand
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
-    private readonly Option<string> _inForce = new("--admins") { Description = "The administrators' policy in force", HelpName = "FILE", Required = true };
+    private readonly Option<string> _inForce = new("--admins")
+    {
+        Description = "The administrators' policy in force",
+        HelpName = "FILE",
+        Required = true,
+    };
     private readonly Option<int> _quorum = PolicyInputs.Quorum();
     private readonly Option<string[]> _next = PolicyInputs.Admins();
     private readonly RequestOptions _request = new();
@@ -16,24 +21,28 @@ internal sealed class ChangeAdminsCommand : LeafCommand
         : base(
             "change-admins",
             "Write the request to replace the administrators of a cluster's nodes",
-            "vaultgrid request new change-admins --cluster 1 --admins admins.json --quorum 2 --admin admin-1.pem --admin admin-4.pem --purpose 'admin 2 left' --out admins-2.json")
+            "vaultgrid request new change-admins --cluster 1 --admins admins.json --quorum 2 --admin admin-1.pem --admin admin-4.pem --purpose 'admin 2 left' --out admins-2.json"
+        )
     {
-        foreach (var option in new Option[] { _cluster, _inForce, _quorum, _next }.Concat(_request.All)) Options.Add(option);
+        foreach (var option in new Option[] { _cluster, _inForce, _quorum, _next }.Concat(_request.All))
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var inForce = AdminsInForce.Read(run.Get(_inForce));
-        var next = PolicyInputs.Checked(new KeyPolicy
-        {
-            KeyId = KeyId.Provisioning,
-            Number = inForce.Number + 1,
-            Predecessor = inForce.Hash(),
-            Quorum = run.Get(_quorum),
-            Admins = PolicyInputs.ReadAdmins(run.Get(_next)),
-            Algorithms = [],
-            Paths = [],
-        });
+        var next = PolicyInputs.Checked(
+            new KeyPolicy
+            {
+                KeyId = KeyId.Provisioning,
+                Number = inForce.Number + 1,
+                Predecessor = inForce.Hash(),
+                Quorum = run.Get(_quorum),
+                Admins = PolicyInputs.ReadAdmins(run.Get(_next)),
+                Algorithms = [],
+                Paths = [],
+            }
+        );
         var terms = await _request.ReadAsync(run);
         var request = new ChangeAdminsRequest
         {

@@ -33,9 +33,11 @@ internal sealed class DescriptorFiles(IReadOnlyList<string> given, IReadOnlyColl
         var path = Path.GetFullPath(Path.Combine(Path.GetDirectoryName(Path.GetFullPath(file))!, shared));
         foreach (var step in name[shared.Length..].Split('/').Where(step => step != "."))
         {
-            if (step is "" or ".." || step.AsSpan().ContainsAny(":\\\0")) return null;
+            if (step is "" or ".." || step.AsSpan().ContainsAny(":\\\0"))
+                return null;
             path = Path.Combine(path, step);
-            if (new FileInfo(path).LinkTarget is not null) return null;
+            if (new FileInfo(path).LinkTarget is not null)
+                return null;
         }
 
         return path;
@@ -52,7 +54,8 @@ internal sealed class DescriptorFiles(IReadOnlyList<string> given, IReadOnlyColl
             throw Refused(RefusalCode.PolicyRules, $"the policy doesn't approve {file}: its rules need a line 'descriptor {hash}'");
 
         var utf8 = SavedText.ToUtf8(bytes);
-        if (ContractDescriptor.IncludedBy(utf8).OrEnd(file) is not { Length: > 0 } name) return utf8;
+        if (ContractDescriptor.IncludedBy(utf8).OrEnd(file) is not { Length: > 0 } name)
+            return utf8;
         if (depth == MaxIncludes)
             throw Refused(RefusalCode.InputMalformed, $"{file}: its 'includes' lead in a circle, or through more than {MaxIncludes} files");
 
@@ -64,13 +67,15 @@ internal sealed class DescriptorFiles(IReadOnlyList<string> given, IReadOnlyColl
     private string Locate(string file, string name)
     {
         var beside = InTree(file, name);
-        if (File.Exists(beside)) return beside;
+        if (File.Exists(beside))
+            return beside;
 
         var fileName = name[(name.LastIndexOf('/') + 1)..];
         return given.Where(other => other != file && Path.GetFileName(other) == fileName).ToList() is [var only]
             ? only
             : throw CommandEndedException.Usage(
                 $"{file} includes '{name}', which is {(beside is null ? "outside its folder" : "not there")}",
-                "get that file, and give it under the same name with another --descriptor; nothing is fetched");
+                "get that file, and give it under the same name with another --descriptor; nothing is fetched"
+            );
     }
 }

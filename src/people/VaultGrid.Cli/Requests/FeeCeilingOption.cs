@@ -6,23 +6,29 @@ namespace VaultGrid.Cli.Requests;
 /// <summary>How much a transaction may cost in the end, where it gets stuck.</summary>
 internal static class FeeCeilingOption
 {
-    private const int EtherDecimals = 18, BitcoinDecimals = 8;
+    private const int EtherDecimals = 18,
+        BitcoinDecimals = 8;
 
-    public static Option<string?> Option() => new("--fee-ceiling")
-    {
-        Description = "Most that the chain may take in the end, such as 0.01: up to it 'sign --replace' speeds the payment up or cancels it without new approvals", HelpName = "AMOUNT",
-    };
+    public static Option<string?> Option() =>
+        new("--fee-ceiling")
+        {
+            Description =
+                "Most that the chain may take in the end, such as 0.01: up to it 'sign --replace' speeds the payment up or cancels it without new approvals",
+            HelpName = "AMOUNT",
+        };
 
     /// <summary>The amount in the coin's smallest unit.</summary>
     public static UInt256? Read(string? text, SigningAlgorithm algorithm)
     {
-        if (text is null) return null;
+        if (text is null)
+            return null;
         return WrittenAmount.Read(text, DecimalsOf(algorithm), CoinOf(algorithm)).Is(out var ceiling, out var refusal)
             ? ceiling
             : throw CommandEndedException.Usage($"--fee-ceiling is no amount in {CoinOf(algorithm)}: {refusal.Detail}");
     }
 
-    private static int DecimalsOf(SigningAlgorithm algorithm) => algorithm == SigningAlgorithm.BitcoinTransaction ? BitcoinDecimals : EtherDecimals;
+    private static int DecimalsOf(SigningAlgorithm algorithm) =>
+        algorithm == SigningAlgorithm.BitcoinTransaction ? BitcoinDecimals : EtherDecimals;
 
     private static string CoinOf(SigningAlgorithm algorithm) => algorithm == SigningAlgorithm.BitcoinTransaction ? "BTC" : "ETH";
 }

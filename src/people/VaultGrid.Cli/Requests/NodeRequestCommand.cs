@@ -16,7 +16,8 @@ internal abstract class NodeRequestCommand : LeafCommand
     {
         _state = state;
         Arguments.Add(_node);
-        foreach (var option in new Option[] { _state, _admins }.Concat(_request.All)) Options.Add(option);
+        foreach (var option in new Option[] { _state, _admins }.Concat(_request.All))
+            Options.Add(option);
     }
 
     /// <summary>What the request replaces, as the node's status has it.</summary>
@@ -34,8 +35,15 @@ internal abstract class NodeRequestCommand : LeafCommand
 
     private async Task<Hash256> AskAsync(Invocation run, NodeId node)
     {
-        if (!run.HasGrid) throw CommandEndedException.Usage($"neither {_state.Name} nor --grid is given", "a request names the state that it replaces by hash");
+        if (!run.HasGrid)
+            throw CommandEndedException.Usage(
+                $"neither {_state.Name} nor --grid is given",
+                "a request names the state that it replaces by hash"
+            );
         var status = await run.Grid.GetNodeAsync(node, run.Cancellation).OrEnd();
-        return StateOf(status) ?? throw CommandEndedException.Refused(new Refusal(RefusalCode.PhaseRefused, $"node {node} is {status.Phase}: it has no such state"));
+        return StateOf(status)
+            ?? throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.PhaseRefused, $"node {node} is {status.Phase}: it has no such state")
+            );
     }
 }

@@ -12,7 +12,8 @@ internal sealed class RequestExecuteCommand : LeafCommand
         : base(
             "execute",
             "Have an approved request carried out: a file with its approvals, or a filed request by its id",
-            "vaultgrid request execute create.json --approval admin-1.approval --approval admin-2.approval")
+            "vaultgrid request execute create.json --approval admin-1.approval --approval admin-2.approval"
+        )
     {
         _input.File.Description = "The request, or the id of a filed one";
         Arguments.Add(_input.File);
@@ -24,16 +25,29 @@ internal sealed class RequestExecuteCommand : LeafCommand
     {
         if (RequestId.TryParse(run.Get(_input.File), out var id) && !File.Exists(run.Get(_input.File)))
         {
-            if (run.Get(_input.Approvals).Length > 0) throw CommandEndedException.Usage("approvals are added to a filed request by 'vaultgrid approve --submit'");
+            if (run.Get(_input.Approvals).Length > 0)
+                throw CommandEndedException.Usage("approvals are added to a filed request by 'vaultgrid approve --submit'");
             var filed = await run.Grid.GetRequestAsync(id, run.Cancellation).OrEnd();
-            return StatusText.Report(Done(await CeremonyPatience.WaitAsync(run, filed.Hash, filed.Action, () => run.Grid.ExecuteAsync(id, run.Cancellation)).OrEnd()));
+            return StatusText.Report(
+                Done(
+                    await CeremonyPatience
+                        .WaitAsync(run, filed.Hash, filed.Action, () => run.Grid.ExecuteAsync(id, run.Cancellation))
+                        .OrEnd()
+                )
+            );
         }
 
         var (file, approvals) = (_input.Read(run), _input.ReadApprovals(run));
         var given = approvals.Select(ApprovalFile.ForGrid).ToList();
-        var status = Done(await CeremonyPatience.WaitAsync(
-            run, file.Request.Hash, file.Request.Request.Action, () => run.Grid.ExecuteApprovedAsync(file.ForGrid, given, run.Cancellation)).OrEnd());
-        if (status.Message is { } message && file.Request.Request is SignRequest sign) _ = await MessageMatches.CheckAsync(run, sign, message);
+        var status = Done(
+            await CeremonyPatience
+                .WaitAsync(run, file.Request.Hash, file.Request.Request.Action, () =>
+                    run.Grid.ExecuteApprovedAsync(file.ForGrid, given, run.Cancellation)
+                )
+                .OrEnd()
+        );
+        if (status.Message is { } message && file.Request.Request is SignRequest sign)
+            _ = await MessageMatches.CheckAsync(run, sign, message);
         return StatusText.Report(status);
     }
 

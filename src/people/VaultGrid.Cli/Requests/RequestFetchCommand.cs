@@ -3,14 +3,21 @@ using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Requests;
 
-/// <summary>Brings a filed request to an approver's own machine. What is shown is read from the bytes that are written, whatever the grid says of them.</summary>
+/// <summary>
+/// Brings a filed request to an approver's own machine. What is shown is read from the bytes that are written, whatever the grid says of
+/// them.
+/// </summary>
 internal sealed class RequestFetchCommand : LeafCommand
 {
     private readonly Argument<string> _id = new("ID") { Description = "Id of the filed request" };
     private readonly RequestOptions _request = new();
 
     public RequestFetchCommand()
-        : base("fetch", "Save a filed request for 'approve', and show what it asks", "vaultgrid request fetch 0b0e7c1e-6a0f-4f36-9d0c-6f1f1d1c2f10 --out request.json")
+        : base(
+            "fetch",
+            "Save a filed request for 'approve', and show what it asks",
+            "vaultgrid request fetch 0b0e7c1e-6a0f-4f36-9d0c-6f1f1d1c2f10 --out request.json"
+        )
     {
         Arguments.Add(_id);
         Options.Add(_request.Out);
@@ -18,13 +25,16 @@ internal sealed class RequestFetchCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        if (!RequestId.TryParse(run.Get(_id), out var id)) throw CommandEndedException.Usage($"'{run.Get(_id)}' is not a request's id");
+        if (!RequestId.TryParse(run.Get(_id), out var id))
+            throw CommandEndedException.Usage($"'{run.Get(_id)}' is not a request's id");
         var status = await run.Grid.GetRequestAsync(id, run.Cancellation).OrEnd();
         var request = RequestDocument.Parse((status.Request ?? default).Span).OrEnd($"request {id}").Request;
         var named = RequestFile.NamedDocument(request);
         var document = named is null ? null : (status.Document ?? default).ToArray();
         if (request.Id != id || named?.HashOf(document!).OrEnd() != named?.Hash)
-            throw CommandEndedException.Refused(new Refusal(RefusalCode.RequestMalformed, $"the grid answered with another request or document than that of {id}"));
+            throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.RequestMalformed, $"the grid answered with another request or document than that of {id}")
+            );
         return _request.Write(run, request, document);
     }
 }

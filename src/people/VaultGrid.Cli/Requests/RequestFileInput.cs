@@ -8,12 +8,16 @@ internal sealed class RequestFileInput
 {
     public Argument<string> File { get; } = new("FILE") { Description = "The request" };
 
-    public Option<string?> Document { get; } = new("--document") { Description = "The document that the request names, if it isn't beside it", HelpName = "FILE" };
+    public Option<string?> Document { get; } =
+        new("--document") { Description = "The document that the request names, if it isn't beside it", HelpName = "FILE" };
 
-    public Option<string[]> Approvals { get; } = new("--approval")
-    {
-        Description = "An approval; may be given again", HelpName = "FILE", DefaultValueFactory = _ => [],
-    };
+    public Option<string[]> Approvals { get; } =
+        new("--approval")
+        {
+            Description = "An approval; may be given again",
+            HelpName = "FILE",
+            DefaultValueFactory = _ => [],
+        };
 
     public RequestFile Read(Invocation run) => RequestFile.Read(run.Get(File), run.Get(Document));
 

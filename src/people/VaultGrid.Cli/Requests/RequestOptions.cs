@@ -8,19 +8,36 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Requests;
 
-/// <summary>Options of every command that writes a request. What they don't say is asked of the grid; with all of them no grid is needed.</summary>
+/// <summary>
+/// Options of every command that writes a request. What they don't say is asked of the grid; with all of them no grid is needed.
+/// </summary>
 internal sealed class RequestOptions
 {
-    public Option<string> Out { get; } = new("--out") { Description = "Where the request goes; a document that it names goes beside it", HelpName = "FILE", Required = true };
+    public Option<string> Out { get; } =
+        new("--out")
+        {
+            Description = "Where the request goes; a document that it names goes beside it",
+            HelpName = "FILE",
+            Required = true,
+        };
 
-    public Option<string> Purpose { get; } = new("--purpose") { Description = "What it is for, in your words", HelpName = "TEXT", Required = true };
+    public Option<string> Purpose { get; } =
+        new("--purpose")
+        {
+            Description = "What it is for, in your words",
+            HelpName = "TEXT",
+            Required = true,
+        };
 
-    public Option<TimeSpan?> Expires { get; } = Inputs.Span("--expires", "How long it may be used, at most 7d [default: 24h, and as long as rules have a signature wait]");
+    public Option<TimeSpan?> Expires { get; } =
+        Inputs.Span("--expires", "How long it may be used, at most 7d [default: 24h, and as long as rules have a signature wait]");
 
-    public Option<string?> Authorities { get; } = new("--authorities")
-    {
-        Description = "CA bundle whose Admin CA list number goes into the request (else the grid's)", HelpName = "FILE",
-    };
+    public Option<string?> Authorities { get; } =
+        new("--authorities")
+        {
+            Description = "CA bundle whose Admin CA list number goes into the request (else the grid's)",
+            HelpName = "FILE",
+        };
 
     public IEnumerable<Option> All => [Out, Purpose, Expires, Authorities];
 
@@ -31,15 +48,23 @@ internal sealed class RequestOptions
     {
         _ = OutputFiles.Check(run.Get(Out));
         var life = run.Get(Expires) ?? TimeSpan.FromHours(24) + delay;
-        if (life > Request.LongestLife) throw CommandEndedException.Usage($"--expires is at most {Request.LongestLife.Days}d");
-        if (life <= delay) run.Screen.Progress($"note: the key's rules have some signatures wait {RuleSpan.Name(delay)} after their approval, and this request expires before: give a longer --expires");
+        if (life > Request.LongestLife)
+            throw CommandEndedException.Usage($"--expires is at most {Request.LongestLife.Days}d");
+        if (life <= delay)
+            run.Screen.Progress(
+                $"note: the key's rules have some signatures wait {RuleSpan.Name(delay)} after their approval, and this request expires before: give a longer --expires"
+            );
         var purpose = PlainText.Tidy(run.Get(Purpose));
         var fault = purpose.Length > Request.PurposeLimit ? $"it has {purpose.Length}" : PlainText.FirstUnseen(purpose);
         if (fault is not null)
             throw CommandEndedException.Usage($"--purpose is one line of at most {Request.PurposeLimit} plain characters; {fault}");
 
         return new RequestTerms(
-            RequestId.At(run.Now, RandomNumberGenerator.GetBytes(16)), await RevocationsAsync(run), run.Now + life, purpose);
+            RequestId.At(run.Now, RandomNumberGenerator.GetBytes(16)),
+            await RevocationsAsync(run),
+            run.Now + life,
+            purpose
+        );
     }
 
     /// <summary>Writes the request and its document, and shows both as an approver will see them.</summary>
@@ -47,16 +72,21 @@ internal sealed class RequestOptions
     {
         var file = new RequestFile(RequestDocument.Of(request), document);
         var path = run.Get(Out);
-        if (document is not null && OutputFiles.IsStream(path)) throw CommandEndedException.Usage("the request has a document that goes beside it: give --out the name of a file");
+        if (document is not null && OutputFiles.IsStream(path))
+            throw CommandEndedException.Usage("the request has a document that goes beside it: give --out the name of a file");
         var files = new OutputFiles().Add(path, file.Request.Utf8.Span);
         var documentPath = RequestFile.DocumentPath(path, request);
-        if (document is not null) files.Add(documentPath, file.DocumentFileBytes());
+        if (document is not null)
+            files.Add(documentPath, file.DocumentFileBytes());
         files.Write();
 
         var json = RequestText.Json(file, run.Now);
         json["file"] = path;
-        if (document is not null) json["documentFile"] = documentPath;
-        var report = new Report(json).Line(document is null ? $"wrote {path}" : $"wrote {path} and {documentPath}").AddAll(RequestText.Lines(file, run.Now));
+        if (document is not null)
+            json["documentFile"] = documentPath;
+        var report = new Report(json)
+            .Line(document is null ? $"wrote {path}" : $"wrote {path} and {documentPath}")
+            .AddAll(RequestText.Lines(file, run.Now));
         return report;
     }
 
@@ -82,16 +112,20 @@ internal sealed class RequestOptions
 
     private async Task<ulong> RevocationsAsync(Invocation run)
     {
-        var trusted = run.Get(Authorities) is { } path
-            ? CertificateFile.ReadTrusted(path, run.Now)
-            : await FromGridAsync(run);
+        var trusted = run.Get(Authorities) is { } path ? CertificateFile.ReadTrusted(path, run.Now) : await FromGridAsync(run);
         return trusted.ListNumber(CertificateRole.AdminCa, null, run.Now)
-            ?? throw CommandEndedException.Refused(new Refusal(RefusalCode.RevocationsMissing, "the bundle has no revocation list of an Admin CA in force"));
+            ?? throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.RevocationsMissing, "the bundle has no revocation list of an Admin CA in force")
+            );
     }
 
     private static async Task<TrustedAuthorities> FromGridAsync(Invocation run)
     {
-        if (!run.HasGrid) throw CommandEndedException.Usage("neither --authorities nor --grid is given", "a request names the Admin CA's revocation list by number; give the CA bundle that has it");
+        if (!run.HasGrid)
+            throw CommandEndedException.Usage(
+                "neither --authorities nor --grid is given",
+                "a request names the Admin CA's revocation list by number; give the CA bundle that has it"
+            );
         var file = await run.Grid.GetAuthoritiesAsync(run.Cancellation).OrEnd();
         return AuthorityBundle.ParsePem(file.Pem).Then(bundle => TrustedAuthorities.Of(bundle, run.Now)).OrEnd("the grid's CA bundle");
     }

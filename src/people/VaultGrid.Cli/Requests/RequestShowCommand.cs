@@ -10,7 +10,8 @@ internal sealed class RequestShowCommand : LeafCommand
     {
         Arguments.Add(_input.File);
         Options.Add(_input.Document);
-        foreach (var option in _names.All) Options.Add(option);
+        foreach (var option in _names.All)
+            Options.Add(option);
     }
 
     protected override Task<Report> RunAsync(Invocation run)

@@ -7,7 +7,11 @@ internal sealed class RequestSubmitCommand : LeafCommand
     private readonly RequestFileInput _input = new();
 
     public RequestSubmitCommand()
-        : base("submit", "File a request with the grid, and approvals that are at hand", "vaultgrid request submit request.json --approval admin-1.approval")
+        : base(
+            "submit",
+            "File a request with the grid, and approvals that are at hand",
+            "vaultgrid request submit request.json --approval admin-1.approval"
+        )
     {
         Arguments.Add(_input.File);
         Options.Add(_input.Document);

@@ -23,11 +23,16 @@ internal static class RequestText
             ["hash"] = file.Request.Hash.ToString(),
             ["request"] = JsonNode.Parse(file.Request.Utf8.Span),
             ["expired"] = now > file.Request.Request.Expires,
-            ["summary"] = new JsonArray([.. Subject(file, names).Select(line => (JsonNode)new JsonObject { ["label"] = line.Label, ["value"] = line.Value })]),
+            ["summary"] = new JsonArray([
+                .. Subject(file, names).Select(line => (JsonNode)new JsonObject { ["label"] = line.Label, ["value"] = line.Value }),
+            ]),
         };
-        if (file.Request.Request is SignRequest sign) SubjectText.AddTo(json, sign, file.Document, names ?? KnownNames.Usual);
-        if (file.Policy is { } document) json["document"] = JsonNode.Parse(document);
-        if (Manifest(file) is { } manifest) json["manifest"] = DealText.Json(manifest, KeyPolicy.Parse(file.Policy!).OrEnd());
+        if (file.Request.Request is SignRequest sign)
+            SubjectText.AddTo(json, sign, file.Document, names ?? KnownNames.Usual);
+        if (file.Policy is { } document)
+            json["document"] = JsonNode.Parse(document);
+        if (Manifest(file) is { } manifest)
+            json["manifest"] = DealText.Json(manifest, KeyPolicy.Parse(file.Policy!).OrEnd());
         return json;
     }
 
@@ -38,10 +43,18 @@ internal static class RequestText
         {
             new Report.Part.Field("request", request.Id.ToString()),
             new Report.Part.Field("hash", file.Request.Hash.ToString()),
-            new Report.Part.Field("action", $"{request.Action} in {(request.Clusters is { } clusters ? $"clusters {clusters}" : $"cluster {request.Cluster}")}"),
+            new Report.Part.Field(
+                "action",
+                $"{request.Action} in {(request.Clusters is { } clusters ? $"clusters {clusters}" : $"cluster {request.Cluster}")}"
+            ),
         };
         lines.AddRange(Subject(file, names).Select(line => new Report.Part.Field(line.Label, line.Value)));
-        lines.Add(new Report.Part.Field("approved under", $"policy {request.Policy}, revocation list {request.Revocations.ToString(CultureInfo.InvariantCulture)}"));
+        lines.Add(
+            new Report.Part.Field(
+                "approved under",
+                $"policy {request.Policy}, revocation list {request.Revocations.ToString(CultureInfo.InvariantCulture)}"
+            )
+        );
         lines.Add(new Report.Part.Field(now > request.Expires ? "EXPIRED" : "expires", UtcTime.Format(request.Expires)));
         lines.Add(new Report.Part.Field("requester's words", $"\"{request.Purpose}\" (nobody checked them)"));
         return lines;
@@ -69,16 +82,18 @@ internal static class RequestText
                 Add("warning", "this policy is in force then, whatever came after the backup: approve only if all nodes have lost the key");
                 break;
             default:
-                foreach (var (label, value) in RequestSummary.Of(file.Request.Request, file.Document, names ?? KnownNames.Usual).OrEnd()) Add(label, value);
+                foreach (var (label, value) in RequestSummary.Of(file.Request.Request, file.Document, names ?? KnownNames.Usual).OrEnd())
+                    Add(label, value);
                 break;
         }
 
         return lines;
     }
 
-    private static ManifestCheck? Manifest(RequestFile file) => file.Request.Request is DealKeyRequest deal
-        ? ManifestCheck.Check(DealPackage.ParseFor(deal, file.Document).OrEnd().Manifest.Span, []).OrEnd("the manifest")
-        : null;
+    private static ManifestCheck? Manifest(RequestFile file) =>
+        file.Request.Request is DealKeyRequest deal
+            ? ManifestCheck.Check(DealPackage.ParseFor(deal, file.Document).OrEnd().Manifest.Span, []).OrEnd("the manifest")
+            : null;
 
     private static void AddPolicy(byte[]? document, List<Report.Part.Field> lines) =>
         lines.AddRange(PolicyText.Lines(KeyPolicy.Parse(document!).OrEnd()).Cast<Report.Part.Field>());

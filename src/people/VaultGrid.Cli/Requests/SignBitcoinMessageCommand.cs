@@ -6,26 +6,34 @@ namespace VaultGrid.Cli.Requests;
 
 internal sealed class SignBitcoinMessageCommand : SignRequestCommand
 {
-    private const string Legacy = "bip137", Simple = "bip322";
+    private const string Legacy = "bip137",
+        Simple = "bip322";
 
     // m / purpose' / coin' / account' / branch / index
-    private const int AccountDepth = 3, AddressDepth = 5;
+    private const int AccountDepth = 3,
+        AddressDepth = 5;
 
     private readonly TextInput _message;
     private readonly Option<string?> _format;
     private readonly Option<string?> _account = AccountKeyInput.RequestOption();
 
     public SignBitcoinMessageCommand()
-        : this(new TextInput(), new Option<string?>("--format") { Description = $"{Simple} for addresses that start with bc1 [their default], {Legacy} for 1…, 3… and bc1q…", HelpName = "FORMAT" })
-    {
-    }
+        : this(
+            new TextInput(),
+            new Option<string?>("--format")
+            {
+                Description = $"{Simple} for addresses that start with bc1 [their default], {Legacy} for 1…, 3… and bc1q…",
+                HelpName = "FORMAT",
+            }
+        ) { }
 
     private SignBitcoinMessageCommand(TextInput message, Option<string?> format)
         : base(
             "sign-bitcoin-message",
             "Write a request to sign a text as the owner of a Bitcoin address",
             "vaultgrid request new sign-bitcoin-message --cluster 1 --key treasury --path \"m/84'/0'/0'/0/0\" --message 'this address is ours' --purpose 'proof for the auditor' --out request.json",
-            message.All.Append(format))
+            message.All.Append(format)
+        )
     {
         (_message, _format) = (message, format);
         Options.Add(_account);
@@ -33,11 +41,15 @@ internal sealed class SignBitcoinMessageCommand : SignRequestCommand
 
     protected override async Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)
     {
-        if (path.Depth != AddressDepth) throw CommandEndedException.Usage($"--path leads to an address, such as m/84'/0'/0'/0/0; {path} doesn't");
+        if (path.Depth != AddressDepth)
+            throw CommandEndedException.Usage($"--path leads to an address, such as m/84'/0'/0'/0/0; {path} doesn't");
         var message = _message.Read(run);
         var at = new DerivationPath(path.Steps[..AccountDepth]);
         var account = await AccountKeyInput.OfAsync(run, run.Get(_account), cluster, key, at);
-        var isSegwit = BitcoinAccount.Of(at, account).OrEnd().Type is Crypto.Bitcoin.BitcoinAccountType.P2wpkh or Crypto.Bitcoin.BitcoinAccountType.P2tr;
+        var isSegwit =
+            BitcoinAccount.Of(at, account).OrEnd().Type
+            is Crypto.Bitcoin.BitcoinAccountType.P2wpkh
+                or Crypto.Bitcoin.BitcoinAccountType.P2tr;
         var algorithm = (run.Get(_format) ?? (isSegwit ? Simple : Legacy)) switch
         {
             Simple => SigningAlgorithm.BitcoinMessage,

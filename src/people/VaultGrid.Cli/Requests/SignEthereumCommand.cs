@@ -13,11 +13,14 @@ internal sealed class SignEthereumCommand : SignRequestCommand
 
     public SignEthereumCommand()
         : this(
-            new Option<string?>("--transaction") { Description = "The transaction as JSON (samples/ethereum-transfer.json shows the form), or unsigned in 0x hex", HelpName = "FILE" },
+            new Option<string?>("--transaction")
+            {
+                Description = "The transaction as JSON (samples/ethereum-transfer.json shows the form), or unsigned in 0x hex",
+                HelpName = "FILE",
+            },
             new Option<string?>("--raw") { Description = "The unsigned transaction as 0x hex, instead of a file", HelpName = "0x…" },
-            FeeCeilingOption.Option())
-    {
-    }
+            FeeCeilingOption.Option()
+        ) { }
 
     private SignEthereumCommand(Option<string?> transaction, Option<string?> raw, Option<string?> ceiling)
         : base(
@@ -26,8 +29,8 @@ internal sealed class SignEthereumCommand : SignRequestCommand
             "vaultgrid request new sign-ethereum --cluster 1 --key treasury --path \"m/44'/60'/0'/0/0\" --transaction samples/ethereum-transfer.json --purpose 'invoice 17' --out request.json",
             transaction,
             raw,
-            ceiling) =>
-        (_transaction, _raw, _ceiling) = (transaction, raw, ceiling);
+            ceiling
+        ) => (_transaction, _raw, _ceiling) = (transaction, raw, ceiling);
 
     protected override Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)
     {
@@ -38,7 +41,16 @@ internal sealed class SignEthereumCommand : SignRequestCommand
             _ => throw CommandEndedException.Usage("give either --transaction or --raw"),
         };
         var unsigned = transaction.EncodeUnsigned();
-        var input = unsigned.Length <= LongestInline ? new SubjectInput(new SigningSubject.EthereumTransaction(unsigned)) : SubjectInput.Of(SigningAlgorithm.EthereumTransaction, unsigned);
-        return Task.FromResult(input with { From = from, FeeCeiling = FeeCeilingOption.Read(run.Get(_ceiling), SigningAlgorithm.EthereumTransaction) });
+        var input =
+            unsigned.Length <= LongestInline
+                ? new SubjectInput(new SigningSubject.EthereumTransaction(unsigned))
+                : SubjectInput.Of(SigningAlgorithm.EthereumTransaction, unsigned);
+        return Task.FromResult(
+            input with
+            {
+                From = from,
+                FeeCeiling = FeeCeilingOption.Read(run.Get(_ceiling), SigningAlgorithm.EthereumTransaction),
+            }
+        );
     }
 }

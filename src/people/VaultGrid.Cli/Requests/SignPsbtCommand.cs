@@ -10,9 +10,15 @@ internal sealed class SignPsbtCommand : SignRequestCommand
     private readonly Option<string?> _account = AccountKeyInput.RequestOption();
 
     public SignPsbtCommand()
-        : this(new Option<string>("--psbt") { Description = "The PSBT, version 0 or 2, binary, Base64 or hex, or a node's answer with it", HelpName = "FILE", Required = true }, FeeCeilingOption.Option())
-    {
-    }
+        : this(
+            new Option<string>("--psbt")
+            {
+                Description = "The PSBT, version 0 or 2, binary, Base64 or hex, or a node's answer with it",
+                HelpName = "FILE",
+                Required = true,
+            },
+            FeeCeilingOption.Option()
+        ) { }
 
     private SignPsbtCommand(Option<string> psbt, Option<string?> ceiling)
         : base(
@@ -20,7 +26,8 @@ internal sealed class SignPsbtCommand : SignRequestCommand
             "Write a request to sign all inputs of a Bitcoin transaction that an account can spend",
             "vaultgrid request new sign-psbt --cluster 1 --key treasury --path \"m/84'/0'/0'\" --psbt payout.psbt --purpose 'withdrawal 17' --out request.json",
             psbt,
-            ceiling)
+            ceiling
+        )
     {
         (_psbt, _ceiling) = (psbt, ceiling);
         Options.Add(_account);
@@ -31,7 +38,10 @@ internal sealed class SignPsbtCommand : SignRequestCommand
         var psbt = PsbtFile.Read(run.Get(_psbt));
         var ceiling = FeeCeilingOption.Read(run.Get(_ceiling), SigningAlgorithm.BitcoinTransaction);
         var bytes = psbt.ToBytes();
-        if (ceiling is not null && bytes.Length > ReplacementDocument.ApprovedLimit) throw CommandEndedException.Usage($"a PSBT that may be replaced has at most {ReplacementDocument.ApprovedLimit} bytes: leave out --fee-ceiling, or split it");
+        if (ceiling is not null && bytes.Length > ReplacementDocument.ApprovedLimit)
+            throw CommandEndedException.Usage(
+                $"a PSBT that may be replaced has at most {ReplacementDocument.ApprovedLimit} bytes: leave out --fee-ceiling, or split it"
+            );
         var account = await AccountKeyInput.OfAsync(run, run.Get(_account), cluster, key, path);
         return SubjectInput.Of(SigningAlgorithm.BitcoinTransaction, bytes, account) with { FeeCeiling = ceiling };
     }

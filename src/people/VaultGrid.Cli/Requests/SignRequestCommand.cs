@@ -8,7 +8,12 @@ namespace VaultGrid.Cli.Requests;
 internal abstract class SignRequestCommand : LeafCommand
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
-    private readonly Option<string> _key = new("--key") { Description = "Name of the key", HelpName = "KEY", Required = true };
+    private readonly Option<string> _key = new("--key")
+    {
+        Description = "Name of the key",
+        HelpName = "KEY",
+        Required = true,
+    };
     private readonly Option<DerivationPath?> _path = Inputs.Path("Path of the account that signs, such as m/44'/60'/0'/0/0");
     private readonly KeyInForce _inForce = new();
     private readonly RequestOptions _request = new();
@@ -17,7 +22,13 @@ internal abstract class SignRequestCommand : LeafCommand
         : base(name, description, example)
     {
         _path.Required = true;
-        foreach (var option in new Option[] { _cluster, _key, _path }.Concat(options).Concat(_inForce.All).Concat(_request.All)) Options.Add(option);
+        foreach (
+            var option in new Option[] { _cluster, _key, _path }
+                .Concat(options)
+                .Concat(_inForce.All)
+                .Concat(_request.All)
+        )
+            Options.Add(option);
     }
 
     /// <summary>What is to be signed by a key at a path.</summary>
@@ -26,7 +37,8 @@ internal abstract class SignRequestCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var cluster = run.Get(_cluster);
-        if (!KeyId.TryParse(run.Get(_key), out var keyId)) throw CommandEndedException.Usage($"'{run.Get(_key)}' is not a key's name");
+        if (!KeyId.TryParse(run.Get(_key), out var keyId))
+            throw CommandEndedException.Usage($"'{run.Get(_key)}' is not a key's name");
         var path = run.Get(_path)!;
         var input = await ReadAsync(run, cluster, keyId, path);
         var (key, policy, clusters) = await _inForce.ReadAsync(run, cluster, keyId);
@@ -47,9 +59,21 @@ internal abstract class SignRequestCommand : LeafCommand
         };
 
         // The enclave decides; this only spares administrators a request that can't succeed.
-        if (input.Reading(request).SelectMany(place => policy.CheckUse(request.Algorithm, place).Refusal is { } refusal ? [refusal] : Array.Empty<Refusal>()).FirstOrDefault() is { } refused)
+        if (
+            input
+                .Reading(request)
+                .SelectMany(place => policy.CheckUse(request.Algorithm, place).Refusal is { } refusal ? [refusal] : Array.Empty<Refusal>())
+                .FirstOrDefault() is
+            { } refused
+        )
             run.Screen.Progress($"note: {refused.Detail}; enclaves will refuse this request");
-        if (input.From is { } from && !_inForce.IsGiven(run) && (await (await AccountKey.FetchAsync(run, cluster, keyId)).ExtendedAsync(path)).Is(out var account, out _) && EthereumAddress.Of(account.PublicKey) is var signer && signer != from)
+        if (
+            input.From is { } from
+            && !_inForce.IsGiven(run)
+            && (await (await AccountKey.FetchAsync(run, cluster, keyId)).ExtendedAsync(path)).Is(out var account, out _)
+            && EthereumAddress.Of(account.PublicKey) is var signer
+            && signer != from
+        )
         {
             var what = request.Algorithm == SigningAlgorithm.EthereumTypedData ? "typed data" : "transaction";
             run.Screen.Progress($"note: the {what} was made for {from}, and {signer} signs it: check --key and --path, and the nonce");

@@ -10,9 +10,7 @@ internal sealed class SignTaprootCommand : SignRequestCommand
     private readonly Option<string?> _tweak;
 
     public SignTaprootCommand()
-        : this(Inputs.Hash("--digest", "BIP-341's signature hash of the input, 32 bytes"), TweakOption.Option())
-    {
-    }
+        : this(Inputs.Hash("--digest", "BIP-341's signature hash of the input, 32 bytes"), TweakOption.Option()) { }
 
     private SignTaprootCommand(Option<Hash256?> digest, Option<string?> tweak)
         : base(
@@ -20,12 +18,21 @@ internal sealed class SignTaprootCommand : SignRequestCommand
             "Write a request to spend a taproot output (bc1p…) of a cluster's key; its policy has to allow taproot",
             "vaultgrid request new sign-taproot --cluster 1 --key treasury --path \"m/86'/0'/0'/0/0\" --digest 0x4f1c… --tweak key --purpose 'withdrawal 17' --out request.json",
             digest,
-            tweak)
+            tweak
+        )
     {
         (_digest, _tweak) = (digest, tweak);
         _digest.Required = true;
     }
 
-    protected override Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path) => Task.FromResult(new SubjectInput(
-        new SigningSubject.Message(SigningAlgorithm.Taproot, run.Get(_digest)!.Value.ToArray(), TweakOption.Read(run.Get(_tweak), SigningAlgorithm.Taproot))));
+    protected override Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path) =>
+        Task.FromResult(
+            new SubjectInput(
+                new SigningSubject.Message(
+                    SigningAlgorithm.Taproot,
+                    run.Get(_digest)!.Value.ToArray(),
+                    TweakOption.Read(run.Get(_tweak), SigningAlgorithm.Taproot)
+                )
+            )
+        );
 }

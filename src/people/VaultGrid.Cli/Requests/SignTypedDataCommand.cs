@@ -7,17 +7,22 @@ internal sealed class SignTypedDataCommand : SignRequestCommand
     private readonly Option<string> _data;
 
     public SignTypedDataCommand()
-        : this(new Option<string>("--data") { Description = "The typed data as JSON, as wallets and eth_signTypedData_v4 take it", HelpName = "FILE", Required = true })
-    {
-    }
+        : this(
+            new Option<string>("--data")
+            {
+                Description = "The typed data as JSON, as wallets and eth_signTypedData_v4 take it",
+                HelpName = "FILE",
+                Required = true,
+            }
+        ) { }
 
     private SignTypedDataCommand(Option<string> data)
         : base(
             "sign-typed-data",
             "Write a request to sign typed data of Ethereum (EIP-712): permits, orders, Safe transactions",
             "vaultgrid request new sign-typed-data --cluster 1 --key treasury --path \"m/44'/60'/0'/0/0\" --data permit.json --purpose 'deposit 12' --out request.json",
-            data) =>
-        _data = data;
+            data
+        ) => _data = data;
 
     protected override Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)
     {

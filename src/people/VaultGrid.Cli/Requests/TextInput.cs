@@ -8,16 +8,21 @@ namespace VaultGrid.Cli.Requests;
 internal sealed class TextInput
 {
     private readonly Option<string?> _text = new("--message") { Description = "The text", HelpName = "TEXT" };
-    private readonly Option<string?> _file = new("--in") { Description = "A file with the text; every byte of it is signed, a last line end too", HelpName = "FILE" };
+    private readonly Option<string?> _file = new("--in")
+    {
+        Description = "A file with the text; every byte of it is signed, a last line end too",
+        HelpName = "FILE",
+    };
 
     public IEnumerable<Option> All => [_text, _file];
 
-    public byte[] Read(Invocation run) => (run.Get(_text), run.Get(_file)) switch
-    {
-        ({ } text, null) => Encoding.UTF8.GetBytes(text),
-        (null, { } file) => Noted(run, file, InputFile.Bytes(file)),
-        _ => throw CommandEndedException.Usage("give the message once: --message or --in"),
-    };
+    public byte[] Read(Invocation run) =>
+        (run.Get(_text), run.Get(_file)) switch
+        {
+            ({ } text, null) => Encoding.UTF8.GetBytes(text),
+            (null, { } file) => Noted(run, file, InputFile.Bytes(file)),
+            _ => throw CommandEndedException.Usage("give the message once: --message or --in"),
+        };
 
     // Nobody sees these, and who checks the signature against the text as it is shown has others.
     private static byte[] Noted(Invocation run, string file, byte[] text)
@@ -28,7 +33,10 @@ internal sealed class TextInput
             .. text.AsSpan().IndexOf("\r\n"u8) >= 0 ? ["line ends as on Windows"] : Array.Empty<string>(),
             .. text is [.., (byte)'\n'] ? ["a line end behind the last line"] : Array.Empty<string>(),
         ];
-        if (unseen.Length > 0) run.Screen.Progress($"note: {file} has {string.Join(" and ", unseen)}, signed like the rest: whoever is to check the signature needs exactly these bytes");
+        if (unseen.Length > 0)
+            run.Screen.Progress(
+                $"note: {file} has {string.Join(" and ", unseen)}, signed like the rest: whoever is to check the signature needs exactly these bytes"
+            );
         return text;
     }
 }

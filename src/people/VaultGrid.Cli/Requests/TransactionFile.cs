@@ -7,8 +7,11 @@ namespace VaultGrid.Cli.Requests;
 /// <summary>The transaction that is to be signed, from a file or as hex.</summary>
 internal static class TransactionFile
 {
-    /// <summary>Reads a file: the transaction as JSON, or its unsigned bytes in hex; and the account that is to sign, where the file says so.</summary>
-    public static (EthereumTransaction Transaction, EthereumAddress? From) Read(string path) => Read(InputFile.Utf8(path, TransactionJson.MaxLength), path);
+    /// <summary>
+    /// Reads a file: the transaction as JSON, or its unsigned bytes in hex; and the account that is to sign, where the file says so.
+    /// </summary>
+    public static (EthereumTransaction Transaction, EthereumAddress? From) Read(string path) =>
+        Read(InputFile.Utf8(path, TransactionJson.MaxLength), path);
 
     /// <summary>Reads the text of one.</summary>
     public static (EthereumTransaction Transaction, EthereumAddress? From) Read(byte[] utf8, string name)
@@ -21,7 +24,8 @@ internal static class TransactionFile
     }
 
     /// <summary>Reads unsigned transaction bytes from hex.</summary>
-    public static EthereumTransaction ReadRaw(string hex, string name = "--raw") => WrittenHex.TryRead(hex, out var bytes)
-        ? EthereumTransaction.DecodeUnsigned(bytes).OrEnd(name)
-        : throw CommandEndedException.Usage($"{name} is not 0x and an even number of hex digits");
+    public static EthereumTransaction ReadRaw(string hex, string name = "--raw") =>
+        WrittenHex.TryRead(hex, out var bytes)
+            ? EthereumTransaction.DecodeUnsigned(bytes).OrEnd(name)
+            : throw CommandEndedException.Usage($"{name} is not 0x and an even number of hex digits");
 }

@@ -14,7 +14,8 @@ internal static class TypedDataFile
     {
         const int MostShown = 10;
         var data = WrittenTypedData.Read(utf8).OrEnd(name);
-        if (data.LeftOut.Count == 0) return data;
+        if (data.LeftOut.Count == 0)
+            return data;
 
         var members = string.Join(", ", data.LeftOut.Take(MostShown)) + (data.LeftOut.Count > MostShown ? " and more" : "");
         run.Screen.Progress($"note: the types of {name} don't list {members}: not signed, and left out");

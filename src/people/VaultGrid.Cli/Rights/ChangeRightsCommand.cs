@@ -7,15 +7,24 @@ namespace VaultGrid.Cli.Rights;
 
 internal sealed class ChangeRightsCommand : LeafCommand
 {
-    private readonly Argument<string> _file = new("FILE") { Description = "All rights, a line each, such as 'grant auditor to client/books on cluster 1'; 'rights show --out' writes those in force" };
-    private readonly Option<string?> _replaces = new("--replaces") { Description = "The approved document in force, or 'none' (else asked of the grid)", HelpName = "FILE" };
+    private readonly Argument<string> _file = new("FILE")
+    {
+        Description =
+            "All rights, a line each, such as 'grant auditor to client/books on cluster 1'; 'rights show --out' writes those in force",
+    };
+    private readonly Option<string?> _replaces = new("--replaces")
+    {
+        Description = "The approved document in force, or 'none' (else asked of the grid)",
+        HelpName = "FILE",
+    };
     private readonly RightsChange _change = new();
 
     public ChangeRightsCommand(string name, string typed)
         : base(name, "Write the request to replace the grid's rights", $"{typed} rights.txt --purpose 'the desk of acme' --out rights.json")
     {
         Arguments.Add(_file);
-        foreach (var option in _change.All.Append(_replaces)) Options.Add(option);
+        foreach (var option in _change.All.Append(_replaces))
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -24,12 +33,16 @@ internal sealed class ChangeRightsCommand : LeafCommand
         var inForce = run.Get(_replaces) switch
         {
             null when run.HasGrid => await run.Grid.GetRightsAsync(run.Cancellation).OrEnd(),
-            null => throw CommandEndedException.Usage("neither --replaces nor --grid is given", "a request names the rights that it replaces"),
+            null => throw CommandEndedException.Usage(
+                "neither --replaces nor --grid is given",
+                "a request names the rights that it replaces"
+            ),
             "none" => new RightsStatus("closed", [], 0, Cluster: GridRights.Create(1, lines).OrEnd(run.Get(_file)).Approving),
             var path => Approved(GridRights.Parse(InputFile.Utf8(path)).OrEnd(path)),
         };
         return await _change.WriteAsync(run, inForce, lines);
     }
 
-    private static RightsStatus Approved(GridRights rights) => new("approved", [], rights.Number, rights.Hash(), rights.Approving, rights.ToUtf8());
+    private static RightsStatus Approved(GridRights rights) =>
+        new("approved", [], rights.Number, rights.Hash(), rights.Approving, rights.ToUtf8());
 }

@@ -20,10 +20,16 @@ internal sealed class RightsChange
     public async Task<Report> WriteAsync(Invocation run, RightsStatus inForce, List<RightsLine> lines)
     {
         var cluster = RightsFile.Approving(inForce);
-        var next = GridRights.Create(inForce.Number + 1, lines.OfType<RightsLine.Administrators>().Any() ? lines : [.. lines, new RightsLine.Administrators(cluster)]).OrEnd();
+        var next = GridRights
+            .Create(
+                inForce.Number + 1,
+                lines.OfType<RightsLine.Administrators>().Any() ? lines : [.. lines, new RightsLine.Administrators(cluster)]
+            )
+            .OrEnd();
         if (inForce.Document is { } before)
         {
-            foreach (var line in GridRights.Parse(before.Span).OrEnd("the grid's rights").Lines.Except(next.Lines)) run.Screen.Progress($"note: this ends '{line}'");
+            foreach (var line in GridRights.Parse(before.Span).OrEnd("the grid's rights").Lines.Except(next.Lines))
+                run.Screen.Progress($"note: this ends '{line}'");
         }
 
         var terms = await Request.ReadAsync(run);

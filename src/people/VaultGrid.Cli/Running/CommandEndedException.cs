@@ -18,5 +18,13 @@ internal sealed class CommandEndedException(ExitCode exit, string code, string d
     public static CommandEndedException Refused(Refusal refusal) => Refused(refusal.Code.Name(), refusal.Detail);
 
     public static CommandEndedException Refused(string code, string detail) =>
-        new(RefusalCodes.TryParse(code, out var known) && known is RefusalCode.GridUnavailable or RefusalCode.ChainUnavailable or RefusalCode.DpkUnreachable ? ExitCode.Unreachable : ExitCode.Refused, code, detail, Hints.For(code, detail));
+        new(
+            RefusalCodes.TryParse(code, out var known)
+            && known is RefusalCode.GridUnavailable or RefusalCode.ChainUnavailable or RefusalCode.DpkUnreachable
+                ? ExitCode.Unreachable
+                : ExitCode.Refused,
+            code,
+            detail,
+            Hints.For(code, detail)
+        );
 }

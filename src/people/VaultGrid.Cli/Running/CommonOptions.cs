@@ -9,27 +9,38 @@ internal static class CommonOptions
 
     public static readonly Option<string?> Grid = new("--grid")
     {
-        Description = "Address of the grid's relay (else VAULTGRID_GRID, else 'grid use')", HelpName = "URL", Recursive = true,
+        Description = "Address of the grid's relay (else VAULTGRID_GRID, else 'grid use')",
+        HelpName = "URL",
+        Recursive = true,
     };
 
     public static readonly Option<string?> GridAuthorities = new("--grid-authorities")
     {
-        Description = "CA bundle by which the relay is recognised (else VAULTGRID_AUTHORITIES)", HelpName = "FILE", Recursive = true,
+        Description = "CA bundle by which the relay is recognised (else VAULTGRID_AUTHORITIES)",
+        HelpName = "FILE",
+        Recursive = true,
     };
 
     public static readonly Option<string?> ClientCertificate = new("--client-cert")
     {
-        Description = "Your certificate, as a client, an operator or a relay: PEM, DER or PKCS#12 (else VAULTGRID_CLIENT_CERT)", HelpName = "FILE", Recursive = true,
+        Description = "Your certificate, as a client, an operator or a relay: PEM, DER or PKCS#12 (else VAULTGRID_CLIENT_CERT)",
+        HelpName = "FILE",
+        Recursive = true,
     };
 
     public static readonly Option<string?> ClientKey = new("--client-key")
     {
-        Description = "Its private key; it may be the same file (else VAULTGRID_CLIENT_KEY)", HelpName = "FILE", Recursive = true,
+        Description = "Its private key; it may be the same file (else VAULTGRID_CLIENT_KEY)",
+        HelpName = "FILE",
+        Recursive = true,
     };
 
     public static readonly Option<string?> PassphraseFile = new("--passphrase-file")
     {
-        Description = "File with the passphrase of the private key in use: the client's, or the CA's in 'ca' (else VAULTGRID_PASSPHRASE_FILE, else asked for)", HelpName = "FILE", Recursive = true,
+        Description =
+            "File with the passphrase of the private key in use: the client's, or the CA's in 'ca' (else VAULTGRID_PASSPHRASE_FILE, else asked for)",
+        HelpName = "FILE",
+        Recursive = true,
     };
 
     /// <summary>The options that say which grid is meant and who calls.</summary>

@@ -11,7 +11,13 @@ internal sealed partial class GivenSecrets
     private const string Hidden = "<not shown: it may be a secret>";
 
     private static readonly string[] Variables =
-        ["VAULTGRID_GRID", "VAULTGRID_AUTHORITIES", "VAULTGRID_CLIENT_CERT", "VAULTGRID_CLIENT_KEY", "VAULTGRID_PASSPHRASE_FILE"];
+    [
+        "VAULTGRID_GRID",
+        "VAULTGRID_AUTHORITIES",
+        "VAULTGRID_CLIENT_CERT",
+        "VAULTGRID_CLIENT_KEY",
+        "VAULTGRID_PASSPHRASE_FILE",
+    ];
 
     private readonly List<(string Name, string Value)> _given = [];
 
@@ -21,8 +27,10 @@ internal sealed partial class GivenSecrets
         var option = "";
         foreach (var argument in arguments)
         {
-            if (OptionWithValue().Match(argument) is { Success: true } match) _given.Add((match.Groups[1].Value, match.Groups[2].Value));
-            else if (!IsOption(argument)) _given.Add((option, argument));
+            if (OptionWithValue().Match(argument) is { Success: true } match)
+                _given.Add((match.Groups[1].Value, match.Groups[2].Value));
+            else if (!IsOption(argument))
+                _given.Add((option, argument));
             option = IsOption(argument) && !OptionWithValue().IsMatch(argument) ? argument : "";
         }
 
@@ -34,7 +42,8 @@ internal sealed partial class GivenSecrets
     {
         foreach (var (name, value) in _given.Where(one => one.Value.Length > 0).OrderByDescending(one => one.Value.Length))
         {
-            if (!message.Contains(value, StringComparison.Ordinal) || !MayBeSecret(name, value, isMisuse)) continue;
+            if (!message.Contains(value, StringComparison.Ordinal) || !MayBeSecret(name, value, isMisuse))
+                continue;
             var instead = name.Length > 0 ? $"<the value of {name}, which may be a secret>" : Hidden;
             message = Regex.Replace(message, $@"(?<![\w-]){Regex.Escape(value)}(?![\w-])", _ => instead);
         }
@@ -46,8 +55,10 @@ internal sealed partial class GivenSecrets
 
     private static bool MayBeSecret(string name, string value, bool isMisuse)
     {
-        if (Path.Exists(value)) return false;
-        if (KeyOrUrl().IsMatch(value) || (isMisuse && LongHex().IsMatch(value))) return true;
+        if (Path.Exists(value))
+            return false;
+        if (KeyOrUrl().IsMatch(value) || (isMisuse && LongHex().IsMatch(value)))
+            return true;
 
         // A mistyped name in a folder that is there is worth showing.
         return NameOfSecret().IsMatch(name) && !Directory.Exists(Path.GetDirectoryName(value));
@@ -63,9 +74,12 @@ internal sealed partial class GivenSecrets
     private static partial Regex LongHex();
 
     // PEM, an extended private key, WIF, a mnemonic, and a URL with more than a host.
-    [GeneratedRegex("""
-        PRIVATE\ KEY----- | [xtyzuvYZUV]prv[1-9A-HJ-NP-Za-km-z]{40} | \b[59KLc][1-9A-HJ-NP-Za-km-z]{50,51}\b
-        | ^\s*([a-z]{3,8}\s+){11,23}[a-z]{3,8}\s*$ | ^\s*(https?|wss?|postgres(ql)?)://([^/]*@|[^/?]*[/?].)
-        """, RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            PRIVATE\ KEY----- | [xtyzuvYZUV]prv[1-9A-HJ-NP-Za-km-z]{40} | \b[59KLc][1-9A-HJ-NP-Za-km-z]{50,51}\b
+            | ^\s*([a-z]{3,8}\s+){11,23}[a-z]{3,8}\s*$ | ^\s*(https?|wss?|postgres(ql)?)://([^/]*@|[^/?]*[/?].)
+            """,
+        RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex KeyOrUrl();
 }

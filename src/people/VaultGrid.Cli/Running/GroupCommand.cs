@@ -8,6 +8,7 @@ internal sealed class GroupCommand : Command
     public GroupCommand(string name, string description, params ReadOnlySpan<Command> commands)
         : base(name, description)
     {
-        foreach (var command in commands) Subcommands.Add(command);
+        foreach (var command in commands)
+            Subcommands.Add(command);
     }
 }

@@ -17,7 +17,8 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
         {
             case LeafCommand leaf:
                 output.WriteLine("Example:");
-                foreach (var line in leaf.Example.Split('\n')) output.WriteLine($"  {line}");
+                foreach (var line in leaf.Example.Split('\n'))
+                    output.WriteLine($"  {line}");
                 break;
             case RootCommand:
                 output.WriteLine("Exit codes:");

@@ -16,7 +16,12 @@ internal sealed class Invocation : IDisposable
         var terminal = !Console.IsOutputRedirected;
 
         // Where a file's bytes go to standard output, the words about them go to the other.
-        var isTaken = parsed.Tokens.Zip(parsed.Tokens.Skip(1)).Any(pair => (pair.First.Value.EndsWith("out", StringComparison.Ordinal) || pair.First.Value == "--gif") && OutputFiles.IsStandardOutput(pair.Second.Value));
+        var isTaken = parsed
+            .Tokens.Zip(parsed.Tokens.Skip(1))
+            .Any(pair =>
+                (pair.First.Value.EndsWith("out", StringComparison.Ordinal) || pair.First.Value == "--gif")
+                && OutputFiles.IsStandardOutput(pair.Second.Value)
+            );
         Screen = new Screen(isTaken ? Console.Error : Console.Out, Console.Error, parsed.GetValue(CommonOptions.Json), terminal)
         {
             Secrets = new GivenSecrets(parsed.Tokens.Select(token => token.Value)),
@@ -57,9 +62,13 @@ internal sealed class Invocation : IDisposable
     /// <summary>True once the command has gone to the grid: one that was given all it needs stays away from it.</summary>
     public bool HasAskedGrid => _door.IsValueCreated;
 
-    private Model.Certificates.TrustedAuthorities OwnAuthorities() => Grids.GridSettings.Of(this).Authorities is { } path
-        ? CertificateFile.ReadTrusted(path, Now)
-        : throw CommandEndedException.Usage("no CA bundle is given", "give --grid-authorities FILE or VAULTGRID_AUTHORITIES: certificates are verified under your own copy of the root");
+    private Model.Certificates.TrustedAuthorities OwnAuthorities() =>
+        Grids.GridSettings.Of(this).Authorities is { } path
+            ? CertificateFile.ReadTrusted(path, Now)
+            : throw CommandEndedException.Usage(
+                "no CA bundle is given",
+                "give --grid-authorities FILE or VAULTGRID_AUTHORITIES: certificates are verified under your own copy of the root"
+            );
 
     public T Get<T>(Option<T> option) => _parsed.GetValue(option)!;
 
@@ -70,11 +79,11 @@ internal sealed class Invocation : IDisposable
 
     /// <summary>The value of an option that this form of the command can't do without.</summary>
     public T Need<T>(Option<T?> option, string why)
-        where T : class =>
-        _parsed.GetValue(option) ?? throw CommandEndedException.Usage($"{option.Name} is missing: {why}");
+        where T : class => _parsed.GetValue(option) ?? throw CommandEndedException.Usage($"{option.Name} is missing: {why}");
 
     public void Dispose()
     {
-        if (_door.IsValueCreated) _door.Value.Dispose();
+        if (_door.IsValueCreated)
+            _door.Value.Dispose();
     }
 }

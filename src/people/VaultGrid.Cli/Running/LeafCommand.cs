@@ -15,7 +15,12 @@ internal abstract class LeafCommand : Command
         // A mistyped option must not pass for a file's name.
         Validators.Add(result =>
         {
-            foreach (var token in result.Children.OfType<ArgumentResult>().SelectMany(child => child.Tokens).Where(token => token.Value.StartsWith("--", StringComparison.Ordinal)))
+            foreach (
+                var token in result
+                    .Children.OfType<ArgumentResult>()
+                    .SelectMany(child => child.Tokens)
+                    .Where(token => token.Value.StartsWith("--", StringComparison.Ordinal))
+            )
                 result.AddError($"'{token.Value}' is not an option of this command");
 
             // An unset variable in a script must not pass for a file or a directory.
@@ -41,7 +46,8 @@ internal abstract class LeafCommand : Command
         try
         {
             var report = await RunAsync(run);
-            if (report != Report.ShownAlready) run.Screen.Show(report);
+            if (report != Report.ShownAlready)
+                run.Screen.Show(report);
             return (int)report.Exit;
         }
         catch (Exception fault) when (Translate(fault, cancellationToken) is { } ended)
@@ -52,17 +58,32 @@ internal abstract class LeafCommand : Command
     }
 
     // The last line of defence: whatever happens, a person sees one sentence and never a stack trace.
-    private static CommandEndedException Translate(Exception fault, CancellationToken cancellationToken) => fault switch
-    {
-        CommandEndedException ended => ended,
-        OperationCanceledException when cancellationToken.IsCancellationRequested => new(ExitCode.Refused, "cancelled", "stopped before it was done"),
-        OperationCanceledException or TimeoutException or HttpRequestException => new(
-            ExitCode.Unreachable, RefusalCode.GridUnavailable.Name(), "the grid can't be reached", Hints.For(RefusalCode.GridUnavailable.Name())),
-        UnauthorizedAccessException or IOException => CommandEndedException.Usage(FileFault(fault)),
-        _ => new(ExitCode.Refused, "fault", $"an internal fault ({fault.GetType().Name})", "this is a defect of vaultgrid: please report what you ran"),
-    };
+    private static CommandEndedException Translate(Exception fault, CancellationToken cancellationToken) =>
+        fault switch
+        {
+            CommandEndedException ended => ended,
+            OperationCanceledException when cancellationToken.IsCancellationRequested => new(
+                ExitCode.Refused,
+                "cancelled",
+                "stopped before it was done"
+            ),
+            OperationCanceledException or TimeoutException or HttpRequestException => new(
+                ExitCode.Unreachable,
+                RefusalCode.GridUnavailable.Name(),
+                "the grid can't be reached",
+                Hints.For(RefusalCode.GridUnavailable.Name())
+            ),
+            UnauthorizedAccessException or IOException => CommandEndedException.Usage(FileFault(fault)),
+            _ => new(
+                ExitCode.Refused,
+                "fault",
+                $"an internal fault ({fault.GetType().Name})",
+                "this is a defect of vaultgrid: please report what you ran"
+            ),
+        };
 
-    private static string FileFault(Exception fault) => fault.Message.TrimEnd('.') is var text && text.Length > 0
-        ? char.ToLowerInvariant(text[0]) + text[1..]
-        : "a file can't be read or written";
+    private static string FileFault(Exception fault) =>
+        fault.Message.TrimEnd('.') is var text && text.Length > 0
+            ? char.ToLowerInvariant(text[0]) + text[1..]
+            : "a file can't be read or written";
 }

@@ -17,21 +17,24 @@ internal static partial class ParserWords
 
     private static string PlaceOf(Match match) => match.Groups[2].Success ? $" for {match.Groups[2]}" : "";
 
-    private static string Expected(string type) => type switch
-    {
-        _ when type.Contains("Boolean", StringComparison.Ordinal) => "true or false",
-        _ when type.Contains("Int", StringComparison.Ordinal) || type.Contains("Byte", StringComparison.Ordinal) =>
-            "a whole number in its range",
-        _ when type.Contains("Double", StringComparison.Ordinal) || type.Contains("Decimal", StringComparison.Ordinal) =>
-            "a number such as 1.5",
-        _ when type.Contains("Date", StringComparison.Ordinal) => "a time such as 2026-01-31T00:00:00Z",
-        _ => "a value that it takes",
-    };
+    private static string Expected(string type) =>
+        type switch
+        {
+            _ when type.Contains("Boolean", StringComparison.Ordinal) => "true or false",
+            _ when type.Contains("Int", StringComparison.Ordinal) || type.Contains("Byte", StringComparison.Ordinal) =>
+                "a whole number in its range",
+            _ when type.Contains("Double", StringComparison.Ordinal) || type.Contains("Decimal", StringComparison.Ordinal) =>
+                "a number such as 1.5",
+            _ when type.Contains("Date", StringComparison.Ordinal) => "a time such as 2026-01-31T00:00:00Z",
+            _ => "a value that it takes",
+        };
 
     [GeneratedRegex(@"not recognized\. Must be one of:(.*)$", RegexOptions.Singleline)]
     private static partial Regex Choices();
 
     [GeneratedRegex(
-        @"^Cannot parse argument ('.*?')(?: for (?:option|command) '([^']*)')? as expected type '([^']*)'.*$", RegexOptions.Singleline)]
+        @"^Cannot parse argument ('.*?')(?: for (?:option|command) '([^']*)')? as expected type '([^']*)'.*$",
+        RegexOptions.Singleline
+    )]
     private static partial Regex WrongType();
 }

@@ -22,7 +22,8 @@ internal sealed class Report(JsonNode json)
 
     public Report Field(string label, object? value) => Add(new Part.Field(label, value?.ToString() ?? "-"));
 
-    public Report Table(IReadOnlyList<string> headings, IEnumerable<IReadOnlyList<string>> rows) => Add(new Part.Table(headings, [.. rows]));
+    public Report Table(IReadOnlyList<string> headings, IEnumerable<IReadOnlyList<string>> rows) =>
+        Add(new Part.Table(headings, [.. rows]));
 
     public Report AddAll(IEnumerable<Part> parts)
     {

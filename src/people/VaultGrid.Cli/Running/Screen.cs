@@ -11,7 +11,11 @@ namespace VaultGrid.Cli.Running;
 /// </summary>
 internal sealed class Screen(TextWriter output, TextWriter error, bool json, bool terminal)
 {
-    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions Indented = new()
+    {
+        WriteIndented = true,
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     public bool Json { get; } = json;
 
@@ -54,10 +58,13 @@ internal sealed class Screen(TextWriter output, TextWriter error, bool json, boo
         var isMisuse = ended.Exit == ExitCode.Usage;
         var (detail, hint) = (Secrets.Hide(ended.Message, isMisuse), ended.Hint is null ? null : Secrets.Hide(ended.Hint, isMisuse));
         error.WriteLine($"vaultgrid: error: {Shown.Named(detail)}");
-        if (hint is not null) error.WriteLine($"vaultgrid: hint: {Shown.Plain(hint)}");
-        if (!Json) return;
+        if (hint is not null)
+            error.WriteLine($"vaultgrid: hint: {Shown.Plain(hint)}");
+        if (!Json)
+            return;
         var problem = new JsonObject { ["code"] = ended.Code, ["detail"] = detail };
-        if (hint is not null) problem["hint"] = hint;
+        if (hint is not null)
+            problem["hint"] = hint;
         output.WriteLine(new JsonObject { ["error"] = problem }.ToJsonString(Indented));
     }
 
@@ -70,12 +77,15 @@ internal sealed class Screen(TextWriter output, TextWriter error, bool json, boo
         if (terminal && widths.Sum(width => width + 3) + 1 <= AnsiConsole.Profile.Width)
         {
             var drawn = new Table().Border(TableBorder.Rounded);
-            foreach (var heading in rows[0]) drawn.AddColumn(new TableColumn(Markup.Escape(heading)).NoWrap());
-            foreach (var row in rows.Skip(1)) drawn.AddRow([.. row.Select(Markup.Escape)]);
+            foreach (var heading in rows[0])
+                drawn.AddColumn(new TableColumn(Markup.Escape(heading)).NoWrap());
+            foreach (var row in rows.Skip(1))
+                drawn.AddRow([.. row.Select(Markup.Escape)]);
             AnsiConsole.Write(drawn);
             return;
         }
 
-        foreach (var row in rows) output.WriteLine(string.Join("  ", row.Select((cell, i) => cell.PadRight(widths[i]))).TrimEnd());
+        foreach (var row in rows)
+            output.WriteLine(string.Join("  ", row.Select((cell, i) => cell.PadRight(widths[i]))).TrimEnd());
     }
 }

@@ -13,9 +13,11 @@ internal static class Shown
 
     private static string Replaced(string text, Func<Rune, string> instead)
     {
-        if (PlainText.IsPlain(text)) return text;
+        if (PlainText.IsPlain(text))
+            return text;
         var plain = new StringBuilder(text.Length);
-        foreach (var rune in text.EnumerateRunes()) plain.Append(PlainText.IsPlain(rune.ToString()) ? rune.ToString() : instead(rune));
+        foreach (var rune in text.EnumerateRunes())
+            plain.Append(PlainText.IsPlain(rune.ToString()) ? rune.ToString() : instead(rune));
         return plain.ToString();
     }
 }

@@ -8,13 +8,22 @@ namespace VaultGrid.Cli.Threshold;
 /// <summary>An existing private key on the command line: the file that it is in, its passphrase, its chain code.</summary>
 internal sealed class KeyToImport
 {
-    private readonly Option<string?> _passphrase = new("--import-passphrase-file") { Description = "File with its passphrase, if it is encrypted (else asked for)", HelpName = "FILE" };
-    private readonly Option<Hash256?> _chainCode = Inputs.Hash("--chain-code", "BIP-32 chain code of the key that is imported [default: a random one]");
-
-    public Option<string?> File { get; } = new("--import-key")
+    private readonly Option<string?> _passphrase = new("--import-passphrase-file")
     {
-        Description = "Shard this private key instead of drawing one: 32 raw bytes, 64 hex digits, PEM, DER or PKCS#12", HelpName = "FILE",
+        Description = "File with its passphrase, if it is encrypted (else asked for)",
+        HelpName = "FILE",
     };
+    private readonly Option<Hash256?> _chainCode = Inputs.Hash(
+        "--chain-code",
+        "BIP-32 chain code of the key that is imported [default: a random one]"
+    );
+
+    public Option<string?> File { get; } =
+        new("--import-key")
+        {
+            Description = "Shard this private key instead of drawing one: 32 raw bytes, 64 hex digits, PEM, DER or PKCS#12",
+            HelpName = "FILE",
+        };
 
     public IEnumerable<Option> All => [File, _passphrase, _chainCode];
 
@@ -38,12 +47,17 @@ internal sealed class KeyToImport
     // Straight into one pinned buffer, which ExistingKey wipes: no stream keeps a copy.
     private static byte[] Bytes(string path)
     {
-        if (!System.IO.File.Exists(path)) throw CommandEndedException.Usage($"there is no file {path}");
+        if (!System.IO.File.Exists(path))
+            throw CommandEndedException.Usage($"there is no file {path}");
         using var handle = System.IO.File.OpenHandle(path);
         var length = RandomAccess.GetLength(handle);
-        if (length is 0 or > ExistingKey.Limit) throw CommandEndedException.Refused(new Refusal(RefusalCode.InputMalformed, $"{path} is no key to import: it has {length} bytes"));
+        if (length is 0 or > ExistingKey.Limit)
+            throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.InputMalformed, $"{path} is no key to import: it has {length} bytes")
+            );
         var bytes = GC.AllocateArray<byte>((int)length, pinned: true);
-        if (RandomAccess.Read(handle, bytes, 0) == bytes.Length) return bytes;
+        if (RandomAccess.Read(handle, bytes, 0) == bytes.Length)
+            return bytes;
         CryptographicOperations.ZeroMemory(bytes);
         throw new IOException($"{path} could not be read whole");
     }

@@ -11,7 +11,8 @@ internal sealed class BootstrapTrustCommand : LeafCommand
 {
     private readonly Argument<string?> _trust = new("TRUST")
     {
-        Description = "File of the Bootstrap Trust, or of its successor [default: a new Bootstrap Trust of the cluster's nodes]", Arity = ArgumentArity.ZeroOrOne,
+        Description = "File of the Bootstrap Trust, or of its successor [default: a new Bootstrap Trust of the cluster's nodes]",
+        Arity = ArgumentArity.ZeroOrOne,
     };
 
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
@@ -19,15 +20,17 @@ internal sealed class BootstrapTrustCommand : LeafCommand
     private readonly RequestOptions _request = new();
 
     public BootstrapTrustCommand()
-        : this("bootstrap-trust", "vaultgrid request new bootstrap-trust trust-2.json --cluster 1 --purpose 'operators take over' --out second.json")
-    {
-    }
+        : this(
+            "bootstrap-trust",
+            "vaultgrid request new bootstrap-trust trust-2.json --cluster 1 --purpose 'operators take over' --out second.json"
+        ) { }
 
     public BootstrapTrustCommand(string name, string example)
         : base(name, "Write the request by which administrators approve a Bootstrap Trust, or its first successor", example)
     {
         Arguments.Add(_trust);
-        foreach (var option in new Option[] { _cluster, _admins }.Concat(_request.All)) Options.Add(option);
+        foreach (var option in new Option[] { _cluster, _admins }.Concat(_request.All))
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -35,9 +38,16 @@ internal sealed class BootstrapTrustCommand : LeafCommand
         var (cluster, terms) = (run.Get(_cluster), await _request.ReadAsync(run));
         var body = run.Get(_trust) is { } path ? TrustFile.Read(path).Body : await BeginAsync(run, cluster);
         if (body.Number > 2 || (body.Number == 1 && !body.IsBootstrap))
-            throw CommandEndedException.Refused(new Refusal(RefusalCode.TrustBootstrap, "administrators approve the Bootstrap Trust and its first successor, nothing else"));
+            throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.TrustBootstrap, "administrators approve the Bootstrap Trust and its first successor, nothing else")
+            );
         if (body.Hsms.All(hsm => hsm.Certificate.Identity is { Role: CertificateRole.Device } identity && identity.Cluster != cluster))
-            throw CommandEndedException.Refused(new Refusal(RefusalCode.RequestCluster, $"the Trust names no HSM of cluster {cluster}: name the cluster of the HSM that is to seal it"));
+            throw CommandEndedException.Refused(
+                new Refusal(
+                    RefusalCode.RequestCluster,
+                    $"the Trust names no HSM of cluster {cluster}: name the cluster of the HSM that is to seal it"
+                )
+            );
 
         var request = new BootstrapTrustRequest
         {
@@ -55,9 +65,15 @@ internal sealed class BootstrapTrustCommand : LeafCommand
 
     private static async Task<TrustBody> BeginAsync(Invocation run, ClusterId cluster)
     {
-        var trusts = await run.Trusts.ListTrustsAsync(new TrustQuery { State = "signed", Limit = PageQuery.LimitMax }, run.Cancellation).OrEnd();
+        var trusts = await run
+            .Trusts.ListTrustsAsync(new TrustQuery { State = "signed", Limit = PageQuery.LimitMax }, run.Cancellation)
+            .OrEnd();
         if (trusts.Items.FirstOrDefault(trust => trust.Operators.Count == 0) is { } begun)
-            throw new CommandEndedException(ExitCode.Refused, RefusalCode.TrustBootstrap.Name(), $"the grid has its Bootstrap Trust, in chain {begun.Chain}: there is never a second");
+            throw new CommandEndedException(
+                ExitCode.Refused,
+                RefusalCode.TrustBootstrap.Name(),
+                $"the grid has its Bootstrap Trust, in chain {begun.Chain}: there is never a second"
+            );
 
         var chain = TrustId.FromRandom(RandomNumberGenerator.GetBytes(16));
         var nodes = (await run.Grid.GetClusterAsync(cluster, run.Cancellation).OrEnd()).Nodes.Where(node => node.Phase == "member");

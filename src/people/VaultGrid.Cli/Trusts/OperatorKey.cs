@@ -6,16 +6,33 @@ using VaultGrid.Cli.Files;
 namespace VaultGrid.Cli.Trusts;
 
 /// <summary>
-/// Where an operator's signature comes from: a key file, a signature made elsewhere (OpenSSL, a PIV token), or the operator's own Domain, whose key
-/// no operator ever sees. The operator's certificate is named in each case.
+/// Where an operator's signature comes from: a key file, a signature made elsewhere (OpenSSL, a PIV token), or the operator's own Domain,
+/// whose key no operator ever sees. The operator's certificate is named in each case.
 /// </summary>
 internal sealed class OperatorKey
 {
-    private readonly Option<string> _certificate = new("--operator-cert") { Description = "Your operator's certificate", HelpName = "FILE", Required = true };
+    private readonly Option<string> _certificate = new("--operator-cert")
+    {
+        Description = "Your operator's certificate",
+        HelpName = "FILE",
+        Required = true,
+    };
     private readonly Option<string?> _key = new("--operator-key") { Description = "Its private key", HelpName = "FILE" };
-    private readonly Option<string?> _passphrase = new("--operator-passphrase-file") { Description = "File with that key's passphrase (else asked for)", HelpName = "FILE" };
-    private readonly Option<string?> _signature = new("--signature") { Description = "A signature made with openssl or a token, instead of a key", HelpName = "FILE" };
-    private readonly Option<string?> _domain = new("--domain") { Description = "Your own Domain, which holds the key: its id or file", HelpName = "ID|FILE" };
+    private readonly Option<string?> _passphrase = new("--operator-passphrase-file")
+    {
+        Description = "File with that key's passphrase (else asked for)",
+        HelpName = "FILE",
+    };
+    private readonly Option<string?> _signature = new("--signature")
+    {
+        Description = "A signature made with openssl or a token, instead of a key",
+        HelpName = "FILE",
+    };
+    private readonly Option<string?> _domain = new("--domain")
+    {
+        Description = "Your own Domain, which holds the key: its id or file",
+        HelpName = "ID|FILE",
+    };
 
     public IEnumerable<Option> All => [_certificate, _key, _passphrase, _signature, _domain];
 
@@ -23,7 +40,8 @@ internal sealed class OperatorKey
     public void Check(Invocation run)
     {
         var given = new[] { run.Get(_key), run.Get(_signature), run.Get(_domain) }.Count(source => source is not null);
-        if (given != 1) throw CommandEndedException.Usage("give one of --operator-key, --signature and --domain");
+        if (given != 1)
+            throw CommandEndedException.Usage("give one of --operator-key, --signature and --domain");
     }
 
     public OwnKey Open(Invocation run) => new(run, run.Get(_certificate), run.Get(_key) ?? run.Get(_certificate), run.Get(_passphrase));
@@ -31,7 +49,8 @@ internal sealed class OperatorKey
     public async Task<OperatorSignature> SignAsync(Invocation run, OwnKey own, TrustBody trust)
     {
         var certificate = own.Certificate;
-        if (run.Get(_signature) is { } file) return TrustSigner.TakeIn(trust, certificate, InputFile.Bytes(file, Approval.SignatureLimit)).OrEnd(file);
+        if (run.Get(_signature) is { } file)
+            return TrustSigner.TakeIn(trust, certificate, InputFile.Bytes(file, Approval.SignatureLimit)).OrEnd(file);
         if (run.Get(_domain) is { } domain)
         {
             var signature = await DomainInput.SignAsync(run, domain, OperatorSignature.Statement(trust.Hash));

@@ -9,7 +9,11 @@ internal sealed class TrustChainCommand : LeafCommand
     private readonly Argument<TrustId> _chain = Inputs.ChainArgument();
 
     public TrustChainCommand()
-        : base("chain", "Show a chain: its newest Trust, its HSMs, and how many Domains wait to be re-wrapped", "vaultgrid trust chain 3f0c…") => Arguments.Add(_chain);
+        : base(
+            "chain",
+            "Show a chain: its newest Trust, its HSMs, and how many Domains wait to be re-wrapped",
+            "vaultgrid trust chain 3f0c…"
+        ) => Arguments.Add(_chain);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -6,7 +6,9 @@ namespace VaultGrid.Cli.Trusts;
 /// <summary>Documents of Trusts and Domains as files: one line of JSON each (docs/formats.md).</summary>
 internal static class TrustFile
 {
-    public const string TrustKind = "trust", DomainKind = "domain", RetirementKind = "retirement";
+    public const string TrustKind = "trust",
+        DomainKind = "domain",
+        RetirementKind = "retirement";
 
     private const int Limit = 16 * 1024 * 1024;
 
@@ -16,10 +18,12 @@ internal static class TrustFile
 
     public static HsmKey ReadHsmKey(string path) => HsmKey.Parse(Document(HsmKey.Kind, path), new CertificateCache()).OrEnd(path);
 
-    public static Retirement ReadRetirement(string path) => Retirement.Parse(Document(RetirementKind, path), new CertificateCache()).OrEnd(path);
+    public static Retirement ReadRetirement(string path) =>
+        Retirement.Parse(Document(RetirementKind, path), new CertificateCache()).OrEnd(path);
 
     /// <summary>The document of a file, with the line end that text files have.</summary>
     public static byte[] ToFile(string kind, ReadOnlySpan<byte> document) => [.. DocumentFile.Write(kind, document), (byte)'\n'];
 
-    private static byte[] Document(string kind, string path) => DocumentFile.Read(kind, InputFile.Json(path, $"a file of kind '{kind}'", RefusalCode.InputMalformed, Limit)).OrEnd(path);
+    private static byte[] Document(string kind, string path) =>
+        DocumentFile.Read(kind, InputFile.Json(path, $"a file of kind '{kind}'", RefusalCode.InputMalformed, Limit)).OrEnd(path);
 }

@@ -7,10 +7,17 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class TrustRewrapCommand : LeafCommand
 {
     private readonly Argument<TrustId> _chain = Inputs.ChainArgument();
-    private readonly Option<bool> _start = new("--start") { Description = "Start it, or go on at once where it waits; a sealed Trust starts it by itself" };
+    private readonly Option<bool> _start = new("--start")
+    {
+        Description = "Start it, or go on at once where it waits; a sealed Trust starts it by itself",
+    };
 
     public TrustRewrapCommand()
-        : base("rewrap", "Show how far the Domains of a chain are on their way under its newest Trust", "vaultgrid trust rewrap 3f0c…\nvaultgrid trust rewrap 3f0c… --start")
+        : base(
+            "rewrap",
+            "Show how far the Domains of a chain are on their way under its newest Trust",
+            "vaultgrid trust rewrap 3f0c…\nvaultgrid trust rewrap 3f0c… --start"
+        )
     {
         Arguments.Add(_chain);
         Options.Add(_start);
@@ -19,7 +26,9 @@ internal sealed class TrustRewrapCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var chain = run.Get(_chain);
-        var status = await (run.Get(_start) ? run.Trusts.StartRewrapAsync(chain, run.Cancellation) : run.Trusts.GetRewrapAsync(chain, run.Cancellation)).OrEnd();
+        var status = await (
+            run.Get(_start) ? run.Trusts.StartRewrapAsync(chain, run.Cancellation) : run.Trusts.GetRewrapAsync(chain, run.Cancellation)
+        ).OrEnd();
         var report = new Report(JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.RewrapStatus)!)
             .Field("chain", status.Chain)
             .Field("for", $"Trust {status.Number}, {status.Trust}")

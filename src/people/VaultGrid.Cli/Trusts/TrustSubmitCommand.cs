@@ -8,8 +8,11 @@ internal sealed class TrustSubmitCommand : LeafCommand
     private readonly Argument<string> _file = new("FILE") { Description = "The unsigned Trust, with the signatures that it has" };
 
     public TrustSubmitCommand()
-        : base("submit", "File an unsigned Trust with the grid, where operators find and sign it; again adds new signatures", "vaultgrid trust submit trust.json") =>
-        Arguments.Add(_file);
+        : base(
+            "submit",
+            "File an unsigned Trust with the grid, where operators find and sign it; again adds new signatures",
+            "vaultgrid trust submit trust.json"
+        ) => Arguments.Add(_file);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -17,21 +17,44 @@ internal static class TrustText
             .Field("chain", body.Id)
             .Field("number", Number(body.Number))
             .Field("follows", body.Predecessor?.ToString() ?? "nothing: the first of its chain")
-            .Field("quorum", body.IsBootstrap ? "none: a Bootstrap Trust, approved by the administrators" : $"{body.Quorum} of {body.Operators.Length} operators")
-            .Table(["HSM", "", "device key", "wrap key"], body.Hsms.Select(hsm => new[]
-            {
-                hsm.Signatory.Identity, Mark(predecessor, predecessor?.IndexOf(hsm.Signatory) >= 0), hsm.Signatory.Key.ToString(), $"{KindName(hsm.WrapKey.Kind)} {hsm.WrapKey.Hash}",
-            }))
-            .Table(["operator", "", "key", "has signed"], body.Operators.Select(certificate => new[]
-            {
-                certificate.Identity.Uri, Mark(predecessor, predecessor?.Operators.Any(other => Signatory.Of(other) == Signatory.Of(certificate)) == true),
-                Signatory.Of(certificate).Key.ToString(), trust.Signatures.Any(signature => signature.Signatory == Signatory.Of(certificate)) ? "yes" : "no",
-            }));
-        foreach (var gone in Gone(body, predecessor)) report.Line($"no longer in it: {gone}");
+            .Field(
+                "quorum",
+                body.IsBootstrap
+                    ? "none: a Bootstrap Trust, approved by the administrators"
+                    : $"{body.Quorum} of {body.Operators.Length} operators"
+            )
+            .Table(
+                ["HSM", "", "device key", "wrap key"],
+                body.Hsms.Select(hsm =>
+                    new[]
+                    {
+                        hsm.Signatory.Identity,
+                        Mark(predecessor, predecessor?.IndexOf(hsm.Signatory) >= 0),
+                        hsm.Signatory.Key.ToString(),
+                        $"{KindName(hsm.WrapKey.Kind)} {hsm.WrapKey.Hash}",
+                    }
+                )
+            )
+            .Table(
+                ["operator", "", "key", "has signed"],
+                body.Operators.Select(certificate =>
+                    new[]
+                    {
+                        certificate.Identity.Uri,
+                        Mark(predecessor, predecessor?.Operators.Any(other => Signatory.Of(other) == Signatory.Of(certificate)) == true),
+                        Signatory.Of(certificate).Key.ToString(),
+                        trust.Signatures.Any(signature => signature.Signatory == Signatory.Of(certificate)) ? "yes" : "no",
+                    }
+                )
+            );
+        foreach (var gone in Gone(body, predecessor))
+            report.Line($"no longer in it: {gone}");
         foreach (var other in trust.Signatures.Where(signature => body.Operators.All(own => Signatory.Of(own) != signature.Signatory)))
             report.Line($"signed, for the Trust before: {other.Signatory.Identity} ({other.Signatory.Key})");
-        if (trust.Approval is { } approval) report.Field("approved by", $"{approval.Approvals.Count} administrators, request {approval.Request.Request.Id}");
-        if (trust.Seal is { } seal) report.Field("sealed by", $"{seal.Signatory} at {UtcTime.Format(seal.Time)}");
+        if (trust.Approval is { } approval)
+            report.Field("approved by", $"{approval.Approvals.Count} administrators, request {approval.Request.Request.Id}");
+        if (trust.Seal is { } seal)
+            report.Field("sealed by", $"{seal.Signatory} at {UtcTime.Format(seal.Time)}");
         return report;
     }
 
@@ -48,14 +71,17 @@ internal static class TrustText
             ["quorum"] = body.Quorum,
             ["hsms"] = new JsonArray([.. body.Hsms.Select(Json)]),
             ["operators"] = new JsonArray([.. body.Operators.Select(certificate => Json(Signatory.Of(certificate)))]),
-            ["signatures"] = new JsonArray([.. trust.Signatures.Select(signature =>
-            {
-                var each = Json(signature.Signatory);
-                each["signature"] = Hex.Encode(signature.Bytes.Span);
-                return (JsonNode)each;
-            })]),
+            ["signatures"] = new JsonArray([
+                .. trust.Signatures.Select(signature =>
+                {
+                    var each = Json(signature.Signatory);
+                    each["signature"] = Hex.Encode(signature.Bytes.Span);
+                    return (JsonNode)each;
+                }),
+            ]),
         };
-        if (trust.Seal is { } seal) json["seal"] = new JsonObject { ["hsm"] = seal.Signatory.Identity, ["time"] = UtcTime.Format(seal.Time) };
+        if (trust.Seal is { } seal)
+            json["seal"] = new JsonObject { ["hsm"] = seal.Signatory.Identity, ["time"] = UtcTime.Format(seal.Time) };
         return json;
     }
 
@@ -75,9 +101,15 @@ internal static class TrustText
 
     private static string Mark(TrustBody? predecessor, bool known) => predecessor is null || known ? "" : "new";
 
-    private static IEnumerable<string> Gone(TrustBody body, TrustBody? predecessor) => predecessor is null ? [] :
-    [
-        .. predecessor.Hsms.Where(hsm => body.IndexOf(hsm.Signatory) < 0).Select(hsm => $"{hsm.Signatory} ({hsm.Signatory.Key})"),
-        .. predecessor.Operators.Select(Signatory.Of).Except(body.Operators.Select(Signatory.Of)).Select(gone => $"{gone} ({gone.Key})"),
-    ];
+    private static IEnumerable<string> Gone(TrustBody body, TrustBody? predecessor) =>
+        predecessor is null
+            ? []
+            :
+            [
+                .. predecessor.Hsms.Where(hsm => body.IndexOf(hsm.Signatory) < 0).Select(hsm => $"{hsm.Signatory} ({hsm.Signatory.Key})"),
+                .. predecessor
+                    .Operators.Select(Signatory.Of)
+                    .Except(body.Operators.Select(Signatory.Of))
+                    .Select(gone => $"{gone} ({gone.Key})"),
+            ];
 }

@@ -6,15 +6,26 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceAddCommand : DeviceCommand
 {
-    private readonly Argument<string> _file = new("CARD") { Description = "A node's card, from its operator and never from a platform; or a platform's" };
+    private readonly Argument<string> _file = new("CARD")
+    {
+        Description = "A node's card, from its operator and never from a platform; or a platform's",
+    };
 
     public DeviceAddCommand()
         : base("add", "Pin the keys of a node or a platform", "vaultgrid device add node.card") => Takes(_file);
 
-    protected override Task<Report> WorkAsync(Invocation run) => Task.FromResult(DeviceText.Card(Card.FromText<Card>(InputFile.Text(run.Get(_file))).OrEnd(run.Get(_file)) switch
-    {
-        NodeCard node => HomeOf(run).Nodes.Add(node).OrEnd(),
-        PlatformCard platform => HomeOf(run).Platforms.Add(platform).OrEnd(),
-        _ => throw CommandEndedException.Usage("this is a device's card", "another device of yours is added with 'vaultgrid device approvers --add CARD'"),
-    }));
+    protected override Task<Report> WorkAsync(Invocation run) =>
+        Task.FromResult(
+            DeviceText.Card(
+                Card.FromText<Card>(InputFile.Text(run.Get(_file))).OrEnd(run.Get(_file)) switch
+                {
+                    NodeCard node => HomeOf(run).Nodes.Add(node).OrEnd(),
+                    PlatformCard platform => HomeOf(run).Platforms.Add(platform).OrEnd(),
+                    _ => throw CommandEndedException.Usage(
+                        "this is a device's card",
+                        "another device of yours is added with 'vaultgrid device approvers --add CARD'"
+                    ),
+                }
+            )
+        );
 }

@@ -11,13 +11,18 @@ internal sealed class DeviceApproveCommand : UnlockedCommand
     private readonly Option<bool> _yes = DeviceButton.Yes();
 
     public DeviceApproveCommand()
-        : base("approve", "Read what another device of yours proposes, and approve it; needs no network", "vaultgrid device approve rent.proposal") => Takes(_file, _yes);
+        : base(
+            "approve",
+            "Read what another device of yours proposes, and approve it; needs no network",
+            "vaultgrid device approve rent.proposal"
+        ) => Takes(_file, _yes);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
         var file = run.Get(_file);
         var proposal = Proposal.FromText(InputFile.Text(file)).OrEnd(file);
-        if (proposal.Instruction.Expires <= run.Now) throw CommandEndedException.Refused(new Refusal(RefusalCode.RequestExpired, $"{file} has expired"));
+        if (proposal.Instruction.Expires <= run.Now)
+            throw CommandEndedException.Refused(new Refusal(RefusalCode.RequestExpired, $"{file} has expired"));
         await DeviceButton.AskAsync(run, DirectoryOf(run), DeviceDisplay.Of(device, proposal.Instruction), run.Get(_yes));
         proposal = device.Approve(proposal);
         OwnFiles.Write(file, proposal.ToText());

@@ -7,22 +7,37 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceApproversCommand : InstructingCommand
 {
-    private readonly Option<string[]> _add = new("--add") { Description = "The card of another device of yours; may be repeated", HelpName = "CARD" };
-    private readonly Option<string[]> _remove = new("--remove") { Description = "The name of a device that is lost or retired; may be repeated", HelpName = "NAME" };
+    private readonly Option<string[]> _add = new("--add")
+    {
+        Description = "The card of another device of yours; may be repeated",
+        HelpName = "CARD",
+    };
+    private readonly Option<string[]> _remove = new("--remove")
+    {
+        Description = "The name of a device that is lost or retired; may be repeated",
+        HelpName = "NAME",
+    };
     private readonly Option<int?> _quorum = new("--quorum") { Description = "How many devices approve from then on", HelpName = "N" };
 
     public DeviceApproversCommand()
-        : base("approvers", "Show or change which of your devices approve, and how many", "vaultgrid device approvers --add phone.card --add spare.card --quorum 2") =>
-        Takes(_add, _remove, _quorum);
+        : base(
+            "approvers",
+            "Show or change which of your devices approve, and how many",
+            "vaultgrid device approvers --add phone.card --add spare.card --quorum 2"
+        ) => Takes(_add, _remove, _quorum);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
         var (nodes, removed) = (NodesOf(run, device), run.Get(_remove));
         var added = run.Get(_add).Select(file => Card.FromText<DeviceCard>(InputFile.Text(file)).OrEnd(file)).ToList();
         var views = await Task.WhenAll(nodes.Select(node => device.ListAsync(node, run.Cancellation).OrEnd()));
-        if (added.Count + removed.Length == 0 && !run.IsGiven(_quorum)) return DeviceText.Accounts(device, views);
+        if (added.Count + removed.Length == 0 && !run.IsGiven(_quorum))
+            return DeviceText.Accounts(device, views);
 
-        if (removed.Except(views.SelectMany(view => view.Devices.Members).Select(member => member.Card.Name)).FirstOrDefault() is { } unknown)
+        if (
+            removed.Except(views.SelectMany(view => view.Devices.Members).Select(member => member.Card.Name)).FirstOrDefault() is
+            { } unknown
+        )
             throw CommandEndedException.Usage($"none of your devices is called '{unknown}'");
         var set = new DeviceChange(added, removed, run.Get(_quorum)).ApplyTo(views).OrEnd();
         return await InstructAsync(run, device, new UserCommand.ChangeDevices(set), nodes);

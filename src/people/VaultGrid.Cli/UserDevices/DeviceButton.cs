@@ -8,7 +8,8 @@ internal static class DeviceButton
 {
     private const int SteadyReadings = 3;
 
-    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(10), Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(10),
+        Patience = TimeSpan.FromMinutes(2);
 
     public static Option<bool> Yes() => new("--yes") { Description = "Approve without asking; not on a device with a button" };
 
@@ -20,19 +21,28 @@ internal static class DeviceButton
         new Screen(Console.Error, Console.Error, json: false, terminal: false).Show(what);
         if (File.Exists(SettingIn(directory)))
         {
-            if (yes) throw CommandEndedException.Usage("this device approves with its button alone", "leave out --yes");
+            if (yes)
+                throw CommandEndedException.Usage("this device approves with its button alone", "leave out --yes");
             run.Screen.Progress("press the button to approve");
-            if (!await IsPressedAsync(new GpioLine(File.ReadAllText(SettingIn(directory)).Trim()), Patience, run.Cancellation)) throw NotApproved();
+            if (!await IsPressedAsync(new GpioLine(File.ReadAllText(SettingIn(directory)).Trim()), Patience, run.Cancellation))
+                throw NotApproved();
         }
         else if (!yes)
         {
-            if (Console.IsInputRedirected) throw CommandEndedException.Usage("an approval is confirmed on a terminal", "a script that has checked what it asks for gives --yes");
+            if (Console.IsInputRedirected)
+                throw CommandEndedException.Usage(
+                    "an approval is confirmed on a terminal",
+                    "a script that has checked what it asks for gives --yes"
+                );
 
             // An Enter that was typed while the device waited for a node has seen nothing.
-            while (Console.KeyAvailable) Console.ReadKey(intercept: true);
+            while (Console.KeyAvailable)
+                Console.ReadKey(intercept: true);
             run.Screen.Progress("press Enter to approve, any other key to refuse");
-            while (!Console.KeyAvailable) await Task.Delay(Poll, run.Cancellation);
-            if (Console.ReadKey(intercept: true).Key != ConsoleKey.Enter) throw NotApproved();
+            while (!Console.KeyAvailable)
+                await Task.Delay(Poll, run.Cancellation);
+            if (Console.ReadKey(intercept: true).Key != ConsoleKey.Enter)
+                throw NotApproved();
         }
     }
 
@@ -44,7 +54,8 @@ internal static class DeviceButton
         {
             for (var steady = 0; steady < SteadyReadings; steady = line.IsHigh == level ? steady + 1 : 0)
             {
-                if (left-- <= 0) return false;
+                if (left-- <= 0)
+                    return false;
                 await Task.Delay(Poll, cancellationToken);
             }
         }

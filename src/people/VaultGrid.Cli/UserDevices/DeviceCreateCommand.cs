@@ -7,18 +7,39 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceCreateCommand : InstructingCommand
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
-    private readonly Option<int?> _signers = new("--signers") { Description = "Make it in shares, one on each node, of which so many sign", HelpName = "N" };
-    private readonly Option<string> _algorithm = new Option<string>("--algorithm") { Description = "What a key in shares signs with [default: taproot]" }.AcceptOnlyFromAmong("taproot", "ed25519");
+    private readonly Option<int?> _signers = new("--signers")
+    {
+        Description = "Make it in shares, one on each node, of which so many sign",
+        HelpName = "N",
+    };
+    private readonly Option<string> _algorithm = new Option<string>("--algorithm")
+    {
+        Description = "What a key in shares signs with [default: taproot]",
+    }.AcceptOnlyFromAmong("taproot", "ed25519");
 
     public DeviceCreateCommand()
-        : base("create", "Have a node make a key of yours, or several nodes its shares", "vaultgrid device create savings --node alps") => Takes(_key, _signers, _algorithm);
+        : base("create", "Have a node make a key of yours, or several nodes its shares", "vaultgrid device create savings --node alps") =>
+        Takes(_key, _signers, _algorithm);
 
     protected override Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
-        var (nodes, algorithm) = (NodesOf(run, device), run.Get(_algorithm) == "ed25519" ? SigningAlgorithm.Ed25519 : SigningAlgorithm.Taproot);
-        if (run.Get(_signers) is { } signers) return InstructAsync(run, device, new UserCommand.GenerateKey(run.Get(_key), algorithm, signers, [.. nodes.Select(node => node.Identity)]), nodes);
-        if (run.IsGiven(_algorithm)) throw CommandEndedException.Usage("--algorithm goes with --signers");
-        if (nodes.Count > 1) throw CommandEndedException.Usage($"choose one of {string.Join(", ", nodes.Select(node => node.Name))} with --node, or share the key among them with --signers");
+        var (nodes, algorithm) = (
+            NodesOf(run, device),
+            run.Get(_algorithm) == "ed25519" ? SigningAlgorithm.Ed25519 : SigningAlgorithm.Taproot
+        );
+        if (run.Get(_signers) is { } signers)
+            return InstructAsync(
+                run,
+                device,
+                new UserCommand.GenerateKey(run.Get(_key), algorithm, signers, [.. nodes.Select(node => node.Identity)]),
+                nodes
+            );
+        if (run.IsGiven(_algorithm))
+            throw CommandEndedException.Usage("--algorithm goes with --signers");
+        if (nodes.Count > 1)
+            throw CommandEndedException.Usage(
+                $"choose one of {string.Join(", ", nodes.Select(node => node.Name))} with --node, or share the key among them with --signers"
+            );
         return InstructAsync(run, device, new UserCommand.CreateKey(run.Get(_key)), nodes);
     }
 }

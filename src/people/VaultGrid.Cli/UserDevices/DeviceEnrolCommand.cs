@@ -16,6 +16,13 @@ internal sealed class DeviceEnrolCommand : UnlockedCommand
     {
         var invitation = Invitation.FromText(InputFile.Text(run.Get(_file))).OrEnd(run.Get(_file));
         var platform = await device.Platforms.EnrolAsync(invitation, run.Cancellation).OrEnd();
-        return DeviceText.Fields(new() { ["platform"] = platform.Name, ["address"] = platform.Address, ["user"] = invitation.User });
+        return DeviceText.Fields(
+            new()
+            {
+                ["platform"] = platform.Name,
+                ["address"] = platform.Address,
+                ["user"] = invitation.User,
+            }
+        );
     }
 }

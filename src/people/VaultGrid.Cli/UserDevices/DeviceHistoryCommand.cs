@@ -6,11 +6,31 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceHistoryCommand : DeviceCommand
 {
-    private readonly Option<int> _last = new("--last") { Description = "How many entries", HelpName = "N", DefaultValueFactory = _ => 50 };
+    private readonly Option<int> _last = new("--last")
+    {
+        Description = "How many entries",
+        HelpName = "N",
+        DefaultValueFactory = _ => 50,
+    };
 
     public DeviceHistoryCommand()
         : base("history", "Show what this device has had done, and what was recorded where", "vaultgrid device history") => Takes(_last);
 
-    protected override Task<Report> WorkAsync(Invocation run) => Task.FromResult(DeviceText.Table("entries", HomeOf(run).History.Entries().TakeLast(run.Get(_last)).Select(entry =>
-        new JsonObject { ["time"] = UtcTime.Format(entry.Time), ["action"] = entry.Action, ["subject"] = entry.Subject, ["where"] = entry.Where, ["id"] = entry.Id })));
+    protected override Task<Report> WorkAsync(Invocation run) =>
+        Task.FromResult(
+            DeviceText.Table(
+                "entries",
+                HomeOf(run)
+                    .History.Entries()
+                    .TakeLast(run.Get(_last))
+                    .Select(entry => new JsonObject
+                    {
+                        ["time"] = UtcTime.Format(entry.Time),
+                        ["action"] = entry.Action,
+                        ["subject"] = entry.Subject,
+                        ["where"] = entry.Where,
+                        ["id"] = entry.Id,
+                    })
+            )
+        );
 }

@@ -7,24 +7,46 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceInitCommand : DeviceCommand
 {
     private readonly Argument<string> _name = new("NAME") { Description = "What you call this device" };
-    private readonly Option<string?> _button = new("--button") { Description = "The value file of the GPIO line that approves, 1 while pressed [default: Enter]", HelpName = "FILE" };
-    private readonly Option<bool> _fast = new("--unsafe-fast-passphrase") { Description = "For trying things out: guessing the passphrase costs next to nothing" };
+    private readonly Option<string?> _button = new("--button")
+    {
+        Description = "The value file of the GPIO line that approves, 1 while pressed [default: Enter]",
+        HelpName = "FILE",
+    };
+    private readonly Option<bool> _fast = new("--unsafe-fast-passphrase")
+    {
+        Description = "For trying things out: guessing the passphrase costs next to nothing",
+    };
 
-    private readonly Dictionary<string, Option<string?>> _hardware =
-        HardwareLock.Options.ToDictionary(option => option.Name, option => new Option<string?>(option.Name) { Description = option.Meaning, HelpName = option.Value });
+    private readonly Dictionary<string, Option<string?>> _hardware = HardwareLock.Options.ToDictionary(
+        option => option.Name,
+        option => new Option<string?>(option.Name) { Description = option.Meaning, HelpName = option.Value }
+    );
 
     public DeviceInitCommand()
-        : base("init", "Make this device's keys, under a passphrase, a PKCS#11 token or a TPM", "vaultgrid device init laptop") => Takes([_name, _button, .. _hardware.Values, _fast]);
+        : base("init", "Make this device's keys, under a passphrase, a PKCS#11 token or a TPM", "vaultgrid device init laptop") =>
+        Takes([_name, _button, .. _hardware.Values, _fast]);
 
     protected override Task<Report> WorkAsync(Invocation run)
     {
         var (directory, name, button) = (DirectoryOf(run), run.Get(_name), run.Get(_button));
-        if (DeviceHome.Obstacle(directory, name) is { } obstacle) throw CommandEndedException.Refused(obstacle);
-        if (button is not null && new GpioLine(button).IsHigh) throw CommandEndedException.Usage($"{button} says that the button is pressed", "release it, or set the line's active_low");
+        if (DeviceHome.Obstacle(directory, name) is { } obstacle)
+            throw CommandEndedException.Refused(obstacle);
+        if (button is not null && new GpioLine(button).IsHigh)
+            throw CommandEndedException.Usage($"{button} says that the button is pressed", "release it, or set the line's active_low");
         HardwareLock.Choose(directory, option => run.Get(_hardware[option]));
         using var identity = DeviceKey.Create(run, directory, run.Get(_fast));
-        if (button is not null) OwnFiles.Write(DeviceButton.SettingIn(directory), Path.GetFullPath(button));
+        if (button is not null)
+            OwnFiles.Write(DeviceButton.SettingIn(directory), Path.GetFullPath(button));
         var card = DeviceHome.Create(directory, name, identity.Public).OrEnd().Card;
-        return Task.FromResult(DeviceText.Fields(new() { ["device"] = name, ["fingerprint"] = card.Fingerprint.ToString(), ["card"] = DeviceHome.CardIn(directory) }));
+        return Task.FromResult(
+            DeviceText.Fields(
+                new()
+                {
+                    ["device"] = name,
+                    ["fingerprint"] = card.Fingerprint.ToString(),
+                    ["card"] = DeviceHome.CardIn(directory),
+                }
+            )
+        );
     }
 }

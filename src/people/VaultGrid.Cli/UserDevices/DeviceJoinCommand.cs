@@ -5,14 +5,19 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceJoinCommand : UnlockedCommand
 {
-    private readonly Argument<string> _account = new("ACCOUNT") { Description = "The account, as 'device approvers' shows it on the device that added this one" };
+    private readonly Argument<string> _account = new("ACCOUNT")
+    {
+        Description = "The account, as 'device approvers' shows it on the device that added this one",
+    };
 
     public DeviceJoinCommand()
-        : base("join", "Use the account to which another device of yours has added this one", "vaultgrid device join 0x4f1c…") => Takes(_account, Node);
+        : base("join", "Use the account to which another device of yours has added this one", "vaultgrid device join 0x4f1c…") =>
+        Takes(_account, Node);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
-        if (!Hash256.TryParse(run.Get(_account), out var account)) throw CommandEndedException.Usage("an account is 0x and 64 hex digits");
+        if (!Hash256.TryParse(run.Get(_account), out var account))
+            throw CommandEndedException.Usage("an account is 0x and 64 hex digits");
         var nodes = NodesOf(run, device);
         foreach (var node in nodes)
         {
@@ -20,6 +25,9 @@ internal sealed class DeviceJoinCommand : UnlockedCommand
                 run.Screen.Progress($"your keys on '{node.Name}' stay in the account {left.Target.Account}: join that again to use them");
         }
 
-        return DeviceText.Accounts(device, await Task.WhenAll(nodes.Select(async node => (await device.JoinAsync(node, account, run.Cancellation)).OrEnd(node.Name))));
+        return DeviceText.Accounts(
+            device,
+            await Task.WhenAll(nodes.Select(async node => (await device.JoinAsync(node, account, run.Cancellation)).OrEnd(node.Name)))
+        );
     }
 }

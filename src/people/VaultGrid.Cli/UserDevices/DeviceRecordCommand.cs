@@ -10,24 +10,40 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceRecordCommand : UnlockedCommand
 {
     private readonly Argument<string> _file = new("FILE") { Description = "The signed transaction, in hex" };
-    private readonly Option<string?> _chain = new("--chain") { Description = "For Bitcoin: bitcoin:mainnet, bitcoin:testnet or bitcoin:regtest", HelpName = "CHAIN" };
+    private readonly Option<string?> _chain = new("--chain")
+    {
+        Description = "For Bitcoin: bitcoin:mainnet, bitcoin:testnet or bitcoin:regtest",
+        HelpName = "CHAIN",
+    };
 
     public DeviceRecordCommand()
-        : base("record", "Have a platform bring a signed transaction to its chain, or say how far it is", "vaultgrid device record signed.hex") => Takes(_file, _chain);
+        : base(
+            "record",
+            "Have a platform bring a signed transaction to its chain, or say how far it is",
+            "vaultgrid device record signed.hex"
+        ) => Takes(_file, _chain);
 
-    public static byte[] BytesOf(string hex, string source) => WrittenHex.TryRead(hex, out var bytes)
-        ? bytes
-        : throw CommandEndedException.Usage($"{source} is not hex");
+    public static byte[] BytesOf(string hex, string source) =>
+        WrittenHex.TryRead(hex, out var bytes) ? bytes : throw CommandEndedException.Usage($"{source} is not hex");
 
     public static Report Show(JsonObject json, ChainReceipt receipt, UserDevice device) =>
-        DeviceText.Fields(DeviceText.With(json, receipt, device.Platforms.Current), receipt.Stage == "reverted" ? ExitCode.Refused : ExitCode.Done);
+        DeviceText.Fields(
+            DeviceText.With(json, receipt, device.Platforms.Current),
+            receipt.Stage == "reverted" ? ExitCode.Refused : ExitCode.Done
+        );
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
         var bytes = BytesOf(InputFile.Text(run.Get(_file), 2 * Envelope.ContentLimit), run.Get(_file));
-        var chain = run.Get(_chain) ?? (EthereumTransaction.DecodeSigned(bytes).Is(out var signed, out _) && signed.Transaction.ChainNumber is { } number
-            ? $"eip155:{number}"
-            : throw CommandEndedException.Usage($"{run.Get(_file)} is no signed Ethereum transaction that names its chain", "for Bitcoin give --chain"));
+        var chain = run.Get(_chain)
+            ?? (
+                EthereumTransaction.DecodeSigned(bytes).Is(out var signed, out _) && signed.Transaction.ChainNumber is { } number
+                    ? $"eip155:{number}"
+                    : throw CommandEndedException.Usage(
+                        $"{run.Get(_file)} is no signed Ethereum transaction that names its chain",
+                        "for Bitcoin give --chain"
+                    )
+            );
         return Show([], await device.Platforms.RecordAsync(chain, bytes, run.Cancellation).OrEnd(), device);
     }
 }

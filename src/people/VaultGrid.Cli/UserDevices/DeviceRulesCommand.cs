@@ -10,25 +10,36 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceRulesCommand : InstructingCommand
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
-    private readonly Option<string?> _set = new("--set") { Description = "Set the rules of this file; its groups name your devices by their numbers", HelpName = "FILE" };
+    private readonly Option<string?> _set = new("--set")
+    {
+        Description = "Set the rules of this file; its groups name your devices by their numbers",
+        HelpName = "FILE",
+    };
     private readonly Option<bool> _lift = new("--lift") { Description = "Lift all rules" };
 
     public DeviceRulesCommand()
-        : base("rules", "Show or set what your key may sign", "vaultgrid device rules savings --set savings.rules") => Takes(_key, _set, _lift);
+        : base("rules", "Show or set what your key may sign", "vaultgrid device rules savings --set savings.rules") =>
+        Takes(_key, _set, _lift);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
         var file = run.Get(_set);
         var rules = file is null ? null : new KeyRules(RuleFile.Read(file));
-        if (rules is not null && run.Get(_lift)) throw CommandEndedException.Usage("give --set or --lift, not both");
-        if (rules is { Rules.Descriptors.Length: > 0 }) throw CommandEndedException.Usage("the rules of a user's key have no descriptors");
+        if (rules is not null && run.Get(_lift))
+            throw CommandEndedException.Usage("give --set or --lift, not both");
+        if (rules is { Rules.Descriptors.Length: > 0 })
+            throw CommandEndedException.Usage("the rules of a user's key have no descriptors");
         var key = await FindAsync(run, device, _key);
         if (rules is not null && RuleReview.Mistakes(rules.Rules, run.Now).Count > 0)
             NewRules.Check(run, rules.Rules, file!, await InForceAsync(run, device, key));
-        if (rules is not null || run.Get(_lift)) return await InstructAsync(run, device, new UserCommand.ChangeRules(key.View.Name, rules), key.Nodes);
+        if (rules is not null || run.Get(_lift))
+            return await InstructAsync(run, device, new UserCommand.ChangeRules(key.View.Name, rules), key.Nodes);
 
         var text = await InForceAsync(run, device, key) is { } inForce ? RuleFile.Write(inForce) : null;
-        return (text ?? "no rules").TrimEnd().Split('\n').Aggregate(new Report(new JsonObject { ["rules"] = text }), (report, line) => report.Line(line));
+        return (text ?? "no rules")
+            .TrimEnd()
+            .Split('\n')
+            .Aggregate(new Report(new JsonObject { ["rules"] = text }), (report, line) => report.Line(line));
     }
 
     private static async Task<PolicyRules?> InForceAsync(Invocation run, UserDevice device, RemoteKey key) =>

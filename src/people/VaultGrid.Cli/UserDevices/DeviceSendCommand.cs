@@ -11,18 +11,24 @@ internal sealed class DeviceSendCommand : UnlockedCommand
     private readonly SignatureOutput _output = new();
 
     public DeviceSendCommand()
-        : base("send", "Have an approved proposal carried out; safe to repeat", "vaultgrid device send rent.proposal --out signed.hex") => Takes([_file, .. _output.Options]);
+        : base("send", "Have an approved proposal carried out; safe to repeat", "vaultgrid device send rent.proposal --out signed.hex") =>
+        Takes([_file, .. _output.Options]);
 
     public static async Task<Report> SendAsync(Invocation run, UserDevice device, Proposal proposal, SignatureOutput? output)
     {
         var command = proposal.Instruction.Command;
-        if (command is UserCommand.Sign sign) return await output!.GiveAsync(run, device, sign.Subject, await device.SignAsync(proposal, run.Cancellation).OrEnd());
+        if (command is UserCommand.Sign sign)
+            return await output!.GiveAsync(run, device, sign.Subject, await device.SignAsync(proposal, run.Cancellation).OrEnd());
         var views = await device.ChangeAsync(proposal, run.Cancellation).OrEnd();
         var nodes = device.NodesOf(proposal.Instruction).Value;
         return command switch
         {
-            UserCommand.DestroyKey destroy => DeviceText.Fields(new() { ["destroyed"] = destroy.Key, ["nodes"] = string.Join(' ', nodes.Select(node => node.Name)) }),
-            UserCommand.OfKey named => DeviceText.Fields(DeviceText.Key(device, await device.FindAsync(named.Key, nodes, run.Cancellation).OrEnd())),
+            UserCommand.DestroyKey destroy => DeviceText.Fields(
+                new() { ["destroyed"] = destroy.Key, ["nodes"] = string.Join(' ', nodes.Select(node => node.Name)) }
+            ),
+            UserCommand.OfKey named => DeviceText.Fields(
+                DeviceText.Key(device, await device.FindAsync(named.Key, nodes, run.Cancellation).OrEnd())
+            ),
             _ => DeviceText.Accounts(device, views),
         };
     }

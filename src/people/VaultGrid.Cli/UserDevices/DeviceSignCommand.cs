@@ -12,29 +12,53 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceSignCommand : InstructingCommand
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
-    private readonly Argument<string?> _file = new("FILE") { Description = "An Ethereum transaction (JSON or hex), typed data or a PSBT", Arity = ArgumentArity.ZeroOrOne };
-    private readonly Option<string?> _message = new("--message") { Description = "Sign a text: Ethereum's personal message, BIP-322 at a Bitcoin path, or Ed25519", HelpName = "TEXT" };
-    private readonly Option<string?> _raw = new("--raw") { Description = "Sign what nobody can read: a digest, or any bytes with an ed25519 key", HelpName = "0xHEX" };
+    private readonly Argument<string?> _file = new("FILE")
+    {
+        Description = "An Ethereum transaction (JSON or hex), typed data or a PSBT",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+    private readonly Option<string?> _message = new("--message")
+    {
+        Description = "Sign a text: Ethereum's personal message, BIP-322 at a Bitcoin path, or Ed25519",
+        HelpName = "TEXT",
+    };
+    private readonly Option<string?> _raw = new("--raw")
+    {
+        Description = "Sign what nobody can read: a digest, or any bytes with an ed25519 key",
+        HelpName = "0xHEX",
+    };
     private readonly Option<DerivationPath?> _path = DevicePaths.Option();
     private readonly Option<string?> _tweak = TweakOption.Option();
     private readonly SignatureOutput _output = new();
 
     public DeviceSignCommand()
-        : base("sign", "Sign with your key, after this device has shown what that does", "vaultgrid device sign savings transfer.json --record") =>
-        Takes([_key, _file, _message, _raw, _path, _tweak, .. _output.Options]);
+        : base(
+            "sign",
+            "Sign with your key, after this device has shown what that does",
+            "vaultgrid device sign savings transfer.json --record"
+        ) => Takes([_key, _file, _message, _raw, _path, _tweak, .. _output.Options]);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
-        if (new[] { run.Get(_file), run.Get(_message), run.Get(_raw) }.Count(given => given is not null) != 1) throw CommandEndedException.Usage("give one of FILE, --message and --raw");
-        if (IsProposed(run) && _output.Options.Any(run.IsGiven)) throw CommandEndedException.Usage("--propose signs nothing yet", "give --out and --record to 'vaultgrid device send'");
+        if (new[] { run.Get(_file), run.Get(_message), run.Get(_raw) }.Count(given => given is not null) != 1)
+            throw CommandEndedException.Usage("give one of FILE, --message and --raw");
+        if (IsProposed(run) && _output.Options.Any(run.IsGiven))
+            throw CommandEndedException.Usage("--propose signs nothing yet", "give --out and --record to 'vaultgrid device send'");
         var key = await FindAsync(run, device, _key);
         var (algorithm, content, from) = Read(run, key);
         var path = DevicePaths.Of(key, run.Get(_path), isPsbt: algorithm == SigningAlgorithm.BitcoinTransaction);
-        if (!key.View.IsShared && from is { } sender && sender != EthereumAddress.Of((await DeriveAsync(path)).PublicKey)) throw CommandEndedException.Usage($"the transaction is from {sender}, which is not the account at {path}");
+        if (!key.View.IsShared && from is { } sender && sender != EthereumAddress.Of((await DeriveAsync(path)).PublicKey))
+            throw CommandEndedException.Usage($"the transaction is from {sender}, which is not the account at {path}");
 
-        var account = SigningSubject.Document.HasAccount(algorithm) ? await DeriveAsync(new DerivationPath(path.Steps[..Math.Min(path.Depth, DevicePaths.AccountDepth)])) : null;
-        var command = new UserCommand.Sign(key.View.Name, new Signable(algorithm, path, content, account, TweakOption.Read(run.Get(_tweak), algorithm)));
-        if (key.View.IsShared) command.Subject.Explain().Then(reading => FrostPart.Of(key.View, command.Subject, reading)).OrEnd();
+        var account = SigningSubject.Document.HasAccount(algorithm)
+            ? await DeriveAsync(new DerivationPath(path.Steps[..Math.Min(path.Depth, DevicePaths.AccountDepth)]))
+            : null;
+        var command = new UserCommand.Sign(
+            key.View.Name,
+            new Signable(algorithm, path, content, account, TweakOption.Read(run.Get(_tweak), algorithm))
+        );
+        if (key.View.IsShared)
+            command.Subject.Explain().Then(reading => FrostPart.Of(key.View, command.Subject, reading)).OrEnd();
         _output.Check(run, command);
         return await InstructAsync(run, device, command, key.Nodes, _output);
 
@@ -47,13 +71,16 @@ internal sealed class DeviceSignCommand : InstructingCommand
             return (run.IsGiven(_tweak) ? SigningAlgorithm.Taproot : key.View.Algorithm, DeviceRecordCommand.BytesOf(hex, "--raw"), null);
         if (run.Get(_message) is { } text)
         {
-            var usual = BitcoinAccount.TypeOf(DevicePaths.Of(key, run.Get(_path))) is null ? SigningAlgorithm.EthereumMessage : SigningAlgorithm.BitcoinMessage;
+            var usual = BitcoinAccount.TypeOf(DevicePaths.Of(key, run.Get(_path))) is null
+                ? SigningAlgorithm.EthereumMessage
+                : SigningAlgorithm.BitcoinMessage;
             return (key.View.Algorithm == SigningAlgorithm.Ed25519 ? SigningAlgorithm.Ed25519 : usual, Encoding.UTF8.GetBytes(text), null);
         }
 
         var file = run.Get(_file)!;
         var bytes = PsbtFile.Load(file);
-        if (PsbtFile.Is(bytes)) return (SigningAlgorithm.BitcoinTransaction, PsbtFile.Read(bytes, file).ToBytes(), null);
+        if (PsbtFile.Is(bytes))
+            return (SigningAlgorithm.BitcoinTransaction, PsbtFile.Read(bytes, file).ToBytes(), null);
         var utf8 = SavedText.ToUtf8(bytes);
         if (TypedDataFile.Is(utf8))
         {

@@ -10,7 +10,11 @@ internal sealed class DeviceStatementCommand : UnlockedCommand
     private readonly Option<bool> _csv = new("--csv") { Description = "Print CSV" };
 
     public DeviceStatementCommand()
-        : base("statement", "Show what you have used of a platform, and what it costs", "vaultgrid device statement --platform north --month 2026-12") => Takes(_month, _csv);
+        : base(
+            "statement",
+            "Show what you have used of a platform, and what it costs",
+            "vaultgrid device statement --platform north --month 2026-12"
+        ) => Takes(_month, _csv);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
@@ -21,6 +25,9 @@ internal sealed class DeviceStatementCommand : UnlockedCommand
         var report = new Report(statement.ToJson());
         return run.Get(_csv)
             ? UsageStatement.ToCsv([statement]).TrimEnd().Split("\r\n").Aggregate(report, (all, line) => all.Line(line))
-            : report.Table(UsageStatement.Columns, statement.Rows).Field("total", $"{statement.Total} {statement.Currency}").Field("credit", statement.Credit);
+            : report
+                .Table(UsageStatement.Columns, statement.Rows)
+                .Field("total", $"{statement.Total} {statement.Currency}")
+                .Field("credit", statement.Credit);
     }
 }

@@ -8,8 +8,15 @@ namespace VaultGrid.Cli.UserDevices;
 /// <summary>A command that has the user approve an instruction, and sends it or writes it down for the other devices.</summary>
 internal abstract class InstructingCommand : UnlockedCommand
 {
-    private readonly Option<string?> _propose = new("--propose") { Description = "Don't send it: write it with this device's approval, for your other devices", HelpName = "FILE" };
-    private readonly Option<TimeSpan?> _expires = Inputs.Span("--expires", "How long the instruction holds, at most 7d [default: 15m; with --propose 1d]");
+    private readonly Option<string?> _propose = new("--propose")
+    {
+        Description = "Don't send it: write it with this device's approval, for your other devices",
+        HelpName = "FILE",
+    };
+    private readonly Option<TimeSpan?> _expires = Inputs.Span(
+        "--expires",
+        "How long the instruction holds, at most 7d [default: 15m; with --propose 1d]"
+    );
     private readonly Option<bool> _yes = DeviceButton.Yes();
 
     protected InstructingCommand(string name, string description, string example)
@@ -19,13 +26,20 @@ internal abstract class InstructingCommand : UnlockedCommand
 
     protected override TimeSpan? LifeOf(Invocation run) => run.Get(_expires) ?? (IsProposed(run) ? TimeSpan.FromDays(1) : null);
 
-    protected async Task<Report> InstructAsync(Invocation run, UserDevice device, UserCommand command, IReadOnlyList<NodeCard> nodes, SignatureOutput? output = null)
+    protected async Task<Report> InstructAsync(
+        Invocation run,
+        UserDevice device,
+        UserCommand command,
+        IReadOnlyList<NodeCard> nodes,
+        SignatureOutput? output = null
+    )
     {
         var file = run.Get(_propose) is { } named ? OutputFiles.Check(named) : null;
         var proposal = await device.ProposeAsync(command, nodes, run.Cancellation).OrEnd();
         await DeviceButton.AskAsync(run, DirectoryOf(run), DeviceDisplay.Of(device, proposal.Instruction), run.Get(_yes));
         proposal = device.Approve(proposal);
-        if (file is null) return await DeviceSendCommand.SendAsync(run, device, proposal, output);
+        if (file is null)
+            return await DeviceSendCommand.SendAsync(run, device, proposal, output);
         new OutputFiles().Add(file, proposal.ToText()).Write();
         return DeviceText.Proposal(proposal, file);
     }

@@ -11,16 +11,25 @@ internal sealed class SignatureOutput
 {
     private const byte EthereumV = 27;
 
-    private readonly Option<string?> _out = new("--out") { Description = "Write the signed transaction (hex), else the PSBT or the signature", HelpName = "FILE" };
-    private readonly Option<bool> _record = new("--record") { Description = "Have the platform bring the transaction to its chain; it then sees the transaction" };
+    private readonly Option<string?> _out = new("--out")
+    {
+        Description = "Write the signed transaction (hex), else the PSBT or the signature",
+        HelpName = "FILE",
+    };
+    private readonly Option<bool> _record = new("--record")
+    {
+        Description = "Have the platform bring the transaction to its chain; it then sees the transaction",
+    };
 
     public Option[] Options => [_out, _record];
 
     /// <summary>Before anything is signed.</summary>
     public void Check(Invocation run, UserCommand command)
     {
-        if (run.Get(_out) is { } file) OutputFiles.Check(command is UserCommand.Sign ? file : throw CommandEndedException.Usage("--out is for signatures"));
-        if (run.Get(_record) && !(command is UserCommand.Sign sign && SignRequest.HasFee(sign.Subject.Algorithm))) throw CommandEndedException.Usage("--record is for transactions");
+        if (run.Get(_out) is { } file)
+            OutputFiles.Check(command is UserCommand.Sign ? file : throw CommandEndedException.Usage("--out is for signatures"));
+        if (run.Get(_record) && !(command is UserCommand.Sign sign && SignRequest.HasFee(sign.Subject.Algorithm)))
+            throw CommandEndedException.Usage("--record is for transactions");
     }
 
     public async Task<Report> GiveAsync(Invocation run, UserDevice device, Signable subject, RemoteSignature signed)
@@ -30,20 +39,28 @@ internal sealed class SignatureOutput
         var json = new JsonObject
         {
             ["publicKey"] = signed.Bitcoin is null ? Hex.Encode(first.PublicKey) : null,
-            ["signature"] = signed.Bitcoin is null ? Hex.Encode(hasV ? [.. first.Signature[..^1], (byte)(EthereumV + first.Signature[^1])] : first.Signature) : signed.Bitcoin.Message,
+            ["signature"] = signed.Bitcoin is null
+                ? Hex.Encode(hasV ? [.. first.Signature[..^1], (byte)(EthereumV + first.Signature[^1])] : first.Signature)
+                : signed.Bitcoin.Message,
             ["psbt"] = signed.Bitcoin?.Psbt,
 
             // Bitcoin's nodes and wallets take no 0x.
-            ["transaction"] = signed.Transaction is null ? null : signed.Bitcoin is null ? Hex.Encode(signed.Transaction) : Convert.ToHexStringLower(signed.Transaction),
+            ["transaction"] =
+                signed.Transaction is null ? null
+                : signed.Bitcoin is null ? Hex.Encode(signed.Transaction)
+                : Convert.ToHexStringLower(signed.Transaction),
         };
-        if (run.Get(_out) is { } file) new OutputFiles().Add(file, $"{json["transaction"] ?? json["psbt"] ?? json["signature"]}\n").Write();
-        if (!run.Get(_record)) return DeviceText.Fields(json);
+        if (run.Get(_out) is { } file)
+            new OutputFiles().Add(file, $"{json["transaction"] ?? json["psbt"] ?? json["signature"]}\n").Write();
+        if (!run.Get(_record))
+            return DeviceText.Fields(json);
 
         // The signature is shown whatever the chain says.
         var recorded = signed.Transaction is null
             ? new Refusal(RefusalCode.TransactionMalformed, "the transaction needs more signatures")
             : await device.Platforms.RecordAsync(signed.Chain, signed.Transaction, run.Cancellation);
-        if (recorded.Is(out var receipt, out var refusal)) return DeviceRecordCommand.Show(json, receipt, device);
+        if (recorded.Is(out var receipt, out var refusal))
+            return DeviceRecordCommand.Show(json, receipt, device);
         json["notRecorded"] = refusal.ToString();
         run.Screen.Progress("signed, and not recorded: 'vaultgrid device record' sends the transaction again");
         return DeviceText.Fields(json, ExitCode.Refused);

@@ -8,19 +8,27 @@ namespace VaultGrid.Cli.UserDevices;
 internal abstract class UnlockedCommand : DeviceCommand
 {
     private readonly Option<string?> _platform = new("--platform") { Description = "The platform to try first", HelpName = "NAME" };
-    private readonly Option<TimeSpan?> _patience = Inputs.Span("--patience", "How long each platform has to bring the node's answer [default: 1m]");
+    private readonly Option<TimeSpan?> _patience = Inputs.Span(
+        "--patience",
+        "How long each platform has to bring the node's answer [default: 1m]"
+    );
 
     protected UnlockedCommand(string name, string description, string example)
         : base(name, description, example) => Takes(_platform, _patience);
 
-    protected Option<string[]> Node { get; } = new("--node") { Description = "A node by its name; may be repeated [default: all that are pinned]", HelpName = "NAME" };
+    protected Option<string[]> Node { get; } =
+        new("--node") { Description = "A node by its name; may be repeated [default: all that are pinned]", HelpName = "NAME" };
 
     protected IReadOnlyList<NodeCard> NodesOf(Invocation run, UserDevice device) =>
         run.Get(Node) is { Length: > 0 } names ? [.. names.Distinct().Select(name => Named(device.Nodes, name, "node"))]
         : device.Nodes.Count > 0 ? device.Nodes
-        : throw CommandEndedException.Usage("this device knows no node", "pin the card that you have from a node's operator: 'vaultgrid device add node.card'");
+        : throw CommandEndedException.Usage(
+            "this device knows no node",
+            "pin the card that you have from a node's operator: 'vaultgrid device add node.card'"
+        );
 
-    protected Task<RemoteKey> FindAsync(Invocation run, UserDevice device, Argument<string> key) => device.FindAsync(run.Get(key), NodesOf(run, device), run.Cancellation).OrEnd();
+    protected Task<RemoteKey> FindAsync(Invocation run, UserDevice device, Argument<string> key) =>
+        device.FindAsync(run.Get(key), NodesOf(run, device), run.Cancellation).OrEnd();
 
     protected virtual TimeSpan? LifeOf(Invocation run) => null;
 
@@ -36,12 +44,15 @@ internal abstract class UnlockedCommand : DeviceCommand
             Life = LifeOf(run) ?? (run.Get(_patience) is { } patience ? usual.Life + patience : usual.Life),
             Progress = run.Screen.Progress,
         };
-        if (options.Life > Request.LongestLife) throw CommandEndedException.Usage($"an instruction lives for {Request.LongestLife.Days} days at most");
+        if (options.Life > Request.LongestLife)
+            throw CommandEndedException.Usage($"an instruction lives for {Request.LongestLife.Days} days at most");
         using var identity = DeviceKey.Open(run, DirectoryOf(run));
         using var device = new UserDevice(home, identity, options);
         return await WorkAsync(run, device);
     }
 
     private static T Named<T>(IReadOnlyList<T> cards, string name, string kind)
-        where T : Card => cards.FirstOrDefault(card => card.Name == name) ?? throw CommandEndedException.Usage($"this device knows no {kind} '{name}'", "'vaultgrid device status' lists them");
+        where T : Card =>
+        cards.FirstOrDefault(card => card.Name == name)
+        ?? throw CommandEndedException.Usage($"this device knows no {kind} '{name}'", "'vaultgrid device status' lists them");
 }

@@ -11,12 +11,29 @@ namespace VaultGrid.Cli.Verifying;
 internal sealed class VerifyCertificateCommand : LeafCommand
 {
     private readonly Argument<string> _certificate = new("FILE") { Description = "The certificate" };
-    private readonly Option<string> _authorities = new("--authorities") { Description = "CA bundle, from 'ca bundle'", HelpName = "FILE", Required = true };
-    private readonly Option<string?> _dpk = new("--dpk") { Description = "Also demand that the key registry of this network file lists the certificate's key", HelpName = "FILE" };
-    private readonly Option<string?> _identity = new("--dpk-identity") { Description = "The entry that must list it; the UUID of the certificate's holder unless given", HelpName = "IDENTITY" };
+    private readonly Option<string> _authorities = new("--authorities")
+    {
+        Description = "CA bundle, from 'ca bundle'",
+        HelpName = "FILE",
+        Required = true,
+    };
+    private readonly Option<string?> _dpk = new("--dpk")
+    {
+        Description = "Also demand that the key registry of this network file lists the certificate's key",
+        HelpName = "FILE",
+    };
+    private readonly Option<string?> _identity = new("--dpk-identity")
+    {
+        Description = "The entry that must list it; the UUID of the certificate's holder unless given",
+        HelpName = "IDENTITY",
+    };
 
     public VerifyCertificateCommand()
-        : base("certificate", "Verify a certificate's chain, role, validity and revocation, as an enclave would", "vaultgrid verify certificate admin-1.pem --authorities authorities.pem")
+        : base(
+            "certificate",
+            "Verify a certificate's chain, role, validity and revocation, as an enclave would",
+            "vaultgrid verify certificate admin-1.pem --authorities authorities.pem"
+        )
     {
         Arguments.Add(_certificate);
         Options.Add(_authorities);
@@ -28,30 +45,39 @@ internal sealed class VerifyCertificateCommand : LeafCommand
     {
         var certificate = CertificateFile.Read(run.Get(_certificate));
         var trusted = CertificateFile.ReadTrusted(run.Get(_authorities), run.Now);
-        if (run.IsGiven(_dpk) || run.IsGiven(_identity)) return WithRegistryAsync(run, certificate, trusted);
+        if (run.IsGiven(_dpk) || run.IsGiven(_identity))
+            return WithRegistryAsync(run, certificate, trusted);
         _ = ChainVerifier.Verify(certificate, certificate.Role, trusted, run.Now).OrEnd();
-        return Task.FromResult(new Report(new JsonObject
-        {
-            ["valid"] = true,
-            ["identity"] = certificate.Identity.Uri,
-            ["role"] = certificate.Role.Name(),
-            ["serial"] = certificate.Serial.ToString(),
-            ["notAfter"] = UtcTime.Format(certificate.NotAfter),
-            ["root"] = Hex.Encode(trusted.Root.Thumbprint.Span),
-        })
-            .Line("the certificate counts")
-            .Field("identity", certificate.Identity)
-            .Field("role", certificate.Role.Name())
-            .Field("valid until", UtcTime.Format(certificate.NotAfter))
-            .Field("root, SHA-256", Hex.Encode(trusted.Root.Thumbprint.Span)));
+        return Task.FromResult(new Report(
+                new JsonObject
+                {
+                    ["valid"] = true,
+                    ["identity"] = certificate.Identity.Uri,
+                    ["role"] = certificate.Role.Name(),
+                    ["serial"] = certificate.Serial.ToString(),
+                    ["notAfter"] = UtcTime.Format(certificate.NotAfter),
+                    ["root"] = Hex.Encode(trusted.Root.Thumbprint.Span),
+                }
+            ).Line("the certificate counts").Field("identity", certificate.Identity).Field("role", certificate.Role.Name()).Field("valid until", UtcTime.Format(certificate.NotAfter)).Field("root, SHA-256", Hex.Encode(trusted.Root.Thumbprint.Span)));
     }
 
-    private static JsonObject Half(Refusal? refusal) => new() { ["valid"] = refusal is null, ["code"] = refusal?.Code.Name(), ["detail"] = refusal?.Detail };
+    private static JsonObject Half(Refusal? refusal) =>
+        new()
+        {
+            ["valid"] = refusal is null,
+            ["code"] = refusal?.Code.Name(),
+            ["detail"] = refusal?.Detail,
+        };
 
     private async Task<Report> WithRegistryAsync(Invocation run, RoleCertificate certificate, TrustedAuthorities trusted)
     {
         using var registry = new KeyRegistry(DpkInputs.ReadNetwork(run.Need(_dpk, "it says which registry lists the identity")));
-        var verdict = await registry.VerifyAsync(certificate, trusted, run.Get(_identity) is { } text ? DeviceId.Parse(text).OrUsage(_identity) : null, run.Cancellation);
+        var verdict = await registry.VerifyAsync(
+            certificate,
+            trusted,
+            run.Get(_identity) is { } text ? DeviceId.Parse(text).OrUsage(_identity) : null,
+            run.Cancellation
+        );
         var json = new JsonObject
         {
             ["valid"] = verdict.IsAccepted,

@@ -7,7 +7,10 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Wallets;
 
-/// <summary>The address book is the list <c>book</c> in the policy of an account's key, and a payee's name is a list of one: this writes the request for the next policy.</summary>
+/// <summary>
+/// The address book is the list <c>book</c> in the policy of an account's key, and a payee's name is a list of one: this writes the request
+/// for the next policy.
+/// </summary>
 internal sealed class BookChangeCommand : LeafCommand
 {
     private const string Book = "book";
@@ -15,32 +18,49 @@ internal sealed class BookChangeCommand : LeafCommand
 
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Argument<string> _payee;
-    private readonly Option<string?> _name = new("--name") { Description = "What --to calls it: up to 24 lower-case letters, digits and hyphens", HelpName = "NAME" };
+    private readonly Option<string?> _name = new("--name")
+    {
+        Description = "What --to calls it: up to 24 lower-case letters, digits and hyphens",
+        HelpName = "NAME",
+    };
     private readonly RequestOptions _request = new();
     private readonly bool _adds;
 
     public BookChangeCommand(string name, string description, string example, bool adds)
         : base(name, description, example)
     {
-        (_adds, _payee) = (adds, adds ? new("ADDRESS") { Description = "The payee's whole address" } : new("PAYEE") { Description = "The payee's name or address" });
+        (_adds, _payee) = (
+            adds,
+            adds
+                ? new("ADDRESS") { Description = "The payee's whole address" }
+                : new("PAYEE") { Description = "The payee's name or address" }
+        );
         Arguments.Add(_account);
         Arguments.Add(_payee);
-        foreach (var option in adds ? _request.All.Prepend(_name) : _request.All) Options.Add(option);
+        foreach (var option in adds ? _request.All.Prepend(_name) : _request.All)
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var account = await run.Grid.Wallet.GetAccountAsync(run.Get(_account), run.Cancellation).OrEnd();
-        var name = account.KeyId ?? throw CommandEndedException.Usage("the grid has no policy for a user's own key, so its account has no address book");
+        var name = account.KeyId
+            ?? throw CommandEndedException.Usage("the grid has no policy for a user's own key, so its account has no address book");
         var key = await NamedKey.FindAsync(run, account.Clusters[0], name);
         var (inForce, listed) = (key.Policy, key.Policy.Rules?.Addresses ?? []);
         var addresses = _adds ? With(run, account, inForce.Rules) : Without(PastedText.Trim(run.Get(_payee)), account, inForce.Rules);
-        if (addresses.Count == listed.Length) throw CommandEndedException.Usage(_adds ? "the address book has this payee already" : "the address book has no such payee");
-        if (!addresses.Exists(named => named.List == Book)) throw CommandEndedException.Usage("this is the last payee of the address book", "add another first, or change the rules with 'vaultgrid key policy'");
+        if (addresses.Count == listed.Length)
+            throw CommandEndedException.Usage(_adds ? "the address book has this payee already" : "the address book has no such payee");
+        if (!addresses.Exists(named => named.List == Book))
+            throw CommandEndedException.Usage(
+                "this is the last payee of the address book",
+                "add another first, or change the rules with 'vaultgrid key policy'"
+            );
 
         var next = PolicyInputs.Checked(Ruled(run, inForce, addresses) with { Number = inForce.Number + 1, Predecessor = inForce.Hash() });
         run.Screen.Progress(
-            "note: payments of this key that still wait for approvals when the policy changes are dropped, and can be ordered again");
+            "note: payments of this key that still wait for approvals when the policy changes are dropped, and can be ordered again"
+        );
         return await _request.WriteChangeAsync(run, account.Clusters[0], new KeyTerms(key.Key, inForce, key.Clusters), next);
     }
 
@@ -48,14 +68,23 @@ internal sealed class BookChangeCommand : LeafCommand
     {
         if (inForce.Rules is { } rules)
         {
-            if (!IsNamedByRule(rules, Book)) run.Screen.Progress($"note: no rule of the key names the list '{Book}', so enclaves don't enforce it; '{FirstRule}' would");
-            return inForce with { Rules = PolicyRules.Create(rules.Rules, rules.Tokens, addresses, rules.Groups, rules.Descriptors).OrEnd() };
+            if (!IsNamedByRule(rules, Book))
+                run.Screen.Progress($"note: no rule of the key names the list '{Book}', so enclaves don't enforce it; '{FirstRule}' would");
+            return inForce with
+            {
+                Rules = PolicyRules.Create(rules.Rules, rules.Tokens, addresses, rules.Groups, rules.Descriptors).OrEnd(),
+            };
         }
 
         run.Screen.Progress($"note: the key gets its first rule, '{FirstRule}': none of its accounts signs anything else afterwards");
         return inForce with
         {
-            Algorithms = [.. Enum.GetValues<SigningAlgorithm>().Where(algorithm => SignRequest.HasFee(algorithm) && inForce.Allows(algorithm)).OrderBy(algorithm => algorithm.Name(), StringComparer.Ordinal)],
+            Algorithms =
+            [
+                .. Enum.GetValues<SigningAlgorithm>()
+                    .Where(algorithm => SignRequest.HasFee(algorithm) && inForce.Allows(algorithm))
+                    .OrderBy(algorithm => algorithm.Name(), StringComparer.Ordinal),
+            ],
             Rules = PolicyRules.Create([PolicyRule.Understand(FirstRule).Value], [], addresses, []).OrEnd(),
         };
     }
@@ -71,9 +100,15 @@ internal sealed class BookChangeCommand : LeafCommand
 
         // An address of a test network may be listed in another spelling.
         address = listed.Select(other => other.Address).FirstOrDefault(other => Spelled(other, account) == address) ?? address;
-        if (run.Get(_name) is not { } name) return [.. listed.Union([new NamedAddress(Book, address)])];
-        if (!NamedAddress.TryParse($"{name} {address}", out var named)) throw CommandEndedException.Usage("--name is a lower-case letter, then up to 23 letters, digits and hyphens");
-        if (name == Book || IsNamedByRule(rules, name) || listed.Any(other => other.List == name && other != named && Spelled(other.Address, account) is not null))
+        if (run.Get(_name) is not { } name)
+            return [.. listed.Union([new NamedAddress(Book, address)])];
+        if (!NamedAddress.TryParse($"{name} {address}", out var named))
+            throw CommandEndedException.Usage("--name is a lower-case letter, then up to 23 letters, digits and hyphens");
+        if (
+            name == Book
+            || IsNamedByRule(rules, name)
+            || listed.Any(other => other.List == name && other != named && Spelled(other.Address, account) is not null)
+        )
             throw CommandEndedException.Usage($"'{name}' is the name of another payee, or of a list that rules use");
         return [.. listed.Union([new NamedAddress(Book, address), named])];
     }
@@ -83,14 +118,18 @@ internal sealed class BookChangeCommand : LeafCommand
     {
         var listed = rules?.Addresses ?? [];
         var namesakes = listed.Where(named => named.List == payee).Select(named => Spelled(named.Address, account)).OfType<string>();
-        if ((Spelled(payee, account) ?? (namesakes.ToList() is [var only] ? only : null)) is not { } address) return [.. listed];
+        if ((Spelled(payee, account) ?? (namesakes.ToList() is [var only] ? only : null)) is not { } address)
+            return [.. listed];
         return [.. listed.Where(named => Spelled(named.Address, account) != address || IsKept(named.List))];
 
         bool IsKept(string list) => list != Book && IsNamedByRule(rules, list);
     }
 
     private static bool IsNamedByRule(PolicyRules? rules, string list) =>
-        rules is not null && rules.Rules.Any(rule => rule.Beneficiaries.Contains(list) || rule.Contracts.Contains(list) || rule.Tests.Any(test => test.Value == list));
+        rules is not null
+        && rules.Rules.Any(rule =>
+            rule.Beneficiaries.Contains(list) || rule.Contracts.Contains(list) || rule.Tests.Any(test => test.Value == list)
+        );
 
     // As enclaves read it: to them every test network of Bitcoin is testnet.
     private static string? Spelled(string address, WalletAccountStatus account)
@@ -98,9 +137,10 @@ internal sealed class BookChangeCommand : LeafCommand
         if (account.ExtendedPublicKey is null)
             return WrittenAddress.ReadEthereum(address).Is(out var ethereum, out _) ? ethereum.ToString() : null;
         var network = Model.Effects.BitcoinAccount.NetworkOf(DerivationPath.Parse(account.Path).OrEnd());
-        return WrittenAddress.ReadBitcoin(address).Is(out var bitcoin, out _)
+        return
+            WrittenAddress.ReadBitcoin(address).Is(out var bitcoin, out _)
             && bitcoin.Network == BitcoinNetwork.Mainnet == (network == BitcoinNetwork.Mainnet)
-                ? BitcoinAddress.Of(bitcoin.Script, network)?.ToString()
-                : null;
+            ? BitcoinAddress.Of(bitcoin.Script, network)?.ToString()
+            : null;
     }
 }

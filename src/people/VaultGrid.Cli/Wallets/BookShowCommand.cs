@@ -15,9 +15,16 @@ internal sealed class BookShowCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var entries = (await run.Grid.Wallet.GetAddressBookAsync(run.Get(_account), run.Cancellation).OrEnd()).Items;
-        var report = new Report(new JsonObject { ["payees"] = JsonSerializer.SerializeToNode(entries, VaultGridJson.Answers.IReadOnlyListBookEntry) });
+        var report = new Report(
+            new JsonObject { ["payees"] = JsonSerializer.SerializeToNode(entries, VaultGridJson.Answers.IReadOnlyListBookEntry) }
+        );
         return entries.Count == 0
             ? report.Line("the address book has nobody on this account's chain; 'vaultgrid wallet book add' writes the request")
-            : report.Table(["name", "address", "lists"], entries.Select(entry => new[] { entry.Name ?? "-", entry.Address, string.Join(", ", entry.Lists.Where(list => list != entry.Name)) }));
+            : report.Table(
+                ["name", "address", "lists"],
+                entries.Select(entry =>
+                    new[] { entry.Name ?? "-", entry.Address, string.Join(", ", entry.Lists.Where(list => list != entry.Name)) }
+                )
+            );
     }
 }

@@ -10,12 +10,26 @@ internal sealed class PaymentFollowing(string wait)
 {
     public const string NoWait = "none";
 
-    private readonly Option<string> _wait = new Option<string>("--wait") { Description = "Until when to wait: none, sent, included or final", HelpName = "STATE", DefaultValueFactory = _ => wait }
-        .Among(NoWait, PaymentStates.Sent, PaymentStates.Included, PaymentStates.Final);
+    private readonly Option<string> _wait = new Option<string>("--wait")
+    {
+        Description = "Until when to wait: none, sent, included or final",
+        HelpName = "STATE",
+        DefaultValueFactory = _ => wait,
+    }.Among(NoWait, PaymentStates.Sent, PaymentStates.Included, PaymentStates.Final);
 
-    private readonly Option<TimeSpan?> _waitFor = Inputs.Span("--wait-for", "Stop waiting after this long; the payment goes on [default: no limit]");
-    private readonly Option<string?> _out = new("--out") { Description = "Where the request to approve goes, or the transaction that your own key signs", HelpName = "FILE" };
-    private readonly Option<bool> _ownCall = new("--own-call") { Description = "Sign by a call of your own instead of approvals, where the key's rules have a permit for your certificate" };
+    private readonly Option<TimeSpan?> _waitFor = Inputs.Span(
+        "--wait-for",
+        "Stop waiting after this long; the payment goes on [default: no limit]"
+    );
+    private readonly Option<string?> _out = new("--out")
+    {
+        Description = "Where the request to approve goes, or the transaction that your own key signs",
+        HelpName = "FILE",
+    };
+    private readonly Option<bool> _ownCall = new("--own-call")
+    {
+        Description = "Sign by a call of your own instead of approvals, where the key's rules have a permit for your certificate",
+    };
 
     public IEnumerable<Option> Waiting => [_wait, _waitFor];
 
@@ -28,27 +42,37 @@ internal sealed class PaymentFollowing(string wait)
     /// <summary>To be called before anything is ordered.</summary>
     public void Check(Invocation run)
     {
-        if (run.Get(_out) is { } path) _ = OutputFiles.Check(path);
+        if (run.Get(_out) is { } path)
+            _ = OutputFiles.Check(path);
     }
 
-    /// <summary>Follows a payment that was ordered earlier. An own call signs what it waits for, on the grid's word for what the order was.</summary>
+    /// <summary>
+    /// Follows a payment that was ordered earlier. An own call signs what it waits for, on the grid's word for what the order was.
+    /// </summary>
     public async Task<Report> FollowAsync(Invocation run, PaymentStatus payment, params string[] hoped)
     {
         if (IsOwnCall(run) && payment.Unsigned is not null)
-            payment = await (await OwnCallPayer.OpenAsync(run.Grid, run.Identity, payment.Account, run.Cancellation).OrEnd()).SignAsync(payment, run.Cancellation).OrEnd();
+            payment = await (await OwnCallPayer.OpenAsync(run.Grid, run.Identity, payment.Account, run.Cancellation).OrEnd())
+                .SignAsync(payment, run.Cancellation)
+                .OrEnd();
         return await WatchAsync(run, payment, hoped);
     }
 
     /// <summary>Follows a payment and signs nothing. The command fails where it ends in none of the hoped-for states.</summary>
     public async Task<Report> WatchAsync(Invocation run, PaymentStatus payment, params string[] hoped)
     {
-        if (payment.Unsigned is not null) await HandOutAsync(run, payment);
+        if (payment.Unsigned is not null)
+            await HandOutAsync(run, payment);
 
         // Whoever has to sign it themselves would wait for themselves.
         var waits = run.Get(_wait) != NoWait && (run.IsGiven(_wait) || payment is not { Unsigned: not null, RequestId: null });
-        if (waits && !PaymentStates.IsEnd(payment.State)) payment = await WaitAsync(run, payment);
+        if (waits && !PaymentStates.IsEnd(payment.State))
+            payment = await WaitAsync(run, payment);
         var isOver = PaymentStates.IsEnd(payment.State) || payment.State == PaymentStates.Unknown;
-        return WalletText.Report(payment, isOver && !hoped.Contains(payment.State) && (waits || wait != NoWait) ? ExitCode.Refused : ExitCode.Done);
+        return WalletText.Report(
+            payment,
+            isOver && !hoped.Contains(payment.State) && (waits || wait != NoWait) ? ExitCode.Refused : ExitCode.Done
+        );
     }
 
     private async Task HandOutAsync(Invocation run, PaymentStatus payment)
@@ -56,14 +80,19 @@ internal sealed class PaymentFollowing(string wait)
         if (run.Get(_out) is not { } path)
         {
             var again = $"vaultgrid wallet status {payment.Account} {payment.Id} --out FILE";
-            run.Screen.Progress(payment.RequestId is { } filed ? $"administrators approve request {filed} in the console, or as a file: {again}" : $"for the transaction to sign: {again}");
+            run.Screen.Progress(
+                payment.RequestId is { } filed
+                    ? $"administrators approve request {filed} in the console, or as a file: {again}"
+                    : $"for the transaction to sign: {again}"
+            );
         }
         else if (payment.RequestId is { } id)
         {
             var status = await run.Grid.GetRequestAsync(id, run.Cancellation).OrEnd();
             var request = RequestDocument.Parse((status.Request ?? default).Span).OrEnd();
             var files = new OutputFiles().AddUnlessWritten(path, request.Utf8.Span);
-            if (status.Document is { IsEmpty: false } document) files.AddUnlessWritten(RequestFile.DocumentPath(path, request.Request), document.Span);
+            if (status.Document is { IsEmpty: false } document)
+                files.AddUnlessWritten(RequestFile.DocumentPath(path, request.Request), document.Span);
             files.Write();
             run.Screen.Progress($"each administrator runs: vaultgrid approve {path} --admin-cert FILE --admin-key FILE --submit");
         }
@@ -77,11 +106,17 @@ internal sealed class PaymentFollowing(string wait)
     private async Task<PaymentStatus> WaitAsync(Invocation run, PaymentStatus payment)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(run.Cancellation);
-        if (run.Get(_waitFor) is { } limit) patience.CancelAfter(TimeSpan.FromMilliseconds(Math.Min(limit.TotalMilliseconds, int.MaxValue)));
+        if (run.Get(_waitFor) is { } limit)
+            patience.CancelAfter(TimeSpan.FromMilliseconds(Math.Min(limit.TotalMilliseconds, int.MaxValue)));
         var progress = new Lines(run.Screen);
         if (payment.State == PaymentStates.Unsigned)
         {
-            foreach (var line in payment.Effects.Append($"fee: {WalletText.FeeOf(payment)}").Concat(payment.Warnings.Select(warning => $"warning: {warning}"))) run.Screen.Progress(line);
+            foreach (
+                var line in payment
+                    .Effects.Append($"fee: {WalletText.FeeOf(payment)}")
+                    .Concat(payment.Warnings.Select(warning => $"warning: {warning}"))
+            )
+                run.Screen.Progress(line);
         }
 
         progress.Report(payment);
@@ -92,7 +127,11 @@ internal sealed class PaymentFollowing(string wait)
         catch (OperationCanceledException) when (patience.IsCancellationRequested)
         {
             throw new CommandEndedException(
-                ExitCode.Refused, "cancelled", $"stopped waiting; payment {payment.Id} goes on", $"don't order it under another id: 'vaultgrid wallet status {payment.Account} {payment.Id}' shows it, 'wallet cancel' ends it");
+                ExitCode.Refused,
+                "cancelled",
+                $"stopped waiting; payment {payment.Id} goes on",
+                $"don't order it under another id: 'vaultgrid wallet status {payment.Account} {payment.Id}' shows it, 'wallet cancel' ends it"
+            );
         }
     }
 

@@ -12,7 +12,8 @@ internal static class TransactionFiles
     public static void Write(string path, PaymentStatus payment)
     {
         var bytes = payment.Unsigned!.Value.Span;
-        if (payment.Nonce is not null) bytes = TransactionJson.Write(EthereumTransaction.DecodeUnsigned(bytes).OrEnd());
+        if (payment.Nonce is not null)
+            bytes = TransactionJson.Write(EthereumTransaction.DecodeUnsigned(bytes).OrEnd());
         new OutputFiles().AddUnlessWritten(path, bytes).Write();
     }
 
@@ -20,10 +21,14 @@ internal static class TransactionFiles
     public static byte[] ReadSigned(string path)
     {
         var file = PsbtFile.Load(path);
-        if (PsbtFile.Is(file)) return PsbtFile.Read(file, path).ToBytes();
-        return WrittenHex.TryRead(SavedText.Read(file), out var bytes)
+        if (PsbtFile.Is(file))
+            return PsbtFile.Read(file, path).ToBytes();
+        return
+            WrittenHex.TryRead(SavedText.Read(file), out var bytes)
             && (EthereumTransaction.DecodeSigned(bytes).Refusal is null || Crypto.Bitcoin.BitcoinTransaction.Parse(bytes).Refusal is null)
             ? bytes
-            : throw CommandEndedException.Refused(new Refusal(RefusalCode.WalletSignature, $"{path} is neither a signed transaction in hex nor a PSBT"));
+            : throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.WalletSignature, $"{path} is neither a signed transaction in hex nor a PSBT")
+            );
     }
 }

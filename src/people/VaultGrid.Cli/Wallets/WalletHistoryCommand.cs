@@ -14,16 +14,29 @@ internal sealed class WalletHistoryCommand : LeafCommand
         : base("history", "List an account's payments by page, newest first", "vaultgrid wallet history treasury --limit 20")
     {
         Arguments.Add(_account);
-        foreach (var option in _page.All) Options.Add(option);
+        foreach (var option in _page.All)
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var query = new PageQuery { Limit = _page.ReadLimit(run), After = run.Get(_page.After) };
         var page = await run.Grid.Wallet.ListPaymentsAsync(run.Get(_account), query, run.Cancellation).OrEnd();
-        var report = new Report(new JsonObject { ["payments"] = new JsonArray([.. page.Items.Select(WalletText.Json)]), ["next"] = page.Next }).Table(
+        var report = new Report(
+            new JsonObject { ["payments"] = new JsonArray([.. page.Items.Select(WalletText.Json)]), ["next"] = page.Next }
+        ).Table(
             ["ordered", "id", "state", "amount", "to"],
-            page.Items.Select(payment => new[] { UtcTime.Format(payment.Ordered), payment.Id, payment.State, $"{payment.Amount} {payment.Asset}", WalletText.PayeeOf(payment) }));
+            page.Items.Select(payment =>
+                new[]
+                {
+                    UtcTime.Format(payment.Ordered),
+                    payment.Id,
+                    payment.State,
+                    $"{payment.Amount} {payment.Asset}",
+                    WalletText.PayeeOf(payment),
+                }
+            )
+        );
         return _page.More(report, page.Next);
     }
 }

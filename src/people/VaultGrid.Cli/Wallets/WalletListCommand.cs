@@ -12,7 +12,8 @@ internal sealed class WalletListCommand : LeafCommand
     public WalletListCommand()
         : base("list", "List the grid's chains and the accounts on them", "vaultgrid wallet list")
     {
-        foreach (var option in _page.All) Options.Add(option);
+        foreach (var option in _page.All)
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -22,11 +23,21 @@ internal sealed class WalletListCommand : LeafCommand
         var page = await run.Grid.Wallet.ListAccountsAsync(query, run.Cancellation).OrEnd();
         var json = new JsonObject
         {
-            ["chains"] = JsonSerializer.SerializeToNode(chains, VaultGridJson.Answers.IReadOnlyListWalletChain), ["accounts"] = new JsonArray([.. page.Items.Select(WalletText.Json)]), ["next"] = page.Next,
+            ["chains"] = JsonSerializer.SerializeToNode(chains, VaultGridJson.Answers.IReadOnlyListWalletChain),
+            ["accounts"] = new JsonArray([.. page.Items.Select(WalletText.Json)]),
+            ["next"] = page.Next,
         };
         var report = new Report(json)
-            .Field("chains", chains.Count == 0 ? "none: silos have them under VaultGrid:Chains, and 'grid up --chain' starts one" : string.Join(", ", chains.Select(chain => $"{chain.Name} ({chain.Chain})")))
-            .Table(["account", "chain", "address", "key"], page.Items.Select(account => new[] { account.Name, account.Chain, account.Address, WalletText.KeyOf(account) }));
+            .Field(
+                "chains",
+                chains.Count == 0
+                    ? "none: silos have them under VaultGrid:Chains, and 'grid up --chain' starts one"
+                    : string.Join(", ", chains.Select(chain => $"{chain.Name} ({chain.Chain})"))
+            )
+            .Table(
+                ["account", "chain", "address", "key"],
+                page.Items.Select(account => new[] { account.Name, account.Chain, account.Address, WalletText.KeyOf(account) })
+            );
         foreach (var account in page.Items.Where(account => account.Alarm is not null))
             report.Field("alarm", $"{account.Name}: {account.Alarm}");
         return _page.More(report, page.Next);

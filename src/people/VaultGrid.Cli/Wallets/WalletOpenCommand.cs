@@ -8,11 +8,17 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletOpenCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Option<string> _chain = new("--chain") { Description = "The chain, by its name in 'wallet list' or as eip155:1, bitcoin:mainnet", HelpName = "CHAIN", Required = true };
+    private readonly Option<string> _chain = new("--chain")
+    {
+        Description = "The chain, by its name in 'wallet list' or as eip155:1, bitcoin:mainnet",
+        HelpName = "CHAIN",
+        Required = true,
+    };
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
     private readonly Option<string?> _key = new("--key") { Description = "Name of the key in that cluster", HelpName = "KEY" };
-    private readonly Option<DerivationPath?> _path =
-        Inputs.Path("Path of an Ethereum address or a Bitcoin account [default: the key's first, or that of --own-key's origin]");
+    private readonly Option<DerivationPath?> _path = Inputs.Path(
+        "Path of an Ethereum address or a Bitcoin account [default: the key's first, or that of --own-key's origin]"
+    );
 
     private readonly Option<string?> _own = new("--own-key")
     {
@@ -31,13 +37,15 @@ internal sealed class WalletOpenCommand : LeafCommand
     {
         _cluster.Required = false;
         Arguments.Add(_account);
-        foreach (var option in new Option[] { _chain, _cluster, _key, _path, _own, _fingerprint }) Options.Add(option);
+        foreach (var option in new Option[] { _chain, _cluster, _key, _path, _own, _fingerprint })
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var (name, own) = (run.Get(_key), run.Get(_own));
-        if (own is null ? name is null || !run.IsGiven(_cluster) : name is not null) throw CommandEndedException.Usage("give --cluster and --key, or --own-key");
+        if (own is null ? name is null || !run.IsGiven(_cluster) : name is not null)
+            throw CommandEndedException.Usage("give --cluster and --key, or --own-key");
 
         // Read here, so that a private key that was given by mistake goes nowhere.
         var bitcoin = own is null || IsEthereum(own) ? null : AccountKeyInput.Read(own, run.Get(_path), Fingerprint(run), _own.Name);
@@ -49,7 +57,10 @@ internal sealed class WalletOpenCommand : LeafCommand
             Name = run.Get(_account),
             Chain = run.Get(_chain),
             Cluster = run.IsGiven(_cluster) ? run.Get(_cluster) : null,
-            KeyId = name is null ? null : KeyId.TryParse(name, out var key) ? key : throw CommandEndedException.Usage($"'{name}' is not a key's name"),
+            KeyId =
+                name is null ? null
+                : KeyId.TryParse(name, out var key) ? key
+                : throw CommandEndedException.Usage($"'{name}' is not a key's name"),
             Path = (bitcoin?.Path ?? run.Get(_path))?.ToString(),
             OwnKey = own is null ? null : bitcoin?.ToString() ?? WrittenAddress.ReadEthereum(own).OrEnd(_own.Name).ToString(),
         };
@@ -63,15 +74,19 @@ internal sealed class WalletOpenCommand : LeafCommand
     private static bool IsEthereum(string own)
     {
         var text = PastedText.Trim(own);
-        return !File.Exists(own) && (WrittenAddress.ReadEthereum(text).Refusal is null
-            || text.StartsWith("0x", StringComparison.OrdinalIgnoreCase)
-            || text.Contains(":0x", StringComparison.OrdinalIgnoreCase)
-            || text.EndsWith(".eth", StringComparison.OrdinalIgnoreCase));
+        return !File.Exists(own)
+            && (
+                WrittenAddress.ReadEthereum(text).Refusal is null
+                || text.StartsWith("0x", StringComparison.OrdinalIgnoreCase)
+                || text.Contains(":0x", StringComparison.OrdinalIgnoreCase)
+                || text.EndsWith(".eth", StringComparison.OrdinalIgnoreCase)
+            );
     }
 
     private uint? Fingerprint(Invocation run)
     {
-        if (run.Get(_fingerprint) is not { } text) return null;
+        if (run.Get(_fingerprint) is not { } text)
+            return null;
         return ExportedKey.TryParseFingerprint(text, out var fingerprint)
             ? fingerprint
             : throw CommandEndedException.Usage("--fingerprint is 8 hex digits, such as d34db33f");

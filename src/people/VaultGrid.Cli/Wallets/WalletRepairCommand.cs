@@ -8,16 +8,18 @@ internal sealed class WalletRepairCommand : LeafCommand
 
     public WalletRepairCommand()
         : base(
-            "repair", "Compare final payments with the chain, send lost ones again, and end the alarm",
-            "vaultgrid wallet repair treasury") =>
-        Arguments.Add(_account);
+            "repair",
+            "Compare final payments with the chain, send lost ones again, and end the alarm",
+            "vaultgrid wallet repair treasury"
+        ) => Arguments.Add(_account);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var account = await run.Grid.Wallet.RepairAccountAsync(run.Get(_account), run.Cancellation).OrEnd();
         return account.Alarm is null
             ? WalletText.Report(account).Line("no final payment is missing from the chain")
-            : WalletText.Report(account, ExitCode.Refused)
+            : WalletText
+                .Report(account, ExitCode.Refused)
                 .Line("lost payments are in no block yet: 'vaultgrid wallet status' says what each waits for; then repeat this command");
     }
 }

@@ -7,9 +7,19 @@ internal sealed class WalletReplaceCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Argument<string> _id = WalletCommands.Payment();
-    private readonly Option<string?> _ceiling = new("--fee-ceiling") { Description = "A higher ceiling, in the chain's coin; administrators approve it", HelpName = "AMOUNT" };
-    private readonly Option<bool> _freeId = new("--free-id") { Description = "Only drop it if it is not signed, and let its id be ordered again" };
-    private readonly Option<bool> _giveUp = new("--give-up") { Description = "Stop following a payment whose state is 'unknown', paid or not" };
+    private readonly Option<string?> _ceiling = new("--fee-ceiling")
+    {
+        Description = "A higher ceiling, in the chain's coin; administrators approve it",
+        HelpName = "AMOUNT",
+    };
+    private readonly Option<bool> _freeId = new("--free-id")
+    {
+        Description = "Only drop it if it is not signed, and let its id be ordered again",
+    };
+    private readonly Option<bool> _giveUp = new("--give-up")
+    {
+        Description = "Stop following a payment whose state is 'unknown', paid or not",
+    };
     private readonly PaymentFollowing _following = new(PaymentStates.Final);
     private readonly bool _cancels;
 
@@ -20,7 +30,8 @@ internal sealed class WalletReplaceCommand : LeafCommand
         Arguments.Add(_account);
         Arguments.Add(_id);
         Option[] own = cancels ? [_ceiling, _freeId, _giveUp] : [_ceiling];
-        foreach (var option in own.Concat(_following.All)) Options.Add(option);
+        foreach (var option in own.Concat(_following.All))
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -28,8 +39,20 @@ internal sealed class WalletReplaceCommand : LeafCommand
         _following.Check(run);
         var (wallet, account, id) = (run.Grid.Wallet, run.Get(_account), run.Get(_id));
         var before = await wallet.GetPaymentAsync(account, id, run.Cancellation).OrEnd();
-        var order = new ReplacementOrder { FeeCeiling = run.Get(_ceiling), Replaces = before.Hash, FreeId = run.Get(_freeId), GiveUp = run.Get(_giveUp) };
-        var payment = await (_cancels ? wallet.CancelAsync(account, id, order, run.Cancellation) : wallet.SpeedUpAsync(account, id, order, run.Cancellation)).OrEnd();
-        return await _following.FollowAsync(run, payment, _cancels || payment.Transactions[^1].Cancels ? [PaymentStates.Cancelled, PaymentStates.Dropped] : [PaymentStates.Final]);
+        var order = new ReplacementOrder
+        {
+            FeeCeiling = run.Get(_ceiling),
+            Replaces = before.Hash,
+            FreeId = run.Get(_freeId),
+            GiveUp = run.Get(_giveUp),
+        };
+        var payment = await (
+            _cancels ? wallet.CancelAsync(account, id, order, run.Cancellation) : wallet.SpeedUpAsync(account, id, order, run.Cancellation)
+        ).OrEnd();
+        return await _following.FollowAsync(
+            run,
+            payment,
+            _cancels || payment.Transactions[^1].Cancels ? [PaymentStates.Cancelled, PaymentStates.Dropped] : [PaymentStates.Final]
+        );
     }
 }

@@ -6,17 +6,52 @@ namespace VaultGrid.Cli.Wallets;
 
 internal sealed class WalletSendCommand : LeafCommand
 {
-    private readonly Argument<string?> _account = new("ACCOUNT") { Description = "Name of the account; may be left out where you see only one", Arity = ArgumentArity.ZeroOrOne };
-    private readonly Option<string> _to = new("--to") { Description = "Who is paid: a name of the address book, or a whole address", HelpName = "PAYEE", Required = true };
-    private readonly Option<string> _amount = new("--amount") { Description = "How much, in whole units such as 1.5", HelpName = "AMOUNT", Required = true };
-    private readonly Option<string?> _asset =
-        new("--asset") { Description = "A token's symbol or contract [default: the chain's coin]", HelpName = "SYMBOL" };
-    private readonly Option<string?> _id = new("--id") { Description = "Your name for the payment; the same id is never paid twice [default: a new one]", HelpName = "ID" };
-    private readonly Option<string?> _purpose = new("--purpose") { Description = "What it is for; approvers and the statement show it", HelpName = "TEXT" };
+    private readonly Argument<string?> _account = new("ACCOUNT")
+    {
+        Description = "Name of the account; may be left out where you see only one",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+    private readonly Option<string> _to = new("--to")
+    {
+        Description = "Who is paid: a name of the address book, or a whole address",
+        HelpName = "PAYEE",
+        Required = true,
+    };
+    private readonly Option<string> _amount = new("--amount")
+    {
+        Description = "How much, in whole units such as 1.5",
+        HelpName = "AMOUNT",
+        Required = true,
+    };
+    private readonly Option<string?> _asset = new("--asset")
+    {
+        Description = "A token's symbol or contract [default: the chain's coin]",
+        HelpName = "SYMBOL",
+    };
+    private readonly Option<string?> _id = new("--id")
+    {
+        Description = "Your name for the payment; the same id is never paid twice [default: a new one]",
+        HelpName = "ID",
+    };
+    private readonly Option<string?> _purpose = new("--purpose")
+    {
+        Description = "What it is for; approvers and the statement show it",
+        HelpName = "TEXT",
+    };
     private readonly Option<string?> _data = new("--data") { Description = "Call data for the contract at --to", HelpName = "HEX" };
-    private readonly Option<string?> _ceiling = new("--fee-ceiling") { Description = "Most that the chain may take, speeding up included, in its coin [default: four times the fee]", HelpName = "AMOUNT" };
-    private readonly Option<TimeSpan?> _expires = Inputs.Span("--expires", "When it is dropped unless it is signed, at most 7d [default: 24h, and as long as rules have a signature wait]");
-    private readonly Option<bool> _unlisted = new("--unlisted") { Description = "Pay an address that the address book lacks, where the key's rules allow that" };
+    private readonly Option<string?> _ceiling = new("--fee-ceiling")
+    {
+        Description = "Most that the chain may take, speeding up included, in its coin [default: four times the fee]",
+        HelpName = "AMOUNT",
+    };
+    private readonly Option<TimeSpan?> _expires = Inputs.Span(
+        "--expires",
+        "When it is dropped unless it is signed, at most 7d [default: 24h, and as long as rules have a signature wait]"
+    );
+    private readonly Option<bool> _unlisted = new("--unlisted")
+    {
+        Description = "Pay an address that the address book lacks, where the key's rules allow that",
+    };
     private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Build and explain it, and order nothing" };
     private readonly PaymentFollowing _following = new(PaymentStates.Final);
     private readonly bool _sweeps;
@@ -27,25 +62,35 @@ internal sealed class WalletSendCommand : LeafCommand
         _sweeps = sweeps;
         Arguments.Add(_account);
         Option[] what = sweeps ? [_to, _asset] : [_to, _amount, _asset, _data];
-        foreach (var option in what.Concat([_id, _purpose, _ceiling, _expires, _unlisted, _dryRun]).Concat(_following.All)) Options.Add(option);
+        foreach (var option in what.Concat([_id, _purpose, _ceiling, _expires, _unlisted, _dryRun]).Concat(_following.All))
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var order = OrderOf(run);
         var account = run.Get(_account) ?? await OnlyAccountAsync(run);
-        if (!_following.OutputExists(run) || !await IsOrderedAsync(run, account, order.Id)) _following.Check(run);
-        if (run.Get(_dryRun)) return WalletText.Report(await run.Grid.Wallet.PreviewAsync(account, order, run.Cancellation).OrEnd());
+        if (!_following.OutputExists(run) || !await IsOrderedAsync(run, account, order.Id))
+            _following.Check(run);
+        if (run.Get(_dryRun))
+            return WalletText.Report(await run.Grid.Wallet.PreviewAsync(account, order, run.Cancellation).OrEnd());
 
         // Said before the grid is asked: its answer may be what gets lost.
-        if (run.Get(_id) is null) run.Screen.Progress($"to repeat this command without paying twice, add --id {order.Id}");
-        var ordered = _following.IsOwnCall(run) ? run.Grid.PayByOwnCallAsync(run.Identity, account, order, run.Cancellation) : run.Grid.Wallet.SendAsync(account, order, run.Cancellation);
+        if (run.Get(_id) is null)
+            run.Screen.Progress($"to repeat this command without paying twice, add --id {order.Id}");
+        var ordered = _following.IsOwnCall(run)
+            ? run.Grid.PayByOwnCallAsync(run.Identity, account, order, run.Cancellation)
+            : run.Grid.Wallet.SendAsync(account, order, run.Cancellation);
         return await _following.WatchAsync(run, await ordered.OrEnd(), PaymentStates.Final);
     }
 
-    private static async Task<string> OnlyAccountAsync(Invocation run) => (await run.Grid.Wallet.ListAccountsAsync(new PageQuery { Limit = 2 }, run.Cancellation).OrEnd()).Items is [var only]
-        ? only.Name
-        : throw CommandEndedException.Usage("name the account that pays", "'vaultgrid wallet list' shows the accounts, 'vaultgrid wallet open' opens one");
+    private static async Task<string> OnlyAccountAsync(Invocation run) =>
+        (await run.Grid.Wallet.ListAccountsAsync(new PageQuery { Limit = 2 }, run.Cancellation).OrEnd()).Items is [var only]
+            ? only.Name
+            : throw CommandEndedException.Usage(
+                "name the account that pays",
+                "'vaultgrid wallet list' shows the accounts, 'vaultgrid wallet open' opens one"
+            );
 
     private static async Task<bool> IsOrderedAsync(Invocation run, string account, string id) =>
         await run.Grid.Wallet.GetPaymentAsync(account, id, run.Cancellation) switch
@@ -68,9 +113,13 @@ internal sealed class WalletSendCommand : LeafCommand
             Expires = run.Now + run.Get(_expires),
             Unlisted = run.Get(_unlisted),
         };
-        if (_sweeps || run.Get(_data) is not { } hex) return order;
+        if (_sweeps || run.Get(_data) is not { } hex)
+            return order;
         return Hex.TryDecode(PastedText.Trim(hex).ToLowerInvariant(), out var data)
-            ? order with { Data = data }
+            ? order with
+            {
+                Data = data,
+            }
             : throw CommandEndedException.Usage("--data is 0x and pairs of hex digits");
     }
 }

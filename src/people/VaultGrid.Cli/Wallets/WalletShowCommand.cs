@@ -23,8 +23,10 @@ internal sealed class WalletShowCommand : LeafCommand
         report.Json["balances"] = JsonSerializer.SerializeToNode(balances, VaultGridJson.Answers.IReadOnlyListAssetBalance);
         report.Table(
             ["asset", "balance", "available", "contract"],
-            balances.Select(balance => new[] { balance.Asset, balance.Amount, balance.Available, balance.Contract ?? "-" }));
-        foreach (var failed in balances.Where(balance => balance.Problem is not null)) report.Field(failed.Asset, failed.Problem);
+            balances.Select(balance => new[] { balance.Asset, balance.Amount, balance.Available, balance.Contract ?? "-" })
+        );
+        foreach (var failed in balances.Where(balance => balance.Problem is not null))
+            report.Field(failed.Asset, failed.Problem);
         return report;
     }
 }

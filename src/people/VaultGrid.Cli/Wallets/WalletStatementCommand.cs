@@ -10,35 +10,59 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletStatementCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Option<string> _out = new("--out") { Description = "Where the CSV goes; - for standard output", HelpName = "FILE", Required = true };
+    private readonly Option<string> _out = new("--out")
+    {
+        Description = "Where the CSV goes; - for standard output",
+        HelpName = "FILE",
+        Required = true,
+    };
     private readonly Option<string?> _from = new("--from") { Description = "First day, in UTC", HelpName = "YYYY-MM-DD" };
     private readonly Option<string?> _through = new("--through") { Description = "Last day, in UTC", HelpName = "YYYY-MM-DD" };
 
     public WalletStatementCommand()
-        : base("statement", "Write an account's payments as CSV for bookkeeping", "vaultgrid wallet statement treasury --from 2027-01-01 --through 2027-01-31 --out january.csv")
+        : base(
+            "statement",
+            "Write an account's payments as CSV for bookkeeping",
+            "vaultgrid wallet statement treasury --from 2027-01-01 --through 2027-01-31 --out january.csv"
+        )
     {
         Arguments.Add(_account);
-        foreach (var option in new Option[] { _out, _from, _through }) Options.Add(option);
+        foreach (var option in new Option[] { _out, _from, _through })
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var (path, first, last) = (run.Get(_out), Day(run, _from), Day(run, _through));
-        if (first > last) throw CommandEndedException.Usage("--from is later than --through");
+        if (first > last)
+            throw CommandEndedException.Usage("--from is later than --through");
         var isPiped = OutputFiles.IsStandardOutput(path);
         await using var output = OutputData.Open(path);
         long count;
 
         // Without the byte order mark, Excel reads a file in the machine's code page.
-        await using (var writer = new StreamWriter(output.Stream, new UTF8Encoding(encoderShouldEmitUTF8Identifier: !isPiped), leaveOpen: true))
-            count = await run.Grid.Wallet.WriteStatementAsync(run.Get(_account), writer, first, last > run.Now ? null : last?.AddDays(1), run.Cancellation).OrEnd();
+        await using (
+            var writer = new StreamWriter(output.Stream, new UTF8Encoding(encoderShouldEmitUTF8Identifier: !isPiped), leaveOpen: true)
+        )
+            count = await run
+                .Grid.Wallet.WriteStatementAsync(
+                    run.Get(_account),
+                    writer,
+                    first,
+                    last > run.Now ? null : last?.AddDays(1),
+                    run.Cancellation
+                )
+                .OrEnd();
         await output.CommitAsync(run.Cancellation);
-        return isPiped ? Report.ShownAlready : new Report(new JsonObject { ["file"] = path, ["payments"] = count }).Line($"wrote {path}").Field("payments", count);
+        return isPiped
+            ? Report.ShownAlready
+            : new Report(new JsonObject { ["file"] = path, ["payments"] = count }).Line($"wrote {path}").Field("payments", count);
     }
 
     private static DateTimeOffset? Day(Invocation run, Option<string?> option)
     {
-        if (run.Get(option) is not { } text) return null;
+        if (run.Get(option) is not { } text)
+            return null;
         return DateTimeOffset.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var day)
             ? day
             : throw CommandEndedException.Usage($"{option.Name} is a day such as 2027-01-31");

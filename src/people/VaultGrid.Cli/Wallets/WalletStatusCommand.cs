@@ -14,9 +14,14 @@ internal sealed class WalletStatusCommand : LeafCommand
     {
         Arguments.Add(_account);
         Arguments.Add(_id);
-        foreach (var option in _following.All) Options.Add(option);
+        foreach (var option in _following.All)
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run) =>
-        await _following.FollowAsync(run, await run.Grid.Wallet.GetPaymentAsync(run.Get(_account), run.Get(_id), run.Cancellation).OrEnd(), PaymentStates.Final);
+        await _following.FollowAsync(
+            run,
+            await run.Grid.Wallet.GetPaymentAsync(run.Get(_account), run.Get(_id), run.Cancellation).OrEnd(),
+            PaymentStates.Final
+        );
 }

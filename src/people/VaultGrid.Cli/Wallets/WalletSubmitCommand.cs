@@ -13,8 +13,10 @@ internal sealed class WalletSubmitCommand : LeafCommand
     public WalletSubmitCommand()
         : base("submit", "Bring a payment's transaction that your own key has signed", "vaultgrid wallet submit savings rent-3 signed.hex")
     {
-        foreach (var argument in new Argument[] { _account, _id, _file }) Arguments.Add(argument);
-        foreach (var option in _following.Waiting) Options.Add(option);
+        foreach (var argument in new Argument[] { _account, _id, _file })
+            Arguments.Add(argument);
+        foreach (var option in _following.Waiting)
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)

@@ -4,8 +4,8 @@ using System.Security.Cryptography;
 namespace VaultGrid.Dealing;
 
 /// <summary>
-/// A private key on secp256k1 that exists already and is to be sharded: 32 raw bytes, their hex digits, or a <see cref="CredentialFile"/>. It moves into locked
-/// memory; what it was read from is wiped.
+/// A private key on secp256k1 that exists already and is to be sharded: 32 raw bytes, their hex digits, or a <see cref="CredentialFile"/>.
+/// It moves into locked memory; what it was read from is wiped.
 /// </summary>
 /// <remarks>An encrypted file is opened by the platform's crypto library, which holds the key for a moment and wipes it.</remarks>
 [DebuggerDisplay("ExistingKey(redacted)")]
@@ -20,8 +20,10 @@ public static class ExistingKey
     /// <summary>True where the file can't be read without a passphrase.</summary>
     public static bool IsEncrypted(ReadOnlySpan<byte> file)
     {
-        if (file.Length == PrivateKey.Length || !CredentialFile.Of(file, Name).Is(out var read, out _)) return false;
-        using (read) return read.IsEncrypted;
+        if (file.Length == PrivateKey.Length || !CredentialFile.Of(file, Name).Is(out var read, out _))
+            return false;
+        using (read)
+            return read.IsEncrypted;
     }
 
     /// <summary>Reads a key and wipes the buffer that it came in.</summary>
@@ -34,7 +36,8 @@ public static class ExistingKey
     {
         try
         {
-            if (file.Length == PrivateKey.Length) return PrivateKey.Take(file);
+            if (file.Length == PrivateKey.Length)
+                return PrivateKey.Take(file);
             Span<byte> key = stackalloc byte[PrivateKey.Length];
             return TryHex(file, key) ? PrivateKey.Take(key) : FromCredential(file, passphrase);
         }
@@ -47,24 +50,35 @@ public static class ExistingKey
     // As wallets export it: 64 hex digits of either case, perhaps 0x before them, blanks around them. No branch on a digit.
     private static bool TryHex(ReadOnlySpan<byte> file, Span<byte> key)
     {
-        if (file.Length > Limit) return false;
+        if (file.Length > Limit)
+            return false;
         Span<char> room = stackalloc char[file.Length];
         ReadOnlySpan<char> text = room[..SavedText.CopyTo(file, room)].Trim();
-        if (text.StartsWith("0x", StringComparison.OrdinalIgnoreCase)) text = text[2..];
-        var isHex = text.Length == 2 * PrivateKey.Length && Convert.FromHexString(text, key, out _, out _) == System.Buffers.OperationStatus.Done;
+        if (text.StartsWith("0x", StringComparison.OrdinalIgnoreCase))
+            text = text[2..];
+        var isHex =
+            text.Length == 2 * PrivateKey.Length && Convert.FromHexString(text, key, out _, out _) == System.Buffers.OperationStatus.Done;
         CryptographicOperations.ZeroMemory(System.Runtime.InteropServices.MemoryMarshal.AsBytes(room));
         return isHex;
     }
 
     private static Outcome<PrivateKey> FromCredential(ReadOnlySpan<byte> bytes, SecretBytes? passphrase)
     {
-        if (!CredentialFile.Of(bytes, Name).Is(out var file, out var refusal)) return refusal;
+        if (!CredentialFile.Of(bytes, Name).Is(out var file, out var refusal))
+            return refusal;
         using (file)
         {
-            if (!file.Kinds.Any()) return new Refusal(RefusalCode.InputMalformed, "a key to import is a file of 32 raw bytes, 64 hex digits, or a private key in PEM, DER or PKCS#12");
-            if (passphrase is not null) file.UsePassphrase(passphrase);
-            if (!file.OpenKey().Is(out var key, out refusal)) return refusal;
-            using (key) return key is ECDsa curve ? Scalar(curve) : Foreign();
+            if (!file.Kinds.Any())
+                return new Refusal(
+                    RefusalCode.InputMalformed,
+                    "a key to import is a file of 32 raw bytes, 64 hex digits, or a private key in PEM, DER or PKCS#12"
+                );
+            if (passphrase is not null)
+                file.UsePassphrase(passphrase);
+            if (!file.OpenKey().Is(out var key, out refusal))
+                return refusal;
+            using (key)
+                return key is ECDsa curve ? Scalar(curve) : Foreign();
         }
     }
 

@@ -12,7 +12,8 @@ public sealed partial class LocalCeremony
     {
         var passphrase = ReadPassphrase(PassphraseIn(directory));
         LocalCeremony ceremony;
-        using (var authorities = Steps.Done(GridAuthorities.Open(Path.Combine(directory, "ca"), Terms, time), "opening the CAs")) ceremony = new LocalCeremony(directory, authorities, time, passphrase);
+        using (var authorities = Steps.Done(GridAuthorities.Open(Path.Combine(directory, "ca"), Terms, time), "opening the CAs"))
+            ceremony = new LocalCeremony(directory, authorities, time, passphrase);
         ceremony.Admins = [.. Enumerable.Range(1, AdminsIn(directory)).Select(number => ceremony.ReadAdmin((uint)number))];
         ceremony.AdminsPolicy = ReadPolicy(directory);
         return ceremony;
@@ -20,7 +21,8 @@ public sealed partial class LocalCeremony
 
     internal static string PolicyIn(string directory) => Path.Combine(directory, "admins.json");
 
-    internal static KeyPolicy ReadPolicy(string directory) => Steps.Done(KeyPolicy.Parse(File.ReadAllBytes(PolicyIn(directory))), $"the policy in {PolicyIn(directory)}");
+    internal static KeyPolicy ReadPolicy(string directory) =>
+        Steps.Done(KeyPolicy.Parse(File.ReadAllBytes(PolicyIn(directory))), $"the policy in {PolicyIn(directory)}");
 
     internal static int AdminsIn(string directory) => ReadPolicy(directory).Admins.Length;
 
@@ -29,7 +31,8 @@ public sealed partial class LocalCeremony
     {
         var trusted = Trusted();
         var soon = _time.GetUtcNow() + (Terms.ListValidity / 2);
-        if (trusted.Authorities.All(authority => trusted.ListOf(authority)?.NextUpdate > soon)) return;
+        if (trusted.Authorities.All(authority => trusted.ListOf(authority)?.NextUpdate > soon))
+            return;
         _ = Steps.Done(With(authorities => authorities.RefreshLists(_passphrase)), "renewing the revocation lists");
         WriteBundle();
     }

@@ -91,19 +91,22 @@ public sealed partial class LocalCeremony : IDisposable
     /// <summary>The CA bundle as it is now.</summary>
     public AuthorityFile Bundle()
     {
-        lock (_gate) return new AuthorityFile(_bundle.ToPem());
+        lock (_gate)
+            return new AuthorityFile(_bundle.ToPem());
     }
 
     /// <summary>The CA bundle, verified.</summary>
     public TrustedAuthorities Trusted()
     {
-        lock (_gate) return _trusted;
+        lock (_gate)
+            return _trusted;
     }
 
     /// <summary>Certifies a node's D key, if its enclave has pinned <see cref="AdminsPolicy"/>.</summary>
     public Outcome<IssuedCertificate> Certify(ReadOnlySpan<byte> request, NodeId node)
     {
-        if (!DeviceRequest.Parse(request).Is(out var parsed, out var refusal)) return refusal;
+        if (!DeviceRequest.Parse(request).Is(out var parsed, out var refusal))
+            return refusal;
         return With(authorities => authorities.CertifyDevice(parsed, node, AdminsPolicy.Hash().ToArray(), _passphrase));
     }
 
@@ -151,21 +154,26 @@ public sealed partial class LocalCeremony : IDisposable
     /// <param name="quorum">How many must approve.</param>
     /// <param name="algorithms">What it may sign.</param>
     /// <param name="paths">Where it may sign.</param>
-    public KeyPolicy Policy(KeyId key, int quorum, IEnumerable<SigningAlgorithm> algorithms, IEnumerable<PathPattern> paths) => new()
-    {
-        KeyId = key,
-        Number = 1,
-        Predecessor = null,
-        Quorum = quorum,
-        Admins = [.. Admins.Select(admin => PolicyAdmin.Of(admin.Certificate)).OrderBy(admin => admin.Identity, StringComparer.Ordinal)],
-        Algorithms = [.. algorithms],
-        Paths = [.. paths],
-    };
+    public KeyPolicy Policy(KeyId key, int quorum, IEnumerable<SigningAlgorithm> algorithms, IEnumerable<PathPattern> paths) =>
+        new()
+        {
+            KeyId = key,
+            Number = 1,
+            Predecessor = null,
+            Quorum = quorum,
+            Admins =
+            [
+                .. Admins.Select(admin => PolicyAdmin.Of(admin.Certificate)).OrderBy(admin => admin.Identity, StringComparer.Ordinal),
+            ],
+            Algorithms = [.. algorithms],
+            Paths = [.. paths],
+        };
 
     /// <inheritdoc/>
     public void Dispose()
     {
-        foreach (var admin in Admins) admin.Dispose();
+        foreach (var admin in Admins)
+            admin.Dispose();
         _passphrase.Dispose();
     }
 
@@ -175,7 +183,10 @@ public sealed partial class LocalCeremony : IDisposable
         try
         {
             _passphrase.CopyTo(passphrase);
-            return Steps.Done(TlsIdentity.FromPem(File.ReadAllText(certificateFile), File.ReadAllText(keyFile), passphrase), "the client's certificate");
+            return Steps.Done(
+                TlsIdentity.FromPem(File.ReadAllText(certificateFile), File.ReadAllText(keyFile), passphrase),
+                "the client's certificate"
+            );
         }
         finally
         {
@@ -208,11 +219,23 @@ public sealed partial class LocalCeremony : IDisposable
         using var client = SigningKey.Generate(SigningKeyKind.P256);
         _ = Issue(CertificateIdentity.Client(ClientName).Value, client, ServerNames.None, ClientCertificateFile, ClientKeyFile);
         using var relay = SigningKey.Generate(SigningKeyKind.P256);
-        _ = Issue(CertificateIdentity.Relay("local").Value, relay, new ServerNames(["localhost"], [IPAddress.Loopback]), RelayCertificateFile, RelayKeyFile);
+        _ = Issue(
+            CertificateIdentity.Relay("local").Value,
+            relay,
+            new ServerNames(["localhost"], [IPAddress.Loopback]),
+            RelayCertificateFile,
+            RelayKeyFile
+        );
     }
 
     private RoleCertificate Issue(
-        CertificateIdentity identity, SigningKey key, ServerNames names, string certificateFile, string keyFile, ClientClaims? claims = null)
+        CertificateIdentity identity,
+        SigningKey key,
+        ServerNames names,
+        string certificateFile,
+        string keyFile,
+        ClientClaims? claims = null
+    )
     {
         var issued = With(authorities => authorities.Issue(identity, key.Public, names, _passphrase, claims)).Value;
         SigningKeyFile.Write(keyFile, key, _passphrase, KeyProtection.UnsafeFast);

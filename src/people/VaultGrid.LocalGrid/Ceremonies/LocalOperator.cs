@@ -21,7 +21,8 @@ public sealed class LocalOperator : IDisposable
     public OperatorSignature Sign(TrustBody trust) => TrustSigner.Sign(trust, Certificate, _key).Value;
 
     /// <summary>What an honest operator does first (<see cref="TrustReview"/>).</summary>
-    public static Outcome<Done> Review(TrustBody trust, TrustBody? before, TrustedAuthorities authorities, DateTimeOffset now) => TrustReview.Check(trust, before, authorities, now);
+    public static Outcome<Done> Review(TrustBody trust, TrustBody? before, TrustedAuthorities authorities, DateTimeOffset now) =>
+        TrustReview.Check(trust, before, authorities, now);
 
     /// <inheritdoc/>
     public void Dispose() => _key.Dispose();

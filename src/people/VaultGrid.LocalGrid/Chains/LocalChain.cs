@@ -7,7 +7,10 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.LocalGrid;
 
-/// <summary>An EVM chain on this machine's loopback: Foundry's anvil. A block is final two blocks later. What fails throws <see cref="LocalGridException"/>.</summary>
+/// <summary>
+/// An EVM chain on this machine's loopback: Foundry's anvil. A block is final two blocks later. What fails throws
+/// <see cref="LocalGridException"/>.
+/// </summary>
 public sealed class LocalChain : IAsyncDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
@@ -41,18 +44,36 @@ public sealed class LocalChain : IAsyncDisposable
     public LocalProcess Process { get; }
 
     /// <summary>Starts a chain, with its log in <paramref name="directory"/>. It ends with this process at the latest.</summary>
-    public static async Task<LocalChain> StartAsync(string directory, LocalChainOptions? options = null, CancellationToken cancellationToken = default)
+    public static async Task<LocalChain> StartAsync(
+        string directory,
+        LocalChainOptions? options = null,
+        CancellationToken cancellationToken = default
+    )
     {
         options ??= new();
-        var program = Anvil.Find() ?? throw new LocalGridException($"a local chain needs Foundry's anvil: run 'eng/setup chain', put it on the PATH, or name it in {Anvil.Variable}");
-        if (options.Port != 0) FreePort.Demand(options.Port, "the local chain");
+        var program = Anvil.Find()
+            ?? throw new LocalGridException(
+                $"a local chain needs Foundry's anvil: run 'eng/setup chain', put it on the PATH, or name it in {Anvil.Variable}"
+            );
+        if (options.Port != 0)
+            FreePort.Demand(options.Port, "the local chain");
         var port = options.Port == 0 ? FreePort.Take() : options.Port;
         AtomicFile.CreateDirectory(directory);
-        var chain = new LocalChain(new LocalProcess("local chain", program, Anvil.Arguments(directory, port, options), Path.Combine(directory, "chain.log")), port, options.ChainId);
+        var chain = new LocalChain(
+            new LocalProcess("local chain", program, Anvil.Arguments(directory, port, options), Path.Combine(directory, "chain.log")),
+            port,
+            options.ChainId
+        );
         try
         {
             await chain.Process.StartAsync().ConfigureAwait(false);
-            await chain.Process.WaitAsync(async token => (await chain.Client.HeightAsync(token).ConfigureAwait(false)).Refusal is null, Patience, cancellationToken).ConfigureAwait(false);
+            await chain
+                .Process.WaitAsync(
+                    async token => (await chain.Client.HeightAsync(token).ConfigureAwait(false)).Refusal is null,
+                    Patience,
+                    cancellationToken
+                )
+                .ConfigureAwait(false);
 
             // anvil has no state to prove of blocks from before its start, so the finalised block must be a later one.
             await chain.MineAsync(3, cancellationToken).ConfigureAwait(false);
@@ -66,7 +87,14 @@ public sealed class LocalChain : IAsyncDisposable
     }
 
     /// <summary>New settings for a client of this chain.</summary>
-    public ChainSettings Settings() => new() { ChainId = ChainId, Nodes = [new() { Url = Url }], PollInterval = TimeSpan.FromMilliseconds(25), Timeout = Patience };
+    public ChainSettings Settings() =>
+        new()
+        {
+            ChainId = ChainId,
+            Nodes = [new() { Url = Url }],
+            PollInterval = TimeSpan.FromMilliseconds(25),
+            Timeout = Patience,
+        };
 
     /// <summary>Sets an account's balance.</summary>
     public async Task FundAsync(EthereumAddress address, UInt256 wei, CancellationToken cancellationToken = default)
@@ -74,24 +102,36 @@ public sealed class LocalChain : IAsyncDisposable
         await AskAsync("anvil_setBalance", [address.ToString(), Abi.Word(wei).ToString()], cancellationToken).ConfigureAwait(false);
 
         // Until the next block, the state isn't the one of the newest header, and proofs fail.
-        if ((await AskAsync("anvil_getAutomine", [], cancellationToken).ConfigureAwait(false)).GetBoolean()) await MineAsync(1, cancellationToken).ConfigureAwait(false);
+        if ((await AskAsync("anvil_getAutomine", [], cancellationToken).ConfigureAwait(false)).GetBoolean())
+            await MineAsync(1, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Mines blocks now.</summary>
-    public Task MineAsync(int blocks = 1, CancellationToken cancellationToken = default) => AskAsync("anvil_mine", [blocks], cancellationToken);
+    public Task MineAsync(int blocks = 1, CancellationToken cancellationToken = default) =>
+        AskAsync("anvil_mine", [blocks], cancellationToken);
 
     /// <summary>With false, transactions wait in the pool until <see cref="MineAsync"/>.</summary>
-    public Task AutomineAsync(bool isOn, CancellationToken cancellationToken = default) => AskAsync("evm_setAutomine", [isOn], cancellationToken);
+    public Task AutomineAsync(bool isOn, CancellationToken cancellationToken = default) =>
+        AskAsync("evm_setAutomine", [isOn], cancellationToken);
 
     /// <summary>Replaces the newest blocks with empty ones; their transactions are forgotten.</summary>
-    public Task ReorganiseAsync(int depth, CancellationToken cancellationToken = default) => AskAsync("anvil_reorg", [depth, new JsonArray()], cancellationToken);
+    public Task ReorganiseAsync(int depth, CancellationToken cancellationToken = default) =>
+        AskAsync("anvil_reorg", [depth, new JsonArray()], cancellationToken);
 
     /// <summary>Deploys an ERC-20 token that anybody can mint.</summary>
     public async Task<Asset> DeployTokenAsync(string symbol, int decimals, CancellationToken cancellationToken = default)
     {
         using var file = new StreamReader(typeof(LocalChain).Assembly.GetManifestResourceStream("PlayToken.hex")!);
-        byte[] creation = [.. Convert.FromHexString((await file.ReadToEndAsync(cancellationToken).ConfigureAwait(false)).Trim()), .. Abi.Encode(symbol, (ulong)decimals)];
-        return new Asset(symbol, decimals, (await TransactAsync(new EvmCall(null, creation), cancellationToken).ConfigureAwait(false)).Contract);
+        byte[] creation =
+        [
+            .. Convert.FromHexString((await file.ReadToEndAsync(cancellationToken).ConfigureAwait(false)).Trim()),
+            .. Abi.Encode(symbol, (ulong)decimals),
+        ];
+        return new Asset(
+            symbol,
+            decimals,
+            (await TransactAsync(new EvmCall(null, creation), cancellationToken).ConfigureAwait(false)).Contract
+        );
     }
 
     /// <summary>Gives an account more of a token from <see cref="DeployTokenAsync"/>.</summary>
@@ -105,8 +145,13 @@ public sealed class LocalChain : IAsyncDisposable
         await _sender.WaitAsync(cancellationToken).ConfigureAwait(false);
         try
         {
-            var hash = Hash256.Parse((await AskAsync("eth_sendTransaction", [call.ToJson()], cancellationToken).ConfigureAwait(false)).ToString());
-            return Demand(await Client.WaitAsync(hash, TransactionStage.Included, Patience, null, cancellationToken).ConfigureAwait(false), "a transaction").Receipt!;
+            var hash = Hash256.Parse(
+                (await AskAsync("eth_sendTransaction", [call.ToJson()], cancellationToken).ConfigureAwait(false)).ToString()
+            );
+            return Demand(
+                await Client.WaitAsync(hash, TransactionStage.Included, Patience, null, cancellationToken).ConfigureAwait(false),
+                "a transaction"
+            ).Receipt!;
         }
         finally
         {
@@ -115,7 +160,8 @@ public sealed class LocalChain : IAsyncDisposable
     }
 
     /// <summary>Calls any method of the node.</summary>
-    public Task<JsonElement> CallAsync(string method, params JsonNode?[] parameters) => AskAsync(method, new JsonArray(parameters), CancellationToken.None);
+    public Task<JsonElement> CallAsync(string method, params JsonNode?[] parameters) =>
+        AskAsync(method, new JsonArray(parameters), CancellationToken.None);
 
     /// <summary>Stops the node.</summary>
     public ValueTask DisposeAsync()
@@ -126,7 +172,10 @@ public sealed class LocalChain : IAsyncDisposable
     }
 
     private static T Demand<T>(Outcome<T> outcome, string what)
-        where T : notnull => outcome.Is(out var value, out var refusal) ? value : throw new LocalGridException($"{what} failed on the local chain: {refusal.Detail}");
+        where T : notnull =>
+        outcome.Is(out var value, out var refusal)
+            ? value
+            : throw new LocalGridException($"{what} failed on the local chain: {refusal.Detail}");
 
     private async Task<JsonElement> AskAsync(string method, JsonArray parameters, CancellationToken cancellationToken) =>
         Demand(await Client.AskAsync(method, parameters, cancellationToken).ConfigureAwait(false), method);

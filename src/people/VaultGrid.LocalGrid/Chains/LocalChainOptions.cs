@@ -9,10 +9,14 @@ public sealed record LocalChainOptions
     /// <summary>Its port on 127.0.0.1; 0 takes a free one.</summary>
     public int Port { get; init; }
 
-    /// <summary>Each transaction gets a block at once. With a time here, blocks also come by themselves, so that transactions become final.</summary>
+    /// <summary>
+    /// Each transaction gets a block at once. With a time here, blocks also come by themselves, so that transactions become final.
+    /// </summary>
     public TimeSpan? BlockTime { get; init; }
 
-    /// <summary>True to save the chain in its directory, each minute and when it stops, and to go on from there at the next start.</summary>
+    /// <summary>
+    /// True to save the chain in its directory, each minute and when it stops, and to go on from there at the next start.
+    /// </summary>
     public bool KeepsState { get; init; }
 
     /// <summary>Ethereum's rules as of a fork, such as <c>berlin</c>; null for the newest.</summary>

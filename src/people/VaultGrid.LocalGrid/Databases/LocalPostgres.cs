@@ -21,7 +21,10 @@ internal sealed class LocalPostgres : IAsyncDisposable
 
         // SIGINT is the fast shutdown: sessions end, and no shared memory stays behind.
         Server = Process(
-            "postgres", ["-D", Data, "-k", _directory, "-c", "listen_addresses=", "-c", "max_connections=200", "-c", safe ? "fsync=on" : "fsync=off"], death: "INT");
+            "postgres",
+            ["-D", Data, "-k", _directory, "-c", "listen_addresses=", "-c", "max_connections=200", "-c", safe ? "fsync=on" : "fsync=off"],
+            death: "INT"
+        );
     }
 
     /// <summary>The process.</summary>
@@ -34,12 +37,17 @@ internal sealed class LocalPostgres : IAsyncDisposable
     /// <summary>Starts it where it does not run, and waits until it takes connections.</summary>
     public async Task StartAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
-        if (Server.IsRunning) return;
-        if (Environment.IsPrivilegedProcess) await RunAsync(new LocalProcess("chown", "chown", [Owner, _directory], _log), cancellationToken).ConfigureAwait(false);
+        if (Server.IsRunning)
+            return;
+        if (Environment.IsPrivilegedProcess)
+            await RunAsync(new LocalProcess("chown", "chown", [Owner, _directory], _log), cancellationToken).ConfigureAwait(false);
         if (!Directory.Exists(Data))
         {
             await RunAsync(
-                Process("initdb", ["-D", Data, "-U", Owner, "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"]), cancellationToken).ConfigureAwait(false);
+                    Process("initdb", ["-D", Data, "-U", Owner, "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"]),
+                    cancellationToken
+                )
+                .ConfigureAwait(false);
         }
 
         await Server.StartAsync().ConfigureAwait(false);
@@ -50,7 +58,8 @@ internal sealed class LocalPostgres : IAsyncDisposable
     {
         // Its answer to SIGTERM is to wait for its clients; they have gone.
         await Server.DisposeAsync().ConfigureAwait(false);
-        if (Directory.Exists(_directory)) Directory.Delete(_directory, recursive: true);
+        if (Directory.Exists(_directory))
+            Directory.Delete(_directory, recursive: true);
     }
 
     private static async Task RunAsync(LocalProcess step, CancellationToken cancellationToken)
@@ -58,7 +67,8 @@ internal sealed class LocalPostgres : IAsyncDisposable
         await using (step.ConfigureAwait(false))
         {
             var code = await step.RunAsync(cancellationToken).ConfigureAwait(false);
-            if (code != 0) throw step.Failed($"ended with exit code {code.ToString(CultureInfo.InvariantCulture)}");
+            if (code != 0)
+                throw step.Failed($"ended with exit code {code.ToString(CultureInfo.InvariantCulture)}");
         }
     }
 
@@ -67,13 +77,20 @@ internal sealed class LocalPostgres : IAsyncDisposable
             .Select(version => Path.Combine(version, "bin"))
             .Where(bin => File.Exists(Path.Combine(bin, "initdb")))
             .MaxBy(bin => bin, StringComparer.Ordinal)
-        ?? throw new LocalGridException("several silos share their state in PostgreSQL, which is not installed: apt-get install postgresql");
+        ?? throw new LocalGridException(
+            "several silos share their state in PostgreSQL, which is not installed: apt-get install postgresql"
+        );
 
     // A change of user clears what the launcher asked the kernel for, so it is asked for again after it.
     private LocalProcess Process(string program, IReadOnlyList<string> arguments, string death = "KILL")
     {
         string[] user = Environment.IsPrivilegedProcess ? [$"--reuid={Owner}", $"--regid={Owner}", "--clear-groups"] : [];
-        return new LocalProcess("database", "setpriv", [.. user, "--pdeathsig", death, Path.Combine(_programs, program), .. arguments], _log);
+        return new LocalProcess(
+            "database",
+            "setpriv",
+            [.. user, "--pdeathsig", death, Path.Combine(_programs, program), .. arguments],
+            _log
+        );
     }
 
     private async Task<bool> AcceptsAsync(CancellationToken cancellationToken)

@@ -4,7 +4,10 @@ using VaultGrid.Dpk;
 
 namespace VaultGrid.LocalGrid;
 
-/// <summary>A key registry on a local chain, with its key manager and its devices in this process. What fails throws <see cref="LocalGridException"/>.</summary>
+/// <summary>
+/// A key registry on a local chain, with its key manager and its devices in this process. What fails throws
+/// <see cref="LocalGridException"/>.
+/// </summary>
 public sealed class LocalRegistry : IAsyncDisposable
 {
     private readonly List<DeviceModule> _devices = [];
@@ -48,7 +51,10 @@ public sealed class LocalRegistry : IAsyncDisposable
             Rules = OwnerRules.For(Network, client.Identity.Name, NewMachine().Grant, EtherAmount.WeiPerEther).Value,
         };
         _ = await grid.CreateKeyAsync(cluster, policy, cancellationToken);
-        return Steps.Done(await VaultAccount.OpenAsync(grid.Client, grid.Identity, cluster, key, null, cancellationToken), "the owner's account");
+        return Steps.Done(
+            await VaultAccount.OpenAsync(grid.Client, grid.Identity, cluster, key, null, cancellationToken),
+            "the owner's account"
+        );
     }
 
     /// <summary>Deploys the contract, and leaves its owner about ten ether.</summary>
@@ -71,13 +77,17 @@ public sealed class LocalRegistry : IAsyncDisposable
     public DeviceModule Install(DeviceId? id = null, Model.Certificates.CertificateKey? certified = null)
     {
         var device = DeviceModule.Install(Path.Combine(_directory, $"device-{Guid.NewGuid()}"), Network, id, certified).Value;
-        lock (_devices) _devices.Add(device);
+        lock (_devices)
+            _devices.Add(device);
         return device;
     }
 
     /// <summary>Asks for a device's token, or for that of a device that it is to speak for.</summary>
-    public Task<Outcome<DeviceRegistrationStatus>> ApplyAsync(DeviceModule device, DeviceId? id = null, CancellationToken cancellationToken = default) =>
-        Manager.RegisterDeviceAsync(new DeviceRegistration((id ?? device.Id).ToString(), device.Wallet.ToString()), cancellationToken);
+    public Task<Outcome<DeviceRegistrationStatus>> ApplyAsync(
+        DeviceModule device,
+        DeviceId? id = null,
+        CancellationToken cancellationToken = default
+    ) => Manager.RegisterDeviceAsync(new DeviceRegistration((id ?? device.Id).ToString(), device.Wallet.ToString()), cancellationToken);
 
     /// <summary>Gets such a token, and pays its fee first where there is one.</summary>
     public async Task<RegistrationToken> TokenAsync(DeviceModule device, DeviceId? id = null, CancellationToken cancellationToken = default)
@@ -85,17 +95,25 @@ public sealed class LocalRegistry : IAsyncDisposable
         var status = Steps.Done(await ApplyAsync(device, id, cancellationToken), "a token");
         if (status.Payment is { } due)
         {
-            _ = await _chain.TransactAsync(new(Network.Contract, due.Data) { Value = _chain.Settings().Assets()[0].ParseAmount(due.Amount).Value }, cancellationToken);
+            _ = await _chain.TransactAsync(
+                new(Network.Contract, due.Data) { Value = _chain.Settings().Assets()[0].ParseAmount(due.Amount).Value },
+                cancellationToken
+            );
             status = Steps.Done(await ApplyAsync(device, id, cancellationToken), "a token");
         }
 
-        return RegistrationToken.Parse(status.Token ?? throw new LocalGridException($"no token: {status.Refusal?.Detail ?? status.State}")).Value;
+        return RegistrationToken
+            .Parse(status.Token ?? throw new LocalGridException($"no token: {status.Refusal?.Detail ?? status.State}"))
+            .Value;
     }
 
     /// <summary>Gets such a token and registers with it.</summary>
     public async Task<DeviceModule> RegisterAsync(DeviceModule device, DeviceId? id = null, CancellationToken cancellationToken = default)
     {
-        _ = Steps.Done(await device.Entry.RegisterAsync(await TokenAsync(device, id, cancellationToken), null, cancellationToken), "registering");
+        _ = Steps.Done(
+            await device.Entry.RegisterAsync(await TokenAsync(device, id, cancellationToken), null, cancellationToken),
+            "registering"
+        );
         return device;
     }
 
@@ -109,8 +127,10 @@ public sealed class LocalRegistry : IAsyncDisposable
 
     private async Task StopAsync()
     {
-        if (_running is not var (manager, listener)) return;
+        if (_running is not var (manager, listener))
+            return;
         _running = null;
-        using (manager) await listener.DisposeAsync();
+        using (manager)
+            await listener.DisposeAsync();
     }
 }

@@ -3,8 +3,8 @@ using VaultGrid.Ceremony.Files;
 namespace VaultGrid.LocalGrid;
 
 /// <summary>
-/// Where a grid's files are, held by one process. What it can't finish making leaves nothing behind; once made, a grid stays until somebody removes it, and goes on
-/// however it ended.
+/// Where a grid's files are, held by one process. What it can't finish making leaves nothing behind; once made, a grid stays until somebody
+/// removes it, and goes on however it ended.
 /// </summary>
 internal sealed class GridDirectory : IDisposable
 {
@@ -30,8 +30,10 @@ internal sealed class GridDirectory : IDisposable
     /// <exception cref="LocalGridException">Another process holds it, or it has other things in it than a grid.</exception>
     public static GridDirectory Take(string? path)
     {
-        if (path is not null) path = System.IO.Path.GetFullPath(path);
-        if (path is not null) Check(path);
+        if (path is not null)
+            path = System.IO.Path.GetFullPath(path);
+        if (path is not null)
+            Check(path);
         var sockets = SocketDirectory.Make();
         path ??= System.IO.Path.Combine(sockets, "grid");
         var wasThere = Directory.Exists(path);
@@ -40,7 +42,8 @@ internal sealed class GridDirectory : IDisposable
         {
             AtomicFile.CreateDirectory(path);
             held = Hold(path);
-            if (LeftGrid.Find(path) is { } left) return new GridDirectory(path, sockets, held, wasThere, left);
+            if (LeftGrid.Find(path) is { } left)
+                return new GridDirectory(path, sockets, held, wasThere, left);
 
             // What a start that was killed has left is of no use to anybody.
             LeftGrid.Remove(path);
@@ -68,7 +71,8 @@ internal sealed class GridDirectory : IDisposable
         {
             LeftGrid.Remove(Path);
             File.Delete(_held.Name);
-            if (!_wasThere && !Directory.EnumerateFileSystemEntries(Path).Any()) Directory.Delete(Path);
+            if (!_wasThere && !Directory.EnumerateFileSystemEntries(Path).Any())
+                Directory.Delete(Path);
         }
 
         _held.Dispose();
@@ -78,9 +82,16 @@ internal sealed class GridDirectory : IDisposable
     private static void Check(string path)
     {
         var parent = System.IO.Path.GetDirectoryName(path);
-        if (parent is not null && !Directory.Exists(parent)) throw new LocalGridException($"there is no directory {parent}");
-        if (File.Exists(path)) throw new LocalGridException($"{path} is a file: a grid needs a directory");
-        if (Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any() && !File.Exists(System.IO.Path.Combine(path, Lock)) && LeftGrid.Find(path) is null)
+        if (parent is not null && !Directory.Exists(parent))
+            throw new LocalGridException($"there is no directory {parent}");
+        if (File.Exists(path))
+            throw new LocalGridException($"{path} is a file: a grid needs a directory");
+        if (
+            Directory.Exists(path)
+            && Directory.EnumerateFileSystemEntries(path).Any()
+            && !File.Exists(System.IO.Path.Combine(path, Lock))
+            && LeftGrid.Find(path) is null
+        )
             throw new LocalGridException($"{path} has files in it, but no grid: name a new directory or an empty one");
     }
 

@@ -18,12 +18,26 @@ public static class LeftGrid
     {
         ArgumentNullException.ThrowIfNull(directory);
         var ceremony = Path.Combine(directory, "ceremony");
-        if (!File.Exists(ConfigurationOf(directory)) || !File.Exists(LocalCeremony.PolicyIn(ceremony)) || File.Exists(Path.Combine(directory, Unfinished))) return null;
+        if (
+            !File.Exists(ConfigurationOf(directory))
+            || !File.Exists(LocalCeremony.PolicyIn(ceremony))
+            || File.Exists(Path.Combine(directory, Unfinished))
+        )
+            return null;
         if (Setting(directory, "Storage", "Kind")?.ToString() != "sqlite")
-            throw new LocalGridException($"the grid in {directory} had its state in a PostgreSQL that went with it, and can't go on: name another directory");
+            throw new LocalGridException(
+                $"the grid in {directory} had its state in a PostgreSQL that went with it, and can't go on: name another directory"
+            );
 
-        var clusters = Directory.GetDirectories(directory, "node-*").Select(NodeIn).CountBy(node => node.Cluster).OrderBy(cluster => cluster.Key.Number).Select(cluster => cluster.Value).ToList();
-        if (clusters.Count == 0) return null;
+        var clusters = Directory
+            .GetDirectories(directory, "node-*")
+            .Select(NodeIn)
+            .CountBy(node => node.Cluster)
+            .OrderBy(cluster => cluster.Key.Number)
+            .Select(cluster => cluster.Value)
+            .ToList();
+        if (clusters.Count == 0)
+            return null;
         var large = clusters.TakeWhile(nodes => nodes == clusters[0]).Count();
         var node = Path.Combine(directory, "node-1-1");
         return new LocalGridOptions
@@ -34,7 +48,10 @@ public static class LeftGrid
             SmallClusters = clusters.Count - large,
             Admins = LocalCeremony.AdminsIn(ceremony),
             Quorum = LocalCeremony.ReadPolicy(ceremony).Quorum,
-            Adapter = Directory.Exists(Path.Combine(node, "token")) ? LocalAdapter.Pkcs11 : Directory.Exists(Path.Combine(node, "tpm")) ? LocalAdapter.Tpm : LocalAdapter.Software,
+            Adapter =
+                Directory.Exists(Path.Combine(node, "token")) ? LocalAdapter.Pkcs11
+                : Directory.Exists(Path.Combine(node, "tpm")) ? LocalAdapter.Tpm
+                : LocalAdapter.Software,
         };
     }
 
@@ -53,20 +70,25 @@ public static class LeftGrid
     /// <summary>Removes the parts of a grid and nothing else.</summary>
     internal static void Remove(string directory)
     {
-        foreach (var part in Directory.GetDirectories(directory).Where(part => IsPart(Path.GetFileName(part)))) Directory.Delete(part, recursive: true);
+        foreach (var part in Directory.GetDirectories(directory).Where(part => IsPart(Path.GetFileName(part))))
+            Directory.Delete(part, recursive: true);
         File.Delete(Path.Combine(directory, "database.log"));
         File.Delete(Path.Combine(directory, Unfinished));
     }
 
     private static bool IsPart(string name) =>
-        name is "ceremony" or "relay" or ChainPart || name.StartsWith("node-", StringComparison.Ordinal) || name.StartsWith("silo", StringComparison.Ordinal);
+        name is "ceremony" or "relay" or ChainPart
+        || name.StartsWith("node-", StringComparison.Ordinal)
+        || name.StartsWith("silo", StringComparison.Ordinal);
 
     private static string ConfigurationOf(string directory) => Path.Combine(directory, "silo", "silo.json");
 
     private static NodeId NodeIn(string directory)
     {
         var name = Path.GetFileName(directory);
-        return NodeId.TryParse(name["node-".Length..].Replace('-', '/'), out var node) ? node : throw new LocalGridException($"{directory} is no node's directory");
+        return NodeId.TryParse(name["node-".Length..].Replace('-', '/'), out var node)
+            ? node
+            : throw new LocalGridException($"{directory} is no node's directory");
     }
 
     private static JsonNode? Setting(string directory, string section, string name)

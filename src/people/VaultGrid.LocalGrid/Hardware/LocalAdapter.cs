@@ -1,6 +1,8 @@
 namespace VaultGrid.LocalGrid;
 
-/// <summary>What the enclaves of a grid on this machine rest on. The hardware is emulated: it behaves like the real one and protects nothing.</summary>
+/// <summary>
+/// What the enclaves of a grid on this machine rest on. The hardware is emulated: it behaves like the real one and protects nothing.
+/// </summary>
 public enum LocalAdapter
 {
     /// <summary>A key file for each node.</summary>

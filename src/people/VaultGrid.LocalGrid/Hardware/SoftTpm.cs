@@ -12,16 +12,26 @@ internal sealed class SoftTpm : IEnclaveHardware
 
     public SoftTpm(string directory, string socket)
     {
-        if (!File.Exists(Program)) throw new LocalGridException("a grid on TPMs needs swtpm: apt-get install swtpm libtss2-tcti-swtpm0");
+        if (!File.Exists(Program))
+            throw new LocalGridException("a grid on TPMs needs swtpm: apt-get install swtpm libtss2-tcti-swtpm0");
         (_state, _socket) = (Path.Combine(directory, "tpm"), socket);
         Process = new LocalProcess(
             $"TPM of {Path.GetFileName(directory)}",
             Program,
             [
-                "socket", "--tpm2", "--tpmstate", $"dir={_state}", "--server", $"type=unixio,path={_socket}",
-                "--ctrl", $"type=unixio,path={_socket}.ctrl", "--flags", "not-need-init,startup-clear",
+                "socket",
+                "--tpm2",
+                "--tpmstate",
+                $"dir={_state}",
+                "--server",
+                $"type=unixio,path={_socket}",
+                "--ctrl",
+                $"type=unixio,path={_socket}.ctrl",
+                "--flags",
+                "not-need-init,startup-clear",
             ],
-            Path.Combine(directory, "tpm.log"));
+            Path.Combine(directory, "tpm.log")
+        );
     }
 
     public IReadOnlyList<string> Switches => ["--adapter", "tpm", "--tpm-tcti", $"swtpm:path={_socket}", "--tpm-pcrs", "7"];
@@ -32,7 +42,8 @@ internal sealed class SoftTpm : IEnclaveHardware
 
     public async Task StartAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
-        if (Process.IsRunning) return;
+        if (Process.IsRunning)
+            return;
         AtomicFile.CreateDirectory(_state);
         File.Delete(_socket);
         await Process.StartAsync().ConfigureAwait(false);

@@ -26,7 +26,8 @@ public sealed class LocalNode
             // Nodes of a rehearsal are stopped and started one by one, whoever else is up.
             ["run", "--store", Store, "--socket", socket, "--without-witnesses", .. _hardware.Switches],
             Path.Combine(directory, "enclave.log"),
-            new Dictionary<string, string>(_hardware.Variables) { ["DOTNET_TieredPGO"] = "0" });
+            new Dictionary<string, string>(_hardware.Variables) { ["DOTNET_TieredPGO"] = "0" }
+        );
     }
 
     /// <summary>The node.</summary>
@@ -64,7 +65,8 @@ public sealed class LocalNode
 
     private async Task<bool> AcceptsAsync(CancellationToken cancellationToken)
     {
-        if (!File.Exists(Socket)) return false;
+        if (!File.Exists(Socket))
+            return false;
         using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         try
         {

@@ -32,6 +32,7 @@ internal static class FreePort
     /// <exception cref="LocalGridException">Somebody listens there.</exception>
     public static void Demand(int port, string use)
     {
-        if (!IsFree(port)) throw new LocalGridException($"port {port}, wanted for {use}, is taken by another program: stop it, or name another port");
+        if (!IsFree(port))
+            throw new LocalGridException($"port {port}, wanted for {use}, is taken by another program: stop it, or name another port");
     }
 }

@@ -23,7 +23,13 @@ public sealed class LocalProcess : IAsyncDisposable
     private string _program;
     private Process? _process;
 
-    internal LocalProcess(string name, string program, IReadOnlyList<string> arguments, string log, IReadOnlyDictionary<string, string>? environment = null)
+    internal LocalProcess(
+        string name,
+        string program,
+        IReadOnlyList<string> arguments,
+        string log,
+        IReadOnlyDictionary<string, string>? environment = null
+    )
     {
         (Name, _program, _arguments, LogFile) = (name, program, arguments, log);
         _environment = environment ?? new Dictionary<string, string>();
@@ -42,9 +48,13 @@ public sealed class LocalProcess : IAsyncDisposable
     public int Id => IsRunning ? _process!.Id : 0;
 
     /// <summary>How it ended, such as <c>ended with exit code 1</c>.</summary>
-    internal string End => _process?.ExitCode is > Signalled and var code ? $"was ended by signal {code - Signalled}" : $"ended with exit code {_process?.ExitCode}";
+    internal string End =>
+        _process?.ExitCode is > Signalled and var code
+            ? $"was ended by signal {code - Signalled}"
+            : $"ended with exit code {_process?.ExitCode}";
 
-    private string[] Program => _program.EndsWith(LocalProgram.Library, StringComparison.Ordinal) ? [Path.Combine(Runtimes, "dotnet"), _program] : [_program];
+    private string[] Program =>
+        _program.EndsWith(LocalProgram.Library, StringComparison.Ordinal) ? [Path.Combine(Runtimes, "dotnet"), _program] : [_program];
 
     /// <summary>The end of its log.</summary>
     public string Tail() => File.Exists(LogFile) ? string.Join('\n', File.ReadLines(LogFile).TakeLast(TailLines)) : "";
@@ -52,7 +62,8 @@ public sealed class LocalProcess : IAsyncDisposable
     /// <summary>Kills it at once, as a power cut would.</summary>
     public async Task KillAsync()
     {
-        if (_process is not { HasExited: false } running) return;
+        if (_process is not { HasExited: false } running)
+            return;
         running.Kill();
         await running.WaitForExitAsync().ConfigureAwait(false);
     }
@@ -60,7 +71,8 @@ public sealed class LocalProcess : IAsyncDisposable
     /// <summary>Asks it to stop, and kills it if it doesn't.</summary>
     public async ValueTask DisposeAsync()
     {
-        if (_process is null) return;
+        if (_process is null)
+            return;
         await StopAsync(Grace).ConfigureAwait(false);
         _process.Dispose();
         _process = null;
@@ -70,7 +82,8 @@ public sealed class LocalProcess : IAsyncDisposable
     /// <returns>True if it stopped by itself.</returns>
     public async Task<bool> StopAsync(TimeSpan grace)
     {
-        if (_process is not { HasExited: false } running) return true;
+        if (_process is not { HasExited: false } running)
+            return true;
         Signals.Stop(running.Id);
         using var patience = new CancellationTokenSource(grace);
         try
@@ -90,22 +103,38 @@ public sealed class LocalProcess : IAsyncDisposable
 
     internal async Task StartAsync()
     {
-        if (IsRunning) return;
+        if (IsRunning)
+            return;
         _process?.Dispose();
 
-        // The shell only opens the log and becomes the program (exec), so that signals and the exit code are the program's own. In a session of its own it hears no Ctrl-C of
-        // this process's terminal: the grid is stopped in order, not all at once.
+        // The shell only opens the log and becomes the program (exec), so that signals and the exit code are the program's own. In a
+        // session of its own it hears no Ctrl-C of this process's terminal: the grid is stopped in order, not all at once.
         var start = new ProcessStartInfo("setpriv") { UseShellExecute = false };
-        foreach (var argument in (string[])["--pdeathsig", "KILL", "setsid", "sh", "-c", "exec \"$@\" </dev/null >>\"$VAULTGRID_LOG\" 2>&1", "sh", .. Program, .. _arguments])
+        foreach (
+            var argument in (string[])
+                [
+                    "--pdeathsig",
+                    "KILL",
+                    "setsid",
+                    "sh",
+                    "-c",
+                    "exec \"$@\" </dev/null >>\"$VAULTGRID_LOG\" 2>&1",
+                    "sh",
+                    .. Program,
+                    .. _arguments,
+                ]
+        )
             start.ArgumentList.Add(argument);
-        foreach (var (name, value) in _environment) start.Environment[name] = value;
+        foreach (var (name, value) in _environment)
+            start.Environment[name] = value;
         start.Environment["VAULTGRID_LOG"] = LogFile;
         start.Environment.TryAdd("DOTNET_ROOT", Runtimes);
         _process = await Launcher.StartAsync(start).ConfigureAwait(false);
     }
 
     /// <summary>Waits until it has ended; at once where it does not run.</summary>
-    internal Task WaitForEndAsync(CancellationToken cancellationToken) => _process?.WaitForExitAsync(cancellationToken) ?? Task.CompletedTask;
+    internal Task WaitForEndAsync(CancellationToken cancellationToken) =>
+        _process?.WaitForExitAsync(cancellationToken) ?? Task.CompletedTask;
 
     /// <summary>Runs it to its end and gives its exit code.</summary>
     internal async Task<int> RunAsync(CancellationToken cancellationToken)
@@ -121,8 +150,10 @@ public sealed class LocalProcess : IAsyncDisposable
         var started = Stopwatch.GetTimestamp();
         while (!await ready(cancellationToken).ConfigureAwait(false))
         {
-            if (!IsRunning) throw Failed(End);
-            if (Stopwatch.GetElapsedTime(started) > timeout) throw Failed($"is not ready after {timeout.TotalSeconds:0} seconds");
+            if (!IsRunning)
+                throw Failed(End);
+            if (Stopwatch.GetElapsedTime(started) > timeout)
+                throw Failed($"is not ready after {timeout.TotalSeconds:0} seconds");
             await Task.Delay(AskEvery, cancellationToken).ConfigureAwait(false);
         }
     }
@@ -130,6 +161,8 @@ public sealed class LocalProcess : IAsyncDisposable
     internal LocalGridException Failed(string how)
     {
         var tail = Tail();
-        return new LocalGridException(tail.Length == 0 ? $"{Name} {how}; its log {LogFile} is empty" : $"{Name} {how}; its log ends: {tail.ReplaceLineEndings(" | ")}");
+        return new LocalGridException(
+            tail.Length == 0 ? $"{Name} {how}; its log {LogFile} is empty" : $"{Name} {how}; its log ends: {tail.ReplaceLineEndings(" | ")}"
+        );
     }
 }

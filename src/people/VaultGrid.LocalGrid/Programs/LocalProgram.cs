@@ -30,7 +30,9 @@ public static class LocalProgram
     /// <exception cref="LocalGridException">It isn't there; the message says how to build it.</exception>
     public static string Find(string program) =>
         Places(program).FirstOrDefault(File.Exists)
-        ?? throw new LocalGridException($"there is no program {program} near {AppContext.BaseDirectory}: build it with 'make build', or name its directory in {DirectoryVariable}");
+        ?? throw new LocalGridException(
+            $"there is no program {program} near {AppContext.BaseDirectory}: build it with 'make build', or name its directory in {DirectoryVariable}"
+        );
 
     /// <summary>A program in the build output of another version, built in the same configuration as the running one.</summary>
     /// <param name="output">The directory with a directory for each project.</param>
@@ -45,24 +47,29 @@ public static class LocalProgram
 
     private static IEnumerable<string> Places(string program)
     {
-        if (Environment.GetEnvironmentVariable(DirectoryVariable) is { Length: > 0 } named) yield return Path.Combine(named, program);
+        if (Environment.GetEnvironmentVariable(DirectoryVariable) is { Length: > 0 } named)
+            yield return Path.Combine(named, program);
 
         var home = new DirectoryInfo(Path.TrimEndingDirectorySeparator(AppContext.BaseDirectory));
 
-        // Build output is <output>/bin/<project>/<configuration>/; it comes first, because a build may leave a bare host of another program beside this one.
-        if (home.Parent?.Parent is { } projects) yield return Path.Combine(projects.FullName, ProjectOf(program), home.Name, program);
+        // Build output is <output>/bin/<project>/<configuration>/; it comes first, because a build may leave a bare host of another program
+        // beside this one.
+        if (home.Parent?.Parent is { } projects)
+            yield return Path.Combine(projects.FullName, ProjectOf(program), home.Name, program);
         yield return Path.Combine(home.FullName, program);
         yield return Path.Combine(home.FullName, "programs", program, program + Library);
-        for (var above = home.Parent; above is not null; above = above.Parent) yield return Path.Combine(above.FullName, "bin", program);
+        for (var above = home.Parent; above is not null; above = above.Parent)
+            yield return Path.Combine(above.FullName, "bin", program);
     }
 
-    private static string ProjectOf(string program) => program switch
-    {
-        Enclave => "VaultGrid.Enclave",
-        Silo => "VaultGrid.Silo",
-        Relay => "VaultGrid.Relay",
-        Node => "VaultGrid.Node",
-        Cli => "VaultGrid.Cli",
-        _ => throw new ArgumentOutOfRangeException(nameof(program), program, "Not a program of a grid."),
-    };
+    private static string ProjectOf(string program) =>
+        program switch
+        {
+            Enclave => "VaultGrid.Enclave",
+            Silo => "VaultGrid.Silo",
+            Relay => "VaultGrid.Relay",
+            Node => "VaultGrid.Node",
+            Cli => "VaultGrid.Cli",
+            _ => throw new ArgumentOutOfRangeException(nameof(program), program, "Not a program of a grid."),
+        };
 }

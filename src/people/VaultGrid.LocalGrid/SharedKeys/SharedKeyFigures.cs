@@ -4,7 +4,10 @@ using VaultGrid.Client.Secrets;
 
 namespace VaultGrid.LocalGrid;
 
-/// <summary>How long keys of one (n, f) take on this machine, the whole way: administrators' approvals, silo, enclave processes, verification by the caller.</summary>
+/// <summary>
+/// How long keys of one (n, f) take on this machine, the whole way: administrators' approvals, silo, enclave processes, verification by the
+/// caller.
+/// </summary>
 /// <param name="keys">The grid's keys.</param>
 /// <param name="caller">Whose calls are measured: over REST, or at the grains.</param>
 /// <param name="holders">Who holds the keys.</param>
@@ -13,12 +16,13 @@ public sealed class SharedKeyFigures(LocalSharedKeys keys, SharedKeyCaller calle
 {
     private const int WarmUp = 300;
 
-    // What a generation does once is compiled for good after hundreds of them, and that compiling takes a core for some time: whoever begins to measure then measures it too. Other kinds share most of it.
+    // What a generation does once is compiled for good after hundreds of them, and that compiling takes a core for some time: whoever
+    // begins to measure then measures it too. Other kinds share most of it.
     private const int FirstWarmUp = 400;
     private const int GenerationWarmUp = 150;
 
-    // A runtime compiles what is hot anew on a thread of its own, once nothing new has come for 100 ms and it was called 30 times more: pauses, and calls between them, let every process do so before the
-    // clock starts.
+    // A runtime compiles what is hot anew on a thread of its own, once nothing new has come for 100 ms and it was called 30 times more:
+    // pauses, and calls between them, let every process do so before the clock starts.
     private const int Pauses = 4;
 
     private int _made;
@@ -26,14 +30,22 @@ public sealed class SharedKeyFigures(LocalSharedKeys keys, SharedKeyCaller calle
 
     /// <summary>The pause in a warm-up, for whoever can see when the grid's processes have come to rest.</summary>
     /// <value>300 milliseconds.</value>
-    public Func<CancellationToken, Task> Settle { get; init; } = cancellationToken => Task.Delay(TimeSpan.FromMilliseconds(300), cancellationToken);
+    public Func<CancellationToken, Task> Settle { get; init; } =
+        cancellationToken => Task.Delay(TimeSpan.FromMilliseconds(300), cancellationToken);
 
-    /// <summary>Generations of keys of a kind, each a new key. Approvals are people's work: they are there before the clock starts.</summary>
+    /// <summary>
+    /// Generations of keys of a kind, each a new key. Approvals are people's work: they are there before the clock starts.
+    /// </summary>
     /// <param name="kind">The kind.</param>
     /// <param name="count">How many.</param>
     /// <param name="approve">Gives a request and its document their approvals, and answers what executes it.</param>
     /// <param name="cancellationToken">Stops it.</param>
-    public async Task<Figure> GenerationAsync(KeyKind kind, int count, Func<RequestDocument, byte[], Func<Task>> approve, CancellationToken cancellationToken)
+    public async Task<Figure> GenerationAsync(
+        KeyKind kind,
+        int count,
+        Func<RequestDocument, byte[], Func<Task>> approve,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(approve);
         var warmUp = Math.Min(4 * count, _hasGenerated ? GenerationWarmUp : FirstWarmUp);
@@ -58,10 +70,12 @@ public sealed class SharedKeyFigures(LocalSharedKeys keys, SharedKeyCaller calle
             var message = RandomNumberGenerator.GetBytes(32);
             var started = Stopwatch.GetTimestamp();
             var signed = await SignAsync(key, message, cancellationToken).ConfigureAwait(false);
-            if (pooled is null || signed.Pooled == pooled) return Stopwatch.GetElapsedTime(started);
+            if (pooled is null || signed.Pooled == pooled)
+                return Stopwatch.GetElapsedTime(started);
 
             // Nonces are prepared while nobody signs: who wants prepared ones leaves a moment for it.
-            if (pooled == true) await Task.Delay(50, cancellationToken).ConfigureAwait(false);
+            if (pooled == true)
+                await Task.Delay(50, cancellationToken).ConfigureAwait(false);
             return null;
         }
     }
@@ -74,43 +88,61 @@ public sealed class SharedKeyFigures(LocalSharedKeys keys, SharedKeyCaller calle
         var signed = await SignAsync(key, message, cancellationToken).ConfigureAwait(false);
         var algorithm = key.Birth.Kind.Algorithm()!.Value;
         return await MeasureAsync(
-            count,
-            _ => MessageSignatures.Verify(algorithm, signed.PublicKey.Span, message, signed.Signature.Span) ? Task.CompletedTask : throw new LocalGridException("a signature was not valid"),
-            cancellationToken).ConfigureAwait(false);
+                count,
+                _ =>
+                    MessageSignatures.Verify(algorithm, signed.PublicKey.Span, message, signed.Signature.Span)
+                        ? Task.CompletedTask
+                        : throw new LocalGridException("a signature was not valid"),
+                cancellationToken
+            )
+            .ConfigureAwait(false);
     }
 
     /// <summary>Encryptions of 32 random bytes.</summary>
-    public async Task<Figure> EncryptionAsync(VerifiedKey key, int count, CancellationToken cancellationToken) => await MeasureAsync(
-        count,
-        async _ =>
-        {
-            using var message = SecretBytes.Random(32);
-            Steps.Done(await caller.EncryptAsync(key, message, cancellationToken).ConfigureAwait(false), "an encryption");
-        },
-        cancellationToken).ConfigureAwait(false);
+    public async Task<Figure> EncryptionAsync(VerifiedKey key, int count, CancellationToken cancellationToken) =>
+        await MeasureAsync(
+                count,
+                async _ =>
+                {
+                    using var message = SecretBytes.Random(32);
+                    Steps.Done(await caller.EncryptAsync(key, message, cancellationToken).ConfigureAwait(false), "an encryption");
+                },
+                cancellationToken
+            )
+            .ConfigureAwait(false);
 
     /// <summary>Decryptions of what was encrypted once.</summary>
     public async Task<Figure> DecryptionAsync(VerifiedKey key, int count, CancellationToken cancellationToken)
     {
         using var message = SecretBytes.Random(32);
-        var sealedMessage = Steps.Done(await caller.EncryptAsync(key, message, cancellationToken).ConfigureAwait(false), "an encryption").Value;
+        var sealedMessage = Steps
+            .Done(await caller.EncryptAsync(key, message, cancellationToken).ConfigureAwait(false), "an encryption")
+            .Value;
         return await MeasureAsync(
-            count,
-            async _ =>
-            {
-                using var opened = Steps.Done(await caller.DecryptAsync(key, sealedMessage, cancellationToken).ConfigureAwait(false), "a decryption").Value;
-            },
-            cancellationToken).ConfigureAwait(false);
+                count,
+                async _ =>
+                {
+                    using var opened = Steps
+                        .Done(await caller.DecryptAsync(key, sealedMessage, cancellationToken).ConfigureAwait(false), "a decryption")
+                        .Value;
+                },
+                cancellationToken
+            )
+            .ConfigureAwait(false);
     }
 
     /// <summary>A fresh key to be used.</summary>
-    public Task<VerifiedKey> NewKeyAsync(KeyKind kind, CancellationToken cancellationToken) => keys.GenerateAsync(NewName(kind), kind, holders, cancellationToken);
+    public Task<VerifiedKey> NewKeyAsync(KeyKind kind, CancellationToken cancellationToken) =>
+        keys.GenerateAsync(NewName(kind), kind, holders, cancellationToken);
 
     private async Task<MessageSignatureStatus> SignAsync(VerifiedKey key, byte[] message, CancellationToken cancellationToken)
     {
         var algorithm = key.Birth.Kind.Algorithm()!.Value;
         var subject = new SigningSubject.Message(algorithm, message, algorithm == SigningAlgorithm.Taproot ? TaprootTweak.None : null);
-        return Steps.Done(await caller.SignAsync(key, new SignParameters(subject, DerivationPath.Master), cancellationToken).ConfigureAwait(false), "a signature");
+        return Steps.Done(
+            await caller.SignAsync(key, new SignParameters(subject, DerivationPath.Master), cancellationToken).ConfigureAwait(false),
+            "a signature"
+        );
     }
 
     private KeyId NewName(KeyKind kind) => KeyId.Parse($"bench-{kind.Name()}-{holders.Nodes.Length}-{_made++}-{Environment.ProcessId}");
@@ -128,7 +160,13 @@ public sealed class SharedKeyFigures(LocalSharedKeys keys, SharedKeyCaller calle
     }
 
     // An operation that answers no time doesn't count, and is made again as long as attempts are left.
-    private async Task<Figure> SampleAsync(int count, int warmUp, int attempts, Func<int, Task<TimeSpan?>> operation, CancellationToken cancellationToken)
+    private async Task<Figure> SampleAsync(
+        int count,
+        int warmUp,
+        int attempts,
+        Func<int, Task<TimeSpan?>> operation,
+        CancellationToken cancellationToken
+    )
     {
         for (var at = 0; at < warmUp; at++)
         {
@@ -138,10 +176,18 @@ public sealed class SharedKeyFigures(LocalSharedKeys keys, SharedKeyCaller calle
         }
 
         var (times, made, started) = (new TimeSpan?[count], 0, Stopwatch.GetTimestamp());
-        await Parallel.ForAsync(0, count, new ParallelOptions { MaxDegreeOfParallelism = callers, CancellationToken = cancellationToken }, async (at, _) =>
-        {
-            while (times[at] is null && Interlocked.Increment(ref made) is var attempt && attempt <= attempts) times[at] = await operation(warmUp + attempt - 1).ConfigureAwait(false);
-        }).ConfigureAwait(false);
+        await Parallel
+            .ForAsync(
+                0,
+                count,
+                new ParallelOptions { MaxDegreeOfParallelism = callers, CancellationToken = cancellationToken },
+                async (at, _) =>
+                {
+                    while (times[at] is null && Interlocked.Increment(ref made) is var attempt && attempt <= attempts)
+                        times[at] = await operation(warmUp + attempt - 1).ConfigureAwait(false);
+                }
+            )
+            .ConfigureAwait(false);
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
         var figure = Figure.Of([.. times.OfType<TimeSpan>().Select(time => time.TotalMilliseconds)], warmUp + Math.Min(made, attempts));
         return figure with { PerSecond = figure.Count / seconds };
@@ -170,7 +216,8 @@ public sealed record Figure(double Mean, double Deviation, double Median, int Co
     public static Figure Of(IReadOnlyList<double> times, int made)
     {
         ArgumentNullException.ThrowIfNull(times);
-        if (times.Count == 0) return new Figure(double.NaN, double.NaN, double.NaN, 0, made, times);
+        if (times.Count == 0)
+            return new Figure(double.NaN, double.NaN, double.NaN, 0, made, times);
         var mean = times.Average();
         var deviation = Math.Sqrt(times.Sum(time => (time - mean) * (time - mean)) / Math.Max(1, times.Count - 1));
         return new Figure(mean, deviation, times.Order().ElementAt(times.Count / 2), times.Count, made, times);

@@ -10,7 +10,8 @@ public static class ChainConfiguration
     private static readonly JsonSerializerOptions Settable = new() { IgnoreReadOnlyProperties = true };
 
     /// <summary>Keys below <c>VaultGrid:Chains:</c> and the name, with their values.</summary>
-    public static IEnumerable<KeyValuePair<string, string>> Of(string name, ChainSettings settings) => Flat($"VaultGrid:Chains:{name}", JsonSerializer.SerializeToNode(settings, Settable));
+    public static IEnumerable<KeyValuePair<string, string>> Of(string name, ChainSettings settings) =>
+        Flat($"VaultGrid:Chains:{name}", JsonSerializer.SerializeToNode(settings, Settable));
 
     /// <summary>A grid whose silos have the nodes of a chain that runs elsewhere.</summary>
     public static LocalGridOptions WithChain(this LocalGridOptions options, string name, ChainSettings settings)
@@ -19,11 +20,12 @@ public static class ChainConfiguration
         return options with { Settings = options.Settings.Concat(Of(name, settings)).ToDictionary() };
     }
 
-    private static IEnumerable<KeyValuePair<string, string>> Flat(string key, JsonNode? value) => value switch
-    {
-        null => [],
-        JsonObject members => members.SelectMany(member => Flat($"{key}:{member.Key}", member.Value)),
-        JsonArray items => items.SelectMany((item, index) => Flat($"{key}:{index}", item)),
-        _ => [new(key, value.ToString())],
-    };
+    private static IEnumerable<KeyValuePair<string, string>> Flat(string key, JsonNode? value) =>
+        value switch
+        {
+            null => [],
+            JsonObject members => members.SelectMany(member => Flat($"{key}:{member.Key}", member.Value)),
+            JsonArray items => items.SelectMany((item, index) => Flat($"{key}:{index}", item)),
+            _ => [new(key, value.ToString())],
+        };
 }

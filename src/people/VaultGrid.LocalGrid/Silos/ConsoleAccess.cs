@@ -2,15 +2,22 @@ using System.Text.Json.Nodes;
 
 namespace VaultGrid.LocalGrid;
 
-/// <summary>How a browser on this machine gets into the web console: a port on localhost and a token that stands for the grid's client.</summary>
+/// <summary>
+/// How a browser on this machine gets into the web console: a port on localhost and a token that stands for the grid's client.
+/// </summary>
 internal static class ConsoleAccess
 {
-    private const int UsualRelayPort = 8443, UsualPort = 8444, TokenBytes = 16;
+    private const int UsualRelayPort = 8443,
+        UsualPort = 8444,
+        TokenBytes = 16;
 
     /// <summary>Policies name the console's port for their passkeys, so a grid that goes on keeps it where it can.</summary>
     public static int ChoosePort(int asked, int? before, int relayPort)
     {
-        if (asked == 0) return (before ?? (relayPort == UsualRelayPort ? UsualPort : null)) is { } liked && liked != relayPort && FreePort.IsFree(liked) ? liked : FreePort.Take();
+        if (asked == 0)
+            return (before ?? (relayPort == UsualRelayPort ? UsualPort : null)) is { } liked && liked != relayPort && FreePort.IsFree(liked)
+                ? liked
+                : FreePort.Take();
         FreePort.Demand(asked, "the console");
         return asked;
     }
@@ -22,7 +29,13 @@ internal static class ConsoleAccess
         return new Uri($"http://localhost:{port}/console#token={File.ReadAllText(TokenFile(ceremony)).Trim()}");
     }
 
-    public static JsonObject Settings(LocalCeremony ceremony, int port) => new() { ["Port"] = port, ["Client"] = LocalCeremony.ClientName, ["TokenFile"] = TokenFile(ceremony) };
+    public static JsonObject Settings(LocalCeremony ceremony, int port) =>
+        new()
+        {
+            ["Port"] = port,
+            ["Client"] = LocalCeremony.ClientName,
+            ["TokenFile"] = TokenFile(ceremony),
+        };
 
     private static string TokenFile(LocalCeremony ceremony) => Path.Combine(ceremony.Directory, "console-token");
 }

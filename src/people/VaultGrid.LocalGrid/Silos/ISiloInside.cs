@@ -1,6 +1,8 @@
 namespace VaultGrid.LocalGrid;
 
-/// <summary>Runs a grid's one silo in the caller's process, where its code is compiled already. It can be stopped, but not killed.</summary>
+/// <summary>
+/// Runs a grid's one silo in the caller's process, where its code is compiled already. It can be stopped, but not killed.
+/// </summary>
 public interface ISiloInside : IAsyncDisposable
 {
     /// <summary>Starts it, anew where it runs.</summary>

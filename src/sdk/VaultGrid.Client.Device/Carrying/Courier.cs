@@ -2,12 +2,17 @@ using System.Diagnostics;
 
 namespace VaultGrid.Client.Device;
 
-/// <summary>Takes an order to a node through one platform, and believes that platform nothing: nonces carry the node's signatures, answers open under the tunnel's key alone.</summary>
+/// <summary>
+/// Takes an order to a node through one platform, and believes that platform nothing: nonces carry the node's signatures, answers open
+/// under the tunnel's key alone.
+/// </summary>
 internal sealed class Courier(PlatformCard card, SecretIdentity identity, DeviceOptions options) : IDisposable
 {
-    private const int Attempts = 4, KeptBatches = 32;
+    private const int Attempts = 4,
+        KeptBatches = 32;
 
-    private static readonly TimeSpan Breath = TimeSpan.FromMilliseconds(20), WorthTelling = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan Breath = TimeSpan.FromMilliseconds(20),
+        WorthTelling = TimeSpan.FromSeconds(8);
 
     private readonly Lock _gate = new();
     private readonly OrderedDictionary<(NodeCard Node, uint Number), Task<Outcome<NonceBatch>>> _batches = [];
@@ -22,7 +27,8 @@ internal sealed class Courier(PlatformCard card, SecretIdentity identity, Device
         {
             // A power cut at the node may take the answer and leave the nonce spent. The order is safe to send again.
             var reply = await TryAsync(node, order, waited, cancellationToken);
-            if (reply.Refusal?.Code != RefusalCode.CallReplayed || attempt == Attempts) return reply;
+            if (reply.Refusal?.Code != RefusalCode.CallReplayed || attempt == Attempts)
+                return reply;
         }
     }
 
@@ -31,13 +37,34 @@ internal sealed class Courier(PlatformCard card, SecretIdentity identity, Device
     private async Task<Outcome<Reply>> TryAsync(NodeCard node, byte[] order, Stopwatch waited, CancellationToken cancellationToken)
     {
         var (id, take) = (node.Identity.Id, new PlatformCall.TakeNonce(node.Identity.Id));
-        if (!(await PatientlyAsync(take, take, waited, cancellationToken)).Then(bytes => Wired.Parse<NonceId>(bytes)).Is(out var nonce, out var refusal)) return refusal;
+        if (
+            !(await PatientlyAsync(take, take, waited, cancellationToken))
+                .Then(bytes => Wired.Parse<NonceId>(bytes))
+                .Is(out var nonce, out var refusal)
+        )
+            return refusal;
         var batch = await BatchAsync(node, nonce.Batch).WaitAsync(cancellationToken);
-        if (!batch.Then(signed => signed.KeyOf(nonce, options.Time.GetUtcNow())).Then(key => Seal(node, nonce, key, order)).Is(out var sent, out refusal)) return refusal;
+        if (
+            !batch
+                .Then(signed => signed.KeyOf(nonce, options.Time.GetUtcNow()))
+                .Then(key => Seal(node, nonce, key, order))
+                .Is(out var sent, out refusal)
+        )
+            return refusal;
 
         using var tunnel = sent.Tunnel;
-        var answer = await PatientlyAsync(new PlatformCall.Submit(id, sent.Envelope), new PlatformCall.Collect(id, nonce), waited, cancellationToken);
-        return answer.Then(packet => packet.Length > 0 ? tunnel.Open(packet) : new Refusal(RefusalCode.CallReplayed, $"the node '{node.Name}' could not open what it was brought"))
+        var answer = await PatientlyAsync(
+            new PlatformCall.Submit(id, sent.Envelope),
+            new PlatformCall.Collect(id, nonce),
+            waited,
+            cancellationToken
+        );
+        return answer
+            .Then(packet =>
+                packet.Length > 0
+                    ? tunnel.Open(packet)
+                    : new Refusal(RefusalCode.CallReplayed, $"the node '{node.Name}' could not open what it was brought")
+            )
             .Then(content => Wired.Parse<Reply>(content));
     }
 
@@ -47,12 +74,18 @@ internal sealed class Courier(PlatformCard card, SecretIdentity identity, Device
         return Envelope.Seal(identity, ephemeral, node.Identity, nonce, key, order);
     }
 
-    private async Task<Outcome<byte[]>> PatientlyAsync(PlatformCall first, PlatformCall again, Stopwatch waited, CancellationToken cancellationToken)
+    private async Task<Outcome<byte[]>> PatientlyAsync(
+        PlatformCall first,
+        PlatformCall again,
+        Stopwatch waited,
+        CancellationToken cancellationToken
+    )
     {
         var answer = await Platform.AskAsync(first, cancellationToken);
-        for (var isTold = false; answer.Refusal is { Code: RefusalCode.ChannelWaiting } waiting && waited.Elapsed < options.Patience;)
+        for (var isTold = false; answer.Refusal is { Code: RefusalCode.ChannelWaiting } waiting && waited.Elapsed < options.Patience; )
         {
-            if (!isTold && (isTold = waited.Elapsed > WorthTelling)) options.Progress?.Invoke($"waiting: {waiting.Detail}");
+            if (!isTold && (isTold = waited.Elapsed > WorthTelling))
+                options.Progress?.Invoke($"waiting: {waiting.Detail}");
             await Task.Delay(Breath, cancellationToken);
             answer = await Platform.AskAsync(again, cancellationToken);
         }
@@ -65,12 +98,16 @@ internal sealed class Courier(PlatformCard card, SecretIdentity identity, Device
     {
         lock (_gate)
         {
-            if (_batches.TryGetValue((node, number), out var known) && known is not { IsCompleted: true, Result.Refusal: not null }) return known;
-            if (_batches.Count == KeptBatches) _batches.RemoveAt(0);
+            if (_batches.TryGetValue((node, number), out var known) && known is not { IsCompleted: true, Result.Refusal: not null })
+                return known;
+            if (_batches.Count == KeptBatches)
+                _batches.RemoveAt(0);
             return _batches[(node, number)] = FetchAsync();
         }
 
         async Task<Outcome<NonceBatch>> FetchAsync() =>
-            (await Platform.AskAsync<NonceBatch>(new PlatformCall.GetBatch(node.Identity.Id, number), CancellationToken.None)).Then(batch => batch.Verify(node, card.Identity.Id));
+            (await Platform.AskAsync<NonceBatch>(new PlatformCall.GetBatch(node.Identity.Id, number), CancellationToken.None)).Then(batch =>
+                batch.Verify(node, card.Identity.Id)
+            );
     }
 }

@@ -2,7 +2,9 @@ using System.Text.Json;
 
 namespace VaultGrid.Client.Device;
 
-/// <summary>A device's diary, one JSON line for each event. At 8 MiB the file is set aside, and the one set aside before is dropped.</summary>
+/// <summary>
+/// A device's diary, one JSON line for each event. At 8 MiB the file is set aside, and the one set aside before is dropped.
+/// </summary>
 public sealed class DeviceHistory
 {
     private const long FileLimit = 8 << 20;
@@ -15,13 +17,15 @@ public sealed class DeviceHistory
     private string Older => _path + ".1";
 
     /// <summary>All entries, oldest first.</summary>
-    public IEnumerable<HistoryEntry> Entries() => new[] { Older, _path }.Where(File.Exists).SelectMany(File.ReadLines).Select(EntryIn).OfType<HistoryEntry>();
+    public IEnumerable<HistoryEntry> Entries() =>
+        new[] { Older, _path }.Where(File.Exists).SelectMany(File.ReadLines).Select(EntryIn).OfType<HistoryEntry>();
 
     internal void Add(HistoryEntry entry)
     {
         lock (_gate)
         {
-            if (new FileInfo(_path) is { Exists: true, Length: >= FileLimit }) File.Move(_path, Older, overwrite: true);
+            if (new FileInfo(_path) is { Exists: true, Length: >= FileLimit })
+                File.Move(_path, Older, overwrite: true);
             File.AppendAllText(_path, JsonSerializer.Serialize(entry, JsonSerializerOptions.Web) + "\n");
         }
     }

@@ -1,6 +1,8 @@
 namespace VaultGrid.Client.Device;
 
-/// <summary>A device's directory: its card, the cards that it has pinned, what each node last said, and its history. Safe for use from any thread.</summary>
+/// <summary>
+/// A device's directory: its card, the cards that it has pinned, what each node last said, and its history. Safe for use from any thread.
+/// </summary>
 public sealed class DeviceHome
 {
     private const int CardLimit = 64;
@@ -30,14 +32,16 @@ public sealed class DeviceHome
     /// <summary>The file with the card of the device in a directory.</summary>
     public static string CardIn(string directory) => Path.Combine(directory, "device.card");
 
-    /// <summary>Why no device of this name can be made in a directory; null where it can. Ask before making its <see cref="IdentityFile"/>.</summary>
-    public static Refusal? Obstacle(string directory, string name) =>
-        Unfit(directory, name) ?? IdentityFile.Obstacle(directory);
+    /// <summary>
+    /// Why no device of this name can be made in a directory; null where it can. Ask before making its <see cref="IdentityFile"/>.
+    /// </summary>
+    public static Refusal? Obstacle(string directory, string name) => Unfit(directory, name) ?? IdentityFile.Obstacle(directory);
 
     /// <summary>Makes the directory of a new device.</summary>
     public static Outcome<DeviceHome> Create(string directory, string name, PublicIdentity identity)
     {
-        if (Unfit(directory, name) is { } refusal) return refusal;
+        if (Unfit(directory, name) is { } refusal)
+            return refusal;
         OwnFiles.Write(OriginalIn(directory), new DeviceCard(name, identity).ToText());
         return Open(directory);
     }
@@ -46,7 +50,8 @@ public sealed class DeviceHome
     public static Outcome<DeviceHome> Open(string directory)
     {
         // The card is for handing over, and people move it rather than copy it.
-        if (!File.Exists(CardIn(directory)) && File.Exists(OriginalIn(directory))) OwnFiles.Write(CardIn(directory), File.ReadAllBytes(OriginalIn(directory)));
+        if (!File.Exists(CardIn(directory)) && File.Exists(OriginalIn(directory)))
+            OwnFiles.Write(CardIn(directory), File.ReadAllBytes(OriginalIn(directory)));
         return File.Exists(CardIn(directory))
             ? OwnFiles.ReadCard<DeviceCard>(CardIn(directory)).Then<DeviceHome>(card => new DeviceHome(directory, card))
             : new Refusal(RefusalCode.ResourceUnknown, $"there is no device in {directory}");
@@ -57,8 +62,12 @@ public sealed class DeviceHome
     {
         lock (_gate)
         {
-            if (_views.TryGetValue(node, out var known)) return known;
-            return _views[node] = File.Exists(PathOf(node)) && Wired.Parse<AccountView>(File.ReadAllBytes(PathOf(node))).Is(out var view, out _) ? view : null;
+            if (_views.TryGetValue(node, out var known))
+                return known;
+            return _views[node] =
+                File.Exists(PathOf(node)) && Wired.Parse<AccountView>(File.ReadAllBytes(PathOf(node))).Is(out var view, out _)
+                    ? view
+                    : null;
         }
     }
 
@@ -68,7 +77,13 @@ public sealed class DeviceHome
         {
             // Answers may overtake each other. One that nothing overtook counts even with a lower revision: the node was restored.
             var kept = ViewOf(view.Target.Node);
-            if (!ReferenceEquals(kept, whenAsked) && kept?.Target is { } known && known.Account == view.Target.Account && known.Revision > view.Target.Revision) return;
+            if (
+                !ReferenceEquals(kept, whenAsked)
+                && kept?.Target is { } known
+                && known.Account == view.Target.Account
+                && known.Revision > view.Target.Revision
+            )
+                return;
             OwnFiles.Write(PathOf(view.Target.Node), view.ToBytes());
             _views[view.Target.Node] = view;
         }
@@ -76,9 +91,10 @@ public sealed class DeviceHome
 
     private static string OriginalIn(string directory) => Path.Combine(directory, "identity.public");
 
-    private static Refusal? Unfit(string directory, string name) => File.Exists(CardIn(directory)) || File.Exists(OriginalIn(directory))
-        ? new Refusal(RefusalCode.StateConflict, $"{directory} holds a device already")
-        : Wired.CheckName(name).Refusal;
+    private static Refusal? Unfit(string directory, string name) =>
+        File.Exists(CardIn(directory)) || File.Exists(OriginalIn(directory))
+            ? new Refusal(RefusalCode.StateConflict, $"{directory} holds a device already")
+            : Wired.CheckName(name).Refusal;
 
     private string PathOf(Hash256 node) => Path.Combine(_directory, "accounts", node.ToString());
 }

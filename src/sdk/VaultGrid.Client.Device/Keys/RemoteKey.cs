@@ -9,20 +9,30 @@ namespace VaultGrid.Client.Device;
 public sealed record RemoteKey(KeyView View, IReadOnlyList<NodeCard> Nodes)
 {
     /// <summary>How many nodes it takes to sign; 0 while its shares are unfinished.</summary>
-    public int Signers => !View.IsShared ? 1 : Shares.Is(out var shared, out _) ? shared.Parameters.Signers : 0;
+    public int Signers =>
+        !View.IsShared ? 1
+        : Shares.Is(out var shared, out _) ? shared.Parameters.Signers
+        : 0;
 
     internal Outcome<SharedKey> Shares =>
-        View.IsReady ? SharedKey.Parse(Suite.Group, View.Public) : new Refusal(RefusalCode.KeyBroken, $"the shares of '{View.Name}' were never finished: destroy it and make it anew");
+        View.IsReady
+            ? SharedKey.Parse(Suite.Group, View.Public)
+            : new Refusal(RefusalCode.KeyBroken, $"the shares of '{View.Name}' were never finished: destroy it and make it anew");
 
     private FrostSuite Suite => View.Algorithm == SigningAlgorithm.Ed25519 ? FrostSuite.Ed25519 : FrostSuite.Taproot;
 
     /// <summary>The keys that these nodes last told a device of.</summary>
-    public static IEnumerable<RemoteKey> All(DeviceHome home, IEnumerable<NodeCard> nodes) => nodes
-        .SelectMany(node => (home.ViewOf(node.Identity.Id)?.Keys ?? []).Select(key => (Key: key, Node: node)))
-        .GroupBy(held => Hash256.Sha256(held.Key.ToBytes()), (_, same) => new RemoteKey(same.First().Key, [.. same.Select(held => held.Node)]));
+    public static IEnumerable<RemoteKey> All(DeviceHome home, IEnumerable<NodeCard> nodes) =>
+        nodes
+            .SelectMany(node => (home.ViewOf(node.Identity.Id)?.Keys ?? []).Select(key => (Key: key, Node: node)))
+            .GroupBy(
+                held => Hash256.Sha256(held.Key.ToBytes()),
+                (_, same) => new RemoteKey(same.First().Key, [.. same.Select(held => held.Node)])
+            );
 
     /// <summary>Of a key in shares: the key that signs at a path, which has no hardened steps.</summary>
-    public Outcome<SigningKey> AccountAt(DerivationPath path, TaprootTweak? tweak = null) => Shares
-        .Then(shared => SigningKey.Of(Suite, shared).Derive(path.Steps))
-        .Then(account => tweak is { IsOutput: true } output ? account.TaprootOutput(output.MerkleRoot) : account);
+    public Outcome<SigningKey> AccountAt(DerivationPath path, TaprootTweak? tweak = null) =>
+        Shares
+            .Then(shared => SigningKey.Of(Suite, shared).Derive(path.Steps))
+            .Then(account => tweak is { IsOutput: true } output ? account.TaprootOutput(output.MerkleRoot) : account);
 }

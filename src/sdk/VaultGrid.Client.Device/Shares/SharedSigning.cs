@@ -3,37 +3,56 @@ using VaultGrid.Protocols.Frost;
 
 namespace VaultGrid.Client.Device;
 
-/// <summary>Coordinates FROST among the holders that answer first. One that falls silent or gives a bad share is left out, and the others begin anew.</summary>
+/// <summary>
+/// Coordinates FROST among the holders that answer first. One that falls silent or gives a bad share is left out, and the others begin
+/// anew.
+/// </summary>
 internal sealed class SharedSigning(DevicePlatforms platforms, Proposal proposal, RemoteKey key)
 {
     private readonly List<NodeCard> _holders = [.. key.Nodes.Where(node => key.View.Holders.Contains(node.Identity.Id))];
     private readonly HashSet<NodeCard> _excused = [];
-    private Refusal _failure = new(RefusalCode.SessionAborted, $"'{key.View.Name}' signs with {key.Signers} of its nodes, and fewer are at hand");
+    private Refusal _failure = new(
+        RefusalCode.SessionAborted,
+        $"'{key.View.Name}' signs with {key.Signers} of its nodes, and fewer are at hand"
+    );
 
     public async Task<Outcome<Several<PartSignature>>> RunAsync(Signable subject, CancellationToken cancellationToken)
     {
-        if (!subject.Explain().Then(reading => FrostPart.Of(key.View, subject, reading)).Is(out var parts, out var refusal)) return refusal;
+        if (!subject.Explain().Then(reading => FrostPart.Of(key.View, subject, reading)).Is(out var parts, out var refusal))
+            return refusal;
         var accounts = new List<SigningKey>();
         foreach (var part in parts)
         {
-            if (!key.AccountAt(part.Path, part.Tweak).Is(out var account, out refusal)) return refusal;
+            if (!key.AccountAt(part.Path, part.Tweak).Is(out var account, out refusal))
+                return refusal;
             accounts.Add(account);
         }
 
         while (_holders.Count >= key.Signers)
         {
             var signers = await CommitAsync(accounts, cancellationToken);
-            if (signers.Count < key.Signers) break;
+            if (signers.Count < key.Signers)
+                break;
             var sessions = new List<SigningSession>();
             foreach (var (place, part) in parts.Index())
             {
-                if (!SigningSession.Of(accounts[place], SigningPackage.Of(part.Message, signers.Values.Select(own => own[place]))).Is(out var session, out refusal)) return refusal;
+                if (
+                    !SigningSession
+                        .Of(accounts[place], SigningPackage.Of(part.Message, signers.Values.Select(own => own[place])))
+                        .Is(out var session, out refusal)
+                )
+                    return refusal;
                 sessions.Add(session);
             }
 
             var shares = await SignAsync(signers.Keys, accounts, sessions, cancellationToken);
             if (shares.Count == signers.Count)
-                return new Several<PartSignature>([.. sessions.Select((session, place) => new PartSignature(accounts[place].Encoded, session.Aggregate([.. shares.Select(own => own[place])]).Value))]);
+                return new Several<PartSignature>([
+                    .. sessions.Select(
+                        (session, place) =>
+                            new PartSignature(accounts[place].Encoded, session.Aggregate([.. shares.Select(own => own[place])]).Value)
+                    ),
+                ]);
         }
 
         return _failure;
@@ -46,31 +65,51 @@ internal sealed class SharedSigning(DevicePlatforms platforms, Proposal proposal
         await foreach (var asked in Task.WhenEach([.. _holders.Select(node => AskAsync(node, [], enough.Token))]))
         {
             var (node, answer) = await asked;
-            var read = answer.Then(round => RoundPart.Split(round, accounts.Count, (bytes, place) => NonceCommitment.Parse(accounts[place].Suite.Group, bytes)));
-            if (read.Is(out var own, out var refusal) && own.All(commitment => commitment.Party == PartyOf(node))) signers[node] = own;
-            else LeaveOut(node, refusal);
-            if (signers.Count == key.Signers) break;
+            var read = answer.Then(round =>
+                RoundPart.Split(round, accounts.Count, (bytes, place) => NonceCommitment.Parse(accounts[place].Suite.Group, bytes))
+            );
+            if (read.Is(out var own, out var refusal) && own.All(commitment => commitment.Party == PartyOf(node)))
+                signers[node] = own;
+            else
+                LeaveOut(node, refusal);
+            if (signers.Count == key.Signers)
+                break;
         }
 
         await enough.CancelAsync();
         return signers;
     }
 
-    private async Task<List<SignatureShare[]>> SignAsync(IEnumerable<NodeCard> signers, List<SigningKey> accounts, List<SigningSession> sessions, CancellationToken cancellationToken)
+    private async Task<List<SignatureShare[]>> SignAsync(
+        IEnumerable<NodeCard> signers,
+        List<SigningKey> accounts,
+        List<SigningSession> sessions,
+        CancellationToken cancellationToken
+    )
     {
         var (packages, shares) = (RoundPart.Join(sessions.Select(session => session.Package.ToBytes())), new List<SignatureShare[]>());
         foreach (var (node, answer) in await Task.WhenAll(signers.Select(node => AskAsync(node, packages, cancellationToken))))
         {
-            var read = answer.Then(round => RoundPart.Split(round, accounts.Count, (bytes, place) => SignatureShare.Parse(accounts[place].Suite.Group, bytes)));
-            if (read.Is(out var own, out var refusal) && own.Zip(sessions, (share, session) => share.Party == PartyOf(node) && session.Check(share) is null).All(holds => holds)) shares.Add(own);
-            else LeaveOut(node, refusal);
+            var read = answer.Then(round =>
+                RoundPart.Split(round, accounts.Count, (bytes, place) => SignatureShare.Parse(accounts[place].Suite.Group, bytes))
+            );
+            if (
+                read.Is(out var own, out var refusal)
+                && own.Zip(sessions, (share, session) => share.Party == PartyOf(node) && session.Check(share) is null).All(holds => holds)
+            )
+                shares.Add(own);
+            else
+                LeaveOut(node, refusal);
         }
 
         return shares;
     }
 
-    private async Task<(NodeCard Node, Outcome<byte[]> Answer)> AskAsync(NodeCard node, byte[] round, CancellationToken cancellationToken) =>
-        (node, await platforms.SendAsync(node, proposal, round, cancellationToken));
+    private async Task<(NodeCard Node, Outcome<byte[]> Answer)> AskAsync(
+        NodeCard node,
+        byte[] round,
+        CancellationToken cancellationToken
+    ) => (node, await platforms.SendAsync(node, proposal, round, cancellationToken));
 
     private PartyIndex PartyOf(NodeCard node) => new(key.View.Holders.ToList().IndexOf(node.Identity.Id) + 1);
 
@@ -79,7 +118,8 @@ internal sealed class SharedSigning(DevicePlatforms platforms, Proposal proposal
         why ??= new Refusal(RefusalCode.SessionMismatch, "its part of the signature is wrong");
 
         // Nonces that were spent on an answer that got lost are nobody's fault, once.
-        if (why.Code != RefusalCode.SessionUnknown || !_excused.Add(node)) _holders.Remove(node);
+        if (why.Code != RefusalCode.SessionUnknown || !_excused.Add(node))
+            _holders.Remove(node);
         _failure = why with { Detail = $"{node.Name}: {why.Detail}" };
     }
 }

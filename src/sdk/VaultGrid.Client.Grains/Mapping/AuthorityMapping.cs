@@ -8,6 +8,8 @@ internal static class AuthorityMapping
     public static Outcome<AuthorityFile> File(AuthoritiesBundle bundle) =>
         AuthorityBundle.Parse(bundle.Bundle.Span).Then<AuthorityFile>(parsed => new AuthorityFile(parsed.ToPem()));
 
-    public static Outcome<AuthoritiesPublished> Published(PublishedAuthorities published) => new AuthoritiesPublished(
-        [.. published.Nodes.Select(verdict => new NodeTook(verdict.Node, GridMapping.ProblemOf(verdict.Refusal)))]);
+    public static Outcome<AuthoritiesPublished> Published(PublishedAuthorities published) =>
+        new AuthoritiesPublished([
+            .. published.Nodes.Select(verdict => new NodeTook(verdict.Node, GridMapping.ProblemOf(verdict.Refusal))),
+        ]);
 }

@@ -4,7 +4,9 @@ using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Client.Grains;
 
-/// <summary>Keys, accounts and signatures, from the grains' messages to the client's records; addresses are computed here, from the public key.</summary>
+/// <summary>
+/// Keys, accounts and signatures, from the grains' messages to the client's records; addresses are computed here, from the public key.
+/// </summary>
 internal static class KeyMapping
 {
     public static Outcome<Done> Check(PageQuery page)
@@ -25,7 +27,8 @@ internal static class KeyMapping
 
     public static Outcome<AccountStatus> Account(KeyId key, AccountReport report)
     {
-        if (!ExtendedPublicKey.FromBytes(report.ExtendedKey.Span).Is(out var extended, out var refusal)) return refusal;
+        if (!ExtendedPublicKey.FromBytes(report.ExtendedKey.Span).Is(out var extended, out var refusal))
+            return refusal;
         var publicKey = extended.PublicKey;
         var network = DerivationPath.Parse(report.Path).Is(out var path, out _) ? BitcoinAccount.NetworkOf(path) : BitcoinNetwork.Mainnet;
         return new AccountStatus(
@@ -35,12 +38,14 @@ internal static class KeyMapping
             publicKey.Compressed.ToArray(),
             EthereumAddress.Of(publicKey).ToString(),
             report.SpendsSegwit ? SegwitAddress.P2wpkh(publicKey, network).ToString() : "",
-            report.SpendsTaproot ? SegwitAddress.P2tr(publicKey, network).ToString() : "");
+            report.SpendsTaproot ? SegwitAddress.P2tr(publicKey, network).ToString() : ""
+        );
     }
 
     public static SignatureStatus ToStatus(SignatureReport report)
     {
-        // What can't be parsed here would be an enclave's fault, which it checks for before it answers; r and s are shown as they came. The address is computed by whoever reads it.
+        // What can't be parsed here would be an enclave's fault, which it checks for before it answers; r and s are shown as they came. The
+        // address is computed by whoever reads it.
         var signature = EcdsaSignature.FromCompact([.. report.R.Span, .. report.S.Span], report.RecoveryId);
         return new SignatureStatus
         {
@@ -58,21 +63,28 @@ internal static class KeyMapping
         };
     }
 
-    private static KeyStatus ToStatus(KeyReport report) => new()
-    {
-        KeyId = report.KeyId,
-        Cluster = report.Cluster,
-        Kind = report.Kind,
-        Key = report.Key,
-        Fingerprint = report.Fingerprint,
-        Policy = report.Policy,
-        PolicyDocument = report.PolicyDocument,
-        Holders = report.Holders,
-        Created = report.Created,
-        Signatures = report.Signatures,
-        Threshold = report.Threshold is { } threshold
-            ? new ThresholdStatus(
-                threshold.PublicKey, threshold.ChainCode, threshold.Threshold, threshold.Clusters, threshold.ShareVersion, threshold.Manifest)
-            : null,
-    };
+    private static KeyStatus ToStatus(KeyReport report) =>
+        new()
+        {
+            KeyId = report.KeyId,
+            Cluster = report.Cluster,
+            Kind = report.Kind,
+            Key = report.Key,
+            Fingerprint = report.Fingerprint,
+            Policy = report.Policy,
+            PolicyDocument = report.PolicyDocument,
+            Holders = report.Holders,
+            Created = report.Created,
+            Signatures = report.Signatures,
+            Threshold = report.Threshold is { } threshold
+                ? new ThresholdStatus(
+                    threshold.PublicKey,
+                    threshold.ChainCode,
+                    threshold.Threshold,
+                    threshold.Clusters,
+                    threshold.ShareVersion,
+                    threshold.Manifest
+                )
+                : null,
+        };
 }

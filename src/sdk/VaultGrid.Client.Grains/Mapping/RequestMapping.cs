@@ -7,7 +7,8 @@ internal static class RequestMapping
 
     public static Outcome<RequestStatus> Status(RequestReport report) => ToStatus(report);
 
-    public static Outcome<Page<RequestStatus>> Page(HistoryPage page) => new Page<RequestStatus>([.. page.Requests.Select(ToStatus)], page.Next);
+    public static Outcome<Page<RequestStatus>> Page(HistoryPage page) =>
+        new Page<RequestStatus>([.. page.Requests.Select(ToStatus)], page.Next);
 
     public static Outcome<HistoryQuery> Query(RequestQuery query)
     {
@@ -26,35 +27,44 @@ internal static class RequestMapping
         return new HistoryQuery(query.After, query.Limit, query.Cluster, state, query.Caller, query.Customer);
     }
 
-    private static RequestStatus ToStatus(RequestReport report) => new()
-    {
-        RequestId = report.RequestId,
-        Hash = report.Hash,
-        Request = report.Request.IsEmpty ? (ReadOnlyMemory<byte>?)null : report.Request,
-        Document = report.Document.IsEmpty ? (ReadOnlyMemory<byte>?)null : report.Document,
-        Action = report.Action,
-        Cluster = report.Cluster,
-        State = report.State.Name(),
-        Caller = report.Caller,
-        Filed = report.Filed,
-        Changed = report.Changed,
-        Expires = report.Expires,
-        Approvals = report.Approvers.Length,
-        Approvers = report.Approvers,
-        Node = report.Node,
-        Signature = report.Signature is { } signature ? KeyMapping.ToStatus(signature) : null,
-        Key = report.Key,
-        Refusal = GridMapping.ProblemOf(report.Refusal),
-        Clusters = report.Clusters.IsDefaultOrEmpty ? null : report.Clusters,
-        Parts = report.Parts.IsDefaultOrEmpty
-            ? null
-            : [.. report.Parts.Select(part => new ClusterProgress(part.Cluster, part.Node, GridMapping.ProblemOf(part.Refusal)))],
-        Behind = report.Behind.IsDefaultOrEmpty ? null : report.Behind,
-        Session = report.Session,
-        Message = report.Message is { } message ? SharedKeyMapping.ToStatus(message) : null,
-        Ceremony = report.Ceremony,
-        Signatures = report.Signatures.IsDefaultOrEmpty
-            ? null
-            : [.. report.Signatures.Select(signature => new PartSignatureStatus(signature.Path, signature.Digest, signature.PublicKey, signature.Signature))],
-    };
+    private static RequestStatus ToStatus(RequestReport report) =>
+        new()
+        {
+            RequestId = report.RequestId,
+            Hash = report.Hash,
+            Request = report.Request.IsEmpty ? (ReadOnlyMemory<byte>?)null : report.Request,
+            Document = report.Document.IsEmpty ? (ReadOnlyMemory<byte>?)null : report.Document,
+            Action = report.Action,
+            Cluster = report.Cluster,
+            State = report.State.Name(),
+            Caller = report.Caller,
+            Filed = report.Filed,
+            Changed = report.Changed,
+            Expires = report.Expires,
+            Approvals = report.Approvers.Length,
+            Approvers = report.Approvers,
+            Node = report.Node,
+            Signature = report.Signature is { } signature ? KeyMapping.ToStatus(signature) : null,
+            Key = report.Key,
+            Refusal = GridMapping.ProblemOf(report.Refusal),
+            Clusters = report.Clusters.IsDefaultOrEmpty ? null : report.Clusters,
+            Parts = report.Parts.IsDefaultOrEmpty
+                ? null
+                : [.. report.Parts.Select(part => new ClusterProgress(part.Cluster, part.Node, GridMapping.ProblemOf(part.Refusal)))],
+            Behind = report.Behind.IsDefaultOrEmpty ? null : report.Behind,
+            Session = report.Session,
+            Message = report.Message is { } message ? SharedKeyMapping.ToStatus(message) : null,
+            Ceremony = report.Ceremony,
+            Signatures = report.Signatures.IsDefaultOrEmpty
+                ? null
+                :
+                [
+                    .. report.Signatures.Select(signature => new PartSignatureStatus(
+                        signature.Path,
+                        signature.Digest,
+                        signature.PublicKey,
+                        signature.Signature
+                    )),
+                ],
+        };
 }

@@ -11,7 +11,8 @@ internal static class SharedKeyMapping
         var keys = new List<SharedKeyStatus>();
         foreach (var report in page.Keys)
         {
-            if (!Status(report).Is(out var status, out var refusal)) return refusal;
+            if (!Status(report).Is(out var status, out var refusal))
+                return refusal;
             keys.Add(status);
         }
 
@@ -22,7 +23,8 @@ internal static class SharedKeyMapping
     {
         var reader = new WireReader(report.Certified.Span);
         var version = CertifiedVersion.Read(ref reader).Version;
-        if (!reader.End("a certified version", out var refusal)) return refusal;
+        if (!reader.End("a certified version", out var refusal))
+            return refusal;
         return new SharedKeyStatus
         {
             KeyId = report.KeyId,
@@ -35,7 +37,17 @@ internal static class SharedKeyMapping
             Holders = [.. report.Holders.Select(holder => new ShareStatus(holder.Node, holder.Share, holder.State, holder.Version))],
             Version = version.Number,
             VersionHash = version.Hash(),
-            History = [.. report.History.Select(entry => new KeyVersionStatus(entry.Number, entry.Hash, entry.Made, entry.Parties, entry.Faulty, entry.Seen))],
+            History =
+            [
+                .. report.History.Select(entry => new KeyVersionStatus(
+                    entry.Number,
+                    entry.Hash,
+                    entry.Made,
+                    entry.Parties,
+                    entry.Faulty,
+                    entry.Seen
+                )),
+            ],
             Policy = report.Policy,
             PolicyDocument = report.PolicyDocument,
             Created = report.Created,
@@ -43,40 +55,46 @@ internal static class SharedKeyMapping
         };
     }
 
-    public static Outcome<SharedKeyEvidence> Evidence(SharedKeyEvidenceReport report) => new SharedKeyEvidence(report.Certified, report.Evidence, Statements(report.Statements));
+    public static Outcome<SharedKeyEvidence> Evidence(SharedKeyEvidenceReport report) =>
+        new SharedKeyEvidence(report.Certified, report.Evidence, Statements(report.Statements));
 
     public static Outcome<MessageSignatureStatus> Signature(MessageSignatureReport report) => ToStatus(report);
 
-    public static MessageSignatureStatus ToStatus(MessageSignatureReport report) => new()
-    {
-        Algorithm = report.Algorithm,
-        Signature = report.Signature,
-        PublicKey = report.PublicKey,
-        KeyPath = report.Path,
-        Version = report.Version,
-        Signers = report.Signers,
-        Blamed = Blamed(report.Blamed),
-        Pooled = report.IsPooled,
-    };
+    public static MessageSignatureStatus ToStatus(MessageSignatureReport report) =>
+        new()
+        {
+            Algorithm = report.Algorithm,
+            Signature = report.Signature,
+            PublicKey = report.PublicKey,
+            KeyPath = report.Path,
+            Version = report.Version,
+            Signers = report.Signers,
+            Blamed = Blamed(report.Blamed),
+            Pooled = report.IsPooled,
+        };
 
-    public static Outcome<KeyEvaluations> Evaluations(EvaluationsReport report) => new KeyEvaluations(
-        [.. report.Evaluations.Select(one => new KeyEvaluation(one.Node, one.Version, one.Share, one.Sealed))], Blamed(report.Blamed));
+    public static Outcome<KeyEvaluations> Evaluations(EvaluationsReport report) =>
+        new KeyEvaluations(
+            [.. report.Evaluations.Select(one => new KeyEvaluation(one.Node, one.Version, one.Share, one.Sealed))],
+            Blamed(report.Blamed)
+        );
 
     public static Outcome<KeyBackup> Backup(StatementsReport report) => new KeyBackup(Statements(report.Statements), Blamed(report.Blamed));
 
-    public static Outcome<CeremonyStatus> Ceremony(CeremonyReport report) => new CeremonyStatus
-    {
-        Ceremony = report.Ceremony,
-        Kind = report.Kind,
-        Key = report.Key,
-        State = report.State,
-        Version = report.Version,
-        Members = [.. report.Members.Select(member => new CeremonyMemberStatus(member.Node, member.Stage))],
-        Blamed = Blamed(report.Blamed),
-        Started = report.Started,
-        Milliseconds = (long)report.Elapsed.TotalMilliseconds,
-        Refusal = GridMapping.ProblemOf(report.Refusal),
-    };
+    public static Outcome<CeremonyStatus> Ceremony(CeremonyReport report) =>
+        new CeremonyStatus
+        {
+            Ceremony = report.Ceremony,
+            Kind = report.Kind,
+            Key = report.Key,
+            State = report.State,
+            Version = report.Version,
+            Members = [.. report.Members.Select(member => new CeremonyMemberStatus(member.Node, member.Stage))],
+            Blamed = Blamed(report.Blamed),
+            Started = report.Started,
+            Milliseconds = (long)report.Elapsed.TotalMilliseconds,
+            Refusal = GridMapping.ProblemOf(report.Refusal),
+        };
 
     private static IReadOnlyList<Blame> Blamed(ImmutableArray<BlameReport> blamed) =>
         [.. blamed.Select(blame => new Blame(blame.Node, blame.Why, blame.By, blame.IsProven))];

@@ -2,7 +2,10 @@ using static VaultGrid.Model.Rights.RightsScope;
 
 namespace VaultGrid.Client.Grains;
 
-/// <summary>A caller's rights at one call, applied to what doesn't say by its name whose it is. A check answers null or the refusal, which tells nothing of what was denied.</summary>
+/// <summary>
+/// A caller's rights at one call, applied to what doesn't say by its name whose it is. A check answers null or the refusal, which tells
+/// nothing of what was denied.
+/// </summary>
 internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegister keys, string caller)
 {
     public RightsInForce InForce => inForce;
@@ -15,12 +18,15 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
     public bool SeesNodes(ClusterId cluster) => inForce.IsClosed || rights.SeesInto(cluster);
 
     /// <summary>Whether the caller sees something of a customer's clusters.</summary>
-    public bool SeesInto(string customer) => inForce.Document?.Assignments.Any(assigned => assigned.Customer.ToString() == customer && rights.SeesInto(assigned.Cluster)) is true;
+    public bool SeesInto(string customer) =>
+        inForce.Document?.Assignments.Any(assigned => assigned.Customer.ToString() == customer && rights.SeesInto(assigned.Cluster))
+            is true;
 
     /// <summary>A node without the keys that the caller doesn't see.</summary>
     public NodeStatus Seen(NodeStatus node)
     {
-        if (rights.Has(Right.See, new OfCluster(node.Node.Cluster))) return node;
+        if (rights.Has(Right.See, new OfCluster(node.Node.Cluster)))
+            return node;
         List<NodeKey> seen = [.. node.Keys.Where(key => rights.Has(Right.See, new OfKey(node.Node.Cluster, key.KeyId)))];
         return node with { Keys = seen, Alarms = [.. node.Alarms.Where(alarm => seen.Exists(key => key.Key == alarm.Key))] };
     }
@@ -28,54 +34,95 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
     /// <summary>The same of a cluster.</summary>
     public ClusterStatus Seen(ClusterStatus cluster)
     {
-        if (rights.Has(Right.See, new OfCluster(cluster.Cluster))) return cluster;
+        if (rights.Has(Right.See, new OfCluster(cluster.Cluster)))
+            return cluster;
         List<NodeStatus> nodes = [.. cluster.Nodes.Select(Seen)];
-        return cluster with { Nodes = nodes, Keys = nodes.SelectMany(node => node.Keys).DistinctBy(key => key.Key).Count(), Assignment = cluster.Assignment is { } assigned ? new ClusterAssignment(assigned.Customer) : null, DeletedKeys = null };
+        return cluster with
+        {
+            Nodes = nodes,
+            Keys = nodes.SelectMany(node => node.Keys).DistinctBy(key => key.Key).Count(),
+            Assignment = cluster.Assignment is { } assigned ? new ClusterAssignment(assigned.Customer) : null,
+            DeletedKeys = null,
+        };
     }
 
     /// <summary>A key by its hash: a shared one, or one of these clusters'.</summary>
-    public async ValueTask<Refusal?> KeyAsync(Right right, Hash256 key, IEnumerable<ClusterId> clusters, CancellationToken cancellationToken)
+    public async ValueTask<Refusal?> KeyAsync(
+        Right right,
+        Hash256 key,
+        IEnumerable<ClusterId> clusters,
+        CancellationToken cancellationToken
+    )
     {
-        if (rights.Has(right, Grid)) return null;
-        if (!(await keys.FindAsync(key, clusters, cancellationToken).ConfigureAwait(false)).Is(out var placed, out var refusal) && refusal.Code.IsRetriable()) return refusal;
+        if (rights.Has(right, Grid))
+            return null;
+        if (
+            !(await keys.FindAsync(key, clusters, cancellationToken).ConfigureAwait(false)).Is(out var placed, out var refusal)
+            && refusal.Code.IsRetriable()
+        )
+            return refusal;
         return placed?.Allows(rights, right) is true ? null : rights.Lacks(right, "this key");
     }
 
     /// <summary>What happened in some clusters, perhaps to a key, is seen by who sees one of them or the key.</summary>
-    public async ValueTask<Refusal?> SeeAsync(IReadOnlyList<ClusterId> clusters, Hash256? key, string what, CancellationToken cancellationToken)
+    public async ValueTask<Refusal?> SeeAsync(
+        IReadOnlyList<ClusterId> clusters,
+        Hash256? key,
+        string what,
+        CancellationToken cancellationToken
+    )
     {
-        if (SeesAll || clusters.Any(cluster => rights.Has(Right.See, new OfCluster(cluster)))) return null;
-        if (key is not { } hash) return rights.Lacks(Right.See, what);
+        if (SeesAll || clusters.Any(cluster => rights.Has(Right.See, new OfCluster(cluster))))
+            return null;
+        if (key is not { } hash)
+            return rights.Lacks(Right.See, what);
         return await KeyAsync(Right.See, hash, clusters, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>A request that was filed. Whoever filed it sees it as long as they see into its cluster, also before its key is made and after it is gone.</summary>
+    /// <summary>
+    /// A request that was filed. Whoever filed it sees it as long as they see into its cluster, also before its key is made and after it is
+    /// gone.
+    /// </summary>
     public ValueTask<Refusal?> SeeAsync(RequestStatus request, CancellationToken cancellationToken)
     {
-        if (Beyond(request.Action) is { } scope) return new(rights.Check(Right.See, scope));
+        if (Beyond(request.Action) is { } scope)
+            return new(rights.Check(Right.See, scope));
         var clusters = request.Clusters ?? [request.Cluster];
-        if (request.Caller == caller && clusters.Any(rights.SeesInto)) return default;
-        var key = request.Key ?? (request.Request is { } bytes && RecentRequests.Read(bytes.Span).Is(out var document, out _) ? document.Request.ExistingKey() : null);
+        if (request.Caller == caller && clusters.Any(rights.SeesInto))
+            return default;
+        var key = request.Key
+            ?? (
+                request.Request is { } bytes && RecentRequests.Read(bytes.Span).Is(out var document, out _)
+                    ? document.Request.ExistingKey()
+                    : null
+            );
         return SeeAsync(clusters, key, "this request", cancellationToken);
     }
 
-    /// <summary>Filing or executing takes the right on the request's key, and on each cluster that it gives work to and that doesn't hold the key.</summary>
+    /// <summary>
+    /// Filing or executing takes the right on the request's key, and on each cluster that it gives work to and that doesn't hold the key.
+    /// </summary>
     public async ValueTask<Refusal?> RequestAsync(Right right, ReadOnlyMemory<byte> asked, CancellationToken cancellationToken)
     {
-        if (rights.Has(right, Grid)) return null;
-        if (!RecentRequests.Read(asked.Span).Is(out var document, out var refusal)) return refusal;
+        if (rights.Has(right, Grid))
+            return null;
+        if (!RecentRequests.Read(asked.Span).Is(out var document, out var refusal))
+            return refusal;
         var request = document.Request;
 
         // Every document has somebody operate the grid, so administrators can't shut themselves out.
-        if (request is ChangeRightsRequest && rights.Has(Right.Operate, Grid)) return null;
-        if (Beyond(request.Action) is { } scope) return rights.Check(right, scope);
+        if (request is ChangeRightsRequest && rights.Has(Right.Operate, Grid))
+            return null;
+        if (Beyond(request.Action) is { } scope)
+            return rights.Check(right, scope);
 
         var (clusters, name) = (ClustersOf(request), request.NewKey());
         if (request.ExistingKey() is { } key)
         {
             if ((await keys.FindAsync(key, clusters, cancellationToken).ConfigureAwait(false)).Is(out var placed, out refusal))
             {
-                if (!placed.Allows(rights, right)) return rights.Lacks(right, "this request's key");
+                if (!placed.Allows(rights, right))
+                    return rights.Lacks(right, "this request's key");
                 (clusters, name) = (clusters.Except(placed.Clusters), placed.Name);
             }
             else if (refusal.Code.IsRetriable())
@@ -84,21 +131,27 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
             }
         }
 
-        return clusters.All(cluster => rights.Has(right, name is { } named ? new OfKey(cluster, named) : new OfCluster(cluster))) ? null : rights.Lacks(right, "every cluster of this request");
+        return clusters.All(cluster => rights.Has(right, name is { } named ? new OfKey(cluster, named) : new OfCluster(cluster)))
+            ? null
+            : rights.Lacks(right, "every cluster of this request");
     }
 
     // Approved in a cluster, but about more than that.
-    private static RightsScope? Beyond(string action) => action switch
-    {
-        "change-rights" => Grid,
-        "bootstrap-trust" => Trusts,
-        _ => null,
-    };
+    private static RightsScope? Beyond(string action) =>
+        action switch
+        {
+            "change-rights" => Grid,
+            "bootstrap-trust" => Trusts,
+            _ => null,
+        };
 
-    private static IEnumerable<ClusterId> ClustersOf(Request request) => (request.Clusters?.All ?? [request.Cluster]).Union(request switch
-    {
-        GenerateKeyRequest generate => generate.Holders.Nodes.Select(node => node.Cluster),
-        ReshareKeyRequest reshare => reshare.Holders.Nodes.Select(node => node.Cluster),
-        _ => [],
-    });
+    private static IEnumerable<ClusterId> ClustersOf(Request request) =>
+        (request.Clusters?.All ?? [request.Cluster]).Union(
+            request switch
+            {
+                GenerateKeyRequest generate => generate.Holders.Nodes.Select(node => node.Cluster),
+                ReshareKeyRequest reshare => reshare.Holders.Nodes.Select(node => node.Cluster),
+                _ => [],
+            }
+        );
 }

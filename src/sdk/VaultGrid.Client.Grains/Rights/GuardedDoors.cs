@@ -19,8 +19,15 @@ internal sealed class GuardedDoors(IClusterDoors inner, Guard guard) : IClusterD
 
     // What comes through here is in the history of the other grid alone.
     private Task<Outcome<T>> RelayAsync<T>(Right right, ClusterId cluster, Func<Task<Outcome<T>>> call, CancellationToken cancellationToken)
-        where T : notnull => guard.UnlessAsync(
-        access => new(guard.Caller.Role == CertificateRole.Relay ? access.Rights.Check(right, new RightsScope.OfCluster(cluster)) : access.Rights.Lacks(right, "the doors of other grids' relays")),
-        call,
-        cancellationToken);
+        where T : notnull =>
+        guard.UnlessAsync(
+            access =>
+                new(
+                    guard.Caller.Role == CertificateRole.Relay
+                        ? access.Rights.Check(right, new RightsScope.OfCluster(cluster))
+                        : access.Rights.Lacks(right, "the doors of other grids' relays")
+                ),
+            call,
+            cancellationToken
+        );
 }

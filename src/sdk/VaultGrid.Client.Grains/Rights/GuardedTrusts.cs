@@ -60,7 +60,11 @@ internal sealed class GuardedTrusts(ITrustGrid inner, Guard guard) : ITrustGrid
         guard.OnAsync(Right.See, Domains, () => inner.ListDomainsAsync(query, cancellationToken), cancellationToken);
 
     public Task<Outcome<SessionKeyStatus>> GetSessionKeyAsync(NodeId node, CancellationToken cancellationToken) =>
-        guard.UnlessAsync(access => new(access.Rights.SeesInto(node.Cluster) ? null : access.Rights.Check(Right.Execute, Domains)), () => inner.GetSessionKeyAsync(node, cancellationToken), cancellationToken);
+        guard.UnlessAsync(
+            access => new(access.Rights.SeesInto(node.Cluster) ? null : access.Rights.Check(Right.Execute, Domains)),
+            () => inner.GetSessionKeyAsync(node, cancellationToken),
+            cancellationToken
+        );
 
     public Task<Outcome<DomainStatus>> RetireDomainAsync(DomainId domain, DomainCall call, CancellationToken cancellationToken) =>
         guard.OnAsync(Right.Execute, Domains, () => inner.RetireDomainAsync(domain, call, cancellationToken), cancellationToken);
@@ -73,5 +77,10 @@ internal sealed class GuardedTrusts(ITrustGrid inner, Guard guard) : ITrustGrid
 
     // Whoever uses Domains fetches, verifies and brings their documents, by ids and hashes that nobody guesses.
     private Task<Outcome<T>> OrUserAsync<T>(Right right, Func<Task<Outcome<T>>> call, CancellationToken cancellationToken)
-        where T : notnull => guard.UnlessAsync(access => new(access.Rights.Has(right, Domains) ? null : access.Rights.Check(Right.Execute, Domains)), call, cancellationToken);
+        where T : notnull =>
+        guard.UnlessAsync(
+            access => new(access.Rights.Has(right, Domains) ? null : access.Rights.Check(Right.Execute, Domains)),
+            call,
+            cancellationToken
+        );
 }

@@ -8,7 +8,8 @@ internal sealed class KeyRegister(IGrainFactory grains, TimeProvider time)
     private const int Limit = 16_384;
 
     // A resharing takes a key to other clusters, and one that is unknown may just be arriving.
-    private static readonly TimeSpan KnownFor = TimeSpan.FromSeconds(5), UnknownFor = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan KnownFor = TimeSpan.FromSeconds(5),
+        UnknownFor = TimeSpan.FromMilliseconds(500);
 
     private readonly ConcurrentDictionary<(Hash256 Key, ClusterId? Cluster), (Outcome<PlacedKey> Found, long At)> _known = new();
 
@@ -18,7 +19,8 @@ internal sealed class KeyRegister(IGrainFactory grains, TimeProvider time)
         var found = await FindInAsync(key, null, cancellationToken).ConfigureAwait(false);
         foreach (var cluster in clusters)
         {
-            if (found.Refusal?.Code != RefusalCode.KeyUnknown) break;
+            if (found.Refusal?.Code != RefusalCode.KeyUnknown)
+                break;
             found = await FindInAsync(key, cluster, cancellationToken).ConfigureAwait(false);
         }
 
@@ -27,17 +29,27 @@ internal sealed class KeyRegister(IGrainFactory grains, TimeProvider time)
 
     private async ValueTask<Outcome<PlacedKey>> FindInAsync(Hash256 key, ClusterId? cluster, CancellationToken cancellationToken)
     {
-        if (_known.TryGetValue((key, cluster), out var known) && time.GetElapsedTime(known.At) < (known.Found.Refusal is null ? KnownFor : UnknownFor)) return known.Found;
+        if (
+            _known.TryGetValue((key, cluster), out var known)
+            && time.GetElapsedTime(known.At) < (known.Found.Refusal is null ? KnownFor : UnknownFor)
+        )
+            return known.Found;
         var found = cluster is { } holder
-            ? (await new GrainDoors(grains).FindKeyAsync(holder, key, cancellationToken).ConfigureAwait(false)).Then<PlacedKey>(status => PlacedKey.Of(status))
-            : (await new GrainSharedKeys(grains).GetAsync(key, cancellationToken).ConfigureAwait(false)).Then<PlacedKey>(status => PlacedKey.Of(status));
+            ? (await new GrainDoors(grains).FindKeyAsync(holder, key, cancellationToken).ConfigureAwait(false)).Then<PlacedKey>(status =>
+                PlacedKey.Of(status)
+            )
+            : (await new GrainSharedKeys(grains).GetAsync(key, cancellationToken).ConfigureAwait(false)).Then<PlacedKey>(status =>
+                PlacedKey.Of(status)
+            );
         if (found.Refusal is { } refusal)
         {
-            if (refusal.Code.IsRetriable()) return found;
+            if (refusal.Code.IsRetriable())
+                return found;
             found = new Refusal(RefusalCode.KeyUnknown, $"the grid has no key {key}");
         }
 
-        if (_known.Count >= Limit) _known.Clear();
+        if (_known.Count >= Limit)
+            _known.Clear();
         _known[(key, cluster)] = (found, time.GetTimestamp());
         return found;
     }
@@ -51,5 +63,6 @@ internal sealed record PlacedKey(KeyId Name, IReadOnlyList<ClusterId> Clusters)
     public static PlacedKey Of(SharedKeyStatus key) => new(key.KeyId, [.. key.Holders.Select(holder => holder.Node.Cluster).Distinct()]);
 
     /// <summary>A right in one of its clusters is a right on the key.</summary>
-    public bool Allows(CallerRights rights, Right right) => Clusters.Any(cluster => rights.Has(right, new RightsScope.OfKey(cluster, Name)));
+    public bool Allows(CallerRights rights, Right right) =>
+        Clusters.Any(cluster => rights.Has(right, new RightsScope.OfKey(cluster, Name)));
 }

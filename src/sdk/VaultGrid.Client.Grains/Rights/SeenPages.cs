@@ -7,19 +7,28 @@ internal static class SeenPages
     /// <param name="wanted">Which page.</param>
     /// <param name="list">The listing, from a mark and with a limit.</param>
     /// <param name="check">Null for an item that is seen.</param>
-    /// <param name="reads">After so many the page is given out as it is, short and with its mark: for listings without end, whose marks tell nothing.</param>
+    /// <param name="reads">
+    /// After so many the page is given out as it is, short and with its mark: for listings without end, whose marks tell nothing.
+    /// </param>
     public static async Task<Outcome<Page<T>>> FillAsync<T>(
-        PageQuery wanted, Func<string?, int, Task<Outcome<Page<T>>>> list, Func<T, ValueTask<Refusal?>> check, int reads = int.MaxValue)
+        PageQuery wanted,
+        Func<string?, int, Task<Outcome<Page<T>>>> list,
+        Func<T, ValueTask<Refusal?>> check,
+        int reads = int.MaxValue
+    )
     {
         var items = new List<T>();
-        for (var (after, limit) = (wanted.After, wanted.Limit); ;)
+        for (var (after, limit) = (wanted.After, wanted.Limit); ; )
         {
-            if (!(await list(after, limit).ConfigureAwait(false)).Is(out var page, out var refusal)) return refusal;
+            if (!(await list(after, limit).ConfigureAwait(false)).Is(out var page, out var refusal))
+                return refusal;
             var (before, read) = (items.Count, 0);
             for (; read < page.Items.Count && items.Count < wanted.Limit; read++)
             {
-                if (await check(page.Items[read]).ConfigureAwait(false) is not { } denied) items.Add(page.Items[read]);
-                else if (denied.Code.IsRetriable()) return denied;
+                if (await check(page.Items[read]).ConfigureAwait(false) is not { } denied)
+                    items.Add(page.Items[read]);
+                else if (denied.Code.IsRetriable())
+                    return denied;
             }
 
             if (read < page.Items.Count)
@@ -30,7 +39,8 @@ internal static class SeenPages
                 continue;
             }
 
-            if (page.Next is null || items.Count == wanted.Limit || --reads == 0) return new Page<T>(items, page.Next);
+            if (page.Next is null || items.Count == wanted.Limit || --reads == 0)
+                return new Page<T>(items, page.Next);
             (after, limit) = (page.Next, Math.Min(4 * limit, PageQuery.LimitMax));
         }
     }

@@ -1,6 +1,8 @@
 namespace VaultGrid.Client.Secrets;
 
-/// <summary>One call to a shared key under a client's certificate, with a one-time answer key of its own where what comes back is secret.</summary>
+/// <summary>
+/// One call to a shared key under a client's certificate, with a one-time answer key of its own where what comes back is secret.
+/// </summary>
 internal sealed class CallPen : IDisposable
 {
     private readonly P256AgreementKey? _answerKey;
@@ -25,7 +27,8 @@ internal sealed class CallPen : IDisposable
     /// <summary>Opens an evaluation that was sealed to this call; null where it is not.</summary>
     public SecretBytes? Open(KeyEvaluation evaluation)
     {
-        if (_answerKey is null || evaluation.Share is < 1 or > HolderSet.Limit) return null;
+        if (_answerKey is null || evaluation.Share is < 1 or > HolderSet.Limit)
+            return null;
         var header = EvaluateAnswer.Header(_body.Span, evaluation.Version, (byte)evaluation.Share);
         return SealedBox.Open(_answerKey, header, header, evaluation.Sealed.Span).Is(out var secret, out _) ? secret : null;
     }

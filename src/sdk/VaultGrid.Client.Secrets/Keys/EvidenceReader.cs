@@ -9,7 +9,8 @@ internal static class EvidenceReader
     {
         var reader = new WireReader(evidence.Certified.Span);
         var certified = CertifiedVersion.Read(ref reader);
-        if (!reader.End("a certified version", out var refusal)) return refusal;
+        if (!reader.End("a certified version", out var refusal))
+            return refusal;
         reader = new WireReader(evidence.Evidence.Span);
         var key = KeyEvidence.Read(ref reader);
         return reader.End("a key's evidence", out refusal) ? (certified, key) : refusal;

@@ -1,6 +1,8 @@
 namespace VaultGrid.Client;
 
-/// <summary>An entry of the merged audit log: exactly what its enclave wrote, from which its bytes can be put together again, and where it stands.</summary>
+/// <summary>
+/// An entry of the merged audit log: exactly what its enclave wrote, from which its bytes can be put together again, and where it stands.
+/// </summary>
 public sealed record AuditEntryStatus
 {
     /// <summary>Its place in the merged log, from 0.</summary>
@@ -51,18 +53,39 @@ public sealed record AuditEntryStatus
         ArgumentNullException.ThrowIfNull(entry);
         return new AuditEntryStatus
         {
-            Position = position, Chain = chain, Node = entry.Node, Number = entry.Number, Previous = entry.Previous, Time = entry.Time, Step = entry.Step,
-            Action = entry.Action, Outcome = entry.Outcome, Key = OrNull(entry.Key), Request = OrNull(entry.Request), Approvals = entry.Approvals, Subject = entry.Subject,
+            Position = position,
+            Chain = chain,
+            Node = entry.Node,
+            Number = entry.Number,
+            Previous = entry.Previous,
+            Time = entry.Time,
+            Step = entry.Step,
+            Action = entry.Action,
+            Outcome = entry.Outcome,
+            Key = OrNull(entry.Key),
+            Request = OrNull(entry.Request),
+            Approvals = entry.Approvals,
+            Subject = entry.Subject,
             Signature = signature.IsEmpty ? (ReadOnlyMemory<byte>?)null : signature,
         };
     }
 
     /// <summary>The entry as its enclave wrote it; its bytes are what is hashed and signed.</summary>
-    public AuditEntry ToEntry() => new()
-    {
-        Node = Node, Number = Number, Previous = Previous, Time = Time, Step = Step, Action = Action, Outcome = Outcome,
-        Key = Key ?? default, Request = Request ?? default, Approvals = [.. Approvals], Subject = Subject,
-    };
+    public AuditEntry ToEntry() =>
+        new()
+        {
+            Node = Node,
+            Number = Number,
+            Previous = Previous,
+            Time = Time,
+            Step = Step,
+            Action = Action,
+            Outcome = Outcome,
+            Key = Key ?? default,
+            Request = Request ?? default,
+            Approvals = [.. Approvals],
+            Subject = Subject,
+        };
 
     private static Hash256? OrNull(Hash256 hash) => hash == default ? null : hash;
 }

@@ -14,4 +14,11 @@ public sealed record AuditLogStatus(ClusterId Cluster, ulong Size, Hash256 Root,
 /// <param name="Number">The last entry that is merged.</param>
 /// <param name="Hash">That entry's hash.</param>
 /// <param name="Finding">Why the chain could not be followed further; absent where nothing is wrong.</param>
-public sealed record AuditChainStatus(NodeId Node, Hash256 Chain, ReadOnlyMemory<byte> Certificate, ulong Number, Hash256 Hash, string? Finding = null);
+public sealed record AuditChainStatus(
+    NodeId Node,
+    Hash256 Chain,
+    ReadOnlyMemory<byte> Certificate,
+    ulong Number,
+    Hash256 Hash,
+    string? Finding = null
+);

@@ -8,61 +8,98 @@ namespace VaultGrid.Client;
 /// <param name="Log">Size, root and chains.</param>
 /// <param name="Ends">The heads that enclaves signed, for those that answered.</param>
 /// <param name="Entries">The entries, read as they are asked for; a refusal is the last.</param>
-public sealed record AuditSource(AuditLogStatus Log, IReadOnlyList<SignedAuditEnd> Ends, IAsyncEnumerable<Outcome<AuditEntryStatus>> Entries)
+public sealed record AuditSource(
+    AuditLogStatus Log,
+    IReadOnlyList<SignedAuditEnd> Ends,
+    IAsyncEnumerable<Outcome<AuditEntryStatus>> Entries
+)
 {
     /// <summary>Asks a grid: first the enclaves for their ends, then the log, so that it must reach them.</summary>
     public static async Task<Outcome<AuditSource>> AskAsync(IVaultGrid grid, ClusterId cluster, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(grid);
         var nonce = RandomNumberGenerator.GetBytes(32);
-        if (!(await grid.GetAuditLogAsync(cluster, cancellationToken)).Is(out var before, out var refusal)) return refusal;
+        if (!(await grid.GetAuditLogAsync(cluster, cancellationToken)).Is(out var before, out var refusal))
+            return refusal;
         var ends = new List<SignedAuditEnd>();
         foreach (var chain in before.Chains)
         {
             // A node that was replaced, retired or is down can't sign; what stands in for it is told as unconfirmed.
-            if (!(await grid.GetAuditHeadAsync(chain.Node, nonce, cancellationToken)).Is(out var said, out _)) continue;
-            if (RoleCertificate.Parse(said.Certificate.Span).Is(out var certificate, out _) && new Hash256(certificate.Key.SpkiHash.Span) == chain.Chain)
+            if (!(await grid.GetAuditHeadAsync(chain.Node, nonce, cancellationToken)).Is(out var said, out _))
+                continue;
+            if (
+                RoleCertificate.Parse(said.Certificate.Span).Is(out var certificate, out _)
+                && new Hash256(certificate.Key.SpkiHash.Span) == chain.Chain
+            )
                 ends.Add(new SignedAuditEnd(chain.Chain, said.Statement, said.Signature, nonce));
         }
 
-        return (await grid.GetAuditLogAsync(cluster, cancellationToken)).Then<AuditSource>(log => new AuditSource(log, ends, EntriesAsync(grid, log, cancellationToken)));
+        return (await grid.GetAuditLogAsync(cluster, cancellationToken)).Then<AuditSource>(log => new AuditSource(
+            log,
+            ends,
+            EntriesAsync(grid, log, cancellationToken)
+        ));
     }
 
-    /// <summary>Verifies certificates, chains, signatures, Merkle root, checkpoints and ends, in constant memory; <c>audit.tampered</c>, <c>audit.truncated</c>.</summary>
+    /// <summary>
+    /// Verifies certificates, chains, signatures, Merkle root, checkpoints and ends, in constant memory; <c>audit.tampered</c>,
+    /// <c>audit.truncated</c>.
+    /// </summary>
     public async Task<Outcome<AuditVerdict>> VerifyAsync(TrustedAuthorities trusted)
     {
         var verifier = new AuditLogVerifier();
         foreach (var chain in Log.Chains)
         {
             // As of its issue: what a node signed while its certificate counted stays signed.
-            var device = RoleCertificate.Parse(chain.Certificate.Span).Then(certificate => ChainVerifier.VerifyAsOf(certificate, CertificateRole.Device, trusted, certificate.NotBefore));
-            if (device.Then(verifier.Add).Refusal is { } untrusted) return untrusted with { Detail = $"node {chain.Node}: {untrusted.Detail}" };
+            var device = RoleCertificate
+                .Parse(chain.Certificate.Span)
+                .Then(certificate => ChainVerifier.VerifyAsOf(certificate, CertificateRole.Device, trusted, certificate.NotBefore));
+            if (device.Then(verifier.Add).Refusal is { } untrusted)
+                return untrusted with { Detail = $"node {chain.Node}: {untrusted.Detail}" };
         }
 
         foreach (var end in Ends)
         {
-            if (verifier.Expect(end.Chain, end.Statement.Span, end.Signature.Span, end.Nonce.Span).Refusal is { } unsigned) return unsigned;
+            if (verifier.Expect(end.Chain, end.Statement.Span, end.Signature.Span, end.Nonce.Span).Refusal is { } unsigned)
+                return unsigned;
         }
 
         await foreach (var next in Entries)
         {
-            if (next.Then(entry => verifier.Take(entry.Position, entry.Chain, entry.ToEntry().ToBytes(), (entry.Signature ?? default).Span)).Refusal is { } broken) return broken;
+            if (
+                next.Then(entry =>
+                    verifier.Take(entry.Position, entry.Chain, entry.ToEntry().ToBytes(), (entry.Signature ?? default).Span)
+                ).Refusal is
+                { } broken
+            )
+                return broken;
         }
 
-        return verifier.End(Log.Size, Log.Root).Then<AuditVerdict>(_ => new AuditVerdict(
-            verifier.Size,
-            verifier.Root,
-            verifier.Checkpoints,
-            [.. Log.Chains.Where(chain => Ends.All(end => end.Chain != chain.Chain)).Select(chain => chain.Node)],
-            [.. Log.Chains.Where(chain => chain.Finding is not null).Select(chain => $"node {chain.Node}: {chain.Finding}")]));
+        return verifier
+            .End(Log.Size, Log.Root)
+            .Then<AuditVerdict>(_ => new AuditVerdict(
+                verifier.Size,
+                verifier.Root,
+                verifier.Checkpoints,
+                [.. Log.Chains.Where(chain => Ends.All(end => end.Chain != chain.Chain)).Select(chain => chain.Node)],
+                [.. Log.Chains.Where(chain => chain.Finding is not null).Select(chain => $"node {chain.Node}: {chain.Finding}")]
+            ));
     }
 
-    private static async IAsyncEnumerable<Outcome<AuditEntryStatus>> EntriesAsync(IVaultGrid grid, AuditLogStatus log, [EnumeratorCancellation] CancellationToken cancellationToken)
+    private static async IAsyncEnumerable<Outcome<AuditEntryStatus>> EntriesAsync(
+        IVaultGrid grid,
+        AuditLogStatus log,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         var taken = 0ul;
-        for (string? after = null; taken < log.Size;)
+        for (string? after = null; taken < log.Size; )
         {
-            if (!(await grid.ListAuditAsync(log.Cluster, new PageQuery { After = after, Limit = PageQuery.LimitMax }, cancellationToken)).Is(out var page, out var refusal))
+            if (
+                !(
+                    await grid.ListAuditAsync(log.Cluster, new PageQuery { After = after, Limit = PageQuery.LimitMax }, cancellationToken)
+                ).Is(out var page, out var refusal)
+            )
             {
                 yield return refusal;
                 yield break;
@@ -71,18 +108,25 @@ public sealed record AuditSource(AuditLogStatus Log, IReadOnlyList<SignedAuditEn
             foreach (var entry in page.Items)
             {
                 // What was merged since is another verification's.
-                if (taken++ == log.Size) yield break;
+                if (taken++ == log.Size)
+                    yield break;
                 yield return entry;
             }
 
-            if (page.Next is null) yield break;
+            if (page.Next is null)
+                yield break;
             after = page.Next;
         }
     }
 }
 
 /// <summary>The head of an enclave's chain, signed with a nonce.</summary>
-public sealed record SignedAuditEnd(Hash256 Chain, ReadOnlyMemory<byte> Statement, ReadOnlyMemory<byte> Signature, ReadOnlyMemory<byte> Nonce);
+public sealed record SignedAuditEnd(
+    Hash256 Chain,
+    ReadOnlyMemory<byte> Statement,
+    ReadOnlyMemory<byte> Signature,
+    ReadOnlyMemory<byte> Nonce
+);
 
 /// <summary>A log whose entries verify.</summary>
 /// <param name="Entries">How many there are.</param>
@@ -90,4 +134,10 @@ public sealed record SignedAuditEnd(Hash256 Chain, ReadOnlyMemory<byte> Statemen
 /// <param name="Checkpoints">How many checkpoints that enclaves noted fit.</param>
 /// <param name="Unconfirmed">The nodes that did not sign the end of their chain.</param>
 /// <param name="Findings">Where the grid could not follow an enclave; the log is whole only where there are none.</param>
-public sealed record AuditVerdict(ulong Entries, Hash256 Root, int Checkpoints, IReadOnlyList<NodeId> Unconfirmed, IReadOnlyList<string> Findings);
+public sealed record AuditVerdict(
+    ulong Entries,
+    Hash256 Root,
+    int Checkpoints,
+    IReadOnlyList<NodeId> Unconfirmed,
+    IReadOnlyList<string> Findings
+);

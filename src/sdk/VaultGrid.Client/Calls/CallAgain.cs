@@ -1,9 +1,9 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// One more try, with a call signed anew, where only its second was wrong: calls tell time in whole seconds. An enclave can't know whether its
-/// predecessor answered a call that was signed in the second in which it started (<c>enclave.busy</c>), and a clock a few milliseconds ahead
-/// signs calls that live too long (<c>call.expired</c>). A second later neither holds.
+/// One more try, with a call signed anew, where only its second was wrong: calls tell time in whole seconds. An enclave can't know whether
+/// its predecessor answered a call that was signed in the second in which it started (<c>enclave.busy</c>), and a clock a few milliseconds
+/// ahead signs calls that live too long (<c>call.expired</c>). A second later neither holds.
 /// </summary>
 internal static class CallAgain
 {
@@ -11,7 +11,8 @@ internal static class CallAgain
     public static bool Helps(RefusalCode code) => code is RefusalCode.EnclaveBusy or RefusalCode.CallExpired;
 
     /// <summary>Waits for the next second.</summary>
-    public static Task PauseAsync(TimeProvider time, CancellationToken cancellationToken) => Task.Delay(TimeSpan.FromSeconds(1), time, cancellationToken);
+    public static Task PauseAsync(TimeProvider time, CancellationToken cancellationToken) =>
+        Task.Delay(TimeSpan.FromSeconds(1), time, cancellationToken);
 
     /// <summary>Asks, and once more a second later where that helps.</summary>
     /// <param name="time">The clock.</param>
@@ -21,7 +22,8 @@ internal static class CallAgain
         where T : notnull
     {
         var outcome = await ask().ConfigureAwait(false);
-        if (outcome.Refusal is not { } refusal || !Helps(refusal.Code)) return outcome;
+        if (outcome.Refusal is not { } refusal || !Helps(refusal.Code))
+            return outcome;
         await PauseAsync(time, cancellationToken).ConfigureAwait(false);
         return await ask().ConfigureAwait(false);
     }

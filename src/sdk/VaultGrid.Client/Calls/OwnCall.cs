@@ -13,8 +13,10 @@ public static class OwnCall
     });
 
     /// <summary>
-    /// A call to sign a document, where the rules of the key's policy have a permit for this client (docs/policies.md). It is filed like a request that needs no approvals:
-    /// <c>grid.ExecuteApprovedAsync(call, [])</c>, within <see cref="CallBody.LongestLife"/>. The same call again answers the same, and costs nothing of any limit.
+    /// A call to sign a document, where the rules of the key's policy have a permit for this client (docs/policies.md). It is filed like a
+    /// request that needs no approvals:
+    /// <c>grid.ExecuteApprovedAsync(call, [])</c>, within <see cref="CallBody.LongestLife"/>. The same call again answers the same, and
+    /// costs nothing of any limit.
     /// </summary>
     /// <param name="identity">Who calls.</param>
     /// <param name="key">The hash of the key's birth record.</param>
@@ -23,19 +25,36 @@ public static class OwnCall
     /// <param name="document">The document.</param>
     /// <param name="now">The time.</param>
     public static RequestSubmission ToSign(
-        TlsIdentity identity, Hash256 key, IReadOnlyCollection<ClusterId> clusters, SubjectParameters asked, ReadOnlyMemory<byte> document, DateTimeOffset now)
+        TlsIdentity identity,
+        Hash256 key,
+        IReadOnlyCollection<ClusterId> clusters,
+        SubjectParameters asked,
+        ReadOnlyMemory<byte> document,
+        DateTimeOffset now
+    )
     {
         ArgumentNullException.ThrowIfNull(identity);
         ArgumentNullException.ThrowIfNull(clusters);
         ArgumentNullException.ThrowIfNull(asked);
         var several = ClusterSet.TryCreate(clusters, out var set) ? set : null;
         var call = Sign(identity, SignParameters.Action, key, several?.All[0] ?? clusters.Single(), several, asked.ToBytes(), null, now);
-        return new RequestSubmission(new CallDocument(new SignedCall(call.Body, call.Certificate, call.Signature), call.Parameters).ToBytes(), document);
+        return new RequestSubmission(
+            new CallDocument(new SignedCall(call.Body, call.Certificate, call.Signature), call.Parameters).ToBytes(),
+            document
+        );
     }
 
     /// <summary>Draws a nonce and signs; secrets in the answer are sealed to the answer key.</summary>
     internal static KeyCall Sign(
-        TlsIdentity identity, string action, Hash256 key, ClusterId cluster, ClusterSet? clusters, byte[] parameters, P256AgreementKey? answerKey, DateTimeOffset now)
+        TlsIdentity identity,
+        string action,
+        Hash256 key,
+        ClusterId cluster,
+        ClusterSet? clusters,
+        byte[] parameters,
+        P256AgreementKey? answerKey,
+        DateTimeOffset now
+    )
     {
         var body = new CallBody
         {

@@ -12,7 +12,10 @@ public sealed record DeviceRegistration(string Identity, string Wallet);
 public sealed record DeviceRegistrationStatus(string Identity, string Wallet, string State)
 {
     /// <summary>A state.</summary>
-    public const string Unproven = "unproven", Unpaid = "unpaid", Issued = "issued", Listed = "listed";
+    public const string Unproven = "unproven",
+        Unpaid = "unpaid",
+        Issued = "issued",
+        Listed = "listed";
 
     /// <summary>Why there is no token yet.</summary>
     public Problem? Refusal { get; init; }

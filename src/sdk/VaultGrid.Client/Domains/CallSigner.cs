@@ -40,9 +40,10 @@ internal sealed class CallSigner : IDisposable
     }
 
     /// <summary>Opens a secret of the answer.</summary>
-    public Outcome<SecretBytes> Open(ReadOnlySpan<byte> box) => SealedBox.Open(_answerKey, CallSecrets.InAnswer(_body), [], box).Is(out var secret, out _)
-        ? secret
-        : new Refusal(RefusalCode.EnclaveFault, "the answer doesn't open with this call's own key");
+    public Outcome<SecretBytes> Open(ReadOnlySpan<byte> box) =>
+        SealedBox.Open(_answerKey, CallSecrets.InAnswer(_body), [], box).Is(out var secret, out _)
+            ? secret
+            : new Refusal(RefusalCode.EnclaveFault, "the answer doesn't open with this call's own key");
 
     public void Dispose() => _answerKey.Dispose();
 }

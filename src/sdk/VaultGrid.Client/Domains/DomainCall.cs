@@ -13,12 +13,15 @@ public sealed record DomainCall(
     ReadOnlyMemory<byte> Signature,
     ReadOnlyMemory<byte> Parameters,
     NodeId? Node = null,
-    ReadOnlyMemory<byte>? Domain = null);
+    ReadOnlyMemory<byte>? Domain = null
+);
 
 /// <summary>What an HSM answered.</summary>
 /// <param name="Node">The node.</param>
 /// <param name="Master">The version of the master key that was used, or that now serves new data.</param>
-/// <param name="Result">The result of a use: a wrapped file key, a signature, or a secret sealed to the call's answer key; null otherwise.</param>
+/// <param name="Result">
+/// The result of a use: a wrapped file key, a signature, or a secret sealed to the call's answer key; null otherwise.
+/// </param>
 /// <param name="Domain">The Domain that was made, or its next revision; null after a use.</param>
 public sealed record DomainAnswer(NodeId Node, uint Master, ReadOnlyMemory<byte>? Result = null, ReadOnlyMemory<byte>? Domain = null);
 
@@ -27,4 +30,9 @@ public sealed record DomainAnswer(NodeId Node, uint Master, ReadOnlyMemory<byte>
 /// <param name="Statement">What its D key signed: tag, node, point, from, to.</param>
 /// <param name="Certificate">Its device certificate, DER.</param>
 /// <param name="Signature">The D key's signature.</param>
-public sealed record SessionKeyStatus(NodeId Node, ReadOnlyMemory<byte> Statement, ReadOnlyMemory<byte> Certificate, ReadOnlyMemory<byte> Signature);
+public sealed record SessionKeyStatus(
+    NodeId Node,
+    ReadOnlyMemory<byte> Statement,
+    ReadOnlyMemory<byte> Certificate,
+    ReadOnlyMemory<byte> Signature
+);

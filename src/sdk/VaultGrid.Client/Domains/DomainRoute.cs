@@ -17,14 +17,32 @@ internal static class DomainRoute
 
     public static IReadOnlyList<ClusterId> Clusters(TrustBody trust) => [.. Nodes(trust).Select(node => node.Cluster).Distinct()];
 
-    /// <summary>Which of two refusals says more: what an HSM said of the call, then that one will answer soon, and least that one is down.</summary>
-    public static Refusal Telling(Refusal? before, Refusal next) => before is null || Weight(next.Code) > Weight(before.Code) ? next : before;
+    /// <summary>
+    /// Which of two refusals says more: what an HSM said of the call, then that one will answer soon, and least that one is down.
+    /// </summary>
+    public static Refusal Telling(Refusal? before, Refusal next) =>
+        before is null || Weight(next.Code) > Weight(before.Code) ? next : before;
 
     /// <summary>True where another HSM may answer what this one can't: it is down, busy, retired, or not named any more.</summary>
-    public static bool GoesOn(RefusalCode code) => code.IsRetriable() || code is
-        RefusalCode.PhaseRefused or RefusalCode.NodeNotMember or RefusalCode.NodeUnknown or RefusalCode.ClusterUnknown or RefusalCode.EnclaveFault or
-        RefusalCode.TrustSuperseded or RefusalCode.TrustRetired or RefusalCode.TrustStranger or RefusalCode.DomainForeign or
-        RefusalCode.RevocationsMissing or RefusalCode.RevocationsOverdue or RefusalCode.CertificateRevoked or RefusalCode.CertificateExpired;
+    public static bool GoesOn(RefusalCode code) =>
+        code.IsRetriable()
+        || code
+            is RefusalCode.PhaseRefused
+                or RefusalCode.NodeNotMember
+                or RefusalCode.NodeUnknown
+                or RefusalCode.ClusterUnknown
+                or RefusalCode.EnclaveFault
+                or RefusalCode.TrustSuperseded
+                or RefusalCode.TrustRetired
+                or RefusalCode.TrustStranger
+                or RefusalCode.DomainForeign
+                or RefusalCode.RevocationsMissing
+                or RefusalCode.RevocationsOverdue
+                or RefusalCode.CertificateRevoked
+                or RefusalCode.CertificateExpired;
 
-    private static int Weight(RefusalCode code) => !code.IsRetriable() ? 2 : CallAgain.Helps(code) ? 1 : 0;
+    private static int Weight(RefusalCode code) =>
+        !code.IsRetriable() ? 2
+        : CallAgain.Helps(code) ? 1
+        : 0;
 }

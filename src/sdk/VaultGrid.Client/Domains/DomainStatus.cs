@@ -18,7 +18,9 @@ public sealed record DomainStatus
     /// <summary>How often it was written, from 1.</summary>
     public required ulong Revision { get; init; }
 
-    /// <summary>What its master keys are: <c>aes-256</c>, <c>ed25519</c>, <c>ecdsa-p256</c>, <c>ecdsa-secp256k1</c>, <c>rsa-3072</c>.</summary>
+    /// <summary>
+    /// What its master keys are: <c>aes-256</c>, <c>ed25519</c>, <c>ecdsa-p256</c>, <c>ecdsa-secp256k1</c>, <c>rsa-3072</c>.
+    /// </summary>
     public required string Kind { get; init; }
 
     /// <summary>The version of the master key for new data.</summary>
@@ -49,6 +51,9 @@ public sealed record DomainQuery : PageQuery
     /// <summary>Only this operator's.</summary>
     public string? Owner { get; init; }
 
-    /// <summary>Only those under a Trust with a number below this one: with the newest Trust's, those that wait to be re-wrapped. Needs <see cref="Chain"/>.</summary>
+    /// <summary>
+    /// Only those under a Trust with a number below this one: with the newest Trust's, those that wait to be re-wrapped. Needs
+    /// <see cref="Chain"/>.
+    /// </summary>
     public ulong? Below { get; init; }
 }

@@ -5,8 +5,11 @@ public static class MasterKeyKinds
 {
     private static readonly (MasterKeyKind Kind, string Name)[] All =
     [
-        (MasterKeyKind.Aes256, "aes-256"), (MasterKeyKind.Ed25519, "ed25519"), (MasterKeyKind.EcdsaP256, "ecdsa-p256"),
-        (MasterKeyKind.EcdsaSecp256k1, "ecdsa-secp256k1"), (MasterKeyKind.Rsa3072, "rsa-3072"),
+        (MasterKeyKind.Aes256, "aes-256"),
+        (MasterKeyKind.Ed25519, "ed25519"),
+        (MasterKeyKind.EcdsaP256, "ecdsa-p256"),
+        (MasterKeyKind.EcdsaSecp256k1, "ecdsa-secp256k1"),
+        (MasterKeyKind.Rsa3072, "rsa-3072"),
     ];
 
     /// <summary>All names.</summary>

@@ -15,7 +15,8 @@ public sealed record ClusterStatus(
     ulong MembershipNumber,
     IReadOnlyList<NodeStatus> Nodes,
     int Keys,
-    ClusterAssignment? Assignment = null)
+    ClusterAssignment? Assignment = null
+)
 {
     /// <summary>Names of its keys that were deleted, which stay taken; null for none. Shared keys are in a list of their own.</summary>
     public IReadOnlyList<KeyId>? DeletedKeys { get; init; }

@@ -16,4 +16,5 @@ public sealed record NodeSync(
     NodeId Node,
     int Records,
     IReadOnlyList<KeyId> KeysCopied,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] Problem? Refusal);
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] Problem? Refusal
+);

@@ -8,8 +8,14 @@ internal sealed class TimeConverter() : TextConverter<DateTimeOffset>("a time in
     private const string Whole = "yyyy-MM-dd'T'HH:mm:ss'Z'";
     private const string Fraction = "yyyy-MM-dd'T'HH:mm:ss.FFFFFFF'Z'";
 
-    protected override bool TryParse(string text, out DateTimeOffset value) => DateTimeOffset.TryParseExact(
-        text, [Whole, Fraction], CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out value);
+    protected override bool TryParse(string text, out DateTimeOffset value) =>
+        DateTimeOffset.TryParseExact(
+            text,
+            [Whole, Fraction],
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal,
+            out value
+        );
 
     protected override string Format(DateTimeOffset value) => value.UtcDateTime.ToString(Fraction, CultureInfo.InvariantCulture);
 }

@@ -4,8 +4,8 @@ using System.Text.Json.Serialization;
 namespace VaultGrid.Client.Json;
 
 /// <summary>
-/// The JSON of the REST interface: camelCase members, byte strings as <c>0x</c> hex, ids and hashes as strings, times in RFC 3339. Serialisation
-/// code is generated at build time, so it works trimmed and ahead of time.
+/// The JSON of the REST interface: camelCase members, byte strings as <c>0x</c> hex, ids and hashes as strings, times in RFC 3339.
+/// Serialisation code is generated at build time, so it works trimmed and ahead of time.
 /// </summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
@@ -15,11 +15,18 @@ namespace VaultGrid.Client.Json;
     RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true,
     MaxDepth = DepthMax,
-    Converters =
-    [
-        typeof(ClusterIdConverter), typeof(NodeIdConverter), typeof(KeyIdConverter), typeof(RequestIdConverter), typeof(TrustIdConverter), typeof(DomainIdConverter),
-        typeof(HashConverter), typeof(BytesConverter), typeof(TimeConverter),
-    ])]
+    Converters = [
+        typeof(ClusterIdConverter),
+        typeof(NodeIdConverter),
+        typeof(KeyIdConverter),
+        typeof(RequestIdConverter),
+        typeof(TrustIdConverter),
+        typeof(DomainIdConverter),
+        typeof(HashConverter),
+        typeof(BytesConverter),
+        typeof(TimeConverter),
+    ]
+)]
 [JsonSerializable(typeof(GridStatus))]
 [JsonSerializable(typeof(ClusterStatus))]
 [JsonSerializable(typeof(NodeStatus))]
@@ -113,9 +120,8 @@ public sealed partial class VaultGridJson : JsonSerializerContext
     // In a class of its own, because the generated default must exist first.
     private static class Lenient
     {
-        public static readonly VaultGridJson Context = new(new JsonSerializerOptions(Default.Options)
-        {
-            UnmappedMemberHandling = JsonUnmappedMemberHandling.Skip, TypeInfoResolver = null,
-        });
+        public static readonly VaultGridJson Context = new(
+            new JsonSerializerOptions(Default.Options) { UnmappedMemberHandling = JsonUnmappedMemberHandling.Skip, TypeInfoResolver = null }
+        );
     }
 }

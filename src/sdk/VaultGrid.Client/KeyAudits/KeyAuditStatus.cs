@@ -8,7 +8,13 @@ namespace VaultGrid.Client;
 /// <param name="Finished">When it ended; left out while it goes on.</param>
 /// <param name="Refusal">Why it ended before all keys were looked at.</param>
 public sealed record KeyAuditStatus(
-    ClusterId Cluster, string By, DateTimeOffset Started, IReadOnlyList<AuditedKeyStatus> Keys, DateTimeOffset? Finished = null, Problem? Refusal = null);
+    ClusterId Cluster,
+    string By,
+    DateTimeOffset Started,
+    IReadOnlyList<AuditedKeyStatus> Keys,
+    DateTimeOffset? Finished = null,
+    Problem? Refusal = null
+);
 
 /// <summary>One key in an audit.</summary>
 /// <param name="KeyId">Its name.</param>
@@ -19,7 +25,14 @@ public sealed record KeyAuditStatus(
 /// <param name="Broken">Nodes whose part works no more.</param>
 /// <param name="Suspects">Nodes of which some have a part that works no more, where it can't be told which.</param>
 public sealed record AuditedKeyStatus(
-    KeyId KeyId, Hash256 Key, string Kind, int Checks, IReadOnlyList<AuditFailureStatus> Failures, IReadOnlyList<NodeId> Broken, IReadOnlyList<NodeId> Suspects);
+    KeyId KeyId,
+    Hash256 Key,
+    string Kind,
+    int Checks,
+    IReadOnlyList<AuditFailureStatus> Failures,
+    IReadOnlyList<NodeId> Broken,
+    IReadOnlyList<NodeId> Suspects
+);
 
 /// <summary>A check that failed.</summary>
 /// <param name="What"><c>part</c>, <c>signature</c> or <c>session</c>.</param>
@@ -28,5 +41,7 @@ public sealed record AuditedKeyStatus(
 public sealed record AuditFailureStatus(string What, IReadOnlyList<NodeId> Nodes, Problem Refusal);
 
 /// <summary>Orders an audit.</summary>
-/// <param name="Everything">Whether sessions of keys that several clusters hold are run by this cluster's audit too; else by that of the first of them alone.</param>
+/// <param name="Everything">
+/// Whether sessions of keys that several clusters hold are run by this cluster's audit too; else by that of the first of them alone.
+/// </param>
 public sealed record KeyAuditOrder(bool Everything);

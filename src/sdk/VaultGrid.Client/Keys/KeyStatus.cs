@@ -45,15 +45,34 @@ public sealed record KeyStatus
 /// <param name="ShareVersion">The version of the shares.</param>
 /// <param name="Manifest">The hash of the dealer's manifest, which administrators approved.</param>
 public sealed record ThresholdStatus(
-    ReadOnlyMemory<byte> PublicKey, ReadOnlyMemory<byte> ChainCode, int Needed, IReadOnlyList<ClusterId> Clusters, long ShareVersion, Hash256 Manifest);
+    ReadOnlyMemory<byte> PublicKey,
+    ReadOnlyMemory<byte> ChainCode,
+    int Needed,
+    IReadOnlyList<ClusterId> Clusters,
+    long ShareVersion,
+    Hash256 Manifest
+);
 
 /// <summary>A derived account.</summary>
 /// <param name="KeyId">The key.</param>
 /// <param name="Path">The path.</param>
 /// <param name="ExtendedPublicKey">The extended public key (BIP-32, Base58Check).</param>
 /// <param name="PublicKey">The compressed public key, 33 bytes.</param>
-/// <param name="Ethereum">The Ethereum address (EIP-55) of the public key: of an account's own key too, which programs compare and nobody pays to. What a policy lets a key spend, its algorithms and paths say.</param>
-/// <param name="BitcoinSegwit">Its P2WPKH address: of testnet below m/84'/1' and the like, else of the main network; empty where the key can't spend what is paid there, by its kind or by its policy at the path.</param>
+/// <param name="Ethereum">
+/// The Ethereum address (EIP-55) of the public key: of an account's own key too, which programs compare and nobody pays to. What a policy
+/// lets a key spend, its algorithms and paths say.
+/// </param>
+/// <param name="BitcoinSegwit">
+/// Its P2WPKH address: of testnet below m/84'/1' and the like, else of the main network; empty where the key can't spend what is paid
+/// there, by its kind or by its policy at the path.
+/// </param>
 /// <param name="BitcoinTaproot">Its P2TR key-path address (BIP-86) on the same network; empty in the same cases.</param>
 public sealed record AccountStatus(
-    KeyId KeyId, string Path, string ExtendedPublicKey, ReadOnlyMemory<byte> PublicKey, string Ethereum, string BitcoinSegwit, string BitcoinTaproot);
+    KeyId KeyId,
+    string Path,
+    string ExtendedPublicKey,
+    ReadOnlyMemory<byte> PublicKey,
+    string Ethereum,
+    string BitcoinSegwit,
+    string BitcoinTaproot
+);

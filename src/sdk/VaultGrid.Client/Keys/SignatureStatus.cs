@@ -27,7 +27,8 @@ public sealed record SignatureStatus
     public string? Address
     {
         // Computed for those who ask: it takes as long as all else that the silo does with a signature.
-        get => field ?? (VaultGrid.Crypto.PublicKey.Parse(PublicKey.Span).Is(out var key, out _) ? EthereumAddress.Of(key).ToString() : null);
+        get =>
+            field ?? (VaultGrid.Crypto.PublicKey.Parse(PublicKey.Span).Is(out var key, out _) ? EthereumAddress.Of(key).ToString() : null);
         init;
     }
 

@@ -6,7 +6,10 @@ public sealed record NodeStatus
     /// <summary>The node.</summary>
     public required NodeId Node { get; init; }
 
-    /// <summary>Its phase (<c>unprovisioned</c>, <c>provisioned</c>, <c>certified</c>, <c>member</c>, <c>held</c>, <c>retired</c>), or <c>detached</c> where it does not answer.</summary>
+    /// <summary>
+    /// Its phase (<c>unprovisioned</c>, <c>provisioned</c>, <c>certified</c>, <c>member</c>, <c>held</c>, <c>retired</c>), or
+    /// <c>detached</c> where it does not answer.
+    /// </summary>
     public required string Phase { get; init; }
 
     /// <summary>When it last answered.</summary>
@@ -66,7 +69,9 @@ public sealed record RevocationListStatus(string Issuer, ulong Number, DateTimeO
 /// <param name="PolicyNumber">The number of that policy.</param>
 public sealed record NodeKey(KeyId KeyId, Hash256 Key, Hash256 Fingerprint, Hash256 Policy, ulong PolicyNumber);
 
-/// <summary>How often checks of what other nodes sent have failed in sessions of a key. From 3 on the node refuses sessions with the whole set.</summary>
+/// <summary>
+/// How often checks of what other nodes sent have failed in sessions of a key. From 3 on the node refuses sessions with the whole set.
+/// </summary>
 /// <param name="Key">The hash of the key's birth record.</param>
 /// <param name="Nodes">The nodes that it is about.</param>
 /// <param name="Count">How often.</param>

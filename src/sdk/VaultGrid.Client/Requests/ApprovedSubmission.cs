@@ -5,4 +5,7 @@ namespace VaultGrid.Client;
 /// <param name="Approvals">The approvals.</param>
 /// <param name="Document">The document that it names by hash (policy, membership record), if any.</param>
 public sealed record ApprovedSubmission(
-    ReadOnlyMemory<byte> Request, IReadOnlyList<RequestApproval> Approvals, ReadOnlyMemory<byte>? Document = null);
+    ReadOnlyMemory<byte> Request,
+    IReadOnlyList<RequestApproval> Approvals,
+    ReadOnlyMemory<byte>? Document = null
+);

@@ -79,24 +79,38 @@ public sealed record RequestStatus
     public Hash256? Ceremony { get; init; }
 
     /// <summary>
-    /// The signatures of a Bitcoin document, in the order of its parts, where it asked for them. Of many inputs that several holders sign there may be some before the request is done: <c>grid.unavailable</c>
-    /// says how many, and executing it again goes on.
+    /// The signatures of a Bitcoin document, in the order of its parts, where it asked for them. Of many inputs that several holders sign
+    /// there may be some before the request is done: <c>grid.unavailable</c> says how many, and executing it again goes on.
     /// </summary>
     public IReadOnlyList<PartSignatureStatus>? Signatures { get; init; }
 
     /// <summary>
-    /// What these signatures make of the document: the signed PSBT (Base64) and, where nobody else has to sign, the whole transaction as nodes take it, with its id; or a message's signature as people pass it on.
+    /// What these signatures make of the document: the signed PSBT (Base64) and, where nobody else has to sign, the whole transaction as
+    /// nodes take it, with its id; or a message's signature as people pass it on.
     /// Left out in listings, and where the signatures don't verify for what was asked.
     /// </summary>
-    /// <remarks>Put together by whoever reads it, also of an answer that came over REST: only <see cref="Hash"/> has to be the one that you know. Each reading takes as long as verifying all signatures.</remarks>
+    /// <remarks>
+    /// Put together by whoever reads it, also of an answer that came over REST: only <see cref="Hash"/> has to be the one that you know.
+    /// Each reading takes as long as verifying all signatures.
+    /// </remarks>
     public SignedBitcoin? SignedBitcoin
     {
         get
         {
-            if (Signatures is not { } signatures || Request is not { } asked || Document is not { } document) return null;
-            if (!RequestDocument.ParseAsked(asked.Span).Is(out var parsed, out _) || parsed.Hash != Hash) return null;
-            if (parsed.Request is not SignRequest { Subject: SigningSubject.Document { Account: not null } subject } sign || subject.Hash != Hash256.Sha256(document.Span)) return null;
-            return SignedBitcoin.Of(sign, document.Span, [.. signatures.Select(signature => new KeySignature(signature.PublicKey, signature.Signature))]).Is(out var signed, out _) ? signed : null;
+            if (Signatures is not { } signatures || Request is not { } asked || Document is not { } document)
+                return null;
+            if (!RequestDocument.ParseAsked(asked.Span).Is(out var parsed, out _) || parsed.Hash != Hash)
+                return null;
+            if (
+                parsed.Request is not SignRequest { Subject: SigningSubject.Document { Account: not null } subject } sign
+                || subject.Hash != Hash256.Sha256(document.Span)
+            )
+                return null;
+            return SignedBitcoin
+                .Of(sign, document.Span, [.. signatures.Select(signature => new KeySignature(signature.PublicKey, signature.Signature))])
+                .Is(out var signed, out _)
+                ? signed
+                : null;
         }
     }
 }

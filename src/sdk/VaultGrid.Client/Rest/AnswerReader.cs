@@ -11,7 +11,8 @@ internal static class AnswerReader
     public static Attempt<T> Read<T>(HttpResponseMessage response, ReadOnlySpan<byte> body, JsonTypeInfo<T> type, DateTimeOffset now)
         where T : notnull
     {
-        if (response.IsSuccessStatusCode) return new(Value(body, type), NothingDone: false, null);
+        if (response.IsSuccessStatusCode)
+            return new(Value(body, type), NothingDone: false, null);
 
         var refusal = Problem(response, body);
         var turnedAway = refusal.Code is RefusalCode.CallerRate or RefusalCode.GridOverloaded;
@@ -54,25 +55,27 @@ internal static class AnswerReader
     }
 
     // For answers that aren't the grid's own (a proxy's, the web server's), and for codes that are newer than this client.
-    private static RefusalCode OfStatus(HttpStatusCode status) => (int)status switch
-    {
-        401 => RefusalCode.CallerUnauthenticated,
-        403 => RefusalCode.CallerRefused,
-        404 or 405 => RefusalCode.ResourceUnknown,
-        408 => RefusalCode.InputTimeout,
-        413 or 414 or 431 => RefusalCode.InputTooLarge,
-        429 => RefusalCode.CallerRate,
-        502 or 503 or 504 => RefusalCode.GridUnavailable,
-        >= 500 => RefusalCode.EnclaveFault,
-        _ => RefusalCode.InputUnsupported,
-    };
+    private static RefusalCode OfStatus(HttpStatusCode status) =>
+        (int)status switch
+        {
+            401 => RefusalCode.CallerUnauthenticated,
+            403 => RefusalCode.CallerRefused,
+            404 or 405 => RefusalCode.ResourceUnknown,
+            408 => RefusalCode.InputTimeout,
+            413 or 414 or 431 => RefusalCode.InputTooLarge,
+            429 => RefusalCode.CallerRate,
+            502 or 503 or 504 => RefusalCode.GridUnavailable,
+            >= 500 => RefusalCode.EnclaveFault,
+            _ => RefusalCode.InputUnsupported,
+        };
 
-    private static TimeSpan? RetryAfter(HttpResponseMessage response, DateTimeOffset now) => response.Headers.RetryAfter switch
-    {
-        { Delta: { } delta } => delta,
-        { Date: { } date } => date > now ? date - now : TimeSpan.Zero,
-        _ => null,
-    };
+    private static TimeSpan? RetryAfter(HttpResponseMessage response, DateTimeOffset now) =>
+        response.Headers.RetryAfter switch
+        {
+            { Delta: { } delta } => delta,
+            { Date: { } date } => date > now ? date - now : TimeSpan.Zero,
+            _ => null,
+        };
 
     private static Refusal Unreadable(string why) => new(RefusalCode.GridUnavailable, $"the grid's answer can't be read: {why}");
 }

@@ -14,21 +14,46 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
     private readonly Restraint _restraint = new(time);
 
     public Task<Outcome<T>> GetAsync<T>(string route, JsonTypeInfo<T> answer, Forwarding? forwarding, CancellationToken cancellationToken)
-        where T : notnull =>
-        RepeatAsync(HttpMethod.Get, route, null, answer, forwarding, Repeating.Harmless, cancellationToken);
+        where T : notnull => RepeatAsync(HttpMethod.Get, route, null, answer, forwarding, Repeating.Harmless, cancellationToken);
 
     public Task<Outcome<T>> PostAsync<T>(
-        string route, JsonTypeInfo<T> answer, Forwarding? forwarding, Repeating repeating, CancellationToken cancellationToken)
-        where T : notnull =>
-        RepeatAsync(HttpMethod.Post, route, null, answer, forwarding, repeating, cancellationToken);
+        string route,
+        JsonTypeInfo<T> answer,
+        Forwarding? forwarding,
+        Repeating repeating,
+        CancellationToken cancellationToken
+    )
+        where T : notnull => RepeatAsync(HttpMethod.Post, route, null, answer, forwarding, repeating, cancellationToken);
 
     public Task<Outcome<T>> PostAsync<TBody, T>(
-        string route, TBody body, JsonTypeInfo<TBody> bodyType, JsonTypeInfo<T> answer, Forwarding? forwarding, Repeating repeating, CancellationToken cancellationToken)
+        string route,
+        TBody body,
+        JsonTypeInfo<TBody> bodyType,
+        JsonTypeInfo<T> answer,
+        Forwarding? forwarding,
+        Repeating repeating,
+        CancellationToken cancellationToken
+    )
         where T : notnull =>
-        RepeatAsync(HttpMethod.Post, route, () => JsonSerializer.SerializeToUtf8Bytes(body, bodyType), answer, forwarding, repeating, cancellationToken);
+        RepeatAsync(
+            HttpMethod.Post,
+            route,
+            () => JsonSerializer.SerializeToUtf8Bytes(body, bodyType),
+            answer,
+            forwarding,
+            repeating,
+            cancellationToken
+        );
 
     private async Task<Outcome<T>> RepeatAsync<T>(
-        HttpMethod method, string route, Func<byte[]>? body, JsonTypeInfo<T> answer, Forwarding? forwarding, Repeating repeating, CancellationToken cancellationToken)
+        HttpMethod method,
+        string route,
+        Func<byte[]>? body,
+        JsonTypeInfo<T> answer,
+        Forwarding? forwarding,
+        Repeating repeating,
+        CancellationToken cancellationToken
+    )
         where T : notnull
     {
         using var trace = GridTracing.Source.StartActivity($"vaultgrid {method}", ActivityKind.Client);
@@ -37,13 +62,17 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
         for (var number = 0; ; number++)
         {
             // A relay speaks for many, of whom one's flood must not hold back the others.
-            var attempt = await (method == HttpMethod.Get || forwarding is not null ? AttemptAsync() : _restraint.WithinAsync(AttemptAsync));
+            var attempt = await (
+                method == HttpMethod.Get || forwarding is not null ? AttemptAsync() : _restraint.WithinAsync(AttemptAsync)
+            );
             trace?.SetTag("vaultgrid.attempts", number + 1);
             trace?.SetTag("vaultgrid.refusal", attempt.Outcome.Refusal?.Code.Name());
-            if (attempt.Outcome.Refusal is not { } refusal) return attempt.Outcome;
+            if (attempt.Outcome.Refusal is not { } refusal)
+                return attempt.Outcome;
 
             var mayRepeat = repeating == Repeating.Harmless || attempt.NothingDone;
-            if (_plan.Wait(refusal, number, mayRepeat, attempt.RetryAfter) is not { } wait) return attempt.Outcome;
+            if (_plan.Wait(refusal, number, mayRepeat, attempt.RetryAfter) is not { } wait)
+                return attempt.Outcome;
             await Task.Delay(wait, time, cancellationToken);
         }
 
@@ -51,14 +80,26 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
     }
 
     private async Task<Attempt<T>> TryAsync<T>(
-        HttpMethod method, string route, byte[]? body, JsonTypeInfo<T> answer, Forwarding? forwarding, CancellationToken cancellationToken)
+        HttpMethod method,
+        string route,
+        byte[]? body,
+        JsonTypeInfo<T> answer,
+        Forwarding? forwarding,
+        CancellationToken cancellationToken
+    )
         where T : notnull
     {
         using var limit = new CancellationTokenSource(options.Timeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
-        using var request = new HttpRequestMessage(method, route) { Version = new Version(2, 0), VersionPolicy = HttpVersionPolicy.RequestVersionOrLower };
-        if (forwarding is not null) AddHeaders(request.Headers, forwarding);
-        if (body is not null) request.Content = new ByteArrayContent(body) { Headers = { ContentType = new MediaTypeHeaderValue("application/json") } };
+        using var request = new HttpRequestMessage(method, route)
+        {
+            Version = new Version(2, 0),
+            VersionPolicy = HttpVersionPolicy.RequestVersionOrLower,
+        };
+        if (forwarding is not null)
+            AddHeaders(request.Headers, forwarding);
+        if (body is not null)
+            request.Content = new ByteArrayContent(body) { Headers = { ContentType = new MediaTypeHeaderValue("application/json") } };
 
         try
         {
@@ -75,7 +116,10 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
         {
             return limit.IsCancellationRequested
                 ? Lost<T>($"the grid did not answer within {options.Timeout.TotalSeconds:0.###} seconds", nothingDone: false)
-                : Lost<T>($"the grid can't be reached: no connection within {options.ConnectTimeout.TotalSeconds:0.###} seconds", nothingDone: true);
+                : Lost<T>(
+                    $"the grid can't be reached: no connection within {options.ConnectTimeout.TotalSeconds:0.###} seconds",
+                    nothingDone: true
+                );
         }
     }
 
@@ -91,21 +135,28 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
         // A server that isn't believed is no matter of trying again.
         for (Exception? cause = failure; cause is not null; cause = cause.InnerException)
         {
-            if (cause is ServerRefusedException refused) return new(refused.Refusal, NothingDone: true, null);
+            if (cause is ServerRefusedException refused)
+                return new(refused.Refusal, NothingDone: true, null);
         }
 
         var neverLeft = failure.HttpRequestError is HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError;
         return failure.HttpRequestError switch
         {
-            HttpRequestError.ConfigurationLimitExceeded => new(new Refusal(RefusalCode.InputTooLarge, $"the answer is larger than {AnswerMax} bytes"), false, null),
+            HttpRequestError.ConfigurationLimitExceeded => new(
+                new Refusal(RefusalCode.InputTooLarge, $"the answer is larger than {AnswerMax} bytes"),
+                false,
+                null
+            ),
             HttpRequestError.NameResolutionError => Lost<T>("the grid's host name can't be resolved", neverLeft),
             HttpRequestError.ConnectionError => Lost<T>("the grid can't be reached: no connection", neverLeft),
             HttpRequestError.SecureConnectionError => Lost<T>("the grid can't be reached: no TLS 1.3 connection", nothingDone: true),
-            _ => Lost<T>("the connection ended before the answer; if it always does, this client's certificate may be unknown to the relay", neverLeft),
+            _ => Lost<T>(
+                "the connection ended before the answer; if it always does, this client's certificate may be unknown to the relay",
+                neverLeft
+            ),
         };
     }
 
     private static Attempt<T> Lost<T>(string why, bool nothingDone)
-        where T : notnull =>
-        new(new Refusal(RefusalCode.GridUnavailable, why), nothingDone, null);
+        where T : notnull => new(new Refusal(RefusalCode.GridUnavailable, why), nothingDone, null);
 }

@@ -2,7 +2,10 @@ using System.Diagnostics;
 
 namespace VaultGrid.Client;
 
-/// <summary>Under which name the SDK's calls are traced. Whoever listens sees one span for each call with all its attempts; the trace's id goes along as <c>traceparent</c>.</summary>
+/// <summary>
+/// Under which name the SDK's calls are traced. Whoever listens sees one span for each call with all its attempts; the trace's id goes
+/// along as <c>traceparent</c>.
+/// </summary>
 public static class GridTracing
 {
     /// <summary>The activity source.</summary>

@@ -23,7 +23,14 @@ internal sealed class Restraint(TimeProvider time)
         lock (_gate)
         {
             if (_underWay >= _asked.Room && _asked.For > TimeSpan.Zero && time.GetElapsedTime(_asked.Since) < _asked.For)
-                return new(new Refusal(RefusalCode.GridOverloaded, "the grid has as many of this client's calls under way as it takes: come back later"), NothingDone: true, _asked.For);
+                return new(
+                    new Refusal(
+                        RefusalCode.GridOverloaded,
+                        "the grid has as many of this client's calls under way as it takes: come back later"
+                    ),
+                    NothingDone: true,
+                    _asked.For
+                );
             _underWay++;
         }
 
@@ -31,7 +38,8 @@ internal sealed class Restraint(TimeProvider time)
         try
         {
             var made = await attempt();
-            if (made.Outcome.Refusal?.Code == RefusalCode.GridOverloaded) asked = made.RetryAfter;
+            if (made.Outcome.Refusal?.Code == RefusalCode.GridOverloaded)
+                asked = made.RetryAfter;
             return made;
         }
         finally
@@ -39,7 +47,8 @@ internal sealed class Restraint(TimeProvider time)
             lock (_gate)
             {
                 _underWay--;
-                if (asked is { } patience) _asked = (Math.Max(Least, _underWay), time.GetTimestamp(), patience < Longest ? patience : Longest);
+                if (asked is { } patience)
+                    _asked = (Math.Max(Least, _underWay), time.GetTimestamp(), patience < Longest ? patience : Longest);
             }
         }
     }

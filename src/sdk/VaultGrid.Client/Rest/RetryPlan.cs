@@ -2,7 +2,9 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Client;
 
-/// <summary>Decides whether an attempt is followed by another, and after which wait: exponential with full jitter, never shorter than asked.</summary>
+/// <summary>
+/// Decides whether an attempt is followed by another, and after which wait: exponential with full jitter, never shorter than asked.
+/// </summary>
 internal sealed class RetryPlan(VaultGridClientOptions options)
 {
     private const int Grain = 1 << 16;
@@ -14,8 +16,10 @@ internal sealed class RetryPlan(VaultGridClientOptions options)
     /// <param name="asked">What the grid asked for.</param>
     public TimeSpan? Wait(Refusal refusal, int attempt, bool mayRepeat, TimeSpan? asked)
     {
-        if (!mayRepeat || attempt >= options.Retries || !refusal.Code.IsRetriable()) return null;
-        if (asked > options.RetryDelayMax) return null;
+        if (!mayRepeat || attempt >= options.Retries || !refusal.Code.IsRetriable())
+            return null;
+        if (asked > options.RetryDelayMax)
+            return null;
 
         var ceiling = Math.Min(options.RetryDelay.Ticks * Math.Pow(2, attempt), options.RetryDelayMax.Ticks);
         var drawn = TimeSpan.FromTicks((long)(ceiling * RandomNumberGenerator.GetInt32(1, Grain + 1) / Grain));

@@ -42,24 +42,33 @@ internal static class Routes
 
     public static string Execute(RequestId request) => $"{Request(request)}/execute";
 
-    public static string RequestPage(RequestQuery query) => Requests + Query(
-        ("after", query.After), ("limit", query.Limit.ToString(System.Globalization.CultureInfo.InvariantCulture)),
-        ("cluster", query.Cluster?.ToString()), ("state", query.State), ("caller", query.Caller), ("customer", query.Customer));
+    public static string RequestPage(RequestQuery query) =>
+        Requests
+        + Query(
+            ("after", query.After),
+            ("limit", query.Limit.ToString(System.Globalization.CultureInfo.InvariantCulture)),
+            ("cluster", query.Cluster?.ToString()),
+            ("state", query.State),
+            ("caller", query.Caller),
+            ("customer", query.Customer)
+        );
 
     public static string Keys(ClusterId cluster) => $"{Cluster(cluster)}/keys";
 
-    public static string KeyPage(ClusterId cluster, PageQuery query) => Keys(cluster) + Query(
-        ("after", query.After), ("limit", query.Limit.ToString(System.Globalization.CultureInfo.InvariantCulture)));
+    public static string KeyPage(ClusterId cluster, PageQuery query) =>
+        Keys(cluster) + Query(("after", query.After), ("limit", query.Limit.ToString(System.Globalization.CultureInfo.InvariantCulture)));
 
     public static string Key(ClusterId cluster, KeyId key) => $"{Keys(cluster)}/{key}";
 
-    public static string Account(ClusterId cluster, KeyId key, DerivationPath path) => $"{Key(cluster, key)}/accounts" + Query(("path", path.ToString()));
+    public static string Account(ClusterId cluster, KeyId key, DerivationPath path) =>
+        $"{Key(cluster, key)}/accounts" + Query(("path", path.ToString()));
 
     public static string Audit(ClusterId cluster, KeyId key) => $"{Key(cluster, key)}/audit";
 
     public static string Backup(ClusterId cluster, KeyId key) => $"{Key(cluster, key)}/backup";
 
     public static string Session(Hash256 session) => $"v1/sessions/{session}";
+
     public static string Trust(Hash256 trust) => $"{Trusts}/{trust}";
 
     public static string TrustSignatures(Hash256 trust) => $"{Trust(trust)}/signatures";
@@ -68,8 +77,15 @@ internal static class Routes
 
     public static string TrustSeal(Hash256 trust) => $"{Trust(trust)}/seal";
 
-    public static string TrustPage(TrustQuery query) => Trusts + Query(
-        ("after", query.After), ("limit", Number(query.Limit)), ("chain", query.Chain?.ToString()), ("state", query.State), ("operator", query.Operator));
+    public static string TrustPage(TrustQuery query) =>
+        Trusts
+        + Query(
+            ("after", query.After),
+            ("limit", Number(query.Limit)),
+            ("chain", query.Chain?.ToString()),
+            ("state", query.State),
+            ("operator", query.Operator)
+        );
 
     public static string Chain(TrustId chain) => $"v1/chains/{chain}";
 
@@ -79,7 +95,8 @@ internal static class Routes
 
     public static string Retirement(TrustId chain, NodeId node) => $"{HsmKeys(chain)}/{node.Cluster}/{node.Index}/retire";
 
-    public static string HsmKeyPage(HsmKeyQuery query) => "v1/hsms" + Query(("after", query.After), ("limit", Number(query.Limit)), ("chain", query.Chain?.ToString()));
+    public static string HsmKeyPage(HsmKeyQuery query) =>
+        "v1/hsms" + Query(("after", query.After), ("limit", Number(query.Limit)), ("chain", query.Chain?.ToString()));
 
     public static string OperatorPage(PageQuery query) => Operators + Query(("after", query.After), ("limit", Number(query.Limit)));
 
@@ -89,9 +106,15 @@ internal static class Routes
 
     public static string DomainRetirement(DomainId domain) => $"{Domain(domain)}/retire";
 
-    public static string DomainPage(DomainQuery query) => Domains + Query(
-        ("after", query.After), ("limit", Number(query.Limit)), ("chain", query.Chain?.ToString()), ("owner", query.Owner),
-        ("below", query.Below?.ToString(System.Globalization.CultureInfo.InvariantCulture)));
+    public static string DomainPage(DomainQuery query) =>
+        Domains
+        + Query(
+            ("after", query.After),
+            ("limit", Number(query.Limit)),
+            ("chain", query.Chain?.ToString()),
+            ("owner", query.Owner),
+            ("below", query.Below?.ToString(System.Globalization.CultureInfo.InvariantCulture))
+        );
 
     public static string SessionKey(NodeId node) => $"{Node(node)}/session-key";
 
@@ -99,31 +122,41 @@ internal static class Routes
 
     public static string AuditLog(ClusterId cluster) => $"{Cluster(cluster)}/audit";
 
-    public static string AuditPage(ClusterId cluster, PageQuery query) => $"{AuditLog(cluster)}/entries" + Query(
-        ("after", query.After), ("limit", query.Limit.ToString(System.Globalization.CultureInfo.InvariantCulture)));
+    public static string AuditPage(ClusterId cluster, PageQuery query) =>
+        $"{AuditLog(cluster)}/entries"
+        + Query(("after", query.After), ("limit", query.Limit.ToString(System.Globalization.CultureInfo.InvariantCulture)));
 
-    public static string AuditProof(ClusterId cluster, AuditProofQuery query) => $"{AuditLog(cluster)}/proof" + Query(
-        ("position", Text(query.Position)), ("first", Text(query.First)), ("size", Text(query.Size)));
+    public static string AuditProof(ClusterId cluster, AuditProofQuery query) =>
+        $"{AuditLog(cluster)}/proof" + Query(("position", Text(query.Position)), ("first", Text(query.First)), ("size", Text(query.Size)));
 
-    public static string AuditHead(NodeId node, ReadOnlySpan<byte> nonce) => $"{Node(node)}/audit-head" + Query(("nonce", Hex.Encode(nonce)));
+    public static string AuditHead(NodeId node, ReadOnlySpan<byte> nonce) =>
+        $"{Node(node)}/audit-head" + Query(("nonce", Hex.Encode(nonce)));
 
-    public static string Attestation(NodeId node, ReadOnlySpan<byte> nonce) => $"{Node(node)}/attestation" + Query(("nonce", Hex.Encode(nonce)));
+    public static string Attestation(NodeId node, ReadOnlySpan<byte> nonce) =>
+        $"{Node(node)}/attestation" + Query(("nonce", Hex.Encode(nonce)));
 
     private static string? Text(ulong? number) => number?.ToString(System.Globalization.CultureInfo.InvariantCulture);
 
     public static string SharedKey(Hash256 key) => $"v1/shared-keys/{key}";
 
-    public static string SharedKeyPage(SharedKeyQuery query) => "v1/shared-keys" + Query(
-        ("after", query.After), ("limit", query.Limit.ToString(System.Globalization.CultureInfo.InvariantCulture)), ("name", query.Name?.ToString()));
+    public static string SharedKeyPage(SharedKeyQuery query) =>
+        "v1/shared-keys"
+        + Query(
+            ("after", query.After),
+            ("limit", query.Limit.ToString(System.Globalization.CultureInfo.InvariantCulture)),
+            ("name", query.Name?.ToString())
+        );
 
     public static string WalletAccount(string account) => $"{Wallet}/accounts/{Segment(account)}";
 
     public static string Payment(string account, string payment) => $"{WalletAccount(account)}/payments/{Segment(payment)}";
 
-    public static string Paged(string listing, PageQuery page) => listing + Query(("after", page.After), ("limit", page.Limit.ToString(System.Globalization.CultureInfo.InvariantCulture)));
+    public static string Paged(string listing, PageQuery page) =>
+        listing + Query(("after", page.After), ("limit", page.Limit.ToString(System.Globalization.CultureInfo.InvariantCulture)));
 
     // What is no name must not lead to another resource: "-" is refused as the name would be.
-    private static string Segment(string name) => name.Length > 0 && name.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-') ? name : "-";
+    private static string Segment(string name) =>
+        name.Length > 0 && name.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-') ? name : "-";
 
     public static string Repair(Hash256 key, NodeId holder) => $"{SharedKey(key)}/holders/{holder.Cluster}/{holder.Index}/repair";
 
@@ -134,7 +167,8 @@ internal static class Routes
         var query = new System.Text.StringBuilder();
         foreach (var (name, value) in members)
         {
-            if (value is not null) query.Append(query.Length == 0 ? '?' : '&').Append(name).Append('=').Append(Uri.EscapeDataString(value));
+            if (value is not null)
+                query.Append(query.Length == 0 ? '?' : '&').Append(name).Append('=').Append(Uri.EscapeDataString(value));
         }
 
         return query.ToString();

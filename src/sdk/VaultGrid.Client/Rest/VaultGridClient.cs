@@ -4,8 +4,9 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Client;
 
 /// <summary>
-/// A grid over REST with mutual TLS 1.3. The relay's certificate counts by VaultGrid's rules alone (chain to the pinned root, role, host name,
-/// revocation lists); calls that may be made twice are repeated when the grid is busy or a connection is lost. Safe from any thread; keep one.
+/// A grid over REST with mutual TLS 1.3. The relay's certificate counts by VaultGrid's rules alone (chain to the pinned root, role, host
+/// name, revocation lists); calls that may be made twice are repeated when the grid is busy or a connection is lost. Safe from any thread;
+/// keep one.
 /// </summary>
 public sealed class VaultGridClient : IVaultGrid, IDisposable
 {
@@ -24,23 +25,34 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
     /// <summary>Makes a client; connects at the first call.</summary>
     /// <param name="options">Where and how.</param>
     /// <param name="identity">Who calls: a certificate of the client role (or relay, for relays). Not disposed with the client.</param>
-    /// <param name="authorities">What servers are verified by; <see cref="KnownAuthorities.Take"/> newer lists before the old ones are overdue.</param>
+    /// <param name="authorities">
+    /// What servers are verified by; <see cref="KnownAuthorities.Take"/> newer lists before the old ones are overdue.
+    /// </param>
     /// <param name="time">The clock.</param>
     /// <returns>The client, or <c>input.malformed</c> where an option makes no sense.</returns>
-    public static Outcome<VaultGridClient> Create(VaultGridClientOptions options, TlsIdentity identity, KnownAuthorities authorities, TimeProvider time)
+    public static Outcome<VaultGridClient> Create(
+        VaultGridClientOptions options,
+        TlsIdentity identity,
+        KnownAuthorities authorities,
+        TimeProvider time
+    )
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(identity);
         ArgumentNullException.ThrowIfNull(authorities);
-        if (options.Check() is { } refusal) return refusal;
+        if (options.Check() is { } refusal)
+            return refusal;
 
-        // Revocation lists prove themselves, whoever brings them: they alone may come from, and go to, a server whose own lists have run out.
+        // Revocation lists prove themselves, whoever brings them: they alone may come from, and go to, a server whose own lists have run
+        // out.
         var http = Http(options, Handler(options, identity, authorities, time, OverdueLists.Refused));
         var news = Http(options, Handler(options, identity, authorities, time, OverdueLists.Tolerated));
         return new VaultGridClient([http, news], new GridHttp(http, options, time), new GridHttp(news, options, time), forwarding: null);
     }
 
-    /// <summary>Makes a client over another way of carrying HTTP calls, which sees to it by itself that it reaches the grid that is meant.</summary>
+    /// <summary>
+    /// Makes a client over another way of carrying HTTP calls, which sees to it by itself that it reaches the grid that is meant.
+    /// </summary>
     /// <param name="options">How; the address stands for the grid alone.</param>
     /// <param name="handler">Carries the calls; disposed of with the client.</param>
     /// <param name="time">The clock.</param>
@@ -48,26 +60,34 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(handler);
-        if (options.Check() is { } refusal) return refusal;
+        if (options.Check() is { } refusal)
+            return refusal;
         var http = Http(options, handler);
         var calls = new GridHttp(http, options, time);
         return new VaultGridClient([http], calls, calls, forwarding: null);
     }
 
     /// <summary>What carries calls over verified TLS; for those who carry HTTP calls of others on.</summary>
-    internal static SocketsHttpHandler Handler(VaultGridClientOptions options, TlsIdentity identity, KnownAuthorities authorities, TimeProvider time, OverdueLists overdue) => new()
-    {
-        ConnectCallback = new GridConnector(identity, authorities, time, overdue).ConnectAsync,
-        ConnectTimeout = options.ConnectTimeout,
-        MaxConnectionsPerServer = options.Connections,
-        EnableMultipleHttp2Connections = true,
+    internal static SocketsHttpHandler Handler(
+        VaultGridClientOptions options,
+        TlsIdentity identity,
+        KnownAuthorities authorities,
+        TimeProvider time,
+        OverdueLists overdue
+    ) =>
+        new()
+        {
+            ConnectCallback = new GridConnector(identity, authorities, time, overdue).ConnectAsync,
+            ConnectTimeout = options.ConnectTimeout,
+            MaxConnectionsPerServer = options.Connections,
+            EnableMultipleHttp2Connections = true,
 
-        // Connections are renewed, so that a revoked server or a new certificate of one's own is noticed.
-        PooledConnectionLifetime = TimeSpan.FromMinutes(10),
-        AllowAutoRedirect = false,
-        UseCookies = false,
-        UseProxy = false,
-    };
+            // Connections are renewed, so that a revoked server or a new certificate of one's own is noticed.
+            PooledConnectionLifetime = TimeSpan.FromMinutes(10),
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            UseProxy = false,
+        };
 
     /// <summary>The same grid on somebody's behalf: believed where this side's certificate is a relay's. Shares the connections.</summary>
     /// <param name="caller">Who calls in truth.</param>
@@ -94,7 +114,8 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
     /// <inheritdoc/>
     public void Dispose()
     {
-        foreach (var http in _owned) http.Dispose();
+        foreach (var http in _owned)
+            http.Dispose();
     }
 
     /// <inheritdoc/>
@@ -114,14 +135,32 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
         _http.GetAsync(Routes.Node(node), Answers.NodeStatus, _forwarding, cancellationToken);
 
     /// <inheritdoc/>
-    public Task<Outcome<CertificateRequest>> ProvisionNodeAsync(NodeId node, NodeProvisioning provisioning, CancellationToken cancellationToken) =>
+    public Task<Outcome<CertificateRequest>> ProvisionNodeAsync(
+        NodeId node,
+        NodeProvisioning provisioning,
+        CancellationToken cancellationToken
+    ) =>
         _http.PostAsync(
-            Routes.Provision(node), provisioning, Bodies.NodeProvisioning, Answers.CertificateRequest, _forwarding, Repeating.IfNothingWasDone, cancellationToken);
+            Routes.Provision(node),
+            provisioning,
+            Bodies.NodeProvisioning,
+            Answers.CertificateRequest,
+            _forwarding,
+            Repeating.IfNothingWasDone,
+            cancellationToken
+        );
 
     /// <inheritdoc/>
     public Task<Outcome<NodeStatus>> CertifyNodeAsync(NodeId node, NodeCertification certification, CancellationToken cancellationToken) =>
         _http.PostAsync(
-            Routes.Certificate(node), certification, Bodies.NodeCertification, Answers.NodeStatus, _forwarding, Repeating.Harmless, cancellationToken);
+            Routes.Certificate(node),
+            certification,
+            Bodies.NodeCertification,
+            Answers.NodeStatus,
+            _forwarding,
+            Repeating.Harmless,
+            cancellationToken
+        );
 
     /// <inheritdoc/>
     public Task<Outcome<DeviceStatement>> GetWrapKeyAsync(NodeId node, KeyId key, CancellationToken cancellationToken) =>
@@ -134,16 +173,38 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
     /// <inheritdoc/>
     public Task<Outcome<AuthoritiesPublished>> PublishAuthoritiesAsync(AuthorityFile bundle, CancellationToken cancellationToken) =>
         _news.PostAsync(
-            Routes.Authorities, bundle, Bodies.AuthorityFile, Answers.AuthoritiesPublished, _forwarding, Repeating.Harmless, cancellationToken);
+            Routes.Authorities,
+            bundle,
+            Bodies.AuthorityFile,
+            Answers.AuthoritiesPublished,
+            _forwarding,
+            Repeating.Harmless,
+            cancellationToken
+        );
 
     /// <inheritdoc/>
     public Task<Outcome<RequestStatus>> SubmitAsync(RequestSubmission submission, CancellationToken cancellationToken) =>
-        _http.PostAsync(Routes.Requests, submission, Bodies.RequestSubmission, Answers.RequestStatus, _forwarding, Repeating.Harmless, cancellationToken);
+        _http.PostAsync(
+            Routes.Requests,
+            submission,
+            Bodies.RequestSubmission,
+            Answers.RequestStatus,
+            _forwarding,
+            Repeating.Harmless,
+            cancellationToken
+        );
 
     /// <inheritdoc/>
     public Task<Outcome<RequestStatus>> ApproveAsync(RequestId request, RequestApproval approval, CancellationToken cancellationToken) =>
         _http.PostAsync(
-            Routes.Approvals(request), approval, Bodies.RequestApproval, Answers.RequestStatus, _forwarding, Repeating.IfNothingWasDone, cancellationToken);
+            Routes.Approvals(request),
+            approval,
+            Bodies.RequestApproval,
+            Answers.RequestStatus,
+            _forwarding,
+            Repeating.IfNothingWasDone,
+            cancellationToken
+        );
 
     /// <inheritdoc/>
     public Task<Outcome<RequestStatus>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
@@ -151,12 +212,22 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
 
     /// <inheritdoc/>
     public Task<Outcome<RequestStatus>> ExecuteApprovedAsync(
-        RequestSubmission submission, IReadOnlyList<RequestApproval> approvals, CancellationToken cancellationToken)
+        RequestSubmission submission,
+        IReadOnlyList<RequestApproval> approvals,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(submission);
         var body = new ApprovedSubmission(submission.Request, approvals, submission.Document);
         return _http.PostAsync(
-            Routes.ExecuteApproved, body, Bodies.ApprovedSubmission, Answers.RequestStatus, _forwarding, Repeating.Harmless, cancellationToken);
+            Routes.ExecuteApproved,
+            body,
+            Bodies.ApprovedSubmission,
+            Answers.RequestStatus,
+            _forwarding,
+            Repeating.Harmless,
+            cancellationToken
+        );
     }
 
     /// <inheritdoc/>
@@ -176,8 +247,12 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
         _http.GetAsync(Routes.Key(cluster, key), Answers.KeyStatus, _forwarding, cancellationToken);
 
     /// <inheritdoc/>
-    public Task<Outcome<AccountStatus>> GetAccountAsync(ClusterId cluster, KeyId key, DerivationPath path, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.Account(cluster, key, path), Answers.AccountStatus, _forwarding, cancellationToken);
+    public Task<Outcome<AccountStatus>> GetAccountAsync(
+        ClusterId cluster,
+        KeyId key,
+        DerivationPath path,
+        CancellationToken cancellationToken
+    ) => _http.GetAsync(Routes.Account(cluster, key, path), Answers.AccountStatus, _forwarding, cancellationToken);
 
     /// <inheritdoc/>
     public Task<Outcome<SyncReport>> SynchroniseAsync(ClusterId cluster, CancellationToken cancellationToken) =>
@@ -188,16 +263,47 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
         _http.GetAsync(Routes.Session(session), Answers.SessionStatus, _forwarding, cancellationToken);
 
     /// <inheritdoc/>
-    public Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(DeviceRegistration registration, CancellationToken cancellationToken) =>
-        _http.PostAsync(Routes.DeviceRegistrations, registration, Bodies.DeviceRegistration, Answers.DeviceRegistrationStatus, _forwarding, Repeating.Harmless, cancellationToken);
+    public Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(
+        DeviceRegistration registration,
+        CancellationToken cancellationToken
+    ) =>
+        _http.PostAsync(
+            Routes.DeviceRegistrations,
+            registration,
+            Bodies.DeviceRegistration,
+            Answers.DeviceRegistrationStatus,
+            _forwarding,
+            Repeating.Harmless,
+            cancellationToken
+        );
 
     /// <inheritdoc/>
-    public Task<Outcome<ClusterAssignment>> AssignClusterAsync(ClusterId cluster, ClusterAssignment assignment, CancellationToken cancellationToken) =>
-        _http.PostAsync(Routes.Assignment(cluster), assignment, Bodies.ClusterAssignment, Answers.ClusterAssignment, _forwarding, Repeating.Harmless, cancellationToken);
+    public Task<Outcome<ClusterAssignment>> AssignClusterAsync(
+        ClusterId cluster,
+        ClusterAssignment assignment,
+        CancellationToken cancellationToken
+    ) =>
+        _http.PostAsync(
+            Routes.Assignment(cluster),
+            assignment,
+            Bodies.ClusterAssignment,
+            Answers.ClusterAssignment,
+            _forwarding,
+            Repeating.Harmless,
+            cancellationToken
+        );
 
     /// <inheritdoc/>
     public Task<Outcome<KeyAuditStatus>> StartKeyAuditAsync(ClusterId cluster, KeyAuditOrder order, CancellationToken cancellationToken) =>
-        _http.PostAsync(Routes.KeyAudit(cluster), order, Bodies.KeyAuditOrder, Answers.KeyAuditStatus, _forwarding, Repeating.Harmless, cancellationToken);
+        _http.PostAsync(
+            Routes.KeyAudit(cluster),
+            order,
+            Bodies.KeyAuditOrder,
+            Answers.KeyAuditStatus,
+            _forwarding,
+            Repeating.Harmless,
+            cancellationToken
+        );
 
     /// <inheritdoc/>
     public Task<Outcome<KeyAuditStatus>> GetKeyAuditAsync(ClusterId cluster, CancellationToken cancellationToken) =>
@@ -205,14 +311,38 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
 
     /// <inheritdoc/>
     public Task<Outcome<SignatureStatus>> AuditSignAsync(
-        ClusterId cluster, KeyId key, uint? node, ReadOnlyMemory<byte> message, CancellationToken cancellationToken) =>
+        ClusterId cluster,
+        KeyId key,
+        uint? node,
+        ReadOnlyMemory<byte> message,
+        CancellationToken cancellationToken
+    ) =>
         _http.PostAsync(
-            Routes.Audit(cluster, key), new AuditMessage(message, node), Bodies.AuditMessage, Answers.SignatureStatus, _forwarding, Repeating.Harmless,
-            cancellationToken);
+            Routes.Audit(cluster, key),
+            new AuditMessage(message, node),
+            Bodies.AuditMessage,
+            Answers.SignatureStatus,
+            _forwarding,
+            Repeating.Harmless,
+            cancellationToken
+        );
 
     /// <inheritdoc/>
-    public Task<Outcome<DeviceStatement>> BackupKeyAsync(ClusterId cluster, KeyId key, ApprovedSubmission backup, CancellationToken cancellationToken) =>
-        _http.PostAsync(Routes.Backup(cluster, key), backup, Bodies.ApprovedSubmission, Answers.DeviceStatement, _forwarding, Repeating.Harmless, cancellationToken);
+    public Task<Outcome<DeviceStatement>> BackupKeyAsync(
+        ClusterId cluster,
+        KeyId key,
+        ApprovedSubmission backup,
+        CancellationToken cancellationToken
+    ) =>
+        _http.PostAsync(
+            Routes.Backup(cluster, key),
+            backup,
+            Bodies.ApprovedSubmission,
+            Answers.DeviceStatement,
+            _forwarding,
+            Repeating.Harmless,
+            cancellationToken
+        );
 
     /// <inheritdoc/>
     public Task<Outcome<AuditLogStatus>> GetAuditLogAsync(ClusterId cluster, CancellationToken cancellationToken) =>

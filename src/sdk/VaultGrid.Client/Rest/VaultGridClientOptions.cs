@@ -39,9 +39,12 @@ public sealed record VaultGridClientOptions
     {
         if (Address is not { IsAbsoluteUri: true, Scheme: "https", AbsolutePath: "/", Query: "", Fragment: "", UserInfo: "" })
             return Wrong("the address of a grid is https://host:port and nothing more");
-        if (Timeout <= TimeSpan.Zero || ConnectTimeout <= TimeSpan.Zero) return Wrong("timeouts are longer than nothing");
-        if (Retries is < 0 or > 10) return Wrong("a call is repeated 0 to 10 times");
-        if (RetryDelay <= TimeSpan.Zero || RetryDelayMax < RetryDelay) return Wrong("the longest wait is at least the first, and that is longer than nothing");
+        if (Timeout <= TimeSpan.Zero || ConnectTimeout <= TimeSpan.Zero)
+            return Wrong("timeouts are longer than nothing");
+        if (Retries is < 0 or > 10)
+            return Wrong("a call is repeated 0 to 10 times");
+        if (RetryDelay <= TimeSpan.Zero || RetryDelayMax < RetryDelay)
+            return Wrong("the longest wait is at least the first, and that is longer than nothing");
         return Connections is < 1 or > 1024 ? Wrong("there are 1 to 1024 connections") : null;
     }
 

@@ -33,7 +33,9 @@ public sealed record SessionStatus
     /// <summary>Why there is none.</summary>
     public Problem? Refusal { get; init; }
 
-    /// <summary>The last participant's message with its D key's signature, each behind its length (32 bits); left out where none came.</summary>
+    /// <summary>
+    /// The last participant's message with its D key's signature, each behind its length (32 bits); left out where none came.
+    /// </summary>
     public ReadOnlyMemory<byte>? Message { get; init; }
 }
 
@@ -44,7 +46,12 @@ public sealed record SessionStatus
 /// <param name="Steps">What they were asked, in the order in which they answered.</param>
 /// <param name="Mishaps">Why it failed; empty where it didn't.</param>
 public sealed record SessionTryStatus(
-    Hash256 Id, bool Prepared, IReadOnlyList<NodeId> Participants, IReadOnlyList<SessionStepStatus> Steps, IReadOnlyList<SessionMishapStatus> Mishaps);
+    Hash256 Id,
+    bool Prepared,
+    IReadOnlyList<NodeId> Participants,
+    IReadOnlyList<SessionStepStatus> Steps,
+    IReadOnlyList<SessionMishapStatus> Mishaps
+);
 
 /// <summary>One step of a participant.</summary>
 /// <param name="Round">The round, numbered by the protocol; 0 for the opening.</param>
@@ -58,5 +65,7 @@ public sealed record SessionStepStatus(int Round, NodeId Node, double Millisecon
 /// <param name="Node">Who said so, or did not answer.</param>
 /// <param name="Code">The refusal's code.</param>
 /// <param name="Detail">One sentence.</param>
-/// <param name="Culprits">The smallest set that surely contains who caused it, by what that node said; empty where nobody can be named.</param>
+/// <param name="Culprits">
+/// The smallest set that surely contains who caused it, by what that node said; empty where nobody can be named.
+/// </param>
 public sealed record SessionMishapStatus(int Round, NodeId Node, string Code, string Detail, IReadOnlyList<NodeId> Culprits);

@@ -36,5 +36,8 @@ public sealed record CeremonyStatus
 
 /// <summary>A member of a ceremony.</summary>
 /// <param name="Node">The node.</param>
-/// <param name="Stage">Where it is: <c>committing</c>, <c>listing</c>, <c>dealing</c>, <c>acknowledging</c>, <c>voting</c> or <c>done</c>; empty where it has not answered.</param>
+/// <param name="Stage">
+/// Where it is: <c>committing</c>, <c>listing</c>, <c>dealing</c>, <c>acknowledging</c>, <c>voting</c> or <c>done</c>; empty where it has
+/// not answered.
+/// </param>
 public sealed record CeremonyMemberStatus(NodeId Node, string Stage);

@@ -7,7 +7,12 @@ namespace VaultGrid.Client;
 /// <param name="Parameters">The parameters, which the body names by hash: what is signed, or evaluated.</param>
 /// <param name="Besides">For an evaluation: nodes whose answers the caller has, or found wrong.</param>
 public sealed record KeyCall(
-    ReadOnlyMemory<byte> Body, ReadOnlyMemory<byte> Certificate, ReadOnlyMemory<byte> Signature, ReadOnlyMemory<byte> Parameters, IReadOnlyList<NodeId>? Besides = null);
+    ReadOnlyMemory<byte> Body,
+    ReadOnlyMemory<byte> Certificate,
+    ReadOnlyMemory<byte> Signature,
+    ReadOnlyMemory<byte> Parameters,
+    IReadOnlyList<NodeId>? Besides = null
+);
 
 /// <summary>Partial evaluations, each sealed to the caller.</summary>
 /// <param name="Evaluations">Those that came.</param>

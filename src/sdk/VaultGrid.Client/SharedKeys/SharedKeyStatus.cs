@@ -76,4 +76,8 @@ public sealed record SharedKeyQuery : PageQuery
 /// <param name="Certified">The version in force with its votes, in the enclaves' encoding.</param>
 /// <param name="Evidence">The key's birth and policies with their approvals, likewise.</param>
 /// <param name="Statements">What its holders say of it now, D-signed.</param>
-public sealed record SharedKeyEvidence(ReadOnlyMemory<byte> Certified, ReadOnlyMemory<byte> Evidence, IReadOnlyList<DeviceStatement> Statements);
+public sealed record SharedKeyEvidence(
+    ReadOnlyMemory<byte> Certified,
+    ReadOnlyMemory<byte> Evidence,
+    IReadOnlyList<DeviceStatement> Statements
+);

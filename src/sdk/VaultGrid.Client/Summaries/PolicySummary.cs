@@ -17,11 +17,18 @@ public static class PolicySummary
             new("approvals", $"{policy.Quorum} of {policy.Admins.Length}"),
         };
         lines.AddRange(policy.Admins.Select(admin => new SummaryLine("admin", admin.ToString())));
-        if (policy.KeyId == KeyId.Provisioning) return lines;
-        lines.Add(new SummaryLine("may sign", policy.Algorithms.IsEmpty ? "nothing" : string.Join(", ", policy.Algorithms.Select(algorithm => algorithm.Name()))));
+        if (policy.KeyId == KeyId.Provisioning)
+            return lines;
+        lines.Add(
+            new SummaryLine(
+                "may sign",
+                policy.Algorithms.IsEmpty ? "nothing" : string.Join(", ", policy.Algorithms.Select(algorithm => algorithm.Name()))
+            )
+        );
         lines.Add(new SummaryLine("at paths", policy.Paths.IsEmpty ? "none" : string.Join(", ", policy.Paths)));
         lines.AddRange(policy.Permissions.Select(permission => new SummaryLine("without approvals", permission.ToString())));
-        if (policy.Refresh is { } refresh) lines.Add(new SummaryLine("refreshed every", refresh.ToString("c", CultureInfo.InvariantCulture)));
+        if (policy.Refresh is { } refresh)
+            lines.Add(new SummaryLine("refreshed every", refresh.ToString("c", CultureInfo.InvariantCulture)));
         if (policy.Rules is { } rules)
         {
             foreach (var rule in rules.Rules)
@@ -32,7 +39,11 @@ public static class PolicySummary
             }
 
             lines.AddRange(rules.Tokens.Select(token => new SummaryLine("token", token.ToString())));
-            lines.AddRange(rules.Addresses.GroupBy(named => named.List).Select(list => new SummaryLine($"list {list.Key}", string.Join(", ", list.Select(named => named.Address)))));
+            lines.AddRange(
+                rules
+                    .Addresses.GroupBy(named => named.List)
+                    .Select(list => new SummaryLine($"list {list.Key}", string.Join(", ", list.Select(named => named.Address))))
+            );
             lines.AddRange(rules.Groups.Select(group => new SummaryLine("group", group.ToString())));
             lines.AddRange(rules.Descriptors.Select(descriptor => new SummaryLine("descriptor", descriptor.ToString())));
         }
@@ -40,8 +51,19 @@ public static class PolicySummary
         if (policy.Passkeys is { } passkeys)
         {
             lines.AddRange(passkeys.Keys.Select(passkey => new SummaryLine("passkey", passkey.ToString())));
-            lines.Add(new SummaryLine("passkeys count", $"for signatures, once {passkeys.Beside} approved with their own keys{(passkeys.IsDeviceBound ? "; device-bound ones alone" : "")}"));
-            if (passkeys.Beside == 0) lines.Add(new SummaryLine("warning", "passkeys alone can approve: whoever serves the console can have them sign something else than it shows"));
+            lines.Add(
+                new SummaryLine(
+                    "passkeys count",
+                    $"for signatures, once {passkeys.Beside} approved with their own keys{(passkeys.IsDeviceBound ? "; device-bound ones alone" : "")}"
+                )
+            );
+            if (passkeys.Beside == 0)
+                lines.Add(
+                    new SummaryLine(
+                        "warning",
+                        "passkeys alone can approve: whoever serves the console can have them sign something else than it shows"
+                    )
+                );
         }
 
         if (policy.Algorithms.Contains(SigningAlgorithm.EcdsaSecp256k1))

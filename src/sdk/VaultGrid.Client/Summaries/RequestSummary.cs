@@ -9,9 +9,13 @@ namespace VaultGrid.Client;
 /// <summary>What a request asks, in plain words, from its own bytes: the command line and the web console say the same.</summary>
 public static class RequestSummary
 {
-    private const int EtherDecimals = 18, BitcoinDecimals = 8;
+    private const int EtherDecimals = 18,
+        BitcoinDecimals = 8;
 
-    /// <summary>The lines; <c>request.malformed</c> for another document than the request names, <c>request.action</c> for a deal or a key's backup, which the command line alone reads.</summary>
+    /// <summary>
+    /// The lines; <c>request.malformed</c> for another document than the request names, <c>request.action</c> for a deal or a key's backup,
+    /// which the command line alone reads.
+    /// </summary>
     public static Outcome<ImmutableArray<SummaryLine>> Of(Request request, byte[]? document, KnownNames names)
     {
         ArgumentNullException.ThrowIfNull(request);
@@ -21,8 +25,10 @@ public static class RequestSummary
         Outcome<ImmutableArray<SummaryLine>> Named<T>(string what, Hash256 hash, Outcome<T> parsed, Action<T, Action<string, object?>> tell)
             where T : notnull
         {
-            if (!parsed.Is(out var value, out var refusal)) return refusal;
-            if (hash != (value is TrustBody trust ? trust.Hash : Hash256.Of(what, document))) return NotNamed(what, hash);
+            if (!parsed.Is(out var value, out var refusal))
+                return refusal;
+            if (hash != (value is TrustBody trust ? trust.Hash : Hash256.Of(what, document)))
+                return NotNamed(what, hash);
             tell(value, Add);
             return lines.ToImmutable();
         }
@@ -36,7 +42,11 @@ public static class RequestSummary
                 Add("path", sign.Path);
                 Add("algorithm", sign.Algorithm.Name());
                 AddSubject(sign, document, names, Add);
-                if (sign.FeeCeiling is { } ceiling) Add("fee ceiling", $"{Coins(ceiling, sign.Algorithm)}: up to that fee it may be sped up or cancelled without new approvals");
+                if (sign.FeeCeiling is { } ceiling)
+                    Add(
+                        "fee ceiling",
+                        $"{Coins(ceiling, sign.Algorithm)}: up to that fee it may be sped up or cancelled without new approvals"
+                    );
                 break;
             case CreateKeyRequest create:
                 Add("new key", $"{create.KeyId} ({create.Kind.Name()}), made by node {create.Cluster}/{create.Node}");
@@ -74,7 +84,10 @@ public static class RequestSummary
             case DeleteKeyRequest delete:
                 Add("key", delete.Key);
                 Add("under policy", delete.Replaces);
-                Add("warning", "whoever holds the key, or a share of it, destroys that: it is gone for good; backups of it have to be destroyed by who keeps them");
+                Add(
+                    "warning",
+                    "whoever holds the key, or a share of it, destroys that: it is gone for good; backups of it have to be destroyed by who keeps them"
+                );
                 break;
             case ChangePolicyRequest change:
                 Add("key", change.Key);
@@ -117,24 +130,34 @@ public static class RequestSummary
         return lines.ToImmutable();
     }
 
-    private static Refusal NotNamed(string what, Hash256 hash) => new(RefusalCode.RequestMalformed, $"this is not the {what} that the request names ({hash})");
+    private static Refusal NotNamed(string what, Hash256 hash) =>
+        new(RefusalCode.RequestMalformed, $"this is not the {what} that the request names ({hash})");
 
     private static string Coins(UInt256 amount, SigningAlgorithm algorithm) =>
-        algorithm == SigningAlgorithm.BitcoinTransaction ? $"{EtherAmount.Scale(amount, BitcoinDecimals)} BTC" : $"{EtherAmount.Scale(amount, EtherDecimals)} ETH";
+        algorithm == SigningAlgorithm.BitcoinTransaction
+            ? $"{EtherAmount.Scale(amount, BitcoinDecimals)} BTC"
+            : $"{EtherAmount.Scale(amount, EtherDecimals)} ETH";
 
     private static void AddPolicy(KeyPolicy policy, Action<string, object?> add)
     {
-        foreach (var (label, value) in PolicySummary.Of(policy)) add(label, value);
+        foreach (var (label, value) in PolicySummary.Of(policy))
+            add(label, value);
     }
 
     private static void AddTrust(TrustBody trust, Action<string, object?> add)
     {
-        foreach (var hsm in trust.Hsms) add("hsm", $"{hsm.Certificate.Identity} (D key {hsm.Signatory.Key})");
-        foreach (var certificate in trust.Operators) add("operator", $"{certificate.Identity} ({Signatory.Of(certificate).Key})");
-        add("warning", trust.IsBootstrap
-            ? "a Bootstrap Trust: there is one under this root, and it serves the operators' own signing keys alone"
-            : "this ends the bootstrap: from here on operators decide, and administrators approve no further Trust");
-        if (!trust.IsBootstrap) add("quorum", $"{trust.Quorum} of {trust.Operators.Length}");
+        foreach (var hsm in trust.Hsms)
+            add("hsm", $"{hsm.Certificate.Identity} (D key {hsm.Signatory.Key})");
+        foreach (var certificate in trust.Operators)
+            add("operator", $"{certificate.Identity} ({Signatory.Of(certificate).Key})");
+        add(
+            "warning",
+            trust.IsBootstrap
+                ? "a Bootstrap Trust: there is one under this root, and it serves the operators' own signing keys alone"
+                : "this ends the bootstrap: from here on operators decide, and administrators approve no further Trust"
+        );
+        if (!trust.IsBootstrap)
+            add("quorum", $"{trust.Quorum} of {trust.Operators.Length}");
     }
 
     private static void AddSubject(SignRequest request, byte[]? document, KnownNames names, Action<string, object?> add)
@@ -147,10 +170,12 @@ public static class RequestSummary
                 break;
             case SigningSubject.Message message:
                 add("message", Hex.Encode(message.Bytes.Span));
-                if (message.Tweak is { } tweak) add("tweak", tweak);
+                if (message.Tweak is { } tweak)
+                    add("tweak", tweak);
                 break;
             default:
-                foreach (var (label, value) in SubjectText.Lines(request, document, names)) add(label, value);
+                foreach (var (label, value) in SubjectText.Lines(request, document, names))
+                    add(label, value);
                 break;
         }
     }
@@ -165,8 +190,14 @@ public static class RequestSummary
     private static void AddRights(GridRights rights, Action<string, object?> add)
     {
         add("document", $"number {rights.Number}: what it doesn't grant is denied");
-        foreach (var line in rights.Lines) add("rights", line);
-        var named = rights.Lines.OfType<RightsLine.Grant>().Select(grant => grant.Scope).OfType<RightsScope.OfCustomer>().Select(scope => scope.Customer);
-        foreach (var customer in named.Except(rights.Assignments.Select(assigned => assigned.Customer))) add("warning", $"no cluster is assigned to {customer}: rights on this customer give nothing");
+        foreach (var line in rights.Lines)
+            add("rights", line);
+        var named = rights
+            .Lines.OfType<RightsLine.Grant>()
+            .Select(grant => grant.Scope)
+            .OfType<RightsScope.OfCustomer>()
+            .Select(scope => scope.Customer);
+        foreach (var customer in named.Except(rights.Assignments.Select(assigned => assigned.Customer)))
+            add("warning", $"no cluster is assigned to {customer}: rights on this customer give nothing");
     }
 }

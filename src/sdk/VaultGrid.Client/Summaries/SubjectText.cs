@@ -6,7 +6,10 @@ using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Client;
 
-/// <summary>What a signature would do, for the person who is asked to approve it: effects in plain words, what deserves a second look, and the bytes that are signed.</summary>
+/// <summary>
+/// What a signature would do, for the person who is asked to approve it: effects in plain words, what deserves a second look, and the bytes
+/// that are signed.
+/// </summary>
 public static class SubjectText
 {
     /// <summary>Adds <c>effects</c>, <c>warnings</c> and what is signed to a JSON object.</summary>
@@ -22,10 +25,14 @@ public static class SubjectText
             return;
         }
 
-        if (request.Subject is SigningSubject.Document { Account: not null }) json["digests"] = new JsonArray([.. reading.Parts.Select(part => (JsonNode)part.Digest.ToString())]);
-        else if (reading.Parts is [var single]) json["digest"] = single.Digest.ToString();
-        if (Transaction(request, document) is { } transaction) json["transaction"] = JsonNode.Parse(TransactionJson.Write(transaction));
-        if (BitcoinFee(reading) is { } fee) json["fee"] = fee.ToString();
+        if (request.Subject is SigningSubject.Document { Account: not null })
+            json["digests"] = new JsonArray([.. reading.Parts.Select(part => (JsonNode)part.Digest.ToString())]);
+        else if (reading.Parts is [var single])
+            json["digest"] = single.Digest.ToString();
+        if (Transaction(request, document) is { } transaction)
+            json["transaction"] = JsonNode.Parse(TransactionJson.Write(transaction));
+        if (BitcoinFee(reading) is { } fee)
+            json["fee"] = fee.ToString();
         json["effects"] = new JsonArray([.. reading.Effects.Select(Effect)]);
         json["warnings"] = new JsonArray([.. Warnings(request, reading).Select(warning => (JsonNode)warning)]);
     }
@@ -33,7 +40,8 @@ public static class SubjectText
     /// <summary>Labels and values: what happens first, then on which terms, warnings last.</summary>
     public static IEnumerable<(string Label, string Value)> Lines(SignRequest request, byte[]? document, KnownNames names)
     {
-        if (!names.Read(request, document).Is(out var reading, out var refusal)) return [(SummaryLine.WarningLabel, Unreadable(refusal))];
+        if (!names.Read(request, document).Is(out var reading, out var refusal))
+            return [(SummaryLine.WarningLabel, Unreadable(refusal))];
         return
         [
             .. reading.Effects.Select(effect => (effect.Kind.Name(), effect.Text)),
@@ -48,34 +56,42 @@ public static class SubjectText
 
     private static IEnumerable<(string Label, string Value)> Terms(SignRequest request, byte[]? document, SigningReading reading)
     {
-        if (Transaction(request, document) is { } transaction) return TransactionSummary.Terms(transaction).Select(line => (line.Label, line.Value));
-        var terms = request.Algorithm == SigningAlgorithm.EthereumTypedData
-            ? TypedDataTerms(TypedData.Parse(document!).Value)
-            : BitcoinTerms(reading, document);
+        if (Transaction(request, document) is { } transaction)
+            return TransactionSummary.Terms(transaction).Select(line => (line.Label, line.Value));
+        var terms =
+            request.Algorithm == SigningAlgorithm.EthereumTypedData
+                ? TypedDataTerms(TypedData.Parse(document!).Value)
+                : BitcoinTerms(reading, document);
         return [.. terms, .. reading.Parts.Select(part => ("signs", $"{part.Digest} with {part.Path}"))];
     }
 
     // The data's own members too: what nobody knows the meaning of, an approver compares with what was agreed.
     private static IEnumerable<(string Label, string Value)> TypedDataTerms(TypedData data)
     {
-        if (data.Domain.ChainId is { } id && id.TryToUInt64(out var chain)) yield return ("chain", EthereumChain.Label(chain));
-        foreach (var line in TypedDataSummary.Of(data).SkipLast(1)) yield return (line.Label, line.Value);
+        if (data.Domain.ChainId is { } id && id.TryToUInt64(out var chain))
+            yield return ("chain", EthereumChain.Label(chain));
+        foreach (var line in TypedDataSummary.Of(data).SkipLast(1))
+            yield return (line.Label, line.Value);
     }
 
     private static IEnumerable<(string Label, string Value)> BitcoinTerms(SigningReading reading, byte[]? document)
     {
-        if (BitcoinFee(reading) is not { } fee) yield break;
+        if (BitcoinFee(reading) is not { } fee)
+            yield break;
         yield return ("chain", reading.Chain);
         yield return ("fee", $"{BitcoinAmount.ToBitcoin(fee)} BTC");
-        foreach (var path in reading.Returns) yield return ("the rest returns to", path.ToString());
-        foreach (var wait in TimeLocks.Of(Psbt.Parse(document).Value.Transaction)) yield return ("valid only", wait);
+        foreach (var path in reading.Returns)
+            yield return ("the rest returns to", path.ToString());
+        foreach (var wait in TimeLocks.Of(Psbt.Parse(document).Value.Transaction))
+            yield return ("valid only", wait);
     }
 
     private static ulong? BitcoinFee(SigningReading reading) =>
         reading.Chain.StartsWith("bitcoin:", StringComparison.Ordinal) && reading.Fee.TryToUInt64(out var fee) ? fee : null;
 
     private static ImmutableArray<string> Warnings(SignRequest request, SigningReading reading) =>
-        request.Subject is SigningSubject.EthereumTransaction or SigningSubject.Document && reading.Effects.Any(effect => effect.Kind == EffectKind.Call)
+        request.Subject is SigningSubject.EthereumTransaction or SigningSubject.Document
+        && reading.Effects.Any(effect => effect.Kind == EffectKind.Call)
             ? reading.Warnings.Add("not all of it can be read here: approve it only if you know by other means what it does")
             : reading.Warnings;
 
@@ -94,14 +110,21 @@ public static class SubjectText
 
     private static JsonObject Effect(Effect effect)
     {
-        var json = new JsonObject { ["kind"] = effect.Kind.Name(), ["text"] = effect.Text, ["chain"] = effect.Chain };
+        var json = new JsonObject
+        {
+            ["kind"] = effect.Kind.Name(),
+            ["text"] = effect.Text,
+            ["chain"] = effect.Chain,
+        };
         void Add(string name, string? value)
         {
-            if (value is not null) json[name] = value;
+            if (value is not null)
+                json[name] = value;
         }
 
         Add("asset", effect.Asset);
-        if (effect.Asset is not null) Add("amount", effect.Amount?.ToString() ?? "unlimited");
+        if (effect.Asset is not null)
+            Add("amount", effect.Amount?.ToString() ?? "unlimited");
 
         // Programs written against 0.2.0 find the spender of a revocation there.
         Add("beneficiary", effect.Beneficiary ?? effect.RevokedFrom);
@@ -109,7 +132,8 @@ public static class SubjectText
         Add("source", effect.Source);
         Add("contract", effect.Contract);
         Add("function", effect.Function);
-        if (!effect.Via.IsEmpty) json["via"] = new JsonArray([.. effect.Via.Select(frame => (JsonNode)frame.Contract)]);
+        if (!effect.Via.IsEmpty)
+            json["via"] = new JsonArray([.. effect.Via.Select(frame => (JsonNode)frame.Contract)]);
         return json;
     }
 }

@@ -10,7 +10,10 @@ internal static class TimeLocks
     private const uint FirstTime = 500_000_000;
 
     // The fields of a sequence number (BIP-68).
-    private const uint NotRelative = 1u << 31, InSeconds = 1u << 22, Count = 0xFFFF, SecondsPerUnit = 512;
+    private const uint NotRelative = 1u << 31,
+        InSeconds = 1u << 22,
+        Count = 0xFFFF,
+        SecondsPerUnit = 512;
 
     /// <summary>The lock time and each relative lock that is in force, in words.</summary>
     public static IEnumerable<string> Of(BitcoinTransaction transaction)
@@ -22,11 +25,13 @@ internal static class TimeLocks
             yield return $"after {moment}";
         }
 
-        if (transaction.Version < 2) yield break;
+        if (transaction.Version < 2)
+            yield break;
         foreach (var (place, input) in transaction.Inputs.Index())
         {
             var count = input.Sequence & Count;
-            if ((input.Sequence & NotRelative) != 0 || count == 0) continue;
+            if ((input.Sequence & NotRelative) != 0 || count == 0)
+                continue;
             var age = (input.Sequence & InSeconds) == 0 ? $"{count} blocks" : $"{count * SecondsPerUnit} seconds";
             yield return $"once the coin of input {place} is {age} old";
         }

@@ -30,7 +30,8 @@ internal sealed class GridConnector(TlsIdentity identity, KnownAuthorities autho
         }
         catch
         {
-            if (tls is not null) await tls.DisposeAsync();
+            if (tls is not null)
+                await tls.DisposeAsync();
             socket.Dispose();
             throw;
         }

@@ -2,7 +2,10 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Client;
 
-/// <summary>The CAs and revocation lists that this side goes by. It only ever learns: a bundle that forgets something is refused. Safe from any thread.</summary>
+/// <summary>
+/// The CAs and revocation lists that this side goes by. It only ever learns: a bundle that forgets something is refused. Safe from any
+/// thread.
+/// </summary>
 public sealed class KnownAuthorities(TrustedAuthorities start)
 {
     private TrustedAuthorities _current = start;
@@ -17,11 +20,13 @@ public sealed class KnownAuthorities(TrustedAuthorities start)
     /// <returns>What is known, or <c>input.malformed</c> and the refusals of <see cref="TrustedAuthorities.TryAdd"/>.</returns>
     public static Outcome<KnownAuthorities> Open(string rootPem, string bundlePem, DateTimeOffset time)
     {
-        if (!AuthorityBundle.ParsePem(rootPem).Is(out var root, out var refusal)) return refusal;
+        if (!AuthorityBundle.ParsePem(rootPem).Is(out var root, out var refusal))
+            return refusal;
         if (root.Certificates.Length != 1 || !root.Lists.IsEmpty)
             return new Refusal(RefusalCode.InputMalformed, "the file of the root holds one certificate and nothing else");
 
-        return TrustedAuthorities.Pin(root.Certificates[0].Span)
+        return TrustedAuthorities
+            .Pin(root.Certificates[0].Span)
             .Then(pinned => AuthorityBundle.ParsePem(bundlePem).Then(bundle => pinned.TryAdd(bundle, time)))
             .Then<KnownAuthorities>(known => new KnownAuthorities(known));
     }
@@ -30,7 +35,10 @@ public sealed class KnownAuthorities(TrustedAuthorities start)
     /// <param name="bundlePem">CA certificates, the root among them, and revocation lists.</param>
     /// <param name="time">Now.</param>
     public static Outcome<KnownAuthorities> Open(string bundlePem, DateTimeOffset time) =>
-        AuthorityBundle.ParsePem(bundlePem).Then(bundle => TrustedAuthorities.Of(bundle, time)).Then<KnownAuthorities>(known => new KnownAuthorities(known));
+        AuthorityBundle
+            .ParsePem(bundlePem)
+            .Then(bundle => TrustedAuthorities.Of(bundle, time))
+            .Then<KnownAuthorities>(known => new KnownAuthorities(known));
 
     /// <summary>Takes a newer bundle; what is known already is skipped.</summary>
     /// <param name="bundle">CA certificates and revocation lists.</param>
@@ -40,13 +48,18 @@ public sealed class KnownAuthorities(TrustedAuthorities start)
         while (true)
         {
             var before = Current;
-            if (!before.TryAdd(bundle, time).Is(out var after, out var refusal)) return refusal;
-            if (ReferenceEquals(Interlocked.CompareExchange(ref _current, after, before), before)) return after;
+            if (!before.TryAdd(bundle, time).Is(out var after, out var refusal))
+                return refusal;
+            if (ReferenceEquals(Interlocked.CompareExchange(ref _current, after, before), before))
+                return after;
         }
     }
 
-    /// <summary>Verifies a certificate for a role under what is known now; time never falls below the highest that a CA has signed.</summary>
-    public Outcome<RoleCertificate> Verify(RoleCertificate certificate, CertificateRole role, DateTimeOffset time) => Verify(certificate, role, time, OverdueLists.Refused);
+    /// <summary>
+    /// Verifies a certificate for a role under what is known now; time never falls below the highest that a CA has signed.
+    /// </summary>
+    public Outcome<RoleCertificate> Verify(RoleCertificate certificate, CertificateRole role, DateTimeOffset time) =>
+        Verify(certificate, role, time, OverdueLists.Refused);
 
     /// <summary>The same for whoever asks for new lists or brings them, which must go on where the old ones have run out.</summary>
     /// <param name="certificate">The certificate, parsed.</param>

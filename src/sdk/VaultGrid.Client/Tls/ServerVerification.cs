@@ -5,21 +5,24 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Client;
 
-/// <summary>One TLS handshake with a relay: its certificate counts by VaultGrid's rules alone, never by the machine's trust store.</summary>
+/// <summary>
+/// One TLS handshake with a relay: its certificate counts by VaultGrid's rules alone, never by the machine's trust store.
+/// </summary>
 internal sealed class ServerVerification(KnownAuthorities authorities, string host, TimeProvider time, OverdueLists overdue)
 {
     /// <summary>Why the server was not believed, if it wasn't.</summary>
     public Refusal? Refusal { get; private set; }
 
-    public SslClientAuthenticationOptions Options(TlsIdentity identity) => new()
-    {
-        TargetHost = host,
-        EnabledSslProtocols = SslProtocols.Tls13,
-        ClientCertificateContext = identity.Context,
-        ApplicationProtocols = [SslApplicationProtocol.Http2, SslApplicationProtocol.Http11],
-        CertificateChainPolicy = OfflineChain.Policy(),
-        RemoteCertificateValidationCallback = (_, certificate, _, _) => Accepts(certificate),
-    };
+    public SslClientAuthenticationOptions Options(TlsIdentity identity) =>
+        new()
+        {
+            TargetHost = host,
+            EnabledSslProtocols = SslProtocols.Tls13,
+            ClientCertificateContext = identity.Context,
+            ApplicationProtocols = [SslApplicationProtocol.Http2, SslApplicationProtocol.Http11],
+            CertificateChainPolicy = OfflineChain.Policy(),
+            RemoteCertificateValidationCallback = (_, certificate, _, _) => Accepts(certificate),
+        };
 
     private bool Accepts(X509Certificate? presented)
     {
@@ -31,8 +34,10 @@ internal sealed class ServerVerification(KnownAuthorities authorities, string ho
 
     private Refusal? Check(X509Certificate2 certificate)
     {
-        if (!RoleCertificate.Parse(certificate.RawDataMemory.Span).Is(out var parsed, out var refusal)) return refusal;
-        if (authorities.Verify(parsed, CertificateRole.Relay, time.GetUtcNow(), overdue).Refusal is { } broken) return broken;
+        if (!RoleCertificate.Parse(certificate.RawDataMemory.Span).Is(out var parsed, out var refusal))
+            return refusal;
+        if (authorities.Verify(parsed, CertificateRole.Relay, time.GetUtcNow(), overdue).Refusal is { } broken)
+            return broken;
 
         return certificate.MatchesHostname(host, allowWildcards: false, allowCommonName: false)
             ? null

@@ -12,7 +12,12 @@ public sealed class TlsIdentity : IDisposable
 
     // Offline: nothing is looked up or downloaded to complete the chain. Nor are the system's roots read, which takes longer than a call.
     private TlsIdentity(X509Certificate2 certificate, X509Certificate2Collection authorities, RoleCertificate parsed, string? warning) =>
-        _held = new Held(certificate, parsed, SslStreamCertificateContext.Create(certificate, authorities, offline: true, SslCertificateTrust.CreateForX509Collection([])), warning);
+        _held = new Held(
+            certificate,
+            parsed,
+            SslStreamCertificateContext.Create(certificate, authorities, offline: true, SslCertificateTrust.CreateForX509Collection([])),
+            warning
+        );
 
     /// <summary>The certificate, parsed.</summary>
     public RoleCertificate Certificate => Volatile.Read(ref _held).Parsed;
@@ -23,7 +28,9 @@ public sealed class TlsIdentity : IDisposable
     /// <summary>What its owner is to be told where the private key lies there unencrypted; else null.</summary>
     public string? Warning => Volatile.Read(ref _held).Warning;
 
-    /// <summary>Takes a certificate and its key from files in PEM, DER or PKCS#12, which were given their passphrase where they take one.</summary>
+    /// <summary>
+    /// Takes a certificate and its key from files in PEM, DER or PKCS#12, which were given their passphrase where they take one.
+    /// </summary>
     /// <param name="certificate">The certificate and the CAs under the root that issued it, in any order.</param>
     /// <param name="key">The private key; it may be the same file.</param>
     /// <returns>What <see cref="FromPem"/> returns; a refusal names the file that is at fault.</returns>
@@ -31,31 +38,39 @@ public sealed class TlsIdentity : IDisposable
     {
         ArgumentNullException.ThrowIfNull(certificate);
         ArgumentNullException.ThrowIfNull(key);
-        if (!HeldCertificate.In(certificate).Is(out var held, out var refusal)) return refusal.Code == RefusalCode.StoreSealed ? refusal with { Code = RefusalCode.InputMalformed } : refusal;
-        if (!Load(held.Others).Is(out var authorities, out refusal)) return certificate.Named(refusal);
+        if (!HeldCertificate.In(certificate).Is(out var held, out var refusal))
+            return refusal.Code == RefusalCode.StoreSealed ? refusal with { Code = RefusalCode.InputMalformed } : refusal;
+        if (!Load(held.Others).Is(out var authorities, out refusal))
+            return certificate.Named(refusal);
         using var leaf = X509CertificateLoader.LoadCertificate(held.Certificate.Der.Span);
         return Join(leaf, key).Then<TlsIdentity>(joined => new TlsIdentity(joined, authorities, held.Certificate, key.Warning));
     }
 
     /// <summary>Reads a certificate and its key from PEM texts.</summary>
     /// <param name="certificatePem">The certificate, then the CAs under the root that issued it.</param>
-    /// <param name="keyPem">The private key; it may be the same text. A string can't be wiped: give a key that isn't encrypted to <see cref="Open"/>.</param>
+    /// <param name="keyPem">
+    /// The private key; it may be the same text. A string can't be wiped: give a key that isn't encrypted to <see cref="Open"/>.
+    /// </param>
     /// <param name="passphrase">What the key is encrypted under, UTF-8.</param>
-    /// <returns>The identity, or <c>input.malformed</c>, <c>input.unsupported</c>, <c>certificate.key</c> (another certificate's key) and the
-    /// refusals of <see cref="RoleCertificate.Parse"/>.</returns>
+    /// <returns>The identity, or <c>input.malformed</c>, <c>input.unsupported</c>, <c>certificate.key</c> (another certificate's key) and
+    /// the refusals of <see cref="RoleCertificate.Parse"/>.</returns>
     public static Outcome<TlsIdentity> FromPem(string certificatePem, string keyPem, ReadOnlySpan<byte> passphrase)
     {
         ArgumentNullException.ThrowIfNull(certificatePem);
         ArgumentNullException.ThrowIfNull(keyPem);
-        using var certificate = CredentialFile.OfPem(certificatePem, "the certificate's file").Is(out var read, out var unfit) ? read : null;
+        using var certificate = CredentialFile.OfPem(certificatePem, "the certificate's file").Is(out var read, out var unfit)
+            ? read
+            : null;
         using var key = CredentialFile.OfPem(keyPem, "the key's file").Is(out read, out var damaged) ? read : null;
-        if (certificate is null || key is null) return unfit ?? damaged!;
+        if (certificate is null || key is null)
+            return unfit ?? damaged!;
         key.UsePassphrase(passphrase);
         return Open(certificate, key);
     }
 
     /// <summary>
-    /// Puts a renewed certificate and its key in the place of these: whoever has this identity, a client or a server, goes on with them from its next connection and signature on.
+    /// Puts a renewed certificate and its key in the place of these: whoever has this identity, a client or a server, goes on with them
+    /// from its next connection and signature on.
     /// </summary>
     /// <param name="renewed">The same holder's; it is used up, and not disposed of.</param>
     /// <returns>Null, or <c>state.conflict</c> where it is somebody else's: then nothing changes.</returns>
@@ -63,14 +78,19 @@ public sealed class TlsIdentity : IDisposable
     {
         ArgumentNullException.ThrowIfNull(renewed);
         if (renewed.Certificate.Identity != Certificate.Identity)
-            return new Refusal(RefusalCode.StateConflict, $"the renewed certificate is {renewed.Certificate.Identity}'s, and this is {Certificate.Identity}");
+            return new Refusal(
+                RefusalCode.StateConflict,
+                $"the renewed certificate is {renewed.Certificate.Identity}'s, and this is {Certificate.Identity}"
+            );
 
         // The old one is left to the collector: a handshake may be using it.
         Volatile.Write(ref _held, Volatile.Read(ref renewed._held));
         return null;
     }
 
-    /// <summary>Signs a tagged statement with the certificate's key: ECDSA P-256/SHA-256 as DER, or RSA-PSS/SHA-256 with a salt of 32 bytes.</summary>
+    /// <summary>
+    /// Signs a tagged statement with the certificate's key: ECDSA P-256/SHA-256 as DER, or RSA-PSS/SHA-256 with a salt of 32 bytes.
+    /// </summary>
     public byte[] SignStatement(ReadOnlySpan<byte> statement) => SignStatement(statement, out _);
 
     /// <summary>The same, and says whose signature it is, should the certificate be renewed at this moment.</summary>
@@ -81,7 +101,8 @@ public sealed class TlsIdentity : IDisposable
         var held = Volatile.Read(ref _held);
         signer = held.Parsed;
         using var ecdsa = held.Certificate.GetECDsaPrivateKey();
-        if (ecdsa is not null) return ecdsa.SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
+        if (ecdsa is not null)
+            return ecdsa.SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
         using var rsa = held.Certificate.GetRSAPrivateKey();
         return rsa!.SignData(statement.ToArray(), HashAlgorithmName.SHA256, RSASignaturePadding.Pss);
     }
@@ -104,7 +125,10 @@ public sealed class TlsIdentity : IDisposable
     private static Outcome<X509Certificate2> Join(X509Certificate2 leaf, CredentialFile file)
     {
         if (!file.OpenKey().Is(out var key, out var refusal))
-            return refusal with { Code = refusal.Code == RefusalCode.StoreSealed ? RefusalCode.InputMalformed : RefusalCode.InputUnsupported };
+            return refusal with
+            {
+                Code = refusal.Code == RefusalCode.StoreSealed ? RefusalCode.InputMalformed : RefusalCode.InputUnsupported,
+            };
         using (key)
         {
             try

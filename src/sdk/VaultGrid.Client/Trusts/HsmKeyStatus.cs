@@ -7,8 +7,7 @@ namespace VaultGrid.Client;
 /// <param name="WrapKey">SHA-256 of the wrap key's SubjectPublicKeyInfo: tokens name it by that.</param>
 /// <param name="Document">The whole, signed by the node's D key (docs/domains.md).</param>
 /// <param name="Retired">True where the node has wiped it for good.</param>
-public sealed record HsmKeyStatus(
-    NodeId Node, TrustId Chain, string Kind, Hash256 WrapKey, ReadOnlyMemory<byte> Document, bool Retired);
+public sealed record HsmKeyStatus(NodeId Node, TrustId Chain, string Kind, Hash256 WrapKey, ReadOnlyMemory<byte> Document, bool Retired);
 
 /// <summary>Which HSM makes a wrap key.</summary>
 /// <param name="Node">The node.</param>

@@ -12,7 +12,10 @@ public sealed record RewrapStatus
     /// <summary>Its number.</summary>
     public required ulong Number { get; init; }
 
-    /// <summary><c>idle</c> (never started), <c>running</c>, <c>waiting</c> (some are left that no HSM re-wrapped; they are tried again) or <c>done</c>.</summary>
+    /// <summary>
+    /// <c>idle</c> (never started), <c>running</c>, <c>waiting</c> (some are left that no HSM re-wrapped; they are tried again) or
+    /// <c>done</c>.
+    /// </summary>
     public required string State { get; init; }
 
     /// <summary>How many were re-wrapped for this Trust.</summary>

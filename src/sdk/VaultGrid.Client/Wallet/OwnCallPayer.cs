@@ -3,8 +3,9 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Pays from one account without people, where the rules of its key have a permit for the caller (docs/policies.md). The wallet builds each transaction; it is compared with the order here, signed by the caller's own
-/// call, and handed back. Thread-safe; it knows the tokens that the policy had when it was opened.
+/// Pays from one account without people, where the rules of its key have a permit for the caller (docs/policies.md). The wallet builds each
+/// transaction; it is compared with the order here, signed by the caller's own call, and handed back. Thread-safe; it knows the tokens that
+/// the policy had when it was opened.
 /// </summary>
 public sealed class OwnCallPayer
 {
@@ -17,39 +18,77 @@ public sealed class OwnCallPayer
     private readonly TokenBook _tokens;
     private readonly TimeProvider _time = TimeProvider.System;
 
-    private OwnCallPayer(IVaultGrid grid, TlsIdentity identity, WalletAccountStatus account, TokenBook tokens) => (_grid, _identity, _account, _tokens) = (grid, identity, account, tokens);
+    private OwnCallPayer(IVaultGrid grid, TlsIdentity identity, WalletAccountStatus account, TokenBook tokens) =>
+        (_grid, _identity, _account, _tokens) = (grid, identity, account, tokens);
 
     /// <summary>Looks an account and its key up.</summary>
-    public static async Task<Outcome<OwnCallPayer>> OpenAsync(IVaultGrid grid, TlsIdentity identity, string account, CancellationToken cancellationToken)
+    public static async Task<Outcome<OwnCallPayer>> OpenAsync(
+        IVaultGrid grid,
+        TlsIdentity identity,
+        string account,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(grid);
-        if (!(await grid.Wallet.GetAccountAsync(account, cancellationToken).ConfigureAwait(false)).Is(out var found, out var refusal)) return refusal;
-        if (found is not { KeyId: { } name, Key: { } hash }) return new Refusal(RefusalCode.KeyUnknown, $"the key of '{account}' is its user's own: no call to the grid signs with it");
+        if (!(await grid.Wallet.GetAccountAsync(account, cancellationToken).ConfigureAwait(false)).Is(out var found, out var refusal))
+            return refusal;
+        if (found is not { KeyId: { } name, Key: { } hash })
+            return new Refusal(RefusalCode.KeyUnknown, $"the key of '{account}' is its user's own: no call to the grid signs with it");
         foreach (var cluster in found.Clusters)
         {
-            if ((await grid.GetKeyAsync(cluster, name, cancellationToken).ConfigureAwait(false)).Is(out var key, out refusal) && key.Key == hash && key.Kind != KeyKind.Taproot.Name())
-                return KeyPolicy.Parse(key.PolicyDocument.Span).Then<OwnCallPayer>(policy => new OwnCallPayer(grid, identity, found, policy.Rules?.Book ?? TokenBook.BuiltIn));
+            if (
+                (await grid.GetKeyAsync(cluster, name, cancellationToken).ConfigureAwait(false)).Is(out var key, out refusal)
+                && key.Key == hash
+                && key.Kind != KeyKind.Taproot.Name()
+            )
+                return KeyPolicy
+                    .Parse(key.PolicyDocument.Span)
+                    .Then<OwnCallPayer>(policy => new OwnCallPayer(grid, identity, found, policy.Rules?.Book ?? TokenBook.BuiltIn));
         }
 
-        if (refusal is { Code: not RefusalCode.KeyUnknown }) return refusal;
-        return (await grid.SharedKeys.GetAsync(hash, cancellationToken).ConfigureAwait(false))
-            .Then<OwnCallPayer>(shared => new OwnCallPayer(grid, identity, found with { Clusters = shared.Clusters }, TokenBook.BuiltIn));
+        if (refusal is { Code: not RefusalCode.KeyUnknown })
+            return refusal;
+        return (await grid.SharedKeys.GetAsync(hash, cancellationToken).ConfigureAwait(false)).Then<OwnCallPayer>(
+            shared => new OwnCallPayer(grid, identity, found with { Clusters = shared.Clusters }, TokenBook.BuiltIn)
+        );
     }
 
-    /// <summary>Orders a payment and signs it. After any failure, repeat it with the same order. One that the rules refuse gives its nonce and its id back.</summary>
+    /// <summary>
+    /// Orders a payment and signs it. After any failure, repeat it with the same order. One that the rules refuse gives its nonce and its
+    /// id back.
+    /// </summary>
     public async Task<Outcome<PaymentStatus>> PayAsync(PaymentOrder order, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(order);
-        var ordered = await _grid.Wallet.SendAsync(_account.Name, order with { CallerSigns = true, Expires = order.Expires ?? _time.GetUtcNow() + Life }, cancellationToken).ConfigureAwait(false);
-        if (!ordered.Is(out var payment, out _) || payment.State != PaymentStates.Unsigned) return ordered;
+        var ordered = await _grid
+            .Wallet.SendAsync(
+                _account.Name,
+                order with
+                {
+                    CallerSigns = true,
+                    Expires = order.Expires ?? _time.GetUtcNow() + Life,
+                },
+                cancellationToken
+            )
+            .ConfigureAwait(false);
+        if (!ordered.Is(out var payment, out _) || payment.State != PaymentStates.Unsigned)
+            return ordered;
 
         var signed = await SignAsync(payment, order, cancellationToken).ConfigureAwait(false);
-        if (signed.Refusal?.Code is RefusalCode.PolicyRules or RefusalCode.CallDenied or RefusalCode.WalletSignature && payment.RequestId is null)
-            _ = await _grid.Wallet.CancelAsync(_account.Name, payment.Id, new ReplacementOrder { FreeId = true }, cancellationToken).ConfigureAwait(false);
+        if (
+            signed.Refusal?.Code is RefusalCode.PolicyRules or RefusalCode.CallDenied or RefusalCode.WalletSignature
+            && payment.RequestId is null
+        )
+            _ = await _grid
+                .Wallet.CancelAsync(_account.Name, payment.Id, new ReplacementOrder { FreeId = true }, cancellationToken)
+                .ConfigureAwait(false);
         return signed;
     }
 
-    /// <summary>Signs the transaction that a payment waits for, such as a replacement, as far as it does what the payment says. Of a call with data, the rules alone judge the data.</summary>
+    /// <summary>
+    /// Signs the transaction that a payment waits for, such as a replacement, as far as it does what the payment says. Of a call with data,
+    /// the rules alone judge the data.
+    /// </summary>
     public Task<Outcome<PaymentStatus>> SignAsync(PaymentStatus payment, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(payment);
@@ -58,11 +97,24 @@ public sealed class OwnCallPayer
 
     private async Task<Outcome<PaymentStatus>> SignAsync(PaymentStatus payment, PaymentOrder? order, CancellationToken cancellationToken)
     {
-        if (payment.Unsigned is not { } transaction) return payment;
-        if (!PaymentCheck.Check(_account, payment, order, _tokens).Is(out var asked, out var refusal)) return refusal;
-        var executed = await CallAgain.AskAsync(
-            _time, () => _grid.ExecuteApprovedAsync(OwnCall.ToSign(_identity, _account.Key!.Value, _account.Clusters, asked, transaction, _time.GetUtcNow()), [], cancellationToken), cancellationToken).ConfigureAwait(false);
-        if (!executed.Is(out var status, out refusal)) return refusal;
+        if (payment.Unsigned is not { } transaction)
+            return payment;
+        if (!PaymentCheck.Check(_account, payment, order, _tokens).Is(out var asked, out var refusal))
+            return refusal;
+        var executed = await CallAgain
+            .AskAsync(
+                _time,
+                () =>
+                    _grid.ExecuteApprovedAsync(
+                        OwnCall.ToSign(_identity, _account.Key!.Value, _account.Clusters, asked, transaction, _time.GetUtcNow()),
+                        [],
+                        cancellationToken
+                    ),
+                cancellationToken
+            )
+            .ConfigureAwait(false);
+        if (!executed.Is(out var status, out refusal))
+            return refusal;
         var signed = new SignedPayment(status.SignedBitcoin?.Transaction ?? status.Signature?.RawTransaction ?? default);
         return await _grid.Wallet.SubmitSignedAsync(_account.Name, payment.Id, signed, cancellationToken).ConfigureAwait(false);
     }
@@ -72,7 +124,13 @@ public sealed class OwnCallPayer
 public static class OwnCallPayments
 {
     /// <summary>Opens an <see cref="OwnCallPayer"/> and pays.</summary>
-    public static async Task<Outcome<PaymentStatus>> PayByOwnCallAsync(this IVaultGrid grid, TlsIdentity identity, string account, PaymentOrder order, CancellationToken cancellationToken) =>
+    public static async Task<Outcome<PaymentStatus>> PayByOwnCallAsync(
+        this IVaultGrid grid,
+        TlsIdentity identity,
+        string account,
+        PaymentOrder order,
+        CancellationToken cancellationToken
+    ) =>
         (await OwnCallPayer.OpenAsync(grid, identity, account, cancellationToken).ConfigureAwait(false)).Is(out var payer, out var refusal)
             ? await payer.PayAsync(order, cancellationToken).ConfigureAwait(false)
             : refusal;

@@ -4,20 +4,41 @@ using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Client;
 
-/// <summary>Compares the transaction that a silo built with what was ordered. Where no person reads it before it is signed, this is what keeps a silo from choosing among all that the rules permit.</summary>
+/// <summary>
+/// Compares the transaction that a silo built with what was ordered. Where no person reads it before it is signed, this is what keeps a
+/// silo from choosing among all that the rules permit.
+/// </summary>
 internal static class PaymentCheck
 {
-    private const int EtherDecimals = 18, BitcoinDecimals = 8;
+    private const int EtherDecimals = 18,
+        BitcoinDecimals = 8;
     private const string Self = "self";
 
-    /// <summary>What an own call asks for to sign <see cref="PaymentStatus.Unsigned"/>. The payment's own words count where the order has a name for an address, <c>all</c> for an amount, or is not at hand.</summary>
-    public static Outcome<SubjectParameters> Check(WalletAccountStatus account, PaymentStatus payment, PaymentOrder? order, TokenBook tokens)
+    /// <summary>
+    /// What an own call asks for to sign <see cref="PaymentStatus.Unsigned"/>. The payment's own words count where the order has a name for
+    /// an address, <c>all</c> for an amount, or is not at hand.
+    /// </summary>
+    public static Outcome<SubjectParameters> Check(
+        WalletAccountStatus account,
+        PaymentStatus payment,
+        PaymentOrder? order,
+        TokenBook tokens
+    )
     {
         var bytes = payment.Unsigned!.Value.Span;
         ExtendedPublicKey? extended = null;
-        if (!DerivationPath.Parse(account.Path).Is(out var path, out var refusal) || (account.ExtendedPublicKey is { } text && !ExtendedPublicKey.Parse(text).Is(out extended, out refusal))) return refusal;
-        var subject = new SigningSubject.Document(extended is null ? SigningAlgorithm.EthereumTransaction : SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(bytes), extended);
-        if (!SigningReader.Read(subject, path, bytes, tokens).Is(out var reading, out refusal)) return refusal;
+        if (
+            !DerivationPath.Parse(account.Path).Is(out var path, out var refusal)
+            || (account.ExtendedPublicKey is { } text && !ExtendedPublicKey.Parse(text).Is(out extended, out refusal))
+        )
+            return refusal;
+        var subject = new SigningSubject.Document(
+            extended is null ? SigningAlgorithm.EthereumTransaction : SigningAlgorithm.BitcoinTransaction,
+            Hash256.Sha256(bytes),
+            extended
+        );
+        if (!SigningReader.Read(subject, path, bytes, tokens).Is(out var reading, out refusal))
+            return refusal;
 
         var decimals = extended is null ? EtherDecimals : BitcoinDecimals;
         if (!(reading.Fee <= UnitsOf(order?.FeeCeiling ?? payment.FeeCeiling, decimals)))
@@ -25,27 +46,36 @@ internal static class PaymentCheck
             var fee = EtherAmount.Scale(reading.Fee, decimals);
             return new Refusal(
                 RefusalCode.WalletSignature,
-                $"the wallet built another transaction than was ordered: its fee of {fee} is above the ceiling");
+                $"the wallet built another transaction than was ordered: its fee of {fee} is above the ceiling"
+            );
         }
 
-        var wanted = order is null && payment.Transactions is [.., { Cancels: true }]
-            ? new Wanted(account.Address, "0", null, ReadOnlyMemory<byte>.Empty)
-            : new Wanted(
-                order is not null && PlaceOf(order.To) is not null ? order.To : payment.To,
-                order is not null && PastedText.Trim(order.Amount) != PaymentOrder.All ? order.Amount : payment.Amount,
-                (order is null ? payment.Asset : order.Asset) is { } asset && !IsCoin(asset, payment, tokens)
-                    ? PastedText.Trim(asset)
-                    : null,
-                order is null ? default(ReadOnlyMemory<byte>?) : order.Data ?? ReadOnlyMemory<byte>.Empty);
-        var fits = extended is null ? reading.Chain == account.Chain && Fits(EthereumTransaction.DecodeUnsigned(bytes).Value, reading, wanted, tokens) : FitsBitcoin(reading, wanted);
+        var wanted =
+            order is null && payment.Transactions is [.., { Cancels: true }]
+                ? new Wanted(account.Address, "0", null, ReadOnlyMemory<byte>.Empty)
+                : new Wanted(
+                    order is not null && PlaceOf(order.To) is not null ? order.To : payment.To,
+                    order is not null && PastedText.Trim(order.Amount) != PaymentOrder.All ? order.Amount : payment.Amount,
+                    (order is null ? payment.Asset : order.Asset) is { } asset && !IsCoin(asset, payment, tokens)
+                        ? PastedText.Trim(asset)
+                        : null,
+                    order is null ? default(ReadOnlyMemory<byte>?) : order.Data ?? ReadOnlyMemory<byte>.Empty
+                );
+        var fits = extended is null
+            ? reading.Chain == account.Chain && Fits(EthereumTransaction.DecodeUnsigned(bytes).Value, reading, wanted, tokens)
+            : FitsBitcoin(reading, wanted);
         return fits
             ? new SubjectParameters(subject, path)
-            : new Refusal(RefusalCode.WalletSignature, $"the wallet built another transaction than was ordered, or of a token that the key's rules don't name: {string.Join("; ", reading.Effects.Select(effect => effect.Text))}");
+            : new Refusal(
+                RefusalCode.WalletSignature,
+                $"the wallet built another transaction than was ordered, or of a token that the key's rules don't name: {string.Join("; ", reading.Effects.Select(effect => effect.Text))}"
+            );
     }
 
     // The silo says what the coin is called: it must not get ether for an order of dollars.
     private static bool IsCoin(string asset, PaymentStatus payment, TokenBook tokens) =>
-        PastedText.Trim(asset).Equals(payment.Coin, StringComparison.OrdinalIgnoreCase) && PlaceOf(asset) is null
+        PastedText.Trim(asset).Equals(payment.Coin, StringComparison.OrdinalIgnoreCase)
+        && PlaceOf(asset) is null
         && !tokens.All.Any(token => IsCalled(token, PastedText.Trim(asset)));
 
     private static bool IsCalled(Token token, string name) =>
@@ -53,27 +83,33 @@ internal static class PaymentCheck
 
     private static bool Fits(EthereumTransaction transaction, SigningReading reading, Wanted wanted, TokenBook tokens)
     {
-        if (transaction is not (Eip1559Transaction or Eip155Transaction)) return false;
+        if (transaction is not (Eip1559Transaction or Eip155Transaction))
+            return false;
         if (wanted.Token is null)
-            return wanted.Is(transaction.To?.ToString(), transaction.Value, EtherDecimals) && (wanted.Data is not { } data || PublicBytes.Equal(data.Span, transaction.Data.Span));
+            return wanted.Is(transaction.To?.ToString(), transaction.Value, EtherDecimals)
+                && (wanted.Data is not { } data || PublicBytes.Equal(data.Span, transaction.Data.Span));
 
         // Where a symbol means two tokens, the silo must not be the one to choose.
         return tokens.All.Where(known => known.Chain == transaction.ChainNumber && IsCalled(known, wanted.Token)).ToList() is [var token]
-            && token.Address == transaction.To && transaction.Value.IsZero
-            && reading.Effects is [{ Kind: EffectKind.Transfer, Source: null, Amount: { } amount } effect] && wanted.Is(effect.Beneficiary, amount, token.Decimals);
+            && token.Address == transaction.To
+            && transaction.Value.IsZero
+            && reading.Effects is [{ Kind: EffectKind.Transfer, Source: null, Amount: { } amount } effect]
+            && wanted.Is(effect.Beneficiary, amount, token.Decimals);
     }
 
-    private static bool FitsBitcoin(SigningReading reading, Wanted wanted) => reading.Effects.Where(effect => effect is not { Kind: EffectKind.Transfer, Beneficiary: Self }).ToList() switch
-    {
-        [] => true,
-        [{ Kind: EffectKind.Transfer, Amount: { } amount } effect] => wanted.Is(effect.Beneficiary, amount, BitcoinDecimals),
-        _ => false,
-    };
+    private static bool FitsBitcoin(SigningReading reading, Wanted wanted) =>
+        reading.Effects.Where(effect => effect is not { Kind: EffectKind.Transfer, Beneficiary: Self }).ToList() switch
+        {
+            [] => true,
+            [{ Kind: EffectKind.Transfer, Amount: { } amount } effect] => wanted.Is(effect.Beneficiary, amount, BitcoinDecimals),
+            _ => false,
+        };
 
     // What all spellings of an address have in common; null for anything else.
     private static string? PlaceOf(string? address)
     {
-        if (WrittenAddress.ReadEthereum(address).Is(out var account, out _)) return account.ToString();
+        if (WrittenAddress.ReadEthereum(address).Is(out var account, out _))
+            return account.ToString();
         return WrittenAddress.ReadBitcoin(address).Is(out var bitcoin, out _)
             ? BitcoinAddress.Of(bitcoin.Script, BitcoinNetwork.Mainnet)?.ToString()
             : null;

@@ -6,7 +6,9 @@ public sealed record PaymentOrder
     /// <summary>The <see cref="Amount"/> of a sweep: all that is available.</summary>
     public const string All = "all";
 
-    /// <summary>Your name for it, such as <c>invoice-17</c>: up to 64 lower-case letters, digits and hyphens. An account pays each id once.</summary>
+    /// <summary>
+    /// Your name for it, such as <c>invoice-17</c>: up to 64 lower-case letters, digits and hyphens. An account pays each id once.
+    /// </summary>
     public required string Id { get; init; }
 
     /// <summary>Who is paid: a whole address, or a name of the address book.</summary>
@@ -24,13 +26,19 @@ public sealed record PaymentOrder
     /// <summary>What it is for: approvers and the statement show it. At most 200 characters.</summary>
     public string? Purpose { get; init; }
 
-    /// <summary>The most that the chain may take, speeding up included, in its coin. Left out, it is four times the first fee, within the chain's setting.</summary>
+    /// <summary>
+    /// The most that the chain may take, speeding up included, in its coin. Left out, it is four times the first fee, within the chain's
+    /// setting.
+    /// </summary>
     public string? FeeCeiling { get; init; }
 
     /// <summary>When it is dropped unless it has been signed. Left out, that is a day after the longest delay of the key's rules.</summary>
     public DateTimeOffset? Expires { get; init; }
 
-    /// <summary>True files no request: the caller brings the signature, made by a call of its own under a rule. So it always is with a user's own key.</summary>
+    /// <summary>
+    /// True files no request: the caller brings the signature, made by a call of its own under a rule. So it always is with a user's own
+    /// key.
+    /// </summary>
     public bool? CallerSigns { get; init; }
 
     /// <summary>True pays an address that the address book lacks, where the key's rules allow that.</summary>
@@ -40,10 +48,15 @@ public sealed record PaymentOrder
 /// <summary>How a payment is sped up or cancelled.</summary>
 public sealed record ReplacementOrder
 {
-    /// <summary>A new ceiling, in the chain's coin, which has to be approved anew. Left out, the payment's ceiling and approvals count.</summary>
+    /// <summary>
+    /// A new ceiling, in the chain's coin, which has to be approved anew. Left out, the payment's ceiling and approvals count.
+    /// </summary>
     public string? FeeCeiling { get; init; }
 
-    /// <summary>The hash of the transaction to replace. Where that has been replaced already nothing happens, so that a repeated call raises the fee once.</summary>
+    /// <summary>
+    /// The hash of the transaction to replace. Where that has been replaced already nothing happens, so that a repeated call raises the fee
+    /// once.
+    /// </summary>
     public string? Replaces { get; init; }
 
     /// <summary>In cancelling: only a payment that is not signed is dropped, and its id may be ordered again.</summary>

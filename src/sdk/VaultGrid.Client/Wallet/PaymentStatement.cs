@@ -41,7 +41,14 @@ public static class PaymentStatement
     /// <param name="before">Only what was booked before this moment. Until it has passed, payments under way are listed too.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <returns>How many payments it has.</returns>
-    public static async Task<Outcome<long>> WriteStatementAsync(this IWallet wallet, string account, TextWriter output, DateTimeOffset? since, DateTimeOffset? before, CancellationToken cancellationToken)
+    public static async Task<Outcome<long>> WriteStatementAsync(
+        this IWallet wallet,
+        string account,
+        TextWriter output,
+        DateTimeOffset? since,
+        DateTimeOffset? before,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(wallet);
         ArgumentNullException.ThrowIfNull(output);
@@ -49,23 +56,31 @@ public static class PaymentStatement
         var isOver = before <= TimeProvider.System.GetUtcNow();
         while (true)
         {
-            if (!(await wallet.ListPaymentsAsync(account, query, cancellationToken).ConfigureAwait(false)).Is(out var page, out var refusal)) return refusal;
-            if (query.After is null) await LineAsync(Columns.Select(column => column.Name));
+            if (
+                !(await wallet.ListPaymentsAsync(account, query, cancellationToken).ConfigureAwait(false)).Is(out var page, out var refusal)
+            )
+                return refusal;
+            if (query.After is null)
+                await LineAsync(Columns.Select(column => column.Name));
             foreach (var payment in page.Items)
             {
                 var rows = StatementRow.Of(payment).Where(IsInPeriod).ToList();
-                foreach (var row in rows) await LineAsync(Columns.Select(column => column.Cell(row)));
-                if (rows.Count > 0) count++;
+                foreach (var row in rows)
+                    await LineAsync(Columns.Select(column => column.Cell(row)));
+                if (rows.Count > 0)
+                    count++;
             }
 
             // A payment of any age may end in the period, so every page is read.
-            if (page.Next is null) return count;
+            if (page.Next is null)
+                return count;
             query = query with { After = page.Next };
         }
 
         bool IsInPeriod(StatementRow row) => row.Booked is { } booked ? !(booked < since) && !(booked >= before) : !isOver;
 
-        ConfiguredTaskAwaitable LineAsync(IEnumerable<string?> cells) => output.WriteAsync($"{string.Join(',', cells)}\r\n".AsMemory(), cancellationToken).ConfigureAwait(false);
+        ConfiguredTaskAwaitable LineAsync(IEnumerable<string?> cells) =>
+            output.WriteAsync($"{string.Join(',', cells)}\r\n".AsMemory(), cancellationToken).ConfigureAwait(false);
     }
 
     // Only digits follow a minus, which a spreadsheet would else take for a formula.
@@ -73,10 +88,13 @@ public static class PaymentStatement
         row.Reverses && amount != "0" && amount.All(c => char.IsAsciiDigit(c) || c == '.') ? $"-{amount}" : Word(amount);
 
     // Amounts, addresses and hashes stand as they are, unless a grid answers something else in their place.
-    private static string? Word(string? word) => word is null || word.All(c => char.IsAsciiLetterOrDigit(c) || c == '.') ? word : Text(word);
+    private static string? Word(string? word) =>
+        word is null || word.All(c => char.IsAsciiLetterOrDigit(c) || c == '.') ? word : Text(word);
 
-    // Spreadsheets make formulas, numbers and dates of what doesn't begin with a letter, quoted or not; some also begin a new cell at a semicolon.
-    private static string? Text(string? text) => text is null ? null : $"\"{string.Join(';', text.Split(';').Select(Marked)).Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+    // Spreadsheets make formulas, numbers and dates of what doesn't begin with a letter, quoted or not; some also begin a new cell at a
+    // semicolon.
+    private static string? Text(string? text) =>
+        text is null ? null : $"\"{string.Join(';', text.Split(';').Select(Marked)).Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 
     private static string Marked(string text) => text.TrimStart(' ') is [var first, ..] && !char.IsLetter(first) ? "'" + text : text;
 }

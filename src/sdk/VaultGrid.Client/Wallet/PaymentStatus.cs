@@ -10,7 +10,8 @@ public sealed record PaymentStatus
     public required string Id { get; init; }
 
     /// <summary>
-    /// Under way it is <c>unsigned</c>, <c>signed</c>, <c>sent</c>, <c>included</c> or <c>unknown</c>, and may go back. It ends as <c>final</c> (paid), <c>reverted</c>, <c>cancelled</c> or <c>dropped</c>.
+    /// Under way it is <c>unsigned</c>, <c>signed</c>, <c>sent</c>, <c>included</c> or <c>unknown</c>, and may go back. It ends as
+    /// <c>final</c> (paid), <c>reverted</c>, <c>cancelled</c> or <c>dropped</c>.
     /// </summary>
     public required string State { get; init; }
 
@@ -107,8 +108,14 @@ public sealed record PaymentMove(string Asset, string Contract, string Amount, s
 /// <param name="Lost">When the wallet noticed the loss.</param>
 /// <param name="Moves">Its moves in that block.</param>
 public sealed record LostPaymentEnd(
-    string State, string Hash, PaymentBlock Block, string Fee, DateTimeOffset Ended, DateTimeOffset Lost,
-    IReadOnlyList<PaymentMove>? Moves = null);
+    string State,
+    string Hash,
+    PaymentBlock Block,
+    string Fee,
+    DateTimeOffset Ended,
+    DateTimeOffset Lost,
+    IReadOnlyList<PaymentMove>? Moves = null
+);
 
 /// <summary>A block of a chain.</summary>
 /// <param name="Number">Its height.</param>

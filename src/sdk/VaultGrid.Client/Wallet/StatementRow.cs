@@ -9,11 +9,12 @@ internal sealed record StatementRow(PaymentStatus Payment, DateTimeOffset? Booke
 {
     public string State => Reverses ? "lost" : Payment.State;
 
-    public string Paid => Move switch
-    {
-        null => Payment.State == PaymentStates.Final ? Payment.Amount : "0",
-        _ => Move.Incoming ? "0" : Move.Amount,
-    };
+    public string Paid =>
+        Move switch
+        {
+            null => Payment.State == PaymentStates.Final ? Payment.Amount : "0",
+            _ => Move.Incoming ? "0" : Move.Amount,
+        };
 
     public string Received => Move is { Incoming: true } ? Move.Amount : "0";
 
@@ -24,7 +25,8 @@ internal sealed record StatementRow(PaymentStatus Payment, DateTimeOffset? Booke
     /// </summary>
     public static IEnumerable<StatementRow> Of(PaymentStatus payment)
     {
-        if (payment.IdIsFree is true) return [];
+        if (payment.IdIsFree is true)
+            return [];
         var rows = PaymentStates.IsEnd(payment.State)
             ? Of(payment, payment.Changed, reverses: false)
             : [new(payment, null, null, Reverses: false)];

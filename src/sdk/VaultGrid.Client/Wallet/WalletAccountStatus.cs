@@ -15,7 +15,9 @@ public sealed record AccountOpening
     /// <summary>Its chain, by name or by id: <c>eip155:1</c>, <c>bitcoin:mainnet</c>.</summary>
     public required string Chain { get; init; }
 
-    /// <summary>A cluster that holds the key. For a user's own key, the cluster whose rights cover the account; without one, rights on the grid do.</summary>
+    /// <summary>
+    /// A cluster that holds the key. For a user's own key, the cluster whose rights cover the account; without one, rights on the grid do.
+    /// </summary>
     public ClusterId? Cluster { get; init; }
 
     /// <summary>The name of the grid's key.</summary>

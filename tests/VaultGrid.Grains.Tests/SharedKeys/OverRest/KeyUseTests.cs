@@ -8,11 +8,17 @@ public sealed class KeyUseTests(SharedGrid site) : IClassFixture<SharedGrid>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public static TheoryData<KeyKind, int, int> SigningKinds => new()
-    {
-        { KeyKind.FrostSecp256k1, 4, 1 }, { KeyKind.Taproot, 4, 1 }, { KeyKind.Ed25519, 4, 1 }, { KeyKind.Bls, 4, 1 },
-        { KeyKind.Taproot, 7, 2 }, { KeyKind.Ed25519, 3, 1 }, { KeyKind.Bls, 8, 2 },
-    };
+    public static TheoryData<KeyKind, int, int> SigningKinds =>
+        new()
+        {
+            { KeyKind.FrostSecp256k1, 4, 1 },
+            { KeyKind.Taproot, 4, 1 },
+            { KeyKind.Ed25519, 4, 1 },
+            { KeyKind.Bls, 4, 1 },
+            { KeyKind.Taproot, 7, 2 },
+            { KeyKind.Ed25519, 3, 1 },
+            { KeyKind.Bls, 8, 2 },
+        };
 
     [Theory, MemberData(nameof(SigningKinds))]
     public async Task Nodes_generate_a_key_and_sign_with_it(KeyKind kind, int nodes, int faulty)
@@ -37,7 +43,9 @@ public sealed class KeyUseTests(SharedGrid site) : IClassFixture<SharedGrid>
         var key = await site.Keys.GenerateAsync(SharedGrid.NewName("tap"), KeyKind.Taproot, site.Keys.Holders(4, 1), Cancel);
         Assert.True(TaprootTweak.TryParse(tweakText, out var tweak));
         var parameters = new SignParameters(
-            new SigningSubject.Message(SigningAlgorithm.Taproot, RandomNumberGenerator.GetBytes(32), tweak), DerivationPath.Parse(account).Value);
+            new SigningSubject.Message(SigningAlgorithm.Taproot, RandomNumberGenerator.GetBytes(32), tweak),
+            DerivationPath.Parse(account).Value
+        );
         var signed = (await site.Keys.Caller.SignAsync(key, parameters, Cancel)).Value;
         Assert.Equal(key.PublicKeyOf(parameters.Path, tweak).Value, signed.PublicKey.ToArray());
     }
@@ -49,15 +57,22 @@ public sealed class KeyUseTests(SharedGrid site) : IClassFixture<SharedGrid>
         var key = await site.Keys.GenerateAsync(SharedGrid.NewName("dise"), KeyKind.Dise, site.Keys.Holders(4, 1), Cancel);
         var plain = RandomNumberGenerator.GetBytes(length);
         using var sealedBytes = new MemoryStream();
-        Assert.DoesNotContain((await DiseFile.EncryptAsync(site.Keys.Caller, key, new MemoryStream(plain), sealedBytes, Cancel)).Value, blame => blame.Why != "late");
+        Assert.DoesNotContain(
+            (await DiseFile.EncryptAsync(site.Keys.Caller, key, new MemoryStream(plain), sealedBytes, Cancel)).Value,
+            blame => blame.Why != "late"
+        );
         sealedBytes.Position = 0;
         using var opened = new MemoryStream();
-        Assert.DoesNotContain((await DiseFile.DecryptAsync(site.Keys.Caller, key, sealedBytes, opened, Cancel)).Value, blame => blame.Why != "late");
+        Assert.DoesNotContain((await DiseFile.DecryptAsync(site.Keys.Caller, key, sealedBytes, opened, Cancel)).Value, blame =>
+            blame.Why != "late"
+        );
         Assert.Equal(plain, opened.ToArray());
 
         var changed = sealedBytes.ToArray();
         changed[^1] ^= 1;
-        Assert.False((await DiseFile.DecryptAsync(site.Keys.Caller, key, new MemoryStream(changed), new MemoryStream(), Cancel)).Is(out _, out _));
+        Assert.False(
+            (await DiseFile.DecryptAsync(site.Keys.Caller, key, new MemoryStream(changed), new MemoryStream(), Cancel)).Is(out _, out _)
+        );
     }
 
     [Fact]
@@ -66,7 +81,10 @@ public sealed class KeyUseTests(SharedGrid site) : IClassFixture<SharedGrid>
         var holders = site.Keys.Holders(4, 1);
         var policy = site.Keys.Policy(SharedGrid.NewName("deny"), KeyKind.Taproot);
         var denied = await site.Keys.GenerateAsync(policy with { Permissions = [] }, KeyKind.Taproot, holders, Cancel);
-        var parameters = new SignParameters(new SigningSubject.Message(SigningAlgorithm.Taproot, new byte[32], TaprootTweak.None), DerivationPath.Master);
+        var parameters = new SignParameters(
+            new SigningSubject.Message(SigningAlgorithm.Taproot, new byte[32], TaprootTweak.None),
+            DerivationPath.Master
+        );
         Assert.Equal(RefusalCode.CallDenied, (await site.Keys.Caller.SignAsync(denied, parameters, Cancel)).Refusal!.Code);
 
         var key = await site.Keys.GenerateAsync(SharedGrid.NewName("path"), KeyKind.Taproot, holders, Cancel);
@@ -84,7 +102,9 @@ public sealed class KeyUseTests(SharedGrid site) : IClassFixture<SharedGrid>
         Assert.Equal(RefusalCode.ApprovalQuorum, few.Refusal!.Code);
 
         var status = await site.Grid.Requests.DoAsync(request, null, 2, Cancel);
-        Assert.True(MessageSignatures.Verify(SigningAlgorithm.Ed25519, key.PublicKey.Span, subject.Bytes.Span, status.Message!.Signature.Span));
+        Assert.True(
+            MessageSignatures.Verify(SigningAlgorithm.Ed25519, key.PublicKey.Span, subject.Bytes.Span, status.Message!.Signature.Span)
+        );
     }
 
     [Fact]
@@ -106,7 +126,10 @@ public sealed class KeyUseTests(SharedGrid site) : IClassFixture<SharedGrid>
     {
         var key = await site.Keys.GenerateAsync(SharedGrid.NewName("delete"), KeyKind.Taproot, site.Keys.Holders(4, 1), Cancel);
         await site.Keys.DeleteAsync(key, Cancel);
-        var parameters = new SignParameters(new SigningSubject.Message(SigningAlgorithm.Taproot, new byte[32], TaprootTweak.None), DerivationPath.Master);
+        var parameters = new SignParameters(
+            new SigningSubject.Message(SigningAlgorithm.Taproot, new byte[32], TaprootTweak.None),
+            DerivationPath.Master
+        );
         Assert.Equal(RefusalCode.KeyUnknown, (await site.Keys.Caller.SignAsync(key, parameters, Cancel)).Refusal!.Code);
         var status = await site.Keys.StatusAsync(key.Key, Cancel);
         Assert.Equal("deleted", status.State);

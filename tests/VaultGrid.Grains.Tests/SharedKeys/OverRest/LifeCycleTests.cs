@@ -24,7 +24,8 @@ public sealed class LifeCycleTests(SharedGrid site) : IClassFixture<SharedGrid>
                     Assert.True(MessageSignatures.Verify(kind.Algorithm()!.Value, key.PublicKey.Span, message, signature.Signature.Span));
                 }
             },
-            Cancel);
+            Cancel
+        );
 
         var refreshed = await site.Keys.RefreshAsync(key, Cancel);
         var reshared = await site.Keys.ReshareAsync(refreshed, site.Keys.Holders(7, 2), Cancel);
@@ -45,7 +46,10 @@ public sealed class LifeCycleTests(SharedGrid site) : IClassFixture<SharedGrid>
         _ = await site.Keys.RefreshAsync(key, Cancel);
         var again = site.Keys.RefreshRequest(key);
         var refused = await site.Grid.Requests.ExecuteAsync(again, null, site.Grid.Requests.Approve(again, 2), Cancel);
-        Assert.Contains(refused.Refusal!.Code, (RefusalCode[])[RefusalCode.StateConflict, RefusalCode.StateStale, RefusalCode.SessionMismatch]);
+        Assert.Contains(
+            refused.Refusal!.Code,
+            (RefusalCode[])[RefusalCode.StateConflict, RefusalCode.StateStale, RefusalCode.SessionMismatch]
+        );
     }
 
     [Fact]
@@ -53,6 +57,10 @@ public sealed class LifeCycleTests(SharedGrid site) : IClassFixture<SharedGrid>
     {
         var key = await site.Keys.GenerateAsync(SharedGrid.NewName("due"), KeyKind.Taproot, site.Keys.Holders(4, 1), Cancel);
         var refused = await site.Grid.Client.SharedKeys.RefreshAsync(key.Key, Cancel);
-        Assert.True(refused.Is(out var ceremony, out var refusal) ? ceremony.Refusal!.Code == RefusalCode.StateConflict.Name() : refusal.Code == RefusalCode.StateConflict);
+        Assert.True(
+            refused.Is(out var ceremony, out var refusal)
+                ? ceremony.Refusal!.Code == RefusalCode.StateConflict.Name()
+                : refusal.Code == RefusalCode.StateConflict
+        );
     }
 }

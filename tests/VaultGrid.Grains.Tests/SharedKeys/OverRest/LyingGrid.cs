@@ -19,9 +19,20 @@ internal sealed class LyingGrid : IAsyncDisposable
     /// <param name="liar">Which node.</param>
     /// <param name="cancellationToken">Stops it.</param>
     /// <param name="changed">Answers to which calls are changed, in place of the usual ones.</param>
-    public static async Task<LyingGrid> BringUpAsync(int clusters, NodeId liar, CancellationToken cancellationToken, params EnclaveCallKind[] changed)
+    public static async Task<LyingGrid> BringUpAsync(
+        int clusters,
+        NodeId liar,
+        CancellationToken cancellationToken,
+        params EnclaveCallKind[] changed
+    )
     {
-        var options = new LocalGridOptions { Inside = new SiloInside(), Clusters = clusters, Nodes = 4, Between = (node, socket) => node == liar ? socket + ".d" : socket };
+        var options = new LocalGridOptions
+        {
+            Inside = new SiloInside(),
+            Clusters = clusters,
+            Nodes = 4,
+            Between = (node, socket) => node == liar ? socket + ".d" : socket,
+        };
         var grid = LocalVaultGrid.Prepare(options, TimeProvider.System);
         var lying = new LyingGrid(grid, new LyingDoor(grid.Node(liar).Door, grid.Node(liar).Socket, changed));
         try

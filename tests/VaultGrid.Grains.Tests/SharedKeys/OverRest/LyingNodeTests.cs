@@ -3,7 +3,9 @@ using VaultGrid.Client.Secrets;
 
 namespace VaultGrid.Grains.Tests.SharedKeys.OverRest;
 
-/// <summary>(7, 2), one node lies and one is dead: everything is done all the same, and the one that lies is named for more than silence.</summary>
+/// <summary>
+/// (7, 2), one node lies and one is dead: everything is done all the same, and the one that lies is named for more than silence.
+/// </summary>
 public sealed class LyingNodeTests
 {
     private static readonly NodeId Liar = NodeId.Parse("1/3");
@@ -46,8 +48,19 @@ public sealed class LyingNodeTests
     // A machine that is busy may make an honest node late; nobody but the liar says that an honest one said something wrong.
     private static void Named(Outcome<CeremonyStatus> ceremony)
     {
-        var blamed = ceremony.Value.Blamed.Select(blame => (blame.Node, Text: $"{blame.Node} {blame.Why} by {string.Join(",", blame.By)}", IsLate: blame.Why is "awaited" or "enclave.detached", blame.By)).ToList();
+        var blamed = ceremony
+            .Value.Blamed.Select(blame =>
+                (
+                    blame.Node,
+                    Text: $"{blame.Node} {blame.Why} by {string.Join(",", blame.By)}",
+                    IsLate: blame.Why is "awaited" or "enclave.detached",
+                    blame.By
+                )
+            )
+            .ToList();
         Assert.True(blamed.Exists(blame => blame.Node == Liar && !blame.IsLate), string.Join("; ", blamed.Select(blame => blame.Text)));
-        Assert.Empty(blamed.Where(blame => blame.Node != Liar && !blame.IsLate && blame.By.Any(by => by != Liar)).Select(blame => blame.Text));
+        Assert.Empty(
+            blamed.Where(blame => blame.Node != Liar && !blame.IsLate && blame.By.Any(by => by != Liar)).Select(blame => blame.Text)
+        );
     }
 }

@@ -19,12 +19,27 @@ public sealed class LyingWitnessTests
         lying.Door.Lie();
         for (var number = 0; number < 3; number++)
         {
-            var next = key.Policy with { Number = key.Policy.Number + 1, Predecessor = key.Policy.Hash(), Refresh = TimeSpan.FromDays(30 + number) };
-            var request = RequestDocument.Of(new ChangePolicyRequest
+            var next = key.Policy with
             {
-                Id = LocalRequests.NewId(), Cluster = key.Cluster, Clusters = key.Clusters, Policy = key.Policy.Hash(), Revocations = grid.Requests.Revocations,
-                Expires = grid.Requests.Expires, Purpose = "another policy", Key = key.Key, NextPolicy = next.Hash(), Replaces = key.Policy.Hash(),
-            });
+                Number = key.Policy.Number + 1,
+                Predecessor = key.Policy.Hash(),
+                Refresh = TimeSpan.FromDays(30 + number),
+            };
+            var request = RequestDocument.Of(
+                new ChangePolicyRequest
+                {
+                    Id = LocalRequests.NewId(),
+                    Cluster = key.Cluster,
+                    Clusters = key.Clusters,
+                    Policy = key.Policy.Hash(),
+                    Revocations = grid.Requests.Revocations,
+                    Expires = grid.Requests.Expires,
+                    Purpose = "another policy",
+                    Key = key.Key,
+                    NextPolicy = next.Hash(),
+                    Replaces = key.Policy.Hash(),
+                }
+            );
             _ = await grid.Requests.DoAsync(request, next.ToUtf8(), 2, Cancel);
             key = await keys.VerifyAsync(key.Key, Cancel);
             Assert.Equal(next.Hash(), key.Policy.Hash());

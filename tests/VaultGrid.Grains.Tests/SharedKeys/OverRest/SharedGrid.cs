@@ -2,7 +2,9 @@ using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Grains.Tests.SharedKeys.OverRest;
 
-/// <summary>Two clusters of four nodes, each an enclave process, with a silo and a relay: for tests that leave every node as they found it.</summary>
+/// <summary>
+/// Two clusters of four nodes, each an enclave process, with a silo and a relay: for tests that leave every node as they found it.
+/// </summary>
 public sealed class SharedGrid : IAsyncLifetime
 {
     private LocalVaultGrid? _grid;
@@ -14,11 +16,22 @@ public sealed class SharedGrid : IAsyncLifetime
     public LocalSharedKeys Keys => Grid.SharedKeys;
 
     public async ValueTask InitializeAsync() =>
-        _grid = await LocalVaultGrid.BringUpAsync(new LocalGridOptions { Inside = new SiloInside(), Clusters = 2, Nodes = 4 }, null, TimeProvider.System, TestContext.Current.CancellationToken);
+        _grid = await LocalVaultGrid.BringUpAsync(
+            new LocalGridOptions
+            {
+                Inside = new SiloInside(),
+                Clusters = 2,
+                Nodes = 4,
+            },
+            null,
+            TimeProvider.System,
+            TestContext.Current.CancellationToken
+        );
 
     public async ValueTask DisposeAsync()
     {
-        if (_grid is not null) await _grid.DisposeAsync();
+        if (_grid is not null)
+            await _grid.DisposeAsync();
     }
 
     /// <summary>A name that no other test uses.</summary>

@@ -7,7 +7,9 @@ namespace VaultGrid.Model.Tests.Policies.Rules;
 /// <summary>The clauses <c>at</c>, <c>calling</c> and <c>where</c>, asked of effects that Safes, batches and multicalls carry.</summary>
 public sealed class CarriedCallTests
 {
-    private const string OtherSafe = Alice, Execution = "0x6a761202", Transfer = "transfer(address,uint256)";
+    private const string OtherSafe = Alice,
+        Execution = "0x6a761202",
+        Transfer = "transfer(address,uint256)";
 
     private static readonly Dictionary<string, SigningReading> Readings = new()
     {

@@ -65,7 +65,12 @@ public sealed class DefaultFeeCeilingTests
     public void What_moves_no_asset_has_the_ceiling_too()
     {
         var rules = Lines(Ether, "permit readable each 1 ETH");
-        var deployment = new Effect { Kind = EffectKind.Deployment, Chain = "eip155:1", Text = "a contract" };
+        var deployment = new Effect
+        {
+            Kind = EffectKind.Deployment,
+            Chain = "eip155:1",
+            Text = "a contract",
+        };
         Assert.Equal("fee", rules.Say(Reading() with { Fee = UInt256.MaxValue }));
         Assert.Equal("fee", rules.Say(Reading(deployment) with { Fee = UInt256.MaxValue }));
         var unbound = Reading(deployment with { Chain = "eip155:*" }) with { Chain = "eip155:*" };

@@ -7,7 +7,8 @@ namespace VaultGrid.Model.Tests.Policies.Rules;
 /// <summary>Calls and payments that ride along with what a rule describes get past neither a forbid nor a permit.</summary>
 public sealed class HiddenEffectTests
 {
-    private const string OtherSafe = Alice, Transfer = "transfer(address,uint256)";
+    private const string OtherSafe = Alice,
+        Transfer = "transfer(address,uint256)";
     private const string Execution = "execTransaction(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,bytes)";
 
     private static readonly byte[] Inner = Executes(Usdc, Payment(5));

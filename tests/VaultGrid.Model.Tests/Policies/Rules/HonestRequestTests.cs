@@ -22,10 +22,12 @@ public sealed class HonestRequestTests
         Assert.Equal(outcome, Lines(lines).Say(EthereumSamples.Read(Usdc, CallData.Of("approve(address,uint256)", Stranger, 0))));
 
     [Fact]
-    public void A_blocked_spender_gets_no_allowance() => Assert.Equal(
-        "forbidden",
-        Lines("permit readable", $"forbid any to {Stranger}")
-            .Say(EthereumSamples.Read(Usdc, CallData.Of("approve(address,uint256)", Stranger, 1))));
+    public void A_blocked_spender_gets_no_allowance() =>
+        Assert.Equal(
+            "forbidden",
+            Lines("permit readable", $"forbid any to {Stranger}")
+                .Say(EthereumSamples.Read(Usdc, CallData.Of("approve(address,uint256)", Stranger, 1)))
+        );
 
     [Fact]
     public void A_total_in_the_coin_counts_the_fees_of_a_token_that_only_each_limits()
@@ -68,7 +70,8 @@ public sealed class HonestRequestTests
     [InlineData(Client, Client, false, false)]
     public void A_rule_names_the_domain_of_a_sign_in(string named, string asking, bool isPermitted, bool isForbidden)
     {
-        var text = $"{asking} wants you to sign in with your Ethereum account:\n{Client}\n\n\nURI: https://app.example.com/\nVersion: 1\n"
+        var text =
+            $"{asking} wants you to sign in with your Ethereum account:\n{Client}\n\n\nURI: https://app.example.com/\nVersion: 1\n"
             + "Chain ID: 1\nNonce: 12345678\nIssued At: 2030-01-01T00:00:00Z";
         var signIn = PersonalMessageReading.Of(Encoding.UTF8.GetBytes(text), EthereumSamples.Account);
         Assert.Equal(isPermitted, Lines($"permit message to {named}").Stored().Say(signIn) == "permitted");
@@ -77,8 +80,14 @@ public sealed class HonestRequestTests
     }
 
     [Fact]
-    public void A_site_in_a_list_is_no_argument() => Assert.Equal(
-        "permitted",
-        Lines("list all 0x.org", $"list all {EthereumSamples.Bob}", "permit transfer calling transfer(address,uint256) where arg1 in all")
-            .Say(EthereumSamples.Read(Usdc, EthereumSamples.Payment(5))));
+    public void A_site_in_a_list_is_no_argument() =>
+        Assert.Equal(
+            "permitted",
+            Lines(
+                    "list all 0x.org",
+                    $"list all {EthereumSamples.Bob}",
+                    "permit transfer calling transfer(address,uint256) where arg1 in all"
+                )
+                .Say(EthereumSamples.Read(Usdc, EthereumSamples.Payment(5)))
+        );
 }

@@ -11,15 +11,22 @@ public sealed class PolicyRuleTests
     [InlineData(Treasury.Rest)]
     [InlineData("forbid any to sanctioned")]
     [InlineData("forbid delegation, ownership on eip155:1, eip155:10 from m/44'/60'/0'/0/*")]
-    [InlineData("permit call at 0x52908400098527886E0F7030069857D2E4169EE7 calling deposit(uint256,address) where arg1 <= 1000000, arg2 = self fee 0.05 ETH by farmer")]
+    [InlineData(
+        "permit call at 0x52908400098527886E0F7030069857D2E4169EE7 calling deposit(uint256,address) where arg1 <= 1000000, arg2 = self fee 0.05 ETH by farmer"
+    )]
     [InlineData("permit call calling 0x12345678 where arg3 in clients with 1 of desk, 2 of guards after 90m until 2027-01-31T00:00:00Z")]
-    [InlineData("permit transfer of BTC, ETH to bc1qar0srrr7xfkvy5l643lydnw9re59gtzzwf5mdq, self each 0.5 BTC, 1 ETH total 1 BTC in 1d, 5 BTC in 30d")]
+    [InlineData(
+        "permit transfer of BTC, ETH to bc1qar0srrr7xfkvy5l643lydnw9re59gtzzwf5mdq, self each 0.5 BTC, 1 ETH total 1 BTC in 1d, 5 BTC in 30d"
+    )]
     public void A_rule_reads_back_as_it_is_written(string text) => Assert.Equal(text, PolicyRule.Parse(text).Value.ToString());
 
     [Theory]
     [InlineData("permit  transfer total 1 ETH in 24h to clients of ETH", "permit transfer of ETH to clients total 1 ETH in 1d")]
     [InlineData("permit transfer, allowance of USDC, ETH", "permit allowance, transfer of ETH, USDC")]
-    [InlineData("permit transfer to 0x52908400098527886e0f7030069857d2e4169ee7", "permit transfer to 0x52908400098527886E0F7030069857D2E4169EE7")]
+    [InlineData(
+        "permit transfer to 0x52908400098527886e0f7030069857d2e4169ee7",
+        "permit transfer to 0x52908400098527886E0F7030069857D2E4169EE7"
+    )]
     [InlineData("permit any after 2880m", "permit any after 2d")]
     public void People_may_write_it_otherwise_and_are_told_the_one_spelling(string written, string spelled)
     {
@@ -65,7 +72,11 @@ public sealed class PolicyRuleTests
     [Fact]
     public void A_rule_has_an_end_and_plain_letters()
     {
-        Assert.Contains("longer than", PolicyRule.Understand("permit transfer to " + new string('a', 3000)).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "longer than",
+            PolicyRule.Understand("permit transfer to " + new string('a', 3000)).Refusal?.Detail,
+            StringComparison.Ordinal
+        );
         Assert.Contains("plainly", PolicyRule.Understand("permit transfer\u202e").Refusal?.Detail, StringComparison.Ordinal);
     }
 
@@ -77,13 +88,18 @@ public sealed class PolicyRuleTests
     [InlineData("permit transfer with 1 of friends", "no group 'friends'")]
     [InlineData("permit transfer with 4 of desk", "fewer than 4")]
     [InlineData("permit transfer with 1 of board, 1 of desk", "nobody counts twice")]
-    public void What_a_rule_names_has_to_be_there(string rule, string reason) => Assert.Contains(reason, Treasury.TryRules(rule).Refusal?.Detail, StringComparison.Ordinal);
+    public void What_a_rule_names_has_to_be_there(string rule, string reason) =>
+        Assert.Contains(reason, Treasury.TryRules(rule).Refusal?.Detail, StringComparison.Ordinal);
 
     [Fact]
     public void Rules_that_would_count_together_or_stand_twice_are_refused()
     {
         Assert.Contains("twice", Treasury.TryRules(Treasury.Book, Treasury.Book).Refusal?.Detail, StringComparison.Ordinal);
-        Assert.Contains("count together", Treasury.TryRules("permit transfer total 1 ETH in 1d", "permit transfer total 2 ETH in 1d").Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            "count together",
+            Treasury.TryRules("permit transfer total 1 ETH in 1d", "permit transfer total 2 ETH in 1d").Refusal?.Detail,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]

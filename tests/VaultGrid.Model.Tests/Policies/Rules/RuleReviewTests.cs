@@ -8,7 +8,8 @@ namespace VaultGrid.Model.Tests.Policies.Rules;
 /// <summary>Mistakes are named when rules are written, and stop no policy that is stored with them.</summary>
 public sealed class RuleReviewTests
 {
-    private const string Segwit = "bc1qar0srrr7xfkvy5l643lydnw9re59gtzzwf5mdq", PolygonUsdc = "0x3c499c542cEF5E3811e1192ce70d8cC03d5c3359";
+    private const string Segwit = "bc1qar0srrr7xfkvy5l643lydnw9re59gtzzwf5mdq",
+        PolygonUsdc = "0x3c499c542cEF5E3811e1192ce70d8cC03d5c3359";
 
     private static readonly DateTimeOffset Now = new(2030, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
@@ -87,8 +88,10 @@ public sealed class RuleReviewTests
     {
         Assert.True(PathPattern.TryParse("m/44'/60'/*'/0/*", out var paths));
         var mistakes = RuleReview.Mistakes(Of(rule) with { Algorithms = [SigningAlgorithm.EthereumTransaction], Paths = [paths] }, Now);
-        if (cause is null) Assert.Empty(mistakes);
-        else Assert.Contains(cause, Assert.Single(mistakes), StringComparison.Ordinal);
+        if (cause is null)
+            Assert.Empty(mistakes);
+        else
+            Assert.Contains(cause, Assert.Single(mistakes), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -100,16 +103,25 @@ public sealed class RuleReviewTests
     [InlineData("own coin", $"token eip155:137/{Client} POL 18")]
     [InlineData("USDT0", $"token eip155:5/{Client} USD₮0 6", $"token eip155:5/{Supplier} USDT0 6")]
     [InlineData("name one coin", "token bitcoin:regtest/coin rBTC 8", "token bitcoin:testnet/coin tBTC 8")]
-    public void A_symbol_with_two_meanings_on_a_chain_is_named(string other, params string[] tokens) => Assert.Contains(
-        RuleReview.Mistakes(Lines([.. tokens, "permit transfer"]).Stored(), Now),
-        mistake => mistake.Contains(other, StringComparison.Ordinal));
+    public void A_symbol_with_two_meanings_on_a_chain_is_named(string other, params string[] tokens) =>
+        Assert.Contains(RuleReview.Mistakes(Lines([.. tokens, "permit transfer"]).Stored(), Now), mistake =>
+            mistake.Contains(other, StringComparison.Ordinal)
+        );
 
     [Fact]
-    public void One_symbol_may_name_an_asset_on_several_chains() => Assert.Empty(RuleReview.Mistakes(
-        Lines(
-            Ether, Dollar, $"token eip155:137/{PolygonUsdc} USDC 6", $"token eip155:56/{Client} ETH 18",
-            $"token eip155:137/{Client} USDC.e 6"),
-        Now));
+    public void One_symbol_may_name_an_asset_on_several_chains() =>
+        Assert.Empty(
+            RuleReview.Mistakes(
+                Lines(
+                    Ether,
+                    Dollar,
+                    $"token eip155:137/{PolygonUsdc} USDC 6",
+                    $"token eip155:56/{Client} ETH 18",
+                    $"token eip155:137/{Client} USDC.e 6"
+                ),
+                Now
+            )
+        );
 
     [Fact]
     public void A_stored_clash_lists_the_token_of_the_policy_first()
@@ -125,15 +137,24 @@ public sealed class RuleReviewTests
         string[] kinds = ["any", "readable", .. Enum.GetValues<EffectKind>().Select(kind => kind.Name())];
         string[] clauses =
         [
-            "", "of USDC", $"to {Effects.EthereumSamples.Bob}", "on eip155:1", $"at {Usdc}",
-            "calling transfer(address,uint256)", "fee 1 ETH",
+            "",
+            "of USDC",
+            $"to {Effects.EthereumSamples.Bob}",
+            "on eip155:1",
+            $"at {Usdc}",
+            "calling transfer(address,uint256)",
+            "fee 1 ETH",
         ];
-        var readings = Effects.EthereumSamples.Functions
-            .Select(one => Effects.EthereumSamples.Read(one.Contract, Effects.CallData.Of(one.Signature, one.Arguments))).ToList();
-        var permits = from kind in kinds
-                      from first in Enumerable.Range(0, clauses.Length)
-                      from second in clauses.Take(first)
-                      select Lines(Ether, Dollar, $"permit {kind} {clauses[first]} {second}");
+        var readings = Effects
+            .EthereumSamples.Functions.Select(one =>
+                Effects.EthereumSamples.Read(one.Contract, Effects.CallData.Of(one.Signature, one.Arguments))
+            )
+            .ToList();
+        var permits =
+            from kind in kinds
+            from first in Enumerable.Range(0, clauses.Length)
+            from second in clauses.Take(first)
+            select Lines(Ether, Dollar, $"permit {kind} {clauses[first]} {second}");
         var refused = permits.Where(rules => RuleReview.Mistakes(rules, Now).Count > 0).ToList();
         Assert.NotEmpty(refused);
         Assert.All(refused, rules => Assert.DoesNotContain(readings, reading => rules.Say(reading) == "permitted"));

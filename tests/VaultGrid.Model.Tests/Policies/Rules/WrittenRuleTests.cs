@@ -8,7 +8,10 @@ namespace VaultGrid.Model.Tests.Policies.Rules;
 public sealed class WrittenRuleTests
 {
     [Theory]
-    [InlineData("permit transfer each 0.50 ETH total 10.0 ETH in 1d fee .010 ETH", "permit transfer each 0.5 ETH total 10 ETH in 1d fee 0.01 ETH")]
+    [InlineData(
+        "permit transfer each 0.50 ETH total 10.0 ETH in 1d fee .010 ETH",
+        "permit transfer each 0.5 ETH total 10 ETH in 1d fee 0.01 ETH"
+    )]
     [InlineData("\uFEFFpermit\u00A0transfer\teach\u202F01 ETH\u200B", "permit transfer each 1 ETH")]
     [InlineData("permit transfer to 0X8617E340B3D01FA5F11F306F4090FD50E238070D\u200E", $"permit transfer to {Supplier}")]
     [InlineData("permit transfer from m/44h/60’/0H/0/*", "permit transfer from m/44'/60'/0'/0/*")]

@@ -4,5 +4,6 @@ namespace VaultGrid.Grains;
 public sealed partial record EnclaveReply
 {
     /// <summary>How often the enclave was asked; zero from a silo of the version before.</summary>
-    [Id(1)] public int Attempts { get; init; } = 1;
+    [Id(1)]
+    public int Attempts { get; init; } = 1;
 }

@@ -4,5 +4,6 @@ namespace VaultGrid.Grains;
 public sealed partial record ExecuteRequest
 {
     /// <summary>The place that the relay stands at; null from a relay of the version before.</summary>
-    [Id(2)] public string? Place { get; init; } = "next";
+    [Id(2)]
+    public string? Place { get; init; } = "next";
 }

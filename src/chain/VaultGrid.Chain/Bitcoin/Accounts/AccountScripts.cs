@@ -8,7 +8,8 @@ namespace VaultGrid.Chain.Bitcoin;
 /// <summary>An address of an account: its branch and its number there.</summary>
 internal readonly record struct Place(uint Branch, uint Index)
 {
-    public const uint Receiving = 0, Change = 1;
+    public const uint Receiving = 0,
+        Change = 1;
 
     public static readonly uint[] Branches = [Receiving, Change];
 }
@@ -40,30 +41,36 @@ internal sealed class AccountScripts
 
     public static AccountScripts Of(BitcoinAccount account) => Remembered.GetValue(account, static account => new AccountScripts(account));
 
-    public Script ScriptAt(Place place) => _account.Type switch
-    {
-        BitcoinAccountType.P2pkh => KeyAt(place).GetScriptPubKey(ScriptPubKeyType.Legacy),
-        BitcoinAccountType.P2shP2wpkh => KeyAt(place).GetScriptPubKey(ScriptPubKeyType.SegwitP2SH),
-        BitcoinAccountType.P2wpkh => KeyAt(place).GetScriptPubKey(ScriptPubKeyType.Segwit),
-        BitcoinAccountType.P2tr => KeyAt(place).GetScriptPubKey(ScriptPubKeyType.TaprootBIP86),
-        _ => WitnessScriptAt(place)!.WitHash.ScriptPubKey,
-    };
+    public Script ScriptAt(Place place) =>
+        _account.Type switch
+        {
+            BitcoinAccountType.P2pkh => KeyAt(place).GetScriptPubKey(ScriptPubKeyType.Legacy),
+            BitcoinAccountType.P2shP2wpkh => KeyAt(place).GetScriptPubKey(ScriptPubKeyType.SegwitP2SH),
+            BitcoinAccountType.P2wpkh => KeyAt(place).GetScriptPubKey(ScriptPubKeyType.Segwit),
+            BitcoinAccountType.P2tr => KeyAt(place).GetScriptPubKey(ScriptPubKeyType.TaprootBIP86),
+            _ => WitnessScriptAt(place)!.WitHash.ScriptPubKey,
+        };
 
     /// <summary>The script behind the hash of a nested segwit address; null for other accounts.</summary>
     public Script? RedeemScriptAt(Place place) => _account.Type == BitcoinAccountType.P2shP2wpkh ? KeyAt(place).WitHash.ScriptPubKey : null;
 
     /// <summary>The script of a wallet of several keys; null for other accounts.</summary>
-    public Script? WitnessScriptAt(Place place) => _account.Wallet is { } wallet
-        ? PayToMultiSigTemplate.Instance.GenerateScriptPubKey(
-            wallet.Needed, sort: true, [.. _signers.Select(signer => signer.KeyAt(place))])
-        : null;
+    public Script? WitnessScriptAt(Place place) =>
+        _account.Wallet is { } wallet
+            ? PayToMultiSigTemplate.Instance.GenerateScriptPubKey(
+                wallet.Needed,
+                sort: true,
+                [.. _signers.Select(signer => signer.KeyAt(place))]
+            )
+            : null;
 
     /// <summary>The place of a script among the first addresses of both branches. Derives no further than it has to.</summary>
     public Place? PlaceOf(Script script, int addresses)
     {
         lock (_places)
         {
-            while (!_places.ContainsKey(script) && _derived < addresses) DeriveNext();
+            while (!_places.ContainsKey(script) && _derived < addresses)
+                DeriveNext();
             return _places.TryGetValue(script, out var place) && place.Index < addresses ? place : null;
         }
     }
@@ -73,7 +80,8 @@ internal sealed class AccountScripts
     {
         lock (_places)
         {
-            while (_derived < addresses) DeriveNext();
+            while (_derived < addresses)
+                DeriveNext();
             return [.. _places.Where(known => known.Value.Index < addresses).Select(known => known.Key)];
         }
     }
@@ -82,7 +90,8 @@ internal sealed class AccountScripts
     public Place? PlaceOf(PSBTCoin coin)
     {
         var path = coin.EnumerateKeyPaths().Select(key => key.Value.KeyPath.Indexes).FirstOrDefault();
-        if (path is not [.., <= Place.Change and var branch, < DerivationPath.Hardened and var index]) return null;
+        if (path is not [.., <= Place.Change and var branch, < DerivationPath.Hardened and var index])
+            return null;
         var place = new Place(branch, index);
         return ScriptAt(place) == coin.GetTxOut()?.ScriptPubKey ? place : null;
     }
@@ -119,7 +128,8 @@ internal sealed class AccountScripts
 
     private void DeriveNext()
     {
-        foreach (var place in Place.Branches.Select(branch => new Place(branch, _derived))) _places[ScriptAt(place)] = place;
+        foreach (var place in Place.Branches.Select(branch => new Place(branch, _derived)))
+            _places[ScriptAt(place)] = place;
         _derived++;
     }
 

@@ -10,7 +10,8 @@ internal sealed class ReplaceablePsbt
     private readonly PSBT _psbt;
     private readonly List<PlannedOutput> _outputs;
     private readonly int _change;
-    private readonly ulong _spent, _fee;
+    private readonly ulong _spent,
+        _fee;
 
     // A cancellation's only output.
     private readonly PlannedOutput _refund;
@@ -34,10 +35,12 @@ internal sealed class ReplaceablePsbt
 
     public static Outcome<ReplaceablePsbt> Of(BitcoinAccount account, Psbt last)
     {
-        if (last.Version != 0 || last.Inputs.Any(input => input.IsFinal)) return Unsupported();
+        if (last.Version != 0 || last.Inputs.Any(input => input.IsFinal))
+            return Unsupported();
 
         // What the enclave's decoder refuses, such as an input without its amount, was never signed.
-        if (PsbtReading.Of(last, account).Refusal is { } refusal) return refusal;
+        if (PsbtReading.Of(last, account).Refusal is { } refusal)
+            return refusal;
         try
         {
             return new ReplaceablePsbt(AccountScripts.Of(account), PSBT.Load(last.ToBytes(), PsbtBuilder.AnyNetwork));
@@ -60,10 +63,12 @@ internal sealed class ReplaceablePsbt
         {
             return new Refusal(
                 RefusalCode.ChainFunds,
-                $"a cancellation must pay {Btc(least)}{Why([_refund], fees)}, and its coins hold {Btc(_spent)}: wait");
+                $"a cancellation must pay {Btc(least)}{Why([_refund], fees)}, and its coins hold {Btc(_spent)}: wait"
+            );
         }
 
-        if (least > ceiling) return CeilingTooLow($"a cancellation must pay {Btc(least)}{Why([_refund], fees)}", least, ceiling);
+        if (least > ceiling)
+            return CeilingTooLow($"a cancellation must pay {Btc(least)}{Why([_refund], fees)}", least, ceiling);
         var fee = Math.Clamp(fees.Rate.For(SizeOf([_refund]).Longest(Inputs)), least, Math.Min(ceiling, MostToCancel));
         return Build([_refund with { Amount = _spent - fee }], fee);
     }
@@ -71,13 +76,15 @@ internal sealed class ReplaceablePsbt
     public Outcome<PreparedPsbt> SpeedUp(FeeQuote fees, ulong ceiling)
     {
         const string WayOut = "wait, or cancel it and pay again";
-        if (_change < 0) return new Refusal(RefusalCode.ChainFunds, $"the transaction has no change to take a higher fee from: {WayOut}");
+        if (_change < 0)
+            return new Refusal(RefusalCode.ChainFunds, $"the transaction has no change to take a higher fee from: {WayOut}");
 
         // Change keeps at least its dust limit, or goes to the miner whole.
         var (change, outputs) = (_outputs[_change], _outputs.ToList());
         var available = _fee + change.Amount;
         var keepsChange = LeastFee(outputs, fees) + change.Dust <= available;
-        if (!keepsChange) outputs.RemoveAt(_change);
+        if (!keepsChange)
+            outputs.RemoveAt(_change);
         if (!keepsChange && (outputs.Count == 0 || LeastFee(outputs, fees) > available))
         {
             var needs = $"a speed-up must pay {Btc(LeastFee(_outputs, fees) - _fee)} more{Why(_outputs, fees)}";
@@ -98,7 +105,8 @@ internal sealed class ReplaceablePsbt
 
         most = Math.Min(most, cancelling.MostBefore(Math.Min(ceiling, MostToCancel)));
         var fee = Math.Clamp(fees.Rate.For(size.Longest(Inputs)), least, most);
-        if (keepsChange) outputs[_change] = change with { Amount = available - fee };
+        if (keepsChange)
+            outputs[_change] = change with { Amount = available - fee };
         return Build(outputs, fee);
     }
 

@@ -11,7 +11,8 @@ internal readonly record struct ReplacementRules(int ReplacedSize, int Size, Fee
         Math.Max(fee + descendantFees + Increment.For(Size), (ulong)((decimal)fee * Size / ReplacedSize) + 1);
 
     /// <summary>The highest fee of a transaction that can still be replaced for at most <paramref name="limit"/>.</summary>
-    public ulong MostBefore(ulong limit) => limit <= Increment.For(Size)
-        ? 0
-        : Math.Min(limit - Increment.For(Size), (ulong)Math.Ceiling((decimal)limit * ReplacedSize / Size) - 1);
+    public ulong MostBefore(ulong limit) =>
+        limit <= Increment.For(Size)
+            ? 0
+            : Math.Min(limit - Increment.For(Size), (ulong)Math.Ceiling((decimal)limit * ReplacedSize / Size) - 1);
 }

@@ -11,8 +11,10 @@ internal sealed class CoinPacking(AccountScripts account, PreviousTransactions p
     {
         foreach (var coin in coins.Take(_mostInputs))
         {
-            if (!(await LengthOfAsync(coin)).Is(out var length, out var refusal)) return refusal;
-            if (length <= _room) return new List<Coin> { coin };
+            if (!(await LengthOfAsync(coin)).Is(out var length, out var refusal))
+                return refusal;
+            if (length <= _room)
+                return new List<Coin> { coin };
         }
 
         return new List<Coin>();
@@ -29,10 +31,12 @@ internal sealed class CoinPacking(AccountScripts account, PreviousTransactions p
         var (bytes, total) = (0L, 0UL);
         foreach (var coin in largestFirst.Take(_mostInputs))
         {
-            if (!(await LengthOfAsync(coin)).Is(out var length, out var refusal)) return refusal;
+            if (!(await LengthOfAsync(coin)).Is(out var length, out var refusal))
+                return refusal;
             measured.Add((coin, length));
             (bytes, total) = (bytes + length, total + coin.Amount);
-            if (bytes <= _room && isEnough(measured.Count, total)) break;
+            if (bytes <= _room && isEnough(measured.Count, total))
+                break;
         }
 
         return bytes <= _room ? [.. measured.Select(one => one.Coin)] : Densest(measured, isEnough);
@@ -44,10 +48,12 @@ internal sealed class CoinPacking(AccountScripts account, PreviousTransactions p
         var (room, total) = (_room, 0UL);
         foreach (var (coin, length) in measured.OrderByDescending(one => (double)one.Coin.Amount / one.Length))
         {
-            if (length > room) continue;
+            if (length > room)
+                continue;
             taken.Add(coin);
             (room, total) = (room - length, total + coin.Amount);
-            if (isEnough(taken.Count, total)) break;
+            if (isEnough(taken.Count, total))
+                break;
         }
 
         return taken;

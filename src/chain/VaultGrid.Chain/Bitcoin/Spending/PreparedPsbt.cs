@@ -13,8 +13,10 @@ public sealed record PreparedPsbt(Psbt Psbt, ulong Fee)
     /// <summary>Reads what NBitcoin built as an enclave will, so that nobody is asked to approve what can't be signed.</summary>
     internal static Outcome<PreparedPsbt> Of(NBitcoin.PSBT built, BitcoinAccount account, ulong fee)
     {
-        if (!Psbt.Parse(built.ToBytes()).Is(out var psbt, out var refusal)) return refusal;
-        if (!PsbtReading.Of(psbt, account).Is(out var reading, out refusal)) return refusal;
+        if (!Psbt.Parse(built.ToBytes()).Is(out var psbt, out var refusal))
+            return refusal;
+        if (!PsbtReading.Of(psbt, account).Is(out var reading, out refusal))
+            return refusal;
         return reading.Fee == fee
             ? new PreparedPsbt(psbt, fee)
             : throw new InvalidOperationException("Builder and decoder differ on the fee.");

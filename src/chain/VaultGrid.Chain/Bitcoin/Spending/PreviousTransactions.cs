@@ -20,13 +20,16 @@ internal sealed class PreviousTransactions(NodeSet nodes, WatchedAccount watched
         var (id, index) = (coin.Outpoint.Transaction, coin.Outpoint.Index);
         if (!_kept.TryGetValue(id, out var previous))
         {
-            if (!(await nodes.AnyAsync(node => FetchAsync(node, id), cancellationToken)).Is(out previous, out var refusal)) return refusal;
+            if (!(await nodes.AnyAsync(node => FetchAsync(node, id), cancellationToken)).Is(out previous, out var refusal))
+                return refusal;
             _bytesKept += previous.GetSerializedSize();
-            if (_bytesKept <= MostBytesKept) _kept[id] = previous;
+            if (_bytesKept <= MostBytesKept)
+                _kept[id] = previous;
         }
 
         // What a node understates would go to the miner.
-        var isTrue = index < previous.Outputs.Count
+        var isTrue =
+            index < previous.Outputs.Count
             && previous.Outputs[index].Value == Money.Satoshis(coin.Amount)
             && previous.Outputs[index].ScriptPubKey == watched.Scripts.ScriptAt(new Place(coin.Branch, coin.Index));
         return isTrue
@@ -40,7 +43,8 @@ internal sealed class PreviousTransactions(NodeSet nodes, WatchedAccount watched
         {
             var transaction = PsbtBuilder.NewTransaction();
             transaction.ReadWrite(new BitcoinStream(bytes) { MaxArraySize = LongestTransaction });
-            foreach (var input in transaction.Inputs) input.WitScript = WitScript.Empty;
+            foreach (var input in transaction.Inputs)
+                input.WitScript = WitScript.Empty;
             return transaction;
         }
         catch (Exception fault) when (fault is IOException or FormatException or ArgumentException or InvalidDataException)

@@ -44,8 +44,10 @@ internal static class PsbtBuilder
         foreach (var (input, (coin, previous)) in psbt.Inputs.Zip(coins))
         {
             // A taproot signature covers all amounts. Other signers need the previous transaction as proof.
-            if (!account.IsTaproot) input.NonWitnessUtxo = previous;
-            if (account.Account.Type != BitcoinAccountType.P2pkh) input.WitnessUtxo = previous.Outputs[coin.Outpoint.Index];
+            if (!account.IsTaproot)
+                input.NonWitnessUtxo = previous;
+            if (account.Account.Type != BitcoinAccountType.P2pkh)
+                input.WitnessUtxo = previous.Outputs[coin.Outpoint.Index];
             account.Describe(input, new Place(coin.Branch, coin.Index));
         }
 
@@ -62,8 +64,10 @@ internal static class PsbtBuilder
         foreach (var (input, before) in psbt.Inputs.Zip(last.Inputs))
         {
             (input.NonWitnessUtxo, input.WitnessUtxo) = (before.NonWitnessUtxo, before.WitnessUtxo);
-            if (account.PlaceOf(before) is { } place) account.Describe(input, place);
-            else (input.RedeemScript, input.WitnessScript) = (before.RedeemScript, before.WitnessScript);
+            if (account.PlaceOf(before) is { } place)
+                account.Describe(input, place);
+            else
+                (input.RedeemScript, input.WitnessScript) = (before.RedeemScript, before.WitnessScript);
         }
 
         return psbt;
@@ -88,7 +92,8 @@ internal static class PsbtBuilder
         var psbt = PSBT.FromTransaction(transaction, AnyNetwork, PSBTVersion.PSBTv0);
         foreach (var (output, planned) in psbt.Outputs.Zip(outputs))
         {
-            if (planned.Place is { } place) account.Describe(output, place);
+            if (planned.Place is { } place)
+                account.Describe(output, place);
         }
 
         return psbt;

@@ -8,13 +8,17 @@ namespace VaultGrid.Chain.Bitcoin;
 internal sealed class SignedSize
 {
     // ECDSA with a low s in DER, with its type; BIP-340; a compressed key.
-    private const int EcdsaLength = 72, SchnorrLength = 64, KeyLength = 33;
+    private const int EcdsaLength = 72,
+        SchnorrLength = 64,
+        KeyLength = 33;
     private const int WitnessScale = 4;
 
     // From this many inputs on, their count takes two bytes more.
-    private const int LongCount = 0xFD, LongCountWeight = 2 * WitnessScale;
+    private const int LongCount = 0xFD,
+        LongCountWeight = 2 * WitnessScale;
 
-    private readonly int _weightWithOneInput, _inputWeight;
+    private readonly int _weightWithOneInput,
+        _inputWeight;
 
     public SignedSize(AccountScripts account, IEnumerable<Script> outputs)
     {
@@ -61,8 +65,11 @@ internal sealed class SignedSize
             // CHECKMULTISIG takes an empty item first.
             _ => new TxIn
             {
-                WitScript = new WitScript(
-                    [[], .. Enumerable.Repeat(signature, account.Account.Wallet!.Needed), account.WitnessScriptAt(default)!.ToBytes()]),
+                WitScript = new WitScript([
+                    [],
+                    .. Enumerable.Repeat(signature, account.Account.Wallet!.Needed),
+                    account.WitnessScriptAt(default)!.ToBytes(),
+                ]),
             },
         };
     }

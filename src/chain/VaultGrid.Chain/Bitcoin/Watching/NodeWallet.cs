@@ -40,13 +40,16 @@ internal sealed class NodeWallet(string name, NodeWallets wallets)
 
         // Callers wait for a search during its first Timeout only. After that they hear at once how far it is.
         var left = wallets.Settings.Timeout - wallets.Time.GetElapsedTime(opening.Started);
-        if (left > TimeSpan.Zero) await opening.Task.WaitAsync(left, wallets.Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!opening.Task.IsCompleted) throw await ProgressAsync();
+        if (left > TimeSpan.Zero)
+            await opening.Task.WaitAsync(left, wallets.Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!opening.Task.IsCompleted)
+            throw await ProgressAsync();
 
         // A failure is reported once, however late, before the next call starts anew.
         lock (_gate)
         {
-            if (_opening == opening && opening.Task.IsFaulted) _opening = null;
+            if (_opening == opening && opening.Task.IsFaulted)
+                _opening = null;
         }
 
         await opening.Task;
@@ -57,7 +60,8 @@ internal sealed class NodeWallet(string name, NodeWallets wallets)
     {
         try
         {
-            if (_search is { } search) await search.IdleWalletAsync();
+            if (_search is { } search)
+                await search.IdleWalletAsync();
         }
         catch (NodeException failure) when (failure.Error?.Code == CoreErrors.WalletNotFound)
         {
@@ -72,12 +76,14 @@ internal sealed class NodeWallet(string name, NodeWallets wallets)
         try
         {
             var loaded = await LoadedAsync();
-            if (loaded is null) await wallets.Loads.RunAsync(async () => loaded = await LoadAsync());
-            if (_search?.Wallet != loaded) _search = new WalletSearch(loaded!, wallets);
+            if (loaded is null)
+                await wallets.Loads.RunAsync(async () => loaded = await LoadAsync());
+            if (_search?.Wallet != loaded)
+                _search = new WalletSearch(loaded!, wallets);
             await _search!.CompleteAsync(account);
         }
-        catch (NodeException failure) when (failure.Error?.Code is CoreErrors.WalletError or CoreErrors.WalletAlreadyLoaded
-            or CoreErrors.WalletAlreadyExists)
+        catch (NodeException failure)
+            when (failure.Error?.Code is CoreErrors.WalletError or CoreErrors.WalletAlreadyLoaded or CoreErrors.WalletAlreadyExists)
         {
             // Mostly another process is creating, loading or searching the same wallet.
             throw new NodeException(RefusalCode.ChainUnavailable, $"its wallet {name} isn't ready: {failure.Message}");
@@ -85,20 +91,26 @@ internal sealed class NodeWallet(string name, NodeWallets wallets)
         catch (NodeException failure) when (failure.Error?.Code == RpcError.MethodNotFound)
         {
             throw new NodeException(
-                RefusalCode.ChainRefused, $"{failure.Message}; watching an account takes a node without -disablewallet");
+                RefusalCode.ChainRefused,
+                $"{failure.Message}; watching an account takes a node without -disablewallet"
+            );
         }
     }
 
-    private async Task<string?> LoadedAsync() => (await _node.CallAsync("listwallets")).EnumerateArray()
-        .Select(wallet => wallet.Text())
-        .FirstOrDefault(wallet => wallet.StartsWith(name, StringComparison.Ordinal) && Generations().Contains(wallet));
+    private async Task<string?> LoadedAsync() =>
+        (await _node.CallAsync("listwallets"))
+            .EnumerateArray()
+            .Select(wallet => wallet.Text())
+            .FirstOrDefault(wallet => wallet.StartsWith(name, StringComparison.Ordinal) && Generations().Contains(wallet));
 
     private IEnumerable<string> Generations() => Enumerable.Range(2, MostSuccessors).Select(number => $"{name}-{number}").Prepend(name);
 
     // A wallet that is loaded when the node starts sees every block before it is pruned.
     private async Task<string> LoadAsync()
     {
-        const bool LoadOnStartup = true, WithoutPrivateKeys = true, Blank = true;
+        const bool LoadOnStartup = true,
+            WithoutPrivateKeys = true,
+            Blank = true;
         foreach (var wallet in Generations())
         {
             try

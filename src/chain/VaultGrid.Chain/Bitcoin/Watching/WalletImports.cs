@@ -8,7 +8,9 @@ namespace VaultGrid.Chain.Bitcoin;
 /// </summary>
 internal sealed class WalletImports
 {
-    private const string AccountLabel = "vaultgrid", Begun = "vaultgrid search begun", Finished = "vaultgrid search finished";
+    private const string AccountLabel = "vaultgrid",
+        Begun = "vaultgrid search begun",
+        Finished = "vaultgrid search finished";
 
     private readonly RpcNode _node;
     private readonly string _path;
@@ -28,10 +30,17 @@ internal sealed class WalletImports
     public bool IsComplete => HasAccount && (HasMark(Finished) || !HasMark(Begun));
 
     public static async Task<WalletImports> ReadAsync(
-        RpcNode node, string path, WatchedAccount account, ChainSettings settings, bool hasDescriptors)
+        RpcNode node,
+        string path,
+        WatchedAccount account,
+        ChainSettings settings,
+        bool hasDescriptors
+    )
     {
         var entries = hasDescriptors
-            ? (await node.CallBelowAsync(path, "listdescriptors")).GetProperty("descriptors").EnumerateArray()
+            ? (await node.CallBelowAsync(path, "listdescriptors"))
+                .GetProperty("descriptors")
+                .EnumerateArray()
                 .Select(one => one.Text("desc"))
             : (await node.CallBelowAsync(path, "listlabels")).EnumerateArray().Select(label => label.Text());
         return new WalletImports(node, path, account, settings, hasDescriptors) { _entries = [.. entries] };
@@ -48,13 +57,23 @@ internal sealed class WalletImports
     public Task MarkFinishedAsync() => ImportAsync([Mark(Finished)], "now");
 
     private static JsonObject ScriptImport(string hex, string label) =>
-        new() { ["scriptPubKey"] = hex, ["watchonly"] = true, ["label"] = label };
+        new()
+        {
+            ["scriptPubKey"] = hex,
+            ["watchonly"] = true,
+            ["label"] = label,
+        };
 
     // A descriptor that is there is left alone: the node has widened its range, and refuses a narrower one.
-    private IEnumerable<JsonObject> Descriptors() => Place.Branches.Where(branch => !HasBranch(branch)).Select(branch => new JsonObject
-    {
-        ["desc"] = _account.Descriptor(branch), ["range"] = _settings.Addresses - 1, ["internal"] = branch == Place.Change,
-    });
+    private IEnumerable<JsonObject> Descriptors() =>
+        Place
+            .Branches.Where(branch => !HasBranch(branch))
+            .Select(branch => new JsonObject
+            {
+                ["desc"] = _account.Descriptor(branch),
+                ["range"] = _settings.Addresses - 1,
+                ["internal"] = branch == Place.Change,
+            });
 
     // Wallets of the older kind know no taproot descriptors.
     private IEnumerable<JsonObject> Scripts() =>
@@ -66,15 +85,18 @@ internal sealed class WalletImports
 
     private LockingScript ScriptOf(string mark) => LockingScript.P2wsh(Encoding.ASCII.GetBytes($"{_account.WalletName} {mark}"));
 
-    private JsonObject Mark(string mark) => _hasDescriptors
-        ? new JsonObject { ["desc"] = OutputDescriptor.Of(ScriptOf(mark)), ["label"] = mark }
-        : ScriptImport(Convert.ToHexStringLower(ScriptOf(mark).Bytes.Span), mark);
+    private JsonObject Mark(string mark) =>
+        _hasDescriptors
+            ? new JsonObject { ["desc"] = OutputDescriptor.Of(ScriptOf(mark)), ["label"] = mark }
+            : ScriptImport(Convert.ToHexStringLower(ScriptOf(mark).Bytes.Span), mark);
 
     private async Task<bool> ImportAsync(JsonObject[] imports, JsonNode timestamp)
     {
-        foreach (var import in imports) import["timestamp"] = timestamp.DeepClone();
+        foreach (var import in imports)
+            import["timestamp"] = timestamp.DeepClone();
         var results = await _node.CallLongAsync(_path, _hasDescriptors ? "importdescriptors" : "importmulti", new JsonArray(imports));
-        var errors = results.EnumerateArray()
+        var errors = results
+            .EnumerateArray()
             .Where(result => !result.GetProperty("success").GetBoolean())
             .Select(result => result.GetProperty("error").Text("message"))
             .ToList();

@@ -22,12 +22,14 @@ internal sealed class WalletSearch(string wallet, NodeWallets wallets)
     /// <summary>Returns once the wallet knows all of the account's coins.</summary>
     public async Task CompleteAsync(WatchedAccount account)
     {
-        if ((await ImportsAsync(account)).IsComplete) return;
+        if ((await ImportsAsync(account)).IsComplete)
+            return;
         await wallets.Searches.RunAsync(async () =>
         {
             // Another process may have done it during the wait.
             var imports = await ImportsAsync(account);
-            if (imports.IsComplete) return;
+            if (imports.IsComplete)
+                return;
 
             if (!imports.HasAccount || !_hasGaps)
             {
@@ -35,7 +37,8 @@ internal sealed class WalletSearch(string wallet, NodeWallets wallets)
                 (_hasGaps, _coinsOnChain) = (hasEnded ? await IsPrunedAsync() : !await SearchAsync(imports), null);
             }
 
-            if (_hasGaps) await CheckGapsAsync(account);
+            if (_hasGaps)
+                await CheckGapsAsync(account);
             await imports.MarkFinishedAsync();
             (_hasGaps, _coinsOnChain, _lastSeenSearching) = (false, null, null);
         });
@@ -45,12 +48,15 @@ internal sealed class WalletSearch(string wallet, NodeWallets wallets)
     public async Task<JsonElement> IdleWalletAsync()
     {
         var state = await _node.CallBelowAsync(Path, "getwalletinfo");
-        if (state.Member("scanning") is not { ValueKind: JsonValueKind.Object } search) return state;
+        if (state.Member("scanning") is not { ValueKind: JsonValueKind.Object } search)
+            return state;
 
         _lastSeenSearching = wallets.Time.GetTimestamp();
         var progress = search.GetProperty("progress").GetDouble();
         throw new NodeException(
-            RefusalCode.ChainUnavailable, $"it is searching the chain for the account's coins, {progress:P0} done; ScanFrom shortens that");
+            RefusalCode.ChainUnavailable,
+            $"it is searching the chain for the account's coins, {progress:P0} done; ScanFrom shortens that"
+        );
     }
 
     private async Task<WalletImports> ImportsAsync(WatchedAccount account)
@@ -81,7 +87,8 @@ internal sealed class WalletSearch(string wallet, NodeWallets wallets)
     // A search whose answer was lost, or went to another process, has ended unless the node was restarted since it was seen.
     private async Task<bool> WasSeenToEndAsync()
     {
-        if (_lastSeenSearching is not { } seen) return false;
+        if (_lastSeenSearching is not { } seen)
+            return false;
         var since = wallets.Time.GetElapsedTime(seen);
         return await _node.IfOfferedAsync("uptime") is not { } seconds || seconds.GetInt64() + 1 >= since.TotalSeconds;
     }
@@ -101,12 +108,14 @@ internal sealed class WalletSearch(string wallet, NodeWallets wallets)
         }
 
         _coinsOnChain = missing;
-        if (missing.Count == 0) return;
+        if (missing.Count == 0)
+            return;
         var amount = BitcoinAmount.ToBitcoin(missing.Aggregate(0UL, (sum, coin) => sum + coin.Amount));
         throw new NodeException(
             RefusalCode.ChainRefused,
             $"it lacks the blocks with {amount} BTC of the account, from block {missing.Min(coin => coin.Height)} on: "
-                + $"use a node that isn't pruned, or give the wallet {wallet} those transactions with importprunedfunds");
+                + $"use a node that isn't pruned, or give the wallet {wallet} those transactions with importprunedfunds"
+        );
     }
 
     private async Task<List<ChainCoin>> ScanUnspentAsync(WatchedAccount account)
@@ -127,10 +136,12 @@ internal sealed class WalletSearch(string wallet, NodeWallets wallets)
 
     private sealed record ChainCoin(string Transaction, uint Index, ulong Amount, ulong Height)
     {
-        public static ChainCoin Of(JsonElement json) => new(
-            json.Id("txid").ToString(),
-            json.GetProperty("vout").GetUInt32(),
-            json.GetProperty("amount").Satoshi(),
-            json.GetProperty("height").GetUInt64());
+        public static ChainCoin Of(JsonElement json) =>
+            new(
+                json.Id("txid").ToString(),
+                json.GetProperty("vout").GetUInt32(),
+                json.GetProperty("amount").Satoshi(),
+                json.GetProperty("height").GetUInt64()
+            );
     }
 }

@@ -11,18 +11,39 @@ public sealed record BlockHeader(ulong Number, Hash256 Hash, Hash256 ParentHash,
 {
     private static readonly (string Name, bool IsNumber)[] Fields =
     [
-        ("parentHash", false), ("sha3Uncles", false), ("miner", false), ("stateRoot", false), ("transactionsRoot", false), ("receiptsRoot", false), ("logsBloom", false),
-        ("difficulty", true), ("number", true), ("gasLimit", true), ("gasUsed", true), ("timestamp", true), ("extraData", false), ("mixHash", false), ("nonce", false),
-
+        ("parentHash", false),
+        ("sha3Uncles", false),
+        ("miner", false),
+        ("stateRoot", false),
+        ("transactionsRoot", false),
+        ("receiptsRoot", false),
+        ("logsBloom", false),
+        ("difficulty", true),
+        ("number", true),
+        ("gasLimit", true),
+        ("gasUsed", true),
+        ("timestamp", true),
+        ("extraData", false),
+        ("mixHash", false),
+        ("nonce", false),
         // Appended by EIP-1559, 4895, 4844, 4788, 7685, 7928 and 7843.
-        ("baseFeePerGas", true), ("withdrawalsRoot", false), ("blobGasUsed", true), ("excessBlobGas", true), ("parentBeaconBlockRoot", false), ("requestsHash", false),
-        ("blockAccessListHash", false), ("slotNumber", true),
+        ("baseFeePerGas", true),
+        ("withdrawalsRoot", false),
+        ("blobGasUsed", true),
+        ("excessBlobGas", true),
+        ("parentBeaconBlockRoot", false),
+        ("requestsHash", false),
+        ("blockAccessListHash", false),
+        ("slotNumber", true),
     ];
 
     internal static BlockHeader Of(JsonElement block)
     {
-        // Fields end at the first one that is missing. If gaps were skipped, a node could pass one field off as another under the true hash.
-        var fields = Fields.TakeWhile(field => block.Member(field.Name) is not null).Select(field => field.IsNumber ? RlpItem.Of(block.Number(field.Name)) : RlpItem.Of(block.Bytes(field.Name)));
+        // Fields end at the first one that is missing. If gaps were skipped, a node could pass one field off as another under the true
+        // hash.
+        var fields = Fields
+            .TakeWhile(field => block.Member(field.Name) is not null)
+            .Select(field => field.IsNumber ? RlpItem.Of(block.Number(field.Name)) : RlpItem.Of(block.Bytes(field.Name)));
         var hash = new Hash256(Keccak256.Hash(RlpItem.ListOf(fields).Encode()));
         if (hash != block.Hash("hash"))
         {
@@ -31,6 +52,13 @@ public sealed record BlockHeader(ulong Number, Hash256 Hash, Hash256 ParentHash,
         }
 
         var baseFee = block.Member("baseFeePerGas") is { } fee ? new GasPrice(fee.Number()) : default(GasPrice?);
-        return new(block.Count("number"), hash, block.Hash("parentHash"), block.Hash("stateRoot"), DateTimeOffset.FromUnixTimeSeconds((long)block.Count("timestamp")), baseFee);
+        return new(
+            block.Count("number"),
+            hash,
+            block.Hash("parentHash"),
+            block.Hash("stateRoot"),
+            DateTimeOffset.FromUnixTimeSeconds((long)block.Count("timestamp")),
+            baseFee
+        );
     }
 }

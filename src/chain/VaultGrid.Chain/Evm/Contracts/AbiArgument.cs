@@ -27,7 +27,8 @@ public sealed class AbiArgument
     public static implicit operator AbiArgument(EthereumAddress address) => Abi.Word(address);
 
     /// <summary>A <c>bytes</c>.</summary>
-    public static implicit operator AbiArgument(byte[] bytes) => new([.. Word(bytes.Length), .. bytes, .. new byte[-bytes.Length & (WordLength - 1)]], isDynamic: true);
+    public static implicit operator AbiArgument(byte[] bytes) =>
+        new([.. Word(bytes.Length), .. bytes, .. new byte[-bytes.Length & (WordLength - 1)]], isDynamic: true);
 
     /// <summary>A <c>string</c>.</summary>
     public static implicit operator AbiArgument(string text) => System.Text.Encoding.UTF8.GetBytes(text);
@@ -39,11 +40,13 @@ public sealed class AbiArgument
     public static AbiArgument Tuple(params AbiArgument[] items)
     {
         var headsLength = items.Sum(item => item._isDynamic ? WordLength : item.Encoded.Length);
-        List<byte> heads = [], tails = [];
+        List<byte> heads = [],
+            tails = [];
         foreach (var item in items)
         {
             heads.AddRange(item._isDynamic ? Word(headsLength + tails.Count) : item.Encoded);
-            if (item._isDynamic) tails.AddRange(item.Encoded);
+            if (item._isDynamic)
+                tails.AddRange(item.Encoded);
         }
 
         return new([.. heads, .. tails], isDynamic: tails.Count > 0);

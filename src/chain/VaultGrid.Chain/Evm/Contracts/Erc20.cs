@@ -3,7 +3,9 @@ namespace VaultGrid.Chain.Evm;
 /// <summary>The calls and events of ERC-20 tokens.</summary>
 public static class Erc20
 {
-    internal static readonly AbiFunction BalanceOf = new("balanceOf(address)"), Decimals = new("decimals()"), Symbol = new("symbol()");
+    internal static readonly AbiFunction BalanceOf = new("balanceOf(address)"),
+        Decimals = new("decimals()"),
+        Symbol = new("symbol()");
 
     private static readonly AbiFunction TransferFunction = new("transfer(address,uint256)");
     private static readonly Hash256 TransferTopic = Abi.Topic("Transfer(address,address,uint256)");
@@ -12,17 +14,30 @@ public static class Erc20
     public static byte[] Transfer(EthereumAddress to, UInt256 amount) => Abi.Call(TransferFunction, to, amount);
 
     /// <summary>Finds the transfers of some tokens to an account.</summary>
-    public static LogFilter TransfersTo(IReadOnlyList<EthereumAddress> tokens, EthereumAddress account) => new(tokens, TransferTopic, null, Abi.Word(account));
+    public static LogFilter TransfersTo(IReadOnlyList<EthereumAddress> tokens, EthereumAddress account) =>
+        new(tokens, TransferTopic, null, Abi.Word(account));
 
     /// <summary>The transfer that a log tells of; null for other events, ERC-721's of the same name too.</summary>
-    public static TokenTransfer? TransferOf(EventLog log) => log is { Topics: [var topic, var from, var to], Data.Length: UInt256.Size } && topic == TransferTopic
-        ? new(log.Contract, new(from.AsSpan()[^EthereumAddress.Size..]), new(to.AsSpan()[^EthereumAddress.Size..]), UInt256.FromBigEndian(log.Data.Span))
-        : null;
+    public static TokenTransfer? TransferOf(EventLog log) =>
+        log is { Topics: [var topic, var from, var to], Data.Length: UInt256.Size } && topic == TransferTopic
+            ? new(
+                log.Contract,
+                new(from.AsSpan()[^EthereumAddress.Size..]),
+                new(to.AsSpan()[^EthereumAddress.Size..]),
+                UInt256.FromBigEndian(log.Data.Span)
+            )
+            : null;
 
-    /// <summary>How much of a token a transaction moved between two accounts. Its success doesn't tell: some tokens return false and move nothing, others keep a fee.</summary>
-    public static UInt256 Paid(Receipt receipt, EthereumAddress token, EthereumAddress from, EthereumAddress to) => receipt.Logs.Select(TransferOf).OfType<TokenTransfer>()
-        .Where(transfer => (transfer.Token, transfer.From, transfer.To) == (token, from, to))
-        .Aggregate(UInt256.Zero, (sum, transfer) => sum.Plus(transfer.Amount));
+    /// <summary>
+    /// How much of a token a transaction moved between two accounts. Its success doesn't tell: some tokens return false and move nothing,
+    /// others keep a fee.
+    /// </summary>
+    public static UInt256 Paid(Receipt receipt, EthereumAddress token, EthereumAddress from, EthereumAddress to) =>
+        receipt
+            .Logs.Select(TransferOf)
+            .OfType<TokenTransfer>()
+            .Where(transfer => (transfer.Token, transfer.From, transfer.To) == (token, from, to))
+            .Aggregate(UInt256.Zero, (sum, transfer) => sum.Plus(transfer.Amount));
 }
 
 /// <summary>A token's <c>Transfer</c> event.</summary>

@@ -15,9 +15,13 @@ internal sealed record FeeMarket(UInt256 BaseFee, UInt256 Tip)
     }
 
     /// <summary>What a new transaction offers.</summary>
-    public Outcome<GasFees> Offer(GasPrice most) => BaseFee.Plus(Tip) > most.Wei
-        ? new Refusal(RefusalCode.ChainFee, $"the nodes ask {new GasPrice(BaseFee.Plus(Tip))} for gas, more than the chain's MaxFeeRate of {most}")
-        : new GasFees(new(Min(MaxFee, most.Wei)), BaseFee.IsZero ? null : new GasPrice(Tip));
+    public Outcome<GasFees> Offer(GasPrice most) =>
+        BaseFee.Plus(Tip) > most.Wei
+            ? new Refusal(
+                RefusalCode.ChainFee,
+                $"the nodes ask {new GasPrice(BaseFee.Plus(Tip))} for gas, more than the chain's MaxFeeRate of {most}"
+            )
+            : new GasFees(new(Min(MaxFee, most.Wei)), BaseFee.IsZero ? null : new GasPrice(Tip));
 
     /// <summary>
     /// What a replacement of <paramref name="last"/> offers: today's prices up to <paramref name="most"/>, which nodes take.

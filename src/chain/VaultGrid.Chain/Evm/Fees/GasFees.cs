@@ -27,7 +27,8 @@ public readonly record struct GasPrice(UInt256 Wei)
     /// <summary>The highest price that this one can replace; 0 where there is none.</summary>
     internal GasPrice Lowered()
     {
-        if (!Wei.TrySubtract(1, out var below)) return this;
+        if (!Wei.TrySubtract(1, out var below))
+            return this;
 
         // Raising takes 8n + r to 9n + r + 1, for r up to 7.
         var ninth = below.Divide(9, out var rest);

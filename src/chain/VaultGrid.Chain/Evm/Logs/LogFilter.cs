@@ -5,13 +5,14 @@ namespace VaultGrid.Chain.Evm;
 /// <param name="Topics">Those with these topics in these places; null fits any.</param>
 public sealed record LogFilter(IReadOnlyList<EthereumAddress> Contracts, params IReadOnlyList<Hash256?> Topics)
 {
-    internal JsonObject ToJson(ulong from, ulong to) => new()
-    {
-        ["fromBlock"] = EvmJson.Quantity(from),
-        ["toBlock"] = EvmJson.Quantity(to),
-        ["address"] = new JsonArray([.. Contracts.Select(contract => (JsonNode)contract.ToString())]),
-        ["topics"] = new JsonArray([.. Topics.Select(topic => (JsonNode?)topic?.ToString())]),
-    };
+    internal JsonObject ToJson(ulong from, ulong to) =>
+        new()
+        {
+            ["fromBlock"] = EvmJson.Quantity(from),
+            ["toBlock"] = EvmJson.Quantity(to),
+            ["address"] = new JsonArray([.. Contracts.Select(contract => (JsonNode)contract.ToString())]),
+            ["topics"] = new JsonArray([.. Topics.Select(topic => (JsonNode?)topic?.ToString())]),
+        };
 }
 
 /// <summary>The events of some blocks.</summary>

@@ -9,7 +9,16 @@ namespace VaultGrid.Chain.Evm;
 /// <param name="Fee">The wei that it paid for gas, blobs and a rollup's data.</param>
 /// <param name="Contract">The contract that it created, if any.</param>
 /// <param name="Logs">Its events.</param>
-public sealed record Receipt(Hash256 Transaction, ulong BlockNumber, Hash256 BlockHash, bool Succeeded, Gas GasUsed, UInt256 Fee, EthereumAddress? Contract, IReadOnlyList<EventLog> Logs)
+public sealed record Receipt(
+    Hash256 Transaction,
+    ulong BlockNumber,
+    Hash256 BlockHash,
+    bool Succeeded,
+    Gas GasUsed,
+    UInt256 Fee,
+    EthereumAddress? Contract,
+    IReadOnlyList<EventLog> Logs
+)
 {
     internal static Receipt Of(JsonElement json, UInt256 gasPrice)
     {
@@ -19,7 +28,16 @@ public sealed record Receipt(Hash256 Transaction, ulong BlockNumber, Hash256 Blo
         var blobs = json.Member("blobGasPrice")?.Number().Times(json.Member("blobGasUsed")?.Count() ?? 0) ?? 0;
         var fee = gasPrice.Times(gas).Plus(blobs).Plus(json.Member("l1Fee")?.Number() ?? 0);
         var logs = new ValueList<EventLog>(json.GetProperty("logs").EnumerateArray().Select(EventLog.Of));
-        return new(json.Hash("transactionHash"), json.Count("blockNumber"), json.Hash("blockHash"), json.Count("status") == 1, new(gas), fee, json.Member("contractAddress")?.Address(), logs);
+        return new(
+            json.Hash("transactionHash"),
+            json.Count("blockNumber"),
+            json.Hash("blockHash"),
+            json.Count("status") == 1,
+            new(gas),
+            fee,
+            json.Member("contractAddress")?.Address(),
+            logs
+        );
     }
 }
 

@@ -11,12 +11,16 @@ internal sealed class EvmHeadReader(ulong maxLag) : IHeadReader
     public async Task<string?> SyncProgressAsync(RpcNode node)
     {
         var progress = await node.CallAsync("eth_syncing");
-        if (progress.ValueKind == JsonValueKind.True) return Syncing;
-        if (progress.ValueKind != JsonValueKind.Object) return null;
+        if (progress.ValueKind == JsonValueKind.True)
+            return Syncing;
+        if (progress.ValueKind != JsonValueKind.Object)
+            return null;
 
         // Arbitrum counts messages, and only while it is behind. Other shapes say nothing that can be relied on.
-        if (progress.Member("highestBlock") is not { } highest) return progress.Member("msgCount") is null ? null : Syncing;
-        if (!TryCount(highest, out var goal)) return null;
+        if (progress.Member("highestBlock") is not { } highest)
+            return progress.Member("msgCount") is null ? null : Syncing;
+        if (!TryCount(highest, out var goal))
+            return null;
 
         // Not currentBlock: in a snap sync it runs ahead of the state. And geth reports progress at the head too, while it builds indexes.
         var height = await HeightAsync(node);

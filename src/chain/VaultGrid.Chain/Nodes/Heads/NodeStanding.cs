@@ -28,8 +28,10 @@ internal sealed class NodeStanding(RpcNode node, Func<RpcNode, Task> identify, I
     {
         lock (_lock)
         {
-            if (_look is { IsCompleted: false }) return _look;
-            if (_look is { IsCompletedSuccessfully: true } && _round >= round && node.IsIdentified) return _look;
+            if (_look is { IsCompleted: false })
+                return _look;
+            if (_look is { IsCompletedSuccessfully: true } && _round >= round && node.IsIdentified)
+                return _look;
             _round = round;
             return _look = Task.Run(() => ReadAsync(round, grace));
         }
@@ -37,13 +39,15 @@ internal sealed class NodeStanding(RpcNode node, Func<RpcNode, Task> identify, I
 
     public async Task IdentifyAsync()
     {
-        if (node.IsIdentified) return;
+        if (node.IsIdentified)
+            return;
         await identify(node);
 
         // What was seen before the outage may be of another node.
         lock (_lock)
         {
-            if (_look is { IsCompleted: true }) _look = null;
+            if (_look is { IsCompleted: true })
+                _look = null;
         }
 
         node.IsIdentified = true;
@@ -60,7 +64,8 @@ internal sealed class NodeStanding(RpcNode node, Func<RpcNode, Task> identify, I
             var height = reader is not null && readsHeight && progress is null ? await HeightAsync(reader) : null;
             var head = new NodeHead(progress, height, time.GetUtcNow(), new(() => reader!.BlockTimeAsync(node)));
             _head = head;
-            if (height is not null) LastHead = head;
+            if (height is not null)
+                LastHead = head;
             isInTime = time.GetElapsedTime(started) <= grace;
             return head;
         }
@@ -81,7 +86,8 @@ internal sealed class NodeStanding(RpcNode node, Func<RpcNode, Task> identify, I
         {
             // This throws where the node is down. Otherwise it has just restarted, or only the one method fails.
             await IdentifyAsync();
-            if (failure.IsTransient && !isRepeated) return await SyncProgressAsync(heads, round, isRepeated: true);
+            if (failure.IsTransient && !isRepeated)
+                return await SyncProgressAsync(heads, round, isRepeated: true);
             _nextSyncRound = round + RoundsUnasked;
             return null;
         }

@@ -17,7 +17,13 @@ internal sealed class NodeStandings
     private long _roundBegan;
 
     public NodeStandings(
-        RpcNode[] nodes, int quorum, ChainSettings settings, Func<RpcNode, Task> identify, IHeadReader? reader, TimeProvider time)
+        RpcNode[] nodes,
+        int quorum,
+        ChainSettings settings,
+        Func<RpcNode, Task> identify,
+        IHeadReader? reader,
+        TimeProvider time
+    )
     {
         // Where the quorum is a majority, the nodes that are behind it are too few to be believed anyway.
         _comparesHeights = reader is not null && 2 * quorum <= nodes.Length;
@@ -39,8 +45,10 @@ internal sealed class NodeStandings
     {
         var round = Round();
         var head = await _standings[node].LookAsync(round, Grace);
-        if (head.SyncProgress is { } progress) throw new NodeException(RefusalCode.ChainUnavailable, progress);
-        if (!_comparesHeights) return;
+        if (head.SyncProgress is { } progress)
+            throw new NodeException(RefusalCode.ChainUnavailable, progress);
+        if (!_comparesHeights)
+            return;
 
         await AwaitOthersAsync(node, round);
         if (head.Height is { } height && await LeadOverAsync(head, height) is { } lead)
@@ -63,20 +71,22 @@ internal sealed class NodeStandings
         lock (_lock)
         {
             var rounds = _time.GetElapsedTime(_roundBegan).Ticks / _settings.PollInterval.Ticks;
-            if (rounds > 0) _roundBegan = _time.GetTimestamp();
+            if (rounds > 0)
+                _roundBegan = _time.GetTimestamp();
             return _round += rounds;
         }
     }
 
     private async Task AwaitOthersAsync(RpcNode node, long round)
     {
-        var looks = _standings.Values
-            .Where(other => other.Node != node && !other.IsLate)
+        var looks = _standings
+            .Values.Where(other => other.Node != node && !other.IsLate)
             .ToDictionary(other => other, other => other.LookAsync(round, Grace));
         await WaitBrieflyAsync(Task.WhenAll(looks.Values));
         foreach (var (other, look) in looks)
         {
-            if (!look.IsCompleted) other.IsLate = true;
+            if (!look.IsCompleted)
+                other.IsLate = true;
         }
     }
 
@@ -84,12 +94,14 @@ internal sealed class NodeStandings
     private async Task<ulong?> LeadOverAsync(NodeHead head, ulong height)
     {
         var allowed = height + (ulong)_settings.MaxLag;
-        if (Reached(standing => standing.Height) is { } lead && lead > allowed) return lead;
-        if (Reached(standing => standing.LastHead?.Height) is not { } formerLead || formerLead <= allowed) return null;
+        if (Reached(standing => standing.Height) is { } lead && lead > allowed)
+            return lead;
+        if (Reached(standing => standing.LastHead?.Height) is not { } formerLead || formerLead <= allowed)
+            return null;
 
         // The nodes that were ahead don't answer now. Their word stands until this one shows a block that was made since.
-        var lastHeard = _standings.Values
-            .Select(standing => standing.LastHead)
+        var lastHeard = _standings
+            .Values.Select(standing => standing.LastHead)
             .Where(last => last?.Height > allowed)
             .Max(last => last?.SeenAt);
         return await head.BlockTime.Value < lastHeard ? formerLead : null;

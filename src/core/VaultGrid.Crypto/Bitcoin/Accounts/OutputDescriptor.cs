@@ -12,20 +12,32 @@ public static class OutputDescriptor
     /// <param name="path">The account's path.</param>
     /// <param name="account">Its extended public key.</param>
     /// <param name="branch">0 for receiving, 1 for change.</param>
-    public static string Of(BitcoinAccountType type, BitcoinNetwork network, uint master, DerivationPath path, ExtendedPublicKey account, uint branch)
+    public static string Of(
+        BitcoinAccountType type,
+        BitcoinNetwork network,
+        uint master,
+        DerivationPath path,
+        ExtendedPublicKey account,
+        uint branch
+    )
     {
         ArgumentNullException.ThrowIfNull(path);
         ArgumentNullException.ThrowIfNull(account);
         var origin = $"{master:x8}{path.ToString()[1..].Replace('\'', 'h')}";
-        var key = string.Create(CultureInfo.InvariantCulture, $"[{origin}]{account.ToString(network == BitcoinNetwork.Mainnet ? ExtendedKeyPrefix.Xpub : ExtendedKeyPrefix.Tpub)}/{branch}/*");
-        return WithChecksum(type switch
-        {
-            BitcoinAccountType.P2pkh => $"pkh({key})",
-            BitcoinAccountType.P2shP2wpkh => $"sh(wpkh({key}))",
-            BitcoinAccountType.P2wpkh => $"wpkh({key})",
-            BitcoinAccountType.P2tr => $"tr({key})",
-            _ => throw new ArgumentOutOfRangeException(nameof(type), type, "Not a type of account."),
-        });
+        var key = string.Create(
+            CultureInfo.InvariantCulture,
+            $"[{origin}]{account.ToString(network == BitcoinNetwork.Mainnet ? ExtendedKeyPrefix.Xpub : ExtendedKeyPrefix.Tpub)}/{branch}/*"
+        );
+        return WithChecksum(
+            type switch
+            {
+                BitcoinAccountType.P2pkh => $"pkh({key})",
+                BitcoinAccountType.P2shP2wpkh => $"sh(wpkh({key}))",
+                BitcoinAccountType.P2wpkh => $"wpkh({key})",
+                BitcoinAccountType.P2tr => $"tr({key})",
+                _ => throw new ArgumentOutOfRangeException(nameof(type), type, "Not a type of account."),
+            }
+        );
     }
 
     /// <summary>The descriptor of one script: <c>raw(0014…)#…</c> (BIP-385).</summary>
@@ -46,16 +58,20 @@ public static class OutputDescriptor
         foreach (var character in descriptor)
         {
             var place = Input.IndexOf(character, StringComparison.Ordinal);
-            if (place < 0) throw new ArgumentException("This can't stand in a descriptor.", nameof(descriptor));
+            if (place < 0)
+                throw new ArgumentException("This can't stand in a descriptor.", nameof(descriptor));
             remainder = Next(remainder, place & 31);
             (groups, count) = ((groups * 3) + (place >> 5), count + 1);
-            if (count < 3) continue;
+            if (count < 3)
+                continue;
             remainder = Next(remainder, groups);
             (groups, count) = (0, 0);
         }
 
-        if (count > 0) remainder = Next(remainder, groups);
-        for (var i = 0; i < 8; i++) remainder = Next(remainder, 0);
+        if (count > 0)
+            remainder = Next(remainder, groups);
+        for (var i = 0; i < 8; i++)
+            remainder = Next(remainder, 0);
         remainder ^= 1;
         return $"{descriptor}#{string.Concat(Enumerable.Range(0, 8).Select(i => Output[(int)(remainder >> (5 * (7 - i))) & 31]))}";
     }

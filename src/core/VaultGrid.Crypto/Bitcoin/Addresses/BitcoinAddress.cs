@@ -23,7 +23,8 @@ public sealed class BitcoinAddress : IEquatable<BitcoinAddress>
         {
             LockingScriptKind.P2pkh => Base58Address.Encode(Versions(network).Key, script.Payload),
             LockingScriptKind.P2sh => Base58Address.Encode(Versions(network).Script, script.Payload),
-            _ when script.IsWitnessProgram && SegwitAddress.OfScript(network, script.Bytes.Span).Is(out var segwit, out _) => segwit.ToString(),
+            _ when script.IsWitnessProgram && SegwitAddress.OfScript(network, script.Bytes.Span).Is(out var segwit, out _) =>
+                segwit.ToString(),
             _ => null,
         };
         return text is null ? null : new BitcoinAddress(network, script, text);
@@ -38,8 +39,10 @@ public sealed class BitcoinAddress : IEquatable<BitcoinAddress>
         {
             foreach (var network in (BitcoinNetwork[])[BitcoinNetwork.Mainnet, BitcoinNetwork.Testnet])
             {
-                if (version == Versions(network).Key) return new BitcoinAddress(network, LockingScript.P2pkh(hash), text);
-                if (version == Versions(network).Script) return new BitcoinAddress(network, LockingScript.P2shOf(hash), text);
+                if (version == Versions(network).Key)
+                    return new BitcoinAddress(network, LockingScript.P2pkh(hash), text);
+                if (version == Versions(network).Script)
+                    return new BitcoinAddress(network, LockingScript.P2shOf(hash), text);
             }
 
             return new Refusal(RefusalCode.InputMalformed, "not a Bitcoin address: it belongs to another chain");
@@ -62,10 +65,11 @@ public sealed class BitcoinAddress : IEquatable<BitcoinAddress>
     /// <summary>The whole address as people copy it.</summary>
     public override string ToString() => _text;
 
-    private static (byte Key, byte Script) Versions(BitcoinNetwork network) => network switch
-    {
-        BitcoinNetwork.Mainnet => (0x00, 0x05),
-        BitcoinNetwork.Testnet or BitcoinNetwork.Regtest => (0x6F, 0xC4),
-        _ => throw new ArgumentOutOfRangeException(nameof(network), network, "Not a Bitcoin network."),
-    };
+    private static (byte Key, byte Script) Versions(BitcoinNetwork network) =>
+        network switch
+        {
+            BitcoinNetwork.Mainnet => (0x00, 0x05),
+            BitcoinNetwork.Testnet or BitcoinNetwork.Regtest => (0x6F, 0xC4),
+            _ => throw new ArgumentOutOfRangeException(nameof(network), network, "Not a Bitcoin network."),
+        };
 }

@@ -17,11 +17,12 @@ public enum BitcoinNetwork
 public static class BitcoinNetworks
 {
     /// <summary>The name in answers: <c>mainnet</c>, <c>testnet</c>, <c>regtest</c>.</summary>
-    public static string Name(this BitcoinNetwork network) => network switch
-    {
-        BitcoinNetwork.Mainnet => "mainnet",
-        BitcoinNetwork.Testnet => "testnet",
-        BitcoinNetwork.Regtest => "regtest",
-        _ => throw new ArgumentOutOfRangeException(nameof(network), network, "Not a Bitcoin network."),
-    };
+    public static string Name(this BitcoinNetwork network) =>
+        network switch
+        {
+            BitcoinNetwork.Mainnet => "mainnet",
+            BitcoinNetwork.Testnet => "testnet",
+            BitcoinNetwork.Regtest => "regtest",
+            _ => throw new ArgumentOutOfRangeException(nameof(network), network, "Not a Bitcoin network."),
+        };
 }

@@ -1,6 +1,8 @@
 namespace VaultGrid.Crypto.Bitcoin;
 
-/// <summary>A native segwit address (BIP-141, BIP-173, BIP-350): network, witness version and witness program. Written in lower case.</summary>
+/// <summary>
+/// A native segwit address (BIP-141, BIP-173, BIP-350): network, witness version and witness program. Written in lower case.
+/// </summary>
 public sealed class SegwitAddress : IEquatable<SegwitAddress>
 {
     private const byte MaxVersion = 16;
@@ -8,7 +10,8 @@ public sealed class SegwitAddress : IEquatable<SegwitAddress>
 
     private readonly byte[] _program;
 
-    private SegwitAddress(BitcoinNetwork network, byte version, byte[] program) => (Network, Version, _program) = (network, version, program);
+    private SegwitAddress(BitcoinNetwork network, byte version, byte[] program) =>
+        (Network, Version, _program) = (network, version, program);
 
     /// <summary>The network.</summary>
     public BitcoinNetwork Network { get; }
@@ -47,9 +50,12 @@ public sealed class SegwitAddress : IEquatable<SegwitAddress>
     /// <returns>The address, or <see cref="RefusalCode.InputMalformed"/>: version or length that BIP-141 does not have.</returns>
     public static Outcome<SegwitAddress> Create(BitcoinNetwork network, byte version, ReadOnlySpan<byte> program)
     {
-        if (version > MaxVersion) return Malformed($"witness version {version} does not exist");
-        if (program.Length is < 2 or > 40) return Malformed("a witness program has 2 to 40 bytes");
-        if (version == 0 && program.Length is not (20 or 32)) return Malformed("a witness program of version 0 has 20 or 32 bytes");
+        if (version > MaxVersion)
+            return Malformed($"witness version {version} does not exist");
+        if (program.Length is < 2 or > 40)
+            return Malformed("a witness program has 2 to 40 bytes");
+        if (version == 0 && program.Length is not (20 or 32))
+            return Malformed("a witness program of version 0 has 20 or 32 bytes");
         return new SegwitAddress(network, version, program.ToArray());
     }
 
@@ -57,13 +63,18 @@ public sealed class SegwitAddress : IEquatable<SegwitAddress>
     /// <returns>The address, or <see cref="RefusalCode.InputMalformed"/>.</returns>
     public static Outcome<SegwitAddress> Parse(string? text)
     {
-        if (!Bech32.Decode(text).Is(out var parts, out var refusal)) return refusal;
-        if (NetworkOf(parts.Prefix) is not { } network) return Malformed("its prefix is none of Bitcoin's");
-        if (parts.Words.IsEmpty) return Malformed("it holds no witness program");
+        if (!Bech32.Decode(text).Is(out var parts, out var refusal))
+            return refusal;
+        if (NetworkOf(parts.Prefix) is not { } network)
+            return Malformed("its prefix is none of Bitcoin's");
+        if (parts.Words.IsEmpty)
+            return Malformed("it holds no witness program");
 
         var version = parts.Words.Span[0];
-        if (Bech32.FromWords(parts.Words.Span[1..]) is not { } program) return Malformed("its last character carries needless bits");
-        if (parts.Variant != VariantOf(version)) return Malformed("its checksum belongs to another witness version");
+        if (Bech32.FromWords(parts.Words.Span[1..]) is not { } program)
+            return Malformed("its last character carries needless bits");
+        if (parts.Variant != VariantOf(version))
+            return Malformed("its checksum belongs to another witness version");
         return Create(network, version, program);
     }
 
@@ -86,21 +97,23 @@ public sealed class SegwitAddress : IEquatable<SegwitAddress>
 
     private static Bech32Variant VariantOf(byte version) => version == 0 ? Bech32Variant.Bech32 : Bech32Variant.Bech32m;
 
-    private static string PrefixOf(BitcoinNetwork network) => network switch
-    {
-        BitcoinNetwork.Mainnet => "bc",
-        BitcoinNetwork.Testnet => "tb",
-        BitcoinNetwork.Regtest => "bcrt",
-        _ => throw new ArgumentOutOfRangeException(nameof(network), network, "Not a Bitcoin network."),
-    };
+    private static string PrefixOf(BitcoinNetwork network) =>
+        network switch
+        {
+            BitcoinNetwork.Mainnet => "bc",
+            BitcoinNetwork.Testnet => "tb",
+            BitcoinNetwork.Regtest => "bcrt",
+            _ => throw new ArgumentOutOfRangeException(nameof(network), network, "Not a Bitcoin network."),
+        };
 
-    private static BitcoinNetwork? NetworkOf(string prefix) => prefix switch
-    {
-        "bc" => BitcoinNetwork.Mainnet,
-        "tb" => BitcoinNetwork.Testnet,
-        "bcrt" => BitcoinNetwork.Regtest,
-        _ => null,
-    };
+    private static BitcoinNetwork? NetworkOf(string prefix) =>
+        prefix switch
+        {
+            "bc" => BitcoinNetwork.Mainnet,
+            "tb" => BitcoinNetwork.Testnet,
+            "bcrt" => BitcoinNetwork.Regtest,
+            _ => null,
+        };
 
     private static Refusal Malformed(string what) => new(RefusalCode.InputMalformed, $"not a segwit address: {what}");
 }

@@ -30,11 +30,23 @@ public sealed class BitcoinMessage
         var kind = Address.Script.Kind;
         return format switch
         {
-            BitcoinMessageFormat.Legacy when kind is LockingScriptKind.P2pkh or LockingScriptKind.P2sh or LockingScriptKind.P2wpkh => LegacyHash,
-            BitcoinMessageFormat.Simple when kind is LockingScriptKind.P2wpkh => new SimpleProof(_text, Address.Script).HashForKey(Address.Script.Payload, SignatureHashType.All),
-            BitcoinMessageFormat.Simple when kind is LockingScriptKind.P2tr => new SimpleProof(_text, Address.Script).HashForTaproot(SignatureHashType.Default),
-            BitcoinMessageFormat.Legacy => new Refusal(RefusalCode.InputUnsupported, "BIP-137 has no signatures for such an address: take BIP-322"),
-            BitcoinMessageFormat.Simple => new Refusal(RefusalCode.InputUnsupported, "the simple form of BIP-322 is for bc1 addresses here: take BIP-137"),
+            BitcoinMessageFormat.Legacy when kind is LockingScriptKind.P2pkh or LockingScriptKind.P2sh or LockingScriptKind.P2wpkh =>
+                LegacyHash,
+            BitcoinMessageFormat.Simple when kind is LockingScriptKind.P2wpkh => new SimpleProof(_text, Address.Script).HashForKey(
+                Address.Script.Payload,
+                SignatureHashType.All
+            ),
+            BitcoinMessageFormat.Simple when kind is LockingScriptKind.P2tr => new SimpleProof(_text, Address.Script).HashForTaproot(
+                SignatureHashType.Default
+            ),
+            BitcoinMessageFormat.Legacy => new Refusal(
+                RefusalCode.InputUnsupported,
+                "BIP-137 has no signatures for such an address: take BIP-322"
+            ),
+            BitcoinMessageFormat.Simple => new Refusal(
+                RefusalCode.InputUnsupported,
+                "the simple form of BIP-322 is for bc1 addresses here: take BIP-137"
+            ),
             _ => throw new ArgumentOutOfRangeException(nameof(format), format, "Not a format."),
         };
     }
@@ -46,7 +58,8 @@ public sealed class BitcoinMessage
     public Outcome<string> Finish(BitcoinMessageFormat format, KeySignature signature)
     {
         ArgumentNullException.ThrowIfNull(signature);
-        if (!SignatureHash(format).Is(out var digest, out var refusal)) return refusal;
+        if (!SignatureHash(format).Is(out var digest, out var refusal))
+            return refusal;
         var bytes = (format, Address.Script.Kind) switch
         {
             (BitcoinMessageFormat.Legacy, _) => LegacyProof.Write(digest, signature, Address.Script),
@@ -64,10 +77,12 @@ public sealed class BitcoinMessage
     public bool Verify(string? signature)
     {
         const string SimplePrefix = "smp";
-        if (signature is null || signature.Length > SimpleProof.MostText) return false;
+        if (signature is null || signature.Length > SimpleProof.MostText)
+            return false;
         var isMarked = signature.StartsWith(SimplePrefix, StringComparison.Ordinal);
         var bytes = new byte[signature.Length];
-        if (!Convert.TryFromBase64String(isMarked ? signature[SimplePrefix.Length..] : signature, bytes, out var length)) return false;
+        if (!Convert.TryFromBase64String(isMarked ? signature[SimplePrefix.Length..] : signature, bytes, out var length))
+            return false;
         return length == LegacyProof.Length && !isMarked
             ? LegacyProof.Verify(LegacyHash, bytes.AsSpan(0, length), Address.Script)
             : new SimpleProof(_text, Address.Script).Verify(bytes.AsMemory(0, length));

@@ -3,7 +3,8 @@ using System.Collections.Immutable;
 namespace VaultGrid.Crypto.Bitcoin;
 
 /// <summary>
-/// The simple form of BIP-322. One transaction, which can never be mined, pays to the address and holds the message's hash; the witness of a second one, which spends it, is the signature.
+/// The simple form of BIP-322. One transaction, which can never be mined, pays to the address and holds the message's hash; the witness of
+/// a second one, which spends it, is the signature.
 /// </summary>
 internal sealed class SimpleProof
 {
@@ -22,12 +23,20 @@ internal sealed class SimpleProof
         ToSpend = new BitcoinTransaction
         {
             Version = 0,
-            Inputs = [new TransactionInput(new Outpoint(default, uint.MaxValue), 0) { Script = (byte[])[0x00, Hash256.Length, .. TapHash.Tagged("BIP0322-signed-message"u8, message).AsSpan()] }],
+            Inputs =
+            [
+                new TransactionInput(new Outpoint(default, uint.MaxValue), 0)
+                {
+                    Script = (byte[])[0x00, Hash256.Length, .. TapHash.Tagged("BIP0322-signed-message"u8, message).AsSpan()],
+                },
+            ],
             Outputs = [new TransactionOutput(0, script.Bytes)],
         };
         ToSign = new BitcoinTransaction
         {
-            Version = 0, Inputs = [new TransactionInput(new Outpoint(ToSpend.Id, 0), 0)], Outputs = [new TransactionOutput(0, (byte[])[OpReturn])],
+            Version = 0,
+            Inputs = [new TransactionInput(new Outpoint(ToSpend.Id, 0), 0)],
+            Outputs = [new TransactionOutput(0, (byte[])[OpReturn])],
         };
         (_hashes, _spent) = (new SignatureHashes(ToSign), new SignatureHashes.SpentOutputs(ToSpend.Outputs));
     }
@@ -45,7 +54,8 @@ internal sealed class SimpleProof
         return writer.ToArray();
     }
 
-    public Hash256 HashForKey(ReadOnlySpan<byte> hashOfKey, SignatureHashType type) => _hashes.Segwit(0, LockingScript.P2pkh(hashOfKey).Bytes.Span, 0, type);
+    public Hash256 HashForKey(ReadOnlySpan<byte> hashOfKey, SignatureHashType type) =>
+        _hashes.Segwit(0, LockingScript.P2pkh(hashOfKey).Bytes.Span, 0, type);
 
     public Hash256 HashForTaproot(SignatureHashType type) => _hashes.Taproot(0, _spent, type);
 
@@ -54,11 +64,14 @@ internal sealed class SimpleProof
     {
         var reader = new BitcoinReader(proof);
         var witness = BitcoinTransaction.ReadWitness(ref reader);
-        if (!reader.IsDone()) return false;
+        if (!reader.IsDone())
+            return false;
         return _script.Kind switch
         {
             LockingScriptKind.P2tr => witness is [var signature] && IsSigned(signature.Span),
-            LockingScriptKind.P2wsh => witness is [{ IsEmpty: true }, .. var signatures, var script] && LockingScript.P2wsh(script.Span).Equals(_script) && IsSigned(signatures, script),
+            LockingScriptKind.P2wsh => witness is [{ IsEmpty: true }, .. var signatures, var script]
+                && LockingScript.P2wsh(script.Span).Equals(_script)
+                && IsSigned(signatures, script),
             LockingScriptKind.P2wpkh or LockingScriptKind.P2sh => witness is [var signature, var key]
                 && PublicKey.Parse(key.Span).Is(out var parsed, out _)
                 && (LockingScript.P2wpkh(parsed).Equals(_script) || BitcoinAccountType.P2shP2wpkh.ScriptOf(parsed).Equals(_script))
@@ -70,22 +83,32 @@ internal sealed class SimpleProof
     private bool IsSigned(ReadOnlySpan<byte> signature)
     {
         var type = signature.Length == SchnorrKeyPair.SignatureLength ? SignatureHashType.Default : SignatureHashType.All;
-        return (type == SignatureHashType.Default || (signature.Length == SchnorrKeyPair.SignatureLength + 1 && signature[^1] == (byte)type))
-            && XOnlyPublicKey.Parse(_script.Payload).Is(out var key, out _) && key.Verify(HashForTaproot(type).AsSpan(), signature[..SchnorrKeyPair.SignatureLength]);
+        return (
+                type == SignatureHashType.Default || (signature.Length == SchnorrKeyPair.SignatureLength + 1 && signature[^1] == (byte)type)
+            )
+            && XOnlyPublicKey.Parse(_script.Payload).Is(out var key, out _)
+            && key.Verify(HashForTaproot(type).AsSpan(), signature[..SchnorrKeyPair.SignatureLength]);
     }
 
     // The signatures stand in the order of their keys, so one pass finds them.
     private bool IsSigned(ImmutableArray<ReadOnlyMemory<byte>> signatures, ReadOnlyMemory<byte> code)
     {
-        if (MultisigScript.Of(code) is not { } script || signatures.Length != script.Needed) return false;
+        if (MultisigScript.Of(code) is not { } script || signatures.Length != script.Needed)
+            return false;
         var (digest, found) = (_hashes.Segwit(0, code.Span, 0, SignatureHashType.All), 0);
         foreach (var key in script.Keys)
-            if (found < signatures.Length && PublicKey.Parse(key.Span).Is(out var parsed, out _) && IsSigned(signatures[found].Span, parsed, digest))
+            if (
+                found < signatures.Length
+                && PublicKey.Parse(key.Span).Is(out var parsed, out _)
+                && IsSigned(signatures[found].Span, parsed, digest)
+            )
                 found++;
         return found == signatures.Length;
     }
 
     // "All signatures must use the SIGHASH_ALL flag."
     private static bool IsSigned(ReadOnlySpan<byte> signature, PublicKey key, Hash256 digest) =>
-        signature is [.., (byte)SignatureHashType.All] && EcdsaSignature.FromDer(signature[..^1]).Is(out var ecdsa, out _) && key.Verify(digest.AsSpan(), ecdsa);
+        signature is [.., (byte)SignatureHashType.All]
+        && EcdsaSignature.FromDer(signature[..^1]).Is(out var ecdsa, out _)
+        && key.Verify(digest.AsSpan(), ecdsa);
 }

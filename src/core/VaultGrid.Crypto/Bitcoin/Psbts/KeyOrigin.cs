@@ -19,15 +19,18 @@ public sealed record KeyOrigin(ReadOnlyMemory<byte> PublicKey, uint Fingerprint,
         {
             var reader = new BitcoinReader(field.Value);
             reader.Take(reader.Count(Hash256.Length) * Hash256.Length);
-            if (Read(field.Detail, reader.Take(reader.Left).Span) is { } origin) yield return origin;
+            if (Read(field.Detail, reader.Take(reader.Left).Span) is { } origin)
+                yield return origin;
         }
     }
 
     private static KeyOrigin? Read(ReadOnlyMemory<byte> key, ReadOnlySpan<byte> origin)
     {
         var steps = new uint[(origin.Length / 4) - 1];
-        if (steps.Length > DerivationPath.MaximumDepth) return null;
-        for (var i = 0; i < steps.Length; i++) steps[i] = BinaryPrimitives.ReadUInt32LittleEndian(origin[(4 * (i + 1))..]);
+        if (steps.Length > DerivationPath.MaximumDepth)
+            return null;
+        for (var i = 0; i < steps.Length; i++)
+            steps[i] = BinaryPrimitives.ReadUInt32LittleEndian(origin[(4 * (i + 1))..]);
         return new KeyOrigin(key, BinaryPrimitives.ReadUInt32BigEndian(origin), new DerivationPath(steps));
     }
 }

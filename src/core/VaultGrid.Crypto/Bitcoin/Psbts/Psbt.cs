@@ -4,18 +4,27 @@ using System.Collections.Immutable;
 namespace VaultGrid.Crypto.Bitcoin;
 
 /// <summary>
-/// A partially signed Bitcoin transaction of version 0 (BIP-174) or 2 (BIP-370), with taproot's fields (BIP-371). Immutable; what nobody here knows is kept and written as it came.
+/// A partially signed Bitcoin transaction of version 0 (BIP-174) or 2 (BIP-370), with taproot's fields (BIP-371). Immutable; what nobody
+/// here knows is kept and written as it came.
 /// </summary>
 public sealed class Psbt
 {
-    /// <summary>The longest PSBT in bytes: room for a few hundred previous transactions of the usual sizes, or a dozen of the largest.</summary>
+    /// <summary>
+    /// The longest PSBT in bytes: room for a few hundred previous transactions of the usual sizes, or a dozen of the largest.
+    /// </summary>
     public const int MaxLength = 16 * 1024 * 1024;
 
     private readonly PsbtMap _globals;
     private readonly SignatureHashes _hashes;
     private readonly Lazy<Outcome<SignatureHashes.SpentOutputs>> _spent;
 
-    internal Psbt(uint version, PsbtMap globals, BitcoinTransaction transaction, ImmutableArray<PsbtInput> inputs, ImmutableArray<PsbtOutput> outputs)
+    internal Psbt(
+        uint version,
+        PsbtMap globals,
+        BitcoinTransaction transaction,
+        ImmutableArray<PsbtInput> inputs,
+        ImmutableArray<PsbtOutput> outputs
+    )
     {
         (Version, _globals, Transaction, Inputs, Outputs) = (version, globals, transaction, inputs, outputs);
         _hashes = new SignatureHashes(transaction);
@@ -37,14 +46,19 @@ public sealed class Psbt
     internal static ReadOnlySpan<byte> Magic => [0x70, 0x73, 0x62, 0x74, 0xFF];
 
     /// <summary>Reads the binary form. Strict: known fields in their form and version, none twice, nothing left over.</summary>
-    /// <returns>The PSBT; <see cref="RefusalCode.TransactionMalformed"/>, <see cref="RefusalCode.InputTooLarge"/> or <see cref="RefusalCode.InputUnsupported"/>.</returns>
+    /// <returns>
+    /// The PSBT; <see cref="RefusalCode.TransactionMalformed"/>, <see cref="RefusalCode.InputTooLarge"/> or
+    /// <see cref="RefusalCode.InputUnsupported"/>.
+    /// </returns>
     public static Outcome<Psbt> Parse(ReadOnlySpan<byte> bytes) => bytes.Length <= MaxLength ? PsbtParser.Take(bytes.ToArray()) : TooLarge;
 
     /// <summary>Reads a file as wallets write it: binary, or Base64 with or without a line's end.</summary>
     public static Outcome<Psbt> Open(ReadOnlySpan<byte> file)
     {
-        if (file.StartsWith(Magic)) return Parse(file);
-        if (file.Length > Base64.GetMaxEncodedToUtf8Length(MaxLength) + 1024) return TooLarge;
+        if (file.StartsWith(Magic))
+            return Parse(file);
+        if (file.Length > Base64.GetMaxEncodedToUtf8Length(MaxLength) + 1024)
+            return TooLarge;
         var text = file.Trim(" \t\r\n"u8);
         var bytes = new byte[Base64.GetMaxDecodedFromUtf8Length(text.Length)];
         return Base64.DecodeFromUtf8(text, bytes, out _, out var written) == System.Buffers.OperationStatus.Done
@@ -57,8 +71,10 @@ public sealed class Psbt
     {
         var writer = new BitcoinWriter().Raw(Magic);
         _globals.Write(writer);
-        foreach (var input in Inputs) input.Map.Write(writer);
-        foreach (var output in Outputs) output.Map.Write(writer);
+        foreach (var input in Inputs)
+            input.Map.Write(writer);
+        foreach (var output in Outputs)
+            output.Map.Write(writer);
         return writer.ToArray();
     }
 
@@ -71,7 +87,10 @@ public sealed class Psbt
     /// <returns>32 bytes; or a refusal where the PSBT doesn't say enough of what is spent.</returns>
     public Outcome<Hash256> SignatureHash(int input, SignatureHashType type) => SignatureHash(input, type, leaf: null);
 
-    /// <summary>This PSBT with signatures in it. Each finds its own input, by its key and by being valid; several of one key come in the order of the inputs.</summary>
+    /// <summary>
+    /// This PSBT with signatures in it. Each finds its own input, by its key and by being valid; several of one key come in the order of
+    /// the inputs.
+    /// </summary>
     /// <returns>The PSBT, or <see cref="RefusalCode.InputMalformed"/>: a signature belongs to no input that waits for it.</returns>
     public Outcome<Psbt> WithSignatures(IEnumerable<KeySignature> signatures)
     {
@@ -82,7 +101,8 @@ public sealed class Psbt
                 return refusal;
 
         // BIP-370: a signature that covers everything ends all additions.
-        const byte MoreInputs = 1, MoreOutputs = 2;
+        const byte MoreInputs = 1,
+            MoreOutputs = 2;
         var globals = _globals.Find(PsbtFields.Global.Modifiable) is { } flags
             ? _globals.With(PsbtFields.Global.Modifiable, [], (byte[])[(byte)(flags.Span[0] & ~(MoreInputs | MoreOutputs))])
             : _globals;
@@ -94,33 +114,41 @@ public sealed class Psbt
     public Outcome<Psbt> Joined(Psbt other)
     {
         ArgumentNullException.ThrowIfNull(other);
-        if (other.Version != Version || other.Transaction.Id != Transaction.Id) return new Refusal(RefusalCode.InputMalformed, "the two PSBTs belong to different transactions");
+        if (other.Version != Version || other.Transaction.Id != Transaction.Id)
+            return new Refusal(RefusalCode.InputMalformed, "the two PSBTs belong to different transactions");
         return new Psbt(
             Version,
             _globals.Joined(other._globals),
             Transaction,
             [.. Inputs.Zip(other.Inputs, (mine, theirs) => mine.With(mine.Map.Joined(theirs.Map)))],
-            [.. Outputs.Zip(other.Outputs, (mine, theirs) => new PsbtOutput(mine.Map.Joined(theirs.Map), mine.Pays))]);
+            [.. Outputs.Zip(other.Outputs, (mine, theirs) => new PsbtOutput(mine.Map.Joined(theirs.Map), mine.Pays))]
+        );
     }
 
     /// <summary>This PSBT with final scripts and witnesses for all inputs that have enough valid signatures.</summary>
-    public Psbt Finalized() => With(_globals, [.. Inputs.Select(input => input.IsFinal ? input.Map : new InputFinalizer(this, input).Run() ?? input.Map)]);
+    public Psbt Finalized() =>
+        With(_globals, [.. Inputs.Select(input => input.IsFinal ? input.Map : new InputFinalizer(this, input).Run() ?? input.Map)]);
 
     /// <summary>The whole transaction, ready for the network.</summary>
     /// <returns>The transaction, or a refusal that names an input which isn't signed yet.</returns>
     public Outcome<BitcoinTransaction> ToTransaction()
     {
         var finished = Finalized();
-        if (finished.Inputs.FirstOrDefault(input => !input.IsFinal) is { } open) return open.Refuse("it isn't signed yet");
+        if (finished.Inputs.FirstOrDefault(input => !input.IsFinal) is { } open)
+            return open.Refuse("it isn't signed yet");
         return new BitcoinTransaction
         {
-            Version = Transaction.Version, LockTime = Transaction.LockTime, Outputs = Transaction.Outputs, Inputs = [.. finished.Inputs.Select(InputFinalizer.Signed)],
+            Version = Transaction.Version,
+            LockTime = Transaction.LockTime,
+            Outputs = Transaction.Outputs,
+            Inputs = [.. finished.Inputs.Select(InputFinalizer.Signed)],
         };
     }
 
     internal Outcome<Hash256> SignatureHash(int input, SignatureHashType type, Hash256? leaf)
     {
-        if (!Inputs[input].Spent.Is(out var spent, out var refusal)) return refusal;
+        if (!Inputs[input].Spent.Is(out var spent, out var refusal))
+            return refusal;
         if (spent.Inner.Kind == LockingScriptKind.P2tr)
         {
             if (type is SignatureHashType.Single or SignatureHashType.SingleAnyoneCanPay && input >= Transaction.Outputs.Length)
@@ -128,20 +156,25 @@ public sealed class Psbt
             return _spent.Value.Is(out var all, out refusal) ? _hashes.Taproot(input, all, type, leaf) : refusal;
         }
 
-        if (spent.Code is not { } code) return Inputs[input].Refuse("it lacks the script that the spent output names");
-        return spent.Inner.IsWitnessProgram ? _hashes.Segwit(input, code.Span, spent.Output.Amount, type) : _hashes.Legacy(input, code.Span, type);
+        if (spent.Code is not { } code)
+            return Inputs[input].Refuse("it lacks the script that the spent output names");
+        return spent.Inner.IsWitnessProgram
+            ? _hashes.Segwit(input, code.Span, spent.Output.Amount, type)
+            : _hashes.Legacy(input, code.Span, type);
     }
 
     private static Refusal TooLarge => new(RefusalCode.InputTooLarge, $"a PSBT has at most {MaxLength} bytes");
 
-    private Psbt With(PsbtMap globals, ImmutableArray<PsbtMap> inputs) => new(Version, globals, Transaction, [.. Inputs.Select((input, i) => input.With(inputs[i]))], Outputs);
+    private Psbt With(PsbtMap globals, ImmutableArray<PsbtMap> inputs) =>
+        new(Version, globals, Transaction, [.. Inputs.Select((input, i) => input.With(inputs[i]))], Outputs);
 
     private Outcome<SignatureHashes.SpentOutputs> Spent()
     {
         var outputs = ImmutableArray.CreateBuilder<TransactionOutput>(Inputs.Length);
         foreach (var input in Inputs)
         {
-            if (!input.Spent.Is(out var spent, out var refusal)) return refusal;
+            if (!input.Spent.Is(out var spent, out var refusal))
+                return refusal;
             outputs.Add(spent.Output);
         }
 

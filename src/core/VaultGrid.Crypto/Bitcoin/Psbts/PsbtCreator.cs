@@ -10,7 +10,8 @@ public sealed class PsbtCreator
 
     private readonly List<TransactionInput> _inputs = [];
     private readonly List<TransactionOutput> _outputs = [];
-    private readonly BitcoinWriter _inputMaps = new(), _outputMaps = new();
+    private readonly BitcoinWriter _inputMaps = new(),
+        _outputMaps = new();
 
     /// <summary>Adds an input that spends an output of <paramref name="previous"/>.</summary>
     public void Spend(BitcoinTransaction previous, uint index, ScriptOrigin origin, uint sequence)
@@ -20,9 +21,15 @@ public sealed class PsbtCreator
         _inputs.Add(new TransactionInput(new Outpoint(previous.Id, index), sequence));
 
         // A taproot signature covers all amounts. Other signers need the previous transaction as proof; its id doesn't depend on witnesses.
-        if (origin.Script.Kind != LockingScriptKind.P2tr) Field(_inputMaps, [Input.PreviousTransaction], WithoutWitnesses(previous).ToBytes());
-        if (origin.Script.IsWitnessProgram || LockingScript.IsProgram(origin.Inner.Span)) Field(_inputMaps, [Input.WitnessOutput], new BitcoinWriter().Output(previous.Outputs[(int)index]).Written);
-        Describe(_inputMaps, origin, new(Input.RedeemScript, Input.WitnessScript, Input.KeyOrigin, Input.TaprootKeyOrigin, Input.TaprootInternalKey));
+        if (origin.Script.Kind != LockingScriptKind.P2tr)
+            Field(_inputMaps, [Input.PreviousTransaction], WithoutWitnesses(previous).ToBytes());
+        if (origin.Script.IsWitnessProgram || LockingScript.IsProgram(origin.Inner.Span))
+            Field(_inputMaps, [Input.WitnessOutput], new BitcoinWriter().Output(previous.Outputs[(int)index]).Written);
+        Describe(
+            _inputMaps,
+            origin,
+            new(Input.RedeemScript, Input.WitnessScript, Input.KeyOrigin, Input.TaprootKeyOrigin, Input.TaprootInternalKey)
+        );
         _inputMaps.U8(EndOfMap);
     }
 
@@ -31,14 +38,21 @@ public sealed class PsbtCreator
     {
         ArgumentNullException.ThrowIfNull(input);
         _inputs.Add(input.Spends);
-        input.Map.Without(type => type is Input.PartialSignature or Input.TaprootSignature or Input.TaprootScriptSignature).Write(_inputMaps);
+        input
+            .Map.Without(type => type is Input.PartialSignature or Input.TaprootSignature or Input.TaprootScriptSignature)
+            .Write(_inputMaps);
     }
 
     /// <summary>Adds an output, with its <paramref name="origin"/> where it is the signers' own.</summary>
     public void Pay(TransactionOutput output, ScriptOrigin? origin = null)
     {
         _outputs.Add(output);
-        if (origin is not null) Describe(_outputMaps, origin, new(Output.RedeemScript, Output.WitnessScript, Output.KeyOrigin, Output.TaprootKeyOrigin, Output.TaprootInternalKey));
+        if (origin is not null)
+            Describe(
+                _outputMaps,
+                origin,
+                new(Output.RedeemScript, Output.WitnessScript, Output.KeyOrigin, Output.TaprootKeyOrigin, Output.TaprootInternalKey)
+            );
         _outputMaps.U8(EndOfMap);
     }
 
@@ -46,17 +60,28 @@ public sealed class PsbtCreator
     public Outcome<Psbt> Create(uint lockTime = 0)
     {
         var writer = new BitcoinWriter().Raw(Psbt.Magic);
-        Field(writer, [Global.Transaction], new BitcoinTransaction { Inputs = [.. _inputs], Outputs = [.. _outputs], LockTime = lockTime }.ToBytes());
+        Field(
+            writer,
+            [Global.Transaction],
+            new BitcoinTransaction
+            {
+                Inputs = [.. _inputs],
+                Outputs = [.. _outputs],
+                LockTime = lockTime,
+            }.ToBytes()
+        );
         return Psbt.Parse(writer.U8(EndOfMap).Raw(_inputMaps.Written).Raw(_outputMaps.Written).Written);
     }
 
     private static void Describe(BitcoinWriter map, ScriptOrigin origin, FieldTypes types)
     {
-        if (!origin.Inner.IsEmpty) Field(map, [origin.Script.IsWitnessProgram ? types.WitnessScript : types.RedeemScript], origin.Inner.Span);
+        if (!origin.Inner.IsEmpty)
+            Field(map, [origin.Script.IsWitnessProgram ? types.WitnessScript : types.RedeemScript], origin.Inner.Span);
         foreach (var key in origin.Keys)
         {
             var path = new BitcoinWriter().U32(BinaryPrimitives.ReverseEndianness(key.Fingerprint));
-            foreach (var step in key.Path.Steps) path.U32(step);
+            foreach (var step in key.Path.Steps)
+                path.U32(step);
             if (origin.Script.Kind == LockingScriptKind.P2tr)
             {
                 const byte NoLeaves = 0;
@@ -73,7 +98,19 @@ public sealed class PsbtCreator
     private static void Field(BitcoinWriter map, ReadOnlySpan<byte> key, ReadOnlySpan<byte> value) => map.Bytes(key).Bytes(value);
 
     private static BitcoinTransaction WithoutWitnesses(BitcoinTransaction whole) =>
-        new() { Version = whole.Version, LockTime = whole.LockTime, Outputs = whole.Outputs, Inputs = [.. whole.Inputs.Select(input => input with { Witness = [] })] };
+        new()
+        {
+            Version = whole.Version,
+            LockTime = whole.LockTime,
+            Outputs = whole.Outputs,
+            Inputs = [.. whole.Inputs.Select(input => input with { Witness = [] })],
+        };
 
-    private readonly record struct FieldTypes(byte RedeemScript, byte WitnessScript, byte KeyOrigin, byte TaprootKeyOrigin, byte TaprootInternalKey);
+    private readonly record struct FieldTypes(
+        byte RedeemScript,
+        byte WitnessScript,
+        byte KeyOrigin,
+        byte TaprootKeyOrigin,
+        byte TaprootInternalKey
+    );
 }

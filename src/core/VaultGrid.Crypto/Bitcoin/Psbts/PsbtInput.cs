@@ -28,7 +28,9 @@ public sealed class PsbtInput
     public bool IsFinal => Map.Find(PsbtFields.Input.FinalScript) is not null || Map.Find(PsbtFields.Input.FinalWitness) is not null;
 
     /// <summary>The output that it spends, with every check that BIP-174 asks of a signer.</summary>
-    /// <returns>The output; <see cref="RefusalCode.TransactionMalformed"/> where the PSBT says too little of it or contradicts itself.</returns>
+    /// <returns>
+    /// The output; <see cref="RefusalCode.TransactionMalformed"/> where the PSBT says too little of it or contradicts itself.
+    /// </returns>
     public Outcome<SpentOutput> Spent => _spent.Value;
 
     internal PsbtMap Map { get; }

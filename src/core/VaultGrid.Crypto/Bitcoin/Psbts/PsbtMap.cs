@@ -10,7 +10,9 @@ namespace VaultGrid.Crypto.Bitcoin;
 /// <param name="Value">The value.</param>
 internal readonly record struct PsbtField(ulong Type, ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Detail, ReadOnlyMemory<byte> Value);
 
-/// <summary>The fields of a PSBT's top, of an input or of an output, in the order in which they came. What nobody here knows stays as it is.</summary>
+/// <summary>
+/// The fields of a PSBT's top, of an input or of an output, in the order in which they came. What nobody here knows stays as it is.
+/// </summary>
 internal sealed class PsbtMap
 {
     private readonly ImmutableArray<PsbtField> _fields;
@@ -25,23 +27,29 @@ internal sealed class PsbtMap
         {
             var type = new BitcoinReader(key);
             fields.Add(new PsbtField(type.CompactSize(), key, type.Take(type.Left), reader.Bytes()));
-            if (type.Fault is not null) reader.Fail("a field's type is written longer than it needs to be");
-            if (!keys.Add(key)) reader.Fail($"the field {Hex.Encode(key.Span)} stands twice");
+            if (type.Fault is not null)
+                reader.Fail("a field's type is written longer than it needs to be");
+            if (!keys.Add(key))
+                reader.Fail($"the field {Hex.Encode(key.Span)} stands twice");
         }
 
         return new PsbtMap(fields.ToImmutable());
     }
 
-    /// <summary>What is wrong with the form of a field that is known, or with its being there in this version; null where nothing is.</summary>
+    /// <summary>
+    /// What is wrong with the form of a field that is known, or with its being there in this version; null where nothing is.
+    /// </summary>
     public string? Fault(IReadOnlyDictionary<ulong, PsbtRule> rules, uint version)
     {
         foreach (var field in _fields)
         {
-            if (!rules.TryGetValue(field.Type, out var rule)) continue;
+            if (!rules.TryGetValue(field.Type, out var rule))
+                continue;
             if (rule.Version is { } only && only != version)
             {
                 // Older programs may have meant something else by the type: a key of another form is none that is known.
-                if (rule.Key(field.Detail)) return $"{rule.Name} has no place in version {version}";
+                if (rule.Key(field.Detail))
+                    return $"{rule.Name} has no place in version {version}";
             }
             else if (!rule.Key(field.Detail) || !rule.Value(field.Value))
             {
@@ -85,7 +93,8 @@ internal sealed class PsbtMap
 
     public void Write(BitcoinWriter writer)
     {
-        foreach (var field in _fields) writer.Bytes(field.Key.Span).Bytes(field.Value.Span);
+        foreach (var field in _fields)
+            writer.Bytes(field.Key.Span).Bytes(field.Value.Span);
         writer.U8(0);
     }
 
@@ -96,7 +105,8 @@ internal sealed class PsbtMap
                 return new PsbtMap(_fields.SetItem(i, added));
 
         var place = _fields.Length;
-        while (place > 0 && _fields[place - 1].Type > added.Type) place--;
+        while (place > 0 && _fields[place - 1].Type > added.Type)
+            place--;
         return new PsbtMap(_fields.Insert(place, added));
     }
 

@@ -14,10 +14,12 @@ internal sealed class SignaturePlaces
         (_psbt, _maps) = (psbt, [.. psbt.Inputs.Select(input => input.Map)]);
         foreach (var input in psbt.Inputs)
         {
-            if (input.IsFinal || !input.Spent.Is(out var spent, out _)) continue;
+            if (input.IsFinal || !input.Spent.Is(out var spent, out _))
+                continue;
             foreach (var name in Names(spent))
             {
-                if (!_waiting.TryGetValue(name, out var inputs)) _waiting.Add(name, inputs = []);
+                if (!_waiting.TryGetValue(name, out var inputs))
+                    _waiting.Add(name, inputs = []);
                 inputs.Add(input.Index);
             }
         }
@@ -30,10 +32,12 @@ internal sealed class SignaturePlaces
     {
         var isTaproot = signature.PublicKey.Length == XOnlyPublicKey.Length;
         var name = Hex.Encode(isTaproot ? signature.PublicKey.Span : Hash160.Of(signature.PublicKey.Span));
-        if (!_waiting.TryGetValue(name, out var inputs)) return Stranger(signature);
+        if (!_waiting.TryGetValue(name, out var inputs))
+            return Stranger(signature);
         for (var i = 0; i < inputs.Count; i++)
         {
-            if (!(isTaproot ? PutSchnorr(inputs[i], signature) : PutEcdsa(inputs[i], signature))) continue;
+            if (!(isTaproot ? PutSchnorr(inputs[i], signature) : PutEcdsa(inputs[i], signature)))
+                continue;
             inputs.RemoveAt(i);
             return null;
         }
@@ -44,10 +48,16 @@ internal sealed class SignaturePlaces
     private bool PutEcdsa(int input, KeySignature signature)
     {
         var type = TypeOf(input, SignatureHashType.All);
-        if (!_psbt.SignatureHash(input, type).Is(out var digest, out _)) return false;
-        if (!PublicKey.Parse(signature.PublicKey.Span).Is(out var key, out _) || !EcdsaSignature.FromCompact(signature.Signature.Span).Is(out var ecdsa, out _)) return false;
+        if (!_psbt.SignatureHash(input, type).Is(out var digest, out _))
+            return false;
+        if (
+            !PublicKey.Parse(signature.PublicKey.Span).Is(out var key, out _)
+            || !EcdsaSignature.FromCompact(signature.Signature.Span).Is(out var ecdsa, out _)
+        )
+            return false;
         ecdsa = ecdsa.ToLowS();
-        if (!key.Verify(digest.AsSpan(), ecdsa)) return false;
+        if (!key.Verify(digest.AsSpan(), ecdsa))
+            return false;
         _maps[input] = _maps[input].With(PsbtFields.Input.PartialSignature, key.Compressed, (byte[])[.. ecdsa.ToDer(), (byte)type]);
         return true;
     }
@@ -55,10 +65,18 @@ internal sealed class SignaturePlaces
     private bool PutSchnorr(int input, KeySignature signature)
     {
         var type = TypeOf(input, SignatureHashType.Default);
-        if (!_psbt.SignatureHash(input, type).Is(out var digest, out _)) return false;
-        if (!XOnlyPublicKey.Parse(signature.PublicKey.Span).Is(out var key, out _) || !key.Verify(digest.AsSpan(), signature.Signature.Span)) return false;
-        _maps[input] = _maps[input].With(
-            PsbtFields.Input.TaprootSignature, [], type == SignatureHashType.Default ? signature.Signature.ToArray() : [.. signature.Signature.Span, (byte)type]);
+        if (!_psbt.SignatureHash(input, type).Is(out var digest, out _))
+            return false;
+        if (
+            !XOnlyPublicKey.Parse(signature.PublicKey.Span).Is(out var key, out _) || !key.Verify(digest.AsSpan(), signature.Signature.Span)
+        )
+            return false;
+        _maps[input] = _maps[input]
+            .With(
+                PsbtFields.Input.TaprootSignature,
+                [],
+                type == SignatureHashType.Default ? signature.Signature.ToArray() : [.. signature.Signature.Span, (byte)type]
+            );
         return true;
     }
 
@@ -67,12 +85,18 @@ internal sealed class SignaturePlaces
         _psbt.Inputs[input].SignatureHashType == (uint)SignatureHashType.All ? SignatureHashType.All : usual;
 
     // What a key is known by in the script that it satisfies: its hash, or itself in taproot.
-    private static IEnumerable<string> Names(SpentOutput spent) => spent.Inner.Kind switch
-    {
-        LockingScriptKind.P2pkh or LockingScriptKind.P2wpkh or LockingScriptKind.P2tr => [Hex.Encode(spent.Inner.Payload)],
-        _ => spent.Code is { } code && MultisigScript.Of(code) is { } several ? several.Keys.Select(key => Hex.Encode(Hash160.Of(key.Span))) : [],
-    };
+    private static IEnumerable<string> Names(SpentOutput spent) =>
+        spent.Inner.Kind switch
+        {
+            LockingScriptKind.P2pkh or LockingScriptKind.P2wpkh or LockingScriptKind.P2tr => [Hex.Encode(spent.Inner.Payload)],
+            _ => spent.Code is { } code && MultisigScript.Of(code) is { } several
+                ? several.Keys.Select(key => Hex.Encode(Hash160.Of(key.Span)))
+                : [],
+        };
 
     private static Refusal Stranger(KeySignature signature) =>
-        new(RefusalCode.InputMalformed, $"no input of the PSBT waits for a signature of the key {Hex.Encode(signature.PublicKey.Span)}, or it is of another transaction");
+        new(
+            RefusalCode.InputMalformed,
+            $"no input of the PSBT waits for a signature of the key {Hex.Encode(signature.PublicKey.Span)}, or it is of another transaction"
+        );
 }

@@ -18,29 +18,31 @@ public sealed class LockingScript : IEquatable<LockingScript>
     public ReadOnlyMemory<byte> Bytes => _bytes;
 
     /// <summary>The hash or key that it names; empty for data and other scripts.</summary>
-    public ReadOnlySpan<byte> Payload => Kind switch
-    {
-        LockingScriptKind.P2pkh => _bytes.Span[3..23],
-        LockingScriptKind.P2sh => _bytes.Span[2..22],
-        LockingScriptKind.P2wpkh or LockingScriptKind.P2wsh or LockingScriptKind.P2tr => _bytes.Span[2..],
-        LockingScriptKind.Data or LockingScriptKind.Other => [],
-        _ => throw new InvalidOperationException("An unlisted form of script."),
-    };
+    public ReadOnlySpan<byte> Payload =>
+        Kind switch
+        {
+            LockingScriptKind.P2pkh => _bytes.Span[3..23],
+            LockingScriptKind.P2sh => _bytes.Span[2..22],
+            LockingScriptKind.P2wpkh or LockingScriptKind.P2wsh or LockingScriptKind.P2tr => _bytes.Span[2..],
+            LockingScriptKind.Data or LockingScriptKind.Other => [],
+            _ => throw new InvalidOperationException("An unlisted form of script."),
+        };
 
     /// <summary>True for a witness program (BIP-141): the signature covers the amount.</summary>
     public bool IsWitnessProgram => IsProgram(_bytes.Span);
 
     /// <summary>The least amount in satoshi that nodes pass on in such an output: below, spending it costs more than it holds.</summary>
-    public ulong Dust => Kind switch
-    {
-        LockingScriptKind.P2pkh => 546,
-        LockingScriptKind.P2sh => 540,
-        LockingScriptKind.P2wpkh => 294,
-        LockingScriptKind.P2wsh or LockingScriptKind.P2tr => 330,
-        LockingScriptKind.Data => 0,
-        LockingScriptKind.Other => 546,
-        _ => throw new InvalidOperationException("An unlisted form of script."),
-    };
+    public ulong Dust =>
+        Kind switch
+        {
+            LockingScriptKind.P2pkh => 546,
+            LockingScriptKind.P2sh => 540,
+            LockingScriptKind.P2wpkh => 294,
+            LockingScriptKind.P2wsh or LockingScriptKind.P2tr => 330,
+            LockingScriptKind.Data => 0,
+            LockingScriptKind.Other => 546,
+            _ => throw new InvalidOperationException("An unlisted form of script."),
+        };
 
     /// <summary>A script as an output holds it.</summary>
     public static LockingScript Of(ReadOnlyMemory<byte> bytes) => new(bytes);
@@ -92,14 +94,15 @@ public sealed class LockingScript : IEquatable<LockingScript>
     internal static bool IsProgram(ReadOnlySpan<byte> script) =>
         script is [0x00 or (>= 0x51 and <= 0x60), var length, ..] && length is >= 2 and <= 40 && script.Length == 2 + length;
 
-    private static LockingScriptKind KindOf(ReadOnlySpan<byte> script) => script switch
-    {
-        [0x76, 0xA9, Hash160.Size, .., 0x88, 0xAC] when script.Length == 25 => LockingScriptKind.P2pkh,
-        [0xA9, Hash160.Size, .., 0x87] when script.Length == 23 => LockingScriptKind.P2sh,
-        [0x00, Hash160.Size, ..] when script.Length == 22 => LockingScriptKind.P2wpkh,
-        [0x00, Hash256.Length, ..] when script.Length == 34 => LockingScriptKind.P2wsh,
-        [0x51, XOnlyPublicKey.Length, ..] when script.Length == 34 => LockingScriptKind.P2tr,
-        [OpReturn, ..] => LockingScriptKind.Data,
-        _ => LockingScriptKind.Other,
-    };
+    private static LockingScriptKind KindOf(ReadOnlySpan<byte> script) =>
+        script switch
+        {
+            [0x76, 0xA9, Hash160.Size, .., 0x88, 0xAC] when script.Length == 25 => LockingScriptKind.P2pkh,
+            [0xA9, Hash160.Size, .., 0x87] when script.Length == 23 => LockingScriptKind.P2sh,
+            [0x00, Hash160.Size, ..] when script.Length == 22 => LockingScriptKind.P2wpkh,
+            [0x00, Hash256.Length, ..] when script.Length == 34 => LockingScriptKind.P2wsh,
+            [0x51, XOnlyPublicKey.Length, ..] when script.Length == 34 => LockingScriptKind.P2tr,
+            [OpReturn, ..] => LockingScriptKind.Data,
+            _ => LockingScriptKind.Other,
+        };
 }

@@ -28,7 +28,8 @@ public static class TapHash
     /// <exception cref="ArgumentException">The script is longer, or the version odd.</exception>
     public static Hash256 Leaf(ReadOnlySpan<byte> script, byte version = Tapscript)
     {
-        if (version % 2 != 0) throw new ArgumentException("A leaf version is even.", nameof(version));
+        if (version % 2 != 0)
+            throw new ArgumentException("A leaf version is even.", nameof(version));
         return script.Length switch
         {
             < 0xFD => Tagged("TapLeaf"u8, [version, (byte)script.Length, .. script]),
@@ -38,9 +39,10 @@ public static class TapHash
     }
 
     /// <summary>The hash of two branches, the smaller first, so that their order plays no part.</summary>
-    public static Hash256 Branch(Hash256 one, Hash256 other) => one.AsSpan().SequenceCompareTo(other.AsSpan()) <= 0
-        ? Tagged("TapBranch"u8, [.. one.AsSpan(), .. other.AsSpan()])
-        : Tagged("TapBranch"u8, [.. other.AsSpan(), .. one.AsSpan()]);
+    public static Hash256 Branch(Hash256 one, Hash256 other) =>
+        one.AsSpan().SequenceCompareTo(other.AsSpan()) <= 0
+            ? Tagged("TapBranch"u8, [.. one.AsSpan(), .. other.AsSpan()])
+            : Tagged("TapBranch"u8, [.. other.AsSpan(), .. one.AsSpan()]);
 
     /// <summary>SHA-256 of BIP-340 under a tag.</summary>
     internal static Hash256 Tagged(ReadOnlySpan<byte> tag, ReadOnlySpan<byte> message)

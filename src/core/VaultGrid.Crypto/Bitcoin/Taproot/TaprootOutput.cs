@@ -21,7 +21,9 @@ public sealed class TaprootOutput
     /// <summary>True where the tweaked point has an odd y: the lowest bit of the first byte of a control block.</summary>
     public bool HasOddY => _point.Compressed[0] == 0x03;
 
-    /// <summary>An output that only the key spends: tweaked with the hash of the key alone, which proves that there is no script (BIP-86).</summary>
+    /// <summary>
+    /// An output that only the key spends: tweaked with the hash of the key alone, which proves that there is no script (BIP-86).
+    /// </summary>
     public static TaprootOutput Of(XOnlyPublicKey internalKey)
     {
         ArgumentNullException.ThrowIfNull(internalKey);
@@ -38,5 +40,6 @@ public sealed class TaprootOutput
     }
 
     // A hash that is not below the order, or that leads to infinity, has a chance of 2^-127: BIP-341 lets it fail.
-    private static TaprootOutput Tweaked(XOnlyPublicKey internalKey, Hash256 tweak) => new(internalKey.TweakAdd(tweak.AsSpan()).Value, tweak);
+    private static TaprootOutput Tweaked(XOnlyPublicKey internalKey, Hash256 tweak) =>
+        new(internalKey.TweakAdd(tweak.AsSpan()).Value, tweak);
 }

@@ -3,8 +3,8 @@ using System.Buffers.Binary;
 namespace VaultGrid.Crypto.Bitcoin;
 
 /// <summary>
-/// Reads Bitcoin's serialisation: little-endian numbers and lengths as CompactSize. The first fault is kept and everything after it reads as empty, so that
-/// whoever reads asks once, at the end.
+/// Reads Bitcoin's serialisation: little-endian numbers and lengths as CompactSize. The first fault is kept and everything after it reads
+/// as empty, so that whoever reads asks once, at the end.
 /// </summary>
 internal struct BitcoinReader(ReadOnlyMemory<byte> source)
 {
@@ -26,20 +26,30 @@ internal struct BitcoinReader(ReadOnlyMemory<byte> source)
     public ulong CompactSize()
     {
         var first = U8();
-        if (first < 0xFD) return first;
-        var (length, least) = first switch { 0xFD => (2, 0xFDUL), 0xFE => (4, 0x1_0000UL), _ => (8, 0x1_0000_0000UL) };
+        if (first < 0xFD)
+            return first;
+        var (length, least) = first switch
+        {
+            0xFD => (2, 0xFDUL),
+            0xFE => (4, 0x1_0000UL),
+            _ => (8, 0x1_0000_0000UL),
+        };
         Span<byte> number = stackalloc byte[8];
         Take(length).Span.CopyTo(number);
         var value = BinaryPrimitives.ReadUInt64LittleEndian(number);
-        if (Fault is null && value < least) Fail("a length is written longer than it needs to be");
+        if (Fault is null && value < least)
+            Fail("a length is written longer than it needs to be");
         return Fault is null ? value : 0;
     }
 
-    /// <summary>How many things follow. Each takes <paramref name="least"/> bytes or more, so a number that can't be true costs nothing.</summary>
+    /// <summary>
+    /// How many things follow. Each takes <paramref name="least"/> bytes or more, so a number that can't be true costs nothing.
+    /// </summary>
     public int Count(int least)
     {
         var count = CompactSize();
-        if (count <= (ulong)(Left / least)) return (int)count;
+        if (count <= (ulong)(Left / least))
+            return (int)count;
         Fail("it ends early");
         return 0;
     }
@@ -71,7 +81,8 @@ internal struct BitcoinReader(ReadOnlyMemory<byte> source)
     /// <summary>Says whether all was read, nothing was left over and no fault was met.</summary>
     public bool IsDone()
     {
-        if (Left > 0) Fail("more follows than belongs to it");
+        if (Left > 0)
+            Fail("more follows than belongs to it");
         return Fault is null;
     }
 }

@@ -12,7 +12,8 @@ public sealed class BitcoinTransaction
     public const int MostStandardWeight = 400_000;
 
     // Outpoint, no script, sequence; amount, no script.
-    private const int LeastInput = 41, LeastOutput = 9;
+    private const int LeastInput = 41,
+        LeastOutput = 9;
 
     private TransactionId? _id;
 
@@ -42,26 +43,35 @@ public sealed class BitcoinTransaction
     /// <summary>Reads a transaction as the network carries it. Strict: one transaction has one encoding.</summary>
     /// <returns>The transaction, or <see cref="RefusalCode.TransactionMalformed"/>.</returns>
     public static Outcome<BitcoinTransaction> Parse(ReadOnlySpan<byte> bytes) =>
-        bytes.Length <= MaxLength ? From(bytes.ToArray()) : new Refusal(RefusalCode.InputTooLarge, $"a Bitcoin transaction has at most {MaxLength} bytes, not {bytes.Length}");
+        bytes.Length <= MaxLength
+            ? From(bytes.ToArray())
+            : new Refusal(RefusalCode.InputTooLarge, $"a Bitcoin transaction has at most {MaxLength} bytes, not {bytes.Length}");
 
     /// <summary>As the network carries it.</summary>
     public byte[] ToBytes() => Serialised(HasWitnesses);
 
     /// <summary>The same without signatures: what signers start from.</summary>
-    internal BitcoinTransaction Unsigned() => new()
-    {
-        Version = Version, Inputs = [.. Inputs.Select(input => new TransactionInput(input.Spends, input.Sequence))], Outputs = Outputs, LockTime = LockTime,
-    };
+    internal BitcoinTransaction Unsigned() =>
+        new()
+        {
+            Version = Version,
+            Inputs = [.. Inputs.Select(input => new TransactionInput(input.Spends, input.Sequence))],
+            Outputs = Outputs,
+            LockTime = LockTime,
+        };
 
     /// <summary>Reads a transaction in place: its scripts are parts of these bytes, which nobody changes any more.</summary>
     /// <param name="owned">The bytes.</param>
-    /// <param name="bare">True where witnesses have no place (BIP-174): then there may be no inputs yet, which would look like the mark of witnesses.</param>
+    /// <param name="bare">
+    /// True where witnesses have no place (BIP-174): then there may be no inputs yet, which would look like the mark of witnesses.
+    /// </param>
     internal static Outcome<BitcoinTransaction> From(ReadOnlyMemory<byte> owned, bool bare = false)
     {
         var reader = new BitcoinReader(owned);
         var version = reader.U32();
         var hasWitnesses = !bare && reader.IsNext([0, 1]);
-        if (hasWitnesses) reader.Take(2);
+        if (hasWitnesses)
+            reader.Take(2);
 
         var inputs = ImmutableArray.CreateBuilder<TransactionInput>(reader.Count(LeastInput));
         for (var left = inputs.Capacity; left > 0; left--)
@@ -72,13 +82,24 @@ public sealed class BitcoinTransaction
         }
 
         var outputs = ImmutableArray.CreateBuilder<TransactionOutput>(reader.Count(LeastOutput));
-        for (var left = outputs.Capacity; left > 0; left--) outputs.Add(new TransactionOutput(reader.U64(), reader.Bytes()));
-        if (hasWitnesses) ReadWitnesses(ref reader, inputs);
+        for (var left = outputs.Capacity; left > 0; left--)
+            outputs.Add(new TransactionOutput(reader.U64(), reader.Bytes()));
+        if (hasWitnesses)
+            ReadWitnesses(ref reader, inputs);
 
-        var transaction = new BitcoinTransaction { Version = version, Inputs = inputs.MoveToImmutable(), Outputs = outputs.MoveToImmutable(), LockTime = reader.U32() };
-        if (!reader.IsDone()) return Malformed(reader.Fault!);
-        if (!bare && (transaction.Inputs.IsEmpty || transaction.Outputs.IsEmpty)) return Malformed("it has no inputs or no outputs");
-        if (transaction.Outputs.Any(output => output.Amount > TransactionOutput.MostAmount)) return Malformed("an output pays more than there can be");
+        var transaction = new BitcoinTransaction
+        {
+            Version = version,
+            Inputs = inputs.MoveToImmutable(),
+            Outputs = outputs.MoveToImmutable(),
+            LockTime = reader.U32(),
+        };
+        if (!reader.IsDone())
+            return Malformed(reader.Fault!);
+        if (!bare && (transaction.Inputs.IsEmpty || transaction.Outputs.IsEmpty))
+            return Malformed("it has no inputs or no outputs");
+        if (transaction.Outputs.Any(output => output.Amount > TransactionOutput.MostAmount))
+            return Malformed("an output pays more than there can be");
         return hasWitnesses && !transaction.HasWitnesses ? Malformed("it has the mark of witnesses and none") : transaction;
     }
 
@@ -87,7 +108,8 @@ public sealed class BitcoinTransaction
         for (var i = 0; i < inputs.Count; i++)
         {
             var items = ReadWitness(ref reader);
-            if (items.Length > 0) inputs[i] = inputs[i] with { Witness = items };
+            if (items.Length > 0)
+                inputs[i] = inputs[i] with { Witness = items };
         }
     }
 
@@ -95,7 +117,8 @@ public sealed class BitcoinTransaction
     internal static ImmutableArray<ReadOnlyMemory<byte>> ReadWitness(ref BitcoinReader reader)
     {
         var items = ImmutableArray.CreateBuilder<ReadOnlyMemory<byte>>(reader.Count(1));
-        for (var left = items.Capacity; left > 0; left--) items.Add(reader.Bytes());
+        for (var left = items.Capacity; left > 0; left--)
+            items.Add(reader.Bytes());
         return items.MoveToImmutable();
     }
 
@@ -103,18 +126,24 @@ public sealed class BitcoinTransaction
     internal static void WriteWitness(BitcoinWriter writer, ImmutableArray<ReadOnlyMemory<byte>> witness)
     {
         writer.CompactSize((ulong)witness.Length);
-        foreach (var item in witness) writer.Bytes(item.Span);
+        foreach (var item in witness)
+            writer.Bytes(item.Span);
     }
 
     private byte[] Serialised(bool withWitnesses)
     {
         var writer = new BitcoinWriter().U32(Version);
-        if (withWitnesses) writer.Raw([0, 1]);
+        if (withWitnesses)
+            writer.Raw([0, 1]);
         writer.CompactSize((ulong)Inputs.Length);
-        foreach (var input in Inputs) writer.Outpoint(input.Spends).Bytes(input.Script.Span).U32(input.Sequence);
+        foreach (var input in Inputs)
+            writer.Outpoint(input.Spends).Bytes(input.Script.Span).U32(input.Sequence);
         writer.CompactSize((ulong)Outputs.Length);
-        foreach (var output in Outputs) writer.Output(output);
-        if (withWitnesses) foreach (var input in Inputs) WriteWitness(writer, input.Witness);
+        foreach (var output in Outputs)
+            writer.Output(output);
+        if (withWitnesses)
+            foreach (var input in Inputs)
+                WriteWitness(writer, input.Witness);
         return writer.U32(LockTime).ToArray();
     }
 

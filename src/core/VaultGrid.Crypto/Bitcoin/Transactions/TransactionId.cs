@@ -1,6 +1,9 @@
 namespace VaultGrid.Crypto.Bitcoin;
 
-/// <summary>The id of a Bitcoin transaction: SHA-256 twice over all but its witnesses. Written backwards and without 0x, as everybody else writes it.</summary>
+/// <summary>
+/// The id of a Bitcoin transaction: SHA-256 twice over all but its witnesses. Written backwards and without 0x, as everybody else writes
+/// it.
+/// </summary>
 /// <param name="Hash">The hash as it was computed, and as transactions hold it.</param>
 public readonly record struct TransactionId(Hash256 Hash)
 {

@@ -7,7 +7,8 @@ using Lanes = System.Runtime.Intrinsics.Vector256<ulong>;
 namespace VaultGrid.Crypto.Bls12381;
 
 /// <summary>
-/// Four products at once, one in each lane of AVX2, in about the time of one. Lanes multiply 32 bits by 32, so each digit is taken as two halves of 28 bits; R stays 2^392.
+/// Four products at once, one in each lane of AVX2, in about the time of one. Lanes multiply 32 bits by 32, so each digit is taken as two
+/// halves of 28 bits; R stays 2^392.
 /// The instructions are the same whatever the elements are.
 /// </summary>
 internal readonly unsafe partial struct Fp
@@ -38,11 +39,24 @@ internal readonly unsafe partial struct Fp
         Gather(a, out products);
     }
 
-    // As the product of one: a row for each half of b, and a reduction after each row. A word gets 14 products below 2^58, 14 below 2^56 and a carry, so it stays below 2^63.
+    // As the product of one: a row for each half of b, and a reduction after each row. A word gets 14 products below 2^58, 14 below 2^56
+    // and a carry, so it stays below 2^63.
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void Multiply(Lanes* a, Lanes* b, Lanes* words)
     {
-        Lanes t0, t1, t2, t3, t4, t5, t6, t7, t8, t9, t10, t11, t12;
+        Lanes t0,
+            t1,
+            t2,
+            t3,
+            t4,
+            t5,
+            t6,
+            t7,
+            t8,
+            t9,
+            t10,
+            t11,
+            t12;
         t0 = t1 = t2 = t3 = t4 = t5 = t6 = t7 = t8 = t9 = t10 = t11 = t12 = Lanes.Zero;
         for (var i = 0; i < Halves; i++)
         {
@@ -78,8 +92,18 @@ internal readonly unsafe partial struct Fp
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void Spread(in Fp a, in Fp b, in Fp c, in Fp d, Lanes* halves)
     {
-        var (d0, d1, d2, d3) = Transpose(Vector256.LoadUnsafe(in a._0), Vector256.LoadUnsafe(in b._0), Vector256.LoadUnsafe(in c._0), Vector256.LoadUnsafe(in d._0));
-        var (d4, d5, d6, _) = Transpose(Vector256.LoadUnsafe(in a._4), Vector256.LoadUnsafe(in b._4), Vector256.LoadUnsafe(in c._4), Vector256.LoadUnsafe(in d._4));
+        var (d0, d1, d2, d3) = Transpose(
+            Vector256.LoadUnsafe(in a._0),
+            Vector256.LoadUnsafe(in b._0),
+            Vector256.LoadUnsafe(in c._0),
+            Vector256.LoadUnsafe(in d._0)
+        );
+        var (d4, d5, d6, _) = Transpose(
+            Vector256.LoadUnsafe(in a._4),
+            Vector256.LoadUnsafe(in b._4),
+            Vector256.LoadUnsafe(in c._4),
+            Vector256.LoadUnsafe(in d._4)
+        );
         var mask = Vector256.Create(HalfMask);
         (halves[0], halves[1]) = (d0 & mask, d0 >>> HalfBits);
         (halves[2], halves[3]) = (d1 & mask, d1 >>> HalfBits);
@@ -90,7 +114,8 @@ internal readonly unsafe partial struct Fp
         (halves[12], halves[13]) = (d6 & mask, d6 >>> HalfBits);
     }
 
-    // Words of a value t below 2p, carried into digits. Lanes shift without a sign, so t - p is t + (R - p), which reaches R unless t is below p.
+    // Words of a value t below 2p, carried into digits. Lanes shift without a sign, so t - p is t + (R - p), which reaches R unless t is
+    // below p.
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void Gather(Lanes* t, out Four<Fp> all)
     {
@@ -118,7 +143,12 @@ internal readonly unsafe partial struct Fp
     private static (Lanes A, Lanes B, Lanes C, Lanes D) Transpose(Lanes a, Lanes b, Lanes c, Lanes d)
     {
         var (evenAB, oddAB, evenCD, oddCD) = (Avx2.UnpackLow(a, b), Avx2.UnpackHigh(a, b), Avx2.UnpackLow(c, d), Avx2.UnpackHigh(c, d));
-        return (Avx2.Permute2x128(evenAB, evenCD, 0x20), Avx2.Permute2x128(oddAB, oddCD, 0x20), Avx2.Permute2x128(evenAB, evenCD, 0x31), Avx2.Permute2x128(oddAB, oddCD, 0x31));
+        return (
+            Avx2.Permute2x128(evenAB, evenCD, 0x20),
+            Avx2.Permute2x128(oddAB, oddCD, 0x20),
+            Avx2.Permute2x128(evenAB, evenCD, 0x31),
+            Avx2.Permute2x128(oddAB, oddCD, 0x31)
+        );
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -4,8 +4,8 @@ using VaultGrid.Crypto.Fields;
 namespace VaultGrid.Crypto.Bls12381;
 
 /// <summary>
-/// Squares, and factors of products that are left unreduced because multiplication has room for them: a left factor may have digits of 58 bits, a right one has
-/// 56, and values of a few p change nothing about the bound of the result, below p·(1 + 2^-6).
+/// Squares, and factors of products that are left unreduced because multiplication has room for them: a left factor may have digits of 58
+/// bits, a right one has 56, and values of a few p change nothing about the bound of the result, below p·(1 + 2^-6).
 /// </summary>
 internal readonly partial struct Fp
 {
@@ -13,7 +13,20 @@ internal readonly partial struct Fp
     public static Fp Square(in Fp a)
     {
         Unsafe.SkipInit(out Columns square);
-        ulong c0 = 0, c1 = 0, c2 = 0, c3 = 0, c4 = 0, c5 = 0, c6 = 0, c7 = 0, c8 = 0, c9 = 0, c10 = 0, c11 = 0, c12 = 0, c13 = 0;
+        ulong c0 = 0,
+            c1 = 0,
+            c2 = 0,
+            c3 = 0,
+            c4 = 0,
+            c5 = 0,
+            c6 = 0,
+            c7 = 0,
+            c8 = 0,
+            c9 = 0,
+            c10 = 0,
+            c11 = 0,
+            c12 = 0,
+            c13 = 0;
 
         var a0 = a._0 << 8;
         c1 += (a._1 * a0) >> 8;
@@ -90,8 +103,8 @@ internal readonly partial struct Fp
     }
 
     /// <summary>a + b with its digits left as they add up, below 2^57: a left factor, and nothing else.</summary>
-    public static Fp UncarriedSum(in Fp a, in Fp b) => new(
-        a._0 + b._0, a._1 + b._1, a._2 + b._2, a._3 + b._3, a._4 + b._4, a._5 + b._5, a._6 + b._6);
+    public static Fp UncarriedSum(in Fp a, in Fp b) =>
+        new(a._0 + b._0, a._1 + b._1, a._2 + b._2, a._3 + b._3, a._4 + b._4, a._5 + b._5, a._6 + b._6);
 
     /// <summary>a + b with digits below 2^56 and the value below 2p: a factor, and nothing else.</summary>
     public static Fp UnreducedSum(in Fp a, in Fp b)
@@ -107,17 +120,19 @@ internal readonly partial struct Fp
     }
 
     /// <summary>
-    /// a - b + 2p with uncarried digits below 2^58: a left factor, and nothing else. 2p is written with every digit but the top at least 2^56 - 1, so that no
-    /// digit of b is larger.
+    /// a - b + 2p with uncarried digits below 2^58: a left factor, and nothing else. 2p is written with every digit but the top at least
+    /// 2^56 - 1, so that no digit of b is larger.
     /// </summary>
-    public static Fp UncarriedDifference(in Fp a, in Fp b) => new(
-        a._0 + 0x1fdffffffff5556 - b._0,
-        a._1 + 0x1fffd62a7ffff72 - b._1,
-        a._2 + 0x141ed61ec483d56 - b._2,
-        a._3 + 0x1e70a257ece61a4 - b._3,
-        a._4 + 0x19759aec8ee9708 - b._4,
-        a._5 + 0x1cd3496374f6c85 - b._5,
-        a._6 + 0x340223d472fe - b._6);
+    public static Fp UncarriedDifference(in Fp a, in Fp b) =>
+        new(
+            a._0 + 0x1fdffffffff5556 - b._0,
+            a._1 + 0x1fffd62a7ffff72 - b._1,
+            a._2 + 0x141ed61ec483d56 - b._2,
+            a._3 + 0x1e70a257ece61a4 - b._3,
+            a._4 + 0x19759aec8ee9708 - b._4,
+            a._5 + 0x1cd3496374f6c85 - b._5,
+            a._6 + 0x340223d472fe - b._6
+        );
 
     // Montgomery's reduction of fourteen words below 2^62 that make up a number below p^2.
     private static Fp Reduce(in Columns columns)

@@ -10,7 +10,8 @@ namespace VaultGrid.Crypto.Bls12381;
 /// and is always canonical: digits below 2^56, value below p.
 /// </summary>
 /// <remarks>
-/// No operation branches on, or indexes by, an element. <c>Parse</c> and the constants of the curve are the only callers that hold public values alone.
+/// No operation branches on, or indexes by, an element. <c>Parse</c> and the constants of the curve are the only callers that hold public
+/// values alone.
 /// </remarks>
 [StructLayout(LayoutKind.Sequential)]
 [SkipLocalsInit]
@@ -31,7 +32,14 @@ internal readonly partial struct Fp
     // -1/p mod 2^56
     private const ulong NegativeInverse = 0xf3fffcfffcfffd;
 
-    private readonly ulong _0, _1, _2, _3, _4, _5, _6, _zero;
+    private readonly ulong _0,
+        _1,
+        _2,
+        _3,
+        _4,
+        _5,
+        _6,
+        _zero;
 
     // Written as the two vectors that it is copied as: a processor stalls where one load takes in several stores that it has just made.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -88,9 +96,16 @@ internal readonly partial struct Fp
 
     public static Fp operator *(in Fp a, in Fp b)
     {
-        // Bound of a word before its digit is shifted out: 7 rows, each adding at most four numbers below 2^56 (one below 2^58, should a be uncarried) and a
-        // carry, stay below 2^62. Bound of the result: (a·b + m·p) / R < p·(1 + 6p/R) < 2p for a < 3p, b < 2p and m < R.
-        ulong t0 = 0, t1 = 0, t2 = 0, t3 = 0, t4 = 0, t5 = 0, t6 = 0, t7;
+        // Bound of a word before its digit is shifted out: 7 rows, each adding at most four numbers below 2^56 (one below 2^58, should a be
+        // uncarried) and a carry, stay below 2^62. Bound of the result: (a·b + m·p) / R < p·(1 + 6p/R) < 2p for a < 3p, b < 2p and m < R.
+        ulong t0 = 0,
+            t1 = 0,
+            t2 = 0,
+            t3 = 0,
+            t4 = 0,
+            t5 = 0,
+            t6 = 0,
+            t7;
         ref var b0 = ref Unsafe.AsRef(in b._0);
         for (var i = 0; i < 7; i++)
         {
@@ -136,9 +151,16 @@ internal readonly partial struct Fp
     /// <summary>a·b + c·d with a single reduction.</summary>
     public static Fp SumOfProducts(in Fp a, in Fp b, in Fp c, in Fp d)
     {
-        // As above with twice the products, and digits of a or c of up to 58 bits: words stay below 7·(2·2^58 + 4·2^56) + carries < 2^62. With a below 4p
-        // the result is below p·(1 + 5p/R) < 2p.
-        ulong t0 = 0, t1 = 0, t2 = 0, t3 = 0, t4 = 0, t5 = 0, t6 = 0, t7;
+        // As above with twice the products, and digits of a or c of up to 58 bits: words stay below 7·(2·2^58 + 4·2^56) + carries < 2^62.
+        // With a below 4p the result is below p·(1 + 5p/R) < 2p.
+        ulong t0 = 0,
+            t1 = 0,
+            t2 = 0,
+            t3 = 0,
+            t4 = 0,
+            t5 = 0,
+            t6 = 0,
+            t7;
         ref var b0 = ref Unsafe.AsRef(in b._0);
         ref var d0 = ref Unsafe.AsRef(in d._0);
         for (var i = 0; i < 7; i++)
@@ -198,19 +220,23 @@ internal readonly partial struct Fp
     }
 
     /// <inheritdoc cref="IField{T}.Select"/>
-    public static Fp Select(in Fp no, in Fp yes, ulong mask) => new(
-        no._0 ^ ((no._0 ^ yes._0) & mask),
-        no._1 ^ ((no._1 ^ yes._1) & mask),
-        no._2 ^ ((no._2 ^ yes._2) & mask),
-        no._3 ^ ((no._3 ^ yes._3) & mask),
-        no._4 ^ ((no._4 ^ yes._4) & mask),
-        no._5 ^ ((no._5 ^ yes._5) & mask),
-        no._6 ^ ((no._6 ^ yes._6) & mask));
+    public static Fp Select(in Fp no, in Fp yes, ulong mask) =>
+        new(
+            no._0 ^ ((no._0 ^ yes._0) & mask),
+            no._1 ^ ((no._1 ^ yes._1) & mask),
+            no._2 ^ ((no._2 ^ yes._2) & mask),
+            no._3 ^ ((no._3 ^ yes._3) & mask),
+            no._4 ^ ((no._4 ^ yes._4) & mask),
+            no._5 ^ ((no._5 ^ yes._5) & mask),
+            no._6 ^ ((no._6 ^ yes._6) & mask)
+        );
 
     public ulong IsZeroMask => Radix56.IsZeroMask(_0 | _1 | _2 | _3 | _4 | _5 | _6);
 
-    public ulong EqualMask(in Fp other) => Radix56.IsZeroMask(
-        (_0 ^ other._0) | (_1 ^ other._1) | (_2 ^ other._2) | (_3 ^ other._3) | (_4 ^ other._4) | (_5 ^ other._5) | (_6 ^ other._6));
+    public ulong EqualMask(in Fp other) =>
+        Radix56.IsZeroMask(
+            (_0 ^ other._0) | (_1 ^ other._1) | (_2 ^ other._2) | (_3 ^ other._3) | (_4 ^ other._4) | (_5 ^ other._5) | (_6 ^ other._6)
+        );
 
     // Carries words of up to 63 bits into digits; the value is below 2p.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -236,13 +262,29 @@ internal readonly partial struct Fp
     // s where the sign is all ones, else d; only the lower 56 bits of each word belong to the digit, the rest was carried on.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Fp Choose(
-        long s0, long s1, long s2, long s3, long s4, long s5, long s6,
-        long d0, long d1, long d2, long d3, long d4, long d5, long d6, long sign) => new(
-        (ulong)(d0 ^ ((d0 ^ s0) & sign)) & Radix56.Mask,
-        (ulong)(d1 ^ ((d1 ^ s1) & sign)) & Radix56.Mask,
-        (ulong)(d2 ^ ((d2 ^ s2) & sign)) & Radix56.Mask,
-        (ulong)(d3 ^ ((d3 ^ s3) & sign)) & Radix56.Mask,
-        (ulong)(d4 ^ ((d4 ^ s4) & sign)) & Radix56.Mask,
-        (ulong)(d5 ^ ((d5 ^ s5) & sign)) & Radix56.Mask,
-        (ulong)(d6 ^ ((d6 ^ s6) & sign)) & Radix56.Mask);
+        long s0,
+        long s1,
+        long s2,
+        long s3,
+        long s4,
+        long s5,
+        long s6,
+        long d0,
+        long d1,
+        long d2,
+        long d3,
+        long d4,
+        long d5,
+        long d6,
+        long sign
+    ) =>
+        new(
+            (ulong)(d0 ^ ((d0 ^ s0) & sign)) & Radix56.Mask,
+            (ulong)(d1 ^ ((d1 ^ s1) & sign)) & Radix56.Mask,
+            (ulong)(d2 ^ ((d2 ^ s2) & sign)) & Radix56.Mask,
+            (ulong)(d3 ^ ((d3 ^ s3) & sign)) & Radix56.Mask,
+            (ulong)(d4 ^ ((d4 ^ s4) & sign)) & Radix56.Mask,
+            (ulong)(d5 ^ ((d5 ^ s5) & sign)) & Radix56.Mask,
+            (ulong)(d6 ^ ((d6 ^ s6) & sign)) & Radix56.Mask
+        );
 }

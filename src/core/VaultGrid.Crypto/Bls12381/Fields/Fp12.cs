@@ -3,7 +3,9 @@ using System.Runtime.InteropServices;
 
 namespace VaultGrid.Crypto.Bls12381;
 
-/// <summary>Fp12 = Fp6[w] / (w^2 - v): C0 + C1·w. Pairings have their values here; those are public, still nothing branches on them.</summary>
+/// <summary>
+/// Fp12 = Fp6[w] / (w^2 - v): C0 + C1·w. Pairings have their values here; those are public, still nothing branches on them.
+/// </summary>
 [StructLayout(LayoutKind.Sequential)]
 [SkipLocalsInit]
 internal readonly struct Fp12(in Fp6 c0, in Fp6 c1)
@@ -13,7 +15,8 @@ internal readonly struct Fp12(in Fp6 c0, in Fp6 c1)
 
     // (p - 1)/6
     private static readonly byte[] SixthOfOrder = Fp.Exponent(
-        "045582fc5eeaa66f0c849bf3b5e1f223e613e1eb7deb831fe688231ad3c82906051caaaa72e3555549aa7ffffffff1c7");
+        "045582fc5eeaa66f0c849bf3b5e1f223e613e1eb7deb831fe688231ad3c82906051caaaa72e3555549aa7ffffffff1c7"
+    );
 
     // w^p = w·γ for γ = ξ^((p-1)/6), as w^6 = ξ; so the i-th power of w is multiplied by the i-th power of γ.
     private static readonly Fp2[] Gamma = Powers(Fp2.Power(new Fp2(Fp.One, Fp.One), SixthOfOrder));
@@ -54,13 +57,15 @@ internal readonly struct Fp12(in Fp6 c0, in Fp6 c1)
     }
 
     /// <summary>a^p.</summary>
-    public Fp12 Frobenius() => new(
-        new Fp6(C0.C0.Conjugate(), C0.C1.Conjugate() * Gamma[2], C0.C2.Conjugate() * Gamma[4]),
-        new Fp6(C1.C0.Conjugate() * Gamma[1], C1.C1.Conjugate() * Gamma[3], C1.C2.Conjugate() * Gamma[5]));
+    public Fp12 Frobenius() =>
+        new(
+            new Fp6(C0.C0.Conjugate(), C0.C1.Conjugate() * Gamma[2], C0.C2.Conjugate() * Gamma[4]),
+            new Fp6(C1.C0.Conjugate() * Gamma[1], C1.C1.Conjugate() * Gamma[3], C1.C2.Conjugate() * Gamma[5])
+        );
 
     /// <summary>
-    /// The square of an element of the cyclotomic subgroup, of order p^4 - p^2 + 1 (Granger and Scott 2009/565, 3.2): three squarings in Fp4,
-    /// seen as Fp2[s] / (s^2 - ξ), of the pairs (g0, h1), (h0, g2), (g1, h2) for a = g + h·w.
+    /// The square of an element of the cyclotomic subgroup, of order p^4 - p^2 + 1 (Granger and Scott 2009/565, 3.2): three squarings in
+    /// Fp4, seen as Fp2[s] / (s^2 - ξ), of the pairs (g0, h1), (h0, g2), (g1, h2) for a = g + h·w.
     /// </summary>
     public static Fp12 CyclotomicSquare(in Fp12 a)
     {
@@ -70,7 +75,8 @@ internal readonly struct Fp12(in Fp6 c0, in Fp6 c1)
 
         return new(
             new Fp6(ThriceMinusTwice(t0, a.C0.C0), ThriceMinusTwice(t2, a.C0.C1), ThriceMinusTwice(t4, a.C0.C2)),
-            new Fp6(ThricePlusTwice(t5.TimesXi(), a.C1.C0), ThricePlusTwice(t1, a.C1.C1), ThricePlusTwice(t3, a.C1.C2)));
+            new Fp6(ThricePlusTwice(t5.TimesXi(), a.C1.C0), ThricePlusTwice(t1, a.C1.C1), ThricePlusTwice(t3, a.C1.C2))
+        );
     }
 
     public bool Equals(in Fp12 other) => C0.Equals(other.C0) & C1.Equals(other.C1);
@@ -93,7 +99,8 @@ internal readonly struct Fp12(in Fp6 c0, in Fp6 c1)
     {
         var powers = new Fp2[6];
         powers[0] = Fp2.One;
-        for (var i = 1; i < powers.Length; i++) powers[i] = powers[i - 1] * gamma;
+        for (var i = 1; i < powers.Length; i++)
+            powers[i] = powers[i - 1] * gamma;
         return powers;
     }
 }

@@ -23,8 +23,9 @@ internal readonly struct Fp2(in Fp c0, in Fp c1) : ICoordinate<Fp2>
 
     public static Fp2 operator -(in Fp2 a) => new(-a.C0, -a.C1);
 
-    // u^2 = -1. Without lanes each coordinate is one sum of two products with one reduction: as many word products as Karatsuba with three reductions, and none of its
-    // additions. (Karatsuba with two reductions saves a sixth of the word products, and was no faster: what it saves it spends on moving words.)
+    // u^2 = -1. Without lanes each coordinate is one sum of two products with one reduction: as many word products as Karatsuba with three
+    // reductions, and none of its additions. (Karatsuba with two reductions saves a sixth of the word products, and was no faster: what it
+    // saves it spends on moving words.)
     public static Fp2 operator *(in Fp2 a, in Fp2 b)
     {
         if (Fp.HasLanes)
@@ -52,15 +53,22 @@ internal readonly struct Fp2(in Fp c0, in Fp c1) : ICoordinate<Fp2>
     public static (Fp2 A, Fp2 B) Squares(in Fp2 a, in Fp2 b)
     {
         Fp.Products(
-            Fp.UncarriedDifference(a.C0, a.C1), Fp.UnreducedSum(a.C0, a.C1), Fp.UncarriedSum(a.C0, a.C0), a.C1,
-            Fp.UncarriedDifference(b.C0, b.C1), Fp.UnreducedSum(b.C0, b.C1), Fp.UncarriedSum(b.C0, b.C0), b.C1, out var products);
+            Fp.UncarriedDifference(a.C0, a.C1),
+            Fp.UnreducedSum(a.C0, a.C1),
+            Fp.UncarriedSum(a.C0, a.C0),
+            a.C1,
+            Fp.UncarriedDifference(b.C0, b.C1),
+            Fp.UnreducedSum(b.C0, b.C1),
+            Fp.UncarriedSum(b.C0, b.C0),
+            b.C1,
+            out var products
+        );
         return (new(products.A, products.B), new(products.C, products.D));
     }
 
     public static Fp2 Double(in Fp2 a) => a + a;
 
-    public static Fp2 Select(in Fp2 no, in Fp2 yes, ulong mask) =>
-        new(Fp.Select(no.C0, yes.C0, mask), Fp.Select(no.C1, yes.C1, mask));
+    public static Fp2 Select(in Fp2 no, in Fp2 yes, ulong mask) => new(Fp.Select(no.C0, yes.C0, mask), Fp.Select(no.C1, yes.C1, mask));
 
     // (a0 - a1·u) / (a0^2 + a1^2)
     public static Fp2 Invert(in Fp2 a)
@@ -87,7 +95,8 @@ internal readonly struct Fp2(in Fp c0, in Fp c1) : ICoordinate<Fp2>
             for (var bit = 7; bit >= 0; bit--)
             {
                 result = Square(result);
-                if (((octet >> bit) & 1) != 0) result *= a;
+                if (((octet >> bit) & 1) != 0)
+                    result *= a;
             }
         }
 
@@ -98,7 +107,8 @@ internal readonly struct Fp2(in Fp c0, in Fp c1) : ICoordinate<Fp2>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out Fp2 value)
     {
         value = default;
-        if (bytes.Length != ByteLength || !Fp.TryRead(bytes[..Fp.Length], out var c1) || !Fp.TryRead(bytes[Fp.Length..], out var c0)) return false;
+        if (bytes.Length != ByteLength || !Fp.TryRead(bytes[..Fp.Length], out var c1) || !Fp.TryRead(bytes[Fp.Length..], out var c0))
+            return false;
         value = new(c0, c1);
         return true;
     }

@@ -4,7 +4,8 @@ namespace VaultGrid.Crypto.Bls12381;
 public static class BlsLagrange
 {
     /// <summary>
-    /// The coefficients λ_i with f(at) = Σ λ_i·f(points[i]) for every polynomial f of lower degree than there are points: λ_i = Π (at - x_j) / (x_i - x_j) over j ≠ i.
+    /// The coefficients λ_i with f(at) = Σ λ_i·f(points[i]) for every polynomial f of lower degree than there are points: λ_i = Π (at -
+    /// x_j) / (x_i - x_j) over j ≠ i.
     /// </summary>
     /// <param name="points">At least one; where shares live, so never 0 and no two equal modulo r.</param>
     /// <param name="at">0 for the shared secret, a party's index for its share.</param>
@@ -12,9 +13,12 @@ public static class BlsLagrange
     public static Outcome<BlsScalar[]> Coefficients(IReadOnlyList<BlsScalar> points, BlsScalar at = default)
     {
         ArgumentNullException.ThrowIfNull(points);
-        if (points.Count == 0) return new Refusal(RefusalCode.InputMalformed, "interpolation needs a point");
-        if (points.Any(p => p.IsZero)) return new Refusal(RefusalCode.InputMalformed, "a share has the index 0, which is the secret's own");
-        if (points.Distinct().Count() != points.Count) return new Refusal(RefusalCode.InputMalformed, "two shares have the same index");
+        if (points.Count == 0)
+            return new Refusal(RefusalCode.InputMalformed, "interpolation needs a point");
+        if (points.Any(p => p.IsZero))
+            return new Refusal(RefusalCode.InputMalformed, "a share has the index 0, which is the secret's own");
+        if (points.Distinct().Count() != points.Count)
+            return new Refusal(RefusalCode.InputMalformed, "two shares have the same index");
 
         var coefficients = new BlsScalar[points.Count];
         for (var i = 0; i < coefficients.Length; i++)
@@ -22,7 +26,8 @@ public static class BlsLagrange
             var (above, below) = (BlsScalar.One, BlsScalar.One);
             for (var j = 0; j < coefficients.Length; j++)
             {
-                if (j == i) continue;
+                if (j == i)
+                    continue;
                 above *= at - points[j];
                 below *= points[i] - points[j];
             }

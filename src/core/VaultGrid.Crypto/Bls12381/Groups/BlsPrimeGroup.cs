@@ -4,7 +4,9 @@ using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Crypto.Bls12381;
 
-/// <summary>G1 or G2 as threshold protocols see groups. Points are kept in memory as they are computed with, and made affine when they are encoded.</summary>
+/// <summary>
+/// G1 or G2 as threshold protocols see groups. Points are kept in memory as they are computed with, and made affine when they are encoded.
+/// </summary>
 internal sealed class BlsPrimeGroup<TField, TCurve> : PrimeGroup
     where TField : unmanaged, ICoordinate<TField>
     where TCurve : unmanaged, ICurve<TField>
@@ -35,7 +37,8 @@ internal sealed class BlsPrimeGroup<TField, TCurve> : PrimeGroup
     internal override byte[]? SumPoints(IReadOnlyList<byte[]> points)
     {
         var sum = Projective<TField, TCurve>.Infinity;
-        foreach (var point in points) sum += Load(point);
+        foreach (var point in points)
+            sum += Load(point);
         return Store(sum);
     }
 
@@ -45,21 +48,27 @@ internal sealed class BlsPrimeGroup<TField, TCurve> : PrimeGroup
 
     internal override byte[]? MultiplyPoint(byte[] point, SecretBytes scalar) => Checked(Multiplication.Multiply(Load(point), scalar));
 
-    internal override byte[]? MultiplyGeneratorVarTime(ReadOnlySpan<byte> scalar) => Store(_multiples.Value.MultiplyVarTime(Public(scalar)));
+    internal override byte[]? MultiplyGeneratorVarTime(ReadOnlySpan<byte> scalar) =>
+        Store(_multiples.Value.MultiplyVarTime(Public(scalar)));
 
-    internal override byte[]? MultiplyPointVarTime(byte[] point, ReadOnlySpan<byte> scalar) => Store(LinearCombination.ComputeVarTime<TField, TCurve>([Load(point)], [Public(scalar)]));
+    internal override byte[]? MultiplyPointVarTime(byte[] point, ReadOnlySpan<byte> scalar) =>
+        Store(LinearCombination.ComputeVarTime<TField, TCurve>([Load(point)], [Public(scalar)]));
 
     // A fault may have moved it to a weaker curve, where it tells about the scalar.
     private byte[]? Checked(in Projective<TField, TCurve> product)
     {
-        if (!product.IsOnCurve || !_isInGroup(product)) throw new InvalidOperationException($"A multiplication in {Name} left the group.");
+        if (!product.IsOnCurve || !_isInGroup(product))
+            throw new InvalidOperationException($"A multiplication in {Name} left the group.");
         return Store(product);
     }
 
     private static Residue<GroupOrder> Public(ReadOnlySpan<byte> scalar) =>
-        Residue<GroupOrder>.TryRead(scalar, out var k) ? k : throw new ArgumentException("The scalar is not below the order.", nameof(scalar));
+        Residue<GroupOrder>.TryRead(scalar, out var k)
+            ? k
+            : throw new ArgumentException("The scalar is not below the order.", nameof(scalar));
 
-    private static ref readonly Projective<TField, TCurve> Load(byte[] point) => ref MemoryMarshal.AsRef<Projective<TField, TCurve>>(point.AsSpan());
+    private static ref readonly Projective<TField, TCurve> Load(byte[] point) =>
+        ref MemoryMarshal.AsRef<Projective<TField, TCurve>>(point.AsSpan());
 
     private static byte[]? Store(in Projective<TField, TCurve> point) =>
         point.IsInfinity ? null : MemoryMarshal.AsBytes(new ReadOnlySpan<Projective<TField, TCurve>>(in point)).ToArray();

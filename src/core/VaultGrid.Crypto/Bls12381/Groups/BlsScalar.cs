@@ -3,7 +3,9 @@ using VaultGrid.Crypto.Fields;
 
 namespace VaultGrid.Crypto.Bls12381;
 
-/// <summary>A public number modulo r: a party's index, a BlsLagrange coefficient, a challenge. For secrets there is <see cref="BlsSecretScalar"/>.</summary>
+/// <summary>
+/// A public number modulo r: a party's index, a BlsLagrange coefficient, a challenge. For secrets there is <see cref="BlsSecretScalar"/>.
+/// </summary>
 public readonly struct BlsScalar : IEquatable<BlsScalar>
 {
     /// <summary>Bytes of a scalar.</summary>

@@ -8,8 +8,8 @@ using VaultGrid.Crypto.Groups;
 namespace VaultGrid.Crypto.Bls12381;
 
 /// <summary>
-/// A secret number modulo r, in locked memory, with arithmetic in constant time whose every result is in locked memory as well. What a computation
-/// leaves on the stack is overwritten before it returns.
+/// A secret number modulo r, in locked memory, with arithmetic in constant time whose every result is in locked memory as well. What a
+/// computation leaves on the stack is overwritten before it returns.
 /// </summary>
 [DebuggerDisplay("BlsSecretScalar(redacted)")]
 public sealed class BlsSecretScalar : IDisposable
@@ -20,9 +20,7 @@ public sealed class BlsSecretScalar : IDisposable
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     private readonly SecretBytes _limbs = new(Unsafe.SizeOf<Residue<GroupOrder>>());
 
-    private BlsSecretScalar()
-    {
-    }
+    private BlsSecretScalar() { }
 
     // The representation, in its locked place.
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
@@ -46,7 +44,8 @@ public sealed class BlsSecretScalar : IDisposable
         var scalar = new BlsSecretScalar();
         try
         {
-            if (Residue<GroupOrder>.TryRead(bytes, out scalar.Value)) return scalar;
+            if (Residue<GroupOrder>.TryRead(bytes, out scalar.Value))
+                return scalar;
             scalar.Dispose();
             return new Refusal(RefusalCode.InputMalformed, "a scalar has 32 bytes and is below the group order");
         }
@@ -80,9 +79,11 @@ public sealed class BlsSecretScalar : IDisposable
     public static BlsSecretScalar From(SecretScalar scalar)
     {
         ArgumentNullException.ThrowIfNull(scalar);
-        if (scalar.Group != BlsGroups.G1 && scalar.Group != BlsGroups.G2) throw new ArgumentException($"A scalar of {scalar.Group} is none of BLS12-381.", nameof(scalar));
+        if (scalar.Group != BlsGroups.G1 && scalar.Group != BlsGroups.G2)
+            throw new ArgumentException($"A scalar of {scalar.Group} is none of BLS12-381.", nameof(scalar));
         var copy = new BlsSecretScalar();
-        if (!Residue<GroupOrder>.TryRead(scalar.Bytes.Span, out copy.Value)) throw new ArgumentException("The scalar is not below the order.", nameof(scalar));
+        if (!Residue<GroupOrder>.TryRead(scalar.Bytes.Span, out copy.Value))
+            throw new ArgumentException("The scalar is not below the order.", nameof(scalar));
         GC.KeepAlive(scalar);
         StackResidue.Wipe();
         return copy;

@@ -13,16 +13,18 @@ internal static class CurveParameter
     private const ulong Reciprocal = 0x381204ca56cd56b5;
 
     /// <summary>
-    /// The four digits of a scalar in base z, the least first; r = z^4 - z^2 + 1 is below z^4. No instruction of variable time: division is by
-    /// a reciprocal.
+    /// The four digits of a scalar in base z, the least first; r = z^4 - z^2 + 1 is below z^4. No instruction of variable time: division is
+    /// by a reciprocal.
     /// </summary>
     public static void Digits(in Residue<GroupOrder> scalar, Span<ulong> digits)
     {
         Span<byte> bytes = stackalloc byte[Residue<GroupOrder>.Length];
         scalar.Write(bytes);
         Span<ulong> words = stackalloc ulong[4];
-        for (var i = 0; i < 4; i++) words[i] = System.Buffers.Binary.BinaryPrimitives.ReadUInt64BigEndian(bytes[(24 - (8 * i))..]);
-        for (var i = 0; i < 4; i++) digits[i] = DivideInPlace(words);
+        for (var i = 0; i < 4; i++)
+            words[i] = System.Buffers.Binary.BinaryPrimitives.ReadUInt64BigEndian(bytes[(24 - (8 * i))..]);
+        for (var i = 0; i < 4; i++)
+            digits[i] = DivideInPlace(words);
         bytes.Clear();
         words.Clear();
     }
@@ -36,7 +38,8 @@ internal static class CurveParameter
         for (var bit = 62; bit >= 0; bit--)
         {
             result = Projective<TField, TCurve>.Double(result);
-            if (((Z >> bit) & 1) != 0) result += point;
+            if (((Z >> bit) & 1) != 0)
+                result += point;
         }
 
         return result;
@@ -46,12 +49,13 @@ internal static class CurveParameter
     private static ulong DivideInPlace(Span<ulong> words)
     {
         ulong remainder = 0;
-        for (var i = words.Length - 1; i >= 0; i--) words[i] = Divide(remainder, words[i], out remainder);
+        for (var i = words.Length - 1; i >= 0; i--)
+            words[i] = Divide(remainder, words[i], out remainder);
         return remainder;
     }
 
-    // Two words by one, Möller and Granlund, "Improved division by invariant integers", algorithm 4, its two corrections multiplied by a bit. z has its top
-    // bit set, and u1 < z.
+    // Two words by one, Möller and Granlund, "Improved division by invariant integers", algorithm 4, its two corrections multiplied by a
+    // bit. z has its top bit set, and u1 < z.
     private static ulong Divide(ulong u1, ulong u0, out ulong remainder)
     {
         var q = ((UInt128)Reciprocal * u1) + new UInt128(u1, u0);

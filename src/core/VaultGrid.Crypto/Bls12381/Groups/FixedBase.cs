@@ -6,8 +6,9 @@ using VaultGrid.Crypto.Fields;
 namespace VaultGrid.Crypto.Bls12381;
 
 /// <summary>
-/// Products of one point that never changes, such as a generator: all multiples that a window can ask for are there from the start, so a product takes additions alone. The parts that the
-/// endomorphism splits a scalar into share one table; it is applied to their sums (Yao's method with the splitting of <see cref="Multiplication"/>).
+/// Products of one point that never changes, such as a generator: all multiples that a window can ask for are there from the start, so a
+/// product takes additions alone. The parts that the endomorphism splits a scalar into share one table; it is applied to their sums (Yao's
+/// method with the splitting of <see cref="Multiplication"/>).
 /// </summary>
 /// <remarks>The point is in the group of order r: the endomorphism is a multiplication there only.</remarks>
 internal sealed class FixedBase<TField, TCurve>
@@ -15,7 +16,9 @@ internal sealed class FixedBase<TField, TCurve>
     where TCurve : unmanaged, ICurve<TField>
 {
     // For each window of 4 bits, from the lowest: 0 to 15 times 16^window times the point.
-    private readonly Projective<TField, TCurve>[] _table = new Projective<TField, TCurve>[TCurve.PartBits / Multiplication.Window * Multiplication.TableSize];
+    private readonly Projective<TField, TCurve>[] _table = new Projective<TField, TCurve>[
+        TCurve.PartBits / Multiplication.Window * Multiplication.TableSize
+    ];
 
     public FixedBase(in Projective<TField, TCurve> point)
     {
@@ -23,15 +26,19 @@ internal sealed class FixedBase<TField, TCurve>
         for (var first = 0; first < _table.Length; first += Multiplication.TableSize)
         {
             _table[first] = Projective<TField, TCurve>.Infinity;
-            for (var i = 1; i < Multiplication.TableSize; i++) _table[first + i] = _table[first + i - 1] + unit;
+            for (var i = 1; i < Multiplication.TableSize; i++)
+                _table[first + i] = _table[first + i - 1] + unit;
             unit = _table[first + Multiplication.TableSize - 1] + unit;
         }
     }
 
-    /// <summary>k·P for a secret k in its encoding, 32 bytes, below r: the same field operations and memory accesses whatever k is.</summary>
+    /// <summary>
+    /// k·P for a secret k in its encoding, 32 bytes, below r: the same field operations and memory accesses whatever k is.
+    /// </summary>
     public Projective<TField, TCurve> Multiply(SecretBytes scalar)
     {
-        if (!Residue<GroupOrder>.TryRead(scalar.Span, out var k)) throw new ArgumentException("The scalar is not below the order.", nameof(scalar));
+        if (!Residue<GroupOrder>.TryRead(scalar.Span, out var k))
+            throw new ArgumentException("The scalar is not below the order.", nameof(scalar));
         try
         {
             var result = Core(k);
@@ -61,7 +68,8 @@ internal sealed class FixedBase<TField, TCurve>
             for (var (first, rest) = (0, k[part]); rest != 0; first += Multiplication.TableSize, rest >>= Multiplication.Window)
             {
                 var digit = (int)(rest & (Multiplication.TableSize - 1));
-                if (digit != 0) result += _table[first + digit];
+                if (digit != 0)
+                    result += _table[first + digit];
             }
         }
 

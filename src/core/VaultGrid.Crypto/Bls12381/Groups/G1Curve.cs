@@ -11,9 +11,11 @@ internal readonly struct G1Curve : ICurve<Fp>
 
     public static Fp B { get; } = Fp.From(4);
 
-    public static Projective<Fp, G1Curve> Generator { get; } = new(
-        Fp.From("17f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb"),
-        Fp.From("08b3f481e3aaa0f1a09e30ed741d8ae4fcf5e095d5d00af600db18cb2c04b3edd03cc744a2888ae40caa232946c5e7e1"));
+    public static Projective<Fp, G1Curve> Generator { get; } =
+        new(
+            Fp.From("17f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb"),
+            Fp.From("08b3f481e3aaa0f1a09e30ed741d8ae4fcf5e095d5d00af600db18cb2c04b3edd03cc744a2888ae40caa232946c5e7e1")
+        );
 
     public static int Parts => 2;
 
@@ -30,8 +32,7 @@ internal readonly struct G1Curve : ICurve<Fp>
 
     // -φ is multiplication by x^2 = z^2.
     public static void Step<TCurve>(in Projective<Fp, TCurve> point, out Projective<Fp, TCurve> result)
-        where TCurve : struct, ICurve<Fp> =>
-        result = new(point.X * Beta, -point.Y, point.Z);
+        where TCurve : struct, ICurve<Fp> => result = new(point.X * Beta, -point.Y, point.Z);
 
     // k = (d0 + d1·z) + (d2 + d3·z)·z^2; both parts are below z^2 < 2^128.
     [SkipLocalsInit]

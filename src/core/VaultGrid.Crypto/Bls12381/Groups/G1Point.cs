@@ -2,7 +2,9 @@ using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Crypto.Bls12381;
 
-/// <summary>An element of G1, the subgroup of y^2 = x^3 + 4 over Fp. Every instance is in the group of order r: whatever is read is checked.</summary>
+/// <summary>
+/// An element of G1, the subgroup of y^2 = x^3 + 4 over Fp. Every instance is in the group of order r: whatever is read is checked.
+/// </summary>
 public sealed class G1Point : IEquatable<G1Point>
 {
     /// <summary>Bytes of the compressed form.</summary>
@@ -43,11 +45,14 @@ public sealed class G1Point : IEquatable<G1Point>
     public static G1Point From(GroupElement element)
     {
         ArgumentNullException.ThrowIfNull(element);
-        if (element.Group != BlsGroups.G1) throw new ArgumentException($"An element of {element.Group} is none of G1.", nameof(element));
+        if (element.Group != BlsGroups.G1)
+            throw new ArgumentException($"An element of {element.Group} is none of G1.", nameof(element));
         return element.IsIdentity ? Identity : new(BlsPrimeGroup<Fp, G1Curve>.ValueOf(element));
     }
 
-    /// <summary>Hashes to the group: BLS12381G1_XMD:SHA-256_SSWU_RO_ (RFC 9380, 8.8.1), in a time that depends on the length only.</summary>
+    /// <summary>
+    /// Hashes to the group: BLS12381G1_XMD:SHA-256_SSWU_RO_ (RFC 9380, 8.8.1), in a time that depends on the length only.
+    /// </summary>
     /// <param name="message">Any length.</param>
     /// <param name="tag">The domain separation tag, at least one byte, unique to the use.</param>
     public static G1Point Hash(ReadOnlySpan<byte> message, ReadOnlySpan<byte> tag) => new(G1Suite.Hash(message, tag));
@@ -57,7 +62,8 @@ public sealed class G1Point : IEquatable<G1Point>
     {
         ArgumentNullException.ThrowIfNull(points);
         var sum = Projective<Fp, G1Curve>.Infinity;
-        foreach (var point in points) sum += point.Value;
+        foreach (var point in points)
+            sum += point.Value;
         return new(sum);
     }
 
@@ -89,14 +95,17 @@ public sealed class G1Point : IEquatable<G1Point>
     public G1Point Negate() => new(-Value);
 
     /// <summary>k times this point for a secret k, in constant time. The result is public.</summary>
-    /// <exception cref="InvalidOperationException">The result is no element of the group: the computation was disturbed, and nothing of it is handed out.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// The result is no element of the group: the computation was disturbed, and nothing of it is handed out.
+    /// </exception>
     public G1Point Multiply(BlsSecretScalar k)
     {
         ArgumentNullException.ThrowIfNull(k);
         var result = k.Multiply<Fp, G1Curve>(Value);
 
         // A fault during the multiplication may move it to a weaker curve, where the result tells about k.
-        if (!result.IsOnCurve || !G1Curve.IsInGroup(result)) throw new InvalidOperationException("A multiplication in G1 left the group.");
+        if (!result.IsOnCurve || !G1Curve.IsInGroup(result))
+            throw new InvalidOperationException("A multiplication in G1 left the group.");
         return new(result);
     }
 
@@ -120,7 +129,8 @@ public sealed class G1Point : IEquatable<G1Point>
 
     private static Outcome<G1Point> Admit(string? fault, in Projective<Fp, G1Curve> point)
     {
-        if (fault is null && !G1Curve.IsInGroup(point)) fault = "the point is on the curve, but not in the group G1";
+        if (fault is null && !G1Curve.IsInGroup(point))
+            fault = "the point is on the curve, but not in the group G1";
         return fault is null ? new G1Point(point) : new Refusal(RefusalCode.InputMalformed, fault);
     }
 }

@@ -2,7 +2,10 @@ using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Crypto.Bls12381;
 
-/// <summary>An element of G2, the subgroup of the twist y^2 = x^3 + 4(1 + u) over Fp2. Every instance is in the group of order r: whatever is read is checked.</summary>
+/// <summary>
+/// An element of G2, the subgroup of the twist y^2 = x^3 + 4(1 + u) over Fp2. Every instance is in the group of order r: whatever is read
+/// is checked.
+/// </summary>
 public sealed class G2Point : IEquatable<G2Point>
 {
     /// <summary>Bytes of the compressed form.</summary>
@@ -43,11 +46,14 @@ public sealed class G2Point : IEquatable<G2Point>
     public static G2Point From(GroupElement element)
     {
         ArgumentNullException.ThrowIfNull(element);
-        if (element.Group != BlsGroups.G2) throw new ArgumentException($"An element of {element.Group} is none of G2.", nameof(element));
+        if (element.Group != BlsGroups.G2)
+            throw new ArgumentException($"An element of {element.Group} is none of G2.", nameof(element));
         return element.IsIdentity ? Identity : new(BlsPrimeGroup<Fp2, G2Curve>.ValueOf(element));
     }
 
-    /// <summary>Hashes to the group: BLS12381G2_XMD:SHA-256_SSWU_RO_ (RFC 9380, 8.8.2), in a time that depends on the length only.</summary>
+    /// <summary>
+    /// Hashes to the group: BLS12381G2_XMD:SHA-256_SSWU_RO_ (RFC 9380, 8.8.2), in a time that depends on the length only.
+    /// </summary>
     /// <param name="message">Any length.</param>
     /// <param name="tag">The domain separation tag, at least one byte, unique to the use.</param>
     public static G2Point Hash(ReadOnlySpan<byte> message, ReadOnlySpan<byte> tag) => new(G2Suite.Hash(message, tag));
@@ -57,7 +63,8 @@ public sealed class G2Point : IEquatable<G2Point>
     {
         ArgumentNullException.ThrowIfNull(points);
         var sum = Projective<Fp2, G2Curve>.Infinity;
-        foreach (var point in points) sum += point.Value;
+        foreach (var point in points)
+            sum += point.Value;
         return new(sum);
     }
 
@@ -89,14 +96,17 @@ public sealed class G2Point : IEquatable<G2Point>
     public G2Point Negate() => new(-Value);
 
     /// <summary>k times this point for a secret k, in constant time. The result is public.</summary>
-    /// <exception cref="InvalidOperationException">The result is no element of the group: the computation was disturbed, and nothing of it is handed out.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// The result is no element of the group: the computation was disturbed, and nothing of it is handed out.
+    /// </exception>
     public G2Point Multiply(BlsSecretScalar k)
     {
         ArgumentNullException.ThrowIfNull(k);
         var result = k.Multiply<Fp2, G2Curve>(Value);
 
         // A fault during the multiplication may move it to a weaker curve, where the result tells about k.
-        if (!result.IsOnCurve || !G2Curve.IsInGroup(result)) throw new InvalidOperationException("A multiplication in G2 left the group.");
+        if (!result.IsOnCurve || !G2Curve.IsInGroup(result))
+            throw new InvalidOperationException("A multiplication in G2 left the group.");
         return new(result);
     }
 
@@ -120,7 +130,8 @@ public sealed class G2Point : IEquatable<G2Point>
 
     private static Outcome<G2Point> Admit(string? fault, in Projective<Fp2, G2Curve> point)
     {
-        if (fault is null && !G2Curve.IsInGroup(point)) fault = "the point is on the curve, but not in the group G2";
+        if (fault is null && !G2Curve.IsInGroup(point))
+            fault = "the point is on the curve, but not in the group G2";
         return fault is null ? new G2Point(point) : new Refusal(RefusalCode.InputMalformed, fault);
     }
 }

@@ -12,13 +12,17 @@ internal static class LinearCombination
     private const int TableSize = 1 << (NafWidth - 2);
 
     public static Projective<TField, TCurve> ComputeVarTime<TField, TCurve>(
-        ReadOnlySpan<Projective<TField, TCurve>> points, ReadOnlySpan<Residue<GroupOrder>> scalars)
+        ReadOnlySpan<Projective<TField, TCurve>> points,
+        ReadOnlySpan<Residue<GroupOrder>> scalars
+    )
         where TField : unmanaged, IField<TField>
         where TCurve : unmanaged, ICurve<TField>
     {
-        if (points.Length != scalars.Length) throw new ArgumentException($"{points.Length} points and {scalars.Length} scalars.", nameof(scalars));
+        if (points.Length != scalars.Length)
+            throw new ArgumentException($"{points.Length} points and {scalars.Length} scalars.", nameof(scalars));
         var parts = new UInt128[points.Length * TCurve.Parts];
-        for (var i = 0; i < points.Length; i++) TCurve.Split(scalars[i], parts.AsSpan(i * TCurve.Parts, TCurve.Parts));
+        for (var i = 0; i < points.Length; i++)
+            TCurve.Split(scalars[i], parts.AsSpan(i * TCurve.Parts, TCurve.Parts));
         return points.Length < BucketsFrom ? Interleave(points, parts) : FillBuckets(points, parts);
     }
 
@@ -44,30 +48,36 @@ internal static class LinearCombination
         {
             var first = i * TCurve.Parts * TableSize;
             var largest = Largest(digits.AsSpan(i * TCurve.Parts * length, TCurve.Parts * length));
-            if (largest == 0) continue;
+            if (largest == 0)
+                continue;
             tables[first] = points[i];
             if (largest > 1)
             {
                 var twice = Projective<TField, TCurve>.Double(points[i]);
-                for (var j = 1; j <= largest / 2; j++) tables[first + j] = tables[first + j - 1] + twice;
+                for (var j = 1; j <= largest / 2; j++)
+                    tables[first + j] = tables[first + j - 1] + twice;
             }
 
             for (var part = 1; part < TCurve.Parts; part++)
             {
                 var from = first + (part * TableSize);
-                for (var j = 0; j <= largest / 2; j++) TCurve.Step(tables[from + j - TableSize], out tables[from + j]);
+                for (var j = 0; j <= largest / 2; j++)
+                    TCurve.Step(tables[from + j - TableSize], out tables[from + j]);
             }
         }
 
         var sum = Projective<TField, TCurve>.Infinity;
         for (var bit = highest; bit >= 0; bit--)
         {
-            if (bit != highest) sum = Projective<TField, TCurve>.Double(sum);
+            if (bit != highest)
+                sum = Projective<TField, TCurve>.Double(sum);
             for (var i = 0; i < parts.Length; i++)
             {
                 var digit = digits[(i * length) + bit];
-                if (digit > 0) sum += tables[(i * TableSize) + (digit / 2)];
-                else if (digit < 0) sum -= tables[(i * TableSize) + (-digit / 2)];
+                if (digit > 0)
+                    sum += tables[(i * TableSize) + (digit / 2)];
+                else if (digit < 0)
+                    sum -= tables[(i * TableSize) + (-digit / 2)];
             }
         }
 
@@ -77,7 +87,8 @@ internal static class LinearCombination
     private static int Largest(ReadOnlySpan<sbyte> digits)
     {
         var largest = 0;
-        foreach (var digit in digits) largest = Math.Max(largest, Math.Abs((int)digit));
+        foreach (var digit in digits)
+            largest = Math.Max(largest, Math.Abs((int)digit));
         return largest;
     }
 
@@ -91,7 +102,8 @@ internal static class LinearCombination
             if ((k & 1) != 0)
             {
                 var digit = (int)(k & ((1 << NafWidth) - 1));
-                if (digit >= 1 << (NafWidth - 1)) digit -= 1 << NafWidth;
+                if (digit >= 1 << (NafWidth - 1))
+                    digit -= 1 << NafWidth;
                 digits[i] = (sbyte)digit;
                 if (digit > 0)
                 {
@@ -100,7 +112,8 @@ internal static class LinearCombination
                 else
                 {
                     var next = k + (UInt128)(-digit);
-                    if (next < k) overflow = (UInt128)1 << 127;
+                    if (next < k)
+                        overflow = (UInt128)1 << 127;
                     k = next;
                 }
             }
@@ -118,8 +131,10 @@ internal static class LinearCombination
         var bases = new Projective<TField, TCurve>[parts.Length];
         for (var i = 0; i < bases.Length; i++)
         {
-            if (i % TCurve.Parts == 0) bases[i] = points[i / TCurve.Parts];
-            else TCurve.Step(bases[i - 1], out bases[i]);
+            if (i % TCurve.Parts == 0)
+                bases[i] = points[i / TCurve.Parts];
+            else
+                TCurve.Step(bases[i - 1], out bases[i]);
         }
 
         var window = Math.Clamp(BitOperations.Log2((uint)parts.Length) - 2, 4, 12);
@@ -127,12 +142,14 @@ internal static class LinearCombination
         var sum = Projective<TField, TCurve>.Infinity;
         for (var shift = (TCurve.PartBits - 1) / window * window; shift >= 0; shift -= window)
         {
-            for (var i = 0; i < window; i++) sum = Projective<TField, TCurve>.Double(sum);
+            for (var i = 0; i < window; i++)
+                sum = Projective<TField, TCurve>.Double(sum);
             Array.Fill(buckets, Projective<TField, TCurve>.Infinity);
             for (var i = 0; i < parts.Length; i++)
             {
                 var digit = (int)((ulong)(parts[i] >> shift) & ((1UL << window) - 1));
-                if (digit != 0) buckets[digit] += bases[i];
+                if (digit != 0)
+                    buckets[digit] += bases[i];
             }
 
             var running = Projective<TField, TCurve>.Infinity;

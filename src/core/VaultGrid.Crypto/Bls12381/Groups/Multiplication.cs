@@ -16,8 +16,9 @@ internal static class Multiplication
     public const int TableSize = 1 << Window;
 
     /// <summary>
-    /// Splits k by the endomorphism into parts (Gallant, Lambert, Vanstone; Galbraith, Lin, Scott 2008/194), and adds, window by window from the top, one
-    /// entry of each part's table. A table is read as a whole, and entry 0 is infinity: the formulas are complete, so nothing is skipped.
+    /// Splits k by the endomorphism into parts (Gallant, Lambert, Vanstone; Galbraith, Lin, Scott 2008/194), and adds, window by window
+    /// from the top, one entry of each part's table. A table is read as a whole, and entry 0 is infinity: the formulas are complete, so
+    /// nothing is skipped.
     /// </summary>
     /// <remarks>The point is in the group of order r: the endomorphism is a multiplication there only.</remarks>
     public static Projective<TField, TCurve> Multiply<TField, TCurve>(in Projective<TField, TCurve> point, in Residue<GroupOrder> scalar)
@@ -26,7 +27,8 @@ internal static class Multiplication
     {
         var result = Core(point, scalar);
 
-        // The frames below held windows of k and sums that give them away. They are gone, and what comes next there may be a long time coming.
+        // The frames below held windows of k and sums that give them away. They are gone, and what comes next there may be a long time
+        // coming.
         StackResidue.Wipe();
         return result;
     }
@@ -36,7 +38,8 @@ internal static class Multiplication
         where TField : unmanaged, IField<TField>
         where TCurve : unmanaged, ICurve<TField>
     {
-        if (!Residue<GroupOrder>.TryRead(scalar.Span, out var k)) throw new ArgumentException("The scalar is not below the order.", nameof(scalar));
+        if (!Residue<GroupOrder>.TryRead(scalar.Span, out var k))
+            throw new ArgumentException("The scalar is not below the order.", nameof(scalar));
         try
         {
             return Multiply(point, k);
@@ -67,12 +70,14 @@ internal static class Multiplication
             tables[i + 1] = tables[i] + point;
         }
 
-        for (var i = TableSize; i < tables.Length; i++) TCurve.Step(tables[i - TableSize], out tables[i]);
+        for (var i = TableSize; i < tables.Length; i++)
+            TCurve.Step(tables[i - TableSize], out tables[i]);
 
         var sum = Projective<TField, TCurve>.Infinity;
         for (var shift = TCurve.PartBits - Window; shift >= 0; shift -= Window)
         {
-            for (var i = 0; i < Window; i++) sum = Projective<TField, TCurve>.Double(sum);
+            for (var i = 0; i < Window; i++)
+                sum = Projective<TField, TCurve>.Double(sum);
             for (var part = 0; part < parts; part++)
             {
                 var digit = (ulong)(k[part] >> shift) & (TableSize - 1);
@@ -102,7 +107,8 @@ internal static class Multiplication
                 kept.CopyTo(words[at..]);
             }
 
-            for (; at < words.Length; at++) words[at] |= entry[at] & mask;
+            for (; at < words.Length; at++)
+                words[at] |= entry[at] & mask;
         }
 
         return found;

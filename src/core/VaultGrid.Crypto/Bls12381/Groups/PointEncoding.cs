@@ -1,8 +1,9 @@
 namespace VaultGrid.Crypto.Bls12381;
 
 /// <summary>
-/// The encodings of the ZCash protocol specification (5.4.9.2), also appendix C of draft-irtf-cfrg-pairing-friendly-curves: three flags in the top
-/// bits of the first byte, then x, and y where it is not compressed. Points are public; a point has exactly one encoding of each kind.
+/// The encodings of the ZCash protocol specification (5.4.9.2), also appendix C of draft-irtf-cfrg-pairing-friendly-curves: three flags in
+/// the top bits of the first byte, then x, and y where it is not compressed. Points are public; a point has exactly one encoding of each
+/// kind.
 /// </summary>
 internal static class PointEncoding<TField, TCurve>
     where TField : unmanaged, ICoordinate<TField>
@@ -17,19 +18,27 @@ internal static class PointEncoding<TField, TCurve>
     public static string? Decompress(ReadOnlySpan<byte> bytes, out Projective<TField, TCurve> point)
     {
         point = Projective<TField, TCurve>.Infinity;
-        if (bytes.Length != TField.ByteLength) return $"a compressed point has {TField.ByteLength} bytes, not {bytes.Length}";
+        if (bytes.Length != TField.ByteLength)
+            return $"a compressed point has {TField.ByteLength} bytes, not {bytes.Length}";
         var flags = bytes[0] & Flags;
-        if ((flags & CompressedFlag) == 0) return "the point is not marked as compressed";
+        if ((flags & CompressedFlag) == 0)
+            return "the point is not marked as compressed";
         if ((flags & InfinityFlag) != 0)
-            return flags == (CompressedFlag | InfinityFlag) && IsZeroBelowFlags(bytes) ? null : "the point at infinity carries more than its flag";
+            return flags == (CompressedFlag | InfinityFlag) && IsZeroBelowFlags(bytes)
+                ? null
+                : "the point at infinity carries more than its flag";
 
-        if (!ReadBelowFlags(bytes, out var x)) return "the coordinate x is not below the modulus";
+        if (!ReadBelowFlags(bytes, out var x))
+            return "the coordinate x is not below the modulus";
         var square = (TField.Square(x) * x) + TCurve.B;
-        if (!TField.TryRoot(square, out var y)) return "no point of the curve has this x";
+        if (!TField.TryRoot(square, out var y))
+            return "no point of the curve has this x";
         var mayBeGreater = y.IsZeroMask == 0;
         var wantGreater = (flags & GreaterFlag) != 0;
-        if (wantGreater && !mayBeGreater) return "the sign of zero is set";
-        if ((y.IsGreaterMask != 0) != wantGreater) y = -y;
+        if (wantGreater && !mayBeGreater)
+            return "the sign of zero is set";
+        if ((y.IsGreaterMask != 0) != wantGreater)
+            y = -y;
         point = new(x, y);
         return null;
     }
@@ -38,12 +47,17 @@ internal static class PointEncoding<TField, TCurve>
     public static string? Read(ReadOnlySpan<byte> bytes, out Projective<TField, TCurve> point)
     {
         point = Projective<TField, TCurve>.Infinity;
-        if (bytes.Length != 2 * TField.ByteLength) return $"an uncompressed point has {2 * TField.ByteLength} bytes, not {bytes.Length}";
+        if (bytes.Length != 2 * TField.ByteLength)
+            return $"an uncompressed point has {2 * TField.ByteLength} bytes, not {bytes.Length}";
         var flags = bytes[0] & Flags;
-        if (flags == InfinityFlag) return IsZeroBelowFlags(bytes) ? null : "the point at infinity carries more than its flag";
-        if (flags != 0) return "an uncompressed point has flags it must not have";
-        if (!ReadBelowFlags(bytes[..TField.ByteLength], out var x)) return "the coordinate x is not below the modulus";
-        if (!TField.TryRead(bytes[TField.ByteLength..], out var y)) return "the coordinate y is not below the modulus";
+        if (flags == InfinityFlag)
+            return IsZeroBelowFlags(bytes) ? null : "the point at infinity carries more than its flag";
+        if (flags != 0)
+            return "an uncompressed point has flags it must not have";
+        if (!ReadBelowFlags(bytes[..TField.ByteLength], out var x))
+            return "the coordinate x is not below the modulus";
+        if (!TField.TryRead(bytes[TField.ByteLength..], out var y))
+            return "the coordinate y is not below the modulus";
         point = new(x, y);
         return point.IsOnCurve ? null : "the point is not on the curve";
     }
@@ -52,11 +66,13 @@ internal static class PointEncoding<TField, TCurve>
     {
         var bytes = new byte[TField.ByteLength];
         bytes[0] = CompressedFlag | InfinityFlag;
-        if (point.IsInfinity) return bytes;
+        if (point.IsInfinity)
+            return bytes;
         point.ToAffine(out var x, out var y);
         x.Write(bytes);
         bytes[0] |= CompressedFlag;
-        if (y.IsGreaterMask != 0) bytes[0] |= GreaterFlag;
+        if (y.IsGreaterMask != 0)
+            bytes[0] |= GreaterFlag;
         return bytes;
     }
 
@@ -64,7 +80,8 @@ internal static class PointEncoding<TField, TCurve>
     {
         var bytes = new byte[2 * TField.ByteLength];
         bytes[0] = InfinityFlag;
-        if (point.IsInfinity) return bytes;
+        if (point.IsInfinity)
+            return bytes;
         point.ToAffine(out var x, out var y);
         x.Write(bytes);
         y.Write(bytes.AsSpan(TField.ByteLength));

@@ -5,9 +5,11 @@ using VaultGrid.Crypto.Fields;
 namespace VaultGrid.Crypto.Bls12381;
 
 /// <summary>
-/// A point in homogeneous coordinates: x = X/Z, y = Y/Z, infinity is (0 : 1 : 0). The formulas are those of Renes, Costello and Batina (2015/1060, section 3.3:
+/// A point in homogeneous coordinates: x = X/Z, y = Y/Z, infinity is (0 : 1 : 0). The formulas are those of Renes, Costello and Batina
+/// (2015/1060, section 3.3:
 /// algorithms 7 and 9 for a = 0). They are complete unless the difference of two points has order two; both curves here have odd order
-/// (x is even, so both cofactors and r are odd), so they hold for every pair, infinity and equal points included, and nothing ever branches.
+/// (x is even, so both cofactors and r are odd), so they hold for every pair, infinity and equal points included, and nothing ever
+/// branches.
 /// </summary>
 [StructLayout(LayoutKind.Sequential)]
 [SkipLocalsInit]
@@ -20,9 +22,7 @@ internal readonly struct Projective<TField, TCurve>(in TField x, in TField y, in
     public readonly TField Z = z;
 
     public Projective(in TField x, in TField y)
-        : this(x, y, TField.One)
-    {
-    }
+        : this(x, y, TField.One) { }
 
     public static Projective<TField, TCurve> Infinity => new(default, TField.One, default);
 
@@ -57,8 +57,8 @@ internal readonly struct Projective<TField, TCurve>(in TField x, in TField y, in
         return new(TField.Double(second.A), second.B + second.C, second.D);
     }
 
-    public static Projective<TField, TCurve> Select(in Projective<TField, TCurve> no, in Projective<TField, TCurve> yes, ulong mask) => new(
-        TField.Select(no.X, yes.X, mask), TField.Select(no.Y, yes.Y, mask), TField.Select(no.Z, yes.Z, mask));
+    public static Projective<TField, TCurve> Select(in Projective<TField, TCurve> no, in Projective<TField, TCurve> yes, ulong mask) =>
+        new(TField.Select(no.X, yes.X, mask), TField.Select(no.Y, yes.Y, mask), TField.Select(no.Z, yes.Z, mask));
 
     public bool IsInfinity => Z.IsZeroMask != 0;
 

@@ -9,7 +9,8 @@ internal readonly struct G1Suite : ISwuSuite<Fp>
 
     public static Fp A { get; } = Fp.From("144698a3b8e9433d693a02c96d4982b0ea985383ee66a8d8e8981aefd881ac98936f8da0e0f97f5cf428082d584c1d");
 
-    public static Fp B { get; } = Fp.From("12e2908d11688030018b12e8753eee3b2016c1f0f24f4070a0b9c14fcef35ef55a23215a316ceaa5d1cc48e98e172be0");
+    public static Fp B { get; } =
+        Fp.From("12e2908d11688030018b12e8753eee3b2016c1f0f24f4070a0b9c14fcef35ef55a23215a316ceaa5d1cc48e98e172be0");
 
     public static Fp Z { get; } = Fp.From(11);
 

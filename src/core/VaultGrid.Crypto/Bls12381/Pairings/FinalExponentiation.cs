@@ -2,7 +2,9 @@ using System.Runtime.CompilerServices;
 
 namespace VaultGrid.Crypto.Bls12381;
 
-/// <summary>f^(3·(p^12 - 1)/r): onto the group of order r. 3 does not divide r, so this is a pairing as good as the one without the 3.</summary>
+/// <summary>
+/// f^(3·(p^12 - 1)/r): onto the group of order r. 3 does not divide r, so this is a pairing as good as the one without the 3.
+/// </summary>
 internal static class FinalExponentiation
 {
     [SkipLocalsInit]
@@ -27,7 +29,8 @@ internal static class FinalExponentiation
         for (var bit = 62; bit >= 0; bit--)
         {
             result = Fp12.CyclotomicSquare(result);
-            if (((CurveParameter.Z >> bit) & 1) != 0) result *= g;
+            if (((CurveParameter.Z >> bit) & 1) != 0)
+                result *= g;
         }
 
         return result.Conjugate();

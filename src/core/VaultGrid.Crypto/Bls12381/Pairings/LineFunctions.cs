@@ -4,8 +4,8 @@ using System.Runtime.InteropServices;
 namespace VaultGrid.Crypto.Bls12381;
 
 /// <summary>
-/// A line through points of the twist, up to factors that the final exponentiation removes (those in Fp2, and powers of w^3): at P = (x_P, y_P) it is
-/// C0 + C1·x_P·v + C4·y_P·v·w.
+/// A line through points of the twist, up to factors that the final exponentiation removes (those in Fp2, and powers of w^3): at P = (x_P,
+/// y_P) it is C0 + C1·x_P·v + C4·y_P·v·w.
 /// </summary>
 [StructLayout(LayoutKind.Sequential)]
 internal readonly struct Line(in Fp2 c0, in Fp2 c1, in Fp2 c4)
@@ -17,8 +17,9 @@ internal readonly struct Line(in Fp2 c0, in Fp2 c1, in Fp2 c4)
 
 /// <summary>The steps of Miller's loop on the twist, in homogeneous coordinates.</summary>
 /// <remarks>
-/// The twist point (x, y) stands for (x/w^2, y/w^3) on E, as w^6 = ξ. A line of slope λ through it, evaluated at P and multiplied by w^3, is
-/// (λx - y) - λ·x_P·w^2 + y_P·w^3, where w^2 = v and w^3 = v·w. Below, slopes are fractions and the line is multiplied by their denominator.
+/// The twist point (x, y) stands for (x/w^2, y/w^3) on E, as w^6 = ξ. A line of slope λ through it, evaluated at P and multiplied by w^3,
+/// is (λx - y) - λ·x_P·w^2 + y_P·w^3, where w^2 = v and w^3 = v·w. Below, slopes are fractions and the line is multiplied by their
+/// denominator.
 /// </remarks>
 [SkipLocalsInit]
 internal static class LineFunctions

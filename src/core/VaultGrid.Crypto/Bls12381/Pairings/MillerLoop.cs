@@ -15,11 +15,15 @@ internal static class MillerLoop
         var next = 0;
         for (var bit = 62; bit >= 0; bit--)
         {
-            if (bit != 62) f = Fp12.Square(f);
-            foreach (ref readonly var factor in factors) f = Evaluate(f, factor, next);
+            if (bit != 62)
+                f = Fp12.Square(f);
+            foreach (ref readonly var factor in factors)
+                f = Evaluate(f, factor, next);
             next++;
-            if (((CurveParameter.Z >> bit) & 1) == 0) continue;
-            foreach (ref readonly var factor in factors) f = Evaluate(f, factor, next);
+            if (((CurveParameter.Z >> bit) & 1) == 0)
+                continue;
+            foreach (ref readonly var factor in factors)
+                f = Evaluate(f, factor, next);
             next++;
         }
 

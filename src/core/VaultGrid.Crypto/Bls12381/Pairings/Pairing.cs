@@ -2,7 +2,9 @@ using System.Runtime.CompilerServices;
 
 namespace VaultGrid.Crypto.Bls12381;
 
-/// <summary>The optimal ate pairing e: G1 × G2 → μ_r, raised to the third power as is usual (<see cref="FinalExponentiation"/>). For public points.</summary>
+/// <summary>
+/// The optimal ate pairing e: G1 × G2 → μ_r, raised to the third power as is usual (<see cref="FinalExponentiation"/>). For public points.
+/// </summary>
 public static class Pairing
 {
     /// <summary>e(p, q).</summary>
@@ -23,7 +25,8 @@ public static class Pairing
         var count = 0;
         foreach (var (p, q) in pairs)
         {
-            if (p.IsIdentity || q.IsIdentity) continue;
+            if (p.IsIdentity || q.IsIdentity)
+                continue;
             p.Value.ToAffine(out var x, out var y);
             factors[count++] = new(x, y, q);
         }

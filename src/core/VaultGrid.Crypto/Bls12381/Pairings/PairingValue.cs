@@ -26,7 +26,8 @@ public sealed class PairingValue : IEquatable<PairingValue>
             for (var bit = 7; bit >= 0; bit--)
             {
                 result = Fp12.CyclotomicSquare(result);
-                if (((octet >> bit) & 1) != 0) result *= Value;
+                if (((octet >> bit) & 1) != 0)
+                    result *= Value;
             }
         }
 

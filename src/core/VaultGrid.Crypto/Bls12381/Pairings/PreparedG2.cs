@@ -14,16 +14,20 @@ public sealed class PreparedG2
         ArgumentNullException.ThrowIfNull(point);
         IsIdentity = point.IsIdentity;
         _lines = IsIdentity ? [] : new Line[Count];
-        if (IsIdentity) return;
+        if (IsIdentity)
+            return;
 
         // T runs through multiples kQ with 2 <= k <= z < r, so T is never infinity, Q or -Q when a line is taken: Q has prime order r.
         point.Value.ToAffine(out var qx, out var qy);
-        Fp2 x = qx, y = qy, z = Fp2.One;
+        Fp2 x = qx,
+            y = qy,
+            z = Fp2.One;
         var next = 0;
         for (var bit = 62; bit >= 0; bit--)
         {
             _lines[next++] = LineFunctions.Double(ref x, ref y, ref z);
-            if (((CurveParameter.Z >> bit) & 1) != 0) _lines[next++] = LineFunctions.Add(ref x, ref y, ref z, qx, qy);
+            if (((CurveParameter.Z >> bit) & 1) != 0)
+                _lines[next++] = LineFunctions.Add(ref x, ref y, ref z, qx, qy);
         }
     }
 

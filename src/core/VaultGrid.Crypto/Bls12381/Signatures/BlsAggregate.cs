@@ -18,7 +18,9 @@ public static class BlsAggregate
         return new(G2Point.Sum([.. signatures.Select(s => s.Point)]));
     }
 
-    /// <summary>True if all keys signed the one message (FastAggregateVerify, 3.3.4). False for no keys, and for keys that cancel out.</summary>
+    /// <summary>
+    /// True if all keys signed the one message (FastAggregateVerify, 3.3.4). False for no keys, and for keys that cancel out.
+    /// </summary>
     public static bool Verify(IReadOnlyList<BlsPublicKey> keys, ReadOnlySpan<byte> message, BlsSignature signature)
     {
         ArgumentNullException.ThrowIfNull(keys);
@@ -32,25 +34,32 @@ public static class BlsAggregate
     {
         ArgumentNullException.ThrowIfNull(signed);
         ArgumentNullException.ThrowIfNull(signature);
-        if (signed.Count == 0) return false;
+        if (signed.Count == 0)
+            return false;
         var pairs = signed.Select(s => (s.Key.Point, s.Message.Prepared)).ToList();
         pairs.Add((G1Point.Generator.Negate(), new PreparedG2(signature.Point)));
         return Pairing.IsProductOne([.. pairs]);
     }
 
     /// <summary>
-    /// True if every signature verifies by itself, found out with one final exponentiation: Σ over random c_i of c_i times each equation. A set with a bad one in it
-    /// passes with a chance of 2^-127, if the randomness was unknown to whoever made the signatures.
+    /// True if every signature verifies by itself, found out with one final exponentiation: Σ over random c_i of c_i times each equation. A
+    /// set with a bad one in it passes with a chance of 2^-127, if the randomness was unknown to whoever made the signatures.
     /// </summary>
     /// <param name="signed">Key, message and signature of each; none verify.</param>
     /// <param name="randomness">16 fresh random bytes for each.</param>
     public static bool VerifyBatch(
-        IReadOnlyList<(BlsPublicKey Key, BlsMessagePoint Message, BlsSignature Signature)> signed, ReadOnlySpan<byte> randomness)
+        IReadOnlyList<(BlsPublicKey Key, BlsMessagePoint Message, BlsSignature Signature)> signed,
+        ReadOnlySpan<byte> randomness
+    )
     {
         ArgumentNullException.ThrowIfNull(signed);
         if (randomness.Length != signed.Count * CoefficientLength)
-            throw new ArgumentException($"Batch verification takes {CoefficientLength} random bytes for each signature.", nameof(randomness));
-        if (signed.Count == 0) return false;
+            throw new ArgumentException(
+                $"Batch verification takes {CoefficientLength} random bytes for each signature.",
+                nameof(randomness)
+            );
+        if (signed.Count == 0)
+            return false;
 
         Span<byte> wide = stackalloc byte[BlsScalar.Length];
         var coefficients = new BlsScalar[signed.Count];

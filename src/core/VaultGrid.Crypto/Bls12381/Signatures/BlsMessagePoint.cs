@@ -1,6 +1,8 @@
 namespace VaultGrid.Crypto.Bls12381;
 
-/// <summary>A message hashed to G2 under the signature tag, and its lines for pairings: what signing and verifying with many keys can share.</summary>
+/// <summary>
+/// A message hashed to G2 under the signature tag, and its lines for pairings: what signing and verifying with many keys can share.
+/// </summary>
 public sealed class BlsMessagePoint
 {
     private PreparedG2? _prepared;

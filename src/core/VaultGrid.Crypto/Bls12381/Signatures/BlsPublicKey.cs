@@ -41,7 +41,9 @@ public sealed class BlsPublicKey : IEquatable<BlsPublicKey>
         return Check(message.Prepared, signature);
     }
 
-    /// <summary>True if whoever made the proof held the secret key (PopVerify, 3.3.3). Aggregates are sound for keys that passed this only.</summary>
+    /// <summary>
+    /// True if whoever made the proof held the secret key (PopVerify, 3.3.3). Aggregates are sound for keys that passed this only.
+    /// </summary>
     public bool VerifyPossession(BlsSignature proof) => Verify(Compressed, BlsTags.Possession, proof);
 
     /// <inheritdoc/>

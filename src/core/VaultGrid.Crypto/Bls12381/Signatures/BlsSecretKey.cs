@@ -4,8 +4,8 @@ using System.Security.Cryptography;
 namespace VaultGrid.Crypto.Bls12381;
 
 /// <summary>
-/// A BLS key of the proof-of-possession scheme with public keys in G1 (draft-irtf-cfrg-bls-signature; Ethereum consensus). A share of such a key is one as well, and
-/// its signatures are signature shares.
+/// A BLS key of the proof-of-possession scheme with public keys in G1 (draft-irtf-cfrg-bls-signature; Ethereum consensus). A share of such
+/// a key is one as well, and its signatures are signature shares.
 /// </summary>
 [DebuggerDisplay("BlsSecretKey(redacted)")]
 public sealed class BlsSecretKey : IDisposable
@@ -34,7 +34,10 @@ public sealed class BlsSecretKey : IDisposable
     {
         ArgumentNullException.ThrowIfNull(keyMaterial);
         if (keyMaterial.Length < ShortestMaterial)
-            throw new ArgumentException($"Key material has {ShortestMaterial} bytes or more, not {keyMaterial.Length}.", nameof(keyMaterial));
+            throw new ArgumentException(
+                $"Key material has {ShortestMaterial} bytes or more, not {keyMaterial.Length}.",
+                nameof(keyMaterial)
+            );
 
         // "IKM || I2OSP(0, 1)" and "key_info || I2OSP(L, 2)"
         using var material = new SecretBytes(keyMaterial.Length + 1);
@@ -47,7 +50,8 @@ public sealed class BlsSecretKey : IDisposable
         {
             using var okm = HkdfSha256.Derive(material, salt, info, MaterialLength);
             var scalar = BlsSecretScalar.Reduce(okm);
-            if (!scalar.IsZero) return new BlsSecretKey(scalar);
+            if (!scalar.IsZero)
+                return new BlsSecretKey(scalar);
             scalar.Dispose();
             SHA256.HashData(salt, salt);
         }
@@ -62,18 +66,21 @@ public sealed class BlsSecretKey : IDisposable
     public static Outcome<BlsSecretKey> From(BlsSecretScalar scalar)
     {
         ArgumentNullException.ThrowIfNull(scalar);
-        if (!scalar.IsZero) return new BlsSecretKey(scalar);
+        if (!scalar.IsZero)
+            return new BlsSecretKey(scalar);
         scalar.Dispose();
         return new Refusal(RefusalCode.InputMalformed, "a BLS key is not 0");
     }
 
     /// <summary>
-    /// Signs a message (CoreSign, 2.6). The result was checked to be in the group, so that a fault tells nothing about the key; that it verifies is left to whoever
-    /// puts shares together, and costs them a pairing.
+    /// Signs a message (CoreSign, 2.6). The result was checked to be in the group, so that a fault tells nothing about the key; that it
+    /// verifies is left to whoever puts shares together, and costs them a pairing.
     /// </summary>
     public BlsSignature Sign(ReadOnlySpan<byte> message) => Sign(message, BlsTags.Signature);
 
-    /// <summary>Signs a point that was hashed before, for signing one message with several shares: G2Point.Hash under the tag of the scheme.</summary>
+    /// <summary>
+    /// Signs a point that was hashed before, for signing one message with several shares: G2Point.Hash under the tag of the scheme.
+    /// </summary>
     public BlsSignature SignHashed(BlsMessagePoint message)
     {
         ArgumentNullException.ThrowIfNull(message);

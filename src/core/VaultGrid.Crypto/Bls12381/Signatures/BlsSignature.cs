@@ -19,17 +19,24 @@ public sealed class BlsSignature : IEquatable<BlsSignature>
     /// <summary>The compressed form, 96 bytes.</summary>
     public ReadOnlySpan<byte> Compressed => Point.Compressed;
 
-    /// <summary>Reads the compressed form: canonical, on the curve, in the group. Infinity is a signature that verifies under no key.</summary>
+    /// <summary>
+    /// Reads the compressed form: canonical, on the curve, in the group. Infinity is a signature that verifies under no key.
+    /// </summary>
     /// <returns>The signature, or <see cref="RefusalCode.InputMalformed"/>.</returns>
     public static Outcome<BlsSignature> Parse(ReadOnlySpan<byte> compressed) =>
         G2Point.Parse(compressed).Then<BlsSignature>(point => new BlsSignature(point));
 
-    /// <summary>The group's signature from signature shares under indexes of parties; public arithmetic. Check the shares, or the result, before using it.</summary>
+    /// <summary>
+    /// The group's signature from signature shares under indexes of parties; public arithmetic. Check the shares, or the result, before
+    /// using it.
+    /// </summary>
     /// <returns>The signature, or <see cref="RefusalCode.InputMalformed"/> for indexes that are 0 or repeat.</returns>
     public static Outcome<BlsSignature> Combine(IReadOnlyList<(BlsScalar Index, BlsSignature Share)> shares)
     {
         ArgumentNullException.ThrowIfNull(shares);
-        return BlsLagrange.InTheExponent([.. shares.Select(s => (s.Index, s.Share.Point))]).Then<BlsSignature>(point => new BlsSignature(point));
+        return BlsLagrange
+            .InTheExponent([.. shares.Select(s => (s.Index, s.Share.Point))])
+            .Then<BlsSignature>(point => new BlsSignature(point));
     }
 
     /// <inheritdoc/>

@@ -1,8 +1,8 @@
 namespace VaultGrid.Crypto.Bls12381;
 
 /// <summary>
-/// A verification that is begun before its signature is there (CoreVerify, draft-irtf-cfrg-bls-signature 2.7): the loop of e(pk, H(m)), half of the work. What is left is the loop of
-/// e(g1, σ) and the final exponentiation.
+/// A verification that is begun before its signature is there (CoreVerify, draft-irtf-cfrg-bls-signature 2.7): the loop of e(pk, H(m)),
+/// half of the work. What is left is the loop of e(g1, σ) and the final exponentiation.
 /// </summary>
 public sealed class BlsVerification
 {
@@ -19,6 +19,8 @@ public sealed class BlsVerification
     public bool Accepts(BlsSignature signature)
     {
         ArgumentNullException.ThrowIfNull(signature);
-        return FinalExponentiation.Run(_ofMessage * Pairing.Loop((BlsPublicKey.NegativeGenerator, new PreparedG2(signature.Point)))).Equals(Fp12.One);
+        return FinalExponentiation
+            .Run(_ofMessage * Pairing.Loop((BlsPublicKey.NegativeGenerator, new PreparedG2(signature.Point))))
+            .Equals(Fp12.One);
     }
 }

@@ -35,7 +35,8 @@ public sealed class AbiFunction
     public static Outcome<AbiFunction> Parse(string signature)
     {
         ArgumentNullException.ThrowIfNull(signature);
-        if (signature.Length > MaxSignatureLength) return new Refusal(RefusalCode.InputTooLarge, $"a function's signature has at most {MaxSignatureLength} characters");
+        if (signature.Length > MaxSignatureLength)
+            return new Refusal(RefusalCode.InputTooLarge, $"a function's signature has at most {MaxSignatureLength} characters");
         try
         {
             return new AbiFunction(signature);
@@ -47,18 +48,25 @@ public sealed class AbiFunction
     }
 
     /// <summary>The selector with which data begins, or null where it is too short for one.</summary>
-    public static uint? SelectorOf(ReadOnlySpan<byte> data) => data.Length < SelectorLength ? null : BinaryPrimitives.ReadUInt32BigEndian(data);
+    public static uint? SelectorOf(ReadOnlySpan<byte> data) =>
+        data.Length < SelectorLength ? null : BinaryPrimitives.ReadUInt32BigEndian(data);
 
     /// <summary>
-    /// False where a word among the arguments' heads is no value of its type, such as an address with something before it. Some contracts refuse the call, others pass over what doesn't belong there.
+    /// False where a word among the arguments' heads is no value of its type, such as an address with something before it. Some contracts
+    /// refuse the call, others pass over what doesn't belong there.
     /// </summary>
     /// <param name="place">Which word behind the selector, from 0.</param>
     /// <param name="word">The word, 32 bytes.</param>
-    public bool Holds(int place, ReadOnlySpan<byte> word) => _arguments.Heads.Skip(place).FirstOrDefault() is not { } type || type.Holds(word);
+    public bool Holds(int place, ReadOnlySpan<byte> word) =>
+        _arguments.Heads.Skip(place).FirstOrDefault() is not { } type || type.Holds(word);
 
     /// <summary>The arguments of a call of this function, or null where the data is not exactly one in canonical form.</summary>
     public AbiValue.List? Arguments(ReadOnlyMemory<byte> data) =>
-        SelectorOf(data.Span) == Selector && _arguments.Read(data[SelectorLength..], out var length) is AbiValue.List values && length == data.Length - SelectorLength ? values : null;
+        SelectorOf(data.Span) == Selector
+        && _arguments.Read(data[SelectorLength..], out var length) is AbiValue.List values
+        && length == data.Length - SelectorLength
+            ? values
+            : null;
 
     /// <summary>
     /// The arguments as a contract without checks would read them: whatever their padding, their places and the bytes behind them.
@@ -67,7 +75,8 @@ public sealed class AbiFunction
     public AbiValue.List? LikelyArguments(ReadOnlyMemory<byte> data)
     {
         var budget = MostGuessedValues;
-        if (SelectorOf(data.Span) != Selector || data.Length == SelectorLength) return null;
+        if (SelectorOf(data.Span) != Selector || data.Length == SelectorLength)
+            return null;
         return _arguments.Guess(data[SelectorLength..], ref budget) as AbiValue.List;
     }
 

@@ -1,8 +1,9 @@
 namespace VaultGrid.Crypto.Ethereum;
 
 /// <summary>
-/// A type of Solidity's ABI. Values are read in their canonical encoding alone: parts follow each other without gaps or overlaps, and nothing stands in bytes that a value doesn't fill. Contracts read
-/// other encodings too, each in its own way, so nobody could say what they would do.
+/// A type of Solidity's ABI. Values are read in their canonical encoding alone: parts follow each other without gaps or overlaps, and
+/// nothing stands in bytes that a value doesn't fill. Contracts read other encodings too, each in its own way, so nobody could say what
+/// they would do.
 /// </summary>
 internal abstract class AbiType
 {
@@ -28,7 +29,8 @@ internal abstract class AbiType
     private static AbiValue[]? GuessAll(IReadOnlyList<AbiType> types, ReadOnlyMemory<byte> data, ref int budget)
     {
         budget -= types.Count;
-        if (budget < 0) return null;
+        if (budget < 0)
+            return null;
 
         var values = new AbiValue[types.Count];
         var head = data;
@@ -36,8 +38,10 @@ internal abstract class AbiType
         {
             var type = types[place];
             var offset = type.IsDynamic ? Count(head) : 0;
-            if (offset < 0 || offset > data.Length) return null;
-            if (type.Guess(type.IsDynamic ? data[offset..] : head, ref budget) is not { } value) return null;
+            if (offset < 0 || offset > data.Length)
+                return null;
+            if (type.Guess(type.IsDynamic ? data[offset..] : head, ref budget) is not { } value)
+                return null;
             head = head[Math.Min(head.Length, type.HeadLength)..];
             values[place] = value;
         }
@@ -49,16 +53,20 @@ internal abstract class AbiType
     private static AbiValue[]? ReadAll(IReadOnlyList<AbiType> types, ReadOnlyMemory<byte> data, out int length)
     {
         length = types.Sum(type => type.HeadLength);
-        if (length > data.Length) return null;
+        if (length > data.Length)
+            return null;
 
         var values = new AbiValue[types.Count];
         var head = 0;
         for (var place = 0; place < values.Length; place++)
         {
             var type = types[place];
-            if (type.IsDynamic && Count(data[head..]) != length) return null;
-            if (type.Read(data[(type.IsDynamic ? length : head)..], out var used) is not { } value) return null;
-            if (type.IsDynamic) length += used;
+            if (type.IsDynamic && Count(data[head..]) != length)
+                return null;
+            if (type.Read(data[(type.IsDynamic ? length : head)..], out var used) is not { } value)
+                return null;
+            if (type.IsDynamic)
+                length += used;
             head += type.HeadLength;
             values[place] = value;
         }
@@ -68,7 +76,11 @@ internal abstract class AbiType
 
     // A length or a place. Larger ones lie outside any data.
     private static int Count(ReadOnlyMemory<byte> data) =>
-        data.Length >= AbiWord.Length && UInt256.FromBigEndian(data.Span[..AbiWord.Length]).TryToUInt64(out var count) && count <= int.MaxValue - AbiWord.Length ? (int)count : -1;
+        data.Length >= AbiWord.Length
+        && UInt256.FromBigEndian(data.Span[..AbiWord.Length]).TryToUInt64(out var count)
+        && count <= int.MaxValue - AbiWord.Length
+            ? (int)count
+            : -1;
 
     internal sealed class Word(AbiWord type) : AbiType
     {
@@ -97,16 +109,19 @@ internal abstract class AbiType
         {
             length = 0;
             var count = Count(data);
-            if (count < 0 || count > data.Length - AbiWord.Length) return null;
+            if (count < 0 || count > data.Length - AbiWord.Length)
+                return null;
             var padded = (count + AbiWord.Length - 1) / AbiWord.Length * AbiWord.Length;
             length = AbiWord.Length + padded;
-            if (length > data.Length || data.Span[(AbiWord.Length + count)..length].ContainsAnyExcept((byte)0)) return null;
+            if (length > data.Length || data.Span[(AbiWord.Length + count)..length].ContainsAnyExcept((byte)0))
+                return null;
             return new AbiValue.Content(data.Slice(AbiWord.Length, count), isText);
         }
 
-        internal override AbiValue? Guess(ReadOnlyMemory<byte> data, ref int budget) => Count(data) is >= 0 and var count
-            ? new AbiValue.Content(data.Slice(AbiWord.Length, Math.Min(count, data.Length - AbiWord.Length)), isText)
-            : null;
+        internal override AbiValue? Guess(ReadOnlyMemory<byte> data, ref int budget) =>
+            Count(data) is >= 0 and var count
+                ? new AbiValue.Content(data.Slice(AbiWord.Length, Math.Min(count, data.Length - AbiWord.Length)), isText)
+                : null;
     }
 
     internal sealed class Array(AbiType item) : AbiType
@@ -119,7 +134,8 @@ internal abstract class AbiType
         {
             length = 0;
             var count = Count(data);
-            if (count < 0 || count > (data.Length - AbiWord.Length) / item.HeadLength) return null;
+            if (count < 0 || count > (data.Length - AbiWord.Length) / item.HeadLength)
+                return null;
             var values = ReadAll([.. Enumerable.Repeat(item, count)], data[AbiWord.Length..], out var used);
             length = AbiWord.Length + used;
             return values is null ? null : new AbiValue.List(values);
@@ -128,7 +144,8 @@ internal abstract class AbiType
         internal override AbiValue? Guess(ReadOnlyMemory<byte> data, ref int budget)
         {
             var count = Count(data);
-            if (count < 0 || count > budget || count > (data.Length - AbiWord.Length) / item.HeadLength) return null;
+            if (count < 0 || count > budget || count > (data.Length - AbiWord.Length) / item.HeadLength)
+                return null;
             var values = GuessAll([.. Enumerable.Repeat(item, count)], data[AbiWord.Length..], ref budget);
             return values is null ? null : new AbiValue.List(values);
         }
@@ -143,7 +160,8 @@ internal abstract class AbiType
         /// <summary>Of its items, also where it is dynamic itself: of a function's arguments they stand at the beginning.</summary>
         internal override IEnumerable<AbiWord?> Heads => items.SelectMany(item => item.IsDynamic ? [null] : item.Heads);
 
-        internal override AbiValue? Read(ReadOnlyMemory<byte> data, out int length) => ReadAll(items, data, out length) is { } values ? new AbiValue.List(values, names) : null;
+        internal override AbiValue? Read(ReadOnlyMemory<byte> data, out int length) =>
+            ReadAll(items, data, out length) is { } values ? new AbiValue.List(values, names) : null;
 
         internal override AbiValue? Guess(ReadOnlyMemory<byte> data, ref int budget) =>
             GuessAll(items, data, ref budget) is { } values ? new AbiValue.List(values, names) : null;

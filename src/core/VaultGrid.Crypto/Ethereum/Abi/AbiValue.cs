@@ -2,12 +2,12 @@ using System.Text;
 
 namespace VaultGrid.Crypto.Ethereum;
 
-/// <summary>A value as contracts know it: an argument of a call, or a member of typed data (EIP-712). Its type was checked when it was read.</summary>
+/// <summary>
+/// A value as contracts know it: an argument of a call, or a member of typed data (EIP-712). Its type was checked when it was read.
+/// </summary>
 public abstract class AbiValue
 {
-    private AbiValue()
-    {
-    }
+    private AbiValue() { }
 
     /// <summary>The value of a number that isn't negative.</summary>
     /// <exception cref="InvalidOperationException">It is no single word.</exception>

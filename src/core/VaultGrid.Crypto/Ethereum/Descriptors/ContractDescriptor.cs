@@ -1,8 +1,9 @@
 namespace VaultGrid.Crypto.Ethereum;
 
 /// <summary>
-/// A file by which a contract's owner says what its functions and messages are called (ERC-7730, version 2). It gives names and hides nothing; whether it tells the truth only people can know, who
-/// approve it by its hash. A file that includes another is merged with it before.
+/// A file by which a contract's owner says what its functions and messages are called (ERC-7730, version 2). It gives names and hides
+/// nothing; whether it tells the truth only people can know, who approve it by its hash. A file that includes another is merged with it
+/// before.
 /// </summary>
 public sealed class ContractDescriptor
 {
@@ -17,8 +18,10 @@ public sealed class ContractDescriptor
         (Owner, Deployments, DomainName, DomainVersion) = (file.Owner, file.Deployments, file.DomainName, file.DomainVersion);
         foreach (var (type, format) in file.Formats)
         {
-            if (format.Function is { } function) _functions[function.Selector] = format;
-            else _messages[type] = format;
+            if (format.Function is { } function)
+                _functions[function.Selector] = format;
+            else
+                _messages[type] = format;
         }
     }
 
@@ -36,25 +39,38 @@ public sealed class ContractDescriptor
 
     /// <summary>Reads a file.</summary>
     /// <param name="utf8">The JSON text.</param>
-    /// <returns>The descriptor, or <see cref="RefusalCode.InputMalformed"/> with the member that is wrong, or <see cref="RefusalCode.InputTooLarge"/>.</returns>
+    /// <returns>
+    /// The descriptor, or <see cref="RefusalCode.InputMalformed"/> with the member that is wrong, or
+    /// <see cref="RefusalCode.InputTooLarge"/>.
+    /// </returns>
     public static Outcome<ContractDescriptor> Parse(ReadOnlyMemory<byte> utf8) =>
-        WalletJson.Read<ContractDescriptor>(utf8, MaxLength, "a descriptor", RefusalCode.InputMalformed, root => new ContractDescriptor(new DescriptorFile(root)), mayRepeat: false);
+        WalletJson.Read<ContractDescriptor>(
+            utf8,
+            MaxLength,
+            "a descriptor",
+            RefusalCode.InputMalformed,
+            root => new ContractDescriptor(new DescriptorFile(root)),
+            mayRepeat: false
+        );
 
     /// <summary>The file that a descriptor's <c>includes</c> names, as it is written there; empty where it includes none.</summary>
     /// <returns>The name, or <see cref="RefusalCode.InputMalformed"/>, <see cref="RefusalCode.InputTooLarge"/>.</returns>
-    public static Outcome<string> IncludedBy(ReadOnlyMemory<byte> utf8) => WalletJson.Read<string>(
-        utf8,
-        MaxLength,
-        "a descriptor",
-        RefusalCode.InputMalformed,
-        root => LibraryJson.Find(root, "includes") is { } included ? WalletJson.Text(included, "includes") : "",
-        mayRepeat: false);
+    public static Outcome<string> IncludedBy(ReadOnlyMemory<byte> utf8) =>
+        WalletJson.Read<string>(
+            utf8,
+            MaxLength,
+            "a descriptor",
+            RefusalCode.InputMalformed,
+            root => LibraryJson.Find(root, "includes") is { } included ? WalletJson.Text(included, "includes") : "",
+            mayRepeat: false
+        );
 
     /// <summary>Puts a file and the one that its <c>includes</c> names together.</summary>
     /// <returns>The merged file, or <see cref="RefusalCode.InputMalformed"/>, <see cref="RefusalCode.InputTooLarge"/>.</returns>
-    public static Outcome<byte[]> Merge(ReadOnlySpan<byte> file, ReadOnlySpan<byte> included) => Math.Max(file.Length, included.Length) > MaxLength
-        ? new Refusal(RefusalCode.InputTooLarge, $"a descriptor has at most {MaxLength} bytes")
-        : DescriptorMerge.Merge(file, included);
+    public static Outcome<byte[]> Merge(ReadOnlySpan<byte> file, ReadOnlySpan<byte> included) =>
+        Math.Max(file.Length, included.Length) > MaxLength
+            ? new Refusal(RefusalCode.InputTooLarge, $"a descriptor has at most {MaxLength} bytes")
+            : DescriptorMerge.Merge(file, included);
 
     /// <summary>What is said of the function that a call names; null where nothing is.</summary>
     public DescribedFormat? Find(uint selector) => _functions.GetValueOrDefault(selector);
@@ -63,7 +79,8 @@ public sealed class ContractDescriptor
     public DescribedFormat? Find(TypedData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        var isFor = (DomainName is null || DomainName == data.Domain.Name) && (DomainVersion is null || DomainVersion == data.Domain.Version);
+        var isFor =
+            (DomainName is null || DomainName == data.Domain.Name) && (DomainVersion is null || DomainVersion == data.Domain.Version);
         return isFor ? _messages.GetValueOrDefault(data.TypeText) : null;
     }
 }

@@ -12,7 +12,9 @@ public sealed record DescribedField
     /// <summary>The token of an amount, where it is always the same.</summary>
     public EthereumAddress? Token { get; init; }
 
-    /// <summary>Where the token of an amount stands: a path as <see cref="ContractDescriptor"/> has them, or <c>@.to</c> for the contract itself.</summary>
+    /// <summary>
+    /// Where the token of an amount stands: a path as <see cref="ContractDescriptor"/> has them, or <c>@.to</c> for the contract itself.
+    /// </summary>
     public string? TokenPath { get; init; }
 
     /// <summary>Tokens that stand for the chain's coin.</summary>

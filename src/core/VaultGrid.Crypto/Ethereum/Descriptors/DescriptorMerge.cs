@@ -13,7 +13,11 @@ internal static class DescriptorMerge
     {
         try
         {
-            if (JsonNode.Parse(file, documentOptions: Unique) is not JsonObject outer || JsonNode.Parse(included, documentOptions: Unique) is not JsonObject inner) return Malformed();
+            if (
+                JsonNode.Parse(file, documentOptions: Unique) is not JsonObject outer
+                || JsonNode.Parse(included, documentOptions: Unique) is not JsonObject inner
+            )
+                return Malformed();
             outer.Remove("includes");
             return Encoding.UTF8.GetBytes(Merge(inner, outer).ToJsonString());
         }
@@ -45,9 +49,13 @@ internal static class DescriptorMerge
         var merged = new List<JsonNode?>(below.Select(field => field?.DeepClone()));
         foreach (var field in above)
         {
-            var place = merged.FindIndex(old => old is JsonObject && field is JsonObject && old["path"] is { } path && JsonNode.DeepEquals(path, field["path"]));
-            if (place < 0) merged.Add(field?.DeepClone());
-            else merged[place] = Merge(merged[place]!.AsObject(), field!.AsObject());
+            var place = merged.FindIndex(old =>
+                old is JsonObject && field is JsonObject && old["path"] is { } path && JsonNode.DeepEquals(path, field["path"])
+            );
+            if (place < 0)
+                merged.Add(field?.DeepClone());
+            else
+                merged[place] = Merge(merged[place]!.AsObject(), field!.AsObject());
         }
 
         return [.. merged];

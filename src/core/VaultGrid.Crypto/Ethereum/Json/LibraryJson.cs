@@ -21,15 +21,22 @@ internal static class LibraryJson
     /// <param name="code">The code of refusals.</param>
     /// <param name="read">Reads the object. It also gets the account that the params name beside it.</param>
     internal static Outcome<T> Read<T>(
-        ReadOnlyMemory<byte> utf8, int maxLength, string what, RefusalCode code, Func<JsonElement, EthereumAddress?, Outcome<T>> read)
-        where T : notnull =>
-        WalletJson.ReadAny(utf8, maxLength, what, code, root =>
+        ReadOnlyMemory<byte> utf8,
+        int maxLength,
+        string what,
+        RefusalCode code,
+        Func<JsonElement, EthereumAddress?, Outcome<T>> read
+    )
+        where T : notnull => WalletJson.ReadAny(utf8, maxLength, what, code, root =>
         {
             var given = Unquoted(root);
             var isCall = Find(given, "method") is not null && Find(given, "params") is not null;
-            if (isCall) given = Unquoted(given.GetProperty("params"));
-            if (given.ValueKind == JsonValueKind.Object) return read(given, null);
-            if (given.ValueKind != JsonValueKind.Array) throw new FormatException("it is not a JSON object");
+            if (isCall)
+                given = Unquoted(given.GetProperty("params"));
+            if (given.ValueKind == JsonValueKind.Object)
+                return read(given, null);
+            if (given.ValueKind != JsonValueKind.Array)
+                throw new FormatException("it is not a JSON object");
 
             var items = given.EnumerateArray().Select(Unquoted).ToList();
             var (objects, others) = (items.FindAll(IsObject), items.FindAll(item => !IsObject(item)));
@@ -60,7 +67,8 @@ internal static class LibraryJson
         // Python writes 21000.0 for a whole number that was a float.
         if (value.ValueKind == JsonValueKind.Number)
             return value.GetRawText() is [.. var whole, '.', '0'] ? JsonElement.Parse(whole) : value;
-        if (NumberText(value) is not { } text) return value;
+        if (NumberText(value) is not { } text)
+            return value;
 
         var (sign, digits) = text.StartsWith('-') ? ("-", text[1..]) : ("", text);
         var isHex = digits is ['0', 'x' or 'X', _, ..] && !digits.AsSpan(2).ContainsAnyExcept(HexDigits);
@@ -68,14 +76,16 @@ internal static class LibraryJson
             return Text(sign + UInt256.FromBigEndian(Convert.FromHexString(hex.PadLeft(2 * UInt256.Size, '0'))));
 
         // JavaScript writes a bigint as 1000n.
-        if (digits.EndsWith('n')) digits = digits[..^1];
+        if (digits.EndsWith('n'))
+            digits = digits[..^1];
         return digits.Length > 0 && digits.All(char.IsAsciiDigit) ? Text(sign + digits.TrimStart('0').PadLeft(1, '0')) : value;
     }
 
     /// <summary>Bytes as a string of hex, where they are a Buffer or a Uint8Array as JSON.stringify writes those.</summary>
     internal static JsonElement PlainBytes(JsonElement value)
     {
-        if (!IsObject(value)) return value;
+        if (!IsObject(value))
+            return value;
         var members = value.EnumerateObject().ToList();
         List<JsonElement>? items = null;
         if (members.Count == 2 && TextOf(value, "type") == "Buffer" && Find(value, "data") is { ValueKind: JsonValueKind.Array } data)
@@ -101,16 +111,20 @@ internal static class LibraryJson
         }
 
         // The BigNumber of ethers 5, by its toJSON and as a copy of its fields; the bigint of wagmi.
-        if (!IsObject(value) || value.GetPropertyCount() > 2) return null;
-        if (TextOf(value, "type") == "BigNumber") return TextOf(value, "hex");
-        if (TextOf(value, "__type") == "bigint") return TextOf(value, "value");
+        if (!IsObject(value) || value.GetPropertyCount() > 2)
+            return null;
+        if (TextOf(value, "type") == "BigNumber")
+            return TextOf(value, "hex");
+        if (TextOf(value, "__type") == "bigint")
+            return TextOf(value, "value");
         return value.GetPropertyCount() == 1 || Find(value, "_isBigNumber") is not null ? TextOf(value, "_hex") : null;
     }
 
     // Libraries hand JSON to wallets as a string.
     private static JsonElement Unquoted(JsonElement value)
     {
-        if (value.ValueKind != JsonValueKind.String || value.GetString()!.TrimStart() is not ['{' or '[', ..] text) return value;
+        if (value.ValueKind != JsonValueKind.String || value.GetString()!.TrimStart() is not ['{' or '[', ..] text)
+            return value;
         var utf8 = Encoding.UTF8.GetBytes(text);
         return JsonFault.Of(utf8) is { } fault ? throw new FormatException($"the JSON in its string: {fault}") : JsonElement.Parse(utf8);
     }

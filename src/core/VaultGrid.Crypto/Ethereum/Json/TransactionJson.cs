@@ -4,8 +4,9 @@ using System.Text.Json;
 namespace VaultGrid.Crypto.Ethereum;
 
 /// <summary>
-/// An unsigned transaction as JSON: as ethers, viem, web3 and the parameters of <c>eth_signTransaction</c> have it. Amounts are whole wei. A member that isn't known, or that
-/// the transaction's type has no place for, is refused by name: nothing is dropped that could change what is signed.
+/// An unsigned transaction as JSON: as ethers, viem, web3 and the parameters of <c>eth_signTransaction</c> have it. Amounts are whole wei.
+/// A member that isn't known, or that the transaction's type has no place for, is refused by name: nothing is dropped that could change
+/// what is signed.
 /// </summary>
 public sealed class TransactionJson
 {
@@ -22,7 +23,10 @@ public sealed class TransactionJson
 
     /// <summary>Reads a transaction.</summary>
     /// <param name="utf8">The JSON text: the object, a string of it, or a JSON-RPC call or its params.</param>
-    /// <returns>The transaction, or <see cref="RefusalCode.TransactionMalformed"/> with the member that is wrong, or <see cref="RefusalCode.InputTooLarge"/>.</returns>
+    /// <returns>
+    /// The transaction, or <see cref="RefusalCode.TransactionMalformed"/> with the member that is wrong, or
+    /// <see cref="RefusalCode.InputTooLarge"/>.
+    /// </returns>
     public static Outcome<TransactionJson> Parse(ReadOnlyMemory<byte> utf8) =>
         LibraryJson.Read(utf8, MaxLength, "a transaction", RefusalCode.TransactionMalformed, Read);
 
@@ -31,7 +35,8 @@ public sealed class TransactionJson
     {
         ArgumentNullException.ThrowIfNull(transaction);
         var output = new ArrayBufferWriter<byte>();
-        using (var json = new Utf8JsonWriter(output)) TransactionJsonWriter.Write(json, transaction);
+        using (var json = new Utf8JsonWriter(output))
+            TransactionJsonWriter.Write(json, transaction);
         return output.WrittenSpan.ToArray();
     }
 
@@ -40,6 +45,8 @@ public sealed class TransactionJson
         var members = new TransactionMembers(root);
         var from = members.From() ?? account;
         var transaction = members.Transaction();
-        return EthereumTransaction.DecodeUnsigned(transaction.EncodeUnsigned()).Then<TransactionJson>(decoded => new TransactionJson(decoded, from));
+        return EthereumTransaction
+            .DecodeUnsigned(transaction.EncodeUnsigned())
+            .Then<TransactionJson>(decoded => new TransactionJson(decoded, from));
     }
 }

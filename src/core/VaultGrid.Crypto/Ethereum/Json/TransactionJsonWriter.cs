@@ -9,10 +9,13 @@ internal static class TransactionJsonWriter
     {
         json.WriteStartObject();
         json.WriteNumber("type", transaction.TypeByte ?? 0);
-        if (transaction.ChainNumber is { } chain) json.WriteString("chainId", $"{chain}");
+        if (transaction.ChainNumber is { } chain)
+            json.WriteString("chainId", $"{chain}");
         json.WriteString("nonce", $"{transaction.Nonce}");
-        if (transaction.To is { } to) json.WriteString("to", to.ToString());
-        else json.WriteNull("to");
+        if (transaction.To is { } to)
+            json.WriteString("to", to.ToString());
+        else
+            json.WriteNull("to");
         json.WriteString("value", transaction.Value.ToString());
         json.WriteString("gas", $"{transaction.GasLimit}");
         if (transaction is FeeMarketTransaction fees)
@@ -24,11 +27,14 @@ internal static class TransactionJsonWriter
         else
         {
             json.WriteString("gasPrice", transaction.GasPriceLimit.ToString());
-            if (transaction is Eip2930Transaction listed) WriteAccessList(json, listed.AccessList);
+            if (transaction is Eip2930Transaction listed)
+                WriteAccessList(json, listed.AccessList);
         }
 
-        if (transaction is Eip4844Transaction blobs) WriteBlobs(json, blobs);
-        if (transaction is Eip7702Transaction delegating) WriteAuthorizations(json, delegating.Authorizations);
+        if (transaction is Eip4844Transaction blobs)
+            WriteBlobs(json, blobs);
+        if (transaction is Eip7702Transaction delegating)
+            WriteAuthorizations(json, delegating.Authorizations);
         json.WriteString("data", Hex.Encode(transaction.Data.Span));
         json.WriteEndObject();
     }
@@ -41,7 +47,8 @@ internal static class TransactionJsonWriter
             json.WriteStartObject();
             json.WriteString("address", entry.Address.ToString());
             json.WriteStartArray("storageKeys");
-            foreach (var key in entry.StorageKeys) json.WriteStringValue(key.ToString());
+            foreach (var key in entry.StorageKeys)
+                json.WriteStringValue(key.ToString());
             json.WriteEndArray();
             json.WriteEndObject();
         }
@@ -53,7 +60,8 @@ internal static class TransactionJsonWriter
     {
         json.WriteString("maxFeePerBlobGas", transaction.MaxFeePerBlobGas.ToString());
         json.WriteStartArray("blobVersionedHashes");
-        foreach (var hash in transaction.BlobVersionedHashes) json.WriteStringValue(hash.ToString());
+        foreach (var hash in transaction.BlobVersionedHashes)
+            json.WriteStringValue(hash.ToString());
         json.WriteEndArray();
     }
 

@@ -4,8 +4,9 @@ using System.Text.Json;
 namespace VaultGrid.Crypto.Ethereum;
 
 /// <summary>
-/// JSON as wallets and libraries write it: numbers as numbers, decimal or 0x strings, addresses with or without a checksum, hex in any letter case. What isn't
-/// exactly one value is a <see cref="FormatException"/> that names its place; <see cref="Read"/> turns it into a refusal.
+/// JSON as wallets and libraries write it: numbers as numbers, decimal or 0x strings, addresses with or without a checksum, hex in any
+/// letter case. What isn't exactly one value is a <see cref="FormatException"/> that names its place; <see cref="Read"/> turns it into a
+/// refusal.
 /// </summary>
 internal static class WalletJson
 {
@@ -16,7 +17,14 @@ internal static class WalletJson
 
     /// <summary>Reads a text whose root is an object, and says what is wrong with it if it can't be read.</summary>
     /// <remarks>Whoever reads by <see cref="Members"/> finds repeated members by name; others let the parser refuse them.</remarks>
-    internal static Outcome<T> Read<T>(ReadOnlyMemory<byte> utf8, int maxLength, string what, RefusalCode code, Func<JsonElement, Outcome<T>> read, bool mayRepeat = true)
+    internal static Outcome<T> Read<T>(
+        ReadOnlyMemory<byte> utf8,
+        int maxLength,
+        string what,
+        RefusalCode code,
+        Func<JsonElement, Outcome<T>> read,
+        bool mayRepeat = true
+    )
         where T : notnull =>
         ReadAny(
             utf8,
@@ -24,14 +32,22 @@ internal static class WalletJson
             what,
             code,
             root => root.ValueKind == JsonValueKind.Object ? read(root) : new Refusal(code, "it is not a JSON object"),
-            mayRepeat);
+            mayRepeat
+        );
 
     /// <summary>The same for a root of any kind.</summary>
     internal static Outcome<T> ReadAny<T>(
-        ReadOnlyMemory<byte> utf8, int maxLength, string what, RefusalCode code, Func<JsonElement, Outcome<T>> read, bool mayRepeat = true)
+        ReadOnlyMemory<byte> utf8,
+        int maxLength,
+        string what,
+        RefusalCode code,
+        Func<JsonElement, Outcome<T>> read,
+        bool mayRepeat = true
+    )
         where T : notnull
     {
-        if (utf8.Length > maxLength) return new Refusal(RefusalCode.InputTooLarge, $"{what} has at most {maxLength} bytes");
+        if (utf8.Length > maxLength)
+            return new Refusal(RefusalCode.InputTooLarge, $"{what} has at most {maxLength} bytes");
 
         // Editors on Windows begin a file with a byte order mark.
         var text = utf8.Span.StartsWith(Encoding.UTF8.Preamble) ? utf8[Encoding.UTF8.Preamble.Length..] : utf8;
@@ -50,18 +66,23 @@ internal static class WalletJson
         }
         catch (JsonException fault)
         {
-            return new Refusal(code, mayRepeat || fault.LineNumber is not null ? JsonFault.Describe(text.Span, fault) : "a member stands twice in it");
+            return new Refusal(
+                code,
+                mayRepeat || fault.LineNumber is not null ? JsonFault.Describe(text.Span, fault) : "a member stands twice in it"
+            );
         }
     }
 
     /// <summary>An object's members, none of them twice.</summary>
     internal static Dictionary<string, JsonElement> Members(JsonElement value, string name)
     {
-        if (value.ValueKind != JsonValueKind.Object) throw new FormatException($"'{name}' is not an object");
+        if (value.ValueKind != JsonValueKind.Object)
+            throw new FormatException($"'{name}' is not an object");
         var members = new Dictionary<string, JsonElement>(StringComparer.Ordinal);
         foreach (var member in value.EnumerateObject())
         {
-            if (!members.TryAdd(member.Name, member.Value)) throw new FormatException($"'{Shown(member.Name)}' stands twice");
+            if (!members.TryAdd(member.Name, member.Value))
+                throw new FormatException($"'{Shown(member.Name)}' stands twice");
         }
 
         return members;
@@ -75,8 +96,11 @@ internal static class WalletJson
     {
         if (value.ValueKind == JsonValueKind.Number)
         {
-            if (!UInt256.TryParse(value.GetRawText(), out var plain)) throw new FormatException($"'{name}' is not a whole number of digits alone; write it as a string");
-            return plain <= MaxExact ? plain : throw new FormatException($"'{name}' is a number above 2^53, of which JavaScript drops digits; write it as a string");
+            if (!UInt256.TryParse(value.GetRawText(), out var plain))
+                throw new FormatException($"'{name}' is not a whole number of digits alone; write it as a string");
+            return plain <= MaxExact
+                ? plain
+                : throw new FormatException($"'{name}' is a number above 2^53, of which JavaScript drops digits; write it as a string");
         }
 
         var text = value.ValueKind == JsonValueKind.String ? value.GetString()! : throw new FormatException($"'{name}' is not a number");
@@ -84,7 +108,9 @@ internal static class WalletJson
             return UInt256.FromBigEndian(Convert.FromHexString(text[2..].PadLeft(64, '0')));
         return UInt256.TryParse(text, out var number)
             ? number
-            : throw new FormatException($"'{name}' is neither a decimal number nor 0x and hex digits below 2^256: amounts are whole wei, without sign, point or unit");
+            : throw new FormatException(
+                $"'{name}' is neither a decimal number nor 0x and hex digits below 2^256: amounts are whole wei, without sign, point or unit"
+            );
     }
 
     /// <summary>A whole number that may be negative: its sign and the number without it.</summary>
@@ -93,8 +119,10 @@ internal static class WalletJson
         if (value.ValueKind is not (JsonValueKind.Number or JsonValueKind.String))
             throw new FormatException($"'{name}' is not a string or a number");
         var text = value.ValueKind == JsonValueKind.Number ? value.GetRawText() : value.GetString()!;
-        if (text[..Math.Min(1, text.Length)] != "-") return (false, Number(value, name));
-        if (!UInt256.TryParse(text[1..], out var magnitude) || magnitude.IsZero) throw new FormatException($"'{name}' is not a whole number");
+        if (text[..Math.Min(1, text.Length)] != "-")
+            return (false, Number(value, name));
+        if (!UInt256.TryParse(text[1..], out var magnitude) || magnitude.IsZero)
+            throw new FormatException($"'{name}' is not a whole number");
         return value.ValueKind != JsonValueKind.Number || magnitude <= MaxExact
             ? (true, magnitude)
             : throw new FormatException($"'{name}' is a number below -2^53, of which JavaScript drops digits; write it as a string");
@@ -116,17 +144,24 @@ internal static class WalletJson
     }
 
     internal static bool Flag(JsonElement value, string name) =>
-        value.ValueKind is JsonValueKind.True or JsonValueKind.False ? value.GetBoolean() : throw new FormatException($"'{name}' is neither true nor false");
+        value.ValueKind is JsonValueKind.True or JsonValueKind.False
+            ? value.GetBoolean()
+            : throw new FormatException($"'{name}' is neither true nor false");
 
     internal static byte[] Bytes(JsonElement value, string name) =>
-        Hex.TryDecode(Text(value, name).ToLowerInvariant(), out var bytes) ? bytes : throw new FormatException($"'{name}' is not 0x and an even number of hex digits");
+        Hex.TryDecode(Text(value, name).ToLowerInvariant(), out var bytes)
+            ? bytes
+            : throw new FormatException($"'{name}' is not 0x and an even number of hex digits");
 
     internal static Hash256 Hash(JsonElement value, string name) =>
-        Bytes(value, name) is { Length: Hash256.Length } bytes ? new Hash256(bytes) : throw new FormatException($"'{name}' has not 32 bytes");
+        Bytes(value, name) is { Length: Hash256.Length } bytes
+            ? new Hash256(bytes)
+            : throw new FormatException($"'{name}' has not 32 bytes");
 
     internal static string Text(JsonElement value, string name) =>
         value.ValueKind == JsonValueKind.String ? value.GetString()! : throw new FormatException($"'{name}' is not a string");
 
     /// <summary>A name from outside as it may stand in a message.</summary>
-    internal static string Shown(string name) => name.Length <= MaxShownName && !name.AsSpan().ContainsAnyExceptInRange(' ', '~') ? name : "?";
+    internal static string Shown(string name) =>
+        name.Length <= MaxShownName && !name.AsSpan().ContainsAnyExceptInRange(' ', '~') ? name : "?";
 }

@@ -9,12 +9,22 @@ public sealed class TypedDataDomain
     internal const string TypeName = "EIP712Domain";
 
     // The order in which EIP-712 has them.
-    private static readonly (string Name, string Type)[] Known = [("name", "string"), ("version", "string"), ("chainId", "uint256"), ("verifyingContract", "address"), ("salt", "bytes32")];
+    private static readonly (string Name, string Type)[] Known =
+    [
+        ("name", "string"),
+        ("version", "string"),
+        ("chainId", "uint256"),
+        ("verifyingContract", "address"),
+        ("salt", "bytes32"),
+    ];
 
     private readonly Dictionary<string, AbiValue> _members;
 
     private TypedDataDomain(AbiValue.List members, Hash256 separator) =>
-        (_members, Separator) = (members.Names!.Zip(members.Values).ToDictionary(member => member.First, member => member.Second, StringComparer.Ordinal), separator);
+        (_members, Separator) = (
+            members.Names!.Zip(members.Values).ToDictionary(member => member.First, member => member.Second, StringComparer.Ordinal),
+            separator
+        );
 
     /// <summary>The name of the application or protocol.</summary>
     public string? Name => _members.TryGetValue("name", out var name) ? Encoding.UTF8.GetString(name.Bytes.Span) : null;
@@ -60,7 +70,8 @@ public sealed class TypedDataDomain
         var type = new TypedDataStruct(TypeName);
         foreach (var (name, typeName) in Known)
         {
-            if (given.ContainsKey(name)) types.Add(type, name, typeName);
+            if (given.ContainsKey(name))
+                types.Add(type, name, typeName);
         }
 
         return type;

@@ -11,8 +11,9 @@ internal static class TypedDataName
 {
     private const int MaxLength = 128;
 
-    private static readonly SearchValues<char> Bare =
-        SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_$:.-");
+    private static readonly SearchValues<char> Bare = SearchValues.Create(
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_$:.-"
+    );
 
     internal static string OfStruct(string name) =>
         Checked(name, name.AsSpan().ContainsAny("()[]") ? "it has a bracket, which would end it in the text of the types" : null);
@@ -25,8 +26,10 @@ internal static class TypedDataName
 
     private static string Checked(string name, string? fault)
     {
-        if (name.Length is 0 or > MaxLength) fault = $"a name has 1 to {MaxLength} characters";
-        else if (name.Contains(',', StringComparison.Ordinal)) fault = "it has a comma, which separates members in the text of the types";
+        if (name.Length is 0 or > MaxLength)
+            fault = $"a name has 1 to {MaxLength} characters";
+        else if (name.Contains(',', StringComparison.Ordinal))
+            fault = "it has a comma, which separates members in the text of the types";
         else if (name.Any(character => char.IsControl(character) || character == '"'))
             fault = "it has a control character or a quotation mark";
         return fault is null ? name : throw new FormatException($"'{WalletJson.Shown(name)}' can't be a name: {fault}");
@@ -37,8 +40,10 @@ internal static class TypedDataName
         var open = 0;
         foreach (var character in name)
         {
-            if (character == '(') open++;
-            if (character == ')' && --open < 0) return false;
+            if (character == '(')
+                open++;
+            if (character == ')' && --open < 0)
+                return false;
         }
 
         return open == 0;

@@ -48,19 +48,24 @@ internal sealed class TypedDataStruct(string name) : TypedDataType
         for (var place = 0; place < values.Length; place++)
         {
             var member = _members[place];
-            if (!given.Remove(member.Name, out var json)) throw new FormatException($"'{member.Label}' is missing");
+            if (!given.Remove(member.Name, out var json))
+                throw new FormatException($"'{member.Label}' is missing");
             values[place] = member.Type.Read(json, member.Label, words.AsSpan(place * AbiWord.Length, AbiWord.Length));
         }
 
         return given.Count == 0
             ? (new AbiValue.List(values, _names ??= [.. _members.Select(member => TypedDataName.Shown(member.Name))]), words)
-            : throw new FormatException($"'{WalletJson.Shown(given.First().Key)}' is no member of {Name}: it would be shown and not signed");
+            : throw new FormatException(
+                $"'{WalletJson.Shown(given.First().Key)}' is no member of {Name}: it would be shown and not signed"
+            );
     }
 
     private void Collect(HashSet<TypedDataStruct> used)
     {
-        if (!used.Add(this)) return;
-        foreach (var member in _members) member.Struct?.Collect(used);
+        if (!used.Add(this))
+            return;
+        foreach (var member in _members)
+            member.Struct?.Collect(used);
     }
 
     /// <param name="Name">Its name.</param>

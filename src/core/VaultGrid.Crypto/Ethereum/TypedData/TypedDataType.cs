@@ -16,10 +16,14 @@ internal abstract class TypedDataType
         internal override AbiValue Read(JsonElement value, string name, Span<byte> word)
         {
             word.Clear();
-            if (type == AbiWord.Address) WalletJson.Address(value, name).AsSpan().CopyTo(word[^EthereumAddress.Size..]);
-            else if (type == AbiWord.Bool) word[^1] = WalletJson.Flag(value, name) ? (byte)1 : (byte)0;
-            else if (type.IsNumber) ReadNumber(value, name, word);
-            else ReadBytes(value, name, word);
+            if (type == AbiWord.Address)
+                WalletJson.Address(value, name).AsSpan().CopyTo(word[^EthereumAddress.Size..]);
+            else if (type == AbiWord.Bool)
+                word[^1] = WalletJson.Flag(value, name) ? (byte)1 : (byte)0;
+            else if (type.IsNumber)
+                ReadNumber(value, name, word);
+            else
+                ReadBytes(value, name, word);
             return new AbiValue.Word(word.ToArray(), type);
         }
 
@@ -27,7 +31,8 @@ internal abstract class TypedDataType
         {
             var (isNegative, magnitude) = WalletJson.Signed(value, name);
             magnitude.WriteBigEndian(word);
-            if (isNegative) AbiWord.Negate(word);
+            if (isNegative)
+                AbiWord.Negate(word);
             if (isNegative != (type.IsSigned && (word[0] & 0x80) != 0) || !type.Holds(word))
                 throw new FormatException($"'{name}' doesn't fit into {(type.IsSigned ? "int" : "uint")}{type.Size * 8}");
         }
@@ -35,7 +40,8 @@ internal abstract class TypedDataType
         private void ReadBytes(JsonElement value, string name, Span<byte> word)
         {
             var bytes = WalletJson.Bytes(value, name);
-            if (bytes.Length != type.Size) throw new FormatException($"'{name}' has {bytes.Length} bytes, not {type.Size}");
+            if (bytes.Length != type.Size)
+                throw new FormatException($"'{name}' has {bytes.Length} bytes, not {type.Size}");
             bytes.CopyTo(word);
         }
     }
@@ -58,11 +64,13 @@ internal abstract class TypedDataType
         {
             var items = WalletJson.Items(value, name);
             var count = value.GetArrayLength();
-            if (length is { } expected && count != expected) throw new FormatException($"'{name}' has {count} items, not {expected}");
+            if (length is { } expected && count != expected)
+                throw new FormatException($"'{name}' has {count} items, not {expected}");
 
             var words = new byte[count * AbiWord.Length];
             var values = new AbiValue[count];
-            foreach (var (place, each) in items.Index()) values[place] = item.Read(each, name, words.AsSpan(place * AbiWord.Length, AbiWord.Length));
+            foreach (var (place, each) in items.Index())
+                values[place] = item.Read(each, name, words.AsSpan(place * AbiWord.Length, AbiWord.Length));
             Keccak256.Hash(words, word);
             return new AbiValue.List(values);
         }

@@ -17,16 +17,20 @@ internal sealed class TypedDataTypes
     internal TypedDataTypes(JsonElement types)
     {
         var given = WalletJson.Members(types, "types");
-        if (given.Count > MaxStructs) throw new FormatException($"'types' has more than {MaxStructs} structs");
+        if (given.Count > MaxStructs)
+            throw new FormatException($"'types' has more than {MaxStructs} structs");
         foreach (var name in given.Keys)
         {
-            if (AbiWord.Of(name) is not null || name is "bytes" or "string") throw new FormatException($"'{name}' is a type of its own and can't be a struct");
+            if (AbiWord.Of(name) is not null || name is "bytes" or "string")
+                throw new FormatException($"'{name}' is a type of its own and can't be a struct");
             _structs.Add(TypedDataName.OfStruct(name), new TypedDataStruct(name));
         }
 
-        foreach (var (name, members) in given) AddMembers(_structs[name], members);
+        foreach (var (name, members) in given)
+            AddMembers(_structs[name], members);
         var finite = new HashSet<TypedDataStruct>();
-        foreach (var type in _structs.Values) CheckFinite(type, finite, []);
+        foreach (var type in _structs.Values)
+            CheckFinite(type, finite, []);
     }
 
     internal TypedDataStruct? Find(string name) => _structs.GetValueOrDefault(name);
@@ -51,8 +55,10 @@ internal sealed class TypedDataTypes
 
     internal void Add(TypedDataStruct type, string name, string typeName)
     {
-        if (type.Members.Count == MaxMembers) throw new FormatException($"{type.Name} has more than {MaxMembers} members");
-        if (type.Members.Any(member => member.Name == name)) throw new FormatException($"{type.Name} has two members '{name}'");
+        if (type.Members.Count == MaxMembers)
+            throw new FormatException($"{type.Name} has more than {MaxMembers} members");
+        if (type.Members.Any(member => member.Name == name))
+            throw new FormatException($"{type.Name} has two members '{name}'");
         var innermost = typeName.IndexOf('[', StringComparison.Ordinal) is >= 0 and var bracket ? typeName[..bracket] : typeName;
         var found = Find(innermost);
         var label = $"{TypedDataName.Shown(type.Name)}.{TypedDataName.Shown(name)}";
@@ -61,8 +67,10 @@ internal sealed class TypedDataTypes
         if (innermost.Contains(' ', StringComparison.Ordinal))
             throw new FormatException($"'{label}' has a type with a space in its name, which could be read as part of the member's name");
         if (found is null && innermost is "uint" or "int")
-            throw new FormatException($"'{label}' has the type '{innermost}', which 'types' doesn't define, "
-                + $"and libraries hash in different ways; write {innermost}256");
+            throw new FormatException(
+                $"'{label}' has the type '{innermost}', which 'types' doesn't define, "
+                    + $"and libraries hash in different ways; write {innermost}256"
+            );
         TypedDataType item = innermost switch
         {
             "string" => new TypedDataType.Content(isText: true),
@@ -82,7 +90,8 @@ internal sealed class TypedDataTypes
             var end = brackets.IndexOf(']', StringComparison.Ordinal);
             var digits = brackets[0] == '[' && end > 0 ? brackets[1..end] : "?";
             var isSized = int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var length) && digits[0] != '0';
-            if ((digits.Length > 0 && !isSized) || ++depth > MaxArrayDepth) throw new FormatException($"'{WalletJson.Shown(typeName)}' is not a type");
+            if ((digits.Length > 0 && !isSized) || ++depth > MaxArrayDepth)
+                throw new FormatException($"'{WalletJson.Shown(typeName)}' is not a type");
             item = new TypedDataType.Array(item, isSized ? length : null);
             brackets = brackets[(end + 1)..];
         }
@@ -92,11 +101,14 @@ internal sealed class TypedDataTypes
 
     private static void CheckFinite(TypedDataStruct type, HashSet<TypedDataStruct> finite, HashSet<TypedDataStruct> above)
     {
-        if (finite.Contains(type)) return;
-        if (!above.Add(type)) throw new FormatException($"{type.Name} holds itself");
+        if (finite.Contains(type))
+            return;
+        if (!above.Add(type))
+            throw new FormatException($"{type.Name} holds itself");
         foreach (var member in type.Members)
         {
-            if (member.Struct is { } inner) CheckFinite(inner, finite, above);
+            if (member.Struct is { } inner)
+                CheckFinite(inner, finite, above);
         }
 
         above.Remove(type);

@@ -36,12 +36,15 @@ public sealed class WrittenTypedData
     /// <returns>The data, or <see cref="RefusalCode.InputMalformed"/> with the cause, or <see cref="RefusalCode.InputTooLarge"/>.</returns>
     public static Outcome<WrittenTypedData> Read(ReadOnlyMemory<byte> utf8)
     {
-        if (TypedData.Parse(utf8).Refusal is null) return new WrittenTypedData(null) { Document = utf8 };
+        if (TypedData.Parse(utf8).Refusal is null)
+            return new WrittenTypedData(null) { Document = utf8 };
 
         // The writer would put U+FFFD in place of such bytes, and another text would be signed.
-        if (!Utf8.IsValid(utf8.Span)) return new Refusal(RefusalCode.InputMalformed, "it is not text in UTF-8");
-        return LibraryJson.Read(
-            utf8, MaxLength, "typed data", RefusalCode.InputMalformed, (root, account) => new WrittenTypedData(account).Rewrite(root));
+        if (!Utf8.IsValid(utf8.Span))
+            return new Refusal(RefusalCode.InputMalformed, "it is not text in UTF-8");
+        return LibraryJson.Read(utf8, MaxLength, "typed data", RefusalCode.InputMalformed, (root, account) =>
+            new WrittenTypedData(account).Rewrite(root)
+        );
     }
 
     // ethers takes no primary type: it is the one struct that no other uses.
@@ -75,7 +78,8 @@ public sealed class WrittenTypedData
             WriteDomain(json, domain);
             json.WritePropertyName("message");
             WriteValue(json, primaryType, types.Find(primaryType), message);
-            foreach (var (name, unknown) in parts) Copy(json, name, unknown);
+            foreach (var (name, unknown) in parts)
+                Copy(json, name, unknown);
             json.WriteEndObject();
         }
 
@@ -101,7 +105,8 @@ public sealed class WrittenTypedData
         if (typeName.EndsWith(']') && typeName.LastIndexOf('[') is > 0 and var bracket && value.ValueKind == JsonValueKind.Array)
         {
             json.WriteStartArray();
-            foreach (var item in value.EnumerateArray()) WriteValue(json, typeName[..bracket], type, item);
+            foreach (var item in value.EnumerateArray())
+                WriteValue(json, typeName[..bracket], type, item);
             json.WriteEndArray();
         }
         else if (type is not null && value.ValueKind == JsonValueKind.Object)
@@ -129,7 +134,8 @@ public sealed class WrittenTypedData
         json.WriteStartObject();
         foreach (var member in type.Members)
         {
-            if (!given.Remove(member.Name, out var memberValue)) throw new FormatException($"'{member.Label}' is missing");
+            if (!given.Remove(member.Name, out var memberValue))
+                throw new FormatException($"'{member.Label}' is missing");
             json.WritePropertyName(member.Name);
             WriteValue(json, member.TypeName, member.Struct, memberValue);
         }

@@ -9,7 +9,15 @@ internal static partial class Gmp
 
     // void mpz_import(mpz_t rop, size_t count, int order, size_t size, int endian, size_t nails, const void *op)
     [LibraryImport(Library, EntryPoint = "__gmpz_import")]
-    internal static partial void Import(MpzHandle result, nuint count, int order, nuint size, int endian, nuint nails, ReadOnlySpan<byte> bytes);
+    internal static partial void Import(
+        MpzHandle result,
+        nuint count,
+        int order,
+        nuint size,
+        int endian,
+        nuint nails,
+        ReadOnlySpan<byte> bytes
+    );
 
     // void *mpz_export(void *rop, size_t *countp, int order, size_t size, int endian, size_t nails, const mpz_t op)
     [LibraryImport(Library, EntryPoint = "__gmpz_export")]
@@ -35,7 +43,8 @@ internal static partial class Gmp
     [LibraryImport(Library, EntryPoint = "__gmpz_powm_sec")]
     internal static partial void PowerModSecret(MpzHandle result, MpzHandle value, MpzHandle exponent, MpzHandle modulus);
 
-    // int mpz_probab_prime_p(const mpz_t n, int reps); 2 = prime, 1 = probably, 0 = composite; Baillie-PSW, then reps - 24 rounds of Miller-Rabin
+    // int mpz_probab_prime_p(const mpz_t n, int reps); 2 = prime, 1 = probably, 0 = composite; Baillie-PSW, then reps - 24 rounds of
+    // Miller-Rabin
     [LibraryImport(Library, EntryPoint = "__gmpz_probab_prime_p")]
     internal static partial int IsProbablePrime(MpzHandle value, int rounds);
 }

@@ -66,13 +66,16 @@ internal static unsafe partial class GmpMemory
 
     private static void GiveBack(nint address)
     {
-        if (Rented.TryRemove(address, out var block)) block.Dispose();
+        if (Rented.TryRemove(address, out var block))
+            block.Dispose();
     }
 
-    // void mp_set_memory_functions(void *(*alloc_func_ptr)(size_t), void *(*realloc_func_ptr)(void *, size_t, size_t), void (*free_func_ptr)(void *, size_t))
+    // void mp_set_memory_functions(void *(*alloc_func_ptr)(size_t), void *(*realloc_func_ptr)(void *, size_t, size_t), void
+    // (*free_func_ptr)(void *, size_t))
     [LibraryImport(Gmp.Library, EntryPoint = "__gmp_set_memory_functions")]
     private static partial void SetMemoryFunctions(
         delegate* unmanaged[Cdecl]<nuint, nint> allocate,
         delegate* unmanaged[Cdecl]<nint, nuint, nuint, nint> reallocate,
-        delegate* unmanaged[Cdecl]<nint, nuint, void> release);
+        delegate* unmanaged[Cdecl]<nint, nuint, void> release
+    );
 }

@@ -3,7 +3,8 @@ using System.Runtime.InteropServices;
 namespace VaultGrid.Crypto.Native;
 
 /// <summary>
-/// GMP 6.2's low-level functions on limbs (mpn), the documented ones whose time and memory accesses depend on sizes only, unless their name says VarTime. They allocate nothing:
+/// GMP 6.2's low-level functions on limbs (mpn), the documented ones whose time and memory accesses depend on sizes only, unless their name
+/// says VarTime. They allocate nothing:
 /// numbers and scratch are ours, in locked memory. Names in C carry the prefix <c>__gmpn_</c>, as gmp.h defines them.
 /// </summary>
 /// <remarks>
@@ -68,7 +69,14 @@ internal static unsafe partial class Mpn
     // mp_limb_t mpn_sec_div_qr(mp_limb_t *qp, mp_limb_t *np, mp_size_t nn, const mp_limb_t *dp, mp_size_t dn, mp_limb_t *tp)
     // the quotient's highest limb; the remainder replaces np; nn >= dn, the highest limb of dp is not 0
     [LibraryImport(Gmp.Library, EntryPoint = "__gmpn_sec_div_qr")]
-    internal static partial ulong Divide(ulong* quotient, ulong* dividend, nint dividendCount, ulong* divisor, nint divisorCount, ulong* scratch);
+    internal static partial ulong Divide(
+        ulong* quotient,
+        ulong* dividend,
+        nint dividendCount,
+        ulong* divisor,
+        nint divisorCount,
+        ulong* scratch
+    );
 
     // mp_size_t mpn_sec_div_qr_itch(mp_size_t nn, mp_size_t dn)
     [LibraryImport(Gmp.Library, EntryPoint = "__gmpn_sec_div_qr_itch")]
@@ -91,18 +99,35 @@ internal static unsafe partial class Mpn
     [LibraryImport(Gmp.Library, EntryPoint = "__gmpn_sec_invert_itch")]
     internal static partial nint InvertScratch(nint count);
 
-    // void mpn_sec_powm(mp_limb_t *rp, const mp_limb_t *bp, mp_size_t bn, const mp_limb_t *ep, mp_bitcnt_t enb, const mp_limb_t *mp, mp_size_t n, mp_limb_t *tp)
-    // rp = bp^ep mod mp; mp is odd; ep < 2^enb; bn > 0
+    // void mpn_sec_powm(mp_limb_t *rp, const mp_limb_t *bp, mp_size_t bn, const mp_limb_t *ep, mp_bitcnt_t enb, const mp_limb_t *mp,
+    // mp_size_t n, mp_limb_t *tp) rp = bp^ep mod mp; mp is odd; ep < 2^enb; bn > 0
     [LibraryImport(Gmp.Library, EntryPoint = "__gmpn_sec_powm")]
     internal static partial void Power(
-        ulong* result, ulong* value, nint valueCount, ulong* exponent, nuint exponentBits, ulong* modulus, nint count, ulong* scratch);
+        ulong* result,
+        ulong* value,
+        nint valueCount,
+        ulong* exponent,
+        nuint exponentBits,
+        ulong* modulus,
+        nint count,
+        ulong* scratch
+    );
 
     // mp_size_t mpn_sec_powm_itch(mp_size_t bn, mp_bitcnt_t enb, mp_size_t n)
     [LibraryImport(Gmp.Library, EntryPoint = "__gmpn_sec_powm_itch")]
     internal static partial nint PowerScratch(nint valueCount, nuint exponentBits, nint count);
 
-    // mp_size_t mpn_gcdext(mp_limb_t *gp, mp_limb_t *sp, mp_size_t *sn, mp_limb_t *up, mp_size_t un, mp_limb_t *vp, mp_size_t vn); for public numbers
-    // g = gcd(u, v), s·u + t·v = g; the limbs of g; sn has the sign of s; un >= vn, the highest limb of vp is not 0; room: vn limbs at gp, vn + 1 at sp; up and vp are destroyed
+    // mp_size_t mpn_gcdext(mp_limb_t *gp, mp_limb_t *sp, mp_size_t *sn, mp_limb_t *up, mp_size_t un, mp_limb_t *vp, mp_size_t vn); for
+    // public numbers g = gcd(u, v), s·u + t·v = g; the limbs of g; sn has the sign of s; un >= vn, the highest limb of vp is not 0; room:
+    // vn limbs at gp, vn + 1 at sp; up and vp are destroyed
     [LibraryImport(Gmp.Library, EntryPoint = "__gmpn_gcdext")]
-    internal static partial nint ExtendedGcdVarTime(ulong* gcd, ulong* cofactor, nint* cofactorCount, ulong* left, nint leftCount, ulong* right, nint rightCount);
+    internal static partial nint ExtendedGcdVarTime(
+        ulong* gcd,
+        ulong* cofactor,
+        nint* cofactorCount,
+        ulong* left,
+        nint leftCount,
+        ulong* right,
+        nint rightCount
+    );
 }

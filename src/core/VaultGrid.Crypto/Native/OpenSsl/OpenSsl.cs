@@ -3,8 +3,10 @@ using System.Runtime.InteropServices;
 namespace VaultGrid.Crypto.Native;
 
 /// <summary>
-/// libcrypto of OpenSSL 3 (or 1.1.1), which the platform's own cryptography runs on: its arithmetic of points and numbers, nothing deprecated but <see cref="Precompute"/>.
-/// Every function says 1 for done, unless told otherwise; what it says of an error stays in the thread's queue until <see cref="ClearErrors"/>.
+/// libcrypto of OpenSSL 3 (or 1.1.1), which the platform's own cryptography runs on: its arithmetic of points and numbers, nothing
+/// deprecated but <see cref="Precompute"/>.
+/// Every function says 1 for done, unless told otherwise; what it says of an error stays in the thread's queue until
+/// <see cref="ClearErrors"/>.
 /// </summary>
 internal static unsafe partial class OpenSsl
 {
@@ -40,8 +42,8 @@ internal static unsafe partial class OpenSsl
     [LibraryImport(Library, EntryPoint = "EC_POINT_oct2point")]
     internal static partial int ReadPoint(nint group, nint point, byte* bytes, nuint length, nint context);
 
-    // size_t EC_POINT_point2oct(const EC_GROUP *group, const EC_POINT *p, point_conversion_form_t form, unsigned char *buf, size_t len, BN_CTX *ctx)
-    // the length; 1 for infinity, 0 = failed
+    // size_t EC_POINT_point2oct(const EC_GROUP *group, const EC_POINT *p, point_conversion_form_t form, unsigned char *buf, size_t len,
+    // BN_CTX *ctx) the length; 1 for infinity, 0 = failed
     [LibraryImport(Library, EntryPoint = "EC_POINT_point2oct")]
     internal static partial nuint WritePoint(nint group, nint point, int form, byte* bytes, nuint length, nint context);
 
@@ -90,7 +92,8 @@ internal static unsafe partial class OpenSsl
     [LibraryImport(Library, EntryPoint = "EC_GROUP_set_generator")]
     internal static partial int SetGenerator(nint group, nint generator, nint order, nint cofactor);
 
-    // int EC_GROUP_precompute_mult(EC_GROUP *group, BN_CTX *ctx); a table of the generator's multiples, which EC_POINT_mul takes by itself; deprecated since 3.0
+    // int EC_GROUP_precompute_mult(EC_GROUP *group, BN_CTX *ctx); a table of the generator's multiples, which EC_POINT_mul takes by itself;
+    // deprecated since 3.0
     [LibraryImport(Library, EntryPoint = "EC_GROUP_precompute_mult")]
     internal static partial int Precompute(nint group, nint context);
 
@@ -102,7 +105,8 @@ internal static unsafe partial class OpenSsl
     [LibraryImport(Library, EntryPoint = "EC_POINT_is_at_infinity")]
     internal static partial int IsInfinity(nint group, nint point);
 
-    // int EC_POINT_get_affine_coordinates(const EC_GROUP *group, const EC_POINT *p, BIGNUM *x, BIGNUM *y, BN_CTX *ctx); either may be NULL; fails at infinity
+    // int EC_POINT_get_affine_coordinates(const EC_GROUP *group, const EC_POINT *p, BIGNUM *x, BIGNUM *y, BN_CTX *ctx); either may be NULL;
+    // fails at infinity
     [LibraryImport(Library, EntryPoint = "EC_POINT_get_affine_coordinates")]
     internal static partial int Affine(nint group, nint point, nint x, nint y, nint context);
 

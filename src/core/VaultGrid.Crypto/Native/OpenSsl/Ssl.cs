@@ -2,15 +2,24 @@ using System.Runtime.InteropServices;
 
 namespace VaultGrid.Crypto.Native;
 
-/// <summary>libssl of OpenSSL 3, for TLS with pre-shared keys, which the platform doesn't offer. Constants are those of ssl.h; 1 says done, unless told otherwise.</summary>
+/// <summary>
+/// libssl of OpenSSL 3, for TLS with pre-shared keys, which the platform doesn't offer. Constants are those of ssl.h; 1 says done, unless
+/// told otherwise.
+/// </summary>
 internal static unsafe partial class Ssl
 {
     public const string Library = "ssl";
 
-    public const int Tls12 = 0x0303, VerifyPeer = 1;
-    public const int ControlSessionCache = 44, ControlLeastVersion = 123;
-    public const int ErrorWantRead = 2, ErrorZeroReturn = 6;
-    public const ulong OptionCleansePlaintext = 1 << 1, OptionAllowNoDhe = 1 << 10, OptionNoTicket = 1 << 14, OptionNoRenegotiation = 1 << 30;
+    public const int Tls12 = 0x0303,
+        VerifyPeer = 1;
+    public const int ControlSessionCache = 44,
+        ControlLeastVersion = 123;
+    public const int ErrorWantRead = 2,
+        ErrorZeroReturn = 6;
+    public const ulong OptionCleansePlaintext = 1 << 1,
+        OptionAllowNoDhe = 1 << 10,
+        OptionNoTicket = 1 << 14,
+        OptionNoRenegotiation = 1 << 30;
 
     // const SSL_METHOD *TLS_method(void)
     [LibraryImport(Library, EntryPoint = "TLS_method")]

@@ -15,8 +15,13 @@ internal static unsafe partial class Secp256k1
     //     secp256k1_ecdh_hash_function hashfp, void *data); 1 = done, 0 = the secret is 0 or not below the order
     [LibraryImport(Library, EntryPoint = "secp256k1_ecdh")]
     internal static partial int Ecdh(
-        Secp256k1Context context, LockedBlock output, ReadOnlySpan<byte> publicKey, LockedBlock secretKey,
-        delegate* unmanaged[Cdecl]<byte*, byte*, byte*, nint, int> hashFunction, nint data);
+        Secp256k1Context context,
+        LockedBlock output,
+        ReadOnlySpan<byte> publicKey,
+        LockedBlock secretKey,
+        delegate* unmanaged[Cdecl]<byte*, byte*, byte*, nint, int> hashFunction,
+        nint data
+    );
 
     // int (*secp256k1_ecdh_hash_function)(unsigned char *output, const unsigned char *x32, const unsigned char *y32, void *data); 1 = done
     [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]

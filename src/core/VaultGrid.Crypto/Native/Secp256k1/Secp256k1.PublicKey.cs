@@ -9,10 +9,16 @@ internal static partial class Secp256k1
     [LibraryImport(Library, EntryPoint = "secp256k1_ec_pubkey_parse")]
     internal static partial int PublicKeyParse(Secp256k1Context context, Span<byte> publicKey, ReadOnlySpan<byte> input, nuint inputLength);
 
-    // int secp256k1_ec_pubkey_serialize(const secp256k1_context* ctx, unsigned char *output, size_t *outputlen, const secp256k1_pubkey* pubkey, unsigned int flags)
-    // 1 always
+    // int secp256k1_ec_pubkey_serialize(const secp256k1_context* ctx, unsigned char *output, size_t *outputlen, const secp256k1_pubkey*
+    // pubkey, unsigned int flags) 1 always
     [LibraryImport(Library, EntryPoint = "secp256k1_ec_pubkey_serialize")]
-    internal static partial int PublicKeySerialize(Secp256k1Context context, Span<byte> output, ref nuint outputLength, ReadOnlySpan<byte> publicKey, uint flags);
+    internal static partial int PublicKeySerialize(
+        Secp256k1Context context,
+        Span<byte> output,
+        ref nuint outputLength,
+        ReadOnlySpan<byte> publicKey,
+        uint flags
+    );
 
     // int secp256k1_ec_pubkey_create(const secp256k1_context* ctx, secp256k1_pubkey *pubkey, const unsigned char *seckey)
     // 1 = done, 0 = the secret is 0 or not below the order
@@ -36,5 +42,10 @@ internal static partial class Secp256k1
     // int secp256k1_ec_pubkey_combine(const secp256k1_context* ctx, secp256k1_pubkey *out, const secp256k1_pubkey * const * ins, size_t n)
     // 1 = done, 0 = the sum is the point at infinity
     [LibraryImport(Library, EntryPoint = "secp256k1_ec_pubkey_combine")]
-    internal static unsafe partial int PublicKeyCombine(Secp256k1Context context, Span<byte> sum, ReadOnlySpan<nint> publicKeys, nuint count);
+    internal static unsafe partial int PublicKeyCombine(
+        Secp256k1Context context,
+        Span<byte> sum,
+        ReadOnlySpan<nint> publicKeys,
+        nuint count
+    );
 }

@@ -12,9 +12,7 @@ internal sealed partial class Secp256k1Context : SafeHandle
     private static readonly Lazy<Secp256k1Context> Only = new(Create);
 
     public Secp256k1Context()
-        : base(invalidHandleValue: 0, ownsHandle: true)
-    {
-    }
+        : base(invalidHandleValue: 0, ownsHandle: true) { }
 
     public static Secp256k1Context Shared => Only.Value;
 
@@ -42,9 +40,7 @@ internal sealed partial class Secp256k1Context : SafeHandle
     }
 
     [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static void OnIllegalArgument(nint message, nint data)
-    {
-    }
+    private static void OnIllegalArgument(nint message, nint data) { }
 
     // secp256k1_context* secp256k1_context_create(unsigned int flags); NULL never (aborts when memory is short)
     [LibraryImport(Secp256k1.Library, EntryPoint = "secp256k1_context_create")]
@@ -60,5 +56,9 @@ internal sealed partial class Secp256k1Context : SafeHandle
 
     // void secp256k1_context_set_illegal_callback(secp256k1_context* ctx, void (*fun)(const char* message, void* data), const void* data)
     [LibraryImport(Secp256k1.Library, EntryPoint = "secp256k1_context_set_illegal_callback")]
-    private static unsafe partial void SetIllegalCallback(Secp256k1Context context, delegate* unmanaged[Cdecl]<nint, nint, void> callback, nint data);
+    private static unsafe partial void SetIllegalCallback(
+        Secp256k1Context context,
+        delegate* unmanaged[Cdecl]<nint, nint, void> callback,
+        nint data
+    );
 }

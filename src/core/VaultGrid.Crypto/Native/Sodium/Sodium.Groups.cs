@@ -41,7 +41,8 @@ internal static partial class Sodium
     [LibraryImport(Library, EntryPoint = "crypto_core_ristretto255_from_hash")]
     internal static partial int Ristretto255FromHash(Span<byte> point32, ReadOnlySpan<byte> uniform64);
 
-    // int crypto_scalarmult_ristretto255(unsigned char *q, const unsigned char *n, const unsigned char *p); 0 = done, -1 = the product is the identity
+    // int crypto_scalarmult_ristretto255(unsigned char *q, const unsigned char *n, const unsigned char *p); 0 = done, -1 = the product is
+    // the identity
     [LibraryImport(Library, EntryPoint = "crypto_scalarmult_ristretto255")]
     internal static partial int Ristretto255Multiply(Span<byte> product32, LockedBlock scalar32, ReadOnlySpan<byte> point32);
 

@@ -11,5 +11,13 @@ internal static partial class Sodium
     //     const unsigned char * const salt, unsigned long long opslimit, size_t memlimit, int alg); 0 = done, -1 = refused or out of memory
     [LibraryImport(Library, EntryPoint = "crypto_pwhash")]
     internal static partial int PasswordHash(
-        LockedBlock output, ulong outputLength, LockedBlock password, ulong passwordLength, ReadOnlySpan<byte> salt16, ulong operations, nuint memoryBytes, int algorithm);
+        LockedBlock output,
+        ulong outputLength,
+        LockedBlock password,
+        ulong passwordLength,
+        ReadOnlySpan<byte> salt16,
+        ulong operations,
+        nuint memoryBytes,
+        int algorithm
+    );
 }

@@ -4,7 +4,8 @@ namespace VaultGrid.Crypto.Native;
 
 internal static partial class Sodium
 {
-    // int crypto_scalarmult_curve25519(unsigned char *q, const unsigned char *n, const unsigned char *p); 0 = done, -1 = the result is all zero
+    // int crypto_scalarmult_curve25519(unsigned char *q, const unsigned char *n, const unsigned char *p); 0 = done, -1 = the result is all
+    // zero
     [LibraryImport(Library, EntryPoint = "crypto_scalarmult_curve25519")]
     internal static partial int X25519(LockedBlock shared32, LockedBlock secretKey32, ReadOnlySpan<byte> publicKey32);
 

@@ -12,11 +12,16 @@ internal static partial class Sodium
         var code = Init();
         NativeCallException.ThrowUnless(code >= 0, code, "sodium_init");
         if (Ed25519IsValidPoint(OutsideTheGroup) != 0)
-            throw new NativeLibraryMissingException(NativeDependency.Sodium, "it takes a point outside the prime-order group of Ed25519 for a good one (CVE-2025-69277)");
+            throw new NativeLibraryMissingException(
+                NativeDependency.Sodium,
+                "it takes a point outside the prime-order group of Ed25519 for a good one (CVE-2025-69277)"
+            );
         return true;
     });
 
-    // A point of the group and the one of order 2 together: versions before 2026 looked at one coordinate of what is left after the group's order.
+    // A point of the group and the one of order 2 together: versions before 2026 looked at one coordinate of what is left after the group's
+    // order.
+    // csharpier-ignore
     private static ReadOnlySpan<byte> OutsideTheGroup =>
     [
         0x95, 0x99, 0x99, 0x99, 0x99, 0x99, 0x99, 0x99, 0x99, 0x99, 0x99, 0x99, 0x99, 0x99, 0x99, 0x99,

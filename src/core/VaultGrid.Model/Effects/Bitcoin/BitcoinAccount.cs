@@ -2,7 +2,9 @@ using VaultGrid.Crypto.Bitcoin;
 
 namespace VaultGrid.Model.Effects;
 
-/// <summary>An account of Bitcoin wallets (BIP-44): receiving addresses at <c>0/*</c> below it, change at <c>1/*</c>, all locked the same way.</summary>
+/// <summary>
+/// An account of Bitcoin wallets (BIP-44): receiving addresses at <c>0/*</c> below it, change at <c>1/*</c>, all locked the same way.
+/// </summary>
 public sealed class BitcoinAccount
 {
     /// <summary>The greatest index that a change output may have: beyond, nobody who restores the wallet would look for it.</summary>
@@ -11,12 +13,20 @@ public sealed class BitcoinAccount
     // As many as OP_CHECKMULTISIG takes.
     private const int MostKeys = 20;
 
-    private const uint Receiving = 0, Change = 1, TestCoin = 1;
+    private const uint Receiving = 0,
+        Change = 1,
+        TestCoin = 1;
 
     private readonly ExtendedPublicKey[] _branches;
 
-    private BitcoinAccount(DerivationPath path, ExtendedPublicKey key, ExtendedPublicKey[] branches, BitcoinAccountType type, BitcoinNetwork network, MultisigWallet? wallet = null) =>
-        (Path, Key, _branches, Type, Network, Wallet) = (path, key, branches, type, network, wallet);
+    private BitcoinAccount(
+        DerivationPath path,
+        ExtendedPublicKey key,
+        ExtendedPublicKey[] branches,
+        BitcoinAccountType type,
+        BitcoinNetwork network,
+        MultisigWallet? wallet = null
+    ) => (Path, Key, _branches, Type, Network, Wallet) = (path, key, branches, type, network, wallet);
 
     /// <summary>Where it is, from the master key: <c>m/84'/0'/0'</c>, or <c>m/84/0/0</c> of a key without hardened children.</summary>
     public DerivationPath Path { get; }
@@ -31,7 +41,8 @@ public sealed class BitcoinAccount
     public MultisigWallet? Wallet { get; }
 
     /// <summary>
-    /// Its network. Paths tell main from test networks only: coin type 1 is <see cref="BitcoinNetwork.Testnet"/> here until <see cref="On"/> says that it is regtest. Signatures are the same on both.
+    /// Its network. Paths tell main from test networks only: coin type 1 is <see cref="BitcoinNetwork.Testnet"/> here until
+    /// <see cref="On"/> says that it is regtest. Signatures are the same on both.
     /// </summary>
     public BitcoinNetwork Network { get; }
 
@@ -46,23 +57,37 @@ public sealed class BitcoinAccount
     public static Outcome<BitcoinAccount> Of(DerivationPath path, ExtendedPublicKey key)
     {
         ArgumentNullException.ThrowIfNull(path);
-        return path.Depth == 3 && TypeOf(path) is { } type ? Of(path, key, type, NetworkOf(path)) : new Refusal(
-            RefusalCode.InputUnsupported, $"{path} is no account of Bitcoin: those are m/44'/0'/N', m/49'/0'/N', m/84'/0'/N' and m/86'/0'/N', with 1' in the middle on test networks");
+        return path.Depth == 3 && TypeOf(path) is { } type
+            ? Of(path, key, type, NetworkOf(path))
+            : new Refusal(
+                RefusalCode.InputUnsupported,
+                $"{path} is no account of Bitcoin: those are m/44'/0'/N', m/49'/0'/N', m/84'/0'/N' and m/86'/0'/N', with 1' in the middle on test networks"
+            );
     }
 
     /// <summary>An account at any path, whose type and network the caller knows.</summary>
-    /// <returns>The account, or <see cref="RefusalCode.InputMalformed"/>: the extended key is of another path, or the type takes a wallet.</returns>
-    public static Outcome<BitcoinAccount> Of(DerivationPath path, ExtendedPublicKey key, BitcoinAccountType type, BitcoinNetwork network) => type == BitcoinAccountType.P2wsh
-        ? new Refusal(RefusalCode.InputMalformed, "an account that is one of several keys needs the wallet that they make")
-        : Of(path, key, type, network, wallet: null);
+    /// <returns>
+    /// The account, or <see cref="RefusalCode.InputMalformed"/>: the extended key is of another path, or the type takes a wallet.
+    /// </returns>
+    public static Outcome<BitcoinAccount> Of(DerivationPath path, ExtendedPublicKey key, BitcoinAccountType type, BitcoinNetwork network) =>
+        type == BitcoinAccountType.P2wsh
+            ? new Refusal(RefusalCode.InputMalformed, "an account that is one of several keys needs the wallet that they make")
+            : Of(path, key, type, network, wallet: null);
 
-    private static Outcome<BitcoinAccount> Of(DerivationPath path, ExtendedPublicKey key, BitcoinAccountType type, BitcoinNetwork network, MultisigWallet? wallet)
+    private static Outcome<BitcoinAccount> Of(
+        DerivationPath path,
+        ExtendedPublicKey key,
+        BitcoinAccountType type,
+        BitcoinNetwork network,
+        MultisigWallet? wallet
+    )
     {
         ArgumentNullException.ThrowIfNull(path);
         ArgumentNullException.ThrowIfNull(key);
         if (key.Depth != path.Depth || key.ChildNumber != (path.Depth == 0 ? 0 : path.Steps[^1]))
             return new Refusal(RefusalCode.InputMalformed, $"the extended public key isn't the one at {path}");
-        if (!key.Derive(Receiving).Is(out var receiving, out var refusal) || !key.Derive(Change).Is(out var change, out refusal)) return refusal;
+        if (!key.Derive(Receiving).Is(out var receiving, out var refusal) || !key.Derive(Change).Is(out var change, out refusal))
+            return refusal;
         return new BitcoinAccount(path, key, [receiving, change], type, network, wallet);
     }
 
@@ -83,7 +108,8 @@ public sealed class BitcoinAccount
     public static BitcoinAccountType? TypeOf(DerivationPath path)
     {
         ArgumentNullException.ThrowIfNull(path);
-        if (path.Depth < 2 || Number(path.Steps[1]) > TestCoin) return null;
+        if (path.Depth < 2 || Number(path.Steps[1]) > TestCoin)
+            return null;
         foreach (var type in BitcoinAccountTypes.OfOneKey)
             if (type.Purpose() == Number(path.Steps[0]))
                 return type;
@@ -96,23 +122,33 @@ public sealed class BitcoinAccount
 
     /// <summary>The same account on another test network.</summary>
     /// <exception cref="ArgumentException">One of the two is the main network.</exception>
-    public BitcoinAccount On(BitcoinNetwork network) => network == Network || (network != BitcoinNetwork.Mainnet && Network != BitcoinNetwork.Mainnet)
-        ? new(Path, Key, _branches, Type, network, Wallet) { MasterFingerprint = MasterFingerprint }
-        : throw new ArgumentException($"{Path} is an account on {Network.Name()}.", nameof(network));
+    public BitcoinAccount On(BitcoinNetwork network) =>
+        network == Network || (network != BitcoinNetwork.Mainnet && Network != BitcoinNetwork.Mainnet)
+            ? new(Path, Key, _branches, Type, network, Wallet) { MasterFingerprint = MasterFingerprint }
+            : throw new ArgumentException($"{Path} is an account on {Network.Name()}.", nameof(network));
 
     /// <summary>The same account with its master key's fingerprint, by which hardware signers find their inputs in a PSBT.</summary>
     public BitcoinAccount WithMasterFingerprint(uint? fingerprint) =>
         new(Path, Key, _branches, Type, Network, Wallet) { MasterFingerprint = fingerprint };
 
     /// <summary>The key at a place, such as <c>0/7</c> or <c>1/0</c>.</summary>
-    internal PublicKey? KeyAt(AccountPlace place) => _branches[place.Branch].Derive(place.Index).Is(out var key, out _) ? key.PublicKey : null;
+    internal PublicKey? KeyAt(AccountPlace place) =>
+        _branches[place.Branch].Derive(place.Index).Is(out var key, out _) ? key.PublicKey : null;
 
     /// <summary>The script that locks what is paid to a place.</summary>
-    internal LockingScript? ScriptAt(AccountPlace place) => Wallet is null
-        ? KeyAt(place) is { } key ? Type.ScriptOf(key) : null
-        : Wallet.ScriptAt(place.Branch, place.Index).Is(out var script, out _) ? LockingScript.P2wsh(script.Span) : null;
+    internal LockingScript? ScriptAt(AccountPlace place) =>
+        Wallet is null
+            ? KeyAt(place) is { } key
+                ? Type.ScriptOf(key)
+                : null
+            : Wallet.ScriptAt(place.Branch, place.Index).Is(out var script, out _)
+                ? LockingScript.P2wsh(script.Span)
+                : null;
 
-    /// <summary>The place below this account that a key is said to come from, by its whole path or by one that starts here; null where it leads elsewhere.</summary>
+    /// <summary>
+    /// The place below this account that a key is said to come from, by its whole path or by one that starts here; null where it leads
+    /// elsewhere.
+    /// </summary>
     internal AccountPlace? PlaceOf(DerivationPath path)
     {
         var below = path.StartsWith(Path) ? path.Steps[Path.Depth..] : path.Steps;
@@ -120,12 +156,17 @@ public sealed class BitcoinAccount
     }
 
     /// <summary>
-    /// The keys of an input or output that are said to come from below this account, with those that are there. No more than a script of it has: each takes a derivation, and a PSBT has room for tens
-    /// of thousands. Of one key there may be two, since taproot's have fields of their own.
+    /// The keys of an input or output that are said to come from below this account, with those that are there. No more than a script of it
+    /// has: each takes a derivation, and a PSBT has room for tens of thousands. Of one key there may be two, since taproot's have fields of
+    /// their own.
     /// </summary>
     internal IEnumerable<(KeyOrigin Said, AccountPlace Place, PublicKey Key)> Below(IEnumerable<KeyOrigin> keys)
     {
-        foreach (var (origin, place) in keys.Select(origin => (origin, PlaceOf(origin.Path))).Where(said => said.Item2 is not null).Take(Wallet is null ? 2 : MostKeys))
+        foreach (
+            var (origin, place) in keys.Select(origin => (origin, PlaceOf(origin.Path)))
+                .Where(said => said.Item2 is not null)
+                .Take(Wallet is null ? 2 : MostKeys)
+        )
             if (KeyAt(place!.Value) is { } key)
                 yield return (origin, place.Value, key);
     }

@@ -12,4 +12,5 @@ internal sealed record PsbtLayout(
     BitcoinTransaction Transaction,
     IReadOnlyDictionary<Outpoint, TransactionOutput> Spent,
     IReadOnlySet<Outpoint> Signed,
-    ImmutableArray<uint?> ChangeIndexes);
+    ImmutableArray<uint?> ChangeIndexes
+);

@@ -16,7 +16,8 @@ internal sealed class PsbtPayments
     private readonly List<Effect> _effects = [];
     private readonly List<DerivationPath> _returns = [];
     private readonly List<uint?> _changeIndexes = [];
-    private readonly List<string> _losses = [], _warnings = [];
+    private readonly List<string> _losses = [],
+        _warnings = [];
 
     private PsbtPayments(BitcoinAccount account, IReadOnlySet<uint> fingerprints) => (_account, _fingerprints) = (account, fingerprints);
 
@@ -40,7 +41,13 @@ internal sealed class PsbtPayments
 
     public IReadOnlyList<string> Warnings => _warnings;
 
-    public static bool Read(Psbt psbt, BitcoinAccount account, PsbtInputs inputs, [NotNullWhen(false)] out Refusal? refusal, [NotNullWhen(true)] out PsbtPayments? payments)
+    public static bool Read(
+        Psbt psbt,
+        BitcoinAccount account,
+        PsbtInputs inputs,
+        [NotNullWhen(false)] out Refusal? refusal,
+        [NotNullWhen(true)] out PsbtPayments? payments
+    )
     {
         payments = null;
         var read = new PsbtPayments(account, inputs.Fingerprints);
@@ -48,7 +55,8 @@ internal sealed class PsbtPayments
         for (var i = 0; i < psbt.Outputs.Length; i++)
         {
             var output = psbt.Outputs[i];
-            if (!read.OwnPlace(output, i, out refusal, out var place)) return false;
+            if (!read.OwnPlace(output, i, out refusal, out var place))
+                return false;
             var script = LockingScript.Of(output.Pays.Script);
             read.Total += output.Pays.Amount;
             if (read.Total > inputs.Total)
@@ -57,21 +65,32 @@ internal sealed class PsbtPayments
                 return false;
             }
 
-            if (output.Pays.Amount < script.Dust) read._warnings.Add($"output {i} holds {output.Pays.Amount} satoshi: nodes pass on no transaction with less than {script.Dust} in such an output");
-            if (place is { } own) read._returns.Add(account.PathOf(own));
+            if (output.Pays.Amount < script.Dust)
+                read._warnings.Add(
+                    $"output {i} holds {output.Pays.Amount} satoshi: nodes pass on no transaction with less than {script.Dust} in such an output"
+                );
+            if (place is { } own)
+                read._returns.Add(account.PathOf(own));
             read._changeIndexes.Add(place is { IsChange: true, Index: var index } ? index : null);
-            if (place is { IsChange: true }) returned.Add(Address(script, account));
-            else read.Pay(output.Pays, script, place);
+            if (place is { IsChange: true })
+                returned.Add(Address(script, account));
+            else
+                read.Pay(output.Pays, script, place);
         }
 
         // Rules ask for a permit for each effect: a transaction without payments has one too.
         if (read._effects.Count == 0)
         {
-            read._effects.Add(new Effect
-            {
-                Kind = EffectKind.Transfer, Chain = account.Chain, Asset = Effect.Coin, Beneficiary = RuleNames.Self,
-                Text = $"moves coins within the account, to {string.Join(", ", returned)}: only the fee leaves it",
-            });
+            read._effects.Add(
+                new Effect
+                {
+                    Kind = EffectKind.Transfer,
+                    Chain = account.Chain,
+                    Asset = Effect.Coin,
+                    Beneficiary = RuleNames.Self,
+                    Text = $"moves coins within the account, to {string.Join(", ", returned)}: only the fee leaves it",
+                }
+            );
         }
 
         refusal = null;
@@ -79,7 +98,8 @@ internal sealed class PsbtPayments
         return true;
     }
 
-    private static string Address(LockingScript script, BitcoinAccount account) => BitcoinAddress.Of(script, account.Network)?.ToString() ?? $"the script {script}";
+    private static string Address(LockingScript script, BitcoinAccount account) =>
+        BitcoinAddress.Of(script, account.Network)?.ToString() ?? $"the script {script}";
 
     private void Pay(TransactionOutput pays, LockingScript script, AccountPlace? own)
     {
@@ -87,33 +107,48 @@ internal sealed class PsbtPayments
         ToOthers += pays.Amount;
         if (script.Kind == LockingScriptKind.Data)
         {
-            if (pays.Amount > 0) _losses.Add($"{amount} BTC are destroyed: no key can ever spend an output that holds data");
-            _effects.Add(new Effect { Kind = EffectKind.Call, Chain = _account.Chain, Text = $"writes data that other protocols may act on: {Shown(script)}", Arguments = script.Bytes });
-            if (pays.Amount == 0) return;
+            if (pays.Amount > 0)
+                _losses.Add($"{amount} BTC are destroyed: no key can ever spend an output that holds data");
+            _effects.Add(
+                new Effect
+                {
+                    Kind = EffectKind.Call,
+                    Chain = _account.Chain,
+                    Text = $"writes data that other protocols may act on: {Shown(script)}",
+                    Arguments = script.Bytes,
+                }
+            );
+            if (pays.Amount == 0)
+                return;
         }
 
-        // A script without an address is told with a word before it: its bytes alone could look like an address of Ethereum, which rules may name.
-        var to = script.Kind == LockingScriptKind.Data ? null : BitcoinAddress.Of(script, _account.Network)?.ToString() ?? $"script {script}";
-        _effects.Add(new Effect
-        {
-            Kind = EffectKind.Transfer,
-            Chain = _account.Chain,
-            Asset = Effect.Coin,
-            Amount = pays.Amount,
-            Beneficiary = own is null ? to : RuleNames.Self,
-            Text = (to, own) switch
+        // A script without an address is told with a word before it: its bytes alone could look like an address of Ethereum, which rules
+        // may name.
+        var to =
+            script.Kind == LockingScriptKind.Data ? null : BitcoinAddress.Of(script, _account.Network)?.ToString() ?? $"script {script}";
+        _effects.Add(
+            new Effect
             {
-                (null, _) => $"destroys {amount} BTC",
-                (_, { } place) => $"pays {amount} BTC to the account's own address {to} ({_account.PathOf(place)})",
-                _ => $"pays {amount} BTC to {Address(script, _account)}",
-            },
-        });
+                Kind = EffectKind.Transfer,
+                Chain = _account.Chain,
+                Asset = Effect.Coin,
+                Amount = pays.Amount,
+                Beneficiary = own is null ? to : RuleNames.Self,
+                Text = (to, own) switch
+                {
+                    (null, _) => $"destroys {amount} BTC",
+                    (_, { } place) => $"pays {amount} BTC to the account's own address {to} ({_account.PathOf(place)})",
+                    _ => $"pays {amount} BTC to {Address(script, _account)}",
+                },
+            }
+        );
     }
 
     private static string Shown(LockingScript script)
     {
         var bytes = script.Bytes.Span;
-        if (bytes.Length > MostShown) return $"{Hex.Encode(bytes[..MostShown])}… ({bytes.Length} bytes)";
+        if (bytes.Length > MostShown)
+            return $"{Hex.Encode(bytes[..MostShown])}… ({bytes.Length} bytes)";
 
         // The usual form is OP_RETURN and one push, by its length or by OP_PUSHDATA1.
         var pushed = bytes switch
@@ -126,7 +161,9 @@ internal sealed class PsbtPayments
         return isText ? $"{script}, which reads {MessageText.ShowData(pushed)}" : $"{script}";
     }
 
-    /// <summary>The place below the account that an output pays to; none for a payment to others. A claim that isn't true is refused.</summary>
+    /// <summary>
+    /// The place below the account that an output pays to; none for a payment to others. A claim that isn't true is refused.
+    /// </summary>
     private bool OwnPlace(PsbtOutput output, int index, [NotNullWhen(false)] out Refusal? refusal, out AccountPlace? own)
     {
         (refusal, own) = (null, null);
@@ -135,11 +172,18 @@ internal sealed class PsbtPayments
             var isOurs = PsbtInputs.IsKey(origin, key);
 
             // Others have accounts at the same path; by another fingerprint they say so.
-            if (!isOurs && !_fingerprints.Contains(origin.Fingerprint)) continue;
+            if (!isOurs && !_fingerprints.Contains(origin.Fingerprint))
+                continue;
             if (!isOurs || !LockingScript.Of(output.Pays.Script).Equals(_account.ScriptAt(place)))
-                refusal = new Refusal(RefusalCode.TransactionMalformed, $"output {index} of the PSBT is said to return to {_account.PathOf(place)}, and pays somebody else");
+                refusal = new Refusal(
+                    RefusalCode.TransactionMalformed,
+                    $"output {index} of the PSBT is said to return to {_account.PathOf(place)}, and pays somebody else"
+                );
             else if (place.Index > BitcoinAccount.GreatestIndex)
-                refusal = new Refusal(RefusalCode.TransactionMalformed, $"output {index} of the PSBT returns to {_account.PathOf(place)}: no wallet looks for coins beyond index {BitcoinAccount.GreatestIndex}");
+                refusal = new Refusal(
+                    RefusalCode.TransactionMalformed,
+                    $"output {index} of the PSBT returns to {_account.PathOf(place)}: no wallet looks for coins beyond index {BitcoinAccount.GreatestIndex}"
+                );
             own = place;
             return refusal is null;
         }

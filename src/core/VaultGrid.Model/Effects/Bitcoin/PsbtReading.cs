@@ -6,12 +6,13 @@ namespace VaultGrid.Model.Effects;
 public static class PsbtReading
 {
     /// <summary>
-    /// Reads a PSBT for an account: a part for each input that waits for its signature, all that is paid to others, fee and warnings. Change is what the account itself derives at a change path,
-    /// never what the PSBT says.
+    /// Reads a PSBT for an account: a part for each input that waits for its signature, all that is paid to others, fee and warnings.
+    /// Change is what the account itself derives at a change path, never what the PSBT says.
     /// </summary>
     /// <returns>
-    /// The reading; <see cref="RefusalCode.TransactionMalformed"/> where the PSBT contradicts itself, claims change that isn't, or doesn't prove what is spent;
-    /// <see cref="RefusalCode.InputUnsupported"/> where signatures would cover less than everything, or none of the inputs is the account's.
+    /// The reading; <see cref="RefusalCode.TransactionMalformed"/> where the PSBT contradicts itself, claims change that isn't, or doesn't
+    /// prove what is spent; <see cref="RefusalCode.InputUnsupported"/> where signatures would cover less than everything, or none of the
+    /// inputs is the account's.
     /// </returns>
     public static Outcome<SigningReading> Of(Psbt psbt, BitcoinAccount account)
     {
@@ -20,8 +21,15 @@ public static class PsbtReading
 
         // This bounds the time too: each input from before segwit hashes the whole transaction.
         if (psbt.Transaction.Weight + (psbt.Inputs.Length * account.Type.SigningWeight()) > BitcoinTransaction.MostStandardWeight)
-            return new Refusal(RefusalCode.InputTooLarge, $"once signed, the transaction is heavier than the {BitcoinTransaction.MostStandardWeight} that nodes pass on: split it");
-        if (!PsbtInputs.Read(psbt, account, out var refusal, out var inputs) || !PsbtPayments.Read(psbt, account, inputs, out refusal, out var payments)) return refusal;
+            return new Refusal(
+                RefusalCode.InputTooLarge,
+                $"once signed, the transaction is heavier than the {BitcoinTransaction.MostStandardWeight} that nodes pass on: split it"
+            );
+        if (
+            !PsbtInputs.Read(psbt, account, out var refusal, out var inputs)
+            || !PsbtPayments.Read(psbt, account, inputs, out refusal, out var payments)
+        )
+            return refusal;
 
         var fee = inputs.Total - payments.Total;
         return new SigningReading
@@ -37,7 +45,8 @@ public static class PsbtReading
                 psbt.Transaction,
                 psbt.Inputs.ToDictionary(input => input.Spends.Spends, input => input.Spent.Value.Output),
                 inputs.Signed,
-                payments.ChangeIndexes),
+                payments.ChangeIndexes
+            ),
         };
     }
 
@@ -47,8 +56,11 @@ public static class PsbtReading
         const ulong GreatFee = BitcoinAmount.SatoshiPerBitcoin / 10;
         var (amount, of) = paid > 0 ? (paid, "of what is paid") : (spent, "of what is spent");
         var (text, percent) = (BitcoinAmount.ToBitcoin(fee), fee * 100 / Math.Max(amount, 1));
-        if (fee > GreatFee) yield return $"the fee is {text} BTC: more than 0.1 BTC";
-        if (fee * 10 > amount) yield return $"the fee is {text} BTC, {percent} % {of}: more than 10 %";
-        else if (fee * 20 > amount) yield return $"the fee is {text} BTC, {percent} % {of}: more than 5 %";
+        if (fee > GreatFee)
+            yield return $"the fee is {text} BTC: more than 0.1 BTC";
+        if (fee * 10 > amount)
+            yield return $"the fee is {text} BTC, {percent} % {of}: more than 10 %";
+        else if (fee * 20 > amount)
+            yield return $"the fee is {text} BTC, {percent} % {of}: more than 5 %";
     }
 }

@@ -13,11 +13,13 @@ internal static class PsbtReplacement
     {
         foreach (var (outpoint, output) in approved.Spent)
         {
-            if (!output.Equals(next.Spent[outpoint])) return $"gives another amount or script for the input {outpoint}";
+            if (!output.Equals(next.Spent[outpoint]))
+                return $"gives another amount or script for the input {outpoint}";
         }
 
         // Approvers were told that somebody else brings such an input.
-        if (!next.Signed.All(approved.Signed.Contains)) return "has the account sign an input that it doesn't sign in the approved one";
+        if (!next.Signed.All(approved.Signed.Contains))
+            return "has the account sign an input that it doesn't sign in the approved one";
 
         var fault = BumpFault(approved, next);
         var paysNobody = !next.ChangeIndexes.IsEmpty && next.ChangeIndexes.All(index => index is not null);
@@ -27,9 +29,12 @@ internal static class PsbtReplacement
     private static string? BumpFault(PsbtLayout approved, PsbtLayout next)
     {
         var (before, after) = (approved.Transaction, next.Transaction);
-        if (after.Version != before.Version) return NoBump($"its version is {after.Version}, not {before.Version}");
-        if (after.LockTime != before.LockTime) return NoBump($"its lock time is {after.LockTime}, not {before.LockTime}");
-        if (!InputsOf(after).SequenceEqual(InputsOf(before))) return NoBump("its inputs have another order or other sequence numbers");
+        if (after.Version != before.Version)
+            return NoBump($"its version is {after.Version}, not {before.Version}");
+        if (after.LockTime != before.LockTime)
+            return NoBump($"its lock time is {after.LockTime}, not {before.LockTime}");
+        if (!InputsOf(after).SequenceEqual(InputsOf(before)))
+            return NoBump("its inputs have another order or other sequence numbers");
         return OnlyChangeShrinks(approved, after) ? null : NoBump("its outputs differ in amount, address or order");
     }
 
@@ -39,8 +44,10 @@ internal static class PsbtReplacement
         foreach (var (output, changeIndex) in approved.Transaction.Outputs.Zip(approved.ChangeIndexes))
         {
             var isChange = changeIndex is not null;
-            if (kept < next.Outputs.Length && (isChange ? IsAtMost(next.Outputs[kept], output) : next.Outputs[kept].Equals(output))) kept++;
-            else if (!isChange) return false;
+            if (kept < next.Outputs.Length && (isChange ? IsAtMost(next.Outputs[kept], output) : next.Outputs[kept].Equals(output)))
+                kept++;
+            else if (!isChange)
+                return false;
         }
 
         return kept == next.Outputs.Length;

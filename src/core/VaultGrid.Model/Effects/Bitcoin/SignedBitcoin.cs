@@ -3,7 +3,9 @@ using VaultGrid.Crypto.Bitcoin;
 
 namespace VaultGrid.Model.Effects;
 
-/// <summary>What the signatures of a Bitcoin document make of it: anybody can put them together, and what doesn't verify is refused.</summary>
+/// <summary>
+/// What the signatures of a Bitcoin document make of it: anybody can put them together, and what doesn't verify is refused.
+/// </summary>
 /// <param name="Psbt">The PSBT with the signatures, Base64; null for a message.</param>
 /// <param name="Transaction">The whole transaction as the network takes it, where nobody else has to sign.</param>
 /// <param name="Message">A message's signature as people pass it on, Base64.</param>
@@ -20,17 +22,25 @@ public sealed record SignedBitcoin(string? Psbt = null, ReadOnlyMemory<byte>? Tr
     {
         ArgumentNullException.ThrowIfNull(request);
         ArgumentNullException.ThrowIfNull(signatures);
-        if (request.Subject is not SigningSubject.Document { Account: { } key } subject) throw new ArgumentException("The request is for nothing of Bitcoin's.", nameof(request));
+        if (request.Subject is not SigningSubject.Document { Account: { } key } subject)
+            throw new ArgumentException("The request is for nothing of Bitcoin's.", nameof(request));
         if (subject.Algorithm == SigningAlgorithm.BitcoinTransaction)
         {
-            if (!Crypto.Bitcoin.Psbt.Parse(document).Then(psbt => psbt.WithSignatures(signatures)).Is(out var signed, out var refusal)) return refusal;
-            return new SignedBitcoin(signed.ToString(), signed.ToTransaction().Is(out var whole, out _) ? whole.ToBytes() : default(ReadOnlyMemory<byte>?), null);
+            if (!Crypto.Bitcoin.Psbt.Parse(document).Then(psbt => psbt.WithSignatures(signatures)).Is(out var signed, out var refusal))
+                return refusal;
+            return new SignedBitcoin(
+                signed.ToString(),
+                signed.ToTransaction().Is(out var whole, out _) ? whole.ToBytes() : default(ReadOnlyMemory<byte>?),
+                null
+            );
         }
 
-        if (signatures is not [var signature]) return new Refusal(RefusalCode.InputMalformed, "a message has one signature");
+        if (signatures is not [var signature])
+            return new Refusal(RefusalCode.InputMalformed, "a message has one signature");
         var format = subject.Algorithm == SigningAlgorithm.BitcoinMessage ? BitcoinMessageFormat.Simple : BitcoinMessageFormat.Legacy;
         var text = Encoding.UTF8.GetString(document);
-        return BitcoinAccount.Of(new DerivationPath(request.Path.Steps[..Math.Min(key.Depth, request.Path.Depth)]), key)
+        return BitcoinAccount
+            .Of(new DerivationPath(request.Path.Steps[..Math.Min(key.Depth, request.Path.Depth)]), key)
             .Then(account => BitcoinMessageReading.Message(text, account, request.Path))
             .Then(message => message.Finish(format, signature))
             .Then<SignedBitcoin>(proof => new SignedBitcoin(null, null, proof));

@@ -30,8 +30,10 @@ internal static class AllowanceSigns
             var selector = BinaryPrimitives.ReadUInt32BigEndian(data.Span[at..]);
             foreach (var (function, spender, amount) in Functions)
             {
-                if (function.Selector != selector || function.LikelyArguments(data[at..]) is not { } arguments) continue;
-                if (arguments[amount ?? 1].Number.IsZero) continue;
+                if (function.Selector != selector || function.LikelyArguments(data[at..]) is not { } arguments)
+                    continue;
+                if (arguments[amount ?? 1].Number.IsZero)
+                    continue;
                 var quantity = amount is { } place ? EffectList.Quantity(arguments[place].Number) : null;
                 var what = quantity is { } units ? $"up to {units} smallest units of a token" : "an UNLIMITED amount of a token";
                 var risk = $"it may let {arguments[spender]} take {what}";
@@ -46,7 +48,8 @@ internal static class AllowanceSigns
     {
         var members = Members(data.TypeName, data.Message).ToList();
         var spender = members.Find(member => Has(member.Name, SpenderWords)).Value;
-        if (spender is null && !Has(data.TypeName, TypeWords)) return;
+        if (spender is null && !Has(data.TypeName, TypeWords))
+            return;
 
         var isUnlimited = members.Exists(member => Has(member.Name, AmountWords) && MeansEverything(member.Value));
         var what = isUnlimited ? "an UNLIMITED amount of tokens" : "tokens";
@@ -54,12 +57,13 @@ internal static class AllowanceSigns
         list.Warn($"the message looks like an allowance, but is none that is known here: {risk}");
     }
 
-    private static IEnumerable<(string Name, AbiValue.Word Value)> Members(string name, AbiValue value) => value switch
-    {
-        AbiValue.Word word => [(name, word)],
-        AbiValue.List list => list.Values.SelectMany((item, place) => Members(list.Names?[place] ?? name, item)),
-        _ => [],
-    };
+    private static IEnumerable<(string Name, AbiValue.Word Value)> Members(string name, AbiValue value) =>
+        value switch
+        {
+            AbiValue.Word word => [(name, word)],
+            AbiValue.List list => list.Values.SelectMany((item, place) => Members(list.Names?[place] ?? name, item)),
+            _ => [],
+        };
 
     private static bool MeansEverything(AbiValue.Word word) =>
         word.ToString() is var text && (text == "true" || (text.All(char.IsAsciiDigit) && EffectList.Quantity(word.Number) is null));

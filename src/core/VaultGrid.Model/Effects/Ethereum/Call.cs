@@ -35,7 +35,8 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
     public static Call Of(EffectList list, EthereumAddress contract, ReadOnlyMemory<byte> data, EthereumAddress? account)
     {
         var call = new Call(list, contract, account) { Data = data };
-        if (data.Length < AbiFunction.SelectorLength) return call;
+        if (data.Length < AbiFunction.SelectorLength)
+            return call;
         var words = data[AbiFunction.SelectorLength..];
         return call with
         {
@@ -46,20 +47,27 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
 
     /// <summary>A call that this one carries.</summary>
     public Call Inner(EthereumAddress contract, ReadOnlyMemory<byte> data, EthereumAddress? account) =>
-        Of(List, contract, data, account) with { Via = Via.Add(new CallFrame(Callee.ToString(), Function, Arguments)) };
+        Of(List, contract, data, account) with
+        {
+            Via = Via.Add(new CallFrame(Callee.ToString(), Function, Arguments)),
+        };
 
     /// <summary>The call's coins go to somebody; to null for the contract that is created.</summary>
     public void PaysCoin(EthereumAddress? to)
     {
         var token = to is { } payee ? List.Find(payee) : null;
         var what = $"{EtherAmount.ToEther(Value)} {List.Coin}{Whose(Account)}";
-        var text = token is { IsWrappedCoin: true } && (Data.IsEmpty || VaultFunctions.Deposit.Arguments(Data) is not null)
-            ? $"wraps {what} in {token.Symbol} ({to})"
-            : $"pays {what} to {to?.ToString() ?? "the contract that it creates"}";
+        var text =
+            token is { IsWrappedCoin: true } && (Data.IsEmpty || VaultFunctions.Deposit.Arguments(Data) is not null)
+                ? $"wraps {what} in {token.Symbol} ({to})"
+                : $"pays {what} to {to?.ToString() ?? "the contract that it creates"}";
         Tell(EffectKind.Transfer, text, Effect.Coin, Value, to);
-        if (Value.IsZero) return;
-        if (token is { IsWrappedCoin: false }) List.Warn($"{to} is the contract of {token.Symbol}: coins that are sent there are lost");
-        if (to is { IsZero: true } && !Via.IsEmpty) List.Warn("an inner call pays the zero address: coins that are sent there are lost");
+        if (Value.IsZero)
+            return;
+        if (token is { IsWrappedCoin: false })
+            List.Warn($"{to} is the contract of {token.Symbol}: coins that are sent there are lost");
+        if (to is { IsZero: true } && !Via.IsEmpty)
+            List.Warn("an inner call pays the zero address: coins that are sent there are lost");
     }
 
     /// <summary>A token goes to somebody.</summary>
@@ -70,7 +78,8 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
     public void Moves(EthereumAddress token, UInt256? amount, EthereumAddress to, EthereumAddress? from, string text)
     {
         Tell(EffectKind.Transfer, text, token.ToString(), amount, to, from);
-        if (to.IsZero) List.Warn("the token recipient is the zero address: tokens sent there are lost");
+        if (to.IsZero)
+            List.Warn("the token recipient is the zero address: tokens sent there are lost");
         else if (to == token || List.Find(to) is not null)
             List.Warn($"the token recipient {to} is a token's contract: tokens sent there are mostly lost");
     }
@@ -88,7 +97,8 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
             ? $"UNLIMITED: lets {spender} take {what}, now and later{more}"
             : $"lets {spender} take up to {what}{more}";
         Tell(EffectKind.Allowance, text, token.ToString(), amount, spender, owner);
-        if (amount is null) List.Warn($"UNLIMITED APPROVAL: {spender} may take {what}, now and later");
+        if (amount is null)
+            List.Warn($"UNLIMITED APPROVAL: {spender} may take {what}, now and later");
     }
 
     /// <summary>Somebody may no longer take tokens.</summary>
@@ -116,14 +126,16 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
         List.Add(EffectOf(EffectKind.Call, text, null) with { HidesCalls = KnownFunctions.Carries(Data.Span) });
 
     /// <summary>The Safe that is called pays for gas, without a limit. The payee is null for whoever hands the transaction in.</summary>
-    public void Refunds(string asset, EthereumAddress? payee, string text) => List.Add(
-        EffectOf(EffectKind.Transfer, text, Contract) with
-        {
-            Asset = asset,
-            Amount = null,
-            Beneficiary = payee?.ToString(),
-            IsRefund = true,
-        });
+    public void Refunds(string asset, EthereumAddress? payee, string text) =>
+        List.Add(
+            EffectOf(EffectKind.Transfer, text, Contract) with
+            {
+                Asset = asset,
+                Amount = null,
+                Beneficiary = payee?.ToString(),
+                IsRefund = true,
+            }
+        );
 
     /// <summary>Something happens that moves no asset.</summary>
     public void Tell(EffectKind kind, string text, EthereumAddress? beneficiary = null) =>
@@ -131,8 +143,13 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
 
     /// <summary>Something happens with an asset; its amount is null for all of it.</summary>
     public void Tell(
-        EffectKind kind, string text, string? asset, UInt256? amount, EthereumAddress? beneficiary, EthereumAddress? source = null) =>
-        List.Add(EffectOf(kind, text, source) with { Asset = asset, Amount = amount, Beneficiary = beneficiary?.ToString() });
+        EffectKind kind,
+        string text,
+        string? asset,
+        UInt256? amount,
+        EthereumAddress? beneficiary,
+        EthereumAddress? source = null
+    ) => List.Add(EffectOf(kind, text, source) with { Asset = asset, Amount = amount, Beneficiary = beneficiary?.ToString() });
 
     /// <summary>A time as contracts have it, in seconds since 1970.</summary>
     public static string Time(UInt256 seconds) =>
@@ -143,15 +160,16 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
     /// <summary>The words that name an asset's owner; empty for the account that signs.</summary>
     public static string Whose(EthereumAddress? owner) => owner is { } account ? $" of {account}" : "";
 
-    private Effect EffectOf(EffectKind kind, string text, EthereumAddress? source) => new()
-    {
-        Kind = kind,
-        Chain = List.Chain,
-        Text = text,
-        Source = (source ?? Account)?.ToString(),
-        Contract = Contract?.ToString(),
-        Function = Function,
-        Arguments = Arguments,
-        Via = Via,
-    };
+    private Effect EffectOf(EffectKind kind, string text, EthereumAddress? source) =>
+        new()
+        {
+            Kind = kind,
+            Chain = List.Chain,
+            Text = text,
+            Source = (source ?? Account)?.ToString(),
+            Contract = Contract?.ToString(),
+            Function = Function,
+            Arguments = Arguments,
+            Via = Via,
+        };
 }

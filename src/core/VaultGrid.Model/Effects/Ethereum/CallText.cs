@@ -20,7 +20,8 @@ internal static class CallText
     /// <summary>A sentence to append, with the data as text or word by word; empty where there is no more than a selector.</summary>
     public static string Content(ReadOnlySpan<byte> data)
     {
-        if (data.Length is 0 or AbiFunction.SelectorLength) return "";
+        if (data.Length is 0 or AbiFunction.SelectorLength)
+            return "";
         if (data.Length < AbiFunction.SelectorLength + UInt256.Size || MessageText.IsText(data))
             return $". Its data: {MessageText.ShowData(data)}";
 
@@ -38,7 +39,8 @@ internal static class CallText
 
     private static string Word(ReadOnlySpan<byte> word)
     {
-        if (word.Length < UInt256.Size) return Hex.Encode(word);
+        if (word.Length < UInt256.Size)
+            return Hex.Encode(word);
         return word.IndexOfAnyExcept((byte)0) switch
         {
             < 0 or > MostZerosOfAddress => UInt256.FromBigEndian(word).ToString(),

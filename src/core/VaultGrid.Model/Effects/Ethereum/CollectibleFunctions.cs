@@ -15,23 +15,28 @@ internal static class CollectibleFunctions
         ("setApprovalForAll(address,bool)", AllowsAll),
         ("safeTransferFrom(address,address,uint256)", (call, a) => Pays(call, a, [a[2]], null)),
         ("safeTransferFrom(address,address,uint256,bytes)", (call, a) => Pays(call, a, [a[2]], null) && HandsOn(call, a, NftHook)),
-        ("safeTransferFrom(address,address,uint256,uint256,bytes)",
-            (call, a) => Pays(call, a, [a[2]], [a[3]]) && HandsOn(call, a, SingleHook)),
-        ("safeBatchTransferFrom(address,address,uint256[],uint256[],bytes)",
-            (call, a) => a[2].Items.Count == a[3].Items.Count && Pays(call, a, a[2].Items, a[3].Items) && HandsOn(call, a, BatchHook)),
+        ("safeTransferFrom(address,address,uint256,uint256,bytes)", (call, a) =>
+            Pays(call, a, [a[2]], [a[3]]) && HandsOn(call, a, SingleHook)
+        ),
+        ("safeBatchTransferFrom(address,address,uint256[],uint256[],bytes)", (call, a) =>
+            a[2].Items.Count == a[3].Items.Count && Pays(call, a, a[2].Items, a[3].Items) && HandsOn(call, a, BatchHook)
+        ),
     ];
 
     private static bool AllowsAll(Call call, AbiValue arguments)
     {
-        if (arguments[1].IsTrue) call.Allows(call.Callee, null, arguments[0].Address, call.Account);
-        else call.Revokes(call.Callee, arguments[0].Address, call.Account, " as an operator; approvals of single NFTs stay");
+        if (arguments[1].IsTrue)
+            call.Allows(call.Callee, null, arguments[0].Address, call.Account);
+        else
+            call.Revokes(call.Callee, arguments[0].Address, call.Account, " as an operator; approvals of single NFTs stay");
         return true;
     }
 
     private static bool Pays(Call call, AbiValue arguments, IReadOnlyList<AbiValue> ids, IReadOnlyList<AbiValue>? amounts)
     {
         // Some ERC-20 tokens have these functions too, with an amount where an NFT has its number.
-        if (call.IsFungible) return false;
+        if (call.IsFungible)
+            return false;
 
         var (from, to) = (arguments[0].Address, arguments[1].Address);
         for (var place = 0; place < ids.Count && !call.List.IsFull; place++)
@@ -48,7 +53,8 @@ internal static class CollectibleFunctions
     private static bool HandsOn(Call call, AbiValue arguments, AbiFunction hook)
     {
         var (to, data) = (arguments[1].Address, arguments.Items[^1].Bytes);
-        if (data.IsEmpty) return true;
+        if (data.IsEmpty)
+            return true;
 
         var received = call.Inner(to, default, call.Account) with { Function = $"0x{hook.Selector:x8}" };
         var shown = MessageText.ShowData(data.Span);

@@ -19,9 +19,10 @@ internal static class ControlFunctions
     ];
 
     // A contract that hands itself over in two steps only names a successor, and takes the zero address for none.
-    private static string NewOwner(Call call, EthereumAddress owner) => owner.IsZero
-        ? $"leaves {call.Contract} without an owner for good, or withdraws its offer if a new owner has to accept"
-        : $"makes {owner} the owner of {call.Contract}, at once or when it accepts";
+    private static string NewOwner(Call call, EthereumAddress owner) =>
+        owner.IsZero
+            ? $"leaves {call.Contract} without an owner for good, or withdraws its offer if a new owner has to accept"
+            : $"makes {owner} the owner of {call.Contract}, at once or when it accepts";
 
     private static string Role(AbiValue role) => role.Number.IsZero ? "the role that gives roles" : $"the role {role}";
 
@@ -31,12 +32,14 @@ internal static class ControlFunctions
     // No standard says what a function of the new code does, whatever its selector.
     private static bool RunsNewCode(Call call, ReadOnlyMemory<byte> data)
     {
-        if (data.IsEmpty) return true;
+        if (data.IsEmpty)
+            return true;
 
         var inner = call.Inner(call.Callee, data, call.Account);
         UnreadCall.Tell(inner, $"runs the new code of {call.Contract}, {CallText.Name(inner)}: {UnreadCall.Unknown}", guess =>
         {
-            if (!KnownFunctions.Knows(data.Span)) return false;
+            if (!KnownFunctions.Knows(data.Span))
+                return false;
             KnownFunctions.ReadFunction(guess);
             return true;
         });
@@ -46,7 +49,8 @@ internal static class ControlFunctions
     // The contract delegates each call to itself: the caller stays the same, and the coins are paid once.
     private static bool Several(Call call, AbiValue calls)
     {
-        foreach (var data in calls.Items) KnownFunctions.ReadFunction(call.Inner(call.Callee, data.Bytes, call.Account));
+        foreach (var data in calls.Items)
+            KnownFunctions.ReadFunction(call.Inner(call.Callee, data.Bytes, call.Account));
         return calls.Items.Count > 0;
     }
 }

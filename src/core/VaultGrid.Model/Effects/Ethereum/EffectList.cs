@@ -45,14 +45,16 @@ internal sealed class EffectList(ulong? chain, TokenBook tokens, bool isGuess = 
 
     public void Add(Effect effect)
     {
-        if (_effects.Count < Most - 1) _effects.Add(effect);
+        if (_effects.Count < Most - 1)
+            _effects.Add(effect);
         else if (_effects.Count < Most)
             _effects.Add(Unread("does more than can be shown: there are further effects that nobody reads here"));
     }
 
     public void Warn(string what)
     {
-        if (_warnings.Count > MostEffects || _warnings.Contains(what)) return;
+        if (_warnings.Count > MostEffects || _warnings.Contains(what))
+            return;
         _warnings.Add(_warnings.Count < MostEffects ? what : "there are more warnings than can be shown");
     }
 
@@ -64,13 +66,14 @@ internal sealed class EffectList(ulong? chain, TokenBook tokens, bool isGuess = 
     public static UInt256? Quantity(UInt256 amount) => amount < Everything ? amount : null;
 
     /// <summary>An amount of a token as people read it.</summary>
-    public string Amount(EthereumAddress contract, UInt256? amount) => (Find(contract), amount) switch
-    {
-        ({ } token, { } number) => $"{EtherAmount.Scale(number, token.Decimals)} {token.Symbol} ({contract})",
-        ({ } token, null) => $"ALL {token.Symbol} ({contract})",
-        (null, { } number) => $"{number} smallest units of the token {contract}",
-        (null, null) => $"ALL of the token {contract}",
-    };
+    public string Amount(EthereumAddress contract, UInt256? amount) =>
+        (Find(contract), amount) switch
+        {
+            ({ } token, { } number) => $"{EtherAmount.Scale(number, token.Decimals)} {token.Symbol} ({contract})",
+            ({ } token, null) => $"ALL {token.Symbol} ({contract})",
+            (null, { } number) => $"{number} smallest units of the token {contract}",
+            (null, null) => $"ALL of the token {contract}",
+        };
 
     /// <summary>The amount of a payment. An allowance that is too large to use up is unlimited, but a payment says its number.</summary>
     public string Payment(EthereumAddress contract, UInt256 amount) =>
@@ -79,5 +82,11 @@ internal sealed class EffectList(ulong? chain, TokenBook tokens, bool isGuess = 
     /// <summary>The effects; never none, so that nobody takes what can't be read for nothing.</summary>
     public ImmutableArray<Effect> ToImmutable() => _effects.Count > 0 ? [.. _effects] : [Unread("has no effect that can be read")];
 
-    private Effect Unread(string text) => new() { Kind = EffectKind.Call, Chain = Chain, Text = text };
+    private Effect Unread(string text) =>
+        new()
+        {
+            Kind = EffectKind.Call,
+            Chain = Chain,
+            Text = text,
+        };
 }

@@ -15,9 +15,12 @@ public static class EthereumReading
         ArgumentNullException.ThrowIfNull(path);
         ArgumentNullException.ThrowIfNull(tokens);
         var list = new EffectList(transaction.ChainNumber, tokens);
-        if (transaction is Eip7702Transaction { Authorizations: var authorizations }) Delegations(list, authorizations);
-        if (transaction.To is { } to) KnownFunctions.Read(Call.Of(list, to, transaction.Data, null) with { Value = transaction.Value });
-        else Creation(list, transaction);
+        if (transaction is Eip7702Transaction { Authorizations: var authorizations })
+            Delegations(list, authorizations);
+        if (transaction.To is { } to)
+            KnownFunctions.Read(Call.Of(list, to, transaction.Data, null) with { Value = transaction.Value });
+        else
+            Creation(list, transaction);
         return new SigningReading
         {
             Parts = [new SigningPart(path, transaction.SigningHash)],
@@ -34,8 +37,12 @@ public static class EthereumReading
     private static void Creation(EffectList list, EthereumTransaction transaction)
     {
         var call = new Call(list, null, null) { Value = transaction.Value };
-        call.Tell(EffectKind.Deployment, $"creates a contract from {transaction.Data.Length} bytes of code with Keccak-256 {Hex.Encode(Keccak256.Hash(transaction.Data.Span))}");
-        if (!transaction.Value.IsZero) call.PaysCoin(null);
+        call.Tell(
+            EffectKind.Deployment,
+            $"creates a contract from {transaction.Data.Length} bytes of code with Keccak-256 {Hex.Encode(Keccak256.Hash(transaction.Data.Span))}"
+        );
+        if (!transaction.Value.IsZero)
+            call.PaysCoin(null);
     }
 
     private static void Delegations(EffectList list, IReadOnlyList<Eip7702Authorization> authorizations)
@@ -43,22 +50,29 @@ public static class EthereumReading
         foreach (var authorization in authorizations)
         {
             // Chains pass over an authorisation that no key signed.
-            if (list.IsFull || !authorization.RecoverAccount().Is(out var account, out _)) continue;
+            if (list.IsFull || !authorization.RecoverAccount().Is(out var account, out _))
+                continue;
             var code = authorization.Code;
             ulong? chain = authorization.ChainId == 0 ? null : authorization.ChainId;
-            var where = chain is null ? " on EVERY chain" : chain is { } number && EffectList.NameOf(number) != list.Chain ? $" on chain {number}" : "";
+            var where =
+                chain is null ? " on EVERY chain"
+                : chain is { } number && EffectList.NameOf(number) != list.Chain ? $" on chain {number}"
+                : "";
             var does = code.IsZero
                 ? $"takes the code of the account {account} away{where}"
                 : $"gives the code of {code} all the power of the account {account}{where}, now and later";
-            list.Add(new Effect
-            {
-                Kind = code.IsZero ? EffectKind.Revocation : EffectKind.Delegation,
-                Chain = EffectList.NameOf(chain),
-                Text = $"{does}, if its nonce is then {authorization.Nonce}; this holds even if the call fails",
-                Beneficiary = code.IsZero ? null : code.ToString(),
-                Source = account.ToString(),
-            });
-            if (!code.IsZero) list.Warn($"DELEGATION: whoever controls the code of {code} can do anything with {account}{where}, now and later");
+            list.Add(
+                new Effect
+                {
+                    Kind = code.IsZero ? EffectKind.Revocation : EffectKind.Delegation,
+                    Chain = EffectList.NameOf(chain),
+                    Text = $"{does}, if its nonce is then {authorization.Nonce}; this holds even if the call fails",
+                    Beneficiary = code.IsZero ? null : code.ToString(),
+                    Source = account.ToString(),
+                }
+            );
+            if (!code.IsZero)
+                list.Warn($"DELEGATION: whoever controls the code of {code} can do anything with {account}{where}, now and later");
         }
     }
 }

@@ -12,8 +12,8 @@ internal static class KnownFunctions
     /// <summary>How many calls may be inside each other.</summary>
     public const int MostDepth = 8;
 
-    private static readonly FrozenDictionary<uint, (AbiFunction Function, FunctionReading Read)> All = TokenFunctions.All
-        .Concat(CollectibleFunctions.All)
+    private static readonly FrozenDictionary<uint, (AbiFunction Function, FunctionReading Read)> All = TokenFunctions
+        .All.Concat(CollectibleFunctions.All)
         .Concat(VaultFunctions.All)
         .Concat(Permit2Functions.All)
         .Concat(ControlFunctions.All)
@@ -24,8 +24,14 @@ internal static class KnownFunctions
     // The functions that make or approve other calls, by name.
     private static readonly string[] Carriers =
     [
-        "execTransaction", "execTransactionFromModule", "execTransactionFromModuleReturnData", "setup", "approveHash", "multiSend",
-        "multicall", "upgradeToAndCall",
+        "execTransaction",
+        "execTransactionFromModule",
+        "execTransactionFromModuleReturnData",
+        "setup",
+        "approveHash",
+        "multiSend",
+        "multicall",
+        "upgradeToAndCall",
     ];
 
     /// <summary>Reads a payment, a call, or both at once.</summary>
@@ -37,7 +43,8 @@ internal static class KnownFunctions
             return;
         }
 
-        if (!call.Value.IsZero) call.PaysCoin(call.Callee);
+        if (!call.Value.IsZero)
+            call.PaysCoin(call.Callee);
         ReadFunction(call);
     }
 
@@ -45,14 +52,16 @@ internal static class KnownFunctions
     public static bool Knows(ReadOnlySpan<byte> data) => AbiFunction.SelectorOf(data) is { } selector && All.ContainsKey(selector);
 
     /// <summary>True where data begins with the selector of a function that carries other calls.</summary>
-    public static bool Carries(ReadOnlySpan<byte> data) => AbiFunction.SelectorOf(data) is { } selector
+    public static bool Carries(ReadOnlySpan<byte> data) =>
+        AbiFunction.SelectorOf(data) is { } selector
         && All.TryGetValue(selector, out var known)
         && Carriers.Contains(known.Function.Signature.Split('(')[0]);
 
     /// <summary>Reads the function of a call, without the coins that come with it.</summary>
     public static void ReadFunction(Call call)
     {
-        if (call.List.IsFull) return;
+        if (call.List.IsFull)
+            return;
         if (call.Via.Length > MostDepth)
         {
             UnreadCall.Tell(call, $"calls {call.Contract} inside of more than {MostDepth} other calls: nobody reads that here");
@@ -79,14 +88,16 @@ internal static class KnownFunctions
             UnreadCall.Tell(
                 call,
                 $"calls {call.Contract} as if by {function.Signature}, but {EncodingFault(function, call.Data)}: {UnreadCall.Unknown}",
-                guess => function.LikelyArguments(call.Data) is { } likely && read(guess, likely));
+                guess => function.LikelyArguments(call.Data) is { } likely && read(guess, likely)
+            );
         }
         else if (!read(call, arguments))
         {
             UnreadCall.Tell(
                 call,
                 $"calls {function.Signature} of {call.Contract}: {UnreadCall.Unknown} at this contract and with these arguments",
-                guess => read(guess, arguments));
+                guess => read(guess, arguments)
+            );
         }
     }
 

@@ -10,7 +10,8 @@ internal static class KnownMessages
     private const string SeveralOnce = "TokenPermissions[] permitted,address spender,uint256 nonce,uint256 deadline";
     private const string Details = "PermitDetails(address token,uint160 amount,uint48 expiration,uint48 nonce)";
     private const string Authorization = "(address from,address to,uint256 value,uint256 validAfter,uint256 validBefore,bytes32 nonce)";
-    private const string SafeTx = "SafeTx(address to,uint256 value,bytes data,uint8 operation,uint256 safeTxGas,uint256 baseGas,"
+    private const string SafeTx =
+        "SafeTx(address to,uint256 value,bytes data,uint8 operation,uint256 safeTxGas,uint256 baseGas,"
         + "uint256 gasPrice,address gasToken,address refundReceiver,uint256 nonce)";
 
     /// <summary>Tells the effects of a message, and none where its type isn't known.</summary>
@@ -69,7 +70,8 @@ internal static class KnownMessages
         // One token, or a list of them: a token's permission is an address and an amount.
         IReadOnlyList<AbiValue> permitted = message[0].Items is [AbiValue.Word, ..] ? [message[0]] : message[0].Items;
         var (spender, terms) = (message[1].Address, $", once, by Permit2{Usable(message[3])}");
-        foreach (var each in permitted) call.Allows(each[0].Address, EffectList.Quantity(each[1].Number), spender, null, terms);
+        foreach (var each in permitted)
+            call.Allows(each[0].Address, EffectList.Quantity(each[1].Number), spender, null, terms);
 
         // A witness is an order to the spender. An exchange that rules trust pays the proceeds to whomever the order names.
         if (message.Names is [_, _, _, _, var witness])

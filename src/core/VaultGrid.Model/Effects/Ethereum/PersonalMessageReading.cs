@@ -39,7 +39,8 @@ public static class PersonalMessageReading
             return Unread($"signs a text that resembles a sign-in: {MessageText.Show(message)}");
         }
 
-        if (MessageText.HexWarning(text) is { } hex) warnings.Add(hex);
+        if (MessageText.HexWarning(text) is { } hex)
+            warnings.Add(hex);
 
         // A Safe takes a signed message of 32 bytes for the approval of the transaction with that hash, even if the hash is a text.
         if (message.Length == Hash256.Length)
@@ -50,17 +51,31 @@ public static class PersonalMessageReading
             return Unread($"signs the 32 bytes {Hex.Encode(message)}, {Risk}{words}");
         }
 
-        if (MessageText.IsText(message)) return Says(text);
+        if (MessageText.IsText(message))
+            return Says(text);
 
         warnings.Add("the message is no plain text: a program may read more in it than a person does");
-        return Unread($"signs {message.Length} bytes that are no plain text, with Keccak-256 {Hex.Encode(Keccak256.Hash(message))}: "
-            + MessageText.Show(message));
+        return Unread(
+            $"signs {message.Length} bytes that are no plain text, with Keccak-256 {Hex.Encode(Keccak256.Hash(message))}: "
+                + MessageText.Show(message)
+        );
     }
 
     private static Effect Says(string text) =>
-        new() { Kind = EffectKind.Message, Chain = "", Text = $"says as the owner of the account: {MessageText.Escape(text)}" };
+        new()
+        {
+            Kind = EffectKind.Message,
+            Chain = "",
+            Text = $"says as the owner of the account: {MessageText.Escape(text)}",
+        };
 
-    private static Effect Unread(string text) => new() { Kind = EffectKind.Call, Chain = EffectList.NameOf(null), Text = text };
+    private static Effect Unread(string text) =>
+        new()
+        {
+            Kind = EffectKind.Call,
+            Chain = EffectList.NameOf(null),
+            Text = text,
+        };
 
     private static Effect SignsIn(SignInMessage message)
     {
@@ -83,9 +98,11 @@ public static class PersonalMessageReading
 
     private static IEnumerable<string> Warnings(SignInMessage signIn)
     {
-        if (signIn.Expires is null) yield return "the sign-in has no end: whoever has the signature can use it as long as the site allows";
+        if (signIn.Expires is null)
+            yield return "the sign-in has no end: whoever has the signature can use it as long as the site allows";
         if (!signIn.IsForItsDomain)
             yield return $"{signIn.Domain} asks, but the signature is for {signIn.Uri.OriginalString}: one site may be posing as the other";
-        if (signIn.Resources.Count > 0) yield return $"agrees to more than signing in: {string.Join(", ", signIn.Resources)}";
+        if (signIn.Resources.Count > 0)
+            yield return $"agrees to more than signing in: {string.Join(", ", signIn.Resources)}";
     }
 }

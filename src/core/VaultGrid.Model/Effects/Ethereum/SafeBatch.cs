@@ -3,7 +3,10 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Model.Effects;
 
-/// <summary>Several calls at once by Safe's contracts MultiSend and MultiSendCallOnly: operation (1 byte), recipient (20), value (32), length (32), data, and again.</summary>
+/// <summary>
+/// Several calls at once by Safe's contracts MultiSend and MultiSendCallOnly: operation (1 byte), recipient (20), value (32), length (32),
+/// data, and again.
+/// </summary>
 internal static class SafeBatch
 {
     private const int HeaderLength = 1 + EthereumAddress.Size + (2 * UInt256.Size);
@@ -39,7 +42,8 @@ internal static class SafeBatch
 
     private static bool Read(Call batch, ReadOnlyMemory<byte> calls, EthereumAddress account)
     {
-        if (!IsWhole(calls.Span)) return false;
+        if (!IsWhole(calls.Span))
+            return false;
         var zeroIsSelf = Contracts.GetValueOrDefault(batch.Callee) is { ZeroIsSelf: true };
         while (!calls.IsEmpty && !batch.List.IsFull)
         {
@@ -47,8 +51,10 @@ internal static class SafeBatch
             var to = new EthereumAddress(header[1..(1 + EthereumAddress.Size)]);
             var value = UInt256.FromBigEndian(header.Slice(1 + EthereumAddress.Size, UInt256.Size));
             var inner = batch.Inner(to.IsZero && zeroIsSelf ? account : to, calls.Slice(HeaderLength, DataLength(header)), account);
-            if (header[0] == 0) KnownFunctions.Read(inner with { Value = value });
-            else SafeTransaction.Delegate(inner);
+            if (header[0] == 0)
+                KnownFunctions.Read(inner with { Value = value });
+            else
+                SafeTransaction.Delegate(inner);
             calls = calls[(HeaderLength + inner.Data.Length)..];
         }
 
@@ -57,10 +63,16 @@ internal static class SafeBatch
 
     private static bool IsWhole(ReadOnlySpan<byte> calls)
     {
-        if (calls.IsEmpty) return false;
+        if (calls.IsEmpty)
+            return false;
         while (!calls.IsEmpty)
         {
-            if (calls.Length < HeaderLength || calls[0] > 1 || DataLength(calls) is var length && (length < 0 || length > calls.Length - HeaderLength)) return false;
+            if (
+                calls.Length < HeaderLength
+                || calls[0] > 1
+                || DataLength(calls) is var length && (length < 0 || length > calls.Length - HeaderLength)
+            )
+                return false;
             calls = calls[(HeaderLength + length)..];
         }
 
@@ -68,7 +80,10 @@ internal static class SafeBatch
     }
 
     private static int DataLength(ReadOnlySpan<byte> call) =>
-        UInt256.FromBigEndian(call.Slice(HeaderLength - UInt256.Size, UInt256.Size)).TryToUInt64(out var length) && length <= int.MaxValue - HeaderLength ? (int)length : -1;
+        UInt256.FromBigEndian(call.Slice(HeaderLength - UInt256.Size, UInt256.Size)).TryToUInt64(out var length)
+        && length <= int.MaxValue - HeaderLength
+            ? (int)length
+            : -1;
 
     /// <param name="IsCallOnly">True for MultiSendCallOnly.</param>
     /// <param name="ZeroIsSelf">True where the zero address means the account itself.</param>

@@ -13,20 +13,25 @@ internal static class SafeFunctions
         ("setup(address[],uint256,address,bytes,address,address,uint256,address)", SetsUp),
         (SafeBatch.Function.Signature, (call, a) => SafeBatch.ReadCalled(call, a[0].Bytes)),
         ("approveHash(bytes32)", ApprovesHash),
-        ("addOwnerWithThreshold(address,uint256)",
-            (call, a) => call.Controls($"makes {a[0]} an owner of the Safe {call.Contract}, {Threshold(a[1])}", a[0].Address)),
-        ("removeOwner(address,address,uint256)",
-            (call, a) => call.Controls($"removes the owner {a[1]} of the Safe {call.Contract}, {Threshold(a[2])}")),
-        ("swapOwner(address,address,address)",
-            (call, a) => call.Controls($"makes {a[2]} an owner of the Safe {call.Contract} in place of {a[1]}", a[2].Address)),
+        ("addOwnerWithThreshold(address,uint256)", (call, a) =>
+            call.Controls($"makes {a[0]} an owner of the Safe {call.Contract}, {Threshold(a[1])}", a[0].Address)
+        ),
+        ("removeOwner(address,address,uint256)", (call, a) =>
+            call.Controls($"removes the owner {a[1]} of the Safe {call.Contract}, {Threshold(a[2])}")
+        ),
+        ("swapOwner(address,address,address)", (call, a) =>
+            call.Controls($"makes {a[2]} an owner of the Safe {call.Contract} in place of {a[1]}", a[2].Address)
+        ),
         ("changeThreshold(uint256)", (call, a) => call.Controls($"lets {a[0]} owners of the Safe {call.Contract} sign for it")),
         ("enableModule(address)", (call, a) => EnablesModule(call, a[0].Address)),
         ("disableModule(address,address)", (call, a) => call.Controls($"removes the module {a[1]} of the Safe {call.Contract}")),
-        ("setGuard(address)",
-            (call, a) => Appoints(call, a[0].Address, "guard", "refuse any of its transactions, all of them if it is faulty")),
+        ("setGuard(address)", (call, a) =>
+            Appoints(call, a[0].Address, "guard", "refuse any of its transactions, all of them if it is faulty")
+        ),
         ("setModuleGuard(address)", (call, a) => Appoints(call, a[0].Address, "module guard", "refuse what its modules do")),
-        ("setFallbackHandler(address)",
-            (call, a) => Appoints(call, a[0].Address, "fallback handler", "answer for it, and declare any signature to be the Safe's")),
+        ("setFallbackHandler(address)", (call, a) =>
+            Appoints(call, a[0].Address, "fallback handler", "answer for it, and declare any signature to be the Safe's")
+        ),
     ];
 
     private static string Threshold(AbiValue count) => $"where {count} must sign from now on";
@@ -35,11 +40,13 @@ internal static class SafeFunctions
         call.Controls($"lets the module {module} do anything with the Safe {call.Contract}, without its owners", module);
 
     // A Safe has one of each office, and the zero address leaves it empty.
-    private static bool Appoints(Call call, EthereumAddress holder, string office, string power) => call.Controls(
-        holder.IsZero
-            ? $"removes the {office} of the Safe {call.Contract}"
-            : $"makes {holder} the {office} of the Safe {call.Contract}, in place of any other: it may {power}",
-        holder);
+    private static bool Appoints(Call call, EthereumAddress holder, string office, string power) =>
+        call.Controls(
+            holder.IsZero
+                ? $"removes the {office} of the Safe {call.Contract}"
+                : $"makes {holder} the {office} of the Safe {call.Contract}, in place of any other: it may {power}",
+            holder
+        );
 
     // A module spends without the Safe's owners, so a permit for payments isn't enough: a rule has to permit the call.
     private static bool ActsAsModule(Call call, AbiValue arguments)
@@ -55,12 +62,15 @@ internal static class SafeFunctions
         {
             var (owners, code, handler) = (string.Join(", ", arguments[0].Items), arguments[2].Address, arguments[4].Address);
             guess.Controls($"lets {arguments[1]} of the owners {owners} sign for it");
-            if (!code.IsZero) SafeTransaction.Delegate(guess.Inner(code, arguments[3].Bytes, call.Callee));
-            if (!handler.IsZero) guess.Controls($"makes {handler} its fallback handler");
+            if (!code.IsZero)
+                SafeTransaction.Delegate(guess.Inner(code, arguments[3].Bytes, call.Callee));
+            if (!handler.IsZero)
+                guess.Controls($"makes {handler} its fallback handler");
 
             var (token, payment, payee) = (arguments[5].Address, arguments[6].Number, arguments[7].Address);
             var asset = token.IsZero ? call.List.Coin : token.ToString();
-            if (!payment.IsZero) guess.Unread($"pays {payment} smallest units of {asset} to {(payee.IsZero ? "the sender" : payee)}");
+            if (!payment.IsZero)
+                guess.Unread($"pays {payment} smallest units of {asset} to {(payee.IsZero ? "the sender" : payee)}");
             return true;
         });
         return true;

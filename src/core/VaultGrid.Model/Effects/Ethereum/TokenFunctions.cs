@@ -33,8 +33,10 @@ internal static class TokenFunctions
     public static bool Permits(Call call, AbiValue fields, UInt256 amount, string more = "")
     {
         var (owner, spender) = (fields[0].Address, fields[1].Address);
-        if (amount.IsZero) call.Revokes(call.Callee, spender, owner, more);
-        else call.Allows(call.Callee, EffectList.Quantity(amount), spender, owner, more);
+        if (amount.IsZero)
+            call.Revokes(call.Callee, spender, owner, more);
+        else
+            call.Allows(call.Callee, EffectList.Quantity(amount), spender, owner, more);
         return true;
     }
 
@@ -68,13 +70,15 @@ internal static class TokenFunctions
         }
         else if (!call.IsFungible && spender.IsZero)
         {
-            var text = $"takes back the approval for number {amount} of {token} if that is an NFT; "
+            var text =
+                $"takes back the approval for number {amount} of {token} if that is an NFT; "
                 + "if it is an ERC-20 token, sets the allowance of the zero address, which nobody can use";
             call.Restricts(token, null, call.Account, text);
         }
         else if (amount.IsZero)
         {
-            var text = $"takes back what {spender} may take of {token} if that is an ERC-20 token; "
+            var text =
+                $"takes back what {spender} may take of {token} if that is an ERC-20 token; "
                 + $"if it is an NFT, lets {spender} take number 0";
             call.Tell(EffectKind.Allowance, text, token.ToString(), 1, spender);
         }

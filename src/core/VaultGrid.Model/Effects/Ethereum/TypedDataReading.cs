@@ -24,7 +24,8 @@ public static class TypedDataReading
             Arguments = data.EncodedMessage,
         };
         var nonce = call.Contract is null ? null : KnownMessages.Read(call, data);
-        if (list.IsEmpty) TellUnknown(call, data);
+        if (list.IsEmpty)
+            TellUnknown(call, data);
         return new SigningReading
         {
             Parts = [new SigningPart(path, data.Digest)],
@@ -47,7 +48,8 @@ public static class TypedDataReading
         var text = $"signs a message of type {data.TypeName} for {contract}, of which nobody can say here what it lets happen";
         UnreadCall.Tell(call, text, guess =>
         {
-            if (guess.Contract is not null) _ = KnownMessages.Read(guess, data);
+            if (guess.Contract is not null)
+                _ = KnownMessages.Read(guess, data);
             return !guess.List.IsEmpty;
         });
     }
@@ -55,7 +57,10 @@ public static class TypedDataReading
     private static IEnumerable<string> Warnings(TypedData data, ulong? chain)
     {
         if (data.Domain.ChainId is null)
-            yield return data.Domain.Salt is { } salt ? $"names no chain, only the salt {salt}: check where the signature is good" : "bound to no chain: the signature is good wherever the contract has this address";
-        else if (chain is null || EthereumChain.Known(chain.Value) is null) yield return $"chain {data.Domain.ChainId} is not one of the well-known: check which chain this is";
+            yield return data.Domain.Salt is { } salt
+                ? $"names no chain, only the salt {salt}: check where the signature is good"
+                : "bound to no chain: the signature is good wherever the contract has this address";
+        else if (chain is null || EthereumChain.Known(chain.Value) is null)
+            yield return $"chain {data.Domain.ChainId} is not one of the well-known: check which chain this is";
     }
 }

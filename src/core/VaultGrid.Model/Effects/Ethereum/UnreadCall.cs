@@ -18,7 +18,8 @@ internal static class UnreadCall
         // Guesses within a guess share its list and its limit: parts that overlap would otherwise multiply the work at every level.
         if (call.List.IsGuess)
         {
-            if (guess?.Invoke(call) != true) call.Unread(text + CallText.Content(call.Data.Span));
+            if (guess?.Invoke(call) != true)
+                call.Unread(text + CallText.Content(call.Data.Span));
             return;
         }
 
@@ -33,11 +34,13 @@ internal static class UnreadCall
         var effects = guesses.ToImmutable();
         var looks = string.Join("; ", effects.Select(effect => effect.Text));
         call.Unread($"{text}. It looks like this: {(looks.Length <= MostGuessLength ? looks : $"{looks[..MostGuessLength]}... and more")}");
-        foreach (var warning in guesses.Warnings) call.List.Warn($"{Perhaps}: {warning}");
+        foreach (var warning in guesses.Warnings)
+            call.List.Warn($"{Perhaps}: {warning}");
 
         // An unlimited allowance has brought its own warning.
         foreach (var effect in effects.Where(effect => effect is { Kind: EffectKind.Allowance, Amount: not null }))
             call.List.Warn($"{Perhaps}, it is an allowance: {effect.Text}");
-        if (effects.Any(effect => effect.Kind is EffectKind.Call or EffectKind.Delegation)) AllowanceSigns.WarnOf(call);
+        if (effects.Any(effect => effect.Kind is EffectKind.Call or EffectKind.Delegation))
+            AllowanceSigns.WarnOf(call);
     }
 }

@@ -30,11 +30,13 @@ public sealed class ApproverGroup
     {
         group = null;
         var words = text?.Split(' ') ?? [];
-        if (words.Length < 2 || words.Length > KeyPolicy.AdminLimit + 1 || !RuleNames.IsName(words[0])) return false;
+        if (words.Length < 2 || words.Length > KeyPolicy.AdminLimit + 1 || !RuleNames.IsName(words[0]))
+            return false;
         var members = new SortedSet<uint>();
         foreach (var word in words.Skip(1))
         {
-            if (!Decimals.TryParse(word, out var number) || number is 0 or > uint.MaxValue || !members.Add((uint)number)) return false;
+            if (!Decimals.TryParse(word, out var number) || number is 0 or > uint.MaxValue || !members.Add((uint)number))
+                return false;
         }
 
         group = new ApproverGroup(words[0], [.. members]);

@@ -17,18 +17,21 @@ public sealed record ArgumentTest(int Argument, string Operator, string Value)
     public static bool TryParse([NotNullWhen(true)] string? text, [NotNullWhen(true)] out ArgumentTest? test)
     {
         test = null;
-        if (text?.Split(' ') is not [var argument, var sign, var value] || !argument.StartsWith(Prefix, StringComparison.Ordinal)) return false;
-        if (!Decimals.TryParse(argument[Prefix.Length..], out var place) || place is 0 or > LastArgument) return false;
+        if (text?.Split(' ') is not [var argument, var sign, var value] || !argument.StartsWith(Prefix, StringComparison.Ordinal))
+            return false;
+        if (!Decimals.TryParse(argument[Prefix.Length..], out var place) || place is 0 or > LastArgument)
+            return false;
         var spelled = sign switch
         {
             "in" => RuleNames.IsName(value) ? value : null,
             "<=" => UInt256.TryParse(value, out _) ? value : null,
-            "=" => value == RuleNames.Self || UInt256.TryParse(value, out _)
-                ? value
-                : WrittenAddress.ReadEthereum(value).Is(out var address, out _) ? address.ToString() : null,
+            "=" => value == RuleNames.Self || UInt256.TryParse(value, out _) ? value
+            : WrittenAddress.ReadEthereum(value).Is(out var address, out _) ? address.ToString()
+            : null,
             _ => null,
         };
-        if (spelled is null) return false;
+        if (spelled is null)
+            return false;
         test = new ArgumentTest((int)place, sign, spelled);
         return true;
     }

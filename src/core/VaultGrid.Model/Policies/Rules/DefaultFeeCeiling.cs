@@ -18,7 +18,8 @@ public sealed record DefaultFeeCeiling(string Chain, string Amount, string Coin)
     internal static DefaultFeeCeiling Of(string chain, string? declared)
     {
         // 500 satoshi for each of 1,000 virtual bytes.
-        if (!RuleNames.IsEvm(chain)) return new(chain, "0.005", declared ?? "BTC");
+        if (!RuleNames.IsEvm(chain))
+            return new(chain, "0.005", declared ?? "BTC");
 
         // What is bound to no chain can be sent to the dearest.
         var coin = RuleNames.IsEveryChain(chain) ? "ETH" : RuleNames.WellKnownCoin(chain) ?? declared;

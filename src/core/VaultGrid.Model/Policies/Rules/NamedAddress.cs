@@ -11,8 +11,10 @@ public readonly record struct NamedAddress(string List, string Address)
     public static bool TryParse([NotNullWhen(true)] string? text, out NamedAddress named)
     {
         named = default;
-        if (text?.Split(' ') is not [var list, var address] || !RuleNames.IsName(list)) return false;
-        if ((RuleSite.Spell(address) ?? RuleNames.Address(address)) is not { } spelled) return false;
+        if (text?.Split(' ') is not [var list, var address] || !RuleNames.IsName(list))
+            return false;
+        if ((RuleSite.Spell(address) ?? RuleNames.Address(address)) is not { } spelled)
+            return false;
         named = new NamedAddress(list, spelled);
         return true;
     }

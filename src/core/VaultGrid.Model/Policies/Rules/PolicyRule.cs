@@ -5,8 +5,8 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model.Rules;
 
 /// <summary>
-/// One rule of a policy, as people read it: <c>permit transfer of USDC to clients each 5000 USDC total 50000 USDC in 1d fee 0.01 ETH by payouts</c>. What it means alone; names are
-/// looked up by <see cref="PolicyRules"/>. docs/policies.md has the clauses.
+/// One rule of a policy, as people read it: <c>permit transfer of USDC to clients each 5000 USDC total 50000 USDC in 1d fee 0.01 ETH by
+/// payouts</c>. What it means alone; names are looked up by <see cref="PolicyRules"/>. docs/policies.md has the clauses.
 /// </summary>
 public sealed class PolicyRule : IEquatable<PolicyRule>
 {
@@ -100,7 +100,8 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
     /// <summary>Reads a rule in its one spelling; <c>policy.malformed</c> says what is wrong, or how it is written.</summary>
     public static Outcome<PolicyRule> Parse(string text)
     {
-        if (!Understand(text).Is(out var rule, out var refusal)) return refusal;
+        if (!Understand(text).Is(out var rule, out var refusal))
+            return refusal;
         return rule._text == text ? rule : Malformed(text, $"it is written as: {rule._text}");
     }
 
@@ -115,7 +116,8 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
         // What doesn't begin like a rule may come from any file, also from one with a secret, and isn't quoted.
         if (written is [not (RuleText.Permit or RuleText.Forbid), ..])
             return new Refusal(RefusalCode.PolicyMalformed, $"a rule begins with '{RuleText.Permit}' or '{RuleText.Forbid}'");
-        if (RuleText.Split(text, out var fault) is not { } words) return Malformed(text, fault!);
+        if (RuleText.Split(text, out var fault) is not { } words)
+            return Malformed(text, fault!);
         var rule = new PolicyRule(words);
         return rule.Fault is null ? rule : Malformed(text, rule.Fault);
     }
@@ -143,11 +145,12 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
 
     private static string Same(string text) => text;
 
-    private static RuleText.Parser<string> Checked(Func<string, bool> isValid) => (string text, [NotNullWhen(true)] out string? item) =>
-    {
-        item = isValid(text) ? text : null;
-        return item is not null;
-    };
+    private static RuleText.Parser<string> Checked(Func<string, bool> isValid) =>
+        (string text, [NotNullWhen(true)] out string? item) =>
+        {
+            item = isValid(text) ? text : null;
+            return item is not null;
+        };
 
     private static bool TryAddress(string text, [NotNullWhen(true)] out string? item)
     {
@@ -167,15 +170,36 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
 
     private string? Misfit(int delays, int ends)
     {
-        if (Kinds is null) return $"it names its kinds of effects: {RuleKinds.Any}, {RuleKinds.Readable}, or some of {string.Join(", ", Enum.GetValues<Effects.EffectKind>().Select(Effects.EffectKinds.Name))}";
-        if (delays > 1 || ends > 1) return "there is one delay and one end";
-        if (Tests.Length > 0 && Functions.IsEmpty) return "'where' tests the arguments of functions that 'calling' names";
-        if (Forbids && (Each.Length > 0 || Totals.Length > 0 || Fees.Length > 0 || Approvals.Length > 0 || Callers.Length > 0 || Delay is not null || Ends is not null))
+        if (Kinds is null)
+            return $"it names its kinds of effects: {RuleKinds.Any}, {RuleKinds.Readable}, or some of {string.Join(", ", Enum.GetValues<Effects.EffectKind>().Select(Effects.EffectKinds.Name))}";
+        if (delays > 1 || ends > 1)
+            return "there is one delay and one end";
+        if (Tests.Length > 0 && Functions.IsEmpty)
+            return "'where' tests the arguments of functions that 'calling' names";
+        if (
+            Forbids
+            && (
+                Each.Length > 0
+                || Totals.Length > 0
+                || Fees.Length > 0
+                || Approvals.Length > 0
+                || Callers.Length > 0
+                || Delay is not null
+                || Ends is not null
+            )
+        )
             return "a rule that forbids says only what: amounts, approvals, callers and times belong to permits";
-        if (Callers.Length > 0 && (Approvals.Length > 0 || Delay is not null)) return "who calls without people waits for no approvals";
-        if (Each.DistinctBy(amount => amount.Symbol).Count() != Each.Length || Fees.DistinctBy(amount => amount.Symbol).Count() != Fees.Length) return "an asset has one limit";
-        if (Totals.DistinctBy(total => (total.Amount.Symbol, total.Window)).Count() != Totals.Length) return "an asset has one limit for each stretch of time";
-        if (Approvals.DistinctBy(quorum => quorum.Group).Count() != Approvals.Length) return "a group is asked once";
+        if (Callers.Length > 0 && (Approvals.Length > 0 || Delay is not null))
+            return "who calls without people waits for no approvals";
+        if (
+            Each.DistinctBy(amount => amount.Symbol).Count() != Each.Length
+            || Fees.DistinctBy(amount => amount.Symbol).Count() != Fees.Length
+        )
+            return "an asset has one limit";
+        if (Totals.DistinctBy(total => (total.Amount.Symbol, total.Window)).Count() != Totals.Length)
+            return "an asset has one limit for each stretch of time";
+        if (Approvals.DistinctBy(quorum => quorum.Group).Count() != Approvals.Length)
+            return "a group is asked once";
         return Delay > LongestDelay ? $"a request waits at most {RuleSpan.Name(LongestDelay)}" : null;
     }
 }

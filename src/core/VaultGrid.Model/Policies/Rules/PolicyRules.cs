@@ -7,8 +7,9 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model.Rules;
 
 /// <summary>
-/// What a policy permits and forbids beyond algorithms and paths, with what its rules name. Deny by default: each effect of a signature needs one permit that fits it whole; any rule that
-/// forbids wins, and what such a rule can't judge counts as forbidden. Order plays no part: rules stand in ordinal order, so that the same rules are the same policy. Immutable.
+/// What a policy permits and forbids beyond algorithms and paths, with what its rules name. Deny by default: each effect of a signature
+/// needs one permit that fits it whole; any rule that forbids wins, and what such a rule can't judge counts as forbidden. Order plays no
+/// part: rules stand in ordinal order, so that the same rules are the same policy. Immutable.
 /// </summary>
 public sealed class PolicyRules
 {
@@ -24,7 +25,14 @@ public sealed class PolicyRules
     private readonly RuleMatcher[] _forbids;
     private readonly RuleMatcher[] _permits;
 
-    private PolicyRules(ImmutableArray<PolicyRule> rules, ImmutableArray<PolicyToken> tokens, ImmutableArray<NamedAddress> addresses, ImmutableArray<ApproverGroup> groups, ImmutableArray<Hash256> descriptors, RuleLookups lookups)
+    private PolicyRules(
+        ImmutableArray<PolicyRule> rules,
+        ImmutableArray<PolicyToken> tokens,
+        ImmutableArray<NamedAddress> addresses,
+        ImmutableArray<ApproverGroup> groups,
+        ImmutableArray<Hash256> descriptors,
+        RuleLookups lookups
+    )
     {
         (Rules, Tokens, Addresses, Groups, Descriptors, Lookups) = (rules, tokens, addresses, groups, descriptors, lookups);
         RuleMatcher[] matchers = [.. rules.Select(rule => new RuleMatcher(rule, lookups))];
@@ -33,7 +41,11 @@ public sealed class PolicyRules
         // What uses up no limit comes first.
         _permits = [.. matchers.Where(matcher => !matcher.Rule.Forbids).OrderBy(matcher => matcher.Limits.Length > 0)];
         Book = TokenBook.BuiltIn.With(tokens.Select(token => token.Token).OfType<Token>());
-        NamesSelf = rules.Any(rule => rule.Beneficiaries.Contains(RuleNames.Self) || rule.Contracts.Contains(RuleNames.Self) || rule.Tests.Any(test => test.Value == RuleNames.Self));
+        NamesSelf = rules.Any(rule =>
+            rule.Beneficiaries.Contains(RuleNames.Self)
+            || rule.Contracts.Contains(RuleNames.Self)
+            || rule.Tests.Any(test => test.Value == RuleNames.Self)
+        );
     }
 
     /// <summary>The rules, in ordinal order.</summary>
@@ -49,14 +61,17 @@ public sealed class PolicyRules
     public ImmutableArray<ApproverGroup> Groups { get; }
 
     /// <summary>
-    /// SHA-256 of the files that name functions for whoever approves (ERC-7730), in ordinal order. They change words alone, so enclaves don't read them.
+    /// SHA-256 of the files that name functions for whoever approves (ERC-7730), in ordinal order. They change words alone, so enclaves
+    /// don't read them.
     /// </summary>
     public ImmutableArray<Hash256> Descriptors { get; }
 
     /// <summary>The policy's tokens and the well-known ones, for readings.</summary>
     public TokenBook Book { get; }
 
-    /// <summary>True where a rule asks whether something is the account that signs, so that <see cref="Judge"/> wants its address.</summary>
+    /// <summary>
+    /// True where a rule asks whether something is the account that signs, so that <see cref="Judge"/> wants its address.
+    /// </summary>
     public bool NamesSelf { get; }
 
     /// <summary>True where a permit has a <c>total</c>, so that the enclave that signs also counts.</summary>
@@ -69,21 +84,32 @@ public sealed class PolicyRules
     public ImmutableArray<DefaultFeeCeiling> DefaultFeeCeilingsOf(PolicyRule rule)
     {
         ArgumentNullException.ThrowIfNull(rule);
-        if (!rule.HasDefaultFeeCeiling) return [];
+        if (!rule.HasDefaultFeeCeiling)
+            return [];
         var limited = rule.Each.Concat(rule.Totals.Select(total => total.Amount)).Select(amount => amount.Symbol).ToList();
         var chains = rule.Chains.IsEmpty ? Tokens.Where(token => limited.Contains(token.Symbol)).Select(token => token.Chain) : rule.Chains;
         return [.. chains.Distinct().Select(chain => DefaultFeeCeiling.Of(chain, Lookups.SymbolOf(chain, Effect.Coin)))];
     }
 
-    /// <summary>Puts rules together with what they name, in whatever order; <c>policy.malformed</c> where a name stands for nothing, or for two things.</summary>
+    /// <summary>
+    /// Puts rules together with what they name, in whatever order; <c>policy.malformed</c> where a name stands for nothing, or for two
+    /// things.
+    /// </summary>
     public static Outcome<PolicyRules> Create(
-        IEnumerable<PolicyRule> rules, IEnumerable<PolicyToken> tokens, IEnumerable<NamedAddress> addresses, IEnumerable<ApproverGroup> groups, IEnumerable<Hash256>? descriptors = null)
+        IEnumerable<PolicyRule> rules,
+        IEnumerable<PolicyToken> tokens,
+        IEnumerable<NamedAddress> addresses,
+        IEnumerable<ApproverGroup> groups,
+        IEnumerable<Hash256>? descriptors = null
+    )
     {
         var all = Ordered(rules);
         var described = Ordered((descriptors ?? []).Distinct());
-        if (described.Length > NameLimit) return new Refusal(RefusalCode.PolicyMalformed, $"a policy has at most {NameLimit} descriptors");
+        if (described.Length > NameLimit)
+            return new Refusal(RefusalCode.PolicyMalformed, $"a policy has at most {NameLimit} descriptors");
         var (named, listed, asked) = (Ordered(tokens), Ordered(addresses), Ordered(groups));
-        if (Fault(all, named, listed, asked) is { } fault) return new Refusal(RefusalCode.PolicyMalformed, fault);
+        if (Fault(all, named, listed, asked) is { } fault)
+            return new Refusal(RefusalCode.PolicyMalformed, fault);
         var lookups = new RuleLookups(named, listed);
         return all.Select(rule => Fault(rule, lookups, asked)).FirstOrDefault(unknown => unknown is not null) is { } wrong
             ? new Refusal(RefusalCode.PolicyMalformed, wrong)
@@ -93,18 +119,24 @@ public sealed class PolicyRules
     /// <summary>Reads the members of a policy of version 3; null where they don't fit, which the reader then tells.</summary>
     internal static PolicyRules? Take(DocumentReader reader)
     {
-        var rules = reader.All<PolicyRule>("rules", (string text, [NotNullWhen(true)] out PolicyRule? rule) =>
-        {
-            if (!PolicyRule.Parse(text).Is(out rule, out var refusal)) reader.Fail(refusal.Detail);
-            return rule is not null;
-        },
-        RuleLimit);
+        var rules = reader.All<PolicyRule>(
+            "rules",
+            (string text, [NotNullWhen(true)] out PolicyRule? rule) =>
+            {
+                if (!PolicyRule.Parse(text).Is(out rule, out var refusal))
+                    reader.Fail(refusal.Detail);
+                return rule is not null;
+            },
+            RuleLimit
+        );
         var tokens = reader.All<PolicyToken>("tokens", PolicyToken.TryParse, NameLimit);
         var addresses = reader.All<NamedAddress>("addresses", NamedAddress.TryParse, AddressLimit);
         var groups = reader.All<ApproverGroup>("groups", ApproverGroup.TryParse, NameLimit);
         var descriptors = reader.Has("descriptors") ? reader.All<Hash256>("descriptors", Hash256.TryParse, NameLimit) : [];
-        if (reader.Has("descriptors") && descriptors.IsEmpty) reader.Fail("an empty list of descriptors is written out");
-        if (reader.Failed) return null;
+        if (reader.Has("descriptors") && descriptors.IsEmpty)
+            reader.Fail("an empty list of descriptors is written out");
+        if (reader.Failed)
+            return null;
         if (!Create(rules, tokens, addresses, groups, descriptors).Is(out var made, out var refused))
         {
             reader.Fail(refused.Detail);
@@ -112,7 +144,13 @@ public sealed class PolicyRules
         }
 
         // Each in its one spelling and place, so that one policy has one text.
-        if (!made.Rules.SequenceEqual(rules) || !made.Tokens.SequenceEqual(tokens) || !made.Addresses.SequenceEqual(addresses) || !made.Groups.SequenceEqual(groups) || !made.Descriptors.SequenceEqual(descriptors))
+        if (
+            !made.Rules.SequenceEqual(rules)
+            || !made.Tokens.SequenceEqual(tokens)
+            || !made.Addresses.SequenceEqual(addresses)
+            || !made.Groups.SequenceEqual(groups)
+            || !made.Descriptors.SequenceEqual(descriptors)
+        )
             reader.Fail("rules, tokens, addresses, groups and descriptors stand in ordinal order, each once");
         return made;
     }
@@ -120,13 +158,20 @@ public sealed class PolicyRules
     /// <summary>Why these rules can't stand in a policy; null where they can.</summary>
     internal string? Misfit(KeyPolicy policy)
     {
-        if (policy.KeyId == KeyId.Provisioning) return "the provisioning policy signs nothing: no rules";
+        if (policy.KeyId == KeyId.Provisioning)
+            return "the provisioning policy signs nothing: no rules";
         if (policy.Algorithms.FirstOrDefault(IsRaw, (SigningAlgorithm)(-1)) is var raw and >= 0)
             return $"it has rules, and allows '{raw.Name()}': what such signatures do can't be read, so they would void the rules; leave out one or the other";
         var admins = policy.Admins.Select(admin => admin.Identity).ToHashSet(StringComparer.Ordinal);
-        if (Groups.FirstOrDefault(group => !group.Identities.All(admins.Contains)) is { } group) return $"the group '{group.Name}' has a member that is no administrator of the key";
-        var clients = policy.Permissions.Where(permission => permission.Operations.HasFlag(KeyOperations.Sign)).Select(permission => permission.Identity).ToHashSet(StringComparer.Ordinal);
-        return Rules.SelectMany(rule => rule.Callers).FirstOrDefault(caller => !clients.Contains(CertificateIdentity.Client(caller).Value.Uri)) is { } unknown
+        if (Groups.FirstOrDefault(group => !group.Identities.All(admins.Contains)) is { } group)
+            return $"the group '{group.Name}' has a member that is no administrator of the key";
+        var clients = policy
+            .Permissions.Where(permission => permission.Operations.HasFlag(KeyOperations.Sign))
+            .Select(permission => permission.Identity)
+            .ToHashSet(StringComparer.Ordinal);
+        return
+            Rules.SelectMany(rule => rule.Callers).FirstOrDefault(caller => !clients.Contains(CertificateIdentity.Client(caller).Value.Uri))
+                is { } unknown
             ? $"a rule names the caller '{unknown}', whom the permissions don't let sign: give its certificate too (--permit)"
             : null;
     }
@@ -142,7 +187,17 @@ public sealed class PolicyRules
 
         // What pays nobody still costs a fee, and moves an account's coins to itself.
         ImmutableArray<Effect> effects = reading.Effects.IsEmpty
-            ? [new Effect { Kind = EffectKind.Transfer, Chain = reading.Chain, Asset = Effect.Coin, Beneficiary = RuleNames.Self, Text = "nothing leaves but the fee" }]
+            ?
+            [
+                new Effect
+                {
+                    Kind = EffectKind.Transfer,
+                    Chain = reading.Chain,
+                    Asset = Effect.Coin,
+                    Beneficiary = RuleNames.Self,
+                    Text = "nothing leaves but the fee",
+                },
+            ]
             : reading.Effects;
         foreach (var effect in effects)
         {
@@ -154,7 +209,8 @@ public sealed class PolicyRules
         foreach (var effect in effects)
         {
             var fitting = _permits.Where(permit => permit.Match(effect, judged, out _) == Fit.Yes).ToImmutableArray();
-            if (fitting.IsEmpty) return new Judgement.Unpermitted(effect, [.. _permits.Select(permit => MisfitOf(permit, effect, judged))]);
+            if (fitting.IsEmpty)
+                return new Judgement.Unpermitted(effect, [.. _permits.Select(permit => MisfitOf(permit, effect, judged))]);
             permits.Add(new EffectPermits(effect, fitting));
         }
 
@@ -165,22 +221,40 @@ public sealed class PolicyRules
         (permit.Rule, permit.Match(effect, judged, out var misfit) == Fit.Yes ? "" : misfit!);
 
     private static bool IsRaw(SigningAlgorithm algorithm) =>
-        algorithm is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.Schnorr or SigningAlgorithm.Taproot or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls;
+        algorithm
+            is SigningAlgorithm.EcdsaSecp256k1
+                or SigningAlgorithm.Schnorr
+                or SigningAlgorithm.Taproot
+                or SigningAlgorithm.Ed25519
+                or SigningAlgorithm.Bls;
 
     private static ImmutableArray<T> Ordered<T>(IEnumerable<T> items)
         where T : notnull => [.. items.OrderBy(item => item.ToString(), StringComparer.Ordinal)];
 
-    private static string? Fault(ImmutableArray<PolicyRule> rules, ImmutableArray<PolicyToken> tokens, ImmutableArray<NamedAddress> addresses, ImmutableArray<ApproverGroup> groups)
+    private static string? Fault(
+        ImmutableArray<PolicyRule> rules,
+        ImmutableArray<PolicyToken> tokens,
+        ImmutableArray<NamedAddress> addresses,
+        ImmutableArray<ApproverGroup> groups
+    )
     {
         if (rules.Length > RuleLimit || tokens.Length > NameLimit || groups.Length > NameLimit || addresses.Length > AddressLimit)
             return $"a policy has at most {RuleLimit} rules, {NameLimit} tokens, {NameLimit} groups and {AddressLimit} addresses";
-        if (rules.Distinct().Count() != rules.Length) return "a rule stands twice";
-        if (rules.Where(rule => rule.Totals.Length > 0).GroupBy(rule => rule.Scope).Any(same => same.Skip(1).Any())) return "two permits differ only in amounts and times, and would count together";
-        if (addresses.DistinctBy(named => (named.List, RuleNames.KeyOf(named.Address))).Count() != addresses.Length) return "an address stands twice in a list";
-        if (groups.DistinctBy(group => group.Name).Count() != groups.Length) return "two groups have one name";
-        if (tokens.DistinctBy(token => (token.Chain, RuleNames.KeyOf(token.Contract))).Count() != tokens.Length) return "a token has two symbols on one chain";
-        if (tokens.DistinctBy(token => (token.Chain, token.Symbol)).Count() != tokens.Length) return "two tokens of one chain share a symbol";
-        return tokens.GroupBy(token => token.Symbol, StringComparer.OrdinalIgnoreCase).Any(same => same.DistinctBy(token => (token.Symbol, token.Decimals)).Skip(1).Any())
+        if (rules.Distinct().Count() != rules.Length)
+            return "a rule stands twice";
+        if (rules.Where(rule => rule.Totals.Length > 0).GroupBy(rule => rule.Scope).Any(same => same.Skip(1).Any()))
+            return "two permits differ only in amounts and times, and would count together";
+        if (addresses.DistinctBy(named => (named.List, RuleNames.KeyOf(named.Address))).Count() != addresses.Length)
+            return "an address stands twice in a list";
+        if (groups.DistinctBy(group => group.Name).Count() != groups.Length)
+            return "two groups have one name";
+        if (tokens.DistinctBy(token => (token.Chain, RuleNames.KeyOf(token.Contract))).Count() != tokens.Length)
+            return "a token has two symbols on one chain";
+        if (tokens.DistinctBy(token => (token.Chain, token.Symbol)).Count() != tokens.Length)
+            return "two tokens of one chain share a symbol";
+        return tokens
+            .GroupBy(token => token.Symbol, StringComparer.OrdinalIgnoreCase)
+            .Any(same => same.DistinctBy(token => (token.Symbol, token.Decimals)).Skip(1).Any())
             ? "tokens that share a symbol have the same decimals and spell it alike, so that their amounts can be added"
             : null;
     }
@@ -198,15 +272,23 @@ public sealed class PolicyRules
             return $"no token has the symbol {symbol}, which a rule names: {way}";
         }
 
-        if (amounts.FirstOrDefault(amount => !amount.TryCount(lookups.DecimalsOf(amount.Symbol)!.Value, out _)) is { } amount) return $"{amount} is no amount: it has more decimals than the token, or is too large";
-        var lists = rule.Beneficiaries.Concat(rule.Contracts).Where(name => name != RuleNames.Self).Concat(rule.Tests.Where(test => test.Operator == "in").Select(test => test.Value));
-        if (lists.FirstOrDefault(name => !lookups.Knows(name)) is { } list) return $"there is no list '{list}', which a rule names";
+        if (amounts.FirstOrDefault(amount => !amount.TryCount(lookups.DecimalsOf(amount.Symbol)!.Value, out _)) is { } amount)
+            return $"{amount} is no amount: it has more decimals than the token, or is too large";
+        var lists = rule
+            .Beneficiaries.Concat(rule.Contracts)
+            .Where(name => name != RuleNames.Self)
+            .Concat(rule.Tests.Where(test => test.Operator == "in").Select(test => test.Value));
+        if (lists.FirstOrDefault(name => !lookups.Knows(name)) is { } list)
+            return $"there is no list '{list}', which a rule names";
         var members = new HashSet<uint>();
         foreach (var quorum in rule.Approvals)
         {
-            if (groups.FirstOrDefault(group => group.Name == quorum.Group) is not { } group) return $"there is no group '{quorum.Group}', which a rule names";
-            if (group.Members.Length < quorum.Count) return $"'{group.Name}' has fewer than {quorum.Count} members";
-            if (!group.Members.All(members.Add)) return $"nobody counts twice: the groups of '{rule}' have members in common";
+            if (groups.FirstOrDefault(group => group.Name == quorum.Group) is not { } group)
+                return $"there is no group '{quorum.Group}', which a rule names";
+            if (group.Members.Length < quorum.Count)
+                return $"'{group.Name}' has fewer than {quorum.Count} members";
+            if (!group.Members.All(members.Add))
+                return $"nobody counts twice: the groups of '{rule}' have members in common";
         }
 
         return null;

@@ -5,8 +5,8 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Model.Rules;
 
 /// <summary>
-/// An asset that rules name and count: a token as <see cref="Token"/> writes it (<c>eip155:1/0xA0b8…eB48 USDC 6</c>), or a chain's own coin (<c>eip155:1/coin ETH 18</c>). One symbol may stand
-/// for the asset on several chains.
+/// An asset that rules name and count: a token as <see cref="Token"/> writes it (<c>eip155:1/0xA0b8…eB48 USDC 6</c>), or a chain's own coin
+/// (<c>eip155:1/coin ETH 18</c>). One symbol may stand for the asset on several chains.
 /// </summary>
 /// <param name="Chain">Its chain, as <see cref="Effect.Chain"/> has it.</param>
 /// <param name="Contract">The token's contract, or <see cref="Effect.Coin"/>.</param>
@@ -14,26 +14,42 @@ namespace VaultGrid.Model.Rules;
 /// <param name="Decimals">How many decimals its unit has; rules write amounts in that unit, and count its smallest part.</param>
 public sealed record PolicyToken(string Chain, string Contract, string Symbol, int Decimals)
 {
-    private const string Form = "a token is its chain, contract, symbol and decimals: "
+    private const string Form =
+        "a token is its chain, contract, symbol and decimals: "
         + "token eip155:1/0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48 USDC 6, or token eip155:1/coin ETH 18";
 
     /// <summary>The token as readings show it; null for a coin.</summary>
     public Token? Token => Contract == Effect.Coin ? null : Effects.Token.Parse(ToString()).Value;
 
-    /// <summary>Reads the text form. A well-known token has its own symbol and decimals and no others, so that nobody moves a limit's point.</summary>
+    /// <summary>
+    /// Reads the text form. A well-known token has its own symbol and decimals and no others, so that nobody moves a limit's point.
+    /// </summary>
     public static bool TryParse([NotNullWhen(true)] string? text, [NotNullWhen(true)] out PolicyToken? token)
     {
         token = null;
-        if (text is null) return false;
+        if (text is null)
+            return false;
         if (Effects.Token.Parse(text).Is(out var known, out _))
         {
-            if (TokenBook.BuiltIn.Find(known.Chain, known.Address) is { } builtIn && builtIn.ToString() != text) return false;
-            token = new PolicyToken($"eip155:{known.Chain.ToString(CultureInfo.InvariantCulture)}", known.Address.ToString(), known.Symbol, known.Decimals);
+            if (TokenBook.BuiltIn.Find(known.Chain, known.Address) is { } builtIn && builtIn.ToString() != text)
+                return false;
+            token = new PolicyToken(
+                $"eip155:{known.Chain.ToString(CultureInfo.InvariantCulture)}",
+                known.Address.ToString(),
+                known.Symbol,
+                known.Decimals
+            );
         }
-        else if (text.Split(' ') is [var place, var symbol, var digits] && place.Split('/') is [var chain, Effect.Coin] && RuleNames.IsChain(chain) && RuleNames.IsSymbol(symbol))
+        else if (
+            text.Split(' ') is [var place, var symbol, var digits]
+            && place.Split('/') is [var chain, Effect.Coin]
+            && RuleNames.IsChain(chain)
+            && RuleNames.IsSymbol(symbol)
+        )
         {
             var decimals = RuleNames.DecimalsOfCoin(chain);
-            token = digits == decimals.ToString(CultureInfo.InvariantCulture) ? new PolicyToken(chain, Effect.Coin, symbol, decimals) : null;
+            token =
+                digits == decimals.ToString(CultureInfo.InvariantCulture) ? new PolicyToken(chain, Effect.Coin, symbol, decimals) : null;
         }
 
         return token is not null && RuleNames.IsSymbol(token.Symbol);
@@ -45,14 +61,17 @@ public sealed record PolicyToken(string Chain, string Contract, string Symbol, i
         ArgumentNullException.ThrowIfNull(text);
         if (RuleText.WordsOf(text) is not [var place, .. var middle, var digits] || place.Split('/') is not [var chain, var contract])
             return Malformed(Form);
-        if (middle.Length == 0) return Malformed(Form);
-        if (!RuleNames.IsChain(chain)) return Malformed(RuleHints.Chain);
+        if (middle.Length == 0)
+            return Malformed(Form);
+        if (!RuleNames.IsChain(chain))
+            return Malformed(RuleHints.Chain);
         if (middle is not [var symbol] || !RuleNames.IsSymbol(symbol))
             return Malformed($"{RuleHints.Symbol}; it need not be the contract's own, so choose one that fits");
 
         if (contract != Effect.Coin)
         {
-            if (!RuleNames.IsEvm(chain)) return Malformed($"Bitcoin has no tokens: write {chain}/coin");
+            if (!RuleNames.IsEvm(chain))
+                return Malformed($"Bitcoin has no tokens: write {chain}/coin");
             if (!WrittenAddress.ReadEthereum(contract).Is(out var address, out var refusal))
                 return Malformed($"its contract is {refusal.Detail}");
             contract = address.ToString();
@@ -60,10 +79,13 @@ public sealed record PolicyToken(string Chain, string Contract, string Symbol, i
                 return Malformed($"a well-known token has its own symbol and decimals: token {known}");
         }
 
-        if (TryParse(Spelled(), out var token)) return token;
-        return Malformed(contract == Effect.Coin
-            ? $"the coin of {chain} has {RuleNames.DecimalsOfCoin(chain)} decimals"
-            : $"a token's decimals are a number from 0 to {Effects.Token.MaxDecimals}");
+        if (TryParse(Spelled(), out var token))
+            return token;
+        return Malformed(
+            contract == Effect.Coin
+                ? $"the coin of {chain} has {RuleNames.DecimalsOfCoin(chain)} decimals"
+                : $"a token's decimals are a number from 0 to {Effects.Token.MaxDecimals}"
+        );
 
         string Spelled() => $"{chain}/{contract} {symbol} {digits}";
     }

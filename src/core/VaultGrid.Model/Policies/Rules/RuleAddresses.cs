@@ -11,9 +11,12 @@ internal sealed class RuleAddresses(ImmutableArray<string> names, RuleLookups lo
     /// <summary>Says whether an address is among them. <see cref="RuleNames.Self"/> may stand on either side.</summary>
     public Fit Has(string address, RuleCase judged)
     {
-        if (IsListed(address)) return Fit.Yes;
-        if (address == RuleNames.Self) return Fits.Of(_namesSelf || (judged.Self is { } own && IsListed(own)));
-        if (!_namesSelf) return Fit.No;
+        if (IsListed(address))
+            return Fit.Yes;
+        if (address == RuleNames.Self)
+            return Fits.Of(_namesSelf || (judged.Self is { } own && IsListed(own)));
+        if (!_namesSelf)
+            return Fit.No;
         return judged.Self is { } account ? Fits.Of(RuleNames.KeyOf(account) == RuleNames.KeyOf(address)) : Fit.Unknown;
     }
 

@@ -14,8 +14,11 @@ public sealed record RuleAmount(string Number, string Symbol)
     /// <summary>Reads the text form. Needless zeros are dropped: <c>0.50 ETH</c> is <c>0.5 ETH</c>.</summary>
     public static bool TryParse([NotNullWhen(true)] string? text, [NotNullWhen(true)] out RuleAmount? amount)
     {
-        amount = text?.Split(' ') is [var written, var symbol] && RuleNames.IsSymbol(symbol)
-            && WrittenAmount.Normalize(written).Is(out var number, out _) && number.Length <= LongestNumber
+        amount =
+            text?.Split(' ') is [var written, var symbol]
+            && RuleNames.IsSymbol(symbol)
+            && WrittenAmount.Normalize(written).Is(out var number, out _)
+            && number.Length <= LongestNumber
                 ? new RuleAmount(number, symbol)
                 : null;
         return amount is not null;

@@ -12,10 +12,13 @@ internal sealed class RuleCalls
 
     public RuleCalls(PolicyRule rule, RuleLookups lookups)
     {
-        _functions = rule.Functions.DistinctBy(function => function.Selector).ToDictionary(
-            function => function.Selector,
-            function => AbiFunction.Parse(function.Name).Is(out var type, out _) ? type : null,
-            StringComparer.Ordinal);
+        _functions = rule
+            .Functions.DistinctBy(function => function.Selector)
+            .ToDictionary(
+                function => function.Selector,
+                function => AbiFunction.Parse(function.Name).Is(out var type, out _) ? type : null,
+                StringComparer.Ordinal
+            );
         _tests = [.. rule.Tests.Select(test => (test.Argument - 1, Test(test, lookups)))];
     }
 
@@ -25,15 +28,19 @@ internal sealed class RuleCalls
     /// <summary>Says whether the rule names a call's function, and all its tests hold for this call's arguments.</summary>
     public Fit Where(CallFrame call, RuleCase judged)
     {
-        if (call.Function is null || !_functions.TryGetValue(call.Function.ToLowerInvariant(), out var type)) return Fit.No;
-        return Fits.All(_tests.Select(test =>
-        {
-            if (call.Arguments.Length < (test.Place + 1) * UInt256.Size) return Fit.Unknown;
-            var word = call.Arguments.Span.Slice(test.Place * UInt256.Size, UInt256.Size);
+        if (call.Function is null || !_functions.TryGetValue(call.Function.ToLowerInvariant(), out var type))
+            return Fit.No;
+        return Fits.All(
+            _tests.Select(test =>
+            {
+                if (call.Arguments.Length < (test.Place + 1) * UInt256.Size)
+                    return Fit.Unknown;
+                var word = call.Arguments.Span.Slice(test.Place * UInt256.Size, UInt256.Size);
 
-            // Some contracts pass over what doesn't belong into a word: to them it is another value than here.
-            return type?.Holds(test.Place, word) == false ? Fit.Unknown : test.Fits(UInt256.FromBigEndian(word), judged);
-        }));
+                // Some contracts pass over what doesn't belong into a word: to them it is another value than here.
+                return type?.Holds(test.Place, word) == false ? Fit.Unknown : test.Fits(UInt256.FromBigEndian(word), judged);
+            })
+        );
     }
 
     private static Func<UInt256, RuleCase, Fit> Test(ArgumentTest test, RuleLookups lookups)
@@ -46,7 +53,8 @@ internal sealed class RuleCalls
 
         if (test.Value == RuleNames.Self)
             return (word, judged) => judged.Self is { } self ? IsAddress(word, word == RuleLookups.Word(self)) : Fit.Unknown;
-        if (!UInt256.TryParse(test.Value, out var wanted)) return (word, _) => IsAddress(word, word == RuleLookups.Word(test.Value));
+        if (!UInt256.TryParse(test.Value, out var wanted))
+            return (word, _) => IsAddress(word, word == RuleLookups.Word(test.Value));
         return test.Operator == "=" ? (word, _) => Fits.Of(word == wanted) : (word, _) => Fits.Of(word <= wanted);
     }
 

@@ -11,23 +11,26 @@ internal static class RuleHints
         $"a symbol is one word of up to {Token.MaxSymbolLength} ASCII letters, digits and the signs . - _ + $ ₮, and holds a letter";
 
     /// <summary>The hint for one item of a clause that was not understood.</summary>
-    public static string Of(string clause, string item) => clause switch
-    {
-        "of" or "to" or "on" or "from" or "at" or "by" when item.Contains(',', StringComparison.Ordinal) => "put a space behind each comma",
-        "of" => Symbol,
-        "to" => Address(RuleNames.UnderstandAddress(item)),
-        "at" => Address(WrittenAddress.Normalize(item)),
-        "on" => Chain,
-        "from" => "an account is a path such as m/44'/60'/0'/0/*",
-        "calling" => "a function is written without spaces and names, as in transfer(address,uint256), or as its selector in lower case",
-        "where" => "a test is like 'arg1 <= 1000' (a whole number), 'arg2 = self', 'arg2 = 0x…' or 'arg3 in clients'",
-        "each" or "fee" => Amount(item) ?? "an amount is like 0.5 ETH",
-        "total" => Amount(item) ?? "a total is like '5 ETH in 1d', with a period from 1h to 31d",
-        "with" => "approvals are like '2 of desk'",
-        "by" => "a client is named as in its certificate, such as payouts for vaultgrid://client/payouts",
-        "after" => "a delay is like 30m, 12h or 1d",
-        _ => "a time is like 2027-12-31T00:00:00Z",
-    };
+    public static string Of(string clause, string item) =>
+        clause switch
+        {
+            "of" or "to" or "on" or "from" or "at" or "by" when item.Contains(',', StringComparison.Ordinal) =>
+                "put a space behind each comma",
+            "of" => Symbol,
+            "to" => Address(RuleNames.UnderstandAddress(item)),
+            "at" => Address(WrittenAddress.Normalize(item)),
+            "on" => Chain,
+            "from" => "an account is a path such as m/44'/60'/0'/0/*",
+            "calling" =>
+                "a function is written without spaces and names, as in transfer(address,uint256), or as its selector in lower case",
+            "where" => "a test is like 'arg1 <= 1000' (a whole number), 'arg2 = self', 'arg2 = 0x…' or 'arg3 in clients'",
+            "each" or "fee" => Amount(item) ?? "an amount is like 0.5 ETH",
+            "total" => Amount(item) ?? "a total is like '5 ETH in 1d', with a period from 1h to 31d",
+            "with" => "approvals are like '2 of desk'",
+            "by" => "a client is named as in its certificate, such as payouts for vaultgrid://client/payouts",
+            "after" => "a delay is like 30m, 12h or 1d",
+            _ => "a time is like 2027-12-31T00:00:00Z",
+        };
 
     private static string Address(Outcome<string> read) => $"it is no list's name (lower case), and {read.Refusal?.Detail}";
 

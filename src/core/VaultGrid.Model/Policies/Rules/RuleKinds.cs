@@ -3,22 +3,29 @@ using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Model.Rules;
 
-/// <summary>Which kinds of effects a rule is about: some by name, <c>any</c>, or <c>readable</c>: all but <see cref="EffectKind.Call"/>, whose effect nobody knows.</summary>
+/// <summary>
+/// Which kinds of effects a rule is about: some by name, <c>any</c>, or <c>readable</c>: all but <see cref="EffectKind.Call"/>, whose
+/// effect nobody knows.
+/// </summary>
 internal static class RuleKinds
 {
-    public const string Any = "any", Readable = "readable";
+    public const string Any = "any",
+        Readable = "readable";
 
     private static readonly uint All = Enum.GetValues<EffectKind>().Aggregate(0u, (all, kind) => all | Bit(kind));
 
     /// <summary>The kinds, one bit for each; null where the words are none.</summary>
     public static uint? Parse(ImmutableArray<string> words)
     {
-        if (words is [Any]) return uint.MaxValue;
-        if (words is [Readable]) return ~Bit(EffectKind.Call);
+        if (words is [Any])
+            return uint.MaxValue;
+        if (words is [Readable])
+            return ~Bit(EffectKind.Call);
         var kinds = 0u;
         foreach (var word in words)
         {
-            if (!EffectKinds.TryParse(word, out var kind)) return null;
+            if (!EffectKinds.TryParse(word, out var kind))
+                return null;
             kinds |= Bit(kind);
         }
 

@@ -4,7 +4,8 @@ namespace VaultGrid.Model.Rules;
 
 /// <summary>A limit over time, ready to be counted.</summary>
 /// <param name="Name">
-/// What names its count: the permit without its amounts and times, the asset and the window. Whoever raises or lowers an amount goes on with the same count; whoever says something else begins another.
+/// What names its count: the permit without its amounts and times, the asset and the window. Whoever raises or lowers an amount goes on
+/// with the same count; whoever says something else begins another.
 /// </param>
 /// <param name="Symbol">The asset.</param>
 /// <param name="Window">In any stretch of this length …</param>

@@ -8,7 +8,9 @@ namespace VaultGrid.Model.Rules;
 internal sealed class RuleLookups
 {
     /// <summary>The greatest word that is an address.</summary>
-    public static readonly UInt256 GreatestAddress = UInt256.FromBigEndian(Enumerable.Repeat(byte.MaxValue, EthereumAddress.Size).ToArray());
+    public static readonly UInt256 GreatestAddress = UInt256.FromBigEndian(
+        Enumerable.Repeat(byte.MaxValue, EthereumAddress.Size).ToArray()
+    );
 
     private readonly ILookup<string, string> _lists;
     private readonly Dictionary<string, int> _decimals;
@@ -18,11 +20,14 @@ internal sealed class RuleLookups
     public RuleLookups(ImmutableArray<PolicyToken> tokens, ImmutableArray<NamedAddress> addresses)
     {
         _lists = addresses.ToLookup(named => named.List, named => named.Address, StringComparer.Ordinal);
-        _decimals = tokens.GroupBy(token => token.Symbol, StringComparer.Ordinal).ToDictionary(group => group.Key, group => group.First().Decimals, StringComparer.Ordinal);
+        _decimals = tokens
+            .GroupBy(token => token.Symbol, StringComparer.Ordinal)
+            .ToDictionary(group => group.Key, group => group.First().Decimals, StringComparer.Ordinal);
         _coins = tokens.Where(token => token.Contract == Effect.Coin).Select(token => token.Symbol).ToHashSet(StringComparer.Ordinal);
 
         // A stored policy may name the coins of both regtest and testnet. Testnet stands later, and wins.
-        foreach (var token in tokens) _symbols[(RuleNames.ChainKeyOf(token.Chain), RuleNames.KeyOf(token.Contract))] = token.Symbol;
+        foreach (var token in tokens)
+            _symbols[(RuleNames.ChainKeyOf(token.Chain), RuleNames.KeyOf(token.Contract))] = token.Symbol;
     }
 
     /// <summary>True for the name of a list that has addresses, and for an address.</summary>
@@ -57,7 +62,9 @@ internal sealed class RuleLookups
 
     /// <summary>An amount in the smallest unit of its asset.</summary>
     public UInt256 Count(RuleAmount amount) =>
-        DecimalsOf(amount.Symbol) is { } decimals && amount.TryCount(decimals, out var smallest) ? smallest : throw new InvalidOperationException("The policy was not checked.");
+        DecimalsOf(amount.Symbol) is { } decimals && amount.TryCount(decimals, out var smallest)
+            ? smallest
+            : throw new InvalidOperationException("The policy was not checked.");
 
     /// <summary>The symbol that a reading's fee is paid in; null where the policy doesn't name it.</summary>
     public string? CoinOf(SigningReading reading) => SymbolOf(reading.Chain, Effect.Coin);

@@ -12,7 +12,8 @@ internal sealed class RuleMatcher
     private const string MultiSend = "0x8d80ff0a";
 
     // The arguments of a Safe's transaction that set its refund: gas price, token and receiver.
-    private const int FirstOfRefund = 7, LastOfRefund = 9;
+    private const int FirstOfRefund = 7,
+        LastOfRefund = 9;
 
     private readonly List<(string Name, Func<Effect, RuleCase, Fit> Judge)> _clauses = [];
     private readonly RuleLookups _lookups;
@@ -27,8 +28,10 @@ internal sealed class RuleMatcher
         Limits = [.. rule.Totals.Select(Limit)];
         _clauses.Add(("kinds", (effect, _) => Is(rule.Covers(effect.Kind))));
         AddScope(rule);
-        if (rule.Functions.Length > 0) AddCalls(rule);
-        if (!rule.Forbids) AddAmounts();
+        if (rule.Functions.Length > 0)
+            AddCalls(rule);
+        if (!rule.Forbids)
+            AddAmounts();
     }
 
     public PolicyRule Rule { get; }
@@ -43,9 +46,11 @@ internal sealed class RuleMatcher
         foreach (var (name, judge) in _clauses)
         {
             var one = judge(effect, judged);
-            if (one >= fit) continue;
+            if (one >= fit)
+                continue;
             (fit, misfit) = (one, name);
-            if (fit == Fit.No) break;
+            if (fit == Fit.No)
+                break;
         }
 
         return fit;
@@ -63,7 +68,8 @@ internal sealed class RuleMatcher
     /// <summary>
     /// True where <c>total</c> lets an asset pass. Totals in coins alone are a budget for fees, and leave a token to <c>each</c>.
     /// </summary>
-    public bool TotalsAllow(string symbol, bool isCoin) => Limits.IsEmpty
+    public bool TotalsAllow(string symbol, bool isCoin) =>
+        Limits.IsEmpty
         || Limits.Any(limit => limit.Symbol == symbol)
         || (!isCoin && _each.ContainsKey(symbol) && Limits.All(limit => _lookups.IsCoin(limit.Symbol)));
 
@@ -71,13 +77,14 @@ internal sealed class RuleMatcher
     /// True where a permit with amounts allows an effect without an asset. A call needs its function named, so that the permit's author
     /// knew what it does. Whoever gets power over an account or a contract may take all that it holds, so that has to be named too.
     /// </summary>
-    public bool AllowsUncounted(EffectKind kind) => kind switch
-    {
-        EffectKind.Call => Rule.Functions.Length > 0,
-        EffectKind.Delegation => Rule.Names(kind),
-        EffectKind.Ownership => Rule.Names(kind) || Rule.Functions.Length > 0,
-        _ => true,
-    };
+    public bool AllowsUncounted(EffectKind kind) =>
+        kind switch
+        {
+            EffectKind.Call => Rule.Functions.Length > 0,
+            EffectKind.Delegation => Rule.Names(kind),
+            EffectKind.Ownership => Rule.Names(kind) || Rule.Functions.Length > 0,
+            _ => true,
+        };
 
     private static Fit Is(bool fits) => Fits.Of(fits);
 
@@ -93,15 +100,18 @@ internal sealed class RuleMatcher
 
     private void AddScope(PolicyRule rule)
     {
-        if (rule.Assets.Length > 0) _clauses.Add(("of", (effect, _) => Asset(effect, rule.Assets)));
+        if (rule.Assets.Length > 0)
+            _clauses.Add(("of", (effect, _) => Asset(effect, rule.Assets)));
         if (rule.Beneficiaries.Length > 0)
         {
             var beneficiaries = new RuleAddresses(rule.Beneficiaries, _lookups);
             _clauses.Add(("to", (effect, judged) => Beneficiary(effect, beneficiaries, judged)));
         }
 
-        if (rule.Chains.Length > 0) _clauses.Add(("on", (effect, _) => Chain(effect.Chain, rule.Chains)));
-        if (rule.Paths.Length > 0) _clauses.Add(("from", (_, judged) => Accounts(judged.Reading.Parts, rule.Paths)));
+        if (rule.Chains.Length > 0)
+            _clauses.Add(("on", (effect, _) => Chain(effect.Chain, rule.Chains)));
+        if (rule.Paths.Length > 0)
+            _clauses.Add(("from", (_, judged) => Accounts(judged.Reading.Parts, rule.Paths)));
         if (rule.Contracts.Length > 0)
         {
             var contracts = new RuleAddresses(rule.Contracts, _lookups);
@@ -109,22 +119,26 @@ internal sealed class RuleMatcher
         }
     }
 
-    private Fit Beneficiary(Effect effect, RuleAddresses listed, RuleCase judged) => effect switch
-    {
-        // Losing an allowance benefits nobody, so a forbid stops it only by naming revocations.
-        { Kind: EffectKind.Revocation, RevokedFrom: { } spender } when !Rule.Forbids || Rule.Names(effect.Kind) =>
-            listed.Has(spender, judged),
-        { Kind: EffectKind.Revocation } => Fit.No,
-        { Kind: EffectKind.Message } => Is(effect.Beneficiary is { } site && listed.HasSite(site, onAnyPort: Rule.Forbids)),
-        { Beneficiary: { } gains } => Said(effect, listed.Has(gains, judged)),
-        _ => Fit.Unknown,
-    };
+    private Fit Beneficiary(Effect effect, RuleAddresses listed, RuleCase judged) =>
+        effect switch
+        {
+            // Losing an allowance benefits nobody, so a forbid stops it only by naming revocations.
+            { Kind: EffectKind.Revocation, RevokedFrom: { } spender } when !Rule.Forbids || Rule.Names(effect.Kind) => listed.Has(
+                spender,
+                judged
+            ),
+            { Kind: EffectKind.Revocation } => Fit.No,
+            { Kind: EffectKind.Message } => Is(effect.Beneficiary is { } site && listed.HasSite(site, onAnyPort: Rule.Forbids)),
+            { Beneficiary: { } gains } => Said(effect, listed.Has(gains, judged)),
+            _ => Fit.Unknown,
+        };
 
     // A forbid stops an effect for any contract on its way. Permit2 and a Safe's refund call a token that only the asset names.
     private Fit AtAny(Effect effect, RuleAddresses listed, RuleCase judged)
     {
         var others = effect.Via.Select(call => call.Contract);
-        if (effect.Asset is { } token and not Effect.Coin) others = others.Append(token);
+        if (effect.Asset is { } token and not Effect.Coin)
+            others = others.Append(token);
         var own = effect.Contract is { } contract ? Said(effect, listed.Has(contract, judged)) : Unsaid(effect);
         return Fits.Any(others.Select(other => listed.Has(other, judged)).Append(own).Append(Hidden(effect)));
     }
@@ -135,12 +149,14 @@ internal sealed class RuleMatcher
     {
         var carriers = effect.Via.Where(call => listed.Has(call.Contract, judged) == Fit.Yes || call.Function != MultiSend).ToList();
         var carried = carriers.Count > 0 && carriers.TrueForAll(call => listed.Has(call.Contract, judged) == Fit.Yes);
-        if (effect.Contract is not { } contract) return Is(carried);
+        if (effect.Contract is not { } contract)
+            return Is(carried);
 
         var own = listed.Has(contract, judged) == Fit.Yes;
 
         // Coins that come with a call go to its contract, whatever the function and its arguments seem to say.
-        if (effect.Asset == Effect.Coin && Rule.Functions.Length > 0) return Is(own);
+        if (effect.Asset == Effect.Coin && Rule.Functions.Length > 0)
+            return Is(own);
         return Is(effect.Kind is EffectKind.Transfer or EffectKind.Revocation ? own || carried : own && (carried || carriers.Count == 0));
     }
 
@@ -148,13 +164,15 @@ internal sealed class RuleMatcher
     {
         var calls = new RuleCalls(rule, _lookups);
         _clauses.Add(("calling", (effect, _) => Called(effect, calls.Calling)));
-        if (rule.Tests.IsEmpty) return;
+        if (rule.Tests.IsEmpty)
+            return;
         _clauses.Add(("where", (effect, judged) => Called(effect, call => calls.Where(call, judged))));
 
         // Tests of a Safe's payee and value say nothing of its refund, which can pay any amount of any token to anybody.
-        var speaksOfRefunds = rule.Beneficiaries.Length > 0
-            || rule.Tests.Any(test => test.Argument is >= FirstOfRefund and <= LastOfRefund);
-        if (!rule.Forbids && !speaksOfRefunds) _clauses.Add(("where", (effect, _) => Is(!effect.IsRefund)));
+        var speaksOfRefunds =
+            rule.Beneficiaries.Length > 0 || rule.Tests.Any(test => test.Argument is >= FirstOfRefund and <= LastOfRefund);
+        if (!rule.Forbids && !speaksOfRefunds)
+            _clauses.Add(("where", (effect, _) => Is(!effect.IsRefund)));
     }
 
     // A forbid stops an effect for any call on its way. A permit needs the effect's own call: one that names a carrier, such as
@@ -164,7 +182,8 @@ internal sealed class RuleMatcher
         var own = effect.Function is null
             ? Unsaid(effect)
             : Said(effect, fits(new CallFrame(effect.Contract ?? "", effect.Function, effect.Arguments)));
-        if (Rule.Forbids) return Fits.Any(effect.Via.Select(fits).Append(own).Append(Hidden(effect)));
+        if (Rule.Forbids)
+            return Fits.Any(effect.Via.Select(fits).Append(own).Append(Hidden(effect)));
 
         // A Safe's plain payment has no call but the Safe's.
         return effect is { Kind: EffectKind.Transfer, Contract: null, Via: [.., var carrier] } ? fits(carrier) : own;
@@ -176,8 +195,11 @@ internal sealed class RuleMatcher
             _clauses.Add(("each", (effect, _) => Counted(effect, symbol => effect.Amount <= MostOf(symbol))));
         if (Limits.Length > 0)
         {
-            _clauses.Add(("total", (effect, _) =>
-                Counted(effect, symbol => effect.Amount is not null && TotalsAllow(symbol, effect.Asset == Effect.Coin))));
+            _clauses.Add(
+                ("total", (effect, _) =>
+                    Counted(effect, symbol => effect.Amount is not null && TotalsAllow(symbol, effect.Asset == Effect.Coin))
+                )
+            );
         }
 
         // Every permit of a batch is asked about the whole fee, so the strictest one decides.
@@ -189,30 +211,37 @@ internal sealed class RuleMatcher
     private UInt256 HighestFee(SigningReading reading)
     {
         var coin = _lookups.CoinOf(reading);
-        if (Rule.HasDefaultFeeCeiling) return DefaultFeeCeiling.Of(reading.Chain, coin).Most;
+        if (Rule.HasDefaultFeeCeiling)
+            return DefaultFeeCeiling.Of(reading.Chain, coin).Most;
         return coin is null ? UInt256.Zero : _fees.GetValueOrDefault(coin);
     }
 
-    private Fit Counted(Effect effect, Func<string, bool> fits) => effect.Asset is { } asset
-        ? Is(_lookups.SymbolOf(effect.Chain, asset) is { } symbol && fits(symbol))
-        : Is(AllowsUncounted(effect.Kind));
+    private Fit Counted(Effect effect, Func<string, bool> fits) =>
+        effect.Asset is { } asset
+            ? Is(_lookups.SymbolOf(effect.Chain, asset) is { } symbol && fits(symbol))
+            : Is(AllowsUncounted(effect.Kind));
 
     private Fit Asset(Effect effect, ImmutableArray<string> symbols)
     {
-        if (effect.Asset is not { } asset) return Unsaid(effect);
-        if (RuleNames.IsEveryChain(effect.Chain)) return Fit.Unknown;
+        if (effect.Asset is not { } asset)
+            return Unsaid(effect);
+        if (RuleNames.IsEveryChain(effect.Chain))
+            return Fit.Unknown;
         return Is(_lookups.SymbolOf(effect.Chain, asset) is { } symbol && symbols.Contains(symbol));
     }
 
     private static Fit Accounts(ImmutableArray<SigningPart> parts, ImmutableArray<PathPattern> paths)
     {
         var fitting = parts.Count(part => paths.Any(path => path.Allows(part.Path)));
-        return fitting == parts.Length ? Fit.Yes : fitting == 0 ? Fit.No : Fit.Unknown;
+        return fitting == parts.Length ? Fit.Yes
+            : fitting == 0 ? Fit.No
+            : Fit.Unknown;
     }
 
     private static Fit Chain(string chain, ImmutableArray<string> chains)
     {
-        if (!RuleNames.IsEveryChain(chain)) return Is(chains.Any(one => RuleNames.ChainKeyOf(one) == RuleNames.ChainKeyOf(chain)));
+        if (!RuleNames.IsEveryChain(chain))
+            return Is(chains.Any(one => RuleNames.ChainKeyOf(one) == RuleNames.ChainKeyOf(chain)));
         return chains.Any(one => RuleNames.AreOfOneKind(one, chain)) ? Fit.Unknown : Fit.No;
     }
 

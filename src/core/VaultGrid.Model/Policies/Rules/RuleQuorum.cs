@@ -11,9 +11,13 @@ public sealed record RuleQuorum(int Count, string Group)
     /// <summary>Reads the text form.</summary>
     public static bool TryParse([NotNullWhen(true)] string? text, [NotNullWhen(true)] out RuleQuorum? quorum)
     {
-        quorum = text?.Split(' ') is [var number, "of", var group] && Decimals.TryParse(number, out var count) && count is > 0 and <= KeyPolicy.AdminLimit && RuleNames.IsName(group)
-            ? new RuleQuorum((int)count, group)
-            : null;
+        quorum =
+            text?.Split(' ') is [var number, "of", var group]
+            && Decimals.TryParse(number, out var count)
+            && count is > 0 and <= KeyPolicy.AdminLimit
+            && RuleNames.IsName(group)
+                ? new RuleQuorum((int)count, group)
+                : null;
         return quorum is not null;
     }
 

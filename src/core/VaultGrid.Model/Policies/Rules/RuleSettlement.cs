@@ -5,8 +5,8 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Model.Rules;
 
 /// <summary>
-/// Finds a permit for each effect of a signature that all permits together allow. An effect takes the first that its claimant satisfies and that has room: those without a limit over time
-/// first. What the effects of one signature take of one permit is added up.
+/// Finds a permit for each effect of a signature that all permits together allow. An effect takes the first that its claimant satisfies and
+/// that has room: those without a limit over time first. What the effects of one signature take of one permit is added up.
 /// </summary>
 public sealed class RuleSettlement
 {
@@ -15,11 +15,16 @@ public sealed class RuleSettlement
     private readonly ImmutableArray<ApproverGroup> _groups;
     private readonly int _quorum;
 
-    internal RuleSettlement(SigningReading reading, ImmutableArray<EffectPermits> effects, ImmutableArray<ApproverGroup> groups, int quorum) =>
-        (_reading, _effects, _groups, _quorum) = (reading, effects, groups, quorum);
+    internal RuleSettlement(
+        SigningReading reading,
+        ImmutableArray<EffectPermits> effects,
+        ImmutableArray<ApproverGroup> groups,
+        int quorum
+    ) => (_reading, _effects, _groups, _quorum) = (reading, effects, groups, quorum);
 
     /// <summary>Each effect with the permits that fit it.</summary>
-    public IEnumerable<(Effect Effect, IEnumerable<PolicyRule> Permits)> Effects => _effects.Select(one => (one.Effect, one.Permits.Select(permit => permit.Rule)));
+    public IEnumerable<(Effect Effect, IEnumerable<PolicyRule> Permits)> Effects =>
+        _effects.Select(one => (one.Effect, one.Permits.Select(permit => permit.Rule)));
 
     /// <summary>Decides for one claimant.</summary>
     /// <param name="claim">Who asks, and when.</param>
@@ -47,7 +52,8 @@ public sealed class RuleSettlement
 
                 if (permit.Rule.Delay is { } delay && Since(permit) + delay is var over && over > claim.Now)
                 {
-                    if (soonest is null || over < soonest.Value.Until) soonest = (permit.Rule, over);
+                    if (soonest is null || over < soonest.Value.Until)
+                        soonest = (permit.Rule, over);
                     continue;
                 }
 
@@ -62,28 +68,45 @@ public sealed class RuleSettlement
                 break;
             }
 
-            if (found) continue;
-            if (soonest is null) return new RuleVerdict.Lacking(effect, [.. lacks.OrderByDescending(one => one.Lack)]);
-            if (waiting is null || soonest.Value.Until > waiting.Value.Until) waiting = soonest;
+            if (found)
+                continue;
+            if (soonest is null)
+                return new RuleVerdict.Lacking(effect, [.. lacks.OrderByDescending(one => one.Lack)]);
+            if (waiting is null || soonest.Value.Until > waiting.Value.Until)
+                waiting = soonest;
         }
 
-        if (waiting is var (late, until)) return new RuleVerdict.Waiting(late, until, [.. waits.Where(wait => wait.Value is null).Select(wait => wait.Key.Rule)], claim.Now);
-        return new RuleVerdict.Admitted(chosen.MoveToImmutable(), [.. taken.Values.SelectMany(taking => taking.Limits.Values).Where(use => !use.Amount.IsZero)]);
+        if (waiting is var (late, until))
+            return new RuleVerdict.Waiting(
+                late,
+                until,
+                [.. waits.Where(wait => wait.Value is null).Select(wait => wait.Key.Rule)],
+                claim.Now
+            );
+        return new RuleVerdict.Admitted(
+            chosen.MoveToImmutable(),
+            [.. taken.Values.SelectMany(taking => taking.Limits.Values).Where(use => !use.Amount.IsZero)]
+        );
 
         // Asked once, however many effects there are.
         DateTimeOffset Since(RuleMatcher permit)
         {
-            if (!waits.TryGetValue(permit, out var since)) waits.Add(permit, since = claim.Since(permit.Rule));
+            if (!waits.TryGetValue(permit, out var since))
+                waits.Add(permit, since = claim.Since(permit.Rule));
             return since ?? claim.Now;
         }
     }
 
     private RuleLack? Lacks(PolicyRule permit, RuleClaim claim)
     {
-        if (permit.Ends <= claim.Now) return RuleLack.Ended;
-        if (claim.Caller is { } caller) return permit.Callers.Contains(caller) ? null : RuleLack.Caller;
-        if (permit.Callers.Length > 0) return RuleLack.Caller;
-        if (permit.Approvals.IsEmpty) return claim.Approvers.Length >= _quorum ? null : RuleLack.Approvals;
+        if (permit.Ends <= claim.Now)
+            return RuleLack.Ended;
+        if (claim.Caller is { } caller)
+            return permit.Callers.Contains(caller) ? null : RuleLack.Caller;
+        if (permit.Callers.Length > 0)
+            return RuleLack.Caller;
+        if (permit.Approvals.IsEmpty)
+            return claim.Approvers.Length >= _quorum ? null : RuleLack.Approvals;
         return permit.Approvals.All(quorum => Count(quorum.Group, claim) >= quorum.Count) ? null : RuleLack.Approvals;
     }
 
@@ -100,17 +123,24 @@ public sealed class RuleSettlement
         var symbol = effect.Asset is { } asset ? permit.SymbolOf(effect.Chain, asset) : null;
         if (symbol is not null && effect.Amount is { } amount)
         {
-            if (!after.Out.GetValueOrDefault(symbol).TryAdd(amount, out var sum) || sum > permit.MostOf(symbol)) return RuleLack.Each;
+            if (!after.Out.GetValueOrDefault(symbol).TryAdd(amount, out var sum) || sum > permit.MostOf(symbol))
+                return RuleLack.Each;
             after.Out[symbol] = sum;
         }
 
         foreach (var limit in permit.Limits)
         {
             // The fee leaves once, whatever else does.
-            var use = before is null ? limit.Symbol == permit.CoinOf(_reading) ? _reading.Fee : UInt256.Zero : before.Limits[limit].Amount;
-            if (limit.Symbol == symbol && !use.TryAdd(effect.Amount!.Value, out use)) return RuleLack.Total;
+            var use = before is null
+                ? limit.Symbol == permit.CoinOf(_reading)
+                    ? _reading.Fee
+                    : UInt256.Zero
+                : before.Limits[limit].Amount;
+            if (limit.Symbol == symbol && !use.TryAdd(effect.Amount!.Value, out use))
+                return RuleLack.Total;
             after.Limits[limit] = new LimitUse(limit, use);
-            if (!use.IsZero && !hasRoom(after.Limits[limit])) return RuleLack.Total;
+            if (!use.IsZero && !hasRoom(after.Limits[limit]))
+                return RuleLack.Total;
         }
 
         taken[permit] = after;

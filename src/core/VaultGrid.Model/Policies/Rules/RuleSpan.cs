@@ -8,7 +8,8 @@ public static class RuleSpan
     private const ulong Most = 1_000_000;
 
     /// <summary>The one spelling: in the largest unit that divides it.</summary>
-    public static string Name(TimeSpan span) => span.Ticks % TimeSpan.TicksPerDay == 0 ? Text(span.TotalDays, 'd')
+    public static string Name(TimeSpan span) =>
+        span.Ticks % TimeSpan.TicksPerDay == 0 ? Text(span.TotalDays, 'd')
         : span.Ticks % TimeSpan.TicksPerHour == 0 ? Text(span.TotalHours, 'h')
         : Text(span.TotalMinutes, 'm');
 
@@ -16,7 +17,8 @@ public static class RuleSpan
     public static bool TryParse(string text, out TimeSpan span)
     {
         span = default;
-        if (text.Length < 2 || !Decimals.TryParse(text[..^1], out var number) || number is 0 or > Most) return false;
+        if (text.Length < 2 || !Decimals.TryParse(text[..^1], out var number) || number is 0 or > Most)
+            return false;
         span = text[^1] switch
         {
             'd' => TimeSpan.FromDays(number),

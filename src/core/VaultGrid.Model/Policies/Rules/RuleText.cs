@@ -3,23 +3,40 @@ using System.Collections.Immutable;
 namespace VaultGrid.Model.Rules;
 
 /// <summary>
-/// The words of a rule: <c>permit</c> or <c>forbid</c>, kinds of effects, then clauses, each a word and what it lists: <c>permit transfer of USDC, DAI to clients each 5000 DAI, 5000 USDC</c>.
-/// Clauses stand in the order of <see cref="Clauses"/>, what they list in ordinal order, each once; words are separated by one space. So a rule has one spelling.
+/// The words of a rule: <c>permit</c> or <c>forbid</c>, kinds of effects, then clauses, each a word and what it lists: <c>permit transfer
+/// of USDC, DAI to clients each 5000 DAI, 5000 USDC</c>.
+/// Clauses stand in the order of <see cref="Clauses"/>, what they list in ordinal order, each once; words are separated by one space. So a
+/// rule has one spelling.
 /// </summary>
 internal sealed class RuleText
 {
     /// <summary>The longest rule, in characters.</summary>
     public const int Limit = 2048;
 
-    public const string Permit = "permit", Forbid = "forbid";
+    public const string Permit = "permit",
+        Forbid = "forbid";
 
     /// <summary>The clauses and how many words each thing in them has.</summary>
     public static readonly ImmutableArray<(string Name, int Words)> Clauses =
     [
-        ("of", 1), ("to", 1), ("on", 1), ("from", 1), ("at", 1), ("calling", 1), ("where", 3), ("each", 2), ("total", 4), ("fee", 2), ("with", 3), ("by", 1), ("after", 1), ("until", 1),
+        ("of", 1),
+        ("to", 1),
+        ("on", 1),
+        ("from", 1),
+        ("at", 1),
+        ("calling", 1),
+        ("where", 3),
+        ("each", 2),
+        ("total", 4),
+        ("fee", 2),
+        ("with", 3),
+        ("by", 1),
+        ("after", 1),
+        ("until", 1),
     ];
 
-    private const int LongestQuote = 120, LongestQuotedWord = 44;
+    private const int LongestQuote = 120,
+        LongestQuotedWord = 44;
 
     private readonly Dictionary<string, ImmutableArray<string>> _clauses = new(StringComparer.Ordinal);
     private readonly string[] _words;
@@ -41,9 +58,8 @@ internal sealed class RuleText
     /// <summary>A text for a message. A word that is longer than an Ethereum address may be a private key, and is cut short.</summary>
     public static string Quoted(string text)
     {
-        var words = WordsOf(text).Select(word => word.Length > LongestQuotedWord && !word.Contains('(', StringComparison.Ordinal)
-            ? word[..4] + "…"
-            : word);
+        var words = WordsOf(text)
+            .Select(word => word.Length > LongestQuotedWord && !word.Contains('(', StringComparison.Ordinal) ? word[..4] + "…" : word);
         var shown = string.Join(' ', words);
         return shown.Length > LongestQuote ? $"'{shown[..LongestQuote]}…'" : $"'{shown}'";
     }
@@ -67,13 +83,15 @@ internal sealed class RuleText
     /// <summary>Reads what a clause lists; empty where the rule hasn't got it.</summary>
     public ImmutableArray<T> All<T>(string clause, Parser<T> parser, Func<T, string> spell)
     {
-        if (!_clauses.TryGetValue(clause, out var texts)) return [];
+        if (!_clauses.TryGetValue(clause, out var texts))
+            return [];
         var (items, spelled) = (new SortedDictionary<string, T>(StringComparer.Ordinal), "");
         foreach (var text in texts)
         {
             if (!parser(text, out var item))
                 _fault ??= $"{Quoted(text)} is nothing that stands behind '{clause}': {RuleHints.Of(clause, text)}";
-            else if (!items.TryAdd(spelled = spell(item), item)) _fault ??= $"'{spelled}' stands twice behind '{clause}'";
+            else if (!items.TryAdd(spelled = spell(item), item))
+                _fault ??= $"'{spelled}' stands twice behind '{clause}'";
         }
 
         _clauses[clause] = [.. items.Keys];
@@ -89,7 +107,9 @@ internal sealed class RuleText
     /// <summary>The same without some clauses.</summary>
     public string Without(params string[] left)
     {
-        var clauses = Clauses.Where(clause => _clauses.ContainsKey(clause.Name) && !left.Contains(clause.Name)).Select(clause => $" {clause.Name} {string.Join(", ", _clauses[clause.Name])}");
+        var clauses = Clauses
+            .Where(clause => _clauses.ContainsKey(clause.Name) && !left.Contains(clause.Name))
+            .Select(clause => $" {clause.Name} {string.Join(", ", _clauses[clause.Name])}");
         return $"{Verb} {string.Join(", ", Kinds)}{string.Concat(clauses)}";
     }
 
@@ -105,7 +125,8 @@ internal sealed class RuleText
             var clause = Clauses.FirstOrDefault(clause => clause.Name == name);
             if (clause.Name is null)
                 _fault ??= $"{Quoted(name)} is no clause; there are {string.Join(", ", Clauses.Select(known => known.Name))}";
-            else if (!_clauses.TryAdd(name, List(clause.Words))) _fault ??= $"'{name}' stands twice";
+            else if (!_clauses.TryAdd(name, List(clause.Words)))
+                _fault ??= $"'{name}' stands twice";
         }
     }
 
@@ -113,7 +134,7 @@ internal sealed class RuleText
     private ImmutableArray<string> List(int words)
     {
         var items = ImmutableArray.CreateBuilder<string>();
-        for (var goesOn = true; goesOn && _fault is null;)
+        for (var goesOn = true; goesOn && _fault is null; )
         {
             var item = string.Join(' ', Enumerable.Range(0, words).Select(_ => Next()));
             goesOn = item.EndsWith(',');
@@ -125,7 +146,8 @@ internal sealed class RuleText
 
     private string Next()
     {
-        if (_at < _words.Length) return _words[_at++];
+        if (_at < _words.Length)
+            return _words[_at++];
         _fault ??= "it ends too early";
         return "";
     }

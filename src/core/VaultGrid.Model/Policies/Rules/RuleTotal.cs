@@ -16,8 +16,12 @@ public sealed record RuleTotal(RuleAmount Amount, TimeSpan Window)
     /// <summary>Reads the text form.</summary>
     public static bool TryParse([NotNullWhen(true)] string? text, [NotNullWhen(true)] out RuleTotal? total)
     {
-        total = text?.Split(' ') is [var number, var symbol, "in", var span] && RuleAmount.TryParse($"{number} {symbol}", out var amount)
-            && RuleSpan.TryParse(span, out var window) && window >= Shortest && window <= Longest
+        total =
+            text?.Split(' ') is [var number, var symbol, "in", var span]
+            && RuleAmount.TryParse($"{number} {symbol}", out var amount)
+            && RuleSpan.TryParse(span, out var window)
+            && window >= Shortest
+            && window <= Longest
                 ? new RuleTotal(amount, window)
                 : null;
         return total is not null;

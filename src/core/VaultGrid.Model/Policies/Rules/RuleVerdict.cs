@@ -11,14 +11,16 @@ public abstract record RuleVerdict
     /// <summary>Yes.</summary>
     /// <param name="Permits">The permit of each effect.</param>
     /// <param name="Limits">What it takes of limits over time; each limit once.</param>
-    public sealed record Admitted(ImmutableArray<(Effect Effect, PolicyRule Permit)> Permits, ImmutableArray<LimitUse> Limits) : RuleVerdict;
+    public sealed record Admitted(ImmutableArray<(Effect Effect, PolicyRule Permit)> Permits, ImmutableArray<LimitUse> Limits)
+        : RuleVerdict;
 
     /// <summary>Not before a permit's delay is over.</summary>
     /// <param name="Permit">The permit.</param>
     /// <param name="Until">When it is.</param>
     /// <param name="Begun">All permits whose delay runs from now on.</param>
     /// <param name="Now">Now.</param>
-    public sealed record Waiting(PolicyRule Permit, DateTimeOffset Until, ImmutableArray<PolicyRule> Begun, DateTimeOffset Now) : RuleVerdict;
+    public sealed record Waiting(PolicyRule Permit, DateTimeOffset Until, ImmutableArray<PolicyRule> Begun, DateTimeOffset Now)
+        : RuleVerdict;
 
     /// <summary>No: every permit that fits an effect lacks something; the nearest first.</summary>
     public sealed record Lacking(Effect Effect, ImmutableArray<(PolicyRule Permit, RuleLack Lack)> Permits) : RuleVerdict;

@@ -59,41 +59,44 @@ internal static class Cryptoki
     /// <summary>Throws what a return value means.</summary>
     public static void Check(nuint returned, string function)
     {
-        if (returned != Ok) throw new CryptokiException(returned, function);
+        if (returned != Ok)
+            throw new CryptokiException(returned, function);
     }
 
     /// <summary>What a return value means.</summary>
-    public static string Explain(nuint returned) => returned switch
-    {
-        0x02 => "CKR_HOST_MEMORY: the module has no memory left",
-        0x05 => "CKR_GENERAL_ERROR: the module failed; its own log says why",
-        0x06 => "CKR_FUNCTION_FAILED: the module failed; its own log says why",
-        0x30 => "CKR_DEVICE_ERROR: the device failed",
-        0x31 => "CKR_DEVICE_MEMORY: the device has no room left",
-        0x32 => "CKR_DEVICE_REMOVED: the token was taken out",
-        0x40 => "CKR_ENCRYPTED_DATA_INVALID: what was sealed does not authenticate",
-        0x60 => "CKR_KEY_HANDLE_INVALID: the key is gone",
-        0x68 => "CKR_KEY_FUNCTION_NOT_PERMITTED: the key may not be used for this",
-        0x70 => "CKR_MECHANISM_INVALID: the token does not know the mechanism",
-        0x71 => "CKR_MECHANISM_PARAM_INVALID: the token refuses the mechanism's parameters",
-        0x82 => "CKR_OBJECT_HANDLE_INVALID: the object is gone",
-        PinIncorrect => "CKR_PIN_INCORRECT: the PIN is wrong; a token locks itself after a few wrong ones, so the enclave does not try it again: mend the PIN file",
-        PinInvalid => "CKR_PIN_INVALID: the PIN has characters that the token does not take",
-        PinLengthRange => "CKR_PIN_LEN_RANGE: the PIN is too short or too long for the token",
-        PinExpired => "CKR_PIN_EXPIRED: the PIN has expired; set a new one with the token's own tool",
-        PinLocked => "CKR_PIN_LOCKED: the PIN is locked after too many wrong ones; the token's security officer has to set it anew",
-        0xB0 => "CKR_SESSION_CLOSED: the session was closed",
-        0xB1 => "CKR_SESSION_COUNT: the token has no session left",
-        0xB3 => "CKR_SESSION_HANDLE_INVALID: the session is gone",
-        0xE0 => "CKR_TOKEN_NOT_PRESENT: the token is not there",
-        0xE1 => "CKR_TOKEN_NOT_RECOGNIZED: the token is not one that the module knows",
-        0xE2 => "CKR_TOKEN_WRITE_PROTECTED: the token is write-protected",
-        0x101 => "CKR_USER_NOT_LOGGED_IN: the token has logged the enclave out",
-        0x102 => "CKR_USER_PIN_NOT_INITIALIZED: the token has no user PIN yet; set one with the token's own tool",
-        0x150 => "CKR_BUFFER_TOO_SMALL: the token wants more room than the mechanism needs",
-        0x190 => "CKR_CRYPTOKI_NOT_INITIALIZED: the module was closed",
-        _ => $"CKR 0x{returned:X}",
-    };
+    public static string Explain(nuint returned) =>
+        returned switch
+        {
+            0x02 => "CKR_HOST_MEMORY: the module has no memory left",
+            0x05 => "CKR_GENERAL_ERROR: the module failed; its own log says why",
+            0x06 => "CKR_FUNCTION_FAILED: the module failed; its own log says why",
+            0x30 => "CKR_DEVICE_ERROR: the device failed",
+            0x31 => "CKR_DEVICE_MEMORY: the device has no room left",
+            0x32 => "CKR_DEVICE_REMOVED: the token was taken out",
+            0x40 => "CKR_ENCRYPTED_DATA_INVALID: what was sealed does not authenticate",
+            0x60 => "CKR_KEY_HANDLE_INVALID: the key is gone",
+            0x68 => "CKR_KEY_FUNCTION_NOT_PERMITTED: the key may not be used for this",
+            0x70 => "CKR_MECHANISM_INVALID: the token does not know the mechanism",
+            0x71 => "CKR_MECHANISM_PARAM_INVALID: the token refuses the mechanism's parameters",
+            0x82 => "CKR_OBJECT_HANDLE_INVALID: the object is gone",
+            PinIncorrect =>
+                "CKR_PIN_INCORRECT: the PIN is wrong; a token locks itself after a few wrong ones, so the enclave does not try it again: mend the PIN file",
+            PinInvalid => "CKR_PIN_INVALID: the PIN has characters that the token does not take",
+            PinLengthRange => "CKR_PIN_LEN_RANGE: the PIN is too short or too long for the token",
+            PinExpired => "CKR_PIN_EXPIRED: the PIN has expired; set a new one with the token's own tool",
+            PinLocked => "CKR_PIN_LOCKED: the PIN is locked after too many wrong ones; the token's security officer has to set it anew",
+            0xB0 => "CKR_SESSION_CLOSED: the session was closed",
+            0xB1 => "CKR_SESSION_COUNT: the token has no session left",
+            0xB3 => "CKR_SESSION_HANDLE_INVALID: the session is gone",
+            0xE0 => "CKR_TOKEN_NOT_PRESENT: the token is not there",
+            0xE1 => "CKR_TOKEN_NOT_RECOGNIZED: the token is not one that the module knows",
+            0xE2 => "CKR_TOKEN_WRITE_PROTECTED: the token is write-protected",
+            0x101 => "CKR_USER_NOT_LOGGED_IN: the token has logged the enclave out",
+            0x102 => "CKR_USER_PIN_NOT_INITIALIZED: the token has no user PIN yet; set one with the token's own tool",
+            0x150 => "CKR_BUFFER_TOO_SMALL: the token wants more room than the mechanism needs",
+            0x190 => "CKR_CRYPTOKI_NOT_INITIALIZED: the module was closed",
+            _ => $"CKR 0x{returned:X}",
+        };
 
     /// <summary>True where the session or the log-in is lost, so that a new one may help: the device was reset or reinserted.</summary>
     public static bool IsLost(nuint returned) => returned is 0x30 or 0x32 or 0x60 or 0x82 or 0xB0 or 0xB3 or 0xE0 or 0x101;

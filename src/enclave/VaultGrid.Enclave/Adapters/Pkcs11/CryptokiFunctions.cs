@@ -4,8 +4,8 @@ using System.Runtime.InteropServices;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The functions of a PKCS#11 module that are used here, out of its CK_FUNCTION_LIST (PKCS#11 v2.40 base, §5): a version, then 68 pointers in a
-/// fixed order. A CK_ULONG is an unsigned long; every function answers a CK_RV.
+/// The functions of a PKCS#11 module that are used here, out of its CK_FUNCTION_LIST (PKCS#11 v2.40 base, §5): a version, then 68 pointers
+/// in a fixed order. A CK_ULONG is an unsigned long; every function answers a CK_RV.
 /// </summary>
 internal sealed unsafe class CryptokiFunctions
 {
@@ -46,7 +46,8 @@ internal sealed unsafe class CryptokiFunctions
         ((delegate* unmanaged[Cdecl]<nuint, nuint, void*, void*, nuint*, nuint>)_functions[12])(slot, flags, null, null, session);
 
     // CK_RV C_GenerateRandom(CK_SESSION_HANDLE hSession, CK_BYTE_PTR pRandomData, CK_ULONG ulRandomLen)
-    public nuint GenerateRandom(nuint session, byte* random, nuint length) => ((delegate* unmanaged[Cdecl]<nuint, byte*, nuint, nuint>)_functions[64])(session, random, length);
+    public nuint GenerateRandom(nuint session, byte* random, nuint length) =>
+        ((delegate* unmanaged[Cdecl]<nuint, byte*, nuint, nuint>)_functions[64])(session, random, length);
 
     // CK_RV C_CloseSession(CK_SESSION_HANDLE hSession)
     public nuint CloseSession(nuint session) => ((delegate* unmanaged[Cdecl]<nuint, nuint>)_functions[13])(session);
@@ -56,7 +57,8 @@ internal sealed unsafe class CryptokiFunctions
         ((delegate* unmanaged[Cdecl]<nuint, nuint, byte*, nuint, nuint>)_functions[18])(session, user, pin, length);
 
     // CK_RV C_DestroyObject(CK_SESSION_HANDLE hSession, CK_OBJECT_HANDLE hObject)
-    public nuint DestroyObject(nuint session, nuint handle) => ((delegate* unmanaged[Cdecl]<nuint, nuint, nuint>)_functions[22])(session, handle);
+    public nuint DestroyObject(nuint session, nuint handle) =>
+        ((delegate* unmanaged[Cdecl]<nuint, nuint, nuint>)_functions[22])(session, handle);
 
     // CK_RV C_GetAttributeValue(CK_SESSION_HANDLE hSession, CK_OBJECT_HANDLE hObject, CK_ATTRIBUTE_PTR pTemplate, CK_ULONG ulCount)
     public nuint GetAttributeValue(nuint session, nuint handle, CkAttribute* template, nuint count) =>
@@ -66,7 +68,8 @@ internal sealed unsafe class CryptokiFunctions
     public nuint FindObjectsInit(nuint session, CkAttribute* template, nuint count) =>
         ((delegate* unmanaged[Cdecl]<nuint, CkAttribute*, nuint, nuint>)_functions[26])(session, template, count);
 
-    // CK_RV C_FindObjects(CK_SESSION_HANDLE hSession, CK_OBJECT_HANDLE_PTR phObject, CK_ULONG ulMaxObjectCount, CK_ULONG_PTR pulObjectCount)
+    // CK_RV C_FindObjects(CK_SESSION_HANDLE hSession, CK_OBJECT_HANDLE_PTR phObject, CK_ULONG ulMaxObjectCount, CK_ULONG_PTR
+    // pulObjectCount)
     public nuint FindObjects(nuint session, nuint* handles, nuint most, nuint* count) =>
         ((delegate* unmanaged[Cdecl]<nuint, nuint*, nuint, nuint*, nuint>)_functions[27])(session, handles, most, count);
 
@@ -76,31 +79,60 @@ internal sealed unsafe class CryptokiFunctions
     // CK_RV C_EncryptInit(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hKey)
     public nuint EncryptInit(nuint session, CkMechanism* mechanism, nuint key) => Begin(29, session, mechanism, key);
 
-    // CK_RV C_Encrypt(CK_SESSION_HANDLE hSession, CK_BYTE_PTR pData, CK_ULONG ulDataLen, CK_BYTE_PTR pEncryptedData, CK_ULONG_PTR pulEncryptedDataLen)
-    public nuint Encrypt(nuint session, byte* data, nuint length, byte* output, nuint* written) => Turn(30, session, data, length, output, written);
+    // CK_RV C_Encrypt(CK_SESSION_HANDLE hSession, CK_BYTE_PTR pData, CK_ULONG ulDataLen, CK_BYTE_PTR pEncryptedData, CK_ULONG_PTR
+    // pulEncryptedDataLen)
+    public nuint Encrypt(nuint session, byte* data, nuint length, byte* output, nuint* written) =>
+        Turn(30, session, data, length, output, written);
 
     // CK_RV C_DecryptInit(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hKey)
     public nuint DecryptInit(nuint session, CkMechanism* mechanism, nuint key) => Begin(33, session, mechanism, key);
 
-    // CK_RV C_Decrypt(CK_SESSION_HANDLE hSession, CK_BYTE_PTR pEncryptedData, CK_ULONG ulEncryptedDataLen, CK_BYTE_PTR pData, CK_ULONG_PTR pulDataLen)
-    public nuint Decrypt(nuint session, byte* data, nuint length, byte* output, nuint* written) => Turn(34, session, data, length, output, written);
+    // CK_RV C_Decrypt(CK_SESSION_HANDLE hSession, CK_BYTE_PTR pEncryptedData, CK_ULONG ulEncryptedDataLen, CK_BYTE_PTR pData, CK_ULONG_PTR
+    // pulDataLen)
+    public nuint Decrypt(nuint session, byte* data, nuint length, byte* output, nuint* written) =>
+        Turn(34, session, data, length, output, written);
 
     // CK_RV C_SignInit(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hKey)
     public nuint SignInit(nuint session, CkMechanism* mechanism, nuint key) => Begin(42, session, mechanism, key);
 
     // CK_RV C_Sign(CK_SESSION_HANDLE hSession, CK_BYTE_PTR pData, CK_ULONG ulDataLen, CK_BYTE_PTR pSignature, CK_ULONG_PTR pulSignatureLen)
-    public nuint Sign(nuint session, byte* data, nuint length, byte* output, nuint* written) => Turn(43, session, data, length, output, written);
+    public nuint Sign(nuint session, byte* data, nuint length, byte* output, nuint* written) =>
+        Turn(43, session, data, length, output, written);
 
-    // CK_RV C_GenerateKey(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_ATTRIBUTE_PTR pTemplate, CK_ULONG ulCount, CK_OBJECT_HANDLE_PTR phKey)
+    // CK_RV C_GenerateKey(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_ATTRIBUTE_PTR pTemplate, CK_ULONG ulCount,
+    // CK_OBJECT_HANDLE_PTR phKey)
     public nuint GenerateKey(nuint session, CkMechanism* mechanism, CkAttribute* template, nuint count, nuint* key) =>
-        ((delegate* unmanaged[Cdecl]<nuint, CkMechanism*, CkAttribute*, nuint, nuint*, nuint>)_functions[58])(session, mechanism, template, count, key);
+        ((delegate* unmanaged[Cdecl]<nuint, CkMechanism*, CkAttribute*, nuint, nuint*, nuint>)_functions[58])(
+            session,
+            mechanism,
+            template,
+            count,
+            key
+        );
 
     // CK_RV C_GenerateKeyPair(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_ATTRIBUTE_PTR pPublicKeyTemplate,
     //   CK_ULONG ulPublicKeyAttributeCount, CK_ATTRIBUTE_PTR pPrivateKeyTemplate, CK_ULONG ulPrivateKeyAttributeCount,
     //   CK_OBJECT_HANDLE_PTR phPublicKey, CK_OBJECT_HANDLE_PTR phPrivateKey)
-    public nuint GenerateKeyPair(nuint session, CkMechanism* mechanism, CkAttribute* open, nuint openCount, CkAttribute* secret, nuint secretCount, nuint* openKey, nuint* secretKey) =>
+    public nuint GenerateKeyPair(
+        nuint session,
+        CkMechanism* mechanism,
+        CkAttribute* open,
+        nuint openCount,
+        CkAttribute* secret,
+        nuint secretCount,
+        nuint* openKey,
+        nuint* secretKey
+    ) =>
         ((delegate* unmanaged[Cdecl]<nuint, CkMechanism*, CkAttribute*, nuint, CkAttribute*, nuint, nuint*, nuint*, nuint>)_functions[59])(
-            session, mechanism, open, openCount, secret, secretCount, openKey, secretKey);
+            session,
+            mechanism,
+            open,
+            openCount,
+            secret,
+            secretCount,
+            openKey,
+            secretKey
+        );
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private nuint Begin(int function, nuint session, CkMechanism* mechanism, nuint key) =>
@@ -108,5 +140,11 @@ internal sealed unsafe class CryptokiFunctions
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private nuint Turn(int function, nuint session, byte* data, nuint length, byte* output, nuint* written) =>
-        ((delegate* unmanaged[Cdecl]<nuint, byte*, nuint, byte*, nuint*, nuint>)_functions[function])(session, data, length, output, written);
+        ((delegate* unmanaged[Cdecl]<nuint, byte*, nuint, byte*, nuint*, nuint>)_functions[function])(
+            session,
+            data,
+            length,
+            output,
+            written
+        );
 }

@@ -4,8 +4,8 @@ using System.Text;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// A PKCS#11 module, loaded and initialised. One for each library in a process, since C_Initialize is for a whole process; it stays until the
-/// process ends, since C_Finalize would end everybody's sessions.
+/// A PKCS#11 module, loaded and initialised. One for each library in a process, since C_Initialize is for a whole process; it stays until
+/// the process ends, since C_Finalize would end everybody's sessions.
 /// </summary>
 internal sealed unsafe class CryptokiModule
 {
@@ -30,17 +30,26 @@ internal sealed unsafe class CryptokiModule
     {
         lock (Gate)
         {
-            if (Loaded.TryGetValue(path, out var module)) return module;
-            if (!File.Exists(path)) return Refused($"the PKCS#11 module {path} is not there: install the package of your HSM (for SoftHSM: apt-get install softhsm2, /usr/lib/softhsm/libsofthsm2.so)");
-            if (!NativeLibrary.TryLoad(path, out var library)) return Refused($"the PKCS#11 module {path} can't be loaded: it must be a shared library for this processor, with its own libraries installed (ldd {path})");
-            if (!NativeLibrary.TryGetExport(library, "C_GetFunctionList", out _)) return Refused($"{path} is no PKCS#11 module: it has no C_GetFunctionList");
+            if (Loaded.TryGetValue(path, out var module))
+                return module;
+            if (!File.Exists(path))
+                return Refused(
+                    $"the PKCS#11 module {path} is not there: install the package of your HSM (for SoftHSM: apt-get install softhsm2, /usr/lib/softhsm/libsofthsm2.so)"
+                );
+            if (!NativeLibrary.TryLoad(path, out var library))
+                return Refused(
+                    $"the PKCS#11 module {path} can't be loaded: it must be a shared library for this processor, with its own libraries installed (ldd {path})"
+                );
+            if (!NativeLibrary.TryGetExport(library, "C_GetFunctionList", out _))
+                return Refused($"{path} is no PKCS#11 module: it has no C_GetFunctionList");
 
             try
             {
                 var functions = new CryptokiFunctions(library);
                 var arguments = new CkInitializeArguments { Flags = Cryptoki.OsLocking };
                 var returned = functions.Initialize(&arguments);
-                if (returned != Cryptoki.AlreadyInitialized) Cryptoki.Check(returned, "C_Initialize");
+                if (returned != Cryptoki.AlreadyInitialized)
+                    Cryptoki.Check(returned, "C_Initialize");
                 return Loaded[path] = new CryptokiModule(path, functions);
             }
             catch (CryptokiException failed)
@@ -57,16 +66,21 @@ internal sealed unsafe class CryptokiModule
         nuint? found = null;
         foreach (var slot in Slots())
         {
-            if (Label(slot) is not { } each) continue;
+            if (Label(slot) is not { } each)
+                continue;
             seen.Add($"'{each}'");
-            if (each != label) continue;
-            if (found is not null) return Refused($"two tokens have the label '{label}': give them different ones");
+            if (each != label)
+                continue;
+            if (found is not null)
+                return Refused($"two tokens have the label '{label}': give them different ones");
             found = slot;
         }
 
         return found is { } only
             ? only
-            : Refused($"no token has the label '{label}'; {(seen.Count == 0 ? "there is none at all" : $"there are {string.Join(", ", seen)}")}");
+            : Refused(
+                $"no token has the label '{label}'; {(seen.Count == 0 ? "there is none at all" : $"there are {string.Join(", ", seen)}")}"
+            );
     }
 
     /// <summary>What a token says of itself now (CK_TOKEN_INFO, flags).</summary>
@@ -82,7 +96,8 @@ internal sealed unsafe class CryptokiModule
         nuint count = 0;
         Cryptoki.Check(Functions.GetSlotList(1, null, &count), "C_GetSlotList");
         var slots = new nuint[count];
-        fixed (nuint* at = slots) Cryptoki.Check(Functions.GetSlotList(1, at, &count), "C_GetSlotList");
+        fixed (nuint* at = slots)
+            Cryptoki.Check(Functions.GetSlotList(1, at, &count), "C_GetSlotList");
         return slots[..(int)count];
     }
 
@@ -90,7 +105,8 @@ internal sealed unsafe class CryptokiModule
     private string? Label(nuint slot)
     {
         var info = stackalloc byte[TokenInfoLength];
-        if (Functions.GetTokenInfo(slot, info) != Cryptoki.Ok) return null;
+        if (Functions.GetTokenInfo(slot, info) != Cryptoki.Ok)
+            return null;
         return (*(nuint*)(info + FlagsAt) & TokenInitialized) == 0 ? null : Encoding.UTF8.GetString(info, LabelLength).TrimEnd();
     }
 

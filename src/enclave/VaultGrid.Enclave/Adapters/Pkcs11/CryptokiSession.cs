@@ -4,8 +4,8 @@ using System.Security.Cryptography;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// A session with a token. Used by one thread at a time: PKCS#11 allows one operation in a session. Function pointers take its number, so it is
-/// no parameter of an import; the pool keeps it alive while it is lent.
+/// A session with a token. Used by one thread at a time: PKCS#11 allows one operation in a session. Function pointers take its number, so
+/// it is no parameter of an import; the pool keeps it alive while it is lent.
 /// </summary>
 internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number) : SafeHandle(0, ownsHandle: true)
 {
@@ -29,9 +29,11 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
     public bool Login(SecretBytes pin)
     {
         nuint returned;
-        fixed (byte* at = pin.Span) returned = _functions.Login(number, Cryptoki.User, at, (nuint)pin.Length);
+        fixed (byte* at = pin.Span)
+            returned = _functions.Login(number, Cryptoki.User, at, (nuint)pin.Length);
         GC.KeepAlive(pin);
-        if (returned == Cryptoki.UserAlreadyLoggedIn) return false;
+        if (returned == Cryptoki.UserAlreadyLoggedIn)
+            return false;
         Cryptoki.Check(returned, "C_Login");
         return true;
     }
@@ -52,7 +54,8 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
     public byte[]? Attribute(nuint key, nuint type)
     {
         var attribute = new CkAttribute { Type = type };
-        if (_functions.GetAttributeValue(number, key, &attribute, 1) != Cryptoki.Ok || attribute.Length == Cryptoki.Unavailable) return null;
+        if (_functions.GetAttributeValue(number, key, &attribute, 1) != Cryptoki.Ok || attribute.Length == Cryptoki.Unavailable)
+            return null;
         var value = new byte[attribute.Length];
         fixed (byte* at = value)
         {
@@ -76,9 +79,12 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
     public void GenerateKeyPair(nuint mechanism, CryptokiTemplate open, CryptokiTemplate secret)
     {
         var how = new CkMechanism { Type = mechanism };
-        nuint openKey, secretKey;
+        nuint openKey,
+            secretKey;
         Cryptoki.Check(
-            _functions.GenerateKeyPair(number, &how, open.Attributes, open.Count, secret.Attributes, secret.Count, &openKey, &secretKey), "C_GenerateKeyPair");
+            _functions.GenerateKeyPair(number, &how, open.Attributes, open.Count, secret.Attributes, secret.Count, &openKey, &secretKey),
+            "C_GenerateKeyPair"
+        );
     }
 
     /// <summary>Destroys an object.</summary>
@@ -88,11 +94,15 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
     public SecretBytes Random(int length)
     {
         using var drawn = new SecretBytes(length);
-        fixed (byte* at = drawn.Span) Cryptoki.Check(_functions.GenerateRandom(number, at, (nuint)length), "C_GenerateRandom");
+        fixed (byte* at = drawn.Span)
+            Cryptoki.Check(_functions.GenerateRandom(number, at, (nuint)length), "C_GenerateRandom");
         return drawn.Clone();
     }
 
-    /// <summary>AES-GCM in the token, once for each key. PKCS#11 lets the caller choose the nonce; under FIPS 140 a token chooses it and gives it back.</summary>
+    /// <summary>
+    /// AES-GCM in the token, once for each key. PKCS#11 lets the caller choose the nonce; under FIPS 140 a token chooses it and gives it
+    /// back.
+    /// </summary>
     /// <returns>The nonce that was used, of 12 or 16 bytes, and the ciphertext with its tag of 16 bytes.</returns>
     public (byte[] Nonce, byte[] Sealed) EncryptGcm(nuint key, ReadOnlySpan<byte> additionalData, ReadOnlySpan<byte> plaintext)
     {
@@ -109,7 +119,9 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
 
                 // What is longer has the token's nonce at its end.
                 var used = written == length ? nonce : output[length..written];
-                return used.Length is Aes256Gcm.NonceLength or LongestNonce ? (used, output[..length]) : throw new AdapterException($"the token took a nonce of {used.Length} bytes");
+                return used.Length is Aes256Gcm.NonceLength or LongestNonce
+                    ? (used, output[..length])
+                    : throw new AdapterException($"the token took a nonce of {used.Length} bytes");
             }
             catch (CryptokiException refused) when (!Cryptoki.IsLost(refused.Returned))
             {
@@ -121,8 +133,13 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
     }
 
     /// <summary>AES-GCM in the token: the plaintext into <paramref name="output"/>; its length.</summary>
-    public int DecryptGcm(nuint key, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> additionalData, ReadOnlySpan<byte> ciphertext, Span<byte> output) =>
-        Gcm(key, nonce, additionalData, ciphertext, output, encrypt: false);
+    public int DecryptGcm(
+        nuint key,
+        ReadOnlySpan<byte> nonce,
+        ReadOnlySpan<byte> additionalData,
+        ReadOnlySpan<byte> ciphertext,
+        Span<byte> output
+    ) => Gcm(key, nonce, additionalData, ciphertext, output, encrypt: false);
 
     /// <summary>Signs a hash in the token.</summary>
     /// <param name="key">A private key.</param>
@@ -130,22 +147,48 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
     /// <param name="rsa">RSA-PSS with a salt of 32 bytes, or else ECDSA (r and s, 32 bytes each).</param>
     public byte[] Sign(nuint key, ReadOnlySpan<byte> hash, bool rsa)
     {
-        var pss = new CkPssParameters { Hash = Cryptoki.Sha256, MaskGeneration = Cryptoki.Mgf1Sha256, SaltLength = Hash256.Length };
+        var pss = new CkPssParameters
+        {
+            Hash = Cryptoki.Sha256,
+            MaskGeneration = Cryptoki.Mgf1Sha256,
+            SaltLength = Hash256.Length,
+        };
         var how = rsa
-            ? new CkMechanism { Type = Cryptoki.RsaPss, Parameter = &pss, Length = (nuint)sizeof(CkPssParameters) }
+            ? new CkMechanism
+            {
+                Type = Cryptoki.RsaPss,
+                Parameter = &pss,
+                Length = (nuint)sizeof(CkPssParameters),
+            }
             : new CkMechanism { Type = Cryptoki.Ecdsa };
         Cryptoki.Check(_functions.SignInit(number, &how, key), "C_SignInit");
         var signature = new byte[512];
         var length = (nuint)signature.Length;
-        fixed (byte* data = hash, output = signature) Cryptoki.Check(_functions.Sign(number, data, (nuint)hash.Length, output, &length), "C_Sign");
+        fixed (
+            byte* data = hash,
+                output = signature
+        )
+            Cryptoki.Check(_functions.Sign(number, data, (nuint)hash.Length, output, &length), "C_Sign");
         return signature[..(int)length];
     }
 
     protected override bool ReleaseHandle() => _functions.CloseSession(number) == Cryptoki.Ok;
 
-    private int Gcm(nuint key, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> additionalData, ReadOnlySpan<byte> input, Span<byte> output, bool encrypt)
+    private int Gcm(
+        nuint key,
+        ReadOnlySpan<byte> nonce,
+        ReadOnlySpan<byte> additionalData,
+        ReadOnlySpan<byte> input,
+        Span<byte> output,
+        bool encrypt
+    )
     {
-        fixed (byte* iv = nonce, aad = additionalData, from = input, to = output)
+        fixed (
+            byte* iv = nonce,
+                aad = additionalData,
+                from = input,
+                to = output
+        )
         {
             var parameters = new CkGcmParameters
             {
@@ -156,7 +199,12 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
                 AdditionalDataLength = (nuint)additionalData.Length,
                 TagBits = 128,
             };
-            var how = new CkMechanism { Type = Cryptoki.AesGcm, Parameter = &parameters, Length = (nuint)sizeof(CkGcmParameters) };
+            var how = new CkMechanism
+            {
+                Type = Cryptoki.AesGcm,
+                Parameter = &parameters,
+                Length = (nuint)sizeof(CkGcmParameters),
+            };
             var length = (nuint)output.Length;
             if (encrypt)
             {

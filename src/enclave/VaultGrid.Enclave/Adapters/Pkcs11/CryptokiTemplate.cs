@@ -19,16 +19,23 @@ internal sealed unsafe class CryptokiTemplate : IDisposable
 
     public CryptokiTemplate Bytes(nuint type, ReadOnlySpan<byte> value)
     {
-        if (Count == Most) throw new InvalidOperationException("A template is full.");
+        if (Count == Most)
+            throw new InvalidOperationException("A template is full.");
         var copy = NativeMemory.Alloc((nuint)Math.Max(1, value.Length));
         value.CopyTo(new Span<byte>(copy, value.Length));
-        _attributes[Count++] = new CkAttribute { Type = type, Value = copy, Length = (nuint)value.Length };
+        _attributes[Count++] = new CkAttribute
+        {
+            Type = type,
+            Value = copy,
+            Length = (nuint)value.Length,
+        };
         return this;
     }
 
     public void Dispose()
     {
-        for (nuint i = 0; i < Count; i++) NativeMemory.Free(_attributes[i].Value);
+        for (nuint i = 0; i < Count; i++)
+            NativeMemory.Free(_attributes[i].Value);
         Count = 0;
         NativeMemory.Free(_attributes);
     }

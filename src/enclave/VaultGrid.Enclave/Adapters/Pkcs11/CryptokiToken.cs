@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// A token that this process is logged in to, with a pool of sessions. A session that is lost (the device was reset or reinserted) is replaced
-/// once; handles of objects are then found anew, which <see cref="Generation"/> tells.
+/// A token that this process is logged in to, with a pool of sessions. A session that is lost (the device was reset or reinserted) is
+/// replaced once; handles of objects are then found anew, which <see cref="Generation"/> tells.
 /// </summary>
 internal sealed class CryptokiToken : IDisposable
 {
@@ -83,7 +83,8 @@ internal sealed class CryptokiToken : IDisposable
     {
         lock (_login)
         {
-            if (_disposed) return;
+            if (_disposed)
+                return;
             _disposed = true;
             Drain();
             _anchor?.Dispose();
@@ -97,7 +98,8 @@ internal sealed class CryptokiToken : IDisposable
     private T Once<T>(Func<CryptokiSession, T> work)
     {
         ObjectDisposedException.ThrowIf(_disposed, this);
-        if (!_idle.TryTake(out var session)) session = CryptokiSession.Open(_module, _slot);
+        if (!_idle.TryTake(out var session))
+            session = CryptokiSession.Open(_module, _slot);
         var kept = false;
         try
         {
@@ -108,8 +110,10 @@ internal sealed class CryptokiToken : IDisposable
         finally
         {
             // After a failure an operation may still be open in it.
-            if (kept) _idle.Add(session);
-            else session.Dispose();
+            if (kept)
+                _idle.Add(session);
+            else
+                session.Dispose();
         }
     }
 
@@ -117,7 +121,8 @@ internal sealed class CryptokiToken : IDisposable
     {
         lock (_login)
         {
-            if (Generation != seen || _disposed) return;
+            if (Generation != seen || _disposed)
+                return;
             Drain();
             Connect();
             Interlocked.Increment(ref _generation);
@@ -129,11 +134,13 @@ internal sealed class CryptokiToken : IDisposable
     {
         _anchor?.Dispose();
         _anchor = null;
-        if (Held() is { } why) throw new AdapterException(why);
+        if (Held() is { } why)
+            throw new AdapterException(why);
         _anchor = CryptokiSession.Open(_module, _slot);
         try
         {
-            if (_anchor.Login(_pin)) _refused.Forget();
+            if (_anchor.Login(_pin))
+                _refused.Forget();
         }
         catch (CryptokiException failed) when (failed.Returned is Cryptoki.PinIncorrect or Cryptoki.PinInvalid or Cryptoki.PinLengthRange)
         {
@@ -150,7 +157,9 @@ internal sealed class CryptokiToken : IDisposable
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
         {
-            throw new AdapterException($"{refusal.Message}; this can't be noted for the next start, so stop the service before it locks the token: {failed.Message}");
+            throw new AdapterException(
+                $"{refusal.Message}; this can't be noted for the next start, so stop the service before it locks the token: {failed.Message}"
+            );
         }
     }
 
@@ -160,7 +169,8 @@ internal sealed class CryptokiToken : IDisposable
         if (_refused.Is(Label, _pin))
             return $"it refused this PIN before, and locks itself after a few wrong ones: mend the PIN file or, where the token has got this PIN since, delete {_refused.Path}";
         var flags = _module.FlagsOf(_slot);
-        if ((flags & Cryptoki.UserPinLocked) != 0) return "its user PIN is locked after too many wrong ones; the token's security officer has to set it anew";
+        if ((flags & Cryptoki.UserPinLocked) != 0)
+            return "its user PIN is locked after too many wrong ones; the token's security officer has to set it anew";
         return (flags & Cryptoki.UserPinFinalTry) != 0
             ? "one more wrong PIN locks it, perhaps for good: log in once with the token's own tool, which takes the warning away, then start the enclave"
             : null;
@@ -168,6 +178,7 @@ internal sealed class CryptokiToken : IDisposable
 
     private void Drain()
     {
-        while (_idle.TryTake(out var session)) session.Dispose();
+        while (_idle.TryTake(out var session))
+            session.Dispose();
     }
 }

@@ -24,14 +24,23 @@ internal sealed class Pkcs11DeviceKey : IDeviceKey
     /// <summary>Finds a key pair in a token; <c>store.sealed</c> where it isn't there, or could be taken out.</summary>
     public static Outcome<IDeviceKey> Open(CryptokiToken token, CryptokiSession session, byte[] id, bool rsa)
     {
-        if (Pkcs11Adapter.Find(session, Cryptoki.PrivateKeyClass, id) is not { } secret || Pkcs11Adapter.Find(session, Cryptoki.PublicKeyClass, id) is not { } open)
+        if (
+            Pkcs11Adapter.Find(session, Cryptoki.PrivateKeyClass, id) is not { } secret
+            || Pkcs11Adapter.Find(session, Cryptoki.PublicKeyClass, id) is not { } open
+        )
             return Pkcs11Adapter.Foreign($"the token '{token.Label}' does not hold it");
 
         // A template is a wish; what the token says of the key afterwards is what counts.
-        if (session.Attribute(secret, Cryptoki.AlwaysSensitive) is not [1] || session.Attribute(secret, Cryptoki.NeverExtractable) is not [1])
-            return Pkcs11Adapter.Foreign($"the token '{token.Label}' would give it away: it is not CKA_ALWAYS_SENSITIVE and CKA_NEVER_EXTRACTABLE");
+        if (
+            session.Attribute(secret, Cryptoki.AlwaysSensitive) is not [1]
+            || session.Attribute(secret, Cryptoki.NeverExtractable) is not [1]
+        )
+            return Pkcs11Adapter.Foreign(
+                $"the token '{token.Label}' would give it away: it is not CKA_ALWAYS_SENSITIVE and CKA_NEVER_EXTRACTABLE"
+            );
 
-        if ((rsa ? RsaKey(session, open) : EcKey(session, open)) is not { } spki) return Pkcs11Adapter.Foreign("it is of another algorithm");
+        if ((rsa ? RsaKey(session, open) : EcKey(session, open)) is not { } spki)
+            return Pkcs11Adapter.Foreign("it is of another algorithm");
         return CertificateKey.Parse(spki).Is(out var publicKey, out var refusal)
             ? new Pkcs11DeviceKey(token, id, rsa, publicKey)
             : Pkcs11Adapter.Foreign(refusal.Detail);
@@ -59,8 +68,10 @@ internal sealed class Pkcs11DeviceKey : IDeviceKey
     private nuint Handle(CryptokiSession session)
     {
         var generation = _token.Generation;
-        if (_found is { } found && found.Item1 == generation) return found.Item2;
-        var handle = Pkcs11Adapter.Find(session, Cryptoki.PrivateKeyClass, _id) ?? throw new AdapterException($"the token '{_token.Label}' no longer holds the device key");
+        if (_found is { } found && found.Item1 == generation)
+            return found.Item2;
+        var handle = Pkcs11Adapter.Find(session, Cryptoki.PrivateKeyClass, _id)
+            ?? throw new AdapterException($"the token '{_token.Label}' no longer holds the device key");
         _found = Tuple.Create(generation, handle);
         return handle;
     }
@@ -68,15 +79,21 @@ internal sealed class Pkcs11DeviceKey : IDeviceKey
     // CKA_EC_POINT is an OCTET STRING around the point; some modules give the point alone.
     private static byte[]? EcKey(CryptokiSession session, nuint key)
     {
-        if (session.Attribute(key, Cryptoki.EcPoint) is not { } point) return null;
-        if (point.Length == PointLength) return DeviceKeyInfo.P256(point);
-        return AsnDecoder.TryReadPrimitiveOctetString(point, AsnEncodingRules.DER, out var inner, out var used) && used == point.Length && inner.Length == PointLength
+        if (session.Attribute(key, Cryptoki.EcPoint) is not { } point)
+            return null;
+        if (point.Length == PointLength)
+            return DeviceKeyInfo.P256(point);
+        return
+            AsnDecoder.TryReadPrimitiveOctetString(point, AsnEncodingRules.DER, out var inner, out var used)
+            && used == point.Length
+            && inner.Length == PointLength
             ? DeviceKeyInfo.P256(inner)
             : null;
     }
 
     private static byte[]? RsaKey(CryptokiSession session, nuint key) =>
-        session.Attribute(key, Cryptoki.Modulus) is { Length: > 0 } modulus && session.Attribute(key, Cryptoki.PublicExponent) is { Length: > 0 } exponent
+        session.Attribute(key, Cryptoki.Modulus) is { Length: > 0 } modulus
+        && session.Attribute(key, Cryptoki.PublicExponent) is { Length: > 0 } exponent
             ? DeviceKeyInfo.Rsa(modulus, exponent)
             : null;
 }

@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Remembers the PIN that a token refused, across restarts: a service that restarts each second would lock the token for good. What is kept shows neither
-/// the PIN nor its length.
+/// Remembers the PIN that a token refused, across restarts: a service that restarts each second would lock the token for good. What is kept
+/// shows neither the PIN nor its length.
 /// </summary>
 /// <remarks>The file: 1 (1), salt (16), Argon2id of the PIN (16), and the token's label behind its length.</remarks>
 internal sealed class RefusedPin(string path)
@@ -21,15 +21,18 @@ internal sealed class RefusedPin(string path)
     /// <summary>True where the token with this label refused this PIN last.</summary>
     public bool Is(string label, SecretBytes pin)
     {
-        if (!File.Exists(path)) return false;
+        if (!File.Exists(path))
+            return false;
         var reader = new WireReader(File.ReadAllBytes(path));
         var form = reader.U8();
         var (salt, check) = (reader.Fixed(Argon2id.SaltLength).ToArray(), reader.Fixed(CheckLength).ToArray());
         var token = reader.Text(byte.MaxValue);
 
         // What can't be read may have been any PIN.
-        if (!reader.End("a refused PIN", out _) || form != Form) return true;
-        if (token != label) return false;
+        if (!reader.End("a refused PIN", out _) || form != Form)
+            return true;
+        if (token != label)
+            return false;
         using var derived = Argon2id.Derive(pin, salt, Cost, CheckLength);
         return CryptographicOperations.FixedTimeEquals(derived.Span, check);
     }

@@ -5,10 +5,17 @@ namespace VaultGrid.Enclave;
 /// <summary>Reads a secret from a file that nobody but its owner can read, straight into locked memory.</summary>
 internal static class PrivateFile
 {
-    private const UnixFileMode Others = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.GroupExecute
-        | UnixFileMode.OtherRead | UnixFileMode.OtherWrite | UnixFileMode.OtherExecute;
+    private const UnixFileMode Others =
+        UnixFileMode.GroupRead
+        | UnixFileMode.GroupWrite
+        | UnixFileMode.GroupExecute
+        | UnixFileMode.OtherRead
+        | UnixFileMode.OtherWrite
+        | UnixFileMode.OtherExecute;
 
-    /// <summary>Reads all of it; <c>store.sealed</c> where it isn't there, is open to others, or is empty or longer than the limit.</summary>
+    /// <summary>
+    /// Reads all of it; <c>store.sealed</c> where it isn't there, is open to others, or is empty or longer than the limit.
+    /// </summary>
     public static Outcome<SecretBytes> Read(string path, string what, int limit)
     {
         try
@@ -24,21 +31,25 @@ internal static class PrivateFile
 
     private static Outcome<SecretBytes> Read(SafeFileHandle file, string path, string what, int limit)
     {
-        if ((File.GetUnixFileMode(file) & Others) != 0) return Sealed($"{what} in {path} is open to other users: chmod 600 {path}");
+        if ((File.GetUnixFileMode(file) & Others) != 0)
+            return Sealed($"{what} in {path} is open to other users: chmod 600 {path}");
 
         var length = RandomAccess.GetLength(file);
-        if (length < 1 || length > limit) return Sealed($"{what} in {path} has {length} bytes where 1 to {limit} are allowed");
+        if (length < 1 || length > limit)
+            return Sealed($"{what} in {path} has {length} bytes where 1 to {limit} are allowed");
 
         var secret = new SecretBytes((int)length);
         var read = 0;
         while (read < length)
         {
             var count = RandomAccess.Read(file, secret.Span[read..], read);
-            if (count == 0) break;
+            if (count == 0)
+                break;
             read += count;
         }
 
-        if (read == length) return secret;
+        if (read == length)
+            return secret;
         secret.Dispose();
         return Sealed($"{what} in {path} changed while it was read");
     }

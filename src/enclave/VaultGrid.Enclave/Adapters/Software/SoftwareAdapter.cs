@@ -28,9 +28,11 @@ internal sealed class SoftwareAdapter(ISealingSecret secret) : IVaultAdapter
         switch (algorithm)
         {
             case DeviceKeyAlgorithm.P256:
-                using (var key = P256SigningKey.Generate()) return key.Export();
+                using (var key = P256SigningKey.Generate())
+                    return key.Export();
             case DeviceKeyAlgorithm.Rsa3072:
-                using (var key = RSA.Create(RsaBits)) return Export(key);
+                using (var key = RSA.Create(RsaBits))
+                    return Export(key);
             default:
                 throw new ArgumentOutOfRangeException(nameof(algorithm), algorithm, "Not a device key algorithm.");
         }
@@ -49,7 +51,8 @@ internal sealed class SoftwareAdapter(ISealingSecret secret) : IVaultAdapter
                 {
                     rsa.ImportRSAPrivateKey(handle.Span, out var read);
                     GC.KeepAlive(handle);
-                    if (read == handle.Length) return new SoftwareRsaKey(rsa);
+                    if (read == handle.Length)
+                        return new SoftwareRsaKey(rsa);
                 }
                 catch (CryptographicException)
                 {

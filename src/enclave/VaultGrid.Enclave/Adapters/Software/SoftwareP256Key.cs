@@ -19,13 +19,15 @@ internal sealed class SoftwareP256Key : IDeviceKey
     /// <inheritdoc/>
     public byte[] Sign(ReadOnlySpan<byte> statement)
     {
-        lock (_gate) return _key.Sign(statement);
+        lock (_gate)
+            return _key.Sign(statement);
     }
 
     /// <inheritdoc/>
     public void Dispose()
     {
-        lock (_gate) _key.Dispose();
+        lock (_gate)
+            _key.Dispose();
     }
 
     /// <summary>Always the same text.</summary>

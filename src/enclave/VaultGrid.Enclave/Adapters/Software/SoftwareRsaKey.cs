@@ -21,7 +21,8 @@ internal sealed class SoftwareRsaKey : IDeviceKey
     public byte[] Sign(ReadOnlySpan<byte> statement)
     {
         byte[] signature;
-        lock (_gate) signature = _key.SignData(statement, HashAlgorithmName.SHA256, RSASignaturePadding.Pss);
+        lock (_gate)
+            signature = _key.SignData(statement, HashAlgorithmName.SHA256, RSASignaturePadding.Pss);
 
         // A faulty CRT computation gives the factors away: nothing leaves unverified.
         return PublicKey.VerifiesStatement(statement, signature)
@@ -32,7 +33,8 @@ internal sealed class SoftwareRsaKey : IDeviceKey
     /// <inheritdoc/>
     public void Dispose()
     {
-        lock (_gate) _key.Dispose();
+        lock (_gate)
+            _key.Dispose();
     }
 
     /// <summary>Always the same text.</summary>

@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Between the TPM's wire form (TPM 2.0 Library part 2: big-endian, exact lengths) and the structures in memory, whose layout only the TSS knows
-/// (TCG TSS 2.0 Marshaling/Unmarshaling API). Every function answers a TSS2_RC; 0 = done.
+/// Between the TPM's wire form (TPM 2.0 Library part 2: big-endian, exact lengths) and the structures in memory, whose layout only the TSS
+/// knows (TCG TSS 2.0 Marshaling/Unmarshaling API). Every function answers a TSS2_RC; 0 = done.
 /// </summary>
 internal static unsafe partial class Mu
 {
@@ -26,7 +26,8 @@ internal static unsafe partial class Mu
     [LibraryImport(Library, EntryPoint = "Tss2_MU_TPM2B_PRIVATE_Unmarshal")]
     internal static partial uint ReadPrivate(byte* buffer, nuint size, nuint* offset, void* destination);
 
-    // TSS2_RC Tss2_MU_TPM2B_SENSITIVE_CREATE_Unmarshal(uint8_t const buffer[], size_t buffer_size, size_t *offset, TPM2B_SENSITIVE_CREATE *dest)
+    // TSS2_RC Tss2_MU_TPM2B_SENSITIVE_CREATE_Unmarshal(uint8_t const buffer[], size_t buffer_size, size_t *offset, TPM2B_SENSITIVE_CREATE
+    // *dest)
     [LibraryImport(Library, EntryPoint = "Tss2_MU_TPM2B_SENSITIVE_CREATE_Unmarshal")]
     internal static partial uint ReadSensitive(byte* buffer, nuint size, nuint* offset, void* destination);
 

@@ -4,8 +4,8 @@ using VaultGrid.Enclave.Native;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// A TPM 2.0 that this process talks to. A TPM does one thing at a time and often takes one caller only: so everybody in a process shares one
-/// connection, and a lock. Objects are wrapped by a storage key that the TPM derives anew at each start.
+/// A TPM 2.0 that this process talks to. A TPM does one thing at a time and often takes one caller only: so everybody in a process shares
+/// one connection, and a lock. Objects are wrapped by a storage key that the TPM derives anew at each start.
 /// </summary>
 internal sealed unsafe class Tpm : IDisposable
 {
@@ -76,7 +76,10 @@ internal sealed unsafe class Tpm : IDisposable
             }
             catch (DllNotFoundException missing)
             {
-                return new Refusal(RefusalCode.StoreSealed, $"the TPM software stack is missing (packages libtss2-esys-3.0.2-0, libtss2-tctildr0 and libtss2-tcti-device0): {missing.Message.Split('\n')[0]}");
+                return new Refusal(
+                    RefusalCode.StoreSealed,
+                    $"the TPM software stack is missing (packages libtss2-esys-3.0.2-0, libtss2-tctildr0 and libtss2-tcti-device0): {missing.Message.Split('\n')[0]}"
+                );
             }
         }
     }
@@ -84,38 +87,44 @@ internal sealed unsafe class Tpm : IDisposable
     /// <summary>Seals a secret so that it opens only while the PCRs have the values they have now.</summary>
     public TpmBlob Seal(SecretBytes secret, TpmPcrs pcrs)
     {
-        lock (_gate) return Tss.Patiently(() => SealOnce(secret, pcrs));
+        lock (_gate)
+            return Tss.Patiently(() => SealOnce(secret, pcrs));
     }
 
     /// <summary>Opens what <see cref="Seal"/> sealed.</summary>
     /// <exception cref="TssException">The PCRs have other values, or another TPM made it.</exception>
     public SecretBytes Unseal(TpmBlob blob, TpmPcrs pcrs)
     {
-        lock (_gate) return Tss.Patiently(() => UnsealOnce(blob, pcrs));
+        lock (_gate)
+            return Tss.Patiently(() => UnsealOnce(blob, pcrs));
     }
 
     /// <summary>Makes a signing key.</summary>
     public TpmBlob CreateKey(bool rsa)
     {
-        lock (_gate) return Tss.Patiently(() => Create(TpmTemplates.DeviceKey(rsa), null));
+        lock (_gate)
+            return Tss.Patiently(() => Create(TpmTemplates.DeviceKey(rsa), null));
     }
 
     /// <summary>Loads a key once, to see that this TPM made it.</summary>
     public void Check(TpmBlob key)
     {
-        lock (_gate) _ = Tss.Patiently(() => Loaded(key));
+        lock (_gate)
+            _ = Tss.Patiently(() => Loaded(key));
     }
 
     /// <summary>Signs a hash: TPMT_SIGNATURE in wire form.</summary>
     public byte[] Sign(TpmBlob key, byte[] hash)
     {
-        lock (_gate) return Tss.Patiently(() => SignOnce(key, hash));
+        lock (_gate)
+            return Tss.Patiently(() => SignOnce(key, hash));
     }
 
     /// <summary>Quotes PCRs over data of the caller's choice (TPM2_Quote).</summary>
     public TpmQuote Quote(Hash256 data, TpmPcrs pcrs)
     {
-        lock (_gate) return Tss.Patiently(() => QuoteOnce(data, pcrs));
+        lock (_gate)
+            return Tss.Patiently(() => QuoteOnce(data, pcrs));
     }
 
     /// <summary>Bytes of the TPM's generator (TPM2_GetRandom), which gives a digest's length at a time.</summary>
@@ -125,7 +134,11 @@ internal sealed unsafe class Tpm : IDisposable
         while (drawn.Length < length)
         {
             void* data;
-            lock (_gate) Tss.Check(Esys.GetRandom(_esys, Esys.None, Esys.None, Esys.None, (ushort)Math.Min(length - drawn.Length, Hash256.Length), &data), "TPM2_GetRandom");
+            lock (_gate)
+                Tss.Check(
+                    Esys.GetRandom(_esys, Esys.None, Esys.None, Esys.None, (ushort)Math.Min(length - drawn.Length, Hash256.Length), &data),
+                    "TPM2_GetRandom"
+                );
             using var piece = SecretBytes.Take(new Span<byte>((byte*)data + sizeof(ushort), *(ushort*)data));
             Esys.Free(data);
             drawn.Write(piece.Length > 0 ? piece : throw new AdapterException("the TPM gives no random bytes"));
@@ -137,7 +150,8 @@ internal sealed unsafe class Tpm : IDisposable
     /// <summary>Does something with the TPM's NV memory, alone.</summary>
     public T WithNv<T>(Func<EsysHandle, T> work)
     {
-        lock (_gate) return work(_esys);
+        lock (_gate)
+            return work(_esys);
     }
 
     /// <inheritdoc/>
@@ -145,7 +159,8 @@ internal sealed unsafe class Tpm : IDisposable
     {
         lock (Registry)
         {
-            if (--_users > 0) return;
+            if (--_users > 0)
+                return;
             Connected.Remove(Name);
         }
 
@@ -213,8 +228,12 @@ internal sealed unsafe class Tpm : IDisposable
             using var extra = new TpmStructure(new WireWriter().Sized(data.AsSpan()).Written, &Mu.ReadDigest);
             using var scheme = new TpmStructure(new WireWriter().U16(TpmTemplates.Null).Written, &Mu.ReadScheme);
             using var selection = new TpmStructure(TpmTemplates.Selection(pcrs), &Mu.ReadSelection);
-            void* quoted, signature;
-            Tss.Check(Esys.Quote(_esys, key, Esys.Password, Esys.None, Esys.None, extra.At, scheme.At, selection.At, &quoted, &signature), "TPM2_Quote");
+            void* quoted,
+                signature;
+            Tss.Check(
+                Esys.Quote(_esys, key, Esys.Password, Esys.None, Esys.None, extra.At, scheme.At, selection.At, &quoted, &signature),
+                "TPM2_Quote"
+            );
             return new TpmQuote(Sized(quoted), TpmStructure.Take(signature, &Mu.WriteSignature), publicArea);
         }
         finally
@@ -231,7 +250,10 @@ internal sealed unsafe class Tpm : IDisposable
         // No ticket: TPM_ST_HASHCHECK of the null hierarchy, for a key that is not restricted.
         using var ticket = new TpmStructure(new WireWriter().U16(0x8024).U32(0x40000007).Sized([]).Written, &Mu.ReadHashTicket);
         void* signature;
-        Tss.Check(Esys.Sign(_esys, Loaded(key), Esys.Password, Esys.None, Esys.None, digest.At, scheme.At, ticket.At, &signature), "TPM2_Sign");
+        Tss.Check(
+            Esys.Sign(_esys, Loaded(key), Esys.Password, Esys.None, Esys.None, digest.At, scheme.At, ticket.At, &signature),
+            "TPM2_Sign"
+        );
         return TpmStructure.Take(signature, &Mu.WriteSignature);
     }
 
@@ -251,10 +273,29 @@ internal sealed unsafe class Tpm : IDisposable
         using var template = new TpmStructure(area, &Mu.ReadPublic);
         using var sensitive = new TpmStructure();
         using var nothing = new TpmStructure();
-        void* open, creation, hash, ticket;
+        void* open,
+            creation,
+            hash,
+            ticket;
         Tss.Check(
-            Esys.CreatePrimary(_esys, Esys.Owner, Esys.Password, Esys.None, Esys.None, sensitive.At, template.At, nothing.At, nothing.At, out var handle, &open, &creation, &hash, &ticket),
-            "TPM2_CreatePrimary");
+            Esys.CreatePrimary(
+                _esys,
+                Esys.Owner,
+                Esys.Password,
+                Esys.None,
+                Esys.None,
+                sensitive.At,
+                template.At,
+                nothing.At,
+                nothing.At,
+                out var handle,
+                &open,
+                &creation,
+                &hash,
+                &ticket
+            ),
+            "TPM2_CreatePrimary"
+        );
         publicArea = TpmStructure.Take(open, &Mu.WritePublic);
         Free(creation, hash, ticket);
         return handle;
@@ -266,12 +307,30 @@ internal sealed unsafe class Tpm : IDisposable
         using var nothing = new TpmStructure();
         using var sensitive = Sensitive(secret);
         using var session = StartSession(HmacSession, HideCommand | ContinueSession);
-        void* wrapped, made, creation, hash, ticket;
+        void* wrapped,
+            made,
+            creation,
+            hash,
+            ticket;
         uint returned;
         fixed (byte* at = sensitive.Span)
         {
             returned = Esys.Create(
-                _esys, _storage, Esys.Password, session.Handle, Esys.None, at, open.At, nothing.At, nothing.At, &wrapped, &made, &creation, &hash, &ticket);
+                _esys,
+                _storage,
+                Esys.Password,
+                session.Handle,
+                Esys.None,
+                at,
+                open.At,
+                nothing.At,
+                nothing.At,
+                &wrapped,
+                &made,
+                &creation,
+                &hash,
+                &ticket
+            );
         }
 
         Tss.Check(returned, "TPM2_Create");
@@ -291,8 +350,13 @@ internal sealed unsafe class Tpm : IDisposable
         var structure = new SecretBytes(1024);
         nuint offset = 0;
         uint returned;
-        fixed (byte* from = wire.Span, to = structure.Span) returned = Mu.ReadSensitive(from, (nuint)wire.Length, &offset, to);
-        if (returned == 0) return structure;
+        fixed (
+            byte* from = wire.Span,
+                to = structure.Span
+        )
+            returned = Mu.ReadSensitive(from, (nuint)wire.Length, &offset, to);
+        if (returned == 0)
+            return structure;
         structure.Dispose();
         throw new TssException(returned, "Tss2_MU_TPM2B_SENSITIVE_CREATE_Unmarshal");
     }
@@ -309,7 +373,8 @@ internal sealed unsafe class Tpm : IDisposable
     // A TPM has room for some three objects: the storage key, the key in use, and one to spare.
     private uint Loaded(TpmBlob key)
     {
-        if (_loaded is { } loaded && ReferenceEquals(loaded.Blob, key)) return loaded.Handle;
+        if (_loaded is { } loaded && ReferenceEquals(loaded.Blob, key))
+            return loaded.Handle;
         var handle = Load(key);
         _loaded = (key, handle);
         return handle;
@@ -317,7 +382,8 @@ internal sealed unsafe class Tpm : IDisposable
 
     private void Unload()
     {
-        if (_loaded is { } loaded) Flush(loaded.Handle);
+        if (_loaded is { } loaded)
+            Flush(loaded.Handle);
         _loaded = null;
     }
 
@@ -325,15 +391,33 @@ internal sealed unsafe class Tpm : IDisposable
 
     private TpmSession StartSession(byte type, byte attributes)
     {
-        using var symmetric = new TpmStructure(type == TrialSession ? new WireWriter().U16(TpmTemplates.Null).ToArray() : TpmTemplates.Symmetric(), &Mu.ReadSymmetric);
+        using var symmetric = new TpmStructure(
+            type == TrialSession ? new WireWriter().U16(TpmTemplates.Null).ToArray() : TpmTemplates.Symmetric(),
+            &Mu.ReadSymmetric
+        );
         var key = type == TrialSession ? Esys.None : _storage;
         Tss.Check(
-            Esys.StartAuthSession(_esys, key, Esys.None, Esys.None, Esys.None, Esys.None, null, type, symmetric.At, TpmTemplates.Sha256, out var handle),
-            "TPM2_StartAuthSession");
+            Esys.StartAuthSession(
+                _esys,
+                key,
+                Esys.None,
+                Esys.None,
+                Esys.None,
+                Esys.None,
+                null,
+                type,
+                symmetric.At,
+                TpmTemplates.Sha256,
+                out var handle
+            ),
+            "TPM2_StartAuthSession"
+        );
         var session = new TpmSession(_esys, handle);
-        if (attributes == 0) return session;
+        if (attributes == 0)
+            return session;
         var returned = Esys.SetSessionAttributes(_esys, handle, attributes, 0xff);
-        if (returned == 0) return session;
+        if (returned == 0)
+            return session;
         session.Dispose();
         throw new TssException(returned, "Esys_TRSess_SetAttributes");
     }
@@ -351,15 +435,18 @@ internal sealed unsafe class Tpm : IDisposable
         {
             using var selection = new TpmStructure(TpmTemplates.Selection(each), &Mu.ReadSelection);
             uint updates;
-            void* read, values;
+            void* read,
+                values;
             Tss.Check(Esys.PcrRead(_esys, Esys.None, Esys.None, Esys.None, selection.At, &updates, &read, &values), "TPM2_PCR_Read");
             Free(read);
             var digests = TpmStructure.Take(values, &Mu.WriteDigests);
-            if (digests.Length != 4 + 2 + Hash256.Length) throw new AdapterException($"the TPM keeps no PCR {each} in its SHA-256 bank");
+            if (digests.Length != 4 + 2 + Hash256.Length)
+                throw new AdapterException($"the TPM keeps no PCR {each} in its SHA-256 bank");
         }
     }
 
-    // What enclaves that were killed left behind: a TPM has room for three objects and as many sessions. A resource manager shows each caller its own only; without one there is only one caller.
+    // What enclaves that were killed left behind: a TPM has room for three objects and as many sessions. A resource manager shows each
+    // caller its own only; without one there is only one caller.
     private void FlushLeftovers(uint kind)
     {
         byte more;
@@ -370,7 +457,8 @@ internal sealed unsafe class Tpm : IDisposable
         var count = ((uint*)data)[1];
         for (var i = 0u; i < count; i++)
         {
-            if (Esys.FromTpmPublic(_esys, ((uint*)data)[2 + i], Esys.None, Esys.None, Esys.None, out var handle) == 0) Flush(handle);
+            if (Esys.FromTpmPublic(_esys, ((uint*)data)[2 + i], Esys.None, Esys.None, Esys.None, out var handle) == 0)
+                Flush(handle);
         }
 
         Free(data);

@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The adapter over a TPM 2.0. The store's sealing key is random and sealed by the TPM to the values of PCRs; the D key is made by the TPM, wrapped
-/// for it alone, and signs there; an NV counter guards the store's version.
+/// The adapter over a TPM 2.0. The store's sealing key is random and sealed by the TPM to the values of PCRs; the D key is made by the TPM,
+/// wrapped for it alone, and signs there; an NV counter guards the store's version.
 /// </summary>
 /// <remarks>Handle of a D key: 4 (1), TPM2B_PUBLIC and TPM2B_PRIVATE, each behind its length.</remarks>
 internal sealed class TpmAdapter : IVaultAdapter
@@ -45,18 +45,22 @@ internal sealed class TpmAdapter : IVaultAdapter
     /// <inheritdoc/>
     public Outcome<SecretBytes> SealingKey(ReadOnlySpan<byte> parameters)
     {
-        if (!Adopt(parameters).Is(out var read, out var refusal)) return refusal;
+        if (!Adopt(parameters).Is(out var read, out var refusal))
+            return refusal;
         try
         {
             var master = _tpm.Unseal(read.Sealed, read.Pcrs);
-            if (master.Length == Aes256Gcm.KeyLength) return master;
+            if (master.Length == Aes256Gcm.KeyLength)
+                return master;
             master.Dispose();
             return Sealed("the TPM unsealed something else than a key");
         }
         catch (TssException failed) when (failed.Code == Tss.PolicyFail)
         {
-            return Sealed($"the store is sealed to other values of PCR {read.Pcrs} than they have now: firmware, boot loader or what else they measure has changed; "
-                + "start what was there before, or replace the node");
+            return Sealed(
+                $"the store is sealed to other values of PCR {read.Pcrs} than they have now: firmware, boot loader or what else they measure has changed; "
+                    + "start what was there before, or replace the node"
+            );
         }
         catch (TssException failed) when (failed.Code == Tss.Integrity)
         {
@@ -82,14 +86,18 @@ internal sealed class TpmAdapter : IVaultAdapter
         // What lies here is wrapped by the TPM, so it is no secret of ours.
         var bytes = new byte[handle.Length];
         handle.CopyTo(bytes);
-        if (bytes[0] != Form) return Foreign("its handle is not a TPM's");
+        if (bytes[0] != Form)
+            return Foreign("its handle is not a TPM's");
         var reader = new WireReader(bytes.AsSpan(1));
         var blob = TpmBlob.Read(ref reader);
-        if (!reader.End("its handle", out var refusal)) return Foreign(refusal.Detail);
+        if (!reader.End("its handle", out var refusal))
+            return Foreign(refusal.Detail);
 
         var rsa = IsRsa(algorithm);
-        if (TpmTemplates.KeyInfo(blob.Public.Span, rsa) is not { } spki) return Foreign("it is of another kind");
-        if (!CertificateKey.Parse(spki).Is(out var publicKey, out refusal)) return Foreign(refusal.Detail);
+        if (TpmTemplates.KeyInfo(blob.Public.Span, rsa) is not { } spki)
+            return Foreign("it is of another kind");
+        if (!CertificateKey.Parse(spki).Is(out var publicKey, out refusal))
+            return Foreign(refusal.Detail);
         try
         {
             _tpm.Check(blob);
@@ -115,26 +123,33 @@ internal sealed class TpmAdapter : IVaultAdapter
     public void Dispose() => _tpm.Dispose();
 
     /// <summary>
-    /// Takes a store's parameters for those of the store that is being opened. They are read twice, by the guard and by the sealing, and only the
-    /// second reading is authenticated: so both must be the same.
+    /// Takes a store's parameters for those of the store that is being opened. They are read twice, by the guard and by the sealing, and
+    /// only the second reading is authenticated: so both must be the same.
     /// </summary>
     public Outcome<TpmParameters> Adopt(ReadOnlySpan<byte> parameters)
     {
-        if (!TpmParameters.Read(parameters).Is(out var read, out var refusal)) return refusal;
+        if (!TpmParameters.Read(parameters).Is(out var read, out var refusal))
+            return refusal;
         if (read.Index != Counter.Index)
-            return new Refusal(RefusalCode.StoreVersion, $"the store's counter has the NV index 0x{read.Index:x8}, not 0x{Counter.Index:x8}: give --tpm-nv-index 0x{read.Index:x8}");
-        if (read.Pcrs != _pcrs) return Sealed($"the store is sealed to PCR {read.Pcrs}, not to {_pcrs}: give --tpm-pcrs {read.Pcrs}");
-        if (_base is { } known && known != read.Base) return new Refusal(RefusalCode.StoreTampered, "the store was changed while it was read");
+            return new Refusal(
+                RefusalCode.StoreVersion,
+                $"the store's counter has the NV index 0x{read.Index:x8}, not 0x{Counter.Index:x8}: give --tpm-nv-index 0x{read.Index:x8}"
+            );
+        if (read.Pcrs != _pcrs)
+            return Sealed($"the store is sealed to PCR {read.Pcrs}, not to {_pcrs}: give --tpm-pcrs {read.Pcrs}");
+        if (_base is { } known && known != read.Base)
+            return new Refusal(RefusalCode.StoreTampered, "the store was changed while it was read");
         _base = read.Base;
         return read;
     }
 
-    private static bool IsRsa(DeviceKeyAlgorithm algorithm) => algorithm switch
-    {
-        DeviceKeyAlgorithm.P256 => false,
-        DeviceKeyAlgorithm.Rsa3072 => true,
-        _ => throw new ArgumentOutOfRangeException(nameof(algorithm), algorithm, "Not a device key algorithm."),
-    };
+    private static bool IsRsa(DeviceKeyAlgorithm algorithm) =>
+        algorithm switch
+        {
+            DeviceKeyAlgorithm.P256 => false,
+            DeviceKeyAlgorithm.Rsa3072 => true,
+            _ => throw new ArgumentOutOfRangeException(nameof(algorithm), algorithm, "Not a device key algorithm."),
+        };
 
     private static Refusal Foreign(string why) => Sealed($"the store's device key can't be used: {why}");
 

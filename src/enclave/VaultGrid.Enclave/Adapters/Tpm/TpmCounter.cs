@@ -17,7 +17,9 @@ internal sealed unsafe class TpmCounter(Tpm tpm, uint index)
     /// <summary>The one that is used where none is named.</summary>
     public const uint Usual = 0x01805647;
 
-    /// <summary>TPMA_NV: a counter; read and raised with its own, empty authorisation; outside of the dictionary-attack protection.</summary>
+    /// <summary>
+    /// TPMA_NV: a counter; read and raised with its own, empty authorisation; outside of the dictionary-attack protection.
+    /// </summary>
     public const uint Attributes = (CounterType << 4) | (1 << 2) | (1 << 18) | (1 << 25);
 
     private const uint CounterType = 1;
@@ -27,51 +29,60 @@ internal sealed unsafe class TpmCounter(Tpm tpm, uint index)
 
     /// <summary>What it counts to; makes it and raises it once where there is none.</summary>
     /// <exception cref="IOException">The TPM refuses, or the index is in use for something that could be taken back.</exception>
-    public ulong Read() => tpm.WithNv(esys => Tss.Patiently(() =>
-    {
-        var handle = Find(esys) ?? Define(esys);
-        try
-        {
-            if (!IsWritten(esys, handle)) Raise(esys, handle);
-            return Value(esys, handle);
-        }
-        finally
-        {
-            _ = Esys.Close(esys, ref handle);
-        }
-    }));
+    public ulong Read() =>
+        tpm.WithNv(esys =>
+            Tss.Patiently(() =>
+            {
+                var handle = Find(esys) ?? Define(esys);
+                try
+                {
+                    if (!IsWritten(esys, handle))
+                        Raise(esys, handle);
+                    return Value(esys, handle);
+                }
+                finally
+                {
+                    _ = Esys.Close(esys, ref handle);
+                }
+            })
+        );
 
     /// <summary>Raises it by one.</summary>
     /// <returns>What it counts to then.</returns>
-    public ulong Increment() => tpm.WithNv(esys =>
-    {
-        // Step by step: begun anew as a whole it could count twice.
-        var handle = Tss.Patiently(() => Find(esys)) ?? throw new AdapterException($"the TPM's NV counter 0x{index:x8} is gone");
-        try
+    public ulong Increment() =>
+        tpm.WithNv(esys =>
         {
-            _ = Tss.Patiently(() => IsWritten(esys, handle));
-            Raise(esys, handle);
-            return Tss.Patiently(() => Value(esys, handle));
-        }
-        finally
-        {
-            _ = Esys.Close(esys, ref handle);
-        }
-    });
+            // Step by step: begun anew as a whole it could count twice.
+            var handle = Tss.Patiently(() => Find(esys)) ?? throw new AdapterException($"the TPM's NV counter 0x{index:x8} is gone");
+            try
+            {
+                _ = Tss.Patiently(() => IsWritten(esys, handle));
+                Raise(esys, handle);
+                return Tss.Patiently(() => Value(esys, handle));
+            }
+            finally
+            {
+                _ = Esys.Close(esys, ref handle);
+            }
+        });
 
     // The store is on disk by now: a step that failed here would stop the enclave.
-    private static void Raise(EsysHandle esys, uint handle) => Tss.Patiently(() =>
-    {
-        Tss.Check(Esys.Increment(esys, handle, handle, Esys.Password, Esys.None, Esys.None), "TPM2_NV_Increment");
-        return default(Done);
-    });
+    private static void Raise(EsysHandle esys, uint handle) =>
+        Tss.Patiently(() =>
+        {
+            Tss.Check(Esys.Increment(esys, handle, handle, Esys.Password, Esys.None, Esys.None), "TPM2_NV_Increment");
+            return default(Done);
+        });
 
     private static ulong Value(EsysHandle esys, uint handle)
     {
         void* data;
         Tss.Check(Esys.Read(esys, handle, handle, Esys.Password, Esys.None, Esys.None, sizeof(ulong), 0, &data), "TPM2_NV_Read");
         var length = *(ushort*)data;
-        var value = length == sizeof(ulong) ? BinaryPrimitives.ReadUInt64BigEndian(new ReadOnlySpan<byte>((byte*)data + sizeof(ushort), length)) : 0;
+        var value =
+            length == sizeof(ulong)
+                ? BinaryPrimitives.ReadUInt64BigEndian(new ReadOnlySpan<byte>((byte*)data + sizeof(ushort), length))
+                : 0;
         Esys.Free(data);
         return length == sizeof(ulong) ? value : throw new AdapterException($"the TPM's NV counter has {length} bytes");
     }
@@ -79,7 +90,8 @@ internal sealed unsafe class TpmCounter(Tpm tpm, uint index)
     private uint? Find(EsysHandle esys)
     {
         var returned = Esys.FromTpmPublic(esys, index, Esys.None, Esys.None, Esys.None, out var handle);
-        if (Tss.Code(returned) == Tss.Handle) return null;
+        if (Tss.Code(returned) == Tss.Handle)
+            return null;
         Tss.Check(returned, "TPM2_NV_ReadPublic");
         return handle;
     }
@@ -88,23 +100,30 @@ internal sealed unsafe class TpmCounter(Tpm tpm, uint index)
     {
         using var auth = new TpmStructure();
         using var open = new TpmStructure(TpmTemplates.Counter(index), &Mu.ReadNvPublic);
-        Tss.Check(Esys.DefineSpace(esys, Esys.Owner, Esys.Password, Esys.None, Esys.None, auth.At, open.At, out var handle), "TPM2_NV_DefineSpace");
+        Tss.Check(
+            Esys.DefineSpace(esys, Esys.Owner, Esys.Password, Esys.None, Esys.None, auth.At, open.At, out var handle),
+            "TPM2_NV_DefineSpace"
+        );
         return handle;
     }
 
     // Also looks whether it is a counter and nothing else: any other index could be written back to what it was.
     private bool IsWritten(EsysHandle esys, uint handle)
     {
-        void* open, name;
+        void* open,
+            name;
         Tss.Check(Esys.ReadPublic(esys, handle, Esys.None, Esys.None, Esys.None, &open, &name), "TPM2_NV_ReadPublic");
         Esys.Free(name);
         var outer = new WireReader(TpmStructure.Take(open, &Mu.WriteNvPublic));
         var reader = new WireReader(TpmWire.Sized(ref outer));
         var (found, hash, attributes) = (reader.U32(), TpmWire.U16(ref reader), reader.U32());
         var (policy, size) = (TpmWire.Sized(ref reader).Length, TpmWire.U16(ref reader));
-        var fits = reader.End("an NV index", out _) && found == index && hash == TpmTemplates.Sha256 && policy == 0 && size == sizeof(ulong);
+        var fits =
+            reader.End("an NV index", out _) && found == index && hash == TpmTemplates.Sha256 && policy == 0 && size == sizeof(ulong);
         if (!fits || (attributes & ~Written) != Attributes)
-            throw new AdapterException($"the TPM's NV index 0x{index:x8} is in use for something else than an enclave's counter: choose another --tpm-nv-index");
+            throw new AdapterException(
+                $"the TPM's NV index 0x{index:x8} is in use for something else than an enclave's counter: choose another --tpm-nv-index"
+            );
         return (attributes & Written) != 0;
     }
 }

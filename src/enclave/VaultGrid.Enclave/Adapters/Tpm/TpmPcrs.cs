@@ -18,8 +18,10 @@ internal readonly record struct TpmPcrs
         uint mask = 0;
         foreach (var part in text.Split(','))
         {
-            if (!int.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out var register) || register >= Count) return null;
-            if ((mask & (1u << register)) != 0) return null;
+            if (!int.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out var register) || register >= Count)
+                return null;
+            if ((mask & (1u << register)) != 0)
+                return null;
             mask |= 1u << register;
         }
 
@@ -34,7 +36,8 @@ internal readonly record struct TpmPcrs
     {
         for (var register = 0; register < Count; register++)
         {
-            if ((Mask & (1u << register)) != 0) yield return new TpmPcrs(1u << register);
+            if ((Mask & (1u << register)) != 0)
+                yield return new TpmPcrs(1u << register);
         }
     }
 

@@ -28,22 +28,34 @@ internal static class TpmTemplates
 
     private const uint DeviceKeyAttributes = FixedTpm | FixedParent | SensitiveDataOrigin | UserWithAuth | NoDictionaryAttack | Sign;
 
-    /// <summary>Under which everything is wrapped: an ECC storage key that the TPM derives from its owner seed, the same each time.</summary>
-    public static byte[] StorageKey() => Public(Ecc, FixedTpm | FixedParent | SensitiveDataOrigin | UserWithAuth | NoDictionaryAttack | Restricted | Decrypt, [], body => body
-        .U16(Aes).U16(128).U16(Cfb).U16(Null).U16(NistP256).U16(Null).Sized([]).Sized([]));
+    /// <summary>
+    /// Under which everything is wrapped: an ECC storage key that the TPM derives from its owner seed, the same each time.
+    /// </summary>
+    public static byte[] StorageKey() =>
+        Public(Ecc, FixedTpm | FixedParent | SensitiveDataOrigin | UserWithAuth | NoDictionaryAttack | Restricted | Decrypt, [], body =>
+            body.U16(Aes).U16(128).U16(Cfb).U16(Null).U16(NistP256).U16(Null).Sized([]).Sized([])
+        );
 
     /// <summary>A secret that only a policy opens.</summary>
-    public static byte[] SealedData(ReadOnlySpan<byte> policy) => Public(KeyedHash, FixedTpm | FixedParent | AdminWithPolicy | NoDictionaryAttack, policy, body => body
-        .U16(Null).Sized([]));
+    public static byte[] SealedData(ReadOnlySpan<byte> policy) =>
+        Public(KeyedHash, FixedTpm | FixedParent | AdminWithPolicy | NoDictionaryAttack, policy, body => body.U16(Null).Sized([]));
 
     /// <summary>A D key.</summary>
-    public static byte[] DeviceKey(bool rsa) => rsa
-        ? Public(Rsa, DeviceKeyAttributes, [], body => body.U16(Null).U16(RsaPss).U16(Sha256).U16(RsaBits).U32(0).Sized([]))
-        : Public(Ecc, DeviceKeyAttributes, [], body => body.U16(Null).U16(Ecdsa).U16(Sha256).U16(NistP256).U16(Null).Sized([]).Sized([]));
+    public static byte[] DeviceKey(bool rsa) =>
+        rsa
+            ? Public(Rsa, DeviceKeyAttributes, [], body => body.U16(Null).U16(RsaPss).U16(Sha256).U16(RsaBits).U32(0).Sized([]))
+            : Public(Ecc, DeviceKeyAttributes, [], body =>
+                body.U16(Null).U16(Ecdsa).U16(Sha256).U16(NistP256).U16(Null).Sized([]).Sized([])
+            );
 
-    /// <summary>The key that signs quotes: restricted, so that the TPM signs nothing with it but what it made itself; derived from its owner seed, the same each time.</summary>
-    public static byte[] QuoteKey() => Public(Ecc, DeviceKeyAttributes | Restricted, [], body => body
-        .U16(Null).U16(Ecdsa).U16(Sha256).U16(NistP256).U16(Null).Sized([]).Sized([]));
+    /// <summary>
+    /// The key that signs quotes: restricted, so that the TPM signs nothing with it but what it made itself; derived from its owner seed,
+    /// the same each time.
+    /// </summary>
+    public static byte[] QuoteKey() =>
+        Public(Ecc, DeviceKeyAttributes | Restricted, [], body =>
+            body.U16(Null).U16(Ecdsa).U16(Sha256).U16(NistP256).U16(Null).Sized([]).Sized([])
+        );
 
     /// <summary>A counter's public area.</summary>
     public static byte[] Counter(uint index)
@@ -56,26 +68,37 @@ internal static class TpmTemplates
     public static byte[] Symmetric() => new WireWriter().U16(Aes).U16(128).U16(Cfb).ToArray();
 
     /// <summary>PCRs of the SHA-256 bank.</summary>
-    public static byte[] Selection(TpmPcrs pcrs) => new WireWriter().U32(1).U16(Sha256).U8(3)
-        .U8((byte)pcrs.Mask).U8((byte)(pcrs.Mask >> 8)).U8((byte)(pcrs.Mask >> 16)).ToArray();
+    public static byte[] Selection(TpmPcrs pcrs) =>
+        new WireWriter().U32(1).U16(Sha256).U8(3).U8((byte)pcrs.Mask).U8((byte)(pcrs.Mask >> 8)).U8((byte)(pcrs.Mask >> 16)).ToArray();
 
-    /// <summary>The SubjectPublicKeyInfo of a D key; null where the public area is not one's, exactly as <see cref="DeviceKey"/> asks for it.</summary>
+    /// <summary>
+    /// The SubjectPublicKeyInfo of a D key; null where the public area is not one's, exactly as <see cref="DeviceKey"/> asks for it.
+    /// </summary>
     public static byte[]? KeyInfo(ReadOnlySpan<byte> publicArea, bool rsa)
     {
         var outer = new WireReader(publicArea);
         var reader = new WireReader(TpmWire.Sized(ref outer));
-        var head = new WireWriter().U16(TpmWire.U16(ref reader)).U16(TpmWire.U16(ref reader)).U32(reader.U32()).Sized(TpmWire.Sized(ref reader)).ToArray();
+        var head = new WireWriter()
+            .U16(TpmWire.U16(ref reader))
+            .U16(TpmWire.U16(ref reader))
+            .U32(reader.U32())
+            .Sized(TpmWire.Sized(ref reader))
+            .ToArray();
         var parameters = reader.Fixed(rsa ? 12 : 10).ToArray();
         var (x, y) = (TpmWire.Sized(ref reader).ToArray(), rsa ? [] : TpmWire.Sized(ref reader).ToArray());
-        if (!reader.End("a public area", out _) || !outer.End("a public area", out _)) return null;
+        if (!reader.End("a public area", out _) || !outer.End("a public area", out _))
+            return null;
 
         var expected = DeviceKey(rsa).AsSpan(sizeof(ushort));
         byte[] found = [.. head, .. parameters];
-        if (found.Length > expected.Length || !PublicBytes.Equal(expected[..found.Length], found)) return null;
-        if (rsa) return DeviceKeyInfo.Rsa(x, [1, 0, 1]);
+        if (found.Length > expected.Length || !PublicBytes.Equal(expected[..found.Length], found))
+            return null;
+        if (rsa)
+            return DeviceKeyInfo.Rsa(x, [1, 0, 1]);
 
         // Coordinates may come without leading zeros.
-        if (x.Length > 32 || y.Length > 32) return null;
+        if (x.Length > 32 || y.Length > 32)
+            return null;
         return DeviceKeyInfo.P256([4, .. new byte[32 - x.Length], .. x, .. new byte[32 - y.Length], .. y]);
     }
 

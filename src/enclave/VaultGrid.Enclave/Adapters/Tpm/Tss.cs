@@ -25,14 +25,15 @@ internal static class Tss
     public static uint Code(uint returned)
     {
         var layer = returned & LayerMask;
-        if (layer is not (0 or ManagerLayer)) return returned;
+        if (layer is not (0 or ManagerLayer))
+            return returned;
         var code = returned & 0xfff;
         return (code & FormatOne) != 0 ? code & FormatOneCode : code;
     }
 
     /// <summary>
-    /// Does something again while the TPM says that it only can't just now: it slows writes down to protect its memory, is busy, or a register changed
-    /// between a policy and its use. For half a minute at most.
+    /// Does something again while the TPM says that it only can't just now: it slows writes down to protect its memory, is busy, or a
+    /// register changed between a policy and its use. For half a minute at most.
     /// </summary>
     /// <param name="work">What may be begun anew: with a policy, the policy as well.</param>
     /// <param name="wait">Waits; null for the thread.</param>
@@ -58,13 +59,15 @@ internal static class Tss
     /// <summary>Throws what a return code means.</summary>
     public static void Check(uint returned, string function)
     {
-        if (returned != 0) throw new TssException(returned, function);
+        if (returned != 0)
+            throw new TssException(returned, function);
     }
 
     /// <summary>What a return code means.</summary>
     public static string Explain(uint returned)
     {
-        if ((returned & LayerMask) == TctiLayer) return $"the TPM can't be reached (TCTI error 0x{returned:x}); is it there, and open to this user (group tss)?";
+        if ((returned & LayerMask) == TctiLayer)
+            return $"the TPM can't be reached (TCTI error 0x{returned:x}); is it there, and open to this user (group tss)?";
         return Code(returned) switch
         {
             PolicyFail => "TPM_RC_POLICY_FAIL: the PCRs don't have the values that the policy names",

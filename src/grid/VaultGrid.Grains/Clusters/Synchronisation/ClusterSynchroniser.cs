@@ -5,7 +5,9 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains.Clusters.Synchronisation;
 
-/// <summary>One run: lists, then records, then keys, since each needs the one before. Carries sealed packages and public values only.</summary>
+/// <summary>
+/// One run: lists, then records, then keys, since each needs the one before. Carries sealed packages and public values only.
+/// </summary>
 internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView authorities, ClusterId cluster)
 {
     private readonly SortedDictionary<uint, NodeProgress> _progress = [];
@@ -21,7 +23,8 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
     {
         var all = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
         var nodes = all.Of(cluster);
-        foreach (var node in nodes) _progress[node.Index] = new NodeProgress(node);
+        foreach (var node in nodes)
+            _progress[node.Index] = new NodeProgress(node);
         _reports = await AskAsync(nodes, cancellationToken);
         foreach (var report in _reports.Where(report => report.Phase == NodeReport.Detached))
             Of(report.Node).Refusal = new Refusal(RefusalCode.EnclaveDetached, $"node {report.Node} does not answer");
@@ -40,34 +43,51 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
 
     private async Task BringListsAsync(CancellationToken cancellationToken)
     {
-        if (await authorities.GetAsync(grains, fresh: true, cancellationToken) is not { } known) return;
-        _lists = known.Authorities.Where(authority => known.ListOf(authority) is not null)
-            .GroupBy(NameOf).ToDictionary(same => same.Key, same => same.Max(authority => known.ListOf(authority)!.Number));
-        var behind = _reports.Where(report => SyncPlan.Takes(report) && SyncPlan.LacksLists(report, _lists))
-            .Select(report => report.Node).ToList();
-        if (behind.Count == 0) return;
+        if (await authorities.GetAsync(grains, fresh: true, cancellationToken) is not { } known)
+            return;
+        _lists = known
+            .Authorities.Where(authority => known.ListOf(authority) is not null)
+            .GroupBy(NameOf)
+            .ToDictionary(same => same.Key, same => same.Max(authority => known.ListOf(authority)!.Number));
+        var behind = _reports
+            .Where(report => SyncPlan.Takes(report) && SyncPlan.LacksLists(report, _lists))
+            .Select(report => report.Node)
+            .ToList();
+        if (behind.Count == 0)
+            return;
 
         var call = new AddAuthoritiesCall(known.ToBytes());
-        await Task.WhenAll(behind.Select(async node =>
-        {
-            // What a node knows better already is no reason to complain.
-            var outcome = await grains.Enclave(node).AskAsync(call, cancellationToken);
-            if (outcome.Refusal is { Code: not RefusalCode.RevocationsStale } refusal) Of(node).Refusal = refusal;
-        }));
+        await Task.WhenAll(
+            behind.Select(async node =>
+            {
+                // What a node knows better already is no reason to complain.
+                var outcome = await grains.Enclave(node).AskAsync(call, cancellationToken);
+                if (outcome.Refusal is { Code: not RefusalCode.RevocationsStale } refusal)
+                    Of(node).Refusal = refusal;
+            })
+        );
         await AskAgainAsync(behind, cancellationToken);
     }
 
     // A cluster that was away when a key of several clusters got a new policy has to learn it from the others.
     private async Task<ImmutableArray<NodeReport>> OthersAsync(IEnumerable<NodeId> attached, CancellationToken cancellationToken)
     {
-        var joint = _reports.SelectMany(report => report.Keys)
-            .Where(key => key.Kind != KeyKind.Bip32.Name()).Select(key => key.Key).ToHashSet();
-        if (joint.Count == 0) return [];
+        var joint = _reports
+            .SelectMany(report => report.Keys)
+            .Where(key => key.Kind != KeyKind.Bip32.Name())
+            .Select(key => key.Key)
+            .ToHashSet();
+        if (joint.Count == 0)
+            return [];
         var clusters = attached.Select(node => node.Cluster).Distinct().Where(other => other != cluster);
         var told = await Task.WhenAll(
-            clusters.Select(other => grains.GetGrain<IClusterGrain>(other.ToString()).GetNodesAsync(cancellationToken)));
-        return [.. told.SelectMany(reports => reports.Nodes)
-            .Where(node => SyncPlan.Takes(node) && node.Keys.Any(key => joint.Contains(key.Key)))];
+            clusters.Select(other => grains.GetGrain<IClusterGrain>(other.ToString()).GetNodesAsync(cancellationToken))
+        );
+        return
+        [
+            .. told.SelectMany(reports => reports.Nodes)
+                .Where(node => SyncPlan.Takes(node) && node.Keys.Any(key => joint.Contains(key.Key))),
+        ];
     }
 
     private async Task BringRecordsAsync(CancellationToken cancellationToken)
@@ -88,7 +108,8 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
             return [.. records.Where(record => record.Chain == RecordChain.KeyPolicy ? newer.Contains(record.Key!.Value) : isOwn)];
 
         _unread = new Refusal(refusal.Code, $"node {source.Node} did not tell its records: {refusal.Detail}");
-        if (isOwn) Of(source.Node).Refusal = _unread;
+        if (isOwn)
+            Of(source.Node).Refusal = _unread;
         return [];
     }
 
@@ -101,11 +122,13 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
         {
             foreach (var batch in SyncPlan.InBatches(chain))
             {
-                if (!await OfferAsync(learner.Node, [batch], cancellationToken)) break;
+                if (!await OfferAsync(learner.Node, [batch], cancellationToken))
+                    break;
             }
         }
 
-        foreach (var offers in policies) await OfferAsync(learner.Node, offers, cancellationToken);
+        foreach (var offers in policies)
+            await OfferAsync(learner.Node, offers, cancellationToken);
         return chains.Count + policies.Count > 0;
     }
 
@@ -131,11 +154,13 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
     {
         var deleted = new HashSet<Hash256>();
         var target = new SyncTarget(found, _others);
-        if (!_reports.Any(report => LacksOf(report, target, deleted).Any())) return;
+        if (!_reports.Any(report => LacksOf(report, target, deleted).Any()))
+            return;
 
         var members = await MemberList.AmongAsync(grains, _reports, cancellationToken);
         target = new SyncTarget([.. found.Where(report => members.Any(member => member.Node == report.Node))], _others);
-        if (!members.Any(member => LacksOf(member, target, deleted).Any())) return;
+        if (!members.Any(member => LacksOf(member, target, deleted).Any()))
+            return;
 
         foreach (var member in members.Where(SyncPlan.Takes))
         {
@@ -147,10 +172,10 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
         {
             var progress = Of(member.Node);
             progress.Lacks = [.. LacksOf(member, target, deleted)];
-            if (progress.Lacks.IsEmpty) continue;
-            progress.Refusal ??= member.Phase == NodeReport.Member
-                ? _unread
-                : new Refusal(RefusalCode.PhaseRefused, $"it is {member.Phase}");
+            if (progress.Lacks.IsEmpty)
+                continue;
+            progress.Refusal ??=
+                member.Phase == NodeReport.Member ? _unread : new Refusal(RefusalCode.PhaseRefused, $"it is {member.Phase}");
         }
     }
 
@@ -162,31 +187,44 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
 
     private async Task CopyKeysAsync(CancellationToken cancellationToken)
     {
-        if ((await MissingAsync(cancellationToken)).Count == 0) return;
+        if ((await MissingAsync(cancellationToken)).Count == 0)
+            return;
 
         // What only some have is new, or was destroyed while they were away: then they are told.
         await BringRecordsAsync(cancellationToken);
         var missing = await MissingAsync(cancellationToken);
         var copying = new KeyCopying(grains);
-        await Task.WhenAll(missing.GroupBy(key => key.Joiner).Select(async keys =>
-        {
-            foreach (var key in keys)
-            {
-                if ((await copying.CopyAsync(key, cancellationToken)).Is(out _, out var refusal)) Of(key.Joiner).Copied(key.KeyId);
-                else Of(key.Joiner).Refusal = refusal;
-            }
-        }));
+        await Task.WhenAll(
+            missing
+                .GroupBy(key => key.Joiner)
+                .Select(async keys =>
+                {
+                    foreach (var key in keys)
+                    {
+                        if ((await copying.CopyAsync(key, cancellationToken)).Is(out _, out var refusal))
+                            Of(key.Joiner).Copied(key.KeyId);
+                        else
+                            Of(key.Joiner).Refusal = refusal;
+                    }
+                })
+        );
         await AskAgainAsync([.. missing.Select(key => key.Joiner).Distinct()], cancellationToken);
     }
 
     private async Task<IReadOnlyList<MissingKey>> MissingAsync(CancellationToken cancellationToken)
     {
         var missing = SyncPlan.KeysLacking(_reports);
-        if (missing.Count == 0) return missing;
+        if (missing.Count == 0)
+            return missing;
 
         // Of a shared key each holder has a share of its own, which is never copied; ceremonies bring it.
         var ofShares = await SharedKeysAsync(cancellationToken);
-        return [.. missing.Where(key => !_reports.Any(report => report.Keys.Any(held => held.KeyId == key.KeyId && ofShares.Contains(held.Key))))];
+        return
+        [
+            .. missing.Where(key =>
+                !_reports.Any(report => report.Keys.Any(held => held.KeyId == key.KeyId && ofShares.Contains(held.Key)))
+            ),
+        ];
     }
 
     private async Task<HashSet<Hash256>> SharedKeysAsync(CancellationToken cancellationToken)

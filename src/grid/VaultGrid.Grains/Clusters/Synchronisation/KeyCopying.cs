@@ -13,7 +13,8 @@ internal sealed class KeyCopying(IGrainFactory grains)
         foreach (var holder in missing.Holders)
         {
             var outcome = await CopyAsync(missing, holder, cancellationToken);
-            if (outcome.Is(out _, out var refusal)) return outcome;
+            if (outcome.Is(out _, out var refusal))
+                return outcome;
             last = refusal;
         }
 
@@ -23,8 +24,10 @@ internal sealed class KeyCopying(IGrainFactory grains)
     private async Task<Outcome<HeldKey>> CopyAsync(MissingKey missing, NodeId holder, CancellationToken cancellationToken)
     {
         var joiner = grains.Enclave(missing.Joiner);
-        if (!(await joiner.AskAsync(new JoinCall(missing.KeyId), cancellationToken)).Is(out var asked, out var refusal)) return refusal;
-        if (!(await grains.Enclave(holder).AskAsync(new ReleaseCall(asked), cancellationToken)).Is(out var released, out refusal)) return refusal;
+        if (!(await joiner.AskAsync(new JoinCall(missing.KeyId), cancellationToken)).Is(out var asked, out var refusal))
+            return refusal;
+        if (!(await grains.Enclave(holder).AskAsync(new ReleaseCall(asked), cancellationToken)).Is(out var released, out refusal))
+            return refusal;
         return await joiner.AskAsync(new AcceptCall(released), cancellationToken);
     }
 }

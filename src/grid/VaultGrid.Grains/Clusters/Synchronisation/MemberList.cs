@@ -13,23 +13,35 @@ internal static class MemberList
 
     /// <summary>Those of a cluster's nodes that its newest membership record names; all of them where no node tells that record.</summary>
     public static async Task<ImmutableArray<NodeReport>> AmongAsync(
-        IGrainFactory grains, ImmutableArray<NodeReport> reports, CancellationToken cancellationToken)
+        IGrainFactory grains,
+        ImmutableArray<NodeReport> reports,
+        CancellationToken cancellationToken
+    )
     {
-        if (reports.MaxBy(report => report.MembershipNumber)?.Membership is not { } hash) return [];
+        if (reports.MaxBy(report => report.MembershipNumber)?.Membership is not { } hash)
+            return [];
         var membership = await FindAsync(grains, hash, reports, cancellationToken);
         return [.. reports.Where(report => report.Phase != NodeReport.Retired && membership?.Nodes.Contains(report.Node.Index) != false)];
     }
 
     private static async Task<MembershipRecord?> FindAsync(
-        IGrainFactory grains, Hash256 hash, ImmutableArray<NodeReport> reports, CancellationToken cancellationToken)
+        IGrainFactory grains,
+        Hash256 hash,
+        ImmutableArray<NodeReport> reports,
+        CancellationToken cancellationToken
+    )
     {
-        if (Known.TryGetValue(hash, out var known)) return known;
+        if (Known.TryGetValue(hash, out var known))
+            return known;
         foreach (var source in reports.Where(report => SyncPlan.Takes(report) && report.Membership == hash))
         {
             var read = await RecordPages.ReadAsync(grains.Enclave(source.Node), RecordChain.Membership, cancellationToken);
-            if (!read.Is(out var records, out _) || records is not [.., var last]) continue;
-            if (!MembershipRecord.Parse(last.Record.Document.Span).Is(out var membership, out _) || membership.Hash() != hash) continue;
-            if (Known.Count >= Limit) Known.Clear();
+            if (!read.Is(out var records, out _) || records is not [.., var last])
+                continue;
+            if (!MembershipRecord.Parse(last.Record.Document.Span).Is(out var membership, out _) || membership.Hash() != hash)
+                continue;
+            if (Known.Count >= Limit)
+                Known.Clear();
             return Known[hash] = membership;
         }
 

@@ -17,18 +17,22 @@ internal sealed class PlacedRecord(ApprovedRecord record, RecordChain chain, Has
     /// <summary>
     /// The document's number in its chain; 0 where it can't be read. Parsed on demand, since most policies are known everywhere.
     /// </summary>
-    public ulong Number => _number ??= chain switch
-    {
-        RecordChain.Admins or RecordChain.KeyPolicy => KeyPolicy.Parse(record.Document.Span).Is(out var policy, out _) ? policy.Number : 0,
-        RecordChain.Membership => MembershipRecord.Parse(record.Document.Span).Is(out var membership, out _) ? membership.Number : 0,
-        RecordChain.Deletion => 1,
-        _ => throw new InvalidOperationException("An unlisted chain."),
-    };
+    public ulong Number =>
+        _number ??= chain switch
+        {
+            RecordChain.Admins or RecordChain.KeyPolicy => KeyPolicy.Parse(record.Document.Span).Is(out var policy, out _)
+                ? policy.Number
+                : 0,
+            RecordChain.Membership => MembershipRecord.Parse(record.Document.Span).Is(out var membership, out _) ? membership.Number : 0,
+            RecordChain.Deletion => 1,
+            _ => throw new InvalidOperationException("An unlisted chain."),
+        };
 
     /// <summary>Null where a record belongs to no chain that is brought round, or can't be read.</summary>
     public static PlacedRecord? Of(ApprovedRecord record)
     {
-        if (!RequestDocument.Parse(record.Request.Span).Is(out var document, out _)) return null;
+        if (!RequestDocument.Parse(record.Request.Span).Is(out var document, out _))
+            return null;
         return document.Request switch
         {
             ChangeAdminsRequest => new PlacedRecord(record, RecordChain.Admins, null),
@@ -40,17 +44,18 @@ internal sealed class PlacedRecord(ApprovedRecord record, RecordChain chain, Has
     }
 
     /// <summary>True where a node with this report has not come so far.</summary>
-    public bool IsMissingFrom(NodeReport report) => chain switch
-    {
-        RecordChain.Admins => Number > report.AdminsNumber,
-        RecordChain.Membership => Number > report.MembershipNumber,
-        RecordChain.KeyPolicy => report.Keys.Any(held => held.Key == key && Number > held.PolicyNumber),
+    public bool IsMissingFrom(NodeReport report) =>
+        chain switch
+        {
+            RecordChain.Admins => Number > report.AdminsNumber,
+            RecordChain.Membership => Number > report.MembershipNumber,
+            RecordChain.KeyPolicy => report.Keys.Any(held => held.Key == key && Number > held.PolicyNumber),
 
-        // A node that joins keeps in mind which names are taken; one that is held can't destroy anything yet.
-        RecordChain.Deletion => report.MembershipNumber == 0
-            || (report.Phase != NodeReport.Held && report.Keys.Any(held => held.Key == key)),
-        _ => throw new InvalidOperationException("An unlisted chain."),
-    };
+            // A node that joins keeps in mind which names are taken; one that is held can't destroy anything yet.
+            RecordChain.Deletion => report.MembershipNumber == 0
+                || (report.Phase != NodeReport.Held && report.Keys.Any(held => held.Key == key)),
+            _ => throw new InvalidOperationException("An unlisted chain."),
+        };
 }
 
 /// <summary>The chains of approved records, in the order in which enclaves list and learn them: administrators approve the rest.</summary>

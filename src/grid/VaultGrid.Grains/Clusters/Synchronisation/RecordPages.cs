@@ -10,7 +10,10 @@ internal static class RecordPages
 
     /// <summary>The records of every chain up to <paramref name="last"/>, in the enclave's order.</summary>
     public static async Task<Outcome<IReadOnlyList<PlacedRecord>>> ReadAsync(
-        IEnclavePort enclave, RecordChain last, CancellationToken cancellationToken)
+        IEnclavePort enclave,
+        RecordChain last,
+        CancellationToken cancellationToken
+    )
     {
         var records = new List<PlacedRecord>();
         var received = 0u;
@@ -19,12 +22,14 @@ internal static class RecordPages
             var answer = await enclave.AskAsync(new RecordsFromCall(received), cancellationToken);
             if (page == 0 && answer.Refusal?.Code == RefusalCode.InputUnsupported)
                 return await ReadUnpagedAsync(enclave, last, cancellationToken);
-            if (!answer.Is(out var part, out var refusal)) return refusal;
+            if (!answer.Is(out var part, out var refusal))
+                return refusal;
 
             var placed = Placed(part.Records);
             records.AddRange(placed.Where(record => record.Chain <= last));
             received += (uint)part.Records.Count;
-            if (part.Records.Count == 0 || received >= part.Total || placed.Exists(record => record.Chain > last)) return records;
+            if (part.Records.Count == 0 || received >= part.Total || placed.Exists(record => record.Chain > last))
+                return records;
         }
 
         return new Refusal(RefusalCode.InputTooLarge, $"the enclave's records do not end after {PageLimit} pages");
@@ -32,14 +37,19 @@ internal static class RecordPages
 
     /// <summary>The keys whose deletion an enclave has recorded, by the hashes of their birth records.</summary>
     public static async Task<Outcome<IReadOnlyList<Hash256>>> DeletedAsync(IEnclavePort enclave, CancellationToken cancellationToken) =>
-        (await ReadAsync(enclave, RecordChain.Deletion, cancellationToken)).Then<IReadOnlyList<Hash256>>(
-            records => records.Where(record => record.Chain == RecordChain.Deletion).Select(record => record.Key!.Value).ToList());
+        (await ReadAsync(enclave, RecordChain.Deletion, cancellationToken)).Then<IReadOnlyList<Hash256>>(records =>
+            records.Where(record => record.Chain == RecordChain.Deletion).Select(record => record.Key!.Value).ToList()
+        );
 
     // An enclave of 0.1.0 knows no pages.
     private static async Task<Outcome<IReadOnlyList<PlacedRecord>>> ReadUnpagedAsync(
-        IEnclavePort enclave, RecordChain last, CancellationToken cancellationToken) =>
-        (await enclave.AskAsync(new RecordsCall(), cancellationToken))
-        .Then<IReadOnlyList<PlacedRecord>>(all => Placed(all).FindAll(record => record.Chain <= last));
+        IEnclavePort enclave,
+        RecordChain last,
+        CancellationToken cancellationToken
+    ) =>
+        (await enclave.AskAsync(new RecordsCall(), cancellationToken)).Then<IReadOnlyList<PlacedRecord>>(all =>
+            Placed(all).FindAll(record => record.Chain <= last)
+        );
 
     private static List<PlacedRecord> Placed(IEnumerable<ApprovedRecord> records) =>
         [.. records.Select(PlacedRecord.Of).OfType<PlacedRecord>()];

@@ -11,14 +11,15 @@ internal static class SyncPlan
     /// <summary>True where a node's lists are behind those that the grid hands out.</summary>
     /// <param name="report">The node.</param>
     /// <param name="lists">The newest number of each issuer's lists.</param>
-    public static bool LacksLists(NodeReport report, IReadOnlyDictionary<string, ulong> lists) => lists.Any(
-        newest => !report.RevocationLists.Any(known => known.Issuer == newest.Key && known.Number >= newest.Value));
+    public static bool LacksLists(NodeReport report, IReadOnlyDictionary<string, ulong> lists) =>
+        lists.Any(newest => !report.RevocationLists.Any(known => known.Issuer == newest.Key && known.Number >= newest.Value));
 
     /// <summary>True where some node has come further in a chain than another that should have come as far.</summary>
     public static bool LacksRecords(ImmutableArray<NodeReport> reports)
     {
         var answering = reports.Where(Takes).ToList();
-        if (answering.Count == 0) return false;
+        if (answering.Count == 0)
+            return false;
         var (admins, membership) = (answering.Max(report => report.AdminsNumber), answering.Max(report => report.MembershipNumber));
         return answering.Exists(report => report.AdminsNumber < admins || report.MembershipNumber < membership)
             || answering.Exists(source => NewerPolicies(source, reports).Count > 0);
@@ -32,15 +33,21 @@ internal static class SyncPlan
     }
 
     /// <summary>The cluster's own records that a node lacks, chain by chain, each in order and each document once.</summary>
-    public static IEnumerable<IReadOnlyList<ApprovedRecord>> RecordsFor(NodeReport report, IEnumerable<PlacedRecord> records) => records
-        .Where(record => record.Chain != RecordChain.KeyPolicy && record.IsMissingFrom(report))
-        .GroupBy(record => (record.Chain, record.Key))
-        .OrderBy(chain => chain.Key.Chain)
-        .Select(chain => (IReadOnlyList<ApprovedRecord>)
-        [
-            // Two nodes may have carried out the same change: one record of each document is enough.
-            .. chain.DistinctBy(one => Hash256.Sha256(one.Record.Document.Span)).OrderBy(one => one.Number).Select(one => one.Record),
-        ]);
+    public static IEnumerable<IReadOnlyList<ApprovedRecord>> RecordsFor(NodeReport report, IEnumerable<PlacedRecord> records) =>
+        records
+            .Where(record => record.Chain != RecordChain.KeyPolicy && record.IsMissingFrom(report))
+            .GroupBy(record => (record.Chain, record.Key))
+            .OrderBy(chain => chain.Key.Chain)
+            .Select(chain =>
+                (IReadOnlyList<ApprovedRecord>)
+                    [
+                        // Two nodes may have carried out the same change: one record of each document is enough.
+                        .. chain
+                            .DistinctBy(one => Hash256.Sha256(one.Record.Document.Span))
+                            .OrderBy(one => one.Number)
+                            .Select(one => one.Record),
+                    ]
+            );
 
     /// <summary>A chain in parts that each fit one call.</summary>
     public static IEnumerable<IReadOnlyList<ApprovedRecord>> InBatches(IReadOnlyList<ApprovedRecord> chain) =>
@@ -51,12 +58,17 @@ internal static class SyncPlan
     /// because each source leaves its own gaps.
     /// </summary>
     public static IEnumerable<IGrouping<Hash256, IReadOnlyList<ApprovedRecord>>> PoliciesFor(
-        NodeReport report, IEnumerable<IReadOnlyList<PlacedRecord>> sources) => sources
-        .SelectMany(records => records
-            .Where(record => record.Chain == RecordChain.KeyPolicy && record.IsMissingFrom(report))
-            .GroupBy(record => record.Key!.Value))
-        .OrderByDescending(offer => offer.Last().Number)
-        .GroupBy(offer => offer.Key, offer => (IReadOnlyList<ApprovedRecord>)[.. offer.Select(one => one.Record)]);
+        NodeReport report,
+        IEnumerable<IReadOnlyList<PlacedRecord>> sources
+    ) =>
+        sources
+            .SelectMany(records =>
+                records
+                    .Where(record => record.Chain == RecordChain.KeyPolicy && record.IsMissingFrom(report))
+                    .GroupBy(record => record.Key!.Value)
+            )
+            .OrderByDescending(offer => offer.Last().Number)
+            .GroupBy(offer => offer.Key, offer => (IReadOnlyList<ApprovedRecord>)[.. offer.Select(one => one.Record)]);
 
     /// <summary>The keys that each member lacks, with the members that hold them.</summary>
     public static IReadOnlyList<MissingKey> KeysLacking(ImmutableArray<NodeReport> reports)
@@ -65,10 +77,10 @@ internal static class SyncPlan
         return
         [
             .. from key in members.SelectMany(report => report.Keys).GroupBy(key => key.KeyId)
-               let holders = members.Where(report => report.Keys.Any(held => held.KeyId == key.Key)).Select(report => report.Node)
-               from joiner in members
-               where !joiner.Keys.Any(held => held.KeyId == key.Key)
-               select new MissingKey(joiner.Node, key.Key, [.. holders]),
+            let holders = members.Where(report => report.Keys.Any(held => held.KeyId == key.Key)).Select(report => report.Node)
+            from joiner in members
+            where !joiner.Keys.Any(held => held.KeyId == key.Key)
+            select new MissingKey(joiner.Node, key.Key, [.. holders]),
         ];
     }
 }

@@ -14,7 +14,8 @@ internal sealed class SyncTarget
     {
         _admins = Newest.Of(nodes.Select(node => new Newest(node.Node, node.AdminsNumber, node.Admins)));
         _membership = Newest.Of(nodes.Select(node => new Newest(node.Node, node.MembershipNumber, node.Membership)));
-        _policies = nodes.Concat(others)
+        _policies = nodes
+            .Concat(others)
             .SelectMany(node => node.Keys.Select(key => (key.Key, Policy: new Newest(node.Node, key.PolicyNumber, key.Policy))))
             .GroupBy(held => held.Key, held => held.Policy)
             .ToDictionary(same => same.Key, Newest.Of);
@@ -26,11 +27,14 @@ internal sealed class SyncTarget
     /// <param name="deleted">The keys that are known to have been deleted.</param>
     public IEnumerable<string> LackedBy(NodeReport node, IReadOnlySet<Hash256> deleted)
     {
-        if (_admins.Lack(node.AdminsNumber, node.Admins, "administrators' policy", "") is { } admins) yield return admins;
-        if (_membership.Lack(node.MembershipNumber, node.Membership, "membership record", "") is { } membership) yield return membership;
+        if (_admins.Lack(node.AdminsNumber, node.Admins, "administrators' policy", "") is { } admins)
+            yield return admins;
+        if (_membership.Lack(node.MembershipNumber, node.Membership, "membership record", "") is { } membership)
+            yield return membership;
         foreach (var key in node.Keys)
         {
-            if (deleted.Contains(key.Key)) yield return $"the deletion of '{key.KeyId}'";
+            if (deleted.Contains(key.Key))
+                yield return $"the deletion of '{key.KeyId}'";
             else if (_policies.GetValueOrDefault(key.Key).Lack(key.PolicyNumber, key.Policy, "policy", $" of '{key.KeyId}'") is { } policy)
                 yield return policy;
         }
@@ -49,7 +53,8 @@ internal sealed class SyncTarget
 
         public string? Lack(ulong number, Hash256? hash, string document, string ofWhat)
         {
-            if (number < Number) return $"{document} {Number}{ofWhat}";
+            if (number < Number)
+                return $"{document} {Number}{ofWhat}";
             return number == Number && hash != Hash
                 ? $"{document} {Number}{ofWhat} as node {Node} has it: it has another of that number"
                 : null;

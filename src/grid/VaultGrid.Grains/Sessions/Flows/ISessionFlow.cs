@@ -1,15 +1,17 @@
 namespace VaultGrid.Grains.Sessions;
 
 /// <summary>
-/// What differs between the protocols whose sessions this grid coordinates; everything else (opening parts, carrying packets, deadlines, new tries,
-/// the journal, preparing) is <see cref="SessionDrive"/>'s and the session grain's and knows no protocol. Pure: no clock, no calls, no state.
+/// What differs between the protocols whose sessions this grid coordinates; everything else (opening parts, carrying packets, deadlines,
+/// new tries, the journal, preparing) is <see cref="SessionDrive"/>'s and the session grain's and knows no protocol. Pure: no clock, no
+/// calls, no state.
 /// </summary>
 /// <remarks>
-/// A protocol plugs in by one class, named in <see cref="SessionFlows"/> by its kind of key. What it can rely on: every participant is opened with the
-/// same plan, all at once; a packet from one participant to another is held until <see cref="Takes"/> of that round have come for its receiver, then
-/// brought in one step, so steps of different receivers run side by side; the first packet for the coordinator ends the run. A protocol of two rounds
-/// in which everybody speaks to everybody answers <c>participants − 1</c> there, one with an aggregator picks the aggregator's place in
-/// <see cref="Choose"/>, and a participant that stays silent costs a try: the next one is chosen without it.
+/// A protocol plugs in by one class, named in <see cref="SessionFlows"/> by its kind of key. What it can rely on: every participant is
+/// opened with the same plan, all at once; a packet from one participant to another is held until <see cref="Takes"/> of that round have
+/// come for its receiver, then brought in one step, so steps of different receivers run side by side; the first packet for the coordinator
+/// ends the run. A protocol of two rounds in which everybody speaks to everybody answers <c>participants − 1</c> there, one with an
+/// aggregator picks the aggregator's place in <see cref="Choose"/>, and a participant that stays silent costs a try: the next one is chosen
+/// without it.
 /// </remarks>
 internal interface ISessionFlow
 {
@@ -32,7 +34,9 @@ internal interface ISessionFlow
     /// <summary>How many packets of a round a receiver's step takes.</summary>
     int Takes(byte round, int participants);
 
-    /// <summary>True for the participants that are brought the request of a prepared session before any packet of <see cref="RequestRound"/> exists.</summary>
+    /// <summary>
+    /// True for the participants that are brought the request of a prepared session before any packet of <see cref="RequestRound"/> exists.
+    /// </summary>
     bool BeginsRequest(int place, int participants);
 
     /// <summary>Works out what an order's session is to come to.</summary>

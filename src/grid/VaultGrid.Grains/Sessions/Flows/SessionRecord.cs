@@ -1,10 +1,12 @@
 namespace VaultGrid.Grains.Sessions;
 
 /// <summary>
-/// What went wrong so far. A node that does not answer, or can't take part now, is out; one that is accused, or may be the one that lies, is suspected,
-/// once for each time; a combination that an enclave's alarm blocks is closed. Immutable.
+/// What went wrong so far. A node that does not answer, or can't take part now, is out; one that is accused, or may be the one that lies,
+/// is suspected, once for each time; a combination that an enclave's alarm blocks is closed. Immutable.
 /// </summary>
-/// <remarks>An accusation names the smallest set that surely contains the culprit, so all of it is suspected, and other combinations narrow it.</remarks>
+/// <remarks>
+/// An accusation names the smallest set that surely contains the culprit, so all of it is suspected, and other combinations narrow it.
+/// </remarks>
 internal sealed class SessionRecord
 {
     private readonly ImmutableHashSet<NodeId> _out;
@@ -42,5 +44,6 @@ internal sealed class SessionRecord
     /// <summary>These nodes together are closed.</summary>
     public SessionRecord Closing(IEnumerable<NodeId> nodes) => new(_out, _suspicions, _closed.Add(NameOf(nodes)));
 
-    private static string NameOf(IEnumerable<NodeId> nodes) => string.Join(' ', nodes.Select(node => node.ToString()).Order(StringComparer.Ordinal));
+    private static string NameOf(IEnumerable<NodeId> nodes) =>
+        string.Join(' ', nodes.Select(node => node.ToString()).Order(StringComparer.Ordinal));
 }

@@ -13,7 +13,9 @@ public sealed class BridgeGateways : IClusterGateways
     }
 }
 
-/// <summary>One cluster of this grid, through its bridge. Steps of a session, which was let in as a whole, go straight to the enclaves.</summary>
+/// <summary>
+/// One cluster of this grid, through its bridge. Steps of a session, which was let in as a whole, go straight to the enclaves.
+/// </summary>
 internal sealed class BridgeGateway(IGrainFactory grains, IClusterBridgeGrain bridge) : IClusterGateway
 {
     /// <inheritdoc/>
@@ -25,7 +27,9 @@ internal sealed class BridgeGateway(IGrainFactory grains, IClusterBridgeGrain br
 
     /// <inheritdoc/>
     public async Task<Outcome<ImmutableArray<NodeId>>> GetHoldersAsync(Hash256 key, bool fresh, CancellationToken cancellationToken) =>
-        (await AskAsync(() => bridge.GetHoldersAsync(key, fresh, cancellationToken))).Then<ImmutableArray<NodeId>>(holders => holders.Nodes);
+        (await AskAsync(() => bridge.GetHoldersAsync(key, fresh, cancellationToken))).Then<ImmutableArray<NodeId>>(holders =>
+            holders.Nodes
+        );
 
     /// <inheritdoc/>
     public IEnclavePort Enclave(NodeId node) => new SessionPort(grains, node);

@@ -3,8 +3,8 @@ using VaultGrid.Enclave.Contracts;
 namespace VaultGrid.Grains.Sessions;
 
 /// <summary>
-/// The way from a coordinator to one cluster: its bridge in this grid, or a relay, or a channel of files where the cluster is in another. What goes
-/// through it is public or sealed, and nothing that comes back is believed before an enclave has checked it.
+/// The way from a coordinator to one cluster: its bridge in this grid, or a relay, or a channel of files where the cluster is in another.
+/// What goes through it is public or sealed, and nothing that comes back is believed before an enclave has checked it.
 /// </summary>
 public interface IClusterGateway
 {

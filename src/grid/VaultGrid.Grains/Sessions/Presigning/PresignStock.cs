@@ -1,6 +1,8 @@
 namespace VaultGrid.Grains.Sessions;
 
-/// <summary>Prepared sessions by combination, each handed out once, the oldest first. Pure but for what it holds; used on one activation's turns.</summary>
+/// <summary>
+/// Prepared sessions by combination, each handed out once, the oldest first. Pure but for what it holds; used on one activation's turns.
+/// </summary>
 internal sealed class PresignStock
 {
     private readonly List<(PreparedSession Session, DateTimeOffset Until)> _ready = [];
@@ -9,7 +11,8 @@ internal sealed class PresignStock
     public int Count => _ready.Count;
 
     /// <summary>How many there are for a combination.</summary>
-    public int CountOf(ImmutableArray<NodeId> participants) => _ready.Count(ready => ready.Session.Participants.SequenceEqual(participants));
+    public int CountOf(ImmutableArray<NodeId> participants) =>
+        _ready.Count(ready => ready.Session.Participants.SequenceEqual(participants));
 
     /// <summary>Adds one.</summary>
     public void Add(PreparedSession session, DateTimeOffset until) => _ready.Add((session, until));
@@ -18,7 +21,8 @@ internal sealed class PresignStock
     public PreparedSession? Take(ImmutableArray<NodeId> avoid)
     {
         var place = _ready.FindIndex(ready => !ready.Session.Participants.Any(avoid.Contains));
-        if (place < 0) return null;
+        if (place < 0)
+            return null;
         var session = _ready[place].Session;
         _ready.RemoveAt(place);
         return session;

@@ -4,18 +4,25 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <summary>
-/// Carries the messages of one ceremony between its members until the version is in force, and proposes to go on without whoever says nothing. It can lose messages or
-/// be slow, nothing else. A member that was away is opened again, and brought everything once more.
+/// Carries the messages of one ceremony between its members until the version is in force, and proposes to go on without whoever says
+/// nothing. It can lose messages or be slow, nothing else. A member that was away is opened again, and brought everything once more.
 /// </summary>
 /// <remarks>
-/// Members are asked in rounds where they keep pace: what they say is gathered for a moment, so that a round costs each of them one call. Runs on the turns of one activation.
+/// Members are asked in rounds where they keep pace: what they say is gathered for a moment, so that a round costs each of them one call.
+/// Runs on the turns of one activation.
 /// </remarks>
 /// <param name="desk">What ceremonies use.</param>
 /// <param name="grains">The enclaves.</param>
 /// <param name="plan">The plan.</param>
 /// <param name="opening">What members are opened with; its directory is filled in.</param>
 /// <param name="dealersFaulty">f of those who deal; the plan has that of those who receive.</param>
-internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory grains, CeremonyPlan plan, OpenCeremonyCall opening, int dealersFaulty)
+internal sealed partial class CeremonyCourier(
+    SharedKeyDesk desk,
+    IGrainFactory grains,
+    CeremonyPlan plan,
+    OpenCeremonyCall opening,
+    int dealersFaulty
+)
 {
     // So often a repair becomes quiet before it is tried with other helpers: one that lies or stalls among exactly f + 1 stops it.
     private const int RepairPatience = 3;
@@ -37,7 +44,8 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
     private bool _isNew;
 
     /// <summary>The members.</summary>
-    public ImmutableArray<CeremonyMember> Members { get; } = [.. plan.Members.Select((member, place) => new CeremonyMember((byte)place, member.Node))];
+    public ImmutableArray<CeremonyMember> Members { get; } =
+    [.. plan.Members.Select((member, place) => new CeremonyMember((byte)place, member.Node))];
 
     /// <summary>What a courier before this one proposed.</summary>
     public ProposedDealers Proposed { get; init; } = ProposedDealers.None;
@@ -64,10 +72,12 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
     private bool IsRepair => plan.Kind == CeremonyKind.Repair;
 
     /// <summary>True once the version is in force, or the share is there.</summary>
-    public bool IsDone => IsRepair ? Receivers.All(member => member.IsDone) : Certified is not null && Receivers.Count(member => member.IsDone) >= Quorum;
+    public bool IsDone =>
+        IsRepair ? Receivers.All(member => member.IsDone) : Certified is not null && Receivers.Count(member => member.IsDone) >= Quorum;
 
     /// <summary>The receivers that have sealed a share of a version, and wait for others of the same.</summary>
-    public IReadOnlyList<NodeId> Sealers => [.. Receivers.Where(member => member is { IsOpen: true, Stage: CeremonyStage.Voting }).Select(member => member.Node)];
+    public IReadOnlyList<NodeId> Sealers =>
+        [.. Receivers.Where(member => member is { IsOpen: true, Stage: CeremonyStage.Voting }).Select(member => member.Node)];
 
     /// <summary>Carries until everybody who answers is done.</summary>
     /// <param name="cancellationToken">Gives up.</param>
@@ -88,27 +98,38 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
     }
 
     /// <summary>
-    /// Why it can't reach its end any more: so many refuse that too few are left. Null while it can. Of the dealers a quorum has to deal, of old holders too: a resharing is bound to them
-    /// (<c>Dealing/SPEC.md</c>), whatever f of the new holders is.
+    /// Why it can't reach its end any more: so many refuse that too few are left. Null while it can. Of the dealers a quorum has to deal,
+    /// of old holders too: a resharing is bound to them (<c>Dealing/SPEC.md</c>), whatever f of the new holders is.
     /// </summary>
     public Refusal? WhyNot()
     {
         var refused = Members.Where(member => member.Refusal is { } refusal && !IsPassing(refusal.Code)).ToList();
         var dealers = plan.Dealers.Count(dealer => refused.TrueForAll(member => member.Place != dealer));
         var receivers = plan.Receivers.Count(receiver => refused.TrueForAll(member => member.Place != receiver));
-        var enough = IsRepair ? refused.Count == 0 : receivers >= Quorum && dealers >= DealerChoice.QuorumOf(plan.Dealers.Count, dealersFaulty);
+        var enough = IsRepair
+            ? refused.Count == 0
+            : receivers >= Quorum && dealers >= DealerChoice.QuorumOf(plan.Dealers.Count, dealersFaulty);
         return enough ? null : refused.GroupBy(member => member.Refusal!.Code).MaxBy(same => same.Count())?.First().Refusal;
     }
 
     /// <summary>Has every member give it up.</summary>
-    /// <returns>False where one is bound by it, or where holders that took part don't answer now, and may be, and too few others are left for another ceremony of the key.</returns>
+    /// <returns>
+    /// False where one is bound by it, or where holders that took part don't answer now, and may be, and too few others are left for
+    /// another ceremony of the key.
+    /// </returns>
     public async Task<bool> CloseAsync(CancellationToken cancellationToken)
     {
-        foreach (var member in Members.Where(member => !member.IsDone && member.Refusal is null && (member.Stage is null || !member.IsOpen)))
+        foreach (
+            var member in Members.Where(member => !member.IsDone && member.Refusal is null && (member.Stage is null || !member.IsOpen))
+        )
             Blames.Add(member.Node, RefusalCode.EnclaveDetached.Name());
-        var closed = await Task.WhenAll(Members.Select(member => desk.AskAsync(grains, member.Node, new CloseCeremonyCall(plan.Id), cancellationToken)));
-        if (closed.Any(outcome => outcome.Refusal?.Code == RefusalCode.StateConflict)) return false;
-        if (plan.Kind is CeremonyKind.Generate or CeremonyKind.Repair) return true;
+        var closed = await Task.WhenAll(
+            Members.Select(member => desk.AskAsync(grains, member.Node, new CloseCeremonyCall(plan.Id), cancellationToken))
+        );
+        if (closed.Any(outcome => outcome.Refusal?.Code == RefusalCode.StateConflict))
+            return false;
+        if (plan.Kind is CeremonyKind.Generate or CeremonyKind.Repair)
+            return true;
         var free = plan.Dealers.Count(place => closed[place].Refusal is null || (_isNew && Members[place].Stage is null));
         return free >= DealerChoice.QuorumOf(plan.Dealers.Count, dealersFaulty);
     }
@@ -119,43 +140,64 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
         _isNew = areKeysFresh;
 
         // Of a plan that isn't new another courier may have opened the parts, before members lost their session keys.
-        foreach (var member in Members) (member.WasOpened, member.MayHaveVoted) = (!_isNew, !Proposed.Version.IsEmpty);
+        foreach (var member in Members)
+            (member.WasOpened, member.MayHaveVoted) = (!_isNew, !Proposed.Version.IsEmpty);
         Recall(CeremonyMinutes.Of(Proposed.Minutes.Span));
         await LearnKeysAsync(anew: !areKeysFresh, cancellationToken);
         var quiet = false;
         while (!cancellationToken.IsCancellationRequested)
         {
-            if (IsDone && (quiet || Members.All(member => member.IsDone || member.IsResting))) return true;
+            if (IsDone && (quiet || Members.All(member => member.IsDone || member.IsResting)))
+                return true;
 
             // The version is in force: whoever does not get there by messages learns it from its certificate.
-            if (quiet && Certified is not null) return true;
-            if (WhyNot() is not null) return Certified is not null;
-            foreach (var member in Members.Where(NeedsCall).ToList()) Begin(member, cancellationToken);
+            if (quiet && Certified is not null)
+                return true;
+            if (WhyNot() is not null)
+                return Certified is not null;
+            foreach (var member in Members.Where(NeedsCall).ToList())
+                Begin(member, cancellationToken);
             quiet = await BecomesQuietAsync(cancellationToken);
-            if (!quiet) continue;
+            if (!quiet)
+                continue;
             await LearnKeysAsync(anew: true, cancellationToken);
-            if (CatchUp is not null && Members.Any(member => member.Refusal?.Code is RefusalCode.StateConflict or RefusalCode.KeyUnknown)) await CatchUp();
+            if (CatchUp is not null && Members.Any(member => member.Refusal?.Code is RefusalCode.StateConflict or RefusalCode.KeyUnknown))
+                await CatchUp();
             Propose(cancellationToken);
-            if (_proposals is not null && Remember is not null) await Remember(_proposals.Now with { Minutes = new CeremonyMinutes([.. _keys.Values], _post.Public).ToBytes() });
-            if (IsRepair && ++_quiet > RepairPatience) return false;
+            if (_proposals is not null && Remember is not null)
+                await Remember(_proposals.Now with { Minutes = new CeremonyMinutes([.. _keys.Values], _post.Public).ToBytes() });
+            if (IsRepair && ++_quiet > RepairPatience)
+                return false;
         }
 
         return IsDone || Certified is not null;
     }
 
-    private static bool IsPassing(RefusalCode code) => code is
-        RefusalCode.EnclaveDetached or RefusalCode.EnclaveBusy or RefusalCode.SessionUnknown or RefusalCode.PhaseRefused or RefusalCode.RevocationsOverdue or RefusalCode.RevocationsMissing;
+    private static bool IsPassing(RefusalCode code) =>
+        code
+            is RefusalCode.EnclaveDetached
+                or RefusalCode.EnclaveBusy
+                or RefusalCode.SessionUnknown
+                or RefusalCode.PhaseRefused
+                or RefusalCode.RevocationsOverdue
+                or RefusalCode.RevocationsMissing;
 
     private bool NeedsCall(CeremonyMember member)
     {
-        if (member.IsBusy || member.IsResting) return false;
-        if (!member.IsOpen) return MayOpen(member);
-        return member.Proposal.Kind != CeremonyProposalKind.None || member.Told < _directory.Count
+        if (member.IsBusy || member.IsResting)
+            return false;
+        if (!member.IsOpen)
+            return MayOpen(member);
+        return member.Proposal.Kind != CeremonyProposalKind.None
+            || member.Told < _directory.Count
             || _post.For(member.Place, member.Brought, 1).Messages.Count > 0;
     }
 
-    // Old holders deal as soon as they are opened, and in no other resharing from then on: so not before a quorum of new ones has agreed to take part.
-    private bool MayOpen(CeremonyMember member) => plan.Kind != CeremonyKind.Reshare || !plan.Dealers.Contains(member.Place)
+    // Old holders deal as soon as they are opened, and in no other resharing from then on: so not before a quorum of new ones has agreed to
+    // take part.
+    private bool MayOpen(CeremonyMember member) =>
+        plan.Kind != CeremonyKind.Reshare
+        || !plan.Dealers.Contains(member.Place)
         || Receivers.Count(receiver => receiver.IsOpen || plan.Dealers.Contains(receiver.Place)) >= Quorum;
 
     private void Begin(CeremonyMember member, CancellationToken cancellationToken)
@@ -164,9 +206,10 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
         _underWay.Add(AskAsync(member, cancellationToken), member);
     }
 
-    // The first answer is followed by a moment in which the others may come, as long again as it took where that is more: whoever is asked with half the messages is asked twice.
-    // Then whoever is idle is asked again. True once it is quiet: all that was said has been brought to all and answered, at once the first time since anything new was said; where
-    // somebody does not answer, nothing came for as long as one waits.
+    // The first answer is followed by a moment in which the others may come, as long again as it took where that is more: whoever is asked
+    // with half the messages is asked twice.
+    // Then whoever is idle is asked again. True once it is quiet: all that was said has been brought to all and answered, at once the first
+    // time since anything new was said; where somebody does not answer, nothing came for as long as one waits.
     private async Task<bool> BecomesQuietAsync(CancellationToken cancellationToken)
     {
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -175,20 +218,29 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
         var (news, isQuiet, asked) = (false, false, desk.Time.GetTimestamp());
         while (true)
         {
-            if (_underWay.Count == 0 && (news || Members.Any(NeedsCall))) break;
+            if (_underWay.Count == 0 && (news || Members.Any(NeedsCall)))
+                break;
             isQuiet = _underWay.Count == 0 && _hasNews && !Members.Any(member => member.IsResting);
-            if (isQuiet) break;
+            if (isQuiet)
+                break;
             var waits = _underWay.Keys.Append(patience);
-            if (gathering is not null) waits = waits.Append(gathering);
+            if (gathering is not null)
+                waits = waits.Append(gathering);
             var first = await Task.WhenAny(waits);
-            if (first == gathering) break;
+            if (first == gathering)
+                break;
             isQuiet = first == patience && !news;
-            if (first == patience) break;
+            if (first == patience)
+                break;
             _underWay.Remove(first, out var member);
             news |= await (Task<bool>)first;
             _hasNews |= news;
             member!.IsBusy = false;
-            gathering ??= Task.Delay(TimeSpan.FromTicks(Math.Clamp(desk.Time.GetElapsedTime(asked).Ticks, _gathering.Ticks, LongestGathering.Ticks)), desk.Time, enough.Token);
+            gathering ??= Task.Delay(
+                TimeSpan.FromTicks(Math.Clamp(desk.Time.GetElapsedTime(asked).Ticks, _gathering.Ticks, LongestGathering.Ticks)),
+                desk.Time,
+                enough.Token
+            );
         }
 
         await enough.CancelAsync();
@@ -198,11 +250,13 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
 
     private async Task<bool> AskAsync(CeremonyMember member, CancellationToken cancellationToken)
     {
-        if (!member.IsOpen && !await ReadyAsync(member, cancellationToken)) return false;
+        if (!member.IsOpen && !await ReadyAsync(member, cancellationToken))
+            return false;
         Outcome<CeremonyAnswer> outcome;
         if (!member.IsOpen)
         {
-            // Where it was opened before, and the answer got lost, it passes over what comes with this one: the next step brings it all session keys again.
+            // Where it was opened before, and the answer got lost, it passes over what comes with this one: the next step brings it all
+            // session keys again.
             member.Told = member.WasOpened ? 0 : _directory.Count;
             member.WasOpened = true;
             outcome = await desk.AskAsync(grains, member.Node, opening with { Directory = [.. _keys.Values] }, cancellationToken);
@@ -213,11 +267,18 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
             var (proposal, told) = (member.Proposal, member.Told);
             member.MayHaveVoted |= proposal.Kind == CeremonyProposalKind.Version;
             (member.Brought, member.Told, member.Proposal) = (brought, _directory.Count, CeremonyProposal.None);
-            outcome = await desk.AskAsync(grains, member.Node, new StepCeremonyCall(plan.Id, messages, told == 0 ? [.. _keys.Values] : [.. _directory.Skip(told)], proposal), cancellationToken);
+            outcome = await desk.AskAsync(
+                grains,
+                member.Node,
+                new StepCeremonyCall(plan.Id, messages, told == 0 ? [.. _keys.Values] : [.. _directory.Skip(told)], proposal),
+                cancellationToken
+            );
         }
 
-        if (outcome.Is(out var answer, out var refusal) || (answer = await FinishedAsync(member, refusal, cancellationToken)) is not null) return Take(member, answer);
-        if (refusal.Code == RefusalCode.EnclaveFault) Blames.Add(member.Node, Malformed);
+        if (outcome.Is(out var answer, out var refusal) || (answer = await FinishedAsync(member, refusal, cancellationToken)) is not null)
+            return Take(member, answer);
+        if (refusal.Code == RefusalCode.EnclaveFault)
+            Blames.Add(member.Node, Malformed);
         (member.IsOpen, member.Brought, member.Answered, member.IsResting) = (false, 0, 0, true);
         member.Refusal = refusal;
         return false;
@@ -230,27 +291,42 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
         (member.Answered, member.MayHaveVoted) = (member.Brought, false);
         var (isNew, isWrong) = _post.Take(member.Place, answer.Messages);
         news |= isNew;
-        if (isWrong) Blames.Add(member.Node, Malformed);
+        if (isWrong)
+            Blames.Add(member.Node, Malformed);
         Disbelieved(member, isQuiet: false);
         foreach (var fault in answer.Faults.Where(fault => fault.Place < Members.Length))
             Blames.Add(Members[fault.Place].Node, fault.Check, member.Node, fault.Evidence.Count > 0);
 
         // A repair makes no version: what its receiver tells of is the one in force.
-        if (plan.Kind == CeremonyKind.Repair || answer.Certified is not { } certified || Certified is not null) return news;
+        if (plan.Kind == CeremonyKind.Repair || answer.Certified is not { } certified || Certified is not null)
+            return news;
 
         // Whoever tells of a version or of the key's evidence is believed as little as in everything else.
-        var voted = VotedVersion.Of(certified, [.. plan.Receivers.Select(place => plan.Members[place])], Quorum, _trusted, desk.Authorities.Certificates, desk.Time.GetUtcNow());
-        var isTrue = voted is not null && answer.Evidence is { } evidence && Hash256.Of("birth-record", evidence.Birth.Document.Span) == certified.Version.Key
+        var voted = VotedVersion.Of(
+            certified,
+            [.. plan.Receivers.Select(place => plan.Members[place])],
+            Quorum,
+            _trusted,
+            desk.Authorities.Certificates,
+            desk.Time.GetUtcNow()
+        );
+        var isTrue =
+            voted is not null
+            && answer.Evidence is { } evidence
+            && Hash256.Of("birth-record", evidence.Birth.Document.Span) == certified.Version.Key
             && (plan.Kind != CeremonyKind.Generate || IsWitness(member, evidence));
-        if (isTrue) (Certified, Evidence) = (voted, answer.Evidence);
-        else Blames.Add(member.Node, "version");
+        if (isTrue)
+            (Certified, Evidence) = (voted, answer.Evidence);
+        else
+            Blames.Add(member.Node, "version");
         return true;
     }
 
     // Whoever lost its session key in a restart has another one, and others seal to that what they said before.
     private async Task<bool> ReadyAsync(CeremonyMember member, CancellationToken cancellationToken)
     {
-        if (member.Stage is null && member.Refusal is null && _keys.ContainsKey(member.Node)) return true;
+        if (member.Stage is null && member.Refusal is null && _keys.ContainsKey(member.Node))
+            return true;
         desk.Keys.Forget(member.Node);
         var said = await desk.SessionKeyAsync(grains, member.Node, cancellationToken);
         if (!said.Is(out var statement, out var refusal))
@@ -268,25 +344,30 @@ internal sealed partial class CeremonyCourier(SharedKeyDesk desk, IGrainFactory 
     {
         if (anew)
         {
-            foreach (var member in Members) desk.Keys.Forget(member.Node);
+            foreach (var member in Members)
+                desk.Keys.Forget(member.Node);
         }
 
         var told = await Task.WhenAll(Members.Select(member => desk.SessionKeyAsync(grains, member.Node, cancellationToken)));
         foreach (var (member, said) in Members.Zip(told))
         {
-            if (said.Is(out var statement, out var refusal)) Know(member, statement);
-            else if (!member.IsOpen) (member.Refusal, member.IsResting) = (refusal, true);
+            if (said.Is(out var statement, out var refusal))
+                Know(member, statement);
+            else if (!member.IsOpen)
+                (member.Refusal, member.IsResting) = (refusal, true);
         }
     }
 
     private void Know(CeremonyMember member, SignedStatement statement)
     {
         var isNew = !_keys.TryGetValue(member.Node, out var known);
-        if (!isNew && PublicBytes.Equal(known!.Statement.Span, statement.Statement.Span)) return;
+        if (!isNew && PublicBytes.Equal(known!.Statement.Span, statement.Statement.Span))
+            return;
         _keys[member.Node] = statement;
         _directory.Add(statement);
 
         // It was restarted, perhaps between two calls of which none failed, and has forgotten what it had not written down.
-        if (!isNew && !member.IsDone) (member.Brought, member.Answered, member.Told) = (0, 0, 0);
+        if (!isNew && !member.IsDone)
+            (member.Brought, member.Answered, member.Told) = (0, 0, 0);
     }
 }

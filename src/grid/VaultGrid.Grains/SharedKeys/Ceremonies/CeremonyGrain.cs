@@ -2,9 +2,15 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Grains.SharedKeys;
 
-/// <summary>One ceremony. Its plan is written down before any enclave hears of it; a reminder brings it back after a silo's death, and enclaves then say again what they said.</summary>
-internal sealed partial class CeremonyGrain(
-    [Kept("ceremony")] Kept<CeremonyState> kept, SharedKeyDesk desk, ILogger<CeremonyGrain> logger) : Grain, ICeremonyGrain, IRemindable, IDisposable
+/// <summary>
+/// One ceremony. Its plan is written down before any enclave hears of it; a reminder brings it back after a silo's death, and enclaves then
+/// say again what they said.
+/// </summary>
+internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyState> kept, SharedKeyDesk desk, ILogger<CeremonyGrain> logger)
+    : Grain,
+        ICeremonyGrain,
+        IRemindable,
+        IDisposable
 {
     private const string Resume = "resume";
     private const int RepairTries = 3;
@@ -16,7 +22,8 @@ internal sealed partial class CeremonyGrain(
     private readonly CancellationTokenSource _stopping = new();
     private Task? _running;
 
-    // A new key is in force and its grain has written it down: whoever asked for it doesn't wait until its ceremony's end is written, too. Who asks the members again hears of it from them.
+    // A new key is in force and its grain has written it down: whoever asked for it doesn't wait until its ceremony's end is written, too.
+    // Who asks the members again hears of it from them.
     private readonly TaskCompletionSource _isMade = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private CeremonyReport? _made;
     private CeremonyCourier? _courier;
@@ -31,16 +38,27 @@ internal sealed partial class CeremonyGrain(
         var outcome = await RunOnceAsync(order, cancellationToken);
 
         // A repair that one of its helpers stopped goes on with others at once.
-        for (var again = 0; again < RepairTries && order.Kind == CeremonyKinds.Repair && outcome.Value?.State == CeremonyReport.Failed && !kept.State.Avoid.IsEmpty; again++)
+        for (
+            var again = 0;
+            again < RepairTries
+                && order.Kind == CeremonyKinds.Repair
+                && outcome.Value?.State == CeremonyReport.Failed
+                && !kept.State.Avoid.IsEmpty;
+            again++
+        )
             outcome = await RunOnceAsync(order, cancellationToken);
         return outcome;
     }
 
     private async Task<Answer<CeremonyReport>> RunOnceAsync(CeremonyOrder order, CancellationToken cancellationToken)
     {
-        if (kept.State.Report is null || (HasEnded && MayRepeat(kept.State.Report, order) && !await IsRepairedAsync(order, cancellationToken)))
+        if (
+            kept.State.Report is null
+            || (HasEnded && MayRepeat(kept.State.Report, order) && !await IsRepairedAsync(order, cancellationToken))
+        )
         {
-            if (await BeginAsync(order, cancellationToken) is { } refusal) return refusal;
+            if (await BeginAsync(order, cancellationToken) is { } refusal)
+                return refusal;
         }
 
         if (!HasEnded)
@@ -52,14 +70,20 @@ internal sealed partial class CeremonyGrain(
         return Current();
     }
 
-    public Task<Answer<CeremonyReport>> GetAsync(CancellationToken cancellationToken) => Task.FromResult<Answer<CeremonyReport>>(
-        kept.State.Report is null ? new Refusal(RefusalCode.SessionUnknown, $"the grid has no ceremony {this.GetPrimaryKeyString()}") : Current());
+    public Task<Answer<CeremonyReport>> GetAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<Answer<CeremonyReport>>(
+            kept.State.Report is null
+                ? new Refusal(RefusalCode.SessionUnknown, $"the grid has no ceremony {this.GetPrimaryKeyString()}")
+                : Current()
+        );
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
         _isRemembered = true;
-        if (kept.State.Report is null || HasEnded) await ForgetAsync();
-        else _ = UnderWay.Share(ref _running, DriveAsync);
+        if (kept.State.Report is null || HasEnded)
+            await ForgetAsync();
+        else
+            _ = UnderWay.Share(ref _running, DriveAsync);
     }
 
     public override async Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
@@ -71,22 +95,27 @@ internal sealed partial class CeremonyGrain(
     public void Dispose() => _stopping.Dispose();
 
     // A share can be lost twice; what failed may succeed once whoever was away is back. What was done stays done.
-    private static bool MayRepeat(CeremonyReport ended, CeremonyOrder order) => ended.State == CeremonyReport.Failed || order.Kind == CeremonyKinds.Repair;
+    private static bool MayRepeat(CeremonyReport ended, CeremonyOrder order) =>
+        ended.State == CeremonyReport.Failed || order.Kind == CeremonyKinds.Repair;
 
     // Who asks while another has the same share repaired hears how that went.
     private async Task<bool> IsRepairedAsync(CeremonyOrder order, CancellationToken cancellationToken) =>
-        order is { Kind: CeremonyKinds.Repair, Key: { } key, Node: { } node } && kept.State.Report is { State: CeremonyReport.Done }
-        && (await desk.ShareAsync(GrainFactory, node, key, cancellationToken)).Is(out var said, out _) && said.State == ShareState.Held
+        order is { Kind: CeremonyKinds.Repair, Key: { } key, Node: { } node }
+        && kept.State.Report is { State: CeremonyReport.Done }
+        && (await desk.ShareAsync(GrainFactory, node, key, cancellationToken)).Is(out var said, out _)
+        && said.State == ShareState.Held
         && said.Certified.Version.Hash() == CeremonyPlan.Parse(kept.State.Plan.Span).Value.Version;
 
     // A plan that members are bound by is taken as they have it: any other would be refused.
-    private async Task<Outcome<(CeremonyPlan Plan, byte[] Document)>> PlanAsync(CeremonyOrder order, CancellationToken cancellationToken) => order.Plan.IsEmpty
-        ? await new CeremonyPlanning(desk, GrainFactory).PlanAsync(order, kept.State.Avoid, cancellationToken)
-        : CeremonyPlan.Parse(order.Plan.Span).Then<(CeremonyPlan, byte[])>(plan => (plan, order.Document.ToArray()));
+    private async Task<Outcome<(CeremonyPlan Plan, byte[] Document)>> PlanAsync(CeremonyOrder order, CancellationToken cancellationToken) =>
+        order.Plan.IsEmpty
+            ? await new CeremonyPlanning(desk, GrainFactory).PlanAsync(order, kept.State.Avoid, cancellationToken)
+            : CeremonyPlan.Parse(order.Plan.Span).Then<(CeremonyPlan, byte[])>(plan => (plan, order.Document.ToArray()));
 
     private async Task<Refusal?> BeginAsync(CeremonyOrder order, CancellationToken cancellationToken)
     {
-        if (!(await PlanAsync(order, cancellationToken)).Is(out var planned, out var refusal)) return refusal;
+        if (!(await PlanAsync(order, cancellationToken)).Is(out var planned, out var refusal))
+            return refusal;
         var report = new CeremonyReport
         {
             Ceremony = Hash256.Parse(this.GetPrimaryKeyString()),
@@ -98,13 +127,26 @@ internal sealed partial class CeremonyGrain(
             Members = [.. planned.Plan.Members.Select(member => new CeremonyMemberReport(member.Node, ""))],
         };
         await Task.WhenAll(
-            kept.WriteAsync(state => state with { Order = order, Plan = planned.Plan.ToBytes(), Document = planned.Document, Report = report, Proposed = null }, cancellationToken),
-            AskForKeysAsync(planned.Plan, cancellationToken));
+            kept.WriteAsync(
+                state =>
+                    state with
+                    {
+                        Order = order,
+                        Plan = planned.Plan.ToBytes(),
+                        Document = planned.Document,
+                        Report = report,
+                        Proposed = null,
+                    },
+                cancellationToken
+            ),
+            AskForKeysAsync(planned.Plan, cancellationToken)
+        );
         _areKeysFresh = order.Plan.IsEmpty;
         return null;
     }
 
-    // While the plan is written down: the members' session keys, which the courier begins with. Of one that lost its key meanwhile the courier hears when it becomes quiet.
+    // While the plan is written down: the members' session keys, which the courier begins with. Of one that lost its key meanwhile the
+    // courier hears when it becomes quiet.
     private async Task AskForKeysAsync(CeremonyPlan plan, CancellationToken cancellationToken)
     {
         await Task.WhenAll(plan.Members.Select(member => desk.SessionKeyAsync(GrainFactory, member.Node, cancellationToken)));
@@ -112,20 +154,34 @@ internal sealed partial class CeremonyGrain(
 
     private CeremonyReport Current()
     {
-        if (_made is { } made) return made;
+        if (_made is { } made)
+            return made;
         var report = kept.State.Report!;
-        if (HasEnded || _courier is not { } courier) return report;
-        return report with { Members = MembersOf(courier), Blamed = courier.Blames.ToReports(), Elapsed = desk.Time.GetUtcNow() - report.Started };
+        if (HasEnded || _courier is not { } courier)
+            return report;
+        return report with
+        {
+            Members = MembersOf(courier),
+            Blamed = courier.Blames.ToReports(),
+            Elapsed = desk.Time.GetUtcNow() - report.Started,
+        };
     }
 
     private static ImmutableArray<CeremonyMemberReport> MembersOf(CeremonyCourier courier) =>
-        [.. courier.Members.Select(member => new CeremonyMemberReport(member.Node, member.Stage is { } stage ? stage.ToString().ToLowerInvariant() : ""))];
+        [
+            .. courier.Members.Select(member => new CeremonyMemberReport(
+                member.Node,
+                member.Stage is { } stage ? stage.ToString().ToLowerInvariant() : ""
+            )),
+        ];
 
     private async Task DriveAsync()
     {
         // Most ceremonies are over in milliseconds; only one that is not has to be found again by a reminder.
         _awake ??= this.RegisterGrainTimer(
-            RememberAsync, new GrainTimerCreationOptions(desk.Options.CeremonyPatience, GoingOn) { KeepAlive = true, Interleave = true });
+            RememberAsync,
+            new GrainTimerCreationOptions(desk.Options.CeremonyPatience, GoingOn) { KeepAlive = true, Interleave = true }
+        );
         try
         {
             await DriveToEndAsync();
@@ -142,7 +198,8 @@ internal sealed partial class CeremonyGrain(
         }
     }
 
-    // The reminder brings it back, once the state can be written again; where the reminder can't be written either, whoever asks for the ceremony again.
+    // The reminder brings it back, once the state can be written again; where the reminder can't be written either, whoever asks for the
+    // ceremony again.
     private async Task ResumeLaterAsync()
     {
         try
@@ -157,15 +214,22 @@ internal sealed partial class CeremonyGrain(
 
     private async Task RememberAsync(CancellationToken cancellationToken)
     {
-        if (HasEnded) return;
+        if (HasEnded)
+            return;
         if (_courier is { } courier && logger.IsEnabled(LogLevel.Information))
         {
-            var stages = string.Join(", ", courier.Members.Select(member => $"{member.Node} {member.Stage?.ToString().ToLowerInvariant() ?? "silent"}{(member.Refusal is { } why ? $" ({why.Code.Name()})" : "")}"));
+            var stages = string.Join(
+                ", ",
+                courier.Members.Select(member =>
+                    $"{member.Node} {member.Stage?.ToString().ToLowerInvariant() ?? "silent"}{(member.Refusal is { } why ? $" ({why.Code.Name()})" : "")}"
+                )
+            );
             var (report, elapsed) = (kept.State.Report!, (desk.Time.GetUtcNow() - kept.State.Report!.Started).TotalMilliseconds);
             LogGoesOn(logger, report.Ceremony, report.Kind, elapsed, stages);
         }
 
-        if (_isRemembered) return;
+        if (_isRemembered)
+            return;
         await this.RegisterOrUpdateReminder(Resume, ReminderPeriod, ReminderPeriod, cancellationToken);
         _isRemembered = true;
     }
@@ -179,11 +243,22 @@ internal sealed partial class CeremonyGrain(
         {
             Proposed = state.Proposed ?? ProposedDealers.None,
             CatchUp = plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare ? () => CatchUpAsync(order) : null,
-            Remember = proposed => kept.WriteAsync(known => proposed.IsSame(known.Proposed ?? ProposedDealers.None) ? known : known with { Proposed = proposed }, CancellationToken.None),
+            Remember = proposed =>
+                kept.WriteAsync(
+                    known => proposed.IsSame(known.Proposed ?? ProposedDealers.None) ? known : known with { Proposed = proposed },
+                    CancellationToken.None
+                ),
         };
         if (plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare && await OtherInTurnAsync(order) is { } other)
         {
-            await kept.WriteAsync(known => known with { Report = known.Report! with { State = CeremonyReport.Failed, Refusal = Refused.Of(IsBehind), Before = [other] } }, CancellationToken.None);
+            await kept.WriteAsync(
+                known =>
+                    known with
+                    {
+                        Report = known.Report! with { State = CeremonyReport.Failed, Refusal = Refused.Of(IsBehind), Before = [other] },
+                    },
+                CancellationToken.None
+            );
             await ForgetAsync();
             return;
         }
@@ -195,10 +270,13 @@ internal sealed partial class CeremonyGrain(
         var areKeysFresh = _areKeysFresh;
         _areKeysFresh = false;
         var done = await courier.RunAsync(either.Token, areKeysFresh);
-        if (_stopping.IsCancellationRequested && !done) return;
+        if (_stopping.IsCancellationRequested && !done)
+            return;
 
-        if (done) await DoneAsync(courier, plan, order);
-        else await FailAsync(courier, plan);
+        if (done)
+            await DoneAsync(courier, plan, order);
+        else
+            await FailAsync(courier, plan);
     }
 
     // Holders that vote in one and deal their old shares in another are bound by both for good, and neither ends.
@@ -218,20 +296,31 @@ internal sealed partial class CeremonyGrain(
 
     // A resharing's old holders have an f of their own: it stands in the version that new holders are brought.
     private static int DealersFaulty(CeremonyPlan plan, ReadOnlyMemory<byte> document) =>
-        plan.Kind == CeremonyKind.Reshare && EnclaveDocuments.ForNewHolder(document.Span).Is(out var current, out _) ? current.Version.Faulty : plan.Faulty;
+        plan.Kind == CeremonyKind.Reshare && EnclaveDocuments.ForNewHolder(document.Span).Is(out var current, out _)
+            ? current.Version.Faulty
+            : plan.Faulty;
 
     private async Task DoneAsync(CeremonyCourier courier, CeremonyPlan plan, CeremonyOrder order)
     {
-        var report = kept.State.Report! with { State = CeremonyReport.Done, Key = plan.Kind == CeremonyKind.Generate ? courier.Certified!.Version.Key : plan.Key };
+        var report = kept.State.Report! with
+        {
+            State = CeremonyReport.Done,
+            Key = plan.Kind == CeremonyKind.Generate ? courier.Certified!.Version.Key : plan.Key,
+        };
         if (courier.Certified is { } certified)
         {
             report = report with { Version = certified.Version.Number };
             var learn = new LearnSharedKey(
-                EnclaveDocuments.Of(certified), courier.Evidence is { } evidence ? EnclaveDocuments.Of(evidence) : default, order.Kind,
-                order.Kind == CeremonyKinds.Reshare ? order.Request : default, order.Kind == CeremonyKinds.Reshare ? order.Approvals : []);
+                EnclaveDocuments.Of(certified),
+                courier.Evidence is { } evidence ? EnclaveDocuments.Of(evidence) : default,
+                order.Kind,
+                order.Kind == CeremonyKinds.Reshare ? order.Request : default,
+                order.Kind == CeremonyKinds.Reshare ? order.Approvals : []
+            );
             var key = GrainFactory.GetGrain<ISharedKeyGrain>(certified.Version.Key.ToString());
             await key.LearnAsync(learn, CancellationToken.None);
-            if (!courier.Members.All(member => member.IsDone)) _ = key.TendAsync(CancellationToken.None);
+            if (!courier.Members.All(member => member.IsDone))
+                _ = key.TendAsync(CancellationToken.None);
         }
 
         await EndAsync(courier, report, kept.State.Avoid);
@@ -240,46 +329,80 @@ internal sealed partial class CeremonyGrain(
     private async Task FailAsync(CeremonyCourier courier, CeremonyPlan plan)
     {
         var isFree = await courier.CloseAsync(CancellationToken.None);
-        ImmutableArray<CeremonyOrder> before = plan.Kind == CeremonyKind.Repair ? [] : await CeremonyTurn.BeforeAsync(
-            desk, GrainFactory, plan, kept.State.Order!.Request, courier.Members.Where(member => member.Refusal?.Code == RefusalCode.StateConflict).Select(member => member.Node));
+        ImmutableArray<CeremonyOrder> before =
+            plan.Kind == CeremonyKind.Repair
+                ? []
+                : await CeremonyTurn.BeforeAsync(
+                    desk,
+                    GrainFactory,
+                    plan,
+                    kept.State.Order!.Request,
+                    courier.Members.Where(member => member.Refusal?.Code == RefusalCode.StateConflict).Select(member => member.Node)
+                );
 
-        // Whoever has voted, or dealt its share, can't go back, since others may build on it: the same plan is carried on, by the reminder and by whoever asks for the key or name again.
-        if (!isFree && !await IsOverAsync(courier, plan, before)) return;
-        var refusal = courier.WhyNot() ?? new Refusal(RefusalCode.SessionAborted, "too few members did their part in time; who is missing is named");
+        // Whoever has voted, or dealt its share, can't go back, since others may build on it: the same plan is carried on, by the reminder
+        // and by whoever asks for the key or name again.
+        if (!isFree && !await IsOverAsync(courier, plan, before))
+            return;
+        var refusal = courier.WhyNot()
+            ?? new Refusal(RefusalCode.SessionAborted, "too few members did their part in time; who is missing is named");
         var avoid = plan.Kind == CeremonyKind.Repair ? Avoid(courier, plan) : kept.State.Avoid;
-        await EndAsync(courier, kept.State.Report! with { State = CeremonyReport.Failed, Refusal = Refused.Of(refusal), Before = before }, avoid);
+        await EndAsync(
+            courier,
+            kept.State.Report! with
+            {
+                State = CeremonyReport.Failed,
+                Refusal = Refused.Of(refusal),
+                Before = before,
+            },
+            avoid
+        );
     }
 
-    // Where too few are left since others are bound by another ceremony neither can end: that one goes, or this one. True where it is this one.
+    // Where too few are left since others are bound by another ceremony neither can end: that one goes, or this one. True where it is this
+    // one.
     private async Task<bool> IsOverAsync(CeremonyCourier courier, CeremonyPlan plan, ImmutableArray<CeremonyOrder> before)
     {
         var state = kept.State;
         var opening = OpeningOf(state.Order! with { Plan = state.Plan, Document = state.Document });
-        var isDivided = plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare && courier.WhyNot() is null
-            ? await CeremonyWithdrawal.IsDividedAsync(desk, GrainFactory, opening, courier.Sealers, CancellationToken.None)
-            : !before.IsEmpty;
+        var isDivided =
+            plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare && courier.WhyNot() is null
+                ? await CeremonyWithdrawal.IsDividedAsync(desk, GrainFactory, opening, courier.Sealers, CancellationToken.None)
+                : !before.IsEmpty;
         foreach (var other in before.Where(order => isDivided && !PublicBytes.Equal(order.Request.Span, opening.Request.Span)))
         {
-            if (!await CeremonyWithdrawal.EndAsync(desk, GrainFactory, OpeningOf(other), CancellationToken.None)) continue;
+            if (!await CeremonyWithdrawal.EndAsync(desk, GrainFactory, OpeningOf(other), CancellationToken.None))
+                continue;
             await DriveToEndAsync();
             return false;
         }
 
-        if (isDivided && await CeremonyWithdrawal.EndAsync(desk, GrainFactory, opening, CancellationToken.None)) return true;
+        if (isDivided && await CeremonyWithdrawal.EndAsync(desk, GrainFactory, opening, CancellationToken.None))
+            return true;
         await ResumeLaterAsync();
         return false;
     }
 
     private static OpenCeremonyCall OpeningOf(CeremonyOrder order) =>
-        new(order.Plan, [], order.Request, [.. order.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))], order.Document);
+        new(
+            order.Plan,
+            [],
+            order.Request,
+            [.. order.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))],
+            order.Document
+        );
 
     // Who failed last is asked last: an honest helper that was away once comes before one that fails every time.
     private ImmutableArray<NodeId> Avoid(CeremonyCourier courier, CeremonyPlan plan)
     {
         ImmutableArray<NodeId> now =
         [
-            .. courier.Members.Where(member => member.Refusal is not null).Select(member => member.Node).Concat(courier.Blames.ToReports().Select(blame => blame.Node))
-                .Where(node => node != plan.Members[0].Node).Distinct(),
+            .. courier
+                .Members.Where(member => member.Refusal is not null)
+                .Select(member => member.Node)
+                .Concat(courier.Blames.ToReports().Select(blame => blame.Node))
+                .Where(node => node != plan.Members[0].Node)
+                .Distinct(),
         ];
         return [.. kept.State.Avoid.Except(now), .. now];
     }
@@ -287,9 +410,16 @@ internal sealed partial class CeremonyGrain(
     private async Task EndAsync(CeremonyCourier courier, CeremonyReport report, ImmutableArray<NodeId> avoid)
     {
         // Who did its part in the end was slow, at most.
-        foreach (var member in courier.Members.Where(member => member.IsDone)) courier.Blames.Forget(member.Node, CeremonyCourier.Silent);
-        foreach (var absent in courier.Members.Where(member => member.Stage is null)) courier.Blames.Add(absent.Node, absent.Refusal?.Code.Name() ?? RefusalCode.EnclaveDetached.Name());
-        report = report with { Members = MembersOf(courier), Blamed = courier.Blames.ToReports(), Elapsed = desk.Time.GetUtcNow() - report.Started };
+        foreach (var member in courier.Members.Where(member => member.IsDone))
+            courier.Blames.Forget(member.Node, CeremonyCourier.Silent);
+        foreach (var absent in courier.Members.Where(member => member.Stage is null))
+            courier.Blames.Add(absent.Node, absent.Refusal?.Code.Name() ?? RefusalCode.EnclaveDetached.Name());
+        report = report with
+        {
+            Members = MembersOf(courier),
+            Blamed = courier.Blames.ToReports(),
+            Elapsed = desk.Time.GetUtcNow() - report.Started,
+        };
         if (report is { Kind: CeremonyKinds.Generate, State: CeremonyReport.Done })
         {
             _made = report;
@@ -298,7 +428,8 @@ internal sealed partial class CeremonyGrain(
 
         await kept.WriteAsync(state => state with { Report = report, Avoid = avoid, Proposed = null }, CancellationToken.None);
         desk.Instruments.OnCeremony(report.Kind, report.State, report.Elapsed);
-        foreach (var blame in report.Blamed) desk.Instruments.OnBlamed(blame.Node, blame.Why);
+        foreach (var blame in report.Blamed)
+            desk.Instruments.OnBlamed(blame.Node, blame.Why);
         LogEnded(logger, report.Ceremony, report.Kind, report.State, report.Elapsed.TotalMilliseconds, report.Blamed.Length);
         await ForgetAsync();
         DeactivateOnIdle();
@@ -306,7 +437,8 @@ internal sealed partial class CeremonyGrain(
 
     private async Task ForgetAsync()
     {
-        if (_isRemembered && await this.GetReminder(Resume) is { } reminder) await this.UnregisterReminder(reminder);
+        if (_isRemembered && await this.GetReminder(Resume) is { } reminder)
+            await this.UnregisterReminder(reminder);
         _isRemembered = false;
     }
 }

@@ -4,7 +4,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Grains.SharedKeys;
 
-/// <summary>Everything that members of a ceremony have said, each message once, in one order for all; and what can be seen of it from outside. Pure.</summary>
+/// <summary>
+/// Everything that members of a ceremony have said, each message once, in one order for all; and what can be seen of it from outside. Pure.
+/// </summary>
 internal sealed class CeremonyPost(CeremonyPlan plan)
 {
     private readonly List<CeremonyMessage> _messages = [];
@@ -22,7 +24,10 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
     public IReadOnlyList<CeremonyMessage> Public => _messages.FindAll(IsPublic);
 
     /// <summary>Takes what a member said.</summary>
-    /// <returns>Whether any of it is new, and whether any was dropped: what it says in another's name, to one member where it is for all, or without end.</returns>
+    /// <returns>
+    /// Whether any of it is new, and whether any was dropped: what it says in another's name, to one member where it is for all, or without
+    /// end.
+    /// </returns>
     public (bool IsNew, bool IsWrong) Take(byte from, IReadOnlyList<CeremonyMessage> messages)
     {
         var (news, wrong) = (false, false);
@@ -34,10 +39,15 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
                 continue;
             }
 
-            if (!_seen.Add(HashOf(message))) continue;
+            if (!_seen.Add(HashOf(message)))
+                continue;
 
-            // Nothing is carried that the minutes have no room for. An honest member says one of a kind for each other member at most, a few again after restarts.
-            if (IsPublic(message) && ++CollectionsMarshal.GetValueRefOrAddDefault(_said, (message.Kind, from), out _) > 4 * plan.Members.Count)
+            // Nothing is carried that the minutes have no room for. An honest member says one of a kind for each other member at most, a
+            // few again after restarts.
+            if (
+                IsPublic(message)
+                && ++CollectionsMarshal.GetValueRefOrAddDefault(_said, (message.Kind, from), out _) > 4 * plan.Members.Count
+            )
             {
                 wrong = true;
                 continue;
@@ -65,8 +75,10 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
             return;
         }
 
-        if (!_closed.Remove(kind)) return;
-        foreach (var message in _kept.Where(message => message.Kind == kind)) Add(message);
+        if (!_closed.Remove(kind))
+            return;
+        foreach (var message in _kept.Where(message => message.Kind == kind))
+            Add(message);
         _kept.RemoveAll(message => message.Kind == kind);
     }
 
@@ -82,20 +94,26 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
         for (; next < _messages.Count && some.Count < limit; next++)
         {
             var message = _messages[next];
-            if (message.From != member && (message.To == member || message.To == CeremonyMessage.All)) some.Add(message);
+            if (message.From != member && (message.To == member || message.To == CeremonyMessage.All))
+                some.Add(message);
         }
 
         return (some, next);
     }
 
     /// <summary>Who has said something of a kind.</summary>
-    public IReadOnlySet<byte> From(CeremonyMessageKind kind) => _last.Keys.Where(said => said.Kind == kind).Select(said => said.From).ToHashSet();
+    public IReadOnlySet<byte> From(CeremonyMessageKind kind) =>
+        _last.Keys.Where(said => said.Kind == kind).Select(said => said.From).ToHashSet();
 
     /// <summary>True where a member has answered since it was brought what another said last of a kind, to it or to all.</summary>
     public bool WasBrought(CeremonyMessageKind kind, byte from, CeremonyMember member) =>
-        (_last.TryGetValue((kind, from, CeremonyMessage.All), out var at) || _last.TryGetValue((kind, from, member.Place), out at)) && at < member.Answered;
+        (_last.TryGetValue((kind, from, CeremonyMessage.All), out var at) || _last.TryGetValue((kind, from, member.Place), out at))
+        && at < member.Answered;
 
-    /// <summary>The dealers that each receiver has acknowledged, of each dealer the dealing that most have; whether acknowledgements are signed is for enclaves to check.</summary>
+    /// <summary>
+    /// The dealers that each receiver has acknowledged, of each dealer the dealing that most have; whether acknowledgements are signed is
+    /// for enclaves to check.
+    /// </summary>
     public IReadOnlyDictionary<byte, IReadOnlySet<byte>> Acknowledged()
     {
         var held = new Dictionary<byte, IReadOnlySet<byte>>();
@@ -103,7 +121,8 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
         {
             foreach (var receiver in digests.Values.MaxBy(receivers => receivers.Count)!)
             {
-                if (!held.TryGetValue(receiver, out var dealers)) held[receiver] = dealers = new HashSet<byte>();
+                if (!held.TryGetValue(receiver, out var dealers))
+                    held[receiver] = dealers = new HashSet<byte>();
                 ((HashSet<byte>)dealers).Add(dealer);
             }
         }
@@ -115,29 +134,36 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
     {
         _last[(message.Kind, message.From, message.To)] = _messages.Count;
         _messages.Add(message);
-        if (message.Kind == CeremonyMessageKind.Acknowledgement) Acknowledge(message.From, message.Body.Span);
+        if (message.Kind == CeremonyMessageKind.Acknowledgement)
+            Acknowledge(message.From, message.Body.Span);
     }
 
     private static bool IsPublic(CeremonyMessage message) => message is { To: CeremonyMessage.All, Kind: not CeremonyMessageKind.Vote };
 
-    private bool IsAddressed(CeremonyMessage message) => message.Kind is CeremonyMessageKind.Share or CeremonyMessageKind.RepairPart or CeremonyMessageKind.RepairSum
-        ? message.To < plan.Members.Count
-        : message.To == CeremonyMessage.All;
+    private bool IsAddressed(CeremonyMessage message) =>
+        message.Kind is CeremonyMessageKind.Share or CeremonyMessageKind.RepairPart or CeremonyMessageKind.RepairSum
+            ? message.To < plan.Members.Count
+            : message.To == CeremonyMessage.All;
 
-    // Receiver, count, then the number of each dealer and the digest of its dealing; the signature behind them is for enclaves to check. A wrong one costs a proposal.
+    // Receiver, count, then the number of each dealer and the digest of its dealing; the signature behind them is for enclaves to check. A
+    // wrong one costs a proposal.
     private void Acknowledge(byte from, ReadOnlySpan<byte> body)
     {
-        if (!plan.Receivers.Contains(from) || body.Length < 2) return;
+        if (!plan.Receivers.Contains(from) || body.Length < 2)
+            return;
         var count = body[1];
         var rest = body[2..];
         for (var item = 0; item < count && rest.Length > Hash256.Length; item++, rest = rest[(Hash256.Length + 1)..])
         {
             var number = rest[0];
-            if (number == 0 || number > plan.Dealers.Count) return;
+            if (number == 0 || number > plan.Dealers.Count)
+                return;
             var dealer = plan.Dealers[number - 1];
-            if (!_acknowledged.TryGetValue(dealer, out var digests)) _acknowledged[dealer] = digests = [];
+            if (!_acknowledged.TryGetValue(dealer, out var digests))
+                _acknowledged[dealer] = digests = [];
             var digest = new Hash256(rest[1..(Hash256.Length + 1)]);
-            if (!digests.TryGetValue(digest, out var receivers)) digests[digest] = receivers = [];
+            if (!digests.TryGetValue(digest, out var receivers))
+                digests[digest] = receivers = [];
             receivers.Add(from);
         }
     }

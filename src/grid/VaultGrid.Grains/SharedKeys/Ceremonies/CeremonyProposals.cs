@@ -3,8 +3,8 @@ using VaultGrid.Enclave.Contracts;
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <summary>
-/// What a courier proposes once it has become quiet. An enclave votes for one list and one version, ever: what an honest one may have voted for is proposed to everybody until it is
-/// certain that none has. Used on the turns of one activation.
+/// What a courier proposes once it has become quiet. An enclave votes for one list and one version, ever: what an honest one may have voted
+/// for is proposed to everybody until it is certain that none has. Used on the turns of one activation.
 /// </summary>
 /// <param name="plan">The ceremony.</param>
 /// <param name="dealersFaulty">f of those who deal.</param>
@@ -32,26 +32,40 @@ internal sealed class CeremonyProposals(CeremonyPlan plan, int dealersFaulty, Ce
     /// <param name="members">The members, as they answered last.</param>
     public void Consider(IReadOnlyList<CeremonyMember> members)
     {
-        if (plan.Kind == CeremonyKind.Generate && members.Any(member => member.IsOpen && member.Stage is CeremonyStage.Committing or CeremonyStage.Listing)) ConsiderList(members);
-        if (members.Any(member => member.IsOpen && member.Stage == CeremonyStage.Acknowledging)) ConsiderVersion(members);
+        if (
+            plan.Kind == CeremonyKind.Generate
+            && members.Any(member => member.IsOpen && member.Stage is CeremonyStage.Committing or CeremonyStage.Listing)
+        )
+            ConsiderList(members);
+        if (members.Any(member => member.IsOpen && member.Stage == CeremonyStage.Acknowledging))
+            ConsiderVersion(members);
     }
 
     /// <summary>What to propose to a member by where it is.</summary>
-    public CeremonyProposal For(CeremonyStage? stage) => stage switch
-    {
-        CeremonyStage.Committing or CeremonyStage.Listing when _list.Length > 0 => new CeremonyProposal(CeremonyProposalKind.List, _list),
-        CeremonyStage.Dealing => new CeremonyProposal(CeremonyProposalKind.Acknowledge, []),
-        CeremonyStage.Acknowledging => new CeremonyProposal(CeremonyProposalKind.Version, _version),
-        _ => CeremonyProposal.None,
-    };
+    public CeremonyProposal For(CeremonyStage? stage) =>
+        stage switch
+        {
+            CeremonyStage.Committing or CeremonyStage.Listing when _list.Length > 0 => new CeremonyProposal(
+                CeremonyProposalKind.List,
+                _list
+            ),
+            CeremonyStage.Dealing => new CeremonyProposal(CeremonyProposalKind.Acknowledge, []),
+            CeremonyStage.Acknowledging => new CeremonyProposal(CeremonyProposalKind.Version, _version),
+            _ => CeremonyProposal.None,
+        };
 
-    // A commitment that more members were brought and lack than can lie is none. With the list no more commitments are carried, or members that see all of them would vote for another.
+    // A commitment that more members were brought and lack than can lie is none. With the list no more commitments are carried, or members
+    // that see all of them would vote for another.
     private void ConsiderList(IReadOnlyList<CeremonyMember> members)
     {
         var voters = post.From(CeremonyMessageKind.ListVote).Count;
-        if (_list.Length > 0 && (voters > plan.Faulty || ++_listTries < Patience)) return;
+        if (_list.Length > 0 && (voters > plan.Faulty || ++_listTries < Patience))
+            return;
         post.Close(CeremonyMessageKind.Commit, false);
-        byte[] listed = [.. post.From(CeremonyMessageKind.Commit).Where(dealer => members.Count(member => Lacks(member, dealer)) <= plan.Faulty).Order()];
+        byte[] listed =
+        [
+            .. post.From(CeremonyMessageKind.Commit).Where(dealer => members.Count(member => Lacks(member, dealer)) <= plan.Faulty).Order(),
+        ];
         (_list, _listTries) = (listed.Length >= DealerChoice.QuorumOf(plan.Dealers.Count, dealersFaulty) ? listed : [], 0);
         post.Close(CeremonyMessageKind.Commit, _list.Length > 0);
     }
@@ -66,9 +80,16 @@ internal sealed class CeremonyProposals(CeremonyPlan plan, int dealersFaulty, Ce
         var unsure = receivers.Count(member => !(member.Stage >= CeremonyStage.Voting) && member.MayHaveVoted);
 
         // While too few are there to end it nothing shows that what was proposed is no good.
-        if (_version.Count > 0 && voters + unsure > 0 && receivers.Count(member => member.IsOpen) < DealerChoice.QuorumOf(receivers.Count, plan.Faulty)) return;
-        if (_version.Count > 0 && (voters > plan.Faulty || (voters + unsure > 0 && ++_versionTries < Patience))) return;
-        if (_version.Count > 0) _turn = post.Count == _heard ? _turn + 1 : 0;
+        if (
+            _version.Count > 0
+            && voters + unsure > 0
+            && receivers.Count(member => member.IsOpen) < DealerChoice.QuorumOf(receivers.Count, plan.Faulty)
+        )
+            return;
+        if (_version.Count > 0 && (voters > plan.Faulty || (voters + unsure > 0 && ++_versionTries < Patience)))
+            return;
+        if (_version.Count > 0)
+            _turn = post.Count == _heard ? _turn + 1 : 0;
         (_heard, _versionTries) = (post.Count, 0);
 
         // An acknowledgement that more members were brought and still wait for than can lie is not signed by its sender.
@@ -81,10 +102,13 @@ internal sealed class CeremonyProposals(CeremonyPlan plan, int dealersFaulty, Ce
         }
 
         var minimum = DealerChoice.MinimumOf(plan.Dealers.Count, dealersFaulty);
-        _version = DealerChoice.Of(plan, good, minimum, _turn) is { Count: > 0 } chosen ? chosen : DealerChoice.Of(plan, all, minimum, _turn);
+        _version = DealerChoice.Of(plan, good, minimum, _turn) is { Count: > 0 } chosen
+            ? chosen
+            : DealerChoice.Of(plan, all, minimum, _turn);
     }
 
-    // Whoever has sealed a share before anything was proposed has taken all dealings, and every honest receiver has acknowledged them: whatever a liar acknowledges by now.
+    // Whoever has sealed a share before anything was proposed has taken all dealings, and every honest receiver has acknowledged them:
+    // whatever a liar acknowledges by now.
     private IReadOnlyList<byte>? Unasked(Dictionary<byte, IReadOnlySet<byte>> acknowledged)
     {
         var dealers = _list.Length > 0 ? _list : plan.Dealers;
@@ -93,6 +117,8 @@ internal sealed class CeremonyProposals(CeremonyPlan plan, int dealersFaulty, Ce
 
     // Whoever holds the other's dealing, or can't, waits for its acknowledgement alone.
     private bool LacksAcknowledgement(CeremonyMember member, byte from, IReadOnlyDictionary<byte, IReadOnlySet<byte>> acknowledged) =>
-        member.IsOpen && member.Awaited.Contains(from) && post.WasBrought(CeremonyMessageKind.Acknowledgement, from, member)
+        member.IsOpen
+        && member.Awaited.Contains(from)
+        && post.WasBrought(CeremonyMessageKind.Acknowledgement, from, member)
         && (!plan.Dealers.Contains(from) || (acknowledged.TryGetValue(member.Place, out var held) && held.Contains(from)));
 }

@@ -2,7 +2,9 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Grains.SharedKeys;
 
-/// <summary>Has ceremonies held one after the other: where members are bound by another one of the same key or name, that one is carried on first.</summary>
+/// <summary>
+/// Has ceremonies held one after the other: where members are bound by another one of the same key or name, that one is carried on first.
+/// </summary>
 internal static class CeremonyTurn
 {
     // So many may stand before one: another that was asked for meanwhile, and what that one finds.
@@ -13,21 +15,32 @@ internal static class CeremonyTurn
 
     /// <summary>The name of a ceremony; a refresh that is due has no request, and its plan says what it replaces.</summary>
     public static Hash256 NameOf(CeremonyOrder order) =>
-        order.Request.IsEmpty && CeremonyPlan.Parse(order.Plan.Span).Is(out var plan, out _) ? NameOfRefresh(plan.Version) : Hash256.Sha256(order.Request.Span);
+        order.Request.IsEmpty && CeremonyPlan.Parse(order.Plan.Span).Is(out var plan, out _)
+            ? NameOfRefresh(plan.Version)
+            : Hash256.Sha256(order.Request.Span);
 
     /// <summary>Has a ceremony held.</summary>
     /// <param name="grains">The ceremonies.</param>
     /// <param name="name">Its name.</param>
     /// <param name="order">What it is to do.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
-    public static async Task<Answer<CeremonyReport>> HoldAsync(IGrainFactory grains, Hash256 name, CeremonyOrder order, CancellationToken cancellationToken)
+    public static async Task<Answer<CeremonyReport>> HoldAsync(
+        IGrainFactory grains,
+        Hash256 name,
+        CeremonyOrder order,
+        CancellationToken cancellationToken
+    )
     {
         for (var tries = 0; ; tries++)
         {
             var held = await grains.GetGrain<ICeremonyGrain>(name.ToString()).RunAsync(order, cancellationToken);
-            if (held.Value is not { State: CeremonyReport.Failed, Before.IsEmpty: false } blocked) return held;
+            if (held.Value is not { State: CeremonyReport.Failed, Before.IsEmpty: false } blocked)
+                return held;
             if (tries == Most || !await EndsAsync(grains, blocked.Before, cancellationToken))
-                return new Refusal(RefusalCode.GridUnavailable, "holders are bound by another ceremony of this key, which goes on and has to end first; execute the request again");
+                return new Refusal(
+                    RefusalCode.GridUnavailable,
+                    "holders are bound by another ceremony of this key, which goes on and has to end first; execute the request again"
+                );
         }
     }
 
@@ -37,23 +50,37 @@ internal static class CeremonyTurn
     /// <param name="plan">The ceremony that they refused.</param>
     /// <param name="request">Its request.</param>
     /// <param name="members">Who refused it.</param>
-    public static async Task<ImmutableArray<CeremonyOrder>> BeforeAsync(SharedKeyDesk desk, IGrainFactory grains, CeremonyPlan plan, ReadOnlyMemory<byte> request, IEnumerable<NodeId> members)
+    public static async Task<ImmutableArray<CeremonyOrder>> BeforeAsync(
+        SharedKeyDesk desk,
+        IGrainFactory grains,
+        CeremonyPlan plan,
+        ReadOnlyMemory<byte> request,
+        IEnumerable<NodeId> members
+    )
     {
         var call = new BindingCeremonyCall(plan.Key, NewNameIn(request));
         var told = await Task.WhenAll(members.Select(node => desk.AskAsync(grains, node, call, CancellationToken.None)));
         return
         [
-            .. told.Select(answer => answer.Is(out var opening, out _) ? OrderOf(opening, plan, call.Name) : null).OfType<CeremonyOrder>()
-                .GroupBy(order => Hash256.Sha256(order.Plan.Span)).OrderByDescending(same => same.Count()).Select(same => same.First()),
+            .. told.Select(answer => answer.Is(out var opening, out _) ? OrderOf(opening, plan, call.Name) : null)
+                .OfType<CeremonyOrder>()
+                .GroupBy(order => Hash256.Sha256(order.Plan.Span))
+                .OrderByDescending(same => same.Count())
+                .Select(same => same.First()),
         ];
     }
 
-    private static async Task<bool> EndsAsync(IGrainFactory grains, ImmutableArray<CeremonyOrder> before, CancellationToken cancellationToken)
+    private static async Task<bool> EndsAsync(
+        IGrainFactory grains,
+        ImmutableArray<CeremonyOrder> before,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var order in before)
         {
             var ended = await grains.GetGrain<ICeremonyGrain>(NameOf(order).ToString()).RunAsync(order, cancellationToken);
-            if (ended.Value is { State: CeremonyReport.Done }) return true;
+            if (ended.Value is { State: CeremonyReport.Done })
+                return true;
         }
 
         return false;
@@ -61,11 +88,19 @@ internal static class CeremonyTurn
 
     /// <summary>The name that a request gives a new key; null for any other request.</summary>
     public static KeyId? NewNameIn(ReadOnlyMemory<byte> request) =>
-        RequestDocument.Parse(request.Span).Is(out var document, out _) && document.Request is GenerateKeyRequest generate ? generate.KeyId : null;
+        RequestDocument.Parse(request.Span).Is(out var document, out _) && document.Request is GenerateKeyRequest generate
+            ? generate.KeyId
+            : null;
 
     private static CeremonyOrder? OrderOf(OpenCeremonyCall opening, CeremonyPlan refused, KeyId? name)
     {
-        if (!CeremonyPlan.Parse(opening.Plan.Span).Is(out var plan, out _) || plan.Key != refused.Key || plan.Version != refused.Version || NewNameIn(opening.Request) != name) return null;
+        if (
+            !CeremonyPlan.Parse(opening.Plan.Span).Is(out var plan, out _)
+            || plan.Key != refused.Key
+            || plan.Version != refused.Version
+            || NewNameIn(opening.Request) != name
+        )
+            return null;
         var kind = plan.Kind switch
         {
             CeremonyKind.Generate => CeremonyKinds.Generate,
@@ -74,7 +109,20 @@ internal static class CeremonyTurn
             CeremonyKind.Repair => null,
             _ => throw new InvalidOperationException("An unlisted kind of ceremony."),
         };
-        ImmutableArray<GivenApproval> approvals = [.. opening.Approvals.Select(approval => new GivenApproval(approval.Certificate, approval.Signature))];
-        return kind is null ? null : new CeremonyOrder(kind, kind == CeremonyKinds.Generate ? null : plan.Key, null, opening.Request, approvals, opening.Document, opening.Plan);
+        ImmutableArray<GivenApproval> approvals =
+        [
+            .. opening.Approvals.Select(approval => new GivenApproval(approval.Certificate, approval.Signature)),
+        ];
+        return kind is null
+            ? null
+            : new CeremonyOrder(
+                kind,
+                kind == CeremonyKinds.Generate ? null : plan.Key,
+                null,
+                opening.Request,
+                approvals,
+                opening.Document,
+                opening.Plan
+            );
     }
 }

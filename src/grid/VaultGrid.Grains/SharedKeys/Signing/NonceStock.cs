@@ -1,8 +1,8 @@
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <summary>
-/// The prepared sessions of one version of a key. In memory only, as the nonces are in the enclaves; each is taken out for good. Used on the turns of one
-/// activation.
+/// The prepared sessions of one version of a key. In memory only, as the nonces are in the enclaves; each is taken out for good. Used on
+/// the turns of one activation.
 /// </summary>
 internal sealed class NonceStock(TimeProvider time)
 {
@@ -11,7 +11,9 @@ internal sealed class NonceStock(TimeProvider time)
     /// <summary>How many there are.</summary>
     public int Count => _ready.Count;
 
-    /// <summary>Takes one out; null where there is none. What is too old, or has a signer that something is held against, is dropped.</summary>
+    /// <summary>
+    /// Takes one out; null where there is none. What is too old, or has a signer that something is held against, is dropped.
+    /// </summary>
     /// <param name="isGrudged">True for who is asked last for now.</param>
     /// <param name="mayBeAsked">True for holders that what is to be signed is for: others stay for other callers.</param>
     public PreparedCrew? Take(Func<NodeId, bool> isGrudged, Func<NodeId, bool> mayBeAsked)
@@ -19,8 +21,10 @@ internal sealed class NonceStock(TimeProvider time)
         for (var left = _ready.Count; left > 0; left--)
         {
             var prepared = _ready.Dequeue();
-            if (prepared.Until <= time.GetUtcNow() || prepared.Crew.Any(isGrudged)) continue;
-            if (prepared.Crew.All(mayBeAsked)) return prepared;
+            if (prepared.Until <= time.GetUtcNow() || prepared.Crew.Any(isGrudged))
+                continue;
+            if (prepared.Crew.All(mayBeAsked))
+                return prepared;
             _ready.Enqueue(prepared);
         }
 
@@ -36,7 +40,8 @@ internal sealed class NonceStock(TimeProvider time)
         for (var left = _ready.Count; left > 0; left--)
         {
             var prepared = _ready.Dequeue();
-            if (!prepared.Crew.Contains(node)) _ready.Enqueue(prepared);
+            if (!prepared.Crew.Contains(node))
+                _ready.Enqueue(prepared);
         }
     }
 

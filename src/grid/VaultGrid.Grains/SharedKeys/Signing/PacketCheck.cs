@@ -5,14 +5,19 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <summary>
-/// Whether what signers sent to the coordinator bears their D keys' signatures. Enclaves check that and more; a coordinator asks only when one of them says that something does
-/// not fit, to know whose it is: whoever brings unsigned packets is to blame, not whoever noticed.
+/// Whether what signers sent to the coordinator bears their D keys' signatures. Enclaves check that and more; a coordinator asks only when
+/// one of them says that something does not fit, to know whose it is: whoever brings unsigned packets is to blame, not whoever noticed.
 /// </summary>
 internal static class PacketCheck
 {
     /// <summary>The signers whose packets are not signed by them.</summary>
     public static IReadOnlyList<NodeId> Unsigned(SessionPlan plan, IReadOnlyList<NodeId> crew, IEnumerable<SessionPacket> packets) =>
-        [.. packets.Where(packet => packet.Receiver == SessionPacket.Coordinator && !IsSigned(plan, packet)).Select(packet => crew[packet.Sender]).Distinct()];
+        [
+            .. packets
+                .Where(packet => packet.Receiver == SessionPacket.Coordinator && !IsSigned(plan, packet))
+                .Select(packet => crew[packet.Sender])
+                .Distinct(),
+        ];
 
     private static bool IsSigned(SessionPlan plan, SessionPacket packet)
     {

@@ -7,4 +7,9 @@ namespace VaultGrid.Grains.SharedKeys;
 /// <param name="Crew">The signers, in the plan's order.</param>
 /// <param name="Packets">What they sent.</param>
 /// <param name="Until">When it is too old.</param>
-internal sealed record PreparedCrew(SessionPlan Plan, ImmutableArray<NodeId> Crew, ImmutableArray<SessionPacket> Packets, DateTimeOffset Until);
+internal sealed record PreparedCrew(
+    SessionPlan Plan,
+    ImmutableArray<NodeId> Crew,
+    ImmutableArray<SessionPacket> Packets,
+    DateTimeOffset Until
+);

@@ -1,6 +1,9 @@
 namespace VaultGrid.Grains.SharedKeys;
 
-/// <summary>What went wrong in one signature so far: who is left out of the next try, and when there is no use in another. Used on the turns of one activation.</summary>
+/// <summary>
+/// What went wrong in one signature so far: who is left out of the next try, and when there is no use in another. Used on the turns of one
+/// activation.
+/// </summary>
 internal sealed class SigningRecord(int faulty)
 {
     private const int Out = 2;
@@ -28,8 +31,11 @@ internal sealed class SigningRecord(int faulty)
     public void Take(TryMishap mishap)
     {
         _said[mishap.Node] = mishap.Refusal;
-        _strikes[mishap.Node] = _strikes.GetValueOrDefault(mishap.Node) + (mishap.Refusal.Code == RefusalCode.EnclaveDetached || IsOfTheRequest(mishap.Refusal.Code) ? Out : 1);
-        if (!IsOfTheRequest(mishap.Refusal.Code) && IsOut(mishap.Node)) Blames.Add(mishap.Node, mishap.Refusal.Code.Name());
+        _strikes[mishap.Node] =
+            _strikes.GetValueOrDefault(mishap.Node)
+            + (mishap.Refusal.Code == RefusalCode.EnclaveDetached || IsOfTheRequest(mishap.Refusal.Code) ? Out : 1);
+        if (!IsOfTheRequest(mishap.Refusal.Code) && IsOut(mishap.Node))
+            Blames.Add(mishap.Node, mishap.Refusal.Code.Name());
         foreach (var accused in mishap.Accused)
         {
             _strikes[accused] = _strikes.GetValueOrDefault(accused) + 1;
@@ -48,15 +54,21 @@ internal sealed class SigningRecord(int faulty)
         }
     }
 
-    /// <summary>What tells most of why there is no signature. What holders say that have just started, lag a version behind or wait for their share to be repaired passes: the caller is told to come again.</summary>
+    /// <summary>
+    /// What tells most of why there is no signature. What holders say that have just started, lag a version behind or wait for their share
+    /// to be repaired passes: the caller is told to come again.
+    /// </summary>
     public Refusal Telling(int needed, int left) =>
         _said.Values.FirstOrDefault(refusal => refusal.Code == RefusalCode.EnclaveBusy)
         ?? _said.Values.Where(refusal => !Passes(refusal.Code)).MaxBy(refusal => IsOfTheRequest(refusal.Code))
         ?? new Refusal(RefusalCode.GridUnavailable, $"{needed} holders of the key use it together, and {left} can");
 
-    private static bool Passes(RefusalCode code) => code is RefusalCode.EnclaveDetached or RefusalCode.SessionUnknown or RefusalCode.SessionMismatch or RefusalCode.StateConflict;
+    private static bool Passes(RefusalCode code) =>
+        code is RefusalCode.EnclaveDetached or RefusalCode.SessionUnknown or RefusalCode.SessionMismatch or RefusalCode.StateConflict;
 
-    // Whatever speaks of the request, the call or the key's policy would be said by every honest holder; all else may be one node's own trouble.
-    private static bool IsOfTheRequest(RefusalCode code) => code.Name().Split('.')[0] is "request" or "approval" or "call" or "policy" or "transaction" or "certificate"
+    // Whatever speaks of the request, the call or the key's policy would be said by every honest holder; all else may be one node's own
+    // trouble.
+    private static bool IsOfTheRequest(RefusalCode code) =>
+        code.Name().Split('.')[0] is "request" or "approval" or "call" or "policy" or "transaction" or "certificate"
         || code is RefusalCode.InputUnsupported;
 }

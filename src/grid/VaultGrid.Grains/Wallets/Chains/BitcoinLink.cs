@@ -12,21 +12,41 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
     private readonly BitcoinChain _client = new(settings, time);
     private readonly BitcoinNetwork _network = settings.Network!.Value;
 
-    public override Outcome<string> Spell(string address) => WrittenAddress.ReadBitcoin(address).Then<string>(parsed => Fits(parsed.Network)
-        ? BitcoinAddress.Of(parsed.Script, _network)!.ToString()
-        : new Refusal(RefusalCode.InputMalformed, $"{parsed} is an address on {parsed.Network.Name()}, and the account is on {_network.Name()}"));
+    public override Outcome<string> Spell(string address) =>
+        WrittenAddress
+            .ReadBitcoin(address)
+            .Then<string>(parsed =>
+                Fits(parsed.Network)
+                    ? BitcoinAddress.Of(parsed.Script, _network)!.ToString()
+                    : new Refusal(
+                        RefusalCode.InputMalformed,
+                        $"{parsed} is an address on {parsed.Network.Name()}, and the account is on {_network.Name()}"
+                    )
+            );
 
     public override string FirstPath(KeyKind kind)
     {
         var coin = _network == BitcoinNetwork.Mainnet ? 0 : 1;
-        return kind switch { KeyKind.Bip32 => $"m/84'/{coin}'/0'", KeyKind.ThresholdEcdsa => $"m/84/{coin}/0", _ => $"m/86/{coin}/0" };
+        return kind switch
+        {
+            KeyKind.Bip32 => $"m/84'/{coin}'/0'",
+            KeyKind.ThresholdEcdsa => $"m/84/{coin}/0",
+            _ => $"m/86/{coin}/0",
+        };
     }
 
     // Of what is received, and of change.
-    public override Outcome<AccountAddress> AddressOf(WalletKey key, DerivationPath path, ExtendedPublicKey extended) => AccountAt(path, extended).Then(account =>
-        AddressUse.Check(key.Kind, key.Policy, path.Child(0).Child(0), account.Type).Then(_ => key.Policy.CheckUse(SigningAlgorithm.BitcoinTransaction, path.Child(1).Child(0))).Then(_ => AddressOf(account)));
+    public override Outcome<AccountAddress> AddressOf(WalletKey key, DerivationPath path, ExtendedPublicKey extended) =>
+        AccountAt(path, extended)
+            .Then(account =>
+                AddressUse
+                    .Check(key.Kind, key.Policy, path.Child(0).Child(0), account.Type)
+                    .Then(_ => key.Policy.CheckUse(SigningAlgorithm.BitcoinTransaction, path.Child(1).Child(0)))
+                    .Then(_ => AddressOf(account))
+            );
 
-    public override Outcome<AccountAddress> AddressOf(string ownKey, DerivationPath path) => ExtendedPublicKey.Parse(ownKey).Then(extended => AccountAt(path, extended)).Then(AddressOf);
+    public override Outcome<AccountAddress> AddressOf(string ownKey, DerivationPath path) =>
+        ExtendedPublicKey.Parse(ownKey).Then(extended => AccountAt(path, extended)).Then(AddressOf);
 
     public override Task<Outcome<ulong>> HeightAsync() => _client.HeightAsync();
 
@@ -45,13 +65,23 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
 
     private Outcome<BitcoinAccount> AccountAt(DerivationPath path, ExtendedPublicKey extended)
     {
-        if (!BitcoinAccount.Of(path, extended).Is(out var account, out var refusal)) return refusal;
-        if (!Fits(account.Network)) return new Refusal(RefusalCode.InputMalformed, $"{path} is an account on {account.Network.Name()}, not on {_network.Name()}");
+        if (!BitcoinAccount.Of(path, extended).Is(out var account, out var refusal))
+            return refusal;
+        if (!Fits(account.Network))
+            return new Refusal(RefusalCode.InputMalformed, $"{path} is an account on {account.Network.Name()}, not on {_network.Name()}");
         return account.Type == BitcoinAccountType.P2pkh
-            ? new Refusal(RefusalCode.InputMalformed, "the wallet follows payments by their ids, which others can change without segwit: take an account below m/49', m/84' or m/86'")
+            ? new Refusal(
+                RefusalCode.InputMalformed,
+                "the wallet follows payments by their ids, which others can change without segwit: take an account below m/49', m/84' or m/86'"
+            )
             : account.On(_network);
     }
 
     private Outcome<AccountAddress> AddressOf(BitcoinAccount account) =>
-        account.Key.Derive([0, 0]).Then<AccountAddress>(first => new AccountAddress(account.Type.AddressOf(first.PublicKey, _network).ToString(), account.Key.ToString()));
+        account
+            .Key.Derive([0, 0])
+            .Then<AccountAddress>(first => new AccountAddress(
+                account.Type.AddressOf(first.PublicKey, _network).ToString(),
+                account.Key.ToString()
+            ));
 }

@@ -25,33 +25,46 @@ internal sealed class ChainAssets
     /// <summary>The asset that an order means by a symbol or a contract; the coin for null.</summary>
     public Outcome<Asset> Find(string? written)
     {
-        if (written is null) return All[0];
+        if (written is null)
+            return All[0];
         var name = PastedText.Trim(written);
         var meant = Contracts(name).Select(Of).ToList();
-        if (meant is [var only]) return only;
-        if (meant.Count > 1) return Clash(meant);
+        if (meant is [var only])
+            return only;
+        if (meant.Count > 1)
+            return Clash(meant);
 
         if (name.StartsWith("0x", StringComparison.OrdinalIgnoreCase))
         {
             if (!WrittenAddress.ReadEthereum(name).Is(out var contract, out var refusal))
                 return refusal with { Detail = $"the asset is neither a symbol nor a contract ({refusal.Detail})" };
-            if (All.FirstOrDefault(asset => asset.Contract == contract) is { } token) return token;
+            if (All.FirstOrDefault(asset => asset.Contract == contract) is { } token)
+                return token;
         }
 
         var known = string.Join(", ", All.Select(asset => asset.Symbol));
         return new Refusal(
-            RefusalCode.ChainUnknown, $"the account knows no such asset, only {known}; a 'token' line in the key's rules adds one");
+            RefusalCode.ChainUnknown,
+            $"the account knows no such asset, only {known}; a 'token' line in the key's rules adds one"
+        );
     }
 
     /// <summary>An asset as payments record it. A token whose symbol also means another asset goes by its contract.</summary>
-    public AssetUnit UnitOf(Asset asset) => asset.Contract is { } contract && Contracts(asset.Symbol).Skip(1).Any()
-        ? asset.Unit() with { Symbol = contract.ToString() }
-        : asset.Unit();
+    public AssetUnit UnitOf(Asset asset) =>
+        asset.Contract is { } contract && Contracts(asset.Symbol).Skip(1).Any()
+            ? asset.Unit() with
+            {
+                Symbol = contract.ToString(),
+            }
+            : asset.Unit();
 
     /// <summary>A move with the symbol and the decimals of its asset, where they are known.</summary>
     public AssetMove Named(AssetMove move) =>
         All.FirstOrDefault(asset => asset.Contract?.ToString() == move.Asset.Contract) is { } known
-            ? move with { Asset = UnitOf(known) }
+            ? move with
+            {
+                Asset = UnitOf(known),
+            }
             : move;
 
     private static Refusal Clash(List<Asset> meant)
@@ -59,7 +72,9 @@ internal sealed class ChainAssets
         var each = string.Join(" and ", meant.Select(asset => asset.Contract?.ToString() ?? "the chain's coin"));
         var orCoin = meant[0].Contract is null ? ", or no asset for the coin" : "";
         return new Refusal(
-            RefusalCode.InputMalformed, $"the asset's symbol stands for {each}: give the token's contract as the asset{orCoin}");
+            RefusalCode.InputMalformed,
+            $"the asset's symbol stands for {each}: give the token's contract as the asset{orCoin}"
+        );
     }
 
     private Asset Of(EthereumAddress? contract) => All.First(asset => asset.Contract == contract);

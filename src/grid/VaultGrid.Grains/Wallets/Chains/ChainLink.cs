@@ -32,13 +32,16 @@ internal abstract class ChainLink : IDisposable
     protected ulong Confirmations => (ulong)(_settings.Confirmations ?? UsualConfirmations);
 
     /// <summary>The coin and the tokens. What administrators approved comes before the silo's settings.</summary>
-    public ChainAssets Assets(TokenBook approved) => new(approved.All
-        .Where(token => token.Chain == _settings.ChainId)
-        .OrderBy(token => token.Symbol, StringComparer.Ordinal)
-        .ThenBy(token => token.Address.ToString(), StringComparer.Ordinal)
-        .Select(token => new Asset(token.Symbol, token.Decimals, token.Address))
-        .Prepend(Coin)
-        .Concat(_assets));
+    public ChainAssets Assets(TokenBook approved) =>
+        new(
+            approved
+                .All.Where(token => token.Chain == _settings.ChainId)
+                .OrderBy(token => token.Symbol, StringComparer.Ordinal)
+                .ThenBy(token => token.Address.ToString(), StringComparer.Ordinal)
+                .Select(token => new Asset(token.Symbol, token.Decimals, token.Address))
+                .Prepend(Coin)
+                .Concat(_assets)
+        );
 
     /// <summary>The one spelling of an address of this chain.</summary>
     public abstract Outcome<string> Spell(string address);
@@ -56,8 +59,8 @@ internal abstract class ChainLink : IDisposable
     public abstract Task<Outcome<ulong>> HeightAsync();
 
     /// <summary>The number of the newest final block.</summary>
-    public virtual async Task<Outcome<ulong>> FinalHeightAsync() => (await Watch.HeadAsync()).Then<ulong>(
-        head => head.Block.Number - Math.Min(head.Block.Number, Confirmations - 1));
+    public virtual async Task<Outcome<ulong>> FinalHeightAsync() =>
+        (await Watch.HeadAsync()).Then<ulong>(head => head.Block.Number - Math.Min(head.Block.Number, Confirmations - 1));
 
     /// <summary>The hash of the block at a height, spelled as in receipts; <c>chain.unknown</c> where the chain is shorter.</summary>
     public abstract Task<Outcome<string>> BlockHashAsync(ulong height);

@@ -21,14 +21,20 @@ internal sealed class ChainWatch
 
     private async Task<Outcome<ChainHead>> AskAsync()
     {
-        if (!(await _chain.HeightAsync()).Is(out var height, out var refusal)) return refusal;
-        if (!(await _chain.BlockHashAsync(height)).Is(out var hash, out refusal)) return refusal;
+        if (!(await _chain.HeightAsync()).Is(out var height, out var refusal))
+            return refusal;
+        if (!(await _chain.BlockHashAsync(height)).Is(out var hash, out refusal))
+            return refusal;
         var block = new ChainBlock(height, hash);
-        if (_last is not { } last) return _last = new ChainHead(block, 0);
-        if (last.Block == block) return last;
+        if (_last is not { } last)
+            return _last = new ChainHead(block, 0);
+        if (last.Block == block)
+            return last;
 
-        var isExtended = height > last.Block.Number
-            && (await _chain.BlockHashAsync(last.Block.Number)).Is(out var before, out _) && before == last.Block.Hash;
+        var isExtended =
+            height > last.Block.Number
+            && (await _chain.BlockHashAsync(last.Block.Number)).Is(out var before, out _)
+            && before == last.Block.Hash;
         return _last = new ChainHead(block, isExtended ? last.Forks : last.Forks + 1);
     }
 }

@@ -13,21 +13,26 @@ internal sealed partial class EvmAccount
     // One question tells which receipts are worth asking for, however many payments are under way.
     public async Task<Outcome<Func<Payment, Task<Sighting?>>>> LookAsync(CancellationToken cancellationToken)
     {
-        if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal)) return refusal;
+        if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal))
+            return refusal;
         var outdated = _spentAt.Keys.Where(nonce => nonce >= mined || ledger.UnderWay.All(payment => payment.Nonce != nonce));
-        foreach (var nonce in outdated.ToList()) _spentAt.Remove(nonce);
+        foreach (var nonce in outdated.ToList())
+            _spentAt.Remove(nonce);
 
         // Where none of its own payments comes next, another account of the address may have that nonce.
         var signed = ledger.UnderWay.Where(payment => payment.Nonce >= mined && payment.CanBeSent());
-        if (signed.Min(payment => payment.Nonce) > mined && ledger.Siblings.Exist) await ledger.Siblings.RefreshAsync();
+        if (signed.Min(payment => payment.Nonce) > mined && ledger.Siblings.Exist)
+            await ledger.Siblings.RefreshAsync();
         var next = ledger.Holding().FirstOrDefault(payment => payment.Nonce == mined && payment.CanBeSent());
         return new Func<Payment, Task<Sighting?>>(async payment => await FindAsync(payment, mined, next, cancellationToken));
     }
 
     private async Task<Sighting> FindAsync(Payment payment, ulong mined, Payment? next, CancellationToken cancellationToken)
     {
-        if (payment.Receipt is null && payment.Nonce >= Math.Max(mined, _refusedBelow)) return await WaitingAsync(payment, next);
-        if (payment.LastSigned() is null) return payment.Nonce < mined ? new Sighting.Spent() : new Sighting.Nowhere();
+        if (payment.Receipt is null && payment.Nonce >= Math.Max(mined, _refusedBelow))
+            return await WaitingAsync(payment, next);
+        if (payment.LastSigned() is null)
+            return payment.Nonce < mined ? new Sighting.Spent() : new Sighting.Nowhere();
 
         // Before the receipts: a block that is on the chain after its height became final stays there.
         var final = await link.Watch.FinalHeightAsync();
@@ -44,8 +49,10 @@ internal sealed partial class EvmAccount
 
         if (payment.Nonce >= mined)
             return new Sighting.Nowhere(
-                payment.State == PaymentState.Sent ? "a node calls its nonce used, and no block shows that yet" : null);
-        if (payment.State == PaymentState.Unknown) return new Sighting.Spent();
+                payment.State == PaymentState.Sent ? "a node calls its nonce used, and no block shows that yet" : null
+            );
+        if (payment.State == PaymentState.Unknown)
+            return new Sighting.Spent();
         return final.Is(out var finalHeight, out var unfinal)
             ? await DisplacedAsync(payment.Nonce!.Value, finalHeight, cancellationToken)
             : new Sighting.Nowhere($"its nonce is used, and the nodes don't say whether that is final ({unfinal.Detail})");
@@ -55,14 +62,16 @@ internal sealed partial class EvmAccount
     private async Task<Sighting> DisplacedAsync(ulong nonce, ulong final, CancellationToken cancellationToken)
     {
         var undecided = new Sighting.Nowhere(
-            "its nonce is used, and the nodes show none of its transactions; waits until that block is final");
+            "its nonce is used, and the nodes show none of its transactions; waits until that block is final"
+        );
         if ((await chain.NonceAsync(_address, BlockTag.At(final), cancellationToken)).Is(out var used, out _))
             return nonce < used ? new Sighting.Spent() : undecided;
 
         // A full node keeps 128 states, and a rollup's final block is older. The winner is no newer than the head at which it was seen.
         if (!_spentAt.TryGetValue(nonce, out var height))
         {
-            if (!(await chain.HeightAsync(cancellationToken)).Is(out height, out var refusal)) return new Sighting.Unanswered(refusal);
+            if (!(await chain.HeightAsync(cancellationToken)).Is(out height, out var refusal))
+                return new Sighting.Unanswered(refusal);
             _spentAt[nonce] = height;
         }
 
@@ -72,12 +81,14 @@ internal sealed partial class EvmAccount
     // The next payment is the one that the chain must take first.
     private async Task<Sighting> WaitingAsync(Payment payment, Payment? next)
     {
-        if (next is null || !payment.CanBeSent()) return new Sighting.Nowhere();
+        if (next is null || !payment.CanBeSent())
+            return new Sighting.Nowhere();
         var offer = GasFees.Of(EthereumTransaction.DecodeUnsigned(next.LastSigned()!.Transaction.Span).Value).MaxFee;
         var isUnderpriced = (await link.BaseFeeAsync()).Is(out var baseFee, out _) && offer.Wei < baseFee.Wei;
         if (next.Nonce == payment.Nonce)
             return new Sighting.Nowhere(
-                isUnderpriced ? $"it offers {offer} for gas, less than the base fee: wait for that to fall, or speed it up" : null);
+                isUnderpriced ? $"it offers {offer} for gas, less than the base fee: wait for that to fall, or speed it up" : null
+            );
 
         var isHeldUp = isUnderpriced || (next.State == PaymentState.AwaitsNode && next.Detail is not null);
         var which = next.Account == payment.Account ? $"payment {next.Id}" : "a payment of another account of this address";
@@ -85,7 +96,12 @@ internal sealed partial class EvmAccount
     }
 
     private async Task<Sighting> FoundAsync(
-        Payment payment, PaymentVersion version, Receipt receipt, bool isFinal, CancellationToken cancellationToken)
+        Payment payment,
+        PaymentVersion version,
+        Receipt receipt,
+        bool isFinal,
+        CancellationToken cancellationToken
+    )
     {
         var failure = version.Cancels ? null : Failure(payment, receipt);
         var recorded = new PaymentReceipt(version.Hash!, receipt.BlockNumber, receipt.BlockHash.ToString(), receipt.Fee);
@@ -96,8 +112,10 @@ internal sealed partial class EvmAccount
         {
             var payee = new Asset("the payee", 0, EthereumAddress.Parse(payment.To).Value);
             var refusal = (await chain.BalanceAsync(_address, payee, cancellationToken: cancellationToken)).Refusal;
-            if (refusal?.Code.IsRetriable() is true) return new Sighting.Unanswered(refusal);
-            if (refusal?.Code is RefusalCode.ChainReverted or RefusalCode.ChainUnknown) moves = moves.RemoveAll(IsOfPayee);
+            if (refusal?.Code.IsRetriable() is true)
+                return new Sighting.Unanswered(refusal);
+            if (refusal?.Code is RefusalCode.ChainReverted or RefusalCode.ChainUnknown)
+                moves = moves.RemoveAll(IsOfPayee);
         }
 
         return new Sighting.InBlock(version, recorded, isFinal, failure) { Moves = moves };
@@ -108,8 +126,10 @@ internal sealed partial class EvmAccount
     // Some tokens answer false and don't revert: what counts is their Transfer event.
     private string? Failure(Payment payment, Receipt receipt)
     {
-        if (!receipt.Succeeded) return "the transaction reverted";
-        if (payment.Asset.Contract is not { } token) return null;
+        if (!receipt.Succeeded)
+            return "the transaction reverted";
+        if (payment.Asset.Contract is not { } token)
+            return null;
         var paid = Erc20.Paid(receipt, EthereumAddress.Parse(token).Value, _address, EthereumAddress.Parse(payment.To).Value);
         return paid >= payment.Amount
             ? null

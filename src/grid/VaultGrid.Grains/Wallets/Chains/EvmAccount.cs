@@ -4,7 +4,10 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>An address on an EVM chain. There is no counter that could run ahead: a payment takes the lowest nonce that neither the chain nor a payment under way has.</summary>
+/// <summary>
+/// An address on an EVM chain. There is no counter that could run ahead: a payment takes the lowest nonce that neither the chain nor a
+/// payment under way has.
+/// </summary>
 internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLedger ledger) : IChainAccount
 {
     private readonly EthereumAddress _address = EthereumAddress.Parse(ledger.Account.Address).Value;
@@ -17,24 +20,34 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
 
     private Asset Coin => link.Coin;
 
-    public async Task<Outcome<ImmutableArray<BalanceReport>>> BalancesAsync(IReadOnlyList<Asset> assets, CancellationToken cancellationToken)
+    public async Task<Outcome<ImmutableArray<BalanceReport>>> BalancesAsync(
+        IReadOnlyList<Asset> assets,
+        CancellationToken cancellationToken
+    )
     {
         // Without a new count, the last one takes too much off what is available, and never too little.
         _ = await MinedAsync(cancellationToken);
         var mined = _mined;
         var held = await Task.WhenAll(assets.Select(asset => chain.BalanceAsync(_address, asset, cancellationToken: cancellationToken)));
-        if (held.All(balance => balance.Refusal is not null)) return held[0].Refusal!;
-        return assets.Zip(held, (asset, balance) => balance.Is(out var amount, out var refusal)
-            ? new BalanceReport(asset.Unit(), amount, amount.Minus(Promised(asset, Unmined(mined, null))))
-            : new BalanceReport(asset.Unit(), 0, 0) { Problem = refusal.Detail }).ToImmutableArray();
+        if (held.All(balance => balance.Refusal is not null))
+            return held[0].Refusal!;
+        return assets
+            .Zip(held, (asset, balance) =>
+                balance.Is(out var amount, out var refusal)
+                    ? new BalanceReport(asset.Unit(), amount, amount.Minus(Promised(asset, Unmined(mined, null))))
+                    : new BalanceReport(asset.Unit(), 0, 0) { Problem = refusal.Detail }
+            )
+            .ToImmutableArray();
     }
 
     public async Task<Outcome<Func<Outcome<Draft>>>> DraftAsync(Transfer transfer, CancellationToken cancellationToken)
     {
         // The count before the balances: a payment that is mined between the two is taken off twice, never forgotten.
         var (asset, isToken) = (transfer.Asset, transfer.Asset.Contract is not null);
-        if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal)) return refusal;
-        if (!(await chain.BalanceAsync(_address, cancellationToken: cancellationToken)).Is(out var coins, out refusal)) return refusal;
+        if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal))
+            return refusal;
+        if (!(await chain.BalanceAsync(_address, cancellationToken: cancellationToken)).Is(out var coins, out refusal))
+            return refusal;
         var held = coins;
         if (isToken && !(await chain.BalanceAsync(_address, asset, cancellationToken: cancellationToken)).Is(out held, out refusal))
             return refusal with { Detail = $"the balance of {asset.Symbol} can't be read: {refusal.Detail}" };
@@ -43,16 +56,22 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         var amount = transfer.Amount ?? (isToken ? held.Minus(Promised(asset, before)) : default(UInt256?));
         if (transfer.Amount is null && amount is { IsZero: true })
             return new Refusal(RefusalCode.ChainFunds, $"no {asset.Symbol} is available to sweep");
-        if (Lack(asset, amount ?? 0, held, before) is { } lack) return lack;
-        if (!(await PrepareAsync(transfer, amount, mined, cancellationToken)).Is(out var prepared, out refusal)) return refusal;
+        if (Lack(asset, amount ?? 0, held, before) is { } lack)
+            return lack;
+        if (!(await PrepareAsync(transfer, amount, mined, cancellationToken)).Is(out var prepared, out refusal))
+            return refusal;
         return new Func<Outcome<Draft>>(() =>
         {
             var (others, transaction) = (Unmined(mined, transfer.Caller), prepared.Transaction);
             if (amount is null && others.Count > 0)
                 return new Refusal(
-                    RefusalCode.WalletConflict, $"all {Coin.Symbol} can be swept once the account's other payments are in blocks");
-            if (Lack(Coin, transaction.Value.Plus(prepared.MostFee), coins, others) is { } lackOfCoin) return lackOfCoin;
-            if (isToken && Lack(asset, amount!.Value, held, others) is { } lackOfToken) return lackOfToken;
+                    RefusalCode.WalletConflict,
+                    $"all {Coin.Symbol} can be swept once the account's other payments are in blocks"
+                );
+            if (Lack(Coin, transaction.Value.Plus(prepared.MostFee), coins, others) is { } lackOfCoin)
+                return lackOfCoin;
+            if (isToken && Lack(asset, amount!.Value, held, others) is { } lackOfToken)
+                return lackOfToken;
 
             // A cancellation needs no more gas than what it replaces.
             var nonce = FirstBeside(others, mined);
@@ -63,28 +82,47 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         });
     }
 
-    public async Task<Outcome<Draft>> ReplaceAsync(PaymentVersion last, bool cancels, UInt256 feeCeiling, CancellationToken cancellationToken)
+    public async Task<Outcome<Draft>> ReplaceAsync(
+        PaymentVersion last,
+        bool cancels,
+        UInt256 feeCeiling,
+        CancellationToken cancellationToken
+    )
     {
         var before = EthereumTransaction.DecodeUnsigned(last.Transaction.Span).Value;
-        var raised = await (cancels && !last.Cancels
-            ? chain.CancelAsync(_address, before, feeCeiling, cancellationToken)
-            : chain.SpeedUpAsync(before, feeCeiling, cancellationToken));
-        if (!raised.Is(out var next, out var refusal) || !(await chain.DataFeeAsync(next, cancellationToken)).Is(out var dataFee, out refusal)) return refusal;
-        if (!(await chain.BalanceAsync(_address, cancellationToken: cancellationToken)).Is(out var coins, out refusal)) return refusal;
+        var raised = await (
+            cancels && !last.Cancels
+                ? chain.CancelAsync(_address, before, feeCeiling, cancellationToken)
+                : chain.SpeedUpAsync(before, feeCeiling, cancellationToken)
+        );
+        if (
+            !raised.Is(out var next, out var refusal)
+            || !(await chain.DataFeeAsync(next, cancellationToken)).Is(out var dataFee, out refusal)
+        )
+            return refusal;
+        if (!(await chain.BalanceAsync(_address, cancellationToken: cancellationToken)).Is(out var coins, out refusal))
+            return refusal;
         var fee = dataFee.Plus(next.FeeLimit ?? UInt256.MaxValue);
         return coins < next.Value.Plus(fee)
             ? new Refusal(
                 RefusalCode.ChainFunds,
-                $"with the higher fee it takes {Coin.Words(next.Value.Plus(fee))}, and the account has {Coin.Words(coins)}")
+                $"with the higher fee it takes {Coin.Words(next.Value.Plus(fee))}, and the account has {Coin.Words(coins)}"
+            )
             : new Draft(next.EncodeUnsigned(), fee);
     }
 
     public SigningSubject SubjectOf(ReadOnlyMemory<byte> transaction) => new SigningSubject.EthereumTransaction(transaction);
 
     public PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed) =>
-        EthereumTransaction.DecodeSigned(signed).Is(out var whole, out _) && PublicBytes.Equal(whole.Transaction.EncodeUnsigned(), version.Transaction.Span)
-        && whole.RecoverSender().Is(out var sender, out _) && sender == _address
-            ? version with { Raw = whole.Encoded, Hash = whole.Hash.ToString() }
+        EthereumTransaction.DecodeSigned(signed).Is(out var whole, out _)
+        && PublicBytes.Equal(whole.Transaction.EncodeUnsigned(), version.Transaction.Span)
+        && whole.RecoverSender().Is(out var sender, out _)
+        && sender == _address
+            ? version with
+            {
+                Raw = whole.Encoded,
+                Hash = whole.Hash.ToString(),
+            }
             : null;
 
     public ulong? FirstUnsignedNonce() => FirstBeside(ledger.Holding().Where(payment => payment.CanBeSent()), _mined);
@@ -93,8 +131,10 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
     {
         var signed = EthereumTransaction.DecodeSigned(version.Raw.Span).Value;
         var answer = await chain.SendAsync(signed, cancellationToken);
-        if (answer.Verdict == SendVerdict.Spent) _refusedBelow = Math.Max(_refusedBelow, signed.Transaction.Nonce + 1);
-        if (answer.IsAccepted) _refusedBelow = Math.Min(_refusedBelow, signed.Transaction.Nonce);
+        if (answer.Verdict == SendVerdict.Spent)
+            _refusedBelow = Math.Max(_refusedBelow, signed.Transaction.Nonce + 1);
+        if (answer.IsAccepted)
+            _refusedBelow = Math.Min(_refusedBelow, signed.Transaction.Nonce);
         return answer;
     }
 
@@ -102,17 +142,27 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
     // Where no other node has confirmed it, a state proof tells which.
     private async Task<Outcome<ulong>> MinedAsync(CancellationToken cancellationToken)
     {
-        if (!(await chain.NonceAsync(_address, cancellationToken: cancellationToken)).Is(out var count, out var refusal)) return refusal;
+        if (!(await chain.NonceAsync(_address, cancellationToken: cancellationToken)).Is(out var count, out var refusal))
+            return refusal;
         var isUnexplained = count > _mined && count > FirstUnsignedNonce();
-        if (isUnexplained && !(await chain.VerifyNonceAsync(_address, count, cancellationToken)).Is(out count, out refusal)) return refusal;
+        if (isUnexplained && !(await chain.VerifyNonceAsync(_address, count, cancellationToken)).Is(out count, out refusal))
+            return refusal;
         return _mined = Math.Max(count, ledger.Account.FinalNonces);
     }
 
-    private Task<Outcome<PreparedTransaction>> PrepareAsync(Transfer transfer, UInt256? amount, ulong nonce, CancellationToken cancellationToken)
+    private Task<Outcome<PreparedTransaction>> PrepareAsync(
+        Transfer transfer,
+        UInt256? amount,
+        ulong nonce,
+        CancellationToken cancellationToken
+    )
     {
         var to = EthereumAddress.Parse(transfer.To).Value;
-        if (amount is not { } exact) return chain.PrepareSweepAsync(_address, to, Coin, nonce, cancellationToken: cancellationToken);
-        var call = transfer.Data.IsEmpty ? EvmCall.Transfer(_address, to, transfer.Asset, exact) : new EvmCall(to, transfer.Data) { From = _address, Value = exact };
+        if (amount is not { } exact)
+            return chain.PrepareSweepAsync(_address, to, Coin, nonce, cancellationToken: cancellationToken);
+        var call = transfer.Data.IsEmpty
+            ? EvmCall.Transfer(_address, to, transfer.Asset, exact)
+            : new EvmCall(to, transfer.Data) { From = _address, Value = exact };
         return chain.PrepareAsync(call, nonce, cancellationToken: cancellationToken);
     }
 
@@ -120,7 +170,8 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
     {
         var nonce = Math.Max(mined, ledger.Account.FinalNonces);
         var held = payments.Select(payment => payment.Nonce!.Value).Where(taken => taken >= mined).ToHashSet();
-        while (held.Contains(nonce)) nonce++;
+        while (held.Contains(nonce))
+            nonce++;
         return nonce;
     }
 
@@ -138,7 +189,8 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
     private static Refusal? Lack(Asset asset, UInt256 needed, UInt256 held, List<Payment> unmined)
     {
         var promised = Promised(asset, unmined);
-        if (held.Minus(promised) >= needed) return null;
+        if (held.Minus(promised) >= needed)
+            return null;
         var taken = promised.IsZero ? "" : $", of which payments under way take {asset.Words(promised)}";
         return new Refusal(RefusalCode.ChainFunds, $"the payment takes {asset.Words(needed)}; the account has {asset.Words(held)}{taken}");
     }

@@ -22,11 +22,14 @@ internal sealed class EvmLink : ChainLink
 
     public override string FirstPath(KeyKind kind) => kind == KeyKind.Bip32 ? "m/44'/60'/0'/0/0" : "m/44/60/0/0/0";
 
-    public override Outcome<AccountAddress> AddressOf(WalletKey key, DerivationPath path, ExtendedPublicKey extended) => AddressUse.CheckEthereum(key.Kind, key.Policy, path)
-        .Then(_ => key.Policy.CheckUse(SigningAlgorithm.EthereumTransaction, path))
-        .Then<AccountAddress>(_ => new AccountAddress(EthereumAddress.Of(extended.PublicKey).ToString()));
+    public override Outcome<AccountAddress> AddressOf(WalletKey key, DerivationPath path, ExtendedPublicKey extended) =>
+        AddressUse
+            .CheckEthereum(key.Kind, key.Policy, path)
+            .Then(_ => key.Policy.CheckUse(SigningAlgorithm.EthereumTransaction, path))
+            .Then<AccountAddress>(_ => new AccountAddress(EthereumAddress.Of(extended.PublicKey).ToString()));
 
-    public override Outcome<AccountAddress> AddressOf(string ownKey, DerivationPath path) => Spell(ownKey).Then<AccountAddress>(address => new AccountAddress(address));
+    public override Outcome<AccountAddress> AddressOf(string ownKey, DerivationPath path) =>
+        Spell(ownKey).Then<AccountAddress>(address => new AccountAddress(address));
 
     public override Task<Outcome<ulong>> HeightAsync() => _client.HeightAsync();
 

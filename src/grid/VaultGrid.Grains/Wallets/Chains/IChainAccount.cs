@@ -3,7 +3,9 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>An account as its chain has it: all that differs between nonces and coins. It reads the account's ledger and changes nothing.</summary>
+/// <summary>
+/// An account as its chain has it: all that differs between nonces and coins. It reads the account's ledger and changes nothing.
+/// </summary>
 internal interface IChainAccount
 {
     /// <summary>True where a draft is made of what all drafts before it have left.</summary>
@@ -12,7 +14,10 @@ internal interface IChainAccount
     /// <summary>What is held of each asset.</summary>
     Task<Outcome<ImmutableArray<BalanceReport>>> BalancesAsync(IReadOnlyList<Asset> assets, CancellationToken cancellationToken);
 
-    /// <summary>Asks the nodes all that a payment needs. The function that it answers asks nobody: it takes a nonce or coins that are free in the ledger when it is called.</summary>
+    /// <summary>
+    /// Asks the nodes all that a payment needs. The function that it answers asks nobody: it takes a nonce or coins that are free in the
+    /// ledger when it is called.
+    /// </summary>
     Task<Outcome<Func<Outcome<Draft>>>> DraftAsync(Transfer transfer, CancellationToken cancellationToken);
 
     /// <summary>What takes a transaction's place for a higher fee.</summary>
@@ -24,13 +29,17 @@ internal interface IChainAccount
     /// <summary>The transaction with its signature; null unless the bytes are that very transaction, signed by this account.</summary>
     PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed);
 
-    /// <summary>The lowest nonce that has no signed transaction: those above it have to wait. Null where payments don't wait for each other.</summary>
+    /// <summary>
+    /// The lowest nonce that has no signed transaction: those above it have to wait. Null where payments don't wait for each other.
+    /// </summary>
     ulong? FirstUnsignedNonce();
 
     /// <summary>Hands a signed transaction to the nodes.</summary>
     Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken);
 
-    /// <summary>Begins a look at the chain. The function that it answers tells what the chain shows of a payment, or null where there is no news.</summary>
+    /// <summary>
+    /// Begins a look at the chain. The function that it answers tells what the chain shows of a payment, or null where there is no news.
+    /// </summary>
     Task<Outcome<Func<Payment, Task<Sighting?>>>> LookAsync(CancellationToken cancellationToken);
 }
 

@@ -14,35 +14,58 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
     public bool DraftsInTurn => true;
 
     // An account may be given its fingerprint while it is in use.
-    private BitcoinAccount Account => _account.MasterFingerprint == ledger.Account.MasterFingerprint
-        ? _account
-        : _account = _account.WithMasterFingerprint(ledger.Account.MasterFingerprint);
+    private BitcoinAccount Account =>
+        _account.MasterFingerprint == ledger.Account.MasterFingerprint
+            ? _account
+            : _account = _account.WithMasterFingerprint(ledger.Account.MasterFingerprint);
 
-    public async Task<Outcome<ImmutableArray<BalanceReport>>> BalancesAsync(IReadOnlyList<Asset> assets, CancellationToken cancellationToken)
+    public async Task<Outcome<ImmutableArray<BalanceReport>>> BalancesAsync(
+        IReadOnlyList<Asset> assets,
+        CancellationToken cancellationToken
+    )
     {
-        if (!(await chain.UnspentAsync(Account, cancellationToken)).Is(out var coins, out var refusal)) return refusal;
+        if (!(await chain.UnspentAsync(Account, cancellationToken)).Is(out var coins, out var refusal))
+            return refusal;
         var reserved = Reserved(caller: null);
         var free = coins.Where(coin => coin.Confirmations > 0 && !reserved.Contains(coin.Outpoint));
-        return ImmutableArray.Create(new BalanceReport(assets[0].Unit(), coins.Select(coin => (UInt256)coin.Amount).Total(), free.Select(coin => (UInt256)coin.Amount).Total()));
+        return ImmutableArray.Create(
+            new BalanceReport(
+                assets[0].Unit(),
+                coins.Select(coin => (UInt256)coin.Amount).Total(),
+                free.Select(coin => (UInt256)coin.Amount).Total()
+            )
+        );
     }
 
     public async Task<Outcome<Func<Outcome<Draft>>>> DraftAsync(Transfer transfer, CancellationToken cancellationToken)
     {
-        if (!transfer.Data.IsEmpty) return new Refusal(RefusalCode.InputMalformed, "call data is for contracts on EVM chains");
-        if (transfer.Amount > TransactionOutput.MostAmount) return new Refusal(RefusalCode.InputMalformed, "the amount is more than all bitcoin there are; amounts are in BTC, not in satoshi");
-        if (!(await chain.QuoteAsync(cancellationToken: cancellationToken)).Is(out var fees, out var refusal)) return refusal;
+        if (!transfer.Data.IsEmpty)
+            return new Refusal(RefusalCode.InputMalformed, "call data is for contracts on EVM chains");
+        if (transfer.Amount > TransactionOutput.MostAmount)
+            return new Refusal(
+                RefusalCode.InputMalformed,
+                "the amount is more than all bitcoin there are; amounts are in BTC, not in satoshi"
+            );
+        if (!(await chain.QuoteAsync(cancellationToken: cancellationToken)).Is(out var fees, out var refusal))
+            return refusal;
 
         // A replacement's request carries the approved PSBT, which bounds its size.
         var to = BitcoinAddress.Parse(transfer.To).Value.Script;
         var terms = new SpendingTerms(fees.Rate)
         {
-            Reserved = Reserved(transfer.Caller), Increment = fees.Increment, MaxPsbtLength = ReplacementDocument.ApprovedLimit,
+            Reserved = Reserved(transfer.Caller),
+            Increment = fees.Increment,
+            MaxPsbtLength = ReplacementDocument.ApprovedLimit,
         };
-        var built = await (transfer.Amount is { } amount
-            ? chain.PrepareAsync(Account, [new Payee(to, Satoshi(amount))], terms, cancellationToken)
-            : chain.PrepareSweepAsync(Account, to, terms, cancellationToken));
-        if (!built.Is(out var prepared, out refusal)) return refusal;
-        if (!FeeBump.LeastCancellationFee(Account, prepared.Psbt, fees).Is(out var cancelFee, out refusal)) return refusal;
+        var built = await (
+            transfer.Amount is { } amount
+                ? chain.PrepareAsync(Account, [new Payee(to, Satoshi(amount))], terms, cancellationToken)
+                : chain.PrepareSweepAsync(Account, to, terms, cancellationToken)
+        );
+        if (!built.Is(out var prepared, out refusal))
+            return refusal;
+        if (!FeeBump.LeastCancellationFee(Account, prepared.Psbt, fees).Is(out var cancelFee, out refusal))
+            return refusal;
 
         var transaction = prepared.Psbt.Transaction;
         var draft = new Draft(prepared.Psbt.ToBytes(), prepared.Fee, transfer.Amount ?? transaction.Outputs[0].Amount)
@@ -50,15 +73,22 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
             CancelFee = cancelFee,
             Warnings = prepared.Left.Count > 0 ? [LeftBehind(prepared.Left)] : [],
         };
-        return new Func<Outcome<Draft>>(() => Reserved(transfer.Caller).Overlaps(transaction.Inputs.Select(input => input.Spends))
-            ? new Refusal(RefusalCode.GridUnavailable, "another payment has just taken the same coins; the order may be repeated")
-            : draft);
+        return new Func<Outcome<Draft>>(() =>
+            Reserved(transfer.Caller).Overlaps(transaction.Inputs.Select(input => input.Spends))
+                ? new Refusal(RefusalCode.GridUnavailable, "another payment has just taken the same coins; the order may be repeated")
+                : draft
+        );
     }
 
     public async Task<Outcome<Draft>> ReplaceAsync(
-        PaymentVersion last, bool cancels, UInt256 feeCeiling, CancellationToken cancellationToken)
+        PaymentVersion last,
+        bool cancels,
+        UInt256 feeCeiling,
+        CancellationToken cancellationToken
+    )
     {
-        if (!(await chain.QuoteReplacementAsync(IdOf(last), cancellationToken)).Is(out var fees, out var refusal)) return refusal;
+        if (!(await chain.QuoteReplacementAsync(IdOf(last), cancellationToken)).Is(out var fees, out var refusal))
+            return refusal;
         var (psbt, ceiling) = (PsbtOf(last), Satoshi(feeCeiling));
         var replacement = cancels ? FeeBump.Cancel(Account, psbt, fees, ceiling) : FeeBump.SpeedUp(Account, psbt, fees, ceiling);
         return replacement.Then<Draft>(next => new Draft(next.Psbt.ToBytes(), next.Fee));
@@ -72,16 +102,22 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
     {
         var built = PsbtOf(version);
         var read = Psbt.Parse(signed).Is(out var psbt, out _) ? psbt.ToTransaction() : BitcoinTransaction.Parse(signed);
-        if (!read.Is(out var given, out _)) return null;
+        if (!read.Is(out var given, out _))
+            return null;
         var signatures = built.Inputs.Zip(given.Inputs, SignatureOf).OfType<KeySignature>();
         return built.WithSignatures(signatures).Then(complete => complete.ToTransaction()).Is(out var whole, out _) && whole.Id == given.Id
-            ? version with { Raw = whole.ToBytes(), Hash = whole.Id.ToString() }
+            ? version with
+            {
+                Raw = whole.ToBytes(),
+                Hash = whole.Id.ToString(),
+            }
             : null;
     }
 
     public ulong? FirstUnsignedNonce() => null;
 
-    public Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken) => chain.SendAsync(SignedOf(version), cancellationToken);
+    public Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken) =>
+        chain.SendAsync(SignedOf(version), cancellationToken);
 
     public Task<Outcome<Func<Payment, Task<Sighting?>>>> LookAsync(CancellationToken cancellationToken)
     {
@@ -93,7 +129,8 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
 
     private async Task<Sighting?> FindAsync(Payment payment, Lazy<Task<Outcome<FeeRate>>> rate, CancellationToken cancellationToken)
     {
-        if (payment.LastSigned() is null && !payment.AwaitsCaller()) return new Sighting.Nowhere();
+        if (payment.LastSigned() is null && !payment.AwaitsCaller())
+            return new Sighting.Nowhere();
         var sighting = await AskAsync(payment, rate, cancellationToken);
 
         // Its own transaction may have spent them, between two of the questions.
@@ -115,15 +152,20 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
                 return new Sighting.InBlock(version, receipt, status.Stage == TransactionStage.Final);
             }
 
-            if (status.Stage == TransactionStage.Pending) waiting ??= version;
-            if (status.Stage == TransactionStage.Conflicted) rivalDepth = Math.Max(rivalDepth, status.Confirmations);
+            if (status.Stage == TransactionStage.Pending)
+                waiting ??= version;
+            if (status.Stage == TransactionStage.Conflicted)
+                rivalDepth = Math.Max(rivalDepth, status.Confirmations);
         }
 
-        if (waiting is not null) return new Sighting.Nowhere(Hindrance(waiting, await rate.Value));
+        if (waiting is not null)
+            return new Sighting.Nowhere(Hindrance(waiting, await rate.Value));
 
         // A transaction that lost its coins can come back until the winner is final.
-        if (rivalDepth >= confirmations) return new Sighting.Spent();
-        if (rivalDepth > 0) return new Sighting.Nowhere("its coins are spent by another transaction; waits until that block is final");
+        if (rivalDepth >= confirmations)
+            return new Sighting.Spent();
+        if (rivalDepth > 0)
+            return new Sighting.Nowhere("its coins are spent by another transaction; waits until that block is final");
 
         // No node has it: it is not sent yet, the pools have dropped it, or its coins are gone.
         return payment.State == PaymentState.AwaitsNode ? null : await AskForCoinsAsync(payment, cancellationToken);
@@ -139,8 +181,10 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
             // Only a block ends a signed payment's chances; what the pools have may be its own versions, another on each node.
             if (answer is { Refusal: null, Value: false } && payment.LastSigned() is not null)
                 answer = await chain.IsUnspentAsync(coin, withPool: false, cancellationToken);
-            if (!answer.Is(out var isUnspent, out var refusal)) return new Sighting.Unanswered(refusal);
-            if (!isUnspent) return new Sighting.Spent();
+            if (!answer.Is(out var isUnspent, out var refusal))
+                return new Sighting.Unanswered(refusal);
+            if (!isUnspent)
+                return new Sighting.Spent();
         }
 
         return new Sighting.Nowhere(payment.CanBeSent() ? "no node has it in its pool; it is sent again" : null);
@@ -151,12 +195,14 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
     // Without the current rate, which would change the stored payment with every block.
     private static string? Hindrance(PaymentVersion waiting, Outcome<FeeRate> needed)
     {
-        if (waiting.Raw.IsEmpty) return null;
+        if (waiting.Raw.IsEmpty)
+            return null;
         if (!needed.Is(out var rate, out var refusal))
             return refusal.Code == RefusalCode.ChainFee ? "fees are above MaxFeeRate, or the nodes have no estimate" : null;
 
         var (signed, fee) = (SignedOf(waiting), Satoshi(waiting.MaxFee));
-        if (fee >= rate.For(signed.VirtualSize)) return null;
+        if (fee >= rate.For(signed.VirtualSize))
+            return null;
         var wayOut = waiting.Cancels || signed.Outputs.Length > 1 ? "wait, or speed it up" : "wait, or cancel it and pay again";
         return $"it pays {new FeeRate(fee * 1000 / (ulong)signed.VirtualSize)}, less than the nodes estimate for the next blocks; {wayOut}";
     }
@@ -167,12 +213,16 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
         return $"the sweep leaves {amount} BTC in {coins.Count} of the coins, which don't fit into one PSBT: sweep again under another id";
     }
 
-    private static KeySignature? SignatureOf(PsbtInput built, TransactionInput given) => given.Witness switch
-    {
-        [var schnorr] => new KeySignature(built.Spent.Value.Output.Script[2..], schnorr),
-        [{ IsEmpty: false } der, var key] when EcdsaSignature.FromDer(der.Span[..^1]).Is(out var ecdsa, out _) => new KeySignature(key, ecdsa.Compact.ToArray()),
-        _ => null,
-    };
+    private static KeySignature? SignatureOf(PsbtInput built, TransactionInput given) =>
+        given.Witness switch
+        {
+            [var schnorr] => new KeySignature(built.Spent.Value.Output.Script[2..], schnorr),
+            [{ IsEmpty: false } der, var key] when EcdsaSignature.FromDer(der.Span[..^1]).Is(out var ecdsa, out _) => new KeySignature(
+                key,
+                ecdsa.Compact.ToArray()
+            ),
+            _ => null,
+        };
 
     // A payment that had ended before a reorganisation may have only its hashes left.
     private static IEnumerable<Outpoint> InputsOf(Payment payment) =>

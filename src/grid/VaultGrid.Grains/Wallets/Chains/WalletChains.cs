@@ -8,16 +8,27 @@ namespace VaultGrid.Grains.Wallets;
 public sealed class WalletChains(IReadOnlyDictionary<string, ChainSettings> settings, TimeProvider time) : IDisposable
 {
     internal ImmutableArray<ChainLink> All { get; } =
-        [.. settings.OrderBy(named => named.Key, StringComparer.Ordinal).Select(named => named.Value.IsBitcoin ? (ChainLink)new BitcoinLink(named.Key, named.Value, time) : new EvmLink(named.Key, named.Value, time))];
+    [
+        .. settings
+            .OrderBy(named => named.Key, StringComparer.Ordinal)
+            .Select(named =>
+                named.Value.IsBitcoin ? (ChainLink)new BitcoinLink(named.Key, named.Value, time) : new EvmLink(named.Key, named.Value, time)
+            ),
+    ];
 
     /// <summary>A chain by its name or its id.</summary>
-    internal Outcome<ChainLink> Find(string chain) => All.FirstOrDefault(link => link.Id == chain || link.Name.Equals(chain, StringComparison.OrdinalIgnoreCase)) is { } found
-        ? found
-        : new Refusal(RefusalCode.ChainUnknown, $"the silo has no nodes of this chain; under VaultGrid:Chains it has {(All.IsEmpty ? "none" : string.Join(", ", All.Select(link => $"{link.Name} ({link.Id})")))}");
+    internal Outcome<ChainLink> Find(string chain) =>
+        All.FirstOrDefault(link => link.Id == chain || link.Name.Equals(chain, StringComparison.OrdinalIgnoreCase)) is { } found
+            ? found
+            : new Refusal(
+                RefusalCode.ChainUnknown,
+                $"the silo has no nodes of this chain; under VaultGrid:Chains it has {(All.IsEmpty ? "none" : string.Join(", ", All.Select(link => $"{link.Name} ({link.Id})")))}"
+            );
 
     /// <inheritdoc/>
     public void Dispose()
     {
-        foreach (var link in All) link.Dispose();
+        foreach (var link in All)
+            link.Dispose();
     }
 }

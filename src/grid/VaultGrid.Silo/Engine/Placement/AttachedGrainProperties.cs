@@ -9,9 +9,11 @@ public sealed class AttachedGrainProperties(ICollection<Type> attached, IService
     public void Populate(Type grainClass, GrainType grainType, Dictionary<string, string> properties)
     {
         ArgumentNullException.ThrowIfNull(properties);
-        if (attached.Contains(grainClass)) new EnclaveFilterStrategy().PopulateGrainProperties(services, grainClass, grainType, properties);
+        if (attached.Contains(grainClass))
+            new EnclaveFilterStrategy().PopulateGrainProperties(services, grainClass, grainType, properties);
 
-        // No grain migrates. It would leave its enclave, or has nothing that storage doesn't; and the last silo to stop would log an error for each with a call waiting.
+        // No grain migrates. It would leave its enclave, or has nothing that storage doesn't; and the last silo to stop would log an error
+        // for each with a call waiting.
         properties[WellKnownGrainTypeProperties.Immovable] = "3";
     }
 }

@@ -34,10 +34,12 @@ internal static class CollectionCodecs
             : null;
     }
 
-    private static StateCodec Make(string maker, Type[] arguments, StateCodecs codecs) => (StateCodec)typeof(CollectionCodecs)
-        .GetMethod(maker, BindingFlags.NonPublic | BindingFlags.Static)!
-        .MakeGenericMethod(arguments)
-        .Invoke(null, [codecs])!;
+    private static StateCodec Make(string maker, Type[] arguments, StateCodecs codecs) =>
+        (StateCodec)
+            typeof(CollectionCodecs)
+                .GetMethod(maker, BindingFlags.NonPublic | BindingFlags.Static)!
+                .MakeGenericMethod(arguments)
+                .Invoke(null, [codecs])!;
 
     private static SequenceCodec<T> Array<T>(StateCodecs codecs) => Ordered<T>(codecs, items => items.ToArray());
 

@@ -14,8 +14,6 @@ internal sealed class EnumCodec(Type type) : StateCodec
     protected override object Read(JsonElement element)
     {
         var value = Enum.ToObject(type, element.GetInt64());
-        return _isFlags || Enum.IsDefined(type, value)
-            ? value
-            : throw new StateFormatException($"{element} is no value of {type.Name}.");
+        return _isFlags || Enum.IsDefined(type, value) ? value : throw new StateFormatException($"{element} is no value of {type.Name}.");
     }
 }

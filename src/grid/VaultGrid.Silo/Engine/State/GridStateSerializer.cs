@@ -39,7 +39,8 @@ public sealed class GridStateSerializer : IGrainStorageSerializer
         writer.WriteEndObject();
         writer.Flush();
         var bytes = scratch.Buffer.WrittenSpan.ToArray();
-        if (scratch.Buffer.Capacity <= KeptCapacity) _scratch = scratch.Cleared();
+        if (scratch.Buffer.Capacity <= KeptCapacity)
+            _scratch = scratch.Cleared();
         return new BinaryData(bytes);
     }
 
@@ -51,7 +52,11 @@ public sealed class GridStateSerializer : IGrainStorageSerializer
         {
             using var document = JsonDocument.Parse(input.ToMemory());
             var root = document.RootElement;
-            if (root.ValueKind != JsonValueKind.Object || !root.TryGetProperty("vg", out var version) || !root.TryGetProperty("state", out var state))
+            if (
+                root.ValueKind != JsonValueKind.Object
+                || !root.TryGetProperty("vg", out var version)
+                || !root.TryGetProperty("state", out var state)
+            )
             {
                 throw new StateFormatException("The stored state is not in this encoding.");
             }

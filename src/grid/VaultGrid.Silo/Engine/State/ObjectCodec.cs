@@ -19,9 +19,20 @@ internal sealed class ObjectCodec : StateCodec
         _isConstructible = type.IsValueType || type.GetConstructor(Type.EmptyTypes) is not null;
 
         // Lazy, because a type may contain itself.
-        _members = new(() => StateMember.Of(type).ToDictionary(
-            member => member.Key, member => (member, codecs.For(member.Field.FieldType)), StringComparer.Ordinal));
-        _written = new(() => [.. _members.Value.Values.Select(known => new Written(JsonEncodedText.Encode(known.Member.Key), known.Member.Getter(), known.Codec))]);
+        _members = new(() =>
+            StateMember
+                .Of(type)
+                .ToDictionary(member => member.Key, member => (member, codecs.For(member.Field.FieldType)), StringComparer.Ordinal)
+        );
+        _written = new(() =>
+            [
+                .. _members.Value.Values.Select(known => new Written(
+                    JsonEncodedText.Encode(known.Member.Key),
+                    known.Member.Getter(),
+                    known.Codec
+                )),
+            ]
+        );
     }
 
     public void WriteMembers(Utf8JsonWriter writer, object value)

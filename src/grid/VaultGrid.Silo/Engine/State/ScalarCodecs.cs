@@ -27,26 +27,41 @@ internal static class ScalarCodecs
         [typeof(Uri)] = Text(value => value.OriginalString, text => new Uri(text, UriKind.RelativeOrAbsolute)),
         [typeof(Version)] = Text(value => value.ToString(), Version.Parse),
         [typeof(BigInteger)] = Text(
-            value => value.ToString(CultureInfo.InvariantCulture), text => BigInteger.Parse(text, CultureInfo.InvariantCulture)),
+            value => value.ToString(CultureInfo.InvariantCulture),
+            text => BigInteger.Parse(text, CultureInfo.InvariantCulture)
+        ),
         [typeof(DateTime)] = Text(
             value => value.ToString("O", CultureInfo.InvariantCulture),
-            text => DateTime.ParseExact(text, "O", CultureInfo.InvariantCulture, DateTimeStyles.RoundtripKind)),
+            text => DateTime.ParseExact(text, "O", CultureInfo.InvariantCulture, DateTimeStyles.RoundtripKind)
+        ),
         [typeof(DateTimeOffset)] = Text(
             value => value.ToString("O", CultureInfo.InvariantCulture),
-            text => DateTimeOffset.ParseExact(text, "O", CultureInfo.InvariantCulture)),
+            text => DateTimeOffset.ParseExact(text, "O", CultureInfo.InvariantCulture)
+        ),
         [typeof(DateOnly)] = Text(
-            value => value.ToString("O", CultureInfo.InvariantCulture), text => DateOnly.ParseExact(text, "O", CultureInfo.InvariantCulture)),
+            value => value.ToString("O", CultureInfo.InvariantCulture),
+            text => DateOnly.ParseExact(text, "O", CultureInfo.InvariantCulture)
+        ),
         [typeof(TimeOnly)] = Text(
-            value => value.ToString("O", CultureInfo.InvariantCulture), text => TimeOnly.ParseExact(text, "O", CultureInfo.InvariantCulture)),
+            value => value.ToString("O", CultureInfo.InvariantCulture),
+            text => TimeOnly.ParseExact(text, "O", CultureInfo.InvariantCulture)
+        ),
         [typeof(TimeSpan)] = new ScalarCodec<TimeSpan>(
-            (writer, value) => writer.WriteNumberValue(value.Ticks), element => TimeSpan.FromTicks(element.GetInt64())),
+            (writer, value) => writer.WriteNumberValue(value.Ticks),
+            element => TimeSpan.FromTicks(element.GetInt64())
+        ),
         [typeof(byte[])] = new ScalarCodec<byte[]>(
-            (writer, value) => writer.WriteBase64StringValue(value), element => element.GetBytesFromBase64()),
+            (writer, value) => writer.WriteBase64StringValue(value),
+            element => element.GetBytesFromBase64()
+        ),
         [typeof(ReadOnlyMemory<byte>)] = new ScalarCodec<ReadOnlyMemory<byte>>(
-            (writer, value) => writer.WriteBase64StringValue(value.Span), element => element.GetBytesFromBase64()),
+            (writer, value) => writer.WriteBase64StringValue(value.Span),
+            element => element.GetBytesFromBase64()
+        ),
         [typeof(ImmutableArray<byte>)] = new ScalarCodec<ImmutableArray<byte>>(
             (writer, value) => writer.WriteBase64StringValue(value.IsDefault ? [] : value.AsSpan()),
-            element => ImmutableCollectionsMarshal.AsImmutableArray(element.GetBytesFromBase64())),
+            element => ImmutableCollectionsMarshal.AsImmutableArray(element.GetBytesFromBase64())
+        ),
     };
 
     public static StateCodec? TryGet(Type type)
@@ -60,6 +75,5 @@ internal static class ScalarCodecs
     }
 
     private static ScalarCodec<T> Text<T>(Func<T, string> write, Func<string, T> read)
-        where T : notnull =>
-        new((writer, value) => writer.WriteStringValue(write(value)), element => read(element.GetString()!));
+        where T : notnull => new((writer, value) => writer.WriteStringValue(write(value)), element => read(element.GetString()!));
 }

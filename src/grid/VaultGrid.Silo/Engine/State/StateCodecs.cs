@@ -16,9 +16,11 @@ internal sealed class StateCodecs
     {
         foreach (var type in assemblies.Distinct().SelectMany(assembly => assembly.GetTypes()))
         {
-            if (type.IsDefined(typeof(GenerateSerializerAttribute), inherit: false)
+            if (
+                type.IsDefined(typeof(GenerateSerializerAttribute), inherit: false)
                 && type.GetCustomAttribute<AliasAttribute>(inherit: false) is { } alias
-                && !_aliases.TryAdd(alias.Alias, type))
+                && !_aliases.TryAdd(alias.Alias, type)
+            )
             {
                 throw new NotSupportedException($"{type} and {_aliases[alias.Alias]} have the same alias '{alias.Alias}'.");
             }
@@ -33,24 +35,26 @@ internal sealed class StateCodecs
         }
     }
 
-    public static string AliasOf(Type type) => type.GetCustomAttribute<AliasAttribute>(inherit: false)?.Alias
+    public static string AliasOf(Type type) =>
+        type.GetCustomAttribute<AliasAttribute>(inherit: false)?.Alias
         ?? throw new NotSupportedException($"{type} needs an [Alias] to be stored where a more general type is declared.");
 
     /// <exception cref="NotSupportedException">The type has no encoding.</exception>
-    public StateCodec For(Type declared) => _codecs.TryGetValue(declared, out var known) ? known : _codecs.GetOrAdd(declared, Create(declared));
+    public StateCodec For(Type declared) =>
+        _codecs.TryGetValue(declared, out var known) ? known : _codecs.GetOrAdd(declared, Create(declared));
 
     public ObjectCodec ObjectOf(Type type) => (ObjectCodec)_codecs.GetOrAdd(ExactOf(type), _ => new ObjectCodec(type, this));
 
     public Type? TypeOf(string alias) => _aliases.GetValueOrDefault(alias);
 
-    private static IEnumerable<Type> ConverterFaces(Type converter) => converter.GetInterfaces()
-        .Where(face => face.IsGenericType && face.GetGenericTypeDefinition() == typeof(IConverter<,>));
+    private static IEnumerable<Type> ConverterFaces(Type converter) =>
+        converter.GetInterfaces().Where(face => face.IsGenericType && face.GetGenericTypeDefinition() == typeof(IConverter<,>));
 
     // An unsealed class is found twice: as what a member declares, and as exactly this class.
     private static Type ExactOf(Type type) => type.IsSealed ? type : typeof(StrongBox<>).MakeGenericType(type);
 
-    private static bool IsTuple(Type type) => type.IsGenericType
-        && (typeof(ITuple).IsAssignableFrom(type) || type.GetGenericTypeDefinition() == typeof(KeyValuePair<,>));
+    private static bool IsTuple(Type type) =>
+        type.IsGenericType && (typeof(ITuple).IsAssignableFrom(type) || type.GetGenericTypeDefinition() == typeof(KeyValuePair<,>));
 
     private StateCodec Create(Type type)
     {
@@ -67,8 +71,12 @@ internal sealed class StateCodecs
         if (_converters.TryGetValue(type, out var converter))
         {
             var face = ConverterFaces(converter).Single(face => face.GetGenericArguments()[0] == type);
-            return (StateCodec)Activator.CreateInstance(
-                typeof(SurrogateCodec<,>).MakeGenericType(face.GetGenericArguments()), Activator.CreateInstance(converter), this)!;
+            return (StateCodec)
+                Activator.CreateInstance(
+                    typeof(SurrogateCodec<,>).MakeGenericType(face.GetGenericArguments()),
+                    Activator.CreateInstance(converter),
+                    this
+                )!;
         }
 
         if (IsTuple(type))

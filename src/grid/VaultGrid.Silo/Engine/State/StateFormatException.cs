@@ -5,17 +5,11 @@ namespace VaultGrid.Silo.Engine.State;
 [Alias("vg.engine.state-format.v1")]
 public sealed class StateFormatException : Exception
 {
-    public StateFormatException()
-    {
-    }
+    public StateFormatException() { }
 
     public StateFormatException(string message)
-        : base(message)
-    {
-    }
+        : base(message) { }
 
     public StateFormatException(string message, Exception innerException)
-        : base(message, innerException)
-    {
-    }
+        : base(message, innerException) { }
 }

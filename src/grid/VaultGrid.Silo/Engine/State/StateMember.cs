@@ -33,7 +33,9 @@ internal sealed record StateMember(string Key, FieldInfo Field)
                 throw new NotSupportedException($"{level} gives two members the same [Id].");
             }
 
-            members.AddRange(declared.Select(member => new StateMember(prefix + member.Id.ToString(CultureInfo.InvariantCulture), member.Field)));
+            members.AddRange(
+                declared.Select(member => new StateMember(prefix + member.Id.ToString(CultureInfo.InvariantCulture), member.Field))
+            );
             prefix += "^";
         }
 
@@ -55,8 +57,11 @@ internal sealed record StateMember(string Key, FieldInfo Field)
         {
             if (property.GetCustomAttribute<IdAttribute>(inherit: false) is { } id && !property.IsDefined(typeof(JsonIgnoreAttribute)))
             {
-                yield return (id.Id, level.GetField($"<{property.Name}>k__BackingField", Declared)
-                    ?? throw new NotSupportedException($"{level}.{property.Name} has an [Id] but is no automatic property."));
+                yield return (
+                    id.Id,
+                    level.GetField($"<{property.Name}>k__BackingField", Declared)
+                        ?? throw new NotSupportedException($"{level}.{property.Name} has an [Id] but is no automatic property.")
+                );
             }
         }
     }

@@ -23,7 +23,8 @@ public sealed record PostgresMigration(int Number, string Name, string Script)
         var assembly = typeof(PostgresMigration).Assembly;
         PostgresMigration[] all =
         [
-            .. assembly.GetManifestResourceNames()
+            .. assembly
+                .GetManifestResourceNames()
                 .Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
                 .Order(StringComparer.Ordinal)
                 .Select(name => Read(assembly, name)),

@@ -8,7 +8,9 @@ public static class PostgresMigrations
     // Any constant that other programs are unlikely to lock.
     internal const long UpgradeLock = 0x5661756c744d6967;
 
-    /// <summary>Applies the missing scripts, all of them or none, and gives their names. Silos that start at once wait for each other.</summary>
+    /// <summary>
+    /// Applies the missing scripts, all of them or none, and gives their names. Silos that start at once wait for each other.
+    /// </summary>
     /// <exception cref="InvalidOperationException">A newer program, or an edited script, has touched the database.</exception>
     public static async Task<IReadOnlyList<string>> ApplyAsync(NpgsqlDataSource source, CancellationToken cancellationToken)
     {
@@ -26,13 +28,17 @@ public static class PostgresMigrations
                 applied_at timestamptz NOT NULL DEFAULT now()
             )
             """,
-            cancellationToken);
+            cancellationToken
+        );
         var done = await CheckDoneAsync(connection, known, cancellationToken);
         var applied = new List<string>();
         foreach (var migration in known.Skip(done))
         {
             await ExecuteAsync(connection, migration.Script, cancellationToken);
-            await using var record = new NpgsqlCommand("INSERT INTO vaultgrid_migration (number, name, digest) VALUES ($1, $2, $3)", connection);
+            await using var record = new NpgsqlCommand(
+                "INSERT INTO vaultgrid_migration (number, name, digest) VALUES ($1, $2, $3)",
+                connection
+            );
             record.Parameters.Add(new NpgsqlParameter<int> { TypedValue = migration.Number });
             record.Parameters.Add(new NpgsqlParameter<string> { TypedValue = migration.Name });
             record.Parameters.Add(new NpgsqlParameter<string> { TypedValue = migration.Digest });
@@ -45,7 +51,10 @@ public static class PostgresMigrations
     }
 
     private static async Task<int> CheckDoneAsync(
-        NpgsqlConnection connection, IReadOnlyList<PostgresMigration> known, CancellationToken cancellationToken)
+        NpgsqlConnection connection,
+        IReadOnlyList<PostgresMigration> known,
+        CancellationToken cancellationToken
+    )
     {
         await using var command = new NpgsqlCommand("SELECT number, name, digest FROM vaultgrid_migration ORDER BY number", connection);
         await using var reader = await command.ExecuteReaderAsync(cancellationToken);
@@ -54,13 +63,16 @@ public static class PostgresMigrations
         {
             if (done >= known.Count)
             {
-                throw new InvalidOperationException($"The database has '{reader.GetString(1)}' applied, which this program does not know: it is older.");
+                throw new InvalidOperationException(
+                    $"The database has '{reader.GetString(1)}' applied, which this program does not know: it is older."
+                );
             }
 
             if (reader.GetInt32(0) != known[done].Number || reader.GetString(2) != known[done].Digest)
             {
                 throw new InvalidOperationException(
-                    $"The database has '{reader.GetString(1)}' applied, but with another text than this program's '{known[done].Name}'.");
+                    $"The database has '{reader.GetString(1)}' applied, but with another text than this program's '{known[done].Name}'."
+                );
             }
 
             done++;

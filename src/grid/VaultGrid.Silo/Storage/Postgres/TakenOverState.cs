@@ -7,7 +7,8 @@ using Orleans.Storage;
 namespace VaultGrid.Silo.Storage.Postgres;
 
 /// <summary>
-/// Takes over the grain state and reminders of a grid whose one silo kept them in tables of its own (<c>vaultgrid_state</c>, <c>vaultgrid_reminder</c>), before this silo takes a call.
+/// Takes over the grain state and reminders of a grid whose one silo kept them in tables of its own (<c>vaultgrid_state</c>,
+/// <c>vaultgrid_reminder</c>), before this silo takes a call.
 /// What is there already, since the grid has gone on without them, stays. Cut off in between, it is begun anew.
 /// </summary>
 internal sealed class TakenOverState(IServiceProvider services, NpgsqlDataSource source, IOptions<ClusterOptions> cluster) : IStartupTask
@@ -21,7 +22,8 @@ internal sealed class TakenOverState(IServiceProvider services, NpgsqlDataSource
     public async Task Execute(CancellationToken cancellationToken)
     {
         await using var session = await source.OpenConnectionAsync(cancellationToken);
-        if (await RunAsync(session, "SELECT to_regclass('vaultgrid_state') IS NOT NULL", cancellationToken) is not true) return;
+        if (await RunAsync(session, "SELECT to_regclass('vaultgrid_state') IS NOT NULL", cancellationToken) is not true)
+            return;
 
         // Silos that start at once wait for the one that does it.
         await RunAsync(session, $"SELECT pg_advisory_lock({PostgresMigrations.UpgradeLock})", cancellationToken);
@@ -41,10 +43,17 @@ internal sealed class TakenOverState(IServiceProvider services, NpgsqlDataSource
     private async Task TakeStateAsync(NpgsqlConnection session, CancellationToken cancellationToken)
     {
         var storage = services.GetRequiredKeyedService<IGrainStorage>(Storage);
-        for (var page = await ReadAsync(session, "", "", cancellationToken); page is [.., var last]; page = await ReadAsync(session, last.Grain, last.Name, cancellationToken))
+        for (
+            var page = await ReadAsync(session, "", "", cancellationToken);
+            page is [.., var last];
+            page = await ReadAsync(session, last.Grain, last.Name, cancellationToken)
+        )
         {
             await Parallel.ForEachAsync(
-                page, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken }, async (record, _) => await WriteAsync(storage, record));
+                page,
+                new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
+                async (record, _) => await WriteAsync(storage, record)
+            );
         }
     }
 
@@ -52,7 +61,11 @@ internal sealed class TakenOverState(IServiceProvider services, NpgsqlDataSource
     {
         try
         {
-            await storage.WriteStateAsync(record.Name, GrainId.Parse(record.Grain, CultureInfo.InvariantCulture), new GrainState<byte[]>(record.Payload));
+            await storage.WriteStateAsync(
+                record.Name,
+                GrainId.Parse(record.Grain, CultureInfo.InvariantCulture),
+                new GrainState<byte[]>(record.Payload)
+            );
         }
         catch (InconsistentStateException)
         {
@@ -67,14 +80,16 @@ internal sealed class TakenOverState(IServiceProvider services, NpgsqlDataSource
             SELECT grain, name, payload FROM vaultgrid_state
             WHERE service = @service AND (grain, name) > (@grain, @name) AND payload IS NOT NULL ORDER BY grain, name LIMIT @limit
             """,
-            session);
+            session
+        );
         command.Parameters.Add(new NpgsqlParameter<string>("service", cluster.Value.ServiceId));
         command.Parameters.Add(new NpgsqlParameter<string>("grain", grain));
         command.Parameters.Add(new NpgsqlParameter<string>("name", name));
         command.Parameters.Add(new NpgsqlParameter<int>("limit", Page));
         await using var reader = await command.ExecuteReaderAsync(cancellationToken);
         var page = new List<Record>();
-        while (await reader.ReadAsync(cancellationToken)) page.Add(new Record(reader.GetString(0), reader.GetString(1), reader.GetFieldValue<byte[]>(2)));
+        while (await reader.ReadAsync(cancellationToken))
+            page.Add(new Record(reader.GetString(0), reader.GetString(1), reader.GetFieldValue<byte[]>(2)));
         return page;
     }
 
@@ -82,11 +97,17 @@ internal sealed class TakenOverState(IServiceProvider services, NpgsqlDataSource
     private async Task TakeRemindersAsync(NpgsqlConnection session, CancellationToken cancellationToken)
     {
         var reminders = new List<(string Grain, string Name, long Start, long Period)>();
-        await using (var ask = new NpgsqlCommand("SELECT grain, name, start_ticks, period_ticks FROM vaultgrid_reminder WHERE service = @service", session))
+        await using (
+            var ask = new NpgsqlCommand(
+                "SELECT grain, name, start_ticks, period_ticks FROM vaultgrid_reminder WHERE service = @service",
+                session
+            )
+        )
         {
             ask.Parameters.Add(new NpgsqlParameter<string>("service", cluster.Value.ServiceId));
             await using var reader = await ask.ExecuteReaderAsync(cancellationToken);
-            while (await reader.ReadAsync(cancellationToken)) reminders.Add((reader.GetString(0), reader.GetString(1), reader.GetInt64(2), reader.GetInt64(3)));
+            while (await reader.ReadAsync(cancellationToken))
+                reminders.Add((reader.GetString(0), reader.GetString(1), reader.GetInt64(2), reader.GetInt64(3)));
         }
 
         foreach (var (grain, name, start, period) in reminders)
@@ -96,11 +117,14 @@ internal sealed class TakenOverState(IServiceProvider services, NpgsqlDataSource
                 INSERT INTO OrleansReminders (ServiceId, GrainId, ReminderName, GrainHash, StartTime, Period, Version)
                 VALUES (@service, @grain, @name, @hash, @start, @period, 0) ON CONFLICT DO NOTHING
                 """,
-                session);
+                session
+            );
             command.Parameters.Add(new NpgsqlParameter<string>("service", cluster.Value.ServiceId));
             command.Parameters.Add(new NpgsqlParameter<string>("grain", grain));
             command.Parameters.Add(new NpgsqlParameter<string>("name", name));
-            command.Parameters.Add(new NpgsqlParameter<int>("hash", unchecked((int)GrainId.Parse(grain, CultureInfo.InvariantCulture).GetUniformHashCode())));
+            command.Parameters.Add(
+                new NpgsqlParameter<int>("hash", unchecked((int)GrainId.Parse(grain, CultureInfo.InvariantCulture).GetUniformHashCode()))
+            );
             command.Parameters.Add(new NpgsqlParameter<DateTime>("start", new DateTime(start, DateTimeKind.Utc)));
             command.Parameters.Add(new NpgsqlParameter<long>("period", period / TimeSpan.TicksPerMillisecond));
             await command.ExecuteNonQueryAsync(cancellationToken);
@@ -112,7 +136,8 @@ internal sealed class TakenOverState(IServiceProvider services, NpgsqlDataSource
 #pragma warning disable CA2100 // Constants of this class.
         await using var command = new NpgsqlCommand(sql, session) { CommandTimeout = 0 };
 #pragma warning restore CA2100
-        if (sql.Contains("@service", StringComparison.Ordinal)) command.Parameters.Add(new NpgsqlParameter<string>("service", cluster.Value.ServiceId));
+        if (sql.Contains("@service", StringComparison.Ordinal))
+            command.Parameters.Add(new NpgsqlParameter<string>("service", cluster.Value.ServiceId));
         return await command.ExecuteScalarAsync(cancellationToken);
     }
 

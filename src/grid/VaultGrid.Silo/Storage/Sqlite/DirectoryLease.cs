@@ -1,6 +1,8 @@
 namespace VaultGrid.Silo.Storage.Sqlite;
 
-/// <summary>Keeps a directory of SQLite files for this process: a second silo that is started on it by mistake ends before it touches anything.</summary>
+/// <summary>
+/// Keeps a directory of SQLite files for this process: a second silo that is started on it by mistake ends before it touches anything.
+/// </summary>
 internal sealed class DirectoryLease(string directory) : IHostedService, IDisposable
 {
     private FileStream? _held;
@@ -9,8 +11,10 @@ internal sealed class DirectoryLease(string directory) : IHostedService, IDispos
     public Task StartAsync(CancellationToken cancellationToken)
     {
         // Everything in it is public, and nobody else's business.
-        if (OperatingSystem.IsWindows()) Directory.CreateDirectory(directory);
-        else Directory.CreateDirectory(directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        if (OperatingSystem.IsWindows())
+            Directory.CreateDirectory(directory);
+        else
+            Directory.CreateDirectory(directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
 
         var file = Path.Combine(directory, "silo.lock");
         try
@@ -19,7 +23,9 @@ internal sealed class DirectoryLease(string directory) : IHostedService, IDispos
         }
         catch (IOException) when (File.Exists(file))
         {
-            throw new IOException($"another silo is running on {directory}: stop it first, or give this one a directory of its own (VaultGrid:Storage:Directory)");
+            throw new IOException(
+                $"another silo is running on {directory}: stop it first, or give this one a directory of its own (VaultGrid:Storage:Directory)"
+            );
         }
 
         return Task.CompletedTask;

@@ -3,8 +3,9 @@ using Microsoft.Win32.SafeHandles;
 namespace VaultGrid.Silo.Storage.Sqlite;
 
 /// <summary>
-/// Keeps room in a write-ahead log: zeros behind its frames, written before they are needed. What a commit overwrites needs neither new memory nor a new record of the file
-/// system to be durable, which takes a quiet machine less than half the time. SQLite reads a log up to the first frame that is none, so zeros say nothing.
+/// Keeps room in a write-ahead log: zeros behind its frames, written before they are needed. What a commit overwrites needs neither new
+/// memory nor a new record of the file system to be durable, which takes a quiet machine less than half the time. SQLite reads a log up to
+/// the first frame that is none, so zeros say nothing.
 /// </summary>
 /// <param name="log">The log's file; it may not be there yet.</param>
 /// <param name="longest">Up to where room is made: the log usually begins anew before.</param>
@@ -27,12 +28,14 @@ internal sealed class LogRoom(string log, long longest) : IDisposable
     {
         // Where the log's end is at most: it may have begun anew.
         var end = _start + (pages * Frame);
-        if (_isOver || (_file is not null && _room - end >= Extent / 2)) return;
+        if (_isOver || (_file is not null && _room - end >= Extent / 2))
+            return;
         try
         {
             if (_file is null)
             {
-                if (!File.Exists(log)) return;
+                if (!File.Exists(log))
+                    return;
                 _file = File.OpenHandle(log, FileMode.Open, FileAccess.Write, FileShare.ReadWrite | FileShare.Delete);
                 _start = Math.Max(RandomAccess.GetLength(_file) - (pages * Frame), 0);
             }
@@ -40,7 +43,8 @@ internal sealed class LogRoom(string log, long longest) : IDisposable
             // Only ever behind what is there, whoever wrote it.
             var length = RandomAccess.GetLength(_file);
             _isOver = length + Extent > longest;
-            if (_isOver) return;
+            if (_isOver)
+                return;
             RandomAccess.Write(_file, Zeros, length);
             RandomAccess.FlushToDisk(_file);
             _room = length + Extent;

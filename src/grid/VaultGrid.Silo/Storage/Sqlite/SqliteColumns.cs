@@ -15,5 +15,6 @@ internal readonly struct SqliteColumns
     public long Number(int column) => raw.sqlite3_column_int64(_statement, column);
 
     /// <summary>Bytes; null where there are none.</summary>
-    public byte[]? Bytes(int column) => raw.sqlite3_column_type(_statement, column) == raw.SQLITE_NULL ? null : raw.sqlite3_column_blob(_statement, column).ToArray();
+    public byte[]? Bytes(int column) =>
+        raw.sqlite3_column_type(_statement, column) == raw.SQLITE_NULL ? null : raw.sqlite3_column_blob(_statement, column).ToArray();
 }

@@ -3,7 +3,9 @@ using Microsoft.Data.Sqlite;
 
 namespace VaultGrid.Silo.Storage.Sqlite;
 
-/// <summary>An open SQLite file with its connections, one in this process however many use it: so there is one writer, and one commit for all.</summary>
+/// <summary>
+/// An open SQLite file with its connections, one in this process however many use it: so there is one writer, and one commit for all.
+/// </summary>
 internal sealed class SqliteFile : IAsyncDisposable
 {
     private static readonly Lock Gate = new();

@@ -13,15 +13,21 @@ internal static class SqliteSchema
         ArgumentNullException.ThrowIfNull(database);
         return database.WriteAsync(session =>
         {
-            session.Command("CREATE TABLE IF NOT EXISTS schema_version (component TEXT PRIMARY KEY, version INTEGER NOT NULL) STRICT")
+            session
+                .Command("CREATE TABLE IF NOT EXISTS schema_version (component TEXT PRIMARY KEY, version INTEGER NOT NULL) STRICT")
                 .ExecuteNonQuery();
             var done = Convert.ToInt32(
-                session.Command("SELECT version FROM schema_version WHERE component = $component", ("$component", component)).ExecuteScalar() ?? 0L,
-                System.Globalization.CultureInfo.InvariantCulture);
+                session
+                    .Command("SELECT version FROM schema_version WHERE component = $component", ("$component", component))
+                    .ExecuteScalar()
+                    ?? 0L,
+                System.Globalization.CultureInfo.InvariantCulture
+            );
             if (done > steps.Count)
             {
                 throw new InvalidOperationException(
-                    $"The database has version {done} of '{component}', this program knows {steps.Count}: it was written by a newer one.");
+                    $"The database has version {done} of '{component}', this program knows {steps.Count}: it was written by a newer one."
+                );
             }
 
             foreach (var step in steps.Skip(done))
@@ -29,9 +35,13 @@ internal static class SqliteSchema
                 session.Command(step).ExecuteNonQuery();
             }
 
-            session.Command(
-                "INSERT INTO schema_version VALUES ($component, $version) ON CONFLICT (component) DO UPDATE SET version = excluded.version",
-                ("$component", component), ("$version", steps.Count)).ExecuteNonQuery();
+            session
+                .Command(
+                    "INSERT INTO schema_version VALUES ($component, $version) ON CONFLICT (component) DO UPDATE SET version = excluded.version",
+                    ("$component", component),
+                    ("$version", steps.Count)
+                )
+                .ExecuteNonQuery();
             return steps.Count;
         });
     }

@@ -123,14 +123,15 @@ internal sealed class SqliteSession : IDisposable
         return statement;
     }
 
-    private static int Bind(sqlite3_stmt statement, int place, SqliteValue value) => value.Reference switch
-    {
-        null => raw.sqlite3_bind_null(statement, place),
-        string text => raw.sqlite3_bind_text(statement, place, text),
-        byte[] { Length: 0 } => raw.sqlite3_bind_zeroblob(statement, place, 0),
-        byte[] bytes => raw.sqlite3_bind_blob(statement, place, bytes),
-        _ => raw.sqlite3_bind_int64(statement, place, value.Number),
-    };
+    private static int Bind(sqlite3_stmt statement, int place, SqliteValue value) =>
+        value.Reference switch
+        {
+            null => raw.sqlite3_bind_null(statement, place),
+            string text => raw.sqlite3_bind_text(statement, place, text),
+            byte[] { Length: 0 } => raw.sqlite3_bind_zeroblob(statement, place, 0),
+            byte[] bytes => raw.sqlite3_bind_blob(statement, place, bytes),
+            _ => raw.sqlite3_bind_int64(statement, place, value.Number),
+        };
 
     // True where there is a row.
     private bool Step(sqlite3_stmt statement)

@@ -20,7 +20,8 @@ internal abstract class SqliteTables(string file, string component, IReadOnlyLis
 
     public async ValueTask DisposeAsync()
     {
-        if (_database is { } open) await open.DisposeAsync();
+        if (_database is { } open)
+            await open.DisposeAsync();
         _database = null;
     }
 }

@@ -1,7 +1,8 @@
 namespace VaultGrid.Silo.Storage.Sqlite;
 
 /// <summary>
-/// The one thread that changes a database. It commits as many waiting changes at a time as there are. Where many came together it waits a moment for as many to come again:
+/// The one thread that changes a database. It commits as many waiting changes at a time as there are. Where many came together it waits a
+/// moment for as many to come again:
 /// a commit costs hardly more for many changes than for one.
 /// </summary>
 internal sealed class SqliteWriter : IAsyncDisposable

@@ -3,8 +3,9 @@ using Microsoft.Data.Sqlite;
 namespace VaultGrid.Silo.Storage.Sqlite;
 
 /// <summary>
-/// Brings pages from the write-ahead log home into the database, beside the writer: a lot takes tens of milliseconds, for which nobody who waits for a
-/// commit should wait too. What was written meanwhile is a handful of pages; the writer takes those home itself, so that the log, all at home, begins anew.
+/// Brings pages from the write-ahead log home into the database, beside the writer: a lot takes tens of milliseconds, for which nobody who
+/// waits for a commit should wait too. What was written meanwhile is a handful of pages; the writer takes those home itself, so that the
+/// log, all at home, begins anew.
 /// </summary>
 /// <param name="writer">The connection that writes; its own checkpoints are off.</param>
 /// <param name="beside">A second connection, used by nobody else; disposed of here.</param>
@@ -31,7 +32,12 @@ internal sealed class WriteAheadLog(SqliteSession writer, SqliteSession beside, 
             if (writer.PagesWritten - _home >= Lot)
             {
                 _isUnderWay = true;
-                _homecoming = Task.Factory.StartNew(() => Checkpoint(beside), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+                _homecoming = Task.Factory.StartNew(
+                    () => Checkpoint(beside),
+                    CancellationToken.None,
+                    TaskCreationOptions.LongRunning,
+                    TaskScheduler.Default
+                );
             }
         }
         else if (_homecoming.IsCompleted)

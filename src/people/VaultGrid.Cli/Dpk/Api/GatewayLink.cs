@@ -6,7 +6,9 @@ using VaultGrid.Dpk;
 
 namespace VaultGrid.Cli.Dpk;
 
-/// <summary>A constrained device's connection to its gateway: TLS-PSK under the web server, with the device's identity as the PSK identity.</summary>
+/// <summary>
+/// A constrained device's connection to its gateway: TLS-PSK under the web server, with the device's identity as the PSK identity.
+/// </summary>
 internal sealed class GatewayLink(TlsPskStream tls) : IDuplexPipe
 {
     private static readonly TimeSpan HandshakePatience = TimeSpan.FromSeconds(30);
@@ -23,7 +25,11 @@ internal sealed class GatewayLink(TlsPskStream tls) : IDuplexPipe
         try
         {
             using var limit = new CancellationTokenSource(HandshakePatience);
-            await using var tls = await TlsPskStream.AcceptAsync(new PipeStream(transport), identity => DeviceId.Parse(identity).Is(out var id, out _) ? tickets.LinkKey(id) : null, limit.Token);
+            await using var tls = await TlsPskStream.AcceptAsync(
+                new PipeStream(transport),
+                identity => DeviceId.Parse(identity).Is(out var id, out _) ? tickets.LinkKey(id) : null,
+                limit.Token
+            );
             var link = new GatewayLink(tls);
             connection.Features.Set(link);
             connection.Transport = link;
@@ -34,7 +40,9 @@ internal sealed class GatewayLink(TlsPskStream tls) : IDuplexPipe
         catch (AuthenticationException fault)
         {
             // The device gets only the number of an alert, and seldom has a screen.
-            log($"refused a device at {connection.RemoteEndPoint}: {fault.Message}; check its identity, link key and cipher suites (docs/dpk.md)");
+            log(
+                $"refused a device at {connection.RemoteEndPoint}: {fault.Message}; check its identity, link key and cipher suites (docs/dpk.md)"
+            );
         }
         catch (Exception fault) when (fault is IOException or OperationCanceledException)
         {
@@ -48,7 +56,8 @@ internal sealed class GatewayLink(TlsPskStream tls) : IDuplexPipe
 
     private sealed class PipeStream(IDuplexPipe pipe) : Stream
     {
-        private readonly Stream _input = pipe.Input.AsStream(leaveOpen: true), _output = pipe.Output.AsStream(leaveOpen: true);
+        private readonly Stream _input = pipe.Input.AsStream(leaveOpen: true),
+            _output = pipe.Output.AsStream(leaveOpen: true);
 
         public override bool CanRead => true;
 
@@ -58,11 +67,17 @@ internal sealed class GatewayLink(TlsPskStream tls) : IDuplexPipe
 
         public override long Length => throw new NotSupportedException();
 
-        public override long Position { get => throw new NotSupportedException(); set => throw new NotSupportedException(); }
+        public override long Position
+        {
+            get => throw new NotSupportedException();
+            set => throw new NotSupportedException();
+        }
 
-        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) => _input.ReadAsync(buffer, cancellationToken);
+        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
+            _input.ReadAsync(buffer, cancellationToken);
 
-        public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default) => _output.WriteAsync(buffer, cancellationToken);
+        public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default) =>
+            _output.WriteAsync(buffer, cancellationToken);
 
         public override Task FlushAsync(CancellationToken cancellationToken) => _output.FlushAsync(cancellationToken);
 

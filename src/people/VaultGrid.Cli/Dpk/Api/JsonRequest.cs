@@ -11,7 +11,8 @@ internal sealed class JsonRequest(HttpContext http, Dictionary<string, string?>?
     public HttpContext Http => http;
 
     /// <summary>The method, then the segments of the path.</summary>
-    public string[] Route { get; } = [http.Request.Method, .. (http.Request.Path.Value ?? "").Split('/', StringSplitOptions.RemoveEmptyEntries)];
+    public string[] Route { get; } =
+    [http.Request.Method, .. (http.Request.Path.Value ?? "").Split('/', StringSplitOptions.RemoveEmptyEntries)];
 
     public CancellationToken Aborted => http.RequestAborted;
 
@@ -22,7 +23,14 @@ internal sealed class JsonRequest(HttpContext http, Dictionary<string, string?>?
         try
         {
             return new JsonRequest(
-                http, HttpMethods.IsPost(http.Request.Method) ? await JsonSerializer.DeserializeAsync<Dictionary<string, string?>>(http.Request.Body, cancellationToken: http.RequestAborted) : null);
+                http,
+                HttpMethods.IsPost(http.Request.Method)
+                    ? await JsonSerializer.DeserializeAsync<Dictionary<string, string?>>(
+                        http.Request.Body,
+                        cancellationToken: http.RequestAborted
+                    )
+                    : null
+            );
         }
         catch (Exception fault) when (fault is JsonException or BadHttpRequestException)
         {

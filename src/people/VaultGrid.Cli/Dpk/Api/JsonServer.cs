@@ -17,7 +17,8 @@ namespace VaultGrid.Cli.Dpk;
 /// <summary>The small web server of a module or a key manager, on a Unix socket that its user and group may use.</summary>
 internal static class JsonServer
 {
-    private const int PathLimit = 107, ConnectionLimit = 256;
+    private const int PathLimit = 107,
+        ConnectionLimit = 256;
 
     // Leaves the '+' of base64 as it is, for the small parsers of devices.
     private static readonly JsonSerializerOptions Plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
@@ -27,8 +28,10 @@ internal static class JsonServer
     {
         var file = new FileInfo(given);
         const string Hint = "choose another with --socket";
-        if (Encoding.UTF8.GetByteCount(file.FullName) > PathLimit) throw CommandEndedException.Usage($"{file.FullName} is longer than the {PathLimit} bytes that a socket's path may have", Hint);
-        if (file is { Exists: true, Length: > 0 }) throw CommandEndedException.Usage($"{given} is a file, not a socket", Hint);
+        if (Encoding.UTF8.GetByteCount(file.FullName) > PathLimit)
+            throw CommandEndedException.Usage($"{file.FullName} is longer than the {PathLimit} bytes that a socket's path may have", Hint);
+        if (file is { Exists: true, Length: > 0 })
+            throw CommandEndedException.Usage($"{given} is a file, not a socket", Hint);
         using var probe = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         try
         {
@@ -44,17 +47,34 @@ internal static class JsonServer
     }
 
     /// <summary>Shows a report once it listens, and serves until the command is stopped.</summary>
-    public static async Task<Report> RunAsync(Invocation run, string socket, Action<KestrelServerOptions> listen, Func<JsonRequest, Task<Outcome<JsonObject>>> answer, Report ready)
+    public static async Task<Report> RunAsync(
+        Invocation run,
+        string socket,
+        Action<KestrelServerOptions> listen,
+        Func<JsonRequest, Task<Outcome<JsonObject>>> answer,
+        Report ready
+    )
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
-        {
-            (kestrel.AddServerHeader, kestrel.Limits.MaxRequestBodySize, kestrel.Limits.MaxConcurrentConnections) = (false, JsonRequest.BodyLimit, ConnectionLimit);
-            kestrel.ListenUnixSocket(socket);
-            listen(kestrel);
-        });
+        builder
+            .WebHost.UseKestrelCore()
+            .ConfigureKestrel(kestrel =>
+            {
+                (kestrel.AddServerHeader, kestrel.Limits.MaxRequestBodySize, kestrel.Limits.MaxConcurrentConnections) = (
+                    false,
+                    JsonRequest.BodyLimit,
+                    ConnectionLimit
+                );
+                kestrel.ListenUnixSocket(socket);
+                listen(kestrel);
+            });
         await using var app = builder.Build();
-        app.Run(async http => await WriteAsync(http.Response, (await JsonRequest.ReadAsync(http)).Is(out var request, out var refusal) ? await answer(request) : refusal));
+        app.Run(async http =>
+            await WriteAsync(
+                http.Response,
+                (await JsonRequest.ReadAsync(http)).Is(out var request, out var refusal) ? await answer(request) : refusal
+            )
+        );
         try
         {
             await app.StartAsync(run.Cancellation);
@@ -64,7 +84,8 @@ internal static class JsonServer
             throw CommandEndedException.Usage($"can't listen on {socket} or on one of the ports: {fault.Message}");
         }
 
-        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(socket, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.GroupWrite);
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(socket, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.GroupWrite);
         run.Screen.Show(ready.Line("ready; Ctrl-C stops it"));
         await app.WaitForShutdownAsync(run.Cancellation);
         return Report.ShownAlready;
@@ -77,7 +98,13 @@ internal static class JsonServer
         {
             var (code, status) = (refusal.Code.Name(), StatusOf(refusal.Code));
             (response.StatusCode, response.ContentType) = (status, ProblemDetails.MediaType);
-            var problem = new ProblemDetails(ProblemDetails.TypePrefix + code, ReasonPhrases.GetReasonPhrase(status), status, refusal.Detail, code);
+            var problem = new ProblemDetails(
+                ProblemDetails.TypePrefix + code,
+                ReasonPhrases.GetReasonPhrase(status),
+                status,
+                refusal.Detail,
+                code
+            );
             json = JsonSerializer.SerializeToNode(problem, VaultGridJson.Answers.ProblemDetails)!.AsObject();
         }
 
@@ -87,12 +114,14 @@ internal static class JsonServer
         return response.Body.WriteAsync(body).AsTask();
     }
 
-    private static int StatusOf(RefusalCode code) => code switch
-    {
-        RefusalCode.InputMalformed => StatusCodes.Status400BadRequest,
-        RefusalCode.CallerUnauthenticated => StatusCodes.Status401Unauthorized,
-        RefusalCode.ResourceUnknown or RefusalCode.DpkUnknown => StatusCodes.Status404NotFound,
-        RefusalCode.DpkUnreachable or RefusalCode.DpkHandshake or RefusalCode.ChainProof or RefusalCode.ChainMismatch => StatusCodes.Status502BadGateway,
-        _ => code.IsRetriable() ? StatusCodes.Status503ServiceUnavailable : StatusCodes.Status403Forbidden,
-    };
+    private static int StatusOf(RefusalCode code) =>
+        code switch
+        {
+            RefusalCode.InputMalformed => StatusCodes.Status400BadRequest,
+            RefusalCode.CallerUnauthenticated => StatusCodes.Status401Unauthorized,
+            RefusalCode.ResourceUnknown or RefusalCode.DpkUnknown => StatusCodes.Status404NotFound,
+            RefusalCode.DpkUnreachable or RefusalCode.DpkHandshake or RefusalCode.ChainProof or RefusalCode.ChainMismatch =>
+                StatusCodes.Status502BadGateway,
+            _ => code.IsRetriable() ? StatusCodes.Status503ServiceUnavailable : StatusCodes.Status403Forbidden,
+        };
 }

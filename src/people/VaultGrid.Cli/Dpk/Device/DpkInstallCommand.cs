@@ -8,23 +8,52 @@ internal sealed class DpkInstallCommand : LeafCommand
 {
     private readonly Option<string> _device = DpkInputs.Device();
     private readonly Option<string> _network = DpkInputs.Network();
-    private readonly Option<string?> _identity = new("--identity") { Description = "A domain name, IP address or UUID; a new UUID unless given", HelpName = "IDENTITY" };
-    private readonly Option<string?> _certificate = new("--certificate") { Description = "List this certificate's key too, for 'verify certificate --dpk'", HelpName = "FILE" };
-    private readonly Option<string?> _authorities = new("--authorities") { Description = "The certificate's CA bundle: the identity is then the UUID of its holder", HelpName = "FILE" };
+    private readonly Option<string?> _identity = new("--identity")
+    {
+        Description = "A domain name, IP address or UUID; a new UUID unless given",
+        HelpName = "IDENTITY",
+    };
+    private readonly Option<string?> _certificate = new("--certificate")
+    {
+        Description = "List this certificate's key too, for 'verify certificate --dpk'",
+        HelpName = "FILE",
+    };
+    private readonly Option<string?> _authorities = new("--authorities")
+    {
+        Description = "The certificate's CA bundle: the identity is then the UUID of its holder",
+        HelpName = "FILE",
+    };
 
     public DpkInstallCommand()
-        : base("install", "Make a device's keys and its empty wallet", "vaultgrid dpk install --network network.json --identity pump.example.com")
+        : base(
+            "install",
+            "Make a device's keys and its empty wallet",
+            "vaultgrid dpk install --network network.json --identity pump.example.com"
+        )
     {
-        foreach (var option in (Option[])[_device, _network, _identity, _certificate, _authorities]) Options.Add(option);
+        foreach (var option in (Option[])[_device, _network, _identity, _certificate, _authorities])
+            Options.Add(option);
     }
 
     protected override Task<Report> RunAsync(Invocation run)
     {
         var certificate = run.Get(_certificate) is { } path ? CertificateFile.Read(path) : null;
-        var id = run.Get(_identity) is { } text ? DeviceId.Parse(text).OrUsage(_identity)
+        var id =
+            run.Get(_identity) is { } text ? DeviceId.Parse(text).OrUsage(_identity)
             : certificate is null ? null
-            : DeviceId.OfHolder(certificate.Identity, CertificateFile.ReadTrusted(run.Need(_authorities, "without --identity the UUID follows from the certificate and its root"), run.Now).Root);
-        using var device = DeviceModule.Install(run.Get(_device), DpkInputs.ReadNetwork(run.Get(_network)), id, certificate?.Key).OrUsage(_device);
-        return Task.FromResult(DpkText.Fields(DpkText.Json(device)).Line($"next: get its token in the console, or with 'vaultgrid dpk token {device.Id} --wallet {device.Wallet}'"));
+            : DeviceId.OfHolder(
+                certificate.Identity,
+                CertificateFile
+                    .ReadTrusted(run.Need(_authorities, "without --identity the UUID follows from the certificate and its root"), run.Now)
+                    .Root
+            );
+        using var device = DeviceModule
+            .Install(run.Get(_device), DpkInputs.ReadNetwork(run.Get(_network)), id, certificate?.Key)
+            .OrUsage(_device);
+        return Task.FromResult(
+            DpkText
+                .Fields(DpkText.Json(device))
+                .Line($"next: get its token in the console, or with 'vaultgrid dpk token {device.Id} --wallet {device.Wallet}'")
+        );
     }
 }

@@ -10,7 +10,11 @@ internal sealed class DpkLookupCommand : LeafCommand
     private readonly Option<string> _network = DpkInputs.Network(required: false);
 
     public DpkLookupCommand()
-        : base("lookup", "Read a device's public key from the chain, by this device's network file or another", "vaultgrid dpk lookup pump.example.com")
+        : base(
+            "lookup",
+            "Read a device's public key from the chain, by this device's network file or another",
+            "vaultgrid dpk lookup pump.example.com"
+        )
     {
         Arguments.Add(_identity);
         Options.Add(_device);

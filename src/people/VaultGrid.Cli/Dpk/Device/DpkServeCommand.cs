@@ -10,26 +10,50 @@ namespace VaultGrid.Cli.Dpk;
 
 internal sealed class DpkServeCommand : DeviceCommand
 {
-    private readonly Option<string?> _listen = new("--listen") { Description = "Where other devices' modules are answered", HelpName = "IP:PORT", DefaultValueFactory = _ => $"0.0.0.0:{Endpoints.DevicePort}" };
-    private readonly Option<string?> _socket = new("--socket") { Description = "The Unix socket of the API; api.sock in the device's directory unless given", HelpName = "PATH" };
-    private readonly Option<ushort?> _http = new("--http-port") { Description = "Serve the API on 127.0.0.1 too, to those who show api.token of the device's directory", HelpName = "PORT" };
-    private readonly Option<string?> _gateway = new("--gateway") { Description = "Where constrained devices get lookups and tickets, over TLS-PSK with their link keys", HelpName = "IP:PORT" };
+    private readonly Option<string?> _listen = new("--listen")
+    {
+        Description = "Where other devices' modules are answered",
+        HelpName = "IP:PORT",
+        DefaultValueFactory = _ => $"0.0.0.0:{Endpoints.DevicePort}",
+    };
+    private readonly Option<string?> _socket = new("--socket")
+    {
+        Description = "The Unix socket of the API; api.sock in the device's directory unless given",
+        HelpName = "PATH",
+    };
+    private readonly Option<ushort?> _http = new("--http-port")
+    {
+        Description = "Serve the API on 127.0.0.1 too, to those who show api.token of the device's directory",
+        HelpName = "PORT",
+    };
+    private readonly Option<string?> _gateway = new("--gateway")
+    {
+        Description = "Where constrained devices get lookups and tickets, over TLS-PSK with their link keys",
+        HelpName = "IP:PORT",
+    };
 
     public DpkServeCommand()
-        : base("serve", "Run the device's module: answer other devices, and serve the API to applications", "vaultgrid dpk serve --listen 0.0.0.0:7461")
+        : base(
+            "serve",
+            "Run the device's module: answer other devices, and serve the API to applications",
+            "vaultgrid dpk serve --listen 0.0.0.0:7461"
+        )
     {
-        foreach (var option in (Option[])[_listen, _socket, _http, _gateway]) Options.Add(option);
+        foreach (var option in (Option[])[_listen, _socket, _http, _gateway])
+            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run, DeviceModule device)
     {
         var socket = await JsonServer.FreeSocketAsync(run.Get(_socket) ?? Path.Combine(run.Get(Folder), "api.sock"));
         var (gateway, http) = (run.Endpoint(_gateway), run.Get(_http) is { } port ? new IPEndPoint(IPAddress.Loopback, port) : null);
-        await using var peers = device.Listen(
-            run.Endpoint(_listen)!, outcome => run.Screen.Progress(outcome.Is(out var peer, out var refusal) ? $"agreed on a key with {peer}" : $"refused: {refusal}"));
+        await using var peers = device.Listen(run.Endpoint(_listen)!, outcome =>
+            run.Screen.Progress(outcome.Is(out var peer, out var refusal) ? $"agreed on a key with {peer}" : $"refused: {refusal}")
+        );
 
         var bearer = RandomNumberGenerator.GetHexString(64, lowercase: true);
-        if (http is not null) AtomicFile.Write(Path.Combine(run.Get(Folder), "api.token"), bearer);
+        if (http is not null)
+            AtomicFile.Write(Path.Combine(run.Get(Folder), "api.token"), bearer);
         var ready = new JsonObject
         {
             ["identity"] = device.Id.ToString(),
@@ -42,8 +66,12 @@ internal sealed class DpkServeCommand : DeviceCommand
 
         void Listen(KestrelServerOptions kestrel)
         {
-            if (http is not null) kestrel.Listen(http);
-            if (gateway is not null) kestrel.Listen(gateway, listen => listen.Use(next => connection => GatewayLink.ServeAsync(connection, device.Tickets, next, run.Screen.Progress)));
+            if (http is not null)
+                kestrel.Listen(http);
+            if (gateway is not null)
+                kestrel.Listen(gateway, listen =>
+                    listen.Use(next => connection => GatewayLink.ServeAsync(connection, device.Tickets, next, run.Screen.Progress))
+                );
         }
     }
 }

@@ -14,27 +14,40 @@ internal sealed class DpkRegisterCommand : DeviceCommand
     private readonly Argument<string> _token = new("TOKEN") { Description = "The token, or a file that holds it" };
 
     public DpkRegisterCommand()
-        : base("register", "Enter the registry with a token; on a gateway, also enter a device that it speaks for", "vaultgrid dpk register pump.token") => Arguments.Add(_token);
+        : base(
+            "register",
+            "Enter the registry with a token; on a gateway, also enter a device that it speaks for",
+            "vaultgrid dpk register pump.token"
+        ) => Arguments.Add(_token);
 
     protected override async Task<Report> RunAsync(Invocation run, DeviceModule device)
     {
         var given = run.Get(_token);
-        var token = RegistrationToken.Parse(given.StartsWith("dpk-token", StringComparison.Ordinal) && !File.Exists(given) ? given : InputFile.Text(given)).OrUsage(_token);
+        var token = RegistrationToken
+            .Parse(given.StartsWith("dpk-token", StringComparison.Ordinal) && !File.Exists(given) ? given : InputFile.Text(given))
+            .OrUsage(_token);
         return DpkText.Fields(DpkText.Json(await device.Entry.RegisterAsync(token, run.Screen.Progress, run.Cancellation).OrEnd()));
     }
 }
 
 internal sealed class DpkRotateCommand : DeviceCommand
 {
-    private readonly Option<string?> _certificate = new("--certificate") { Description = "A renewed certificate, whose key is listed from now on", HelpName = "FILE" };
+    private readonly Option<string?> _certificate = new("--certificate")
+    {
+        Description = "A renewed certificate, whose key is listed from now on",
+        HelpName = "FILE",
+    };
 
     public DpkRotateCommand()
-        : base("rotate", "List new keys for this device, or finish a rotation that was interrupted", "vaultgrid dpk rotate") => Options.Add(_certificate);
+        : base("rotate", "List new keys for this device, or finish a rotation that was interrupted", "vaultgrid dpk rotate") =>
+        Options.Add(_certificate);
 
     protected override async Task<Report> RunAsync(Invocation run, DeviceModule device)
     {
         var certified = run.Get(_certificate) is { } path ? CertificateFile.Read(path).Key : null;
-        return DpkText.Fields(DpkText.Json(await device.Entry.RotateAsync(certified, run.Cancellation).OrEnd())).Line("restart 'vaultgrid dpk serve' if it runs: it has the old keys");
+        return DpkText
+            .Fields(DpkText.Json(await device.Entry.RotateAsync(certified, run.Cancellation).OrEnd()))
+            .Line("restart 'vaultgrid dpk serve' if it runs: it has the old keys");
     }
 }
 
@@ -43,7 +56,8 @@ internal sealed class DpkRevokeCommand : DeviceCommand
     private readonly Argument<string> _identity = DpkInputs.Identity();
 
     public DpkRevokeCommand()
-        : base("revoke", "Revoke this device, or one that it speaks for", "vaultgrid dpk revoke pump.example.com") => Arguments.Add(_identity);
+        : base("revoke", "Revoke this device, or one that it speaks for", "vaultgrid dpk revoke pump.example.com") =>
+        Arguments.Add(_identity);
 
     protected override async Task<Report> RunAsync(Invocation run, DeviceModule device) =>
         DpkText.Fields(DpkText.Json(await device.Entry.RevokeAsync(run.Id(_identity), run.Cancellation).OrEnd()));

@@ -7,7 +7,11 @@ namespace VaultGrid.Cli.Dpk;
 internal sealed class DpkConnectCommand : DeviceCommand
 {
     private readonly Argument<string> _peer = DpkInputs.Identity("PEER");
-    private readonly Option<string?> _address = new("--address") { Description = $"Where its module listens; its identity and port {Endpoints.DevicePort} unless given", HelpName = "HOST:PORT" };
+    private readonly Option<string?> _address = new("--address")
+    {
+        Description = $"Where its module listens; its identity and port {Endpoints.DevicePort} unless given",
+        HelpName = "HOST:PORT",
+    };
 
     public DpkConnectCommand()
         : base("connect", "Agree on a pre-shared key with another device, and print it", "vaultgrid dpk connect pump.example.com")
@@ -29,7 +33,11 @@ internal sealed class DpkTicketCommand : DeviceCommand
     private readonly Argument<string> _server = DpkInputs.Identity("SERVER", "Whom it wants to reach");
 
     public DpkTicketCommand()
-        : base("ticket", "On a gateway: print a key and a ticket for a device that can't read a chain", "vaultgrid dpk ticket 6f1c2a52-8d0e-4b7a-9c35-0e4d7a1b9f20 pump.example.com")
+        : base(
+            "ticket",
+            "On a gateway: print a key and a ticket for a device that can't read a chain",
+            "vaultgrid dpk ticket 6f1c2a52-8d0e-4b7a-9c35-0e4d7a1b9f20 pump.example.com"
+        )
     {
         Arguments.Add(_device);
         Arguments.Add(_server);
@@ -47,11 +55,23 @@ internal sealed class DpkLinkKeyCommand : DeviceCommand
     private readonly Argument<string> _device = DpkInputs.Identity("DEVICE", "The constrained device");
 
     public DpkLinkKeyCommand()
-        : base("link-key", "On a gateway: print the key with which a constrained device reaches it", "vaultgrid dpk link-key 6f1c2a52-8d0e-4b7a-9c35-0e4d7a1b9f20") => Arguments.Add(_device);
+        : base(
+            "link-key",
+            "On a gateway: print the key with which a constrained device reaches it",
+            "vaultgrid dpk link-key 6f1c2a52-8d0e-4b7a-9c35-0e4d7a1b9f20"
+        ) => Arguments.Add(_device);
 
     protected override Task<Report> RunAsync(Invocation run, DeviceModule device)
     {
         var id = run.Id(_device);
-        return Task.FromResult(DpkText.Fields(new JsonObject { ["pskIdentity"] = id.ToString(), ["psk"] = DpkText.HandOut(device.Tickets.LinkKey(id), Convert.ToHexStringLower) }));
+        return Task.FromResult(
+            DpkText.Fields(
+                new JsonObject
+                {
+                    ["pskIdentity"] = id.ToString(),
+                    ["psk"] = DpkText.HandOut(device.Tickets.LinkKey(id), Convert.ToHexStringLower),
+                }
+            )
+        );
     }
 }

@@ -10,7 +10,11 @@ internal sealed class DpkDeployCommand : LeafCommand
     private readonly OwnerOptions _owner;
 
     public DpkDeployCommand()
-        : base("deploy", "Deploy the registry for a key of the vault, and pass the founder's ether on to that key", "vaultgrid dpk deploy registry --cluster 1 --key dpk")
+        : base(
+            "deploy",
+            "Deploy the registry for a key of the vault, and pass the founder's ether on to that key",
+            "vaultgrid dpk deploy registry --cluster 1 --key dpk"
+        )
     {
         Arguments.Add(_directory);
         _owner = new OwnerOptions(this);
@@ -20,7 +24,9 @@ internal sealed class DpkDeployCommand : LeafCommand
     {
         var folder = new RegistryFolder(run.Get(_directory));
         using var registry = new KeyRegistry(DpkInputs.ReadNetwork(folder.Network));
-        using var founder = File.Exists(folder.Founder) ? new Founder(folder.Founder) : throw CommandEndedException.Usage($"there is no file {folder.Founder}", "deploy where 'vaultgrid dpk init' ran");
+        using var founder = File.Exists(folder.Founder)
+            ? new Founder(folder.Founder)
+            : throw CommandEndedException.Usage($"there is no file {folder.Founder}", "deploy where 'vaultgrid dpk init' ran");
         var owner = await _owner.OpenAsync(run);
         run.Screen.Progress($"deploying from {founder.Address}; this takes two blocks");
         _ = await founder.DeployAsync(registry, owner.Address, run.Cancellation).OrEnd();

@@ -9,21 +9,51 @@ namespace VaultGrid.Cli.Dpk;
 internal sealed class DpkInitCommand : LeafCommand
 {
     private readonly Argument<string> _directory = new("DIR") { Description = "Where the registry's files go" };
-    private readonly Option<ulong> _chain = new("--chain-id") { Description = "The chain; every node must confirm it", HelpName = "N", Required = true };
-    private readonly Option<string[]> _nodes = new("--node") { Description = "A JSON-RPC endpoint; repeat it for several providers", HelpName = "URL", Required = true };
-    private readonly Option<bool> _full = new("--full") { Description = "The node is your own and is believed; otherwise lookups are proven, which takes two nodes" };
-    private readonly Option<string> _manager = new("--manager") { Description = "Where devices will reach the key manager", HelpName = "HOST:PORT", Required = true };
-    private readonly Option<string> _permit = new("--permit") { Description = "The key manager's client certificate", HelpName = "FILE", Required = true };
-    private readonly Option<string> _grant = DpkInputs.Ether("--grant", "The most that the rules let a device be given, and one transaction cost", "0.005");
+    private readonly Option<ulong> _chain = new("--chain-id")
+    {
+        Description = "The chain; every node must confirm it",
+        HelpName = "N",
+        Required = true,
+    };
+    private readonly Option<string[]> _nodes = new("--node")
+    {
+        Description = "A JSON-RPC endpoint; repeat it for several providers",
+        HelpName = "URL",
+        Required = true,
+    };
+    private readonly Option<bool> _full = new("--full")
+    {
+        Description = "The node is your own and is believed; otherwise lookups are proven, which takes two nodes",
+    };
+    private readonly Option<string> _manager = new("--manager")
+    {
+        Description = "Where devices will reach the key manager",
+        HelpName = "HOST:PORT",
+        Required = true,
+    };
+    private readonly Option<string> _permit = new("--permit")
+    {
+        Description = "The key manager's client certificate",
+        HelpName = "FILE",
+        Required = true,
+    };
+    private readonly Option<string> _grant = DpkInputs.Ether(
+        "--grant",
+        "The most that the rules let a device be given, and one transaction cost",
+        "0.005"
+    );
     private readonly Option<string> _daily = DpkInputs.Ether("--daily", "The most that the rules let the key manager spend in a day", "1");
 
     public DpkInitCommand()
         : base(
-            "init", "Plan a key registry: write its network file and the rules of its owner's key",
-            "vaultgrid dpk init registry --chain-id 31337 --node http://127.0.0.1:8545 --full --manager 127.0.0.1:7460 --permit client.pem")
+            "init",
+            "Plan a key registry: write its network file and the rules of its owner's key",
+            "vaultgrid dpk init registry --chain-id 31337 --node http://127.0.0.1:8545 --full --manager 127.0.0.1:7460 --permit client.pem"
+        )
     {
         Arguments.Add(_directory);
-        foreach (var option in (Option[])[_chain, _nodes, _full, _manager, _permit, _grant, _daily]) Options.Add(option);
+        foreach (var option in (Option[])[_chain, _nodes, _full, _manager, _permit, _grant, _daily])
+            Options.Add(option);
     }
 
     protected override Task<Report> RunAsync(Invocation run)
@@ -34,23 +64,45 @@ internal sealed class DpkInitCommand : LeafCommand
         {
             ChainId = run.Get(_chain),
             Contract = default,
-            Nodes = [.. run.Get(_nodes).Select(node => Uri.TryCreate(node, UriKind.Absolute, out var url) ? url : throw CommandEndedException.Usage("--node takes a URL such as http://127.0.0.1:8545"))],
+            Nodes =
+            [
+                .. run.Get(_nodes)
+                    .Select(node =>
+                        Uri.TryCreate(node, UriKind.Absolute, out var url)
+                            ? url
+                            : throw CommandEndedException.Usage("--node takes a URL such as http://127.0.0.1:8545")
+                    ),
+            ],
             Reading = run.Get(_full) ? RegistryReading.Full : RegistryReading.Light,
             Manager = run.Get(_manager),
-        }.Checked().OrUsage(this);
+        }
+            .Checked()
+            .OrUsage(this);
 
         using var founder = new Founder(folder.Founder);
         var network = planned with { Contract = founder.Contract };
         var rules = RuleFile.Write(OwnerRules.For(network, manager, grant, daily).OrEnd());
-        new OutputFiles().Add(folder.Network, network.ToJson()).Add(folder.Rules, rules).Add(folder.Descriptor, OwnerRules.Descriptor(network)).Write();
-        return Task.FromResult(DpkText.Fields(new JsonObject
-        {
-            ["contract"] = founder.Contract.ToString(),
-            ["founder"] = founder.Address.ToString(),
-            ["network"] = folder.Network,
-            ["rules"] = folder.Rules,
-            ["descriptor"] = folder.Descriptor,
-        }).Line($"next: 'vaultgrid key create dpk --rules {folder.Rules} --permit {run.Get(_permit)} --algorithm ethereum-transaction --algorithm ethereum-typed-data …'")
-            .Line("then send the founder some ether, and run 'vaultgrid dpk deploy'"));
+        new OutputFiles()
+            .Add(folder.Network, network.ToJson())
+            .Add(folder.Rules, rules)
+            .Add(folder.Descriptor, OwnerRules.Descriptor(network))
+            .Write();
+        return Task.FromResult(
+            DpkText
+                .Fields(
+                    new JsonObject
+                    {
+                        ["contract"] = founder.Contract.ToString(),
+                        ["founder"] = founder.Address.ToString(),
+                        ["network"] = folder.Network,
+                        ["rules"] = folder.Rules,
+                        ["descriptor"] = folder.Descriptor,
+                    }
+                )
+                .Line(
+                    $"next: 'vaultgrid key create dpk --rules {folder.Rules} --permit {run.Get(_permit)} --algorithm ethereum-transaction --algorithm ethereum-typed-data …'"
+                )
+                .Line("then send the founder some ether, and run 'vaultgrid dpk deploy'")
+        );
     }
 }

@@ -12,8 +12,10 @@ internal sealed class OwnerOptions
 
     public OwnerOptions(Command command)
     {
-        foreach (var option in (Option[])[_cluster, _key, _path]) command.Options.Add(option);
+        foreach (var option in (Option[])[_cluster, _key, _path])
+            command.Options.Add(option);
     }
 
-    public Task<VaultAccount> OpenAsync(Invocation run) => VaultAccount.OpenAsync(run.Grid, run.Identity, run.Get(_cluster), run.Get(_key), run.Get(_path), run.Cancellation).OrEnd();
+    public Task<VaultAccount> OpenAsync(Invocation run) =>
+        VaultAccount.OpenAsync(run.Grid, run.Identity, run.Get(_cluster), run.Get(_key), run.Get(_path), run.Cancellation).OrEnd();
 }

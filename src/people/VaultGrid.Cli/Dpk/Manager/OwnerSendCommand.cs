@@ -15,7 +15,11 @@ internal sealed class OwnerSendCommand : LeafCommand
     private readonly Option<string> _network = DpkInputs.Network();
 
     public OwnerSendCommand()
-        : base("send", "Send a signed transaction and wait for its block", "vaultgrid dpk owner send signed.hex --network registry/network.json")
+        : base(
+            "send",
+            "Send a signed transaction and wait for its block",
+            "vaultgrid dpk owner send signed.hex --network registry/network.json"
+        )
     {
         Arguments.Add(_signed);
         Options.Add(_network);
@@ -27,17 +31,28 @@ internal sealed class OwnerSendCommand : LeafCommand
         var hex = InputFile.Text(path).Split("raw transaction:")[^1].Trim();
         var signed = WrittenHex.TryRead(hex, out var bytes)
             ? EthereumTransaction.DecodeSigned(bytes).OrEnd(path)
-            : throw CommandEndedException.Usage($"{path} must hold what 'vaultgrid sign' printed without --json, or the raw transaction alone, beginning with 0x");
+            : throw CommandEndedException.Usage(
+                $"{path} must hold what 'vaultgrid sign' printed without --json, or the raw transaction alone, beginning with 0x"
+            );
         using var registry = new KeyRegistry(DpkInputs.ReadNetwork(run.Get(_network)));
         var answer = await registry.Chain.SendAsync(signed, run.Cancellation);
 
         // One that is refused may be in a block already.
-        var status = await (answer.IsAccepted
-            ? registry.Chain.WaitAsync(signed.Hash, TransactionStage.Included, Patience, null, run.Cancellation)
-            : registry.Chain.StatusAsync(signed.Hash, run.Cancellation)).OrEnd();
+        var status = await (
+            answer.IsAccepted
+                ? registry.Chain.WaitAsync(signed.Hash, TransactionStage.Included, Patience, null, run.Cancellation)
+                : registry.Chain.StatusAsync(signed.Hash, run.Cancellation)
+        ).OrEnd();
         if (status.Receipt is not { } receipt)
-            throw CommandEndedException.Refused(answer.IsAccepted ? new Refusal(RefusalCode.ChainUnavailable, $"{signed.Hash} is still in no block") : new Refusal(RefusalCode.ChainRefused, answer.Detail));
-        if (!receipt.Succeeded) throw CommandEndedException.Refused(new Refusal(RefusalCode.ChainReverted, $"{signed.Hash} failed in block {receipt.BlockNumber}"));
+            throw CommandEndedException.Refused(
+                answer.IsAccepted
+                    ? new Refusal(RefusalCode.ChainUnavailable, $"{signed.Hash} is still in no block")
+                    : new Refusal(RefusalCode.ChainRefused, answer.Detail)
+            );
+        if (!receipt.Succeeded)
+            throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.ChainReverted, $"{signed.Hash} failed in block {receipt.BlockNumber}")
+            );
         return DpkText.Fields(new JsonObject { ["transaction"] = signed.Hash.ToString(), ["block"] = receipt.BlockNumber });
     }
 }

@@ -23,8 +23,10 @@ public sealed record ExportedKey(ExtendedPublicKey Key, DerivationPath? Path, ui
     /// <returns>The key, or <see cref="RefusalCode.InputMalformed"/>: the text is none, or contradicts itself or the caller.</returns>
     public static Outcome<ExportedKey> From(string? text, DerivationPath? path = null, uint? masterFingerprint = null)
     {
-        if (text?.Length > MaxLength) return new Refusal(RefusalCode.InputTooLarge, $"a key's export has at most {MaxLength} characters");
-        if (!WalletExport.KeysIn(PastedText.Trim(text)).Is(out var keys, out var refusal)) return refusal;
+        if (text?.Length > MaxLength)
+            return new Refusal(RefusalCode.InputTooLarge, $"a key's export has at most {MaxLength} characters");
+        if (!WalletExport.KeysIn(PastedText.Trim(text)).Is(out var keys, out var refusal))
+            return refusal;
         return Select(keys, path).Then(key => key.Check(path, masterFingerprint));
     }
 
@@ -32,24 +34,26 @@ public sealed record ExportedKey(ExtendedPublicKey Key, DerivationPath? Path, ui
     public static bool TryParseFingerprint(string? text, out uint fingerprint)
     {
         var digits = PastedText.Trim(text);
-        if (digits.StartsWith("0x", StringComparison.OrdinalIgnoreCase)) digits = digits[2..];
+        if (digits.StartsWith("0x", StringComparison.OrdinalIgnoreCase))
+            digits = digits[2..];
         return uint.TryParse(digits, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out fingerprint)
             && digits.Length == FingerprintDigits;
     }
 
     /// <summary><c>xpub…</c>, behind its origin where the fingerprint is known.</summary>
-    public override string ToString() => MasterFingerprint is { } master
-        ? $"[{master:x8}{Path?.ToString()[1..].Replace('\'', 'h')}]{Key}"
-        : Key.ToString();
+    public override string ToString() =>
+        MasterFingerprint is { } master ? $"[{master:x8}{Path?.ToString()[1..].Replace('\'', 'h')}]{Key}" : Key.ToString();
 
     private static Outcome<KeyExpression> Select(List<KeyExpression> keys, DerivationPath? path)
     {
         // An account's receiving and change descriptors have the same key.
         var accounts = keys.DistinctBy(key => (key.Key, key.Type)).ToList();
-        if (accounts is [var only]) return only;
+        if (accounts is [var only])
+            return only;
 
         var wanted = accounts.FindAll(key => path is null ? key.Type == BitcoinAccountType.P2wpkh : path.Equals(key.Path));
-        if (wanted is [var selected]) return selected;
+        if (wanted is [var selected])
+            return selected;
 
         var paths = string.Join(", ", accounts.Select(key => key.Path?.ToString() ?? "one without a path"));
         var advice = wanted.Count > 1 ? "give the key of one" : "give the path of one";

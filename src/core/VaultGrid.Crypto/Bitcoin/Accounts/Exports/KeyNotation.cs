@@ -48,7 +48,8 @@ internal static class KeyNotation
         foreach (var (start, type) in Functions)
         {
             var end = new string(')', start.Count(character => character == '('));
-            if (!body.StartsWith(start, StringComparison.Ordinal) || !body.EndsWith(end, StringComparison.Ordinal)) continue;
+            if (!body.StartsWith(start, StringComparison.Ordinal) || !body.EndsWith(end, StringComparison.Ordinal))
+                continue;
 
             var key = body[start.Length..^end.Length];
             return key.Contains('(', StringComparison.Ordinal)
@@ -61,18 +62,26 @@ internal static class KeyNotation
 
     private static Outcome<KeyExpression> FromKey(string text)
     {
-        if (!text.StartsWith('[')) return FromBareKey(text);
-        if (text[1..].Split(']', 2) is not [var origin, var rest]) return Malformed("the key's origin lacks its closing bracket");
+        if (!text.StartsWith('['))
+            return FromBareKey(text);
+        if (text[1..].Split(']', 2) is not [var origin, var rest])
+            return Malformed("the key's origin lacks its closing bracket");
 
         var parts = origin.Split('/', 2);
         if (!ExportedKey.TryParseFingerprint(parts[0], out var fingerprint))
             return Malformed("a key's origin starts with the master key's fingerprint of 8 hex digits, as in [d34db33f/84h/0h/0h]");
-        if (!FromBareKey(rest).Is(out var key, out var refusal)) return refusal;
+        if (!FromBareKey(rest).Is(out var key, out var refusal))
+            return refusal;
 
         // Without the master key, Bitcoin Core names the key itself as its origin.
-        if (parts is not [_, var steps]) return key with { Fingerprint = fingerprint == key.Key.Fingerprint ? null : fingerprint };
+        if (parts is not [_, var steps])
+            return key with { Fingerprint = fingerprint == key.Key.Fingerprint ? null : fingerprint };
         return PathFrom(steps).Is(out var path, out refusal)
-            ? key with { Fingerprint = fingerprint, Path = path }
+            ? key with
+            {
+                Fingerprint = fingerprint,
+                Path = path,
+            }
             : Malformed($"in the key's origin, {refusal.Detail}");
     }
 
@@ -80,7 +89,8 @@ internal static class KeyNotation
     {
         var key = text.Split('/', 2)[0];
         var prefix = key[..Math.Min(key.Length, 4)];
-        if (MultisigPrefixes.Contains(prefix)) return Malformed($"a key that starts with {prefix} is not supported: {SeveralKeys}");
+        if (MultisigPrefixes.Contains(prefix))
+            return Malformed($"a key that starts with {prefix} is not supported: {SeveralKeys}");
         if (!Prefixes.Contains(prefix))
             return Malformed($"not an extended public key: it starts with none of {string.Join(", ", Prefixes)}");
         if (key.Length != ExtendedKeyText.Length)

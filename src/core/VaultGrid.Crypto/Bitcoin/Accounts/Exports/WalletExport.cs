@@ -12,7 +12,17 @@ internal static partial class WalletExport
 
     // Members that hold descriptors or keys: of Bitcoin Core, Sparrow, Specter, HWI, Electrum and 'key xpub --json'.
     private static readonly string[] Containers =
-        ["result", "descriptors", "desc", "descriptor", "recv_descriptor", "receive", "keystore", "bitcoinAccount", "receivingDescriptor"];
+    [
+        "result",
+        "descriptors",
+        "desc",
+        "descriptor",
+        "recv_descriptor",
+        "receive",
+        "keystore",
+        "bitcoinAccount",
+        "receivingDescriptor",
+    ];
 
     // Members that stand side by side: of Coldcard, Electrum, Wasabi and Keystone.
     private static readonly string[] KeyMembers = ["xpub", "ExtPubKey"];
@@ -28,7 +38,8 @@ internal static partial class WalletExport
         var keys = new List<KeyExpression>();
         foreach (var found in JsonStart().IsMatch(text) ? InJson(text) : InLines(text))
         {
-            if (!found.Is(out var key, out var refusal)) return refusal;
+            if (!found.Is(out var key, out var refusal))
+                return refusal;
             keys.Add(key);
         }
 
@@ -56,20 +67,25 @@ internal static partial class WalletExport
 
     private static IEnumerable<Outcome<KeyExpression>> In(JsonElement json)
     {
-        if (json.ValueKind == JsonValueKind.String) return [KeyNotation.From(json.GetString()!)];
-        if (json.ValueKind == JsonValueKind.Array) return json.EnumerateArray().SelectMany(In);
-        if (json.ValueKind != JsonValueKind.Object) return [];
+        if (json.ValueKind == JsonValueKind.String)
+            return [KeyNotation.From(json.GetString()!)];
+        if (json.ValueKind == JsonValueKind.Array)
+            return json.EnumerateArray().SelectMany(In);
+        if (json.ValueKind != JsonValueKind.Object)
+            return [];
 
         // A section's own "xfp" is that of the account's key. The master key's stands at the top.
         var fingerprint = Text(json, FingerprintMembers);
         var sections = Members(json, Sections).Where(section => section.ValueKind == JsonValueKind.Object).ToList();
-        if (sections.Count > 0) return sections.SelectMany(section => InMembers(section, fingerprint));
+        if (sections.Count > 0)
+            return sections.SelectMany(section => InMembers(section, fingerprint));
         return Members(json, Containers).ToList() is [var container, ..] ? In(container) : InMembers(json, fingerprint);
     }
 
-    private static IEnumerable<Outcome<KeyExpression>> InMembers(JsonElement json, string? fingerprint) => Text(json, KeyMembers) is { } key
-        ? [KeyNotation.From(key).Then(read => WithOrigin(read, Text(json, PathMembers), fingerprint))]
-        : [];
+    private static IEnumerable<Outcome<KeyExpression>> InMembers(JsonElement json, string? fingerprint) =>
+        Text(json, KeyMembers) is { } key
+            ? [KeyNotation.From(key).Then(read => WithOrigin(read, Text(json, PathMembers), fingerprint))]
+            : [];
 
     private static Outcome<KeyExpression> WithOrigin(KeyExpression key, string? path, string? fingerprint)
     {
@@ -83,9 +99,10 @@ internal static partial class WalletExport
         return path is null ? key : KeyNotation.PathFrom(path).Then<KeyExpression>(read => key with { Path = read });
     }
 
-    private static IEnumerable<JsonElement> Members(JsonElement json, string[] names) => names
-        .Select(name => json.TryGetProperty(name, out var member) ? member : default)
-        .Where(member => member.ValueKind is not (JsonValueKind.Undefined or JsonValueKind.Null));
+    private static IEnumerable<JsonElement> Members(JsonElement json, string[] names) =>
+        names
+            .Select(name => json.TryGetProperty(name, out var member) ? member : default)
+            .Where(member => member.ValueKind is not (JsonValueKind.Undefined or JsonValueKind.Null));
 
     private static string? Text(JsonElement json, string[] names) =>
         Members(json, names).Where(member => member.ValueKind == JsonValueKind.String).Select(text => text.GetString()).FirstOrDefault();
@@ -95,7 +112,8 @@ internal static partial class WalletExport
     private static partial Regex JsonStart();
 
     // An extended private key or a key in WIF anywhere; 32 bytes in hex, or the words of BIP-39, alone.
-    [GeneratedRegex(@"\b[xyztuvYZUV]prv\w{16}|\b[59KLc][1-9A-HJ-NP-Za-km-z]{50,51}\b"
-        + @"|^(0x)?[0-9a-fA-F]{64}$|^[a-z]{3,8}(\s+[a-z]{3,8}){11,23}$")]
+    [GeneratedRegex(
+        @"\b[xyztuvYZUV]prv\w{16}|\b[59KLc][1-9A-HJ-NP-Za-km-z]{50,51}\b" + @"|^(0x)?[0-9a-fA-F]{64}$|^[a-z]{3,8}(\s+[a-z]{3,8}){11,23}$"
+    )]
     private static partial Regex Secret();
 }

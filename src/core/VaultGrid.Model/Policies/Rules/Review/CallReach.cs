@@ -16,7 +16,8 @@ internal static class CallReach
 
     /// <summary>The function or argument that can never match, with the cause; null where there is none.</summary>
     public static string? WhyNever(PolicyRule rule, RuleLookups lookups) =>
-        rule.Functions.Select(WhyMisspelled)
+        rule
+            .Functions.Select(WhyMisspelled)
             .Concat(rule.Tests.GroupBy(test => test.Argument).Select(tests => WhyNoValue(rule, tests.Key, [.. tests], lookups)))
             .FirstOrDefault(why => why is not null);
 
@@ -42,7 +43,8 @@ internal static class CallReach
             return $"arg{argument}, which none of its functions has; arguments count from 1";
 
         var choices = tests.Select(test => ValuesOf(test, lookups)).OfType<HashSet<UInt256>>().ToList();
-        if (choices.Count == 0) return null;
+        if (choices.Count == 0)
+            return null;
         var bounds = tests.Where(test => test.Operator == "<=").Select(test => NumberOf(test.Value)).ToList();
         return choices[0].Any(value => choices.TrueForAll(choice => choice.Contains(value)) && bounds.TrueForAll(most => value <= most))
             ? null
@@ -50,19 +52,21 @@ internal static class CallReach
     }
 
     // Null where the test doesn't list its values.
-    private static HashSet<UInt256>? ValuesOf(ArgumentTest test, RuleLookups lookups) => test.Operator switch
-    {
-        "in" => lookups.Words(test.Value),
-        "=" when test.Value != RuleNames.Self => [NumberOf(test.Value)],
-        _ => null,
-    };
+    private static HashSet<UInt256>? ValuesOf(ArgumentTest test, RuleLookups lookups) =>
+        test.Operator switch
+        {
+            "in" => lookups.Words(test.Value),
+            "=" when test.Value != RuleNames.Self => [NumberOf(test.Value)],
+            _ => null,
+        };
 
     private static UInt256 NumberOf(string value) => UInt256.TryParse(value, out var number) ? number : RuleLookups.Word(value);
 
     // Null for a selector, and where an array or a text leaves the number open.
     private static int? WordsOf(RuleFunction function)
     {
-        if (function.Name == function.Selector || function.Name.Contains('[', StringComparison.Ordinal)) return null;
+        if (function.Name == function.Selector || function.Name.Contains('[', StringComparison.Ordinal))
+            return null;
         var types = function.Name.Split(['(', ',', ')'], StringSplitOptions.RemoveEmptyEntries)[1..];
         return types.Any(type => type is "bytes" or "string") ? null : types.Length;
     }

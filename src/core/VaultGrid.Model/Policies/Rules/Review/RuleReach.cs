@@ -17,11 +17,14 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
     /// <summary>Why the rule, or one of the assets or functions that it names, can never match; null where it can.</summary>
     public string? WhyNever(DateTimeOffset now)
     {
-        if (rule.Ends <= now) return "can never match: its 'until' has passed; move it, or remove the rule";
-        if (CallReach.WhyNever(rule, rules.Lookups) is { } call) return $"can never match {call}";
+        if (rule.Ends <= now)
+            return "can never match: its 'until' has passed; move it, or remove the rule";
+        if (CallReach.WhyNever(rule, rules.Lookups) is { } call)
+            return $"can never match {call}";
         if (rule.Fees.FirstOrDefault(fee => !rules.Lookups.IsCoin(fee.Symbol)) is { } fee)
             return $"can never match a fee of {fee}: fees are paid in a chain's own coin; name that behind 'fee'";
-        if (NamedAssets().Select(WhyUnlimited).FirstOrDefault(why => why is not null) is { } asset) return $"can never match {asset}";
+        if (NamedAssets().Select(WhyUnlimited).FirstOrDefault(why => why is not null) is { } asset)
+            return $"can never match {asset}";
 
         // The obstacle that came last is the one of the kind and chain that the author most likely meant.
         var obstacles = Cases().Select(one => Obstacle(one.Kind, one.Chain)).ToList();
@@ -36,30 +39,38 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
 
         // A forbid of what the key doesn't sign yet is a precaution.
         var possible = Cases().Where(one => Obstacle(one.Kind, one.Chain) is null).ToList();
-        if (rule.Forbids || possible.Count == 0) return null;
+        if (rule.Forbids || possible.Count == 0)
+            return null;
         var algorithms = possible.SelectMany(one => AlgorithmsOf(one.Kind, one.Chain)).Distinct().ToList();
         return algorithms.Exists(policy.Allows)
             ? null
             : $"can never match: the key signs nothing of this kind; allow the algorithm {algorithms[0].Name()}, or remove the rule";
     }
 
-    private static SigningAlgorithm[] AlgorithmsOf(EffectKind kind, string chain) => (RuleNames.IsEvm(chain), kind) switch
-    {
-        (false, EffectKind.Message) => [SigningAlgorithm.BitcoinMessage, SigningAlgorithm.BitcoinMessageLegacy],
-        (false, _) => [SigningAlgorithm.BitcoinTransaction],
-        (_, EffectKind.Message) => [SigningAlgorithm.EthereumMessage],
-        (_, EffectKind.Call) =>
-            [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.EthereumTypedData, SigningAlgorithm.EthereumMessage],
-        (_, EffectKind.Deployment) => [SigningAlgorithm.EthereumTransaction],
-        _ => [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.EthereumTypedData],
-    };
+    private static SigningAlgorithm[] AlgorithmsOf(EffectKind kind, string chain) =>
+        (RuleNames.IsEvm(chain), kind) switch
+        {
+            (false, EffectKind.Message) => [SigningAlgorithm.BitcoinMessage, SigningAlgorithm.BitcoinMessageLegacy],
+            (false, _) => [SigningAlgorithm.BitcoinTransaction],
+            (_, EffectKind.Message) => [SigningAlgorithm.EthereumMessage],
+            (_, EffectKind.Call) =>
+            [
+                SigningAlgorithm.EthereumTransaction,
+                SigningAlgorithm.EthereumTypedData,
+                SigningAlgorithm.EthereumMessage,
+            ],
+            (_, EffectKind.Deployment) => [SigningAlgorithm.EthereumTransaction],
+            _ => [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.EthereumTypedData],
+        };
 
     private static bool HasAsset(EffectKind kind) => kind is EffectKind.Transfer or EffectKind.Allowance or EffectKind.Revocation;
 
     private static bool IsOn(string address, string chain)
     {
-        if (address == RuleNames.Self) return true;
-        if (RuleNames.IsEvm(chain)) return RuleNames.IsEvmAddress(address);
+        if (address == RuleNames.Self)
+            return true;
+        if (RuleNames.IsEvm(chain))
+            return RuleNames.IsEvmAddress(address);
         return !RuleNames.IsEvmAddress(address)
             && BitcoinAddress.Parse(address).Is(out var bitcoin, out _)
             && (bitcoin.Network == BitcoinNetwork.Mainnet) == (chain == "bitcoin:mainnet");
@@ -72,14 +83,17 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
         select (kind, chain);
 
     // A total in a coin that nothing else names is a budget for fees, not an asset to pay.
-    private IEnumerable<string> NamedAssets() => rule.Assets.Length > 0
-        ? rule.Assets
-        : rule.Each.Select(amount => amount.Symbol)
-            .Concat(rule.Totals.Select(total => total.Amount.Symbol).Where(symbol => !rules.Lookups.IsCoin(symbol)));
+    private IEnumerable<string> NamedAssets() =>
+        rule.Assets.Length > 0
+            ? rule.Assets
+            : rule
+                .Each.Select(amount => amount.Symbol)
+                .Concat(rule.Totals.Select(total => total.Amount.Symbol).Where(symbol => !rules.Lookups.IsCoin(symbol)));
 
     private string? WhyUnlimited(string symbol)
     {
-        if (rule.Each.Length > 0 && _matcher.MostOf(symbol) is null) return $"{symbol}, for which its 'each' has no amount; add one";
+        if (rule.Each.Length > 0 && _matcher.MostOf(symbol) is null)
+            return $"{symbol}, for which its 'each' has no amount; add one";
         return rules.Tokens.Any(token => token.Symbol == symbol && _matcher.TotalsAllow(symbol, token.Contract == Effect.Coin))
             ? null
             : $"{symbol}, for which its 'total' has no amount; add one";
@@ -91,9 +105,11 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
             return new Hindrance(0, $"Bitcoin has no {kind.Name()}; name another kind or chain");
 
         // A forbid also stops what it can't judge.
-        if (rule.Forbids && (kind == EffectKind.Call || (kind == EffectKind.Delegation && !rule.Names(kind)))) return null;
+        if (rule.Forbids && (kind == EffectKind.Call || (kind == EffectKind.Delegation && !rule.Names(kind))))
+            return null;
         Func<EffectKind, string, string?>[] steps = [WhyNoAsset, WhyNoBeneficiary, WhyNoContract, WhyNoFunction, WhyNoFee];
-        return steps.Select((step, place) => step(kind, chain) is { } why ? new Hindrance(place + 1, why) : null)
+        return steps
+            .Select((step, place) => step(kind, chain) is { } why ? new Hindrance(place + 1, why) : null)
             .FirstOrDefault(found => found is not null);
     }
 
@@ -101,15 +117,19 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
     {
         if (!HasAsset(kind))
         {
-            if (rule.Assets.Length > 0) return $"an effect of kind {kind.Name()} has no asset; leave out 'of'";
-            if (!rule.HasAmounts || _matcher.AllowsUncounted(kind)) return null;
+            if (rule.Assets.Length > 0)
+                return $"an effect of kind {kind.Name()} has no asset; leave out 'of'";
+            if (!rule.HasAmounts || _matcher.AllowsUncounted(kind))
+                return null;
             return "a permit with 'each' or 'total' allows a call only by its function, and a delegation or ownership only by its kind";
         }
 
         // Taking an account's code away is a revocation without an asset.
-        if (rule.Assets.IsEmpty && (!rule.HasAmounts || kind == EffectKind.Revocation)) return null;
+        if (rule.Assets.IsEmpty && (!rule.HasAmounts || kind == EffectKind.Revocation))
+            return null;
         var assets = AssetsOn(chain);
-        if (assets.Count == 0) return $"none of its assets is declared on {chain}; add a 'token' line, or name another chain";
+        if (assets.Count == 0)
+            return $"none of its assets is declared on {chain}; add a 'token' line, or name another chain";
         return kind != EffectKind.Transfer && assets.TrueForAll(token => token.Contract == Effect.Coin)
             ? $"a chain's own coin has no {kind.Name()}; name a token"
             : null;
@@ -117,18 +137,19 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
 
     // The declared assets of a chain that 'of', 'each' and 'total' all let pass.
     private List<PolicyToken> AssetsOn(string chain) =>
-    [
-        .. from token in rules.Tokens
-           where RuleNames.ChainKeyOf(token.Chain) == RuleNames.ChainKeyOf(chain)
-           where rule.Assets.IsEmpty || rule.Assets.Contains(token.Symbol)
-           where rule.Each.IsEmpty || _matcher.MostOf(token.Symbol) is not null
-           where _matcher.TotalsAllow(token.Symbol, token.Contract == Effect.Coin)
-           select token,
-    ];
+        [
+            .. from token in rules.Tokens
+            where RuleNames.ChainKeyOf(token.Chain) == RuleNames.ChainKeyOf(chain)
+            where rule.Assets.IsEmpty || rule.Assets.Contains(token.Symbol)
+            where rule.Each.IsEmpty || _matcher.MostOf(token.Symbol) is not null
+            where _matcher.TotalsAllow(token.Symbol, token.Contract == Effect.Coin)
+            select token,
+        ];
 
     private string? WhyNoBeneficiary(EffectKind kind, string chain)
     {
-        if (rule.Beneficiaries.IsEmpty || (rule.Forbids && kind == EffectKind.Deployment)) return null;
+        if (rule.Beneficiaries.IsEmpty || (rule.Forbids && kind == EffectKind.Deployment))
+            return null;
         if (kind is EffectKind.Call or EffectKind.Deployment)
             return $"nobody can say whom a {kind.Name()} benefits; leave out 'to', and name a call's contract behind 'at'";
 
@@ -147,9 +168,12 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
 
     private string? WhyNoContract(EffectKind kind, string chain)
     {
-        if (rule.Contracts.IsEmpty && rule.Functions.IsEmpty) return null;
-        if (!RuleNames.IsEvm(chain)) return "Bitcoin has no contracts; leave out 'at' and 'calling'";
-        if (kind is EffectKind.Message or EffectKind.Deployment) return $"a {kind.Name()} calls no contract; leave out 'at' and 'calling'";
+        if (rule.Contracts.IsEmpty && rule.Functions.IsEmpty)
+            return null;
+        if (!RuleNames.IsEvm(chain))
+            return "Bitcoin has no contracts; leave out 'at' and 'calling'";
+        if (kind is EffectKind.Message or EffectKind.Deployment)
+            return $"a {kind.Name()} calls no contract; leave out 'at' and 'calling'";
         return rule.Contracts.IsEmpty || rules.Lookups.Expand(rule.Contracts).Any(address => IsOn(address, chain))
             ? null
             : "nothing behind 'at' is an Ethereum address; name a contract";
@@ -159,13 +183,15 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
     {
         // Coins can go along with any call, and any call can be malformed or delegated.
         var paysCoin = (rule.Assets.IsEmpty && !rule.HasAmounts) || AssetsOn(chain).Exists(token => token.Contract == Effect.Coin);
-        if (kind is EffectKind.Call or EffectKind.Delegation || (kind == EffectKind.Transfer && paysCoin)) return null;
+        if (kind is EffectKind.Call or EffectKind.Delegation || (kind == EffectKind.Transfer && paysCoin))
+            return null;
         return CallReach.WhyNeverOfKind(rule, kind);
     }
 
     private string? WhyNoFee(EffectKind kind, string chain)
     {
-        if (rule.Fees.IsEmpty || kind == EffectKind.Message) return null;
+        if (rule.Fees.IsEmpty || kind == EffectKind.Message)
+            return null;
         var coin = rules.Lookups.SymbolOf(chain, Effect.Coin);
         return rule.Fees.Any(fee => fee.Symbol == coin)
             ? null

@@ -26,10 +26,13 @@ internal static class SymbolClashes
     {
         bool IsAlike(string? symbol) => symbol is not null && Token.AreAlike(symbol, token.Symbol);
 
-        if (neighbours.Find(other => other.Contract != token.Contract && IsAlike(other.Symbol)) is { } declared) return $"'{declared}'";
-        if (token.Contract != Effect.Coin && IsAlike(RuleNames.WellKnownCoin(token.Chain))) return "the chain's own coin";
+        if (neighbours.Find(other => other.Contract != token.Contract && IsAlike(other.Symbol)) is { } declared)
+            return $"'{declared}'";
+        if (token.Contract != Effect.Coin && IsAlike(RuleNames.WellKnownCoin(token.Chain)))
+            return "the chain's own coin";
         var known = TokenBook.BuiltIn.All.FirstOrDefault(other =>
-            other.Chain == RuleNames.NumberOf(token.Chain) && other.Address.ToString() != token.Contract && IsAlike(other.Symbol));
+            other.Chain == RuleNames.NumberOf(token.Chain) && other.Address.ToString() != token.Contract && IsAlike(other.Symbol)
+        );
         return known is null ? null : $"the well-known token {known.Address}";
     }
 }
