@@ -9,7 +9,7 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help build programs demo device docs test chaos silos fuzz mutate bench up install packages clean setup
+.PHONY: help format build programs demo device docs test chaos silos fuzz mutate bench up install packages clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -20,6 +20,9 @@ setup:
 
 build: setup ## build everything; launchers land in bin/
 	@eng/build
+
+format: ## format all C# at 140 columns
+	@eng/format
 
 programs:
 	@eng/setup chain

@@ -64,7 +64,7 @@ internal static class Watching
                         sites.Count,
                         Short(file),
                         site.Line,
-                        Text(file, site.Line),
+                        Statement(file, site.Line, site.LastLine),
                         site.Otherwise is null ? "always" : "guard"
                     )
                 );
@@ -103,7 +103,7 @@ internal static class Watching
             var (start, otherwise) = (first, Over(first));
             for (var at = call; otherwise is null && at != first; at = at.Previous)
                 (start, otherwise) = (at, Otherwise(method, at) is { } way && !Leads(way, call) ? way : null);
-            yield return new Site(call, start, otherwise, point.StartLine);
+            yield return new Site(call, start, otherwise, point.StartLine, point.EndLine);
         }
     }
 
@@ -254,22 +254,19 @@ internal static class Watching
 
     private static string Short(string file) => string.Join('/', file.Split('/')[^2..]);
 
-    // The line, with the one before it where the condition stands there.
-    private static string Text(string file, int line)
+    // The statement on one line, however it is wrapped, after its condition if that stands on the line before.
+    private static string Statement(string file, int first, int last)
     {
         var lines = File.ReadAllLines(file);
-        var text = lines[line - 1].Trim();
-        return
-            text.StartsWith("return", StringComparison.Ordinal)
-            && line > 1
-            && lines[line - 2].Trim() is ['i' or '|', 'f' or '|', .., not ';']
-            ? $"{lines[line - 2].Trim()} {text}"
-            : text;
+        var hasCondition = first > 1 && lines[first - 2].TrimStart().StartsWith("if (", StringComparison.Ordinal);
+        var statement = lines[(hasCondition ? first - 2 : first - 1)..last].Select(line => line.Trim());
+        return string.Join('\n', statement).Replace("(\n", "(").Replace("\n)", ")").Replace('\n', ' ');
     }
 
     /// <param name="Call">What makes the refusal or hands it on.</param>
     /// <param name="Start">From here on nothing happens but the refusal.</param>
     /// <param name="Otherwise">Where the way goes on where the check doesn't refuse; null where no check led here.</param>
-    /// <param name="Line">The source line.</param>
-    private sealed record Site(Instruction Call, Instruction Start, Instruction? Otherwise, int Line);
+    /// <param name="Line">The statement's first line.</param>
+    /// <param name="LastLine">The statement's last line.</param>
+    private sealed record Site(Instruction Call, Instruction Start, Instruction? Otherwise, int Line, int LastLine);
 }
