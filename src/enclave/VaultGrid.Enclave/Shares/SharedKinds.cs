@@ -1,32 +1,19 @@
-using VaultGrid.Crypto.Groups;
 using VaultGrid.Protocols;
 using VaultGrid.Protocols.Frost;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>What the kinds of shared keys are made of.</summary>
+/// <summary>Joins <see cref="KeyKinds"/> to the protocols, which the model doesn't reference.</summary>
 internal static class SharedKinds
 {
-    /// <summary>The group that a kind's keys are in.</summary>
-    public static PrimeGroup Group(this KeyKind kind) =>
-        kind switch
-        {
-            KeyKind.FrostSecp256k1 or KeyKind.Taproot => PrimeGroup.Secp256k1,
-            KeyKind.Ed25519 => PrimeGroup.Ed25519,
-            KeyKind.Bls => PrimeGroup.Bls12381G1,
-            KeyKind.Dise => PrimeGroup.Ristretto255,
-            _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of shared key."),
-        };
-
-    /// <summary>The suite of a kind that signs with FROST, or null.</summary>
+    /// <summary>The ciphersuite of a kind that signs with FROST, or null.</summary>
     public static FrostSuite? Suite(this KeyKind kind) =>
-        kind switch
+        (kind.Protocol(), kind.Algorithm()) switch
         {
-            KeyKind.FrostSecp256k1 => FrostSuite.Secp256k1,
-            KeyKind.Taproot => FrostSuite.Taproot,
-            KeyKind.Ed25519 => FrostSuite.Ed25519,
-            KeyKind.Bls or KeyKind.Dise => null,
-            _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of shared key."),
+            (FrostProtocol.Name, SigningAlgorithm.Schnorr) => FrostSuite.Secp256k1,
+            (FrostProtocol.Name, SigningAlgorithm.Taproot) => FrostSuite.Taproot,
+            (FrostProtocol.Name, SigningAlgorithm.Ed25519) => FrostSuite.Ed25519,
+            _ => null,
         };
 
     /// <summary>The public key as its verifiers have it.</summary>
