@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 
 namespace VaultGrid;
 
-/// <summary>The wire names of <see cref="RefusalCode"/>, and which of them a caller may simply try again.</summary>
+/// <summary>The wire names of <see cref="RefusalCode"/>, their causes, and which of them a caller may simply try again.</summary>
 public static class RefusalCodes
 {
     private static readonly FrozenDictionary<string, RefusalCode> ByName = Enum.GetValues<RefusalCode>()
@@ -145,6 +145,70 @@ public static class RefusalCodes
 
     /// <summary>Finds a code by its stable name.</summary>
     public static bool TryParse(string name, out RefusalCode code) => ByName.TryGetValue(name, out code);
+
+    /// <summary>Where the cause lies. Whoever chooses between giving up and asking another node goes by this.</summary>
+    public static RefusalCause Cause(this RefusalCode code) =>
+        code switch
+        {
+            RefusalCode.RequestMalformed
+            or RefusalCode.RequestAction
+            or RefusalCode.RequestCluster
+            or RefusalCode.PolicySuperseded
+            or RefusalCode.PolicyMalformed
+            or RefusalCode.PolicyPath
+            or RefusalCode.PolicyAlgorithm
+            or RefusalCode.TransactionMalformed => RefusalCause.Request,
+
+            RefusalCode.RequestExpired
+            or RefusalCode.RequestExpiryTooFar
+            or RefusalCode.RequestConflict
+            or RefusalCode.RequestUnknown
+            or RefusalCode.ApprovalMalformed
+            or RefusalCode.ApprovalInvalid
+            or RefusalCode.ApprovalDuplicate
+            or RefusalCode.ApprovalStranger
+            or RefusalCode.ApprovalQuorum
+            or RefusalCode.CallMalformed
+            or RefusalCode.CallInvalid
+            or RefusalCode.CallExpired
+            or RefusalCode.CallReplayed
+            or RefusalCode.CallDenied
+            or RefusalCode.CertificateMalformed
+            or RefusalCode.CertificateUntrusted
+            or RefusalCode.CertificateRole
+            or RefusalCode.CertificateExpired
+            or RefusalCode.CertificateRevoked
+            or RefusalCode.CertificateWeak
+            or RefusalCode.CertificateKey
+            or RefusalCode.InputMalformed
+            or RefusalCode.InputUnsupported
+            or RefusalCode.AuditTooLong => RefusalCause.Call,
+
+            RefusalCode.StateConflict or RefusalCode.KeyExists or RefusalCode.WalletConflict => RefusalCause.Conflict,
+
+            RefusalCode.PolicyRules or RefusalCode.PolicyWaiting or RefusalCode.AuditRate => RefusalCause.Limit,
+
+            RefusalCode.EnclaveDetached
+            or RefusalCode.EnclaveBusy
+            or RefusalCode.GridUnavailable
+            or RefusalCode.PhaseRefused
+            or RefusalCode.RevocationsMissing
+            or RefusalCode.RevocationsOverdue => RefusalCause.NodeUnavailable,
+
+            RefusalCode.NodeUnknown
+            or RefusalCode.NodeNotMember
+            or RefusalCode.ClusterUnknown
+            or RefusalCode.KeyUnknown
+            or RefusalCode.StateStale => RefusalCause.NodeUnfit,
+
+            _ => RefusalCause.Other,
+        };
+
+    /// <summary>True where every honest node refuses the same call alike: another try is of no use, and no node is to blame.</summary>
+    public static bool IsFinal(this RefusalCode code) => code.Cause() is RefusalCause.Request or RefusalCause.Call;
+
+    /// <summary>True where the node can't serve the call, whatever the call says: another node may.</summary>
+    public static bool IsNodeLocal(this RefusalCode code) => code.Cause() is RefusalCause.NodeUnavailable or RefusalCause.NodeUnfit;
 
     /// <summary>True where the same call may go through later, or on another node, without any change to it.</summary>
     public static bool IsRetriable(this RefusalCode code) =>

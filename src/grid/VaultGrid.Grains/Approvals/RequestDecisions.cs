@@ -79,26 +79,14 @@ internal static class RequestDecisions
         report with
         {
             // What some clusters have done can't be taken back; the others may follow.
-            State = IsFinal(refusal.Code) && !report.Parts.Any(part => part.Node is not null) ? RequestState.Refused : RequestState.Open,
+            State =
+                EndsRequest(refusal.Code) && !report.Parts.Any(part => part.Node is not null) ? RequestState.Refused : RequestState.Open,
             Changed = now.NotBefore(report.Changed),
             Refusal = Refused.Of(refusal),
         };
 
-    // Final is what neither time, nor news, nor further approvals can cure: the request's own bytes are at fault, or what it replaces is
-    // gone.
-    private static bool IsFinal(RefusalCode code) =>
-        code
-            is RefusalCode.RequestMalformed
-                or RefusalCode.RequestAction
-                or RefusalCode.RequestCluster
-                or RefusalCode.PolicySuperseded
-                or RefusalCode.PolicyMalformed
-                or RefusalCode.PolicyPath
-                or RefusalCode.PolicyAlgorithm
-                or RefusalCode.TransactionMalformed
-                or RefusalCode.StateConflict
-                or RefusalCode.KeyExists
-                or RefusalCode.WalletConflict;
+    // Neither time, nor news, nor further approvals cure these: the request's own bytes are at fault, or what it replaces is gone.
+    private static bool EndsRequest(RefusalCode code) => code.Cause() is RefusalCause.Request or RefusalCause.Conflict;
 
     private static Refusal Expired(RequestReport report) =>
         new(

@@ -58,19 +58,7 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
     /// each enclave goes by when it first heard of it.
     /// </summary>
     public static bool IsPassedOver(RefusalCode code) =>
-        code
-            is RefusalCode.EnclaveDetached
-                or RefusalCode.EnclaveBusy
-                or RefusalCode.EnclaveFault
-                or RefusalCode.PhaseRefused
-                or RefusalCode.NodeNotMember
-                or RefusalCode.KeyUnknown
-                or RefusalCode.StateStale
-                or RefusalCode.RevocationsMissing
-                or RefusalCode.RevocationsOverdue
-                or RefusalCode.AuditRate
-                or RefusalCode.PolicyRules
-                or RefusalCode.PolicyWaiting;
+        code.IsNodeLocal() || code.Cause() == RefusalCause.Limit || code == RefusalCode.EnclaveFault;
 }
 
 /// <summary>An answer, and the node that gave it.</summary>

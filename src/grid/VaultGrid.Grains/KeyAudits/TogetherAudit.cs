@@ -88,17 +88,5 @@ internal sealed class TogetherAudit(
     }
 
     // Of those a session tells nothing about shares.
-    private static bool IsUnreached(SessionMishap mishap) =>
-        RefusalCodes.TryParse(mishap.Code, out var code)
-        && code
-            is RefusalCode.EnclaveDetached
-                or RefusalCode.EnclaveBusy
-                or RefusalCode.GridUnavailable
-                or RefusalCode.PhaseRefused
-                or RefusalCode.NodeNotMember
-                or RefusalCode.NodeUnknown
-                or RefusalCode.KeyUnknown
-                or RefusalCode.ClusterUnknown
-                or RefusalCode.RevocationsMissing
-                or RefusalCode.RevocationsOverdue;
+    private static bool IsUnreached(SessionMishap mishap) => RefusalCodes.TryParse(mishap.Code, out var code) && code.IsNodeLocal();
 }

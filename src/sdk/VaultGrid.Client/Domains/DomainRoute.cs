@@ -26,18 +26,13 @@ internal static class DomainRoute
     /// <summary>True where another HSM may answer what this one can't: it is down, busy, retired, or not named any more.</summary>
     public static bool GoesOn(RefusalCode code) =>
         code.IsRetriable()
+        || code.IsNodeLocal()
         || code
-            is RefusalCode.PhaseRefused
-                or RefusalCode.NodeNotMember
-                or RefusalCode.NodeUnknown
-                or RefusalCode.ClusterUnknown
-                or RefusalCode.EnclaveFault
+            is RefusalCode.EnclaveFault
                 or RefusalCode.TrustSuperseded
                 or RefusalCode.TrustRetired
                 or RefusalCode.TrustStranger
                 or RefusalCode.DomainForeign
-                or RefusalCode.RevocationsMissing
-                or RefusalCode.RevocationsOverdue
                 or RefusalCode.CertificateRevoked
                 or RefusalCode.CertificateExpired;
 

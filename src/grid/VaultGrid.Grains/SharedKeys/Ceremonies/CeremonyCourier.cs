@@ -173,14 +173,7 @@ internal sealed partial class CeremonyCourier(
         return IsDone || Certified is not null;
     }
 
-    private static bool IsPassing(RefusalCode code) =>
-        code
-            is RefusalCode.EnclaveDetached
-                or RefusalCode.EnclaveBusy
-                or RefusalCode.SessionUnknown
-                or RefusalCode.PhaseRefused
-                or RefusalCode.RevocationsOverdue
-                or RefusalCode.RevocationsMissing;
+    private static bool IsPassing(RefusalCode code) => code.Cause() == RefusalCause.NodeUnavailable || code == RefusalCode.SessionUnknown;
 
     private bool NeedsCall(CeremonyMember member)
     {
