@@ -33,8 +33,7 @@ public static class ApprovalCheck
     {
         if (!Count(request, approvals, policy, certificates, verify, signatures).Is(out var counted, out var refusal))
             return refusal;
-        var waiting =
-            counted.Length < approvals.Count ? $", and passkeys count once {policy.Passkeys!.Beside} approved with their own keys" : "";
+        var waiting = counted.Length < approvals.Count ? $", and {policy.Passkeys!.Condition}" : "";
         return counted.Length >= policy.Quorum
             ? counted
             : new Refusal(
@@ -79,10 +78,19 @@ public static class ApprovalCheck
             counted.Add(admin);
         }
 
-        if (policy.Passkeys is { } passkeys && counted.Count(policy.Admins.Contains) < passkeys.Beside)
-            counted.RemoveAll(admin => !policy.Admins.Contains(admin));
         counted.Sort((a, b) => string.CompareOrdinal(a.Identity, b.Identity));
-        return counted.ToImmutable();
+        return WhoCounts(counted.ToImmutable(), policy);
+    }
+
+    /// <summary>The approvers who count: all of them, or without the passkeys while too few approved with their own keys.</summary>
+    /// <param name="approvers">Distinct administrators whose approvals were verified.</param>
+    /// <param name="policy">The policy in force.</param>
+    public static ImmutableArray<PolicyAdmin> WhoCounts(ImmutableArray<PolicyAdmin> approvers, KeyPolicy policy)
+    {
+        ArgumentNullException.ThrowIfNull(policy);
+        return policy.Passkeys is { } passkeys && approvers.Count(policy.Admins.Contains) < passkeys.Beside
+            ? approvers.RemoveAll(admin => !policy.Admins.Contains(admin))
+            : approvers;
     }
 
     private static bool Verifies(CertificateKey key, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>

@@ -20,6 +20,9 @@ public sealed record PasskeyRules(ImmutableArray<Passkey> Keys, int Beside, bool
     private const string DeviceBound = "device-bound",
         AnyKind = "any";
 
+    /// <summary><see cref="Beside"/> in words, for a message that says why passkeys were not counted.</summary>
+    public string Condition => $"passkeys count once {Beside} approved with their own keys";
+
     /// <summary>The passkey that a certificate is of; null where none is listed.</summary>
     public Passkey? Find(PolicyAdmin certified) => Keys.FirstOrDefault(passkey => passkey.Holder == certified);
 

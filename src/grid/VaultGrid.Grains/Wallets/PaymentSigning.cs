@@ -193,15 +193,9 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
         if (await desk.Policies.FindAsync(desk.Grains, RequestOf(version), cancellationToken) is not { } policy)
             return null;
         var approvers = desk.Screen.Recall(approvals).Admins;
-        if (
-            policy.Passkeys is { } passkeys
-            && approvers.RemoveAll(admin => passkeys.Find(admin) is not null) is var own
-            && own.Length < Math.Min(passkeys.Beside, approvers.Length)
-        )
-            return LackOf(policy, version, own) is { } lack
-                ? $"{lack}; passkeys count once {passkeys.Beside} approved with their own keys"
-                : null;
-        return LackOf(policy, version, approvers);
+        var counted = ApprovalCheck.WhoCounts(approvers, policy);
+        var lack = LackOf(policy, version, counted);
+        return lack is not null && counted.Length < approvers.Length ? $"{lack}; {policy.Passkeys!.Condition}" : lack;
     }
 
     private string? LackOf(KeyPolicy policy, PaymentVersion version, ImmutableArray<PolicyAdmin> approvers)
