@@ -23,7 +23,7 @@ public static class AddressUse
         ArgumentNullException.ThrowIfNull(path);
         var (isTaproot, raw) =
             type == BitcoinAccountType.P2tr ? (true, SigningAlgorithm.Taproot) : (false, SigningAlgorithm.EcdsaSecp256k1);
-        if (!(kind == KeyKind.Bip32 || kind == (isTaproot ? KeyKind.Taproot : KeyKind.ThresholdEcdsa)))
+        if (!kind.Signs(raw))
             return new Refusal(
                 RefusalCode.InputUnsupported,
                 $"a key of kind {kind.Name()} can't spend {(isTaproot ? "taproot" : type.Name())} outputs"
@@ -37,7 +37,7 @@ public static class AddressUse
     public static Outcome<Done> CheckEthereum(KeyKind kind, KeyPolicy policy, DerivationPath path)
     {
         ArgumentNullException.ThrowIfNull(policy);
-        return kind is KeyKind.Bip32 or KeyKind.ThresholdEcdsa
+        return kind.Signs(SigningAlgorithm.EthereumTransaction)
             ? policy.CheckUse(SigningAlgorithm.EthereumTransaction, path)
             : new Refusal(RefusalCode.InputUnsupported, $"a key of kind {kind.Name()} can't sign for Ethereum");
     }

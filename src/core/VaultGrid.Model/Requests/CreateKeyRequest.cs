@@ -19,7 +19,7 @@ public sealed record CreateKeyRequest : Request
         Kind = reader.Parsed<KeyKind>("kind", KeyKinds.TryParse);
         Node = RequestMembers.Node(reader);
         FirstPolicy = reader.Hash("firstPolicy");
-        if (Kind != KeyKind.Bip32)
+        if (Kind.Custody() != KeyCustody.Copied)
             reader.Fail("a node does not make a key of this kind by itself");
         // A birth replaces nothing, and says so.
         if (reader.HashOrNone("replaces") is not null)

@@ -20,7 +20,7 @@ public sealed record DealKeyRequest : Request
         Kind = reader.Parsed<KeyKind>("kind", KeyKinds.TryParse);
         Manifest = reader.Hash("manifest");
         FirstPolicy = reader.Hash("firstPolicy");
-        if (Kind != KeyKind.ThresholdEcdsa)
+        if (Kind.Custody() != KeyCustody.Dealt)
             reader.Fail("no dealer makes a key of this kind");
         // A birth replaces nothing, and says so.
         if (reader.HashOrNone("replaces") is not null)

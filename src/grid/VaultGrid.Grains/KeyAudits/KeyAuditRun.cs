@@ -46,7 +46,7 @@ internal sealed class KeyAuditRun(IGrainFactory grains, SessionCoordination coor
             if (everything || threshold.Clusters[0] == cluster)
                 await new TogetherAudit(grains, coordination, report, threshold, tally).RunAsync(cancellationToken);
         }
-        else if (report.Kind == KeyKind.Bip32.Name())
+        else if (KeyKinds.TryParse(report.Kind, out var kind) && kind.Custody() == KeyCustody.Copied)
         {
             var root = await RootAsync(report, cancellationToken);
             foreach (var node in nodes.Where(node => Holds(node, key)))

@@ -6,8 +6,8 @@ namespace VaultGrid.Grains.Keys;
 internal static class EvidenceReading
 {
     /// <summary>True for a key that several clusters hold.</summary>
-    public static bool IsShared(KeyEvidence evidence) =>
-        BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out _) && birth.Kind == KeyKind.ThresholdEcdsa;
+    public static bool IsDealt(KeyEvidence evidence) =>
+        BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out _) && birth.Kind.Custody() == KeyCustody.Dealt;
 
     public static Outcome<KeyReport> Read(ClusterKey key, ClusterId cluster, KeyEvidence evidence, ThresholdDescription? threshold)
     {

@@ -32,7 +32,7 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
     {
         if (!(await RefreshAsync(cancellationToken)).Is(out var report, out var refusal))
             return refusal;
-        if (KeyKinds.TryParse(report.Kind, out var kind) && kind is not (KeyKind.Bip32 or KeyKind.ThresholdEcdsa))
+        if (KeyKinds.TryParse(report.Kind, out var kind) && kind.IsShared())
             return report with
             {
                 Signatures = await GrainFactory.GetGrain<ISharedKeyGrain>(report.Key.ToString()).CountSignaturesAsync(cancellationToken),
@@ -138,7 +138,7 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
         if (!asked.Is(out var evidence, out refusal))
             return refusal;
         ThresholdDescription? threshold = null;
-        if (EvidenceReading.IsShared(evidence.Value))
+        if (EvidenceReading.IsDealt(evidence.Value))
         {
             if (!(await AskHoldersAsync(null, new DescribeThresholdCall(key.Key), cancellationToken)).Is(out var described, out refusal))
                 return refusal;

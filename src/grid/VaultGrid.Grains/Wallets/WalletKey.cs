@@ -27,11 +27,7 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
     )
     {
         var found = await grains.GetGrain<IClusterBridgeGrain>(cluster.ToString()).GetKeyAsync(name, cancellationToken);
-        if (
-            found.ToOutcome().Is(out var report, out var refusal)
-            && KeyKinds.TryParse(report.Kind, out var kind)
-            && kind is KeyKind.Bip32 or KeyKind.ThresholdEcdsa
-        )
+        if (found.ToOutcome().Is(out var report, out var refusal) && KeyKinds.TryParse(report.Kind, out var kind) && !kind.IsShared())
             return PolicyOf(report.Policy, report.PolicyDocument, known)
                 .Then<WalletKey>(policy => new WalletKey(report.Key, kind, report.Policy, policy, report.Threshold?.Clusters ?? [cluster]));
         if (refusal is { Code: not RefusalCode.KeyUnknown })

@@ -28,10 +28,9 @@ public sealed class LocalSharedKeys
             key,
             _quorum,
             kind.Algorithm() is { } algorithm ? [algorithm] : [],
-            kind == KeyKind.Dise ? [] : Paths(kind)
+            kind.Algorithms().IsEmpty ? [] : Paths(kind)
         );
-        var operations = kind == KeyKind.Dise ? KeyOperations.Encrypt | KeyOperations.Decrypt : KeyOperations.Sign;
-        return policy with { Permissions = [KeyGrant.For(_grid.Identity.Certificate, operations)], Refresh = refresh };
+        return policy with { Permissions = [KeyGrant.For(_grid.Identity.Certificate, kind.Operations())], Refresh = refresh };
     }
 
     /// <summary>Has holders generate a key together, under <see cref="Policy"/>; answers its evidence, verified.</summary>
@@ -243,7 +242,7 @@ public sealed class LocalSharedKeys
         );
 
     private static IEnumerable<PathPattern> Paths(KeyKind kind) =>
-        (kind == KeyKind.Bls ? (string[])["m"] : ["m", "m/*", "m/*/*"]).Select(text =>
+        (kind.HasChildKeys() ? (string[])["m", "m/*", "m/*/*"] : ["m"]).Select(text =>
             PathPattern.TryParse(text, out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")
         );
 }

@@ -74,7 +74,7 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
     {
         var joint = _reports
             .SelectMany(report => report.Keys)
-            .Where(key => key.Kind != KeyKind.Bip32.Name())
+            .Where(key => key.Kind is not { } name || !KeyKinds.TryParse(name, out var kind) || kind.Custody() != KeyCustody.Copied)
             .Select(key => key.Key)
             .ToHashSet();
         if (joint.Count == 0)

@@ -27,12 +27,8 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
     public override string FirstPath(KeyKind kind)
     {
         var coin = _network == BitcoinNetwork.Mainnet ? 0 : 1;
-        return kind switch
-        {
-            KeyKind.Bip32 => $"m/84'/{coin}'/0'",
-            KeyKind.ThresholdEcdsa => $"m/84/{coin}/0",
-            _ => $"m/86/{coin}/0",
-        };
+        var purpose = kind.Signs(SigningAlgorithm.EcdsaSecp256k1) ? 84 : 86;
+        return kind.Custody() == KeyCustody.Copied ? $"m/{purpose}'/{coin}'/0'" : $"m/{purpose}/{coin}/0";
     }
 
     // Of what is received, and of change.

@@ -20,7 +20,7 @@ internal sealed class EvmLink : ChainLink
 
     public override Outcome<string> Spell(string address) => WrittenAddress.ReadEthereum(address).Then<string>(parsed => parsed.ToString());
 
-    public override string FirstPath(KeyKind kind) => kind == KeyKind.Bip32 ? "m/44'/60'/0'/0/0" : "m/44/60/0/0/0";
+    public override string FirstPath(KeyKind kind) => kind.Custody() == KeyCustody.Copied ? "m/44'/60'/0'/0/0" : "m/44/60/0/0/0";
 
     public override Outcome<AccountAddress> AddressOf(WalletKey key, DerivationPath path, ExtendedPublicKey extended) =>
         AddressUse
