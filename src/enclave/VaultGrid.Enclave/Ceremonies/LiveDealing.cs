@@ -244,7 +244,7 @@ internal sealed partial class LiveDealing : LiveCeremony
         switch (message.Kind)
         {
             case CeremonyMessageKind.Share:
-                var dealer = Index(Plan.Dealers, message.From);
+                var dealer = DealingMapping.Index(Plan.Dealers, message.From);
                 if (dealer is not { } from)
                     break;
 
@@ -273,7 +273,10 @@ internal sealed partial class LiveDealing : LiveCeremony
                 votes.Add(vote);
                 break;
             default:
-                if (Output(message.Kind) is { } kind && Index(SaidBy(kind), message.From) is { } sender)
+                if (
+                    DealingMapping.Output(message.Kind) is { } kind
+                    && DealingMapping.Index(DealingMapping.Senders(Plan, kind), message.From) is { } sender
+                )
                     _member.Receive(sender, kind, message.Body.Span);
                 break;
         }
@@ -287,7 +290,7 @@ internal sealed partial class LiveDealing : LiveCeremony
             return Answer([]);
         (repeat, _isLate) = (repeat || _isLate, false);
         DealOldShare(state);
-        var said = _member.Advance(Proposal(proposal));
+        var said = _member.Advance(DealingMapping.Proposal(Plan, proposal));
         if (_member.Result is not null && _version is null && MakeVersion(state) is { } taken)
             return taken;
         _isVoting |= _version is not null && MayVote();
@@ -298,7 +301,7 @@ internal sealed partial class LiveDealing : LiveCeremony
             Vote(state);
         var messages = new List<CeremonyMessage>();
         foreach (var output in repeat ? _member.Said : said)
-            messages.Add(new CeremonyMessage(Kind(output.Kind), _opening.Place, CeremonyMessage.All, output.Body));
+            messages.Add(new CeremonyMessage(DealingMapping.Kind(output.Kind), _opening.Place, CeremonyMessage.All, output.Body));
         AddShares(messages, repeat, state);
         messages.AddRange(_words.Skip(repeat ? 0 : _told));
         _told = _words.Count;
@@ -372,57 +375,6 @@ internal sealed partial class LiveDealing : LiveCeremony
         : _member.HasList ? CeremonyStage.Dealing
         : _member.HasVotedForList ? CeremonyStage.Listing
         : CeremonyStage.Committing;
-
-    private DealingProposal? Proposal(CeremonyProposal proposal)
-    {
-        var dealers = proposal.Dealers.Select(place => Index(Plan.Dealers, place)).OfType<PartyIndex>().Distinct().Order().ToArray();
-        return proposal.Kind switch
-        {
-            CeremonyProposalKind.None => null,
-            CeremonyProposalKind.List => new DealingProposal.List(dealers),
-            CeremonyProposalKind.Acknowledge => new DealingProposal.Acknowledge(),
-            CeremonyProposalKind.Version => new DealingProposal.Version(dealers),
-            _ => throw new InvalidOperationException("An unlisted proposal."),
-        };
-    }
-
-    private IReadOnlyList<byte> SaidBy(DealingOutputKind kind) =>
-        kind is DealingOutputKind.Commit or DealingOutputKind.Dealing or DealingOutputKind.Opening ? Plan.Dealers : Plan.Receivers;
-
-    private static PartyIndex? Index(IReadOnlyList<byte> places, byte place)
-    {
-        for (var i = 0; i < places.Count; i++)
-        {
-            if (places[i] == place)
-                return new PartyIndex(i + 1);
-        }
-
-        return null;
-    }
-
-    private static CeremonyMessageKind Kind(DealingOutputKind kind) =>
-        kind switch
-        {
-            DealingOutputKind.Commit => CeremonyMessageKind.Commit,
-            DealingOutputKind.ListVote => CeremonyMessageKind.ListVote,
-            DealingOutputKind.Dealing => CeremonyMessageKind.Dealing,
-            DealingOutputKind.Acknowledgement => CeremonyMessageKind.Acknowledgement,
-            DealingOutputKind.Complaint => CeremonyMessageKind.Complaint,
-            DealingOutputKind.Opening => CeremonyMessageKind.Opening,
-            _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not something that is said to all."),
-        };
-
-    private static DealingOutputKind? Output(CeremonyMessageKind kind) =>
-        kind switch
-        {
-            CeremonyMessageKind.Commit => DealingOutputKind.Commit,
-            CeremonyMessageKind.ListVote => DealingOutputKind.ListVote,
-            CeremonyMessageKind.Dealing => DealingOutputKind.Dealing,
-            CeremonyMessageKind.Acknowledgement => DealingOutputKind.Acknowledgement,
-            CeremonyMessageKind.Complaint => DealingOutputKind.Complaint,
-            CeremonyMessageKind.Opening => DealingOutputKind.Opening,
-            _ => null,
-        };
 
     private readonly record struct OldShareLease(Leased<OpenSharedShare>.Lease? Lease) : IDisposable
     {

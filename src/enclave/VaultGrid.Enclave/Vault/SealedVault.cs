@@ -60,75 +60,6 @@ internal sealed partial class SealedVault : IDisposable
     /// <summary>True after a write failed: what is on disk is not known, so nothing is answered until a restart has read it.</summary>
     public bool IsBroken => _broken || _trail is { IsBroken: true };
 
-    /// <summary>
-    /// Opens the store in a directory, or begins one. A store that can't be verified is refused: <c>store.*</c>, <c>enclave.busy</c>.
-    /// </summary>
-    /// <param name="directory">The directory, taken; it belongs to the vault from now on.</param>
-    /// <param name="adapter">Seals the store.</param>
-    /// <param name="guard">Remembers versions, or null.</param>
-    /// <param name="time">The host's time.</param>
-    /// <param name="probe">Tests only: called at each step of a save.</param>
-    /// <param name="witnesses">Whether steps and starts wait for witnesses where no guard is given.</param>
-    /// <param name="audit">How much room the audit log takes; null for all that it needs.</param>
-    public static Outcome<SealedVault> Open(
-        StoreDirectory directory,
-        IVaultAdapter adapter,
-        IVersionGuard? guard,
-        TimeProvider time,
-        Action<SaveStep>? probe = null,
-        bool witnesses = false,
-        AuditSpace? audit = null
-    )
-    {
-        var (guarded, exists) = (0UL, false);
-        if (guard is not null && !guard.Read(out exists).Is(out guarded, out var refusal))
-            return refusal;
-
-        if (!File.Exists(directory.StorePath))
-        {
-            if (exists)
-                return new Refusal(RefusalCode.StoreTruncated, $"the store is gone: the version guard has seen version {guarded}");
-            if (!StoreSealing.Create(adapter).Is(out var created, out refusal))
-                return refusal;
-            var fresh = new SealedVault(
-                directory,
-                new StoreFiles(directory.StorePath, created, probe),
-                adapter,
-                guard,
-                0,
-                VaultState.Fresh with
-                {
-                    IsGuarded = guard is not null,
-                },
-                time,
-                probe,
-                witnesses
-            );
-
-            // Without a D key there is no log that could be wrong.
-            fresh._trail = AuditTrail.Open(directory.AuditPath, fresh._state, fresh.Clock, audit ?? AuditSpace.Unlimited).Value;
-            return fresh;
-        }
-
-        if (!StoreFiles.Open(directory.StorePath, adapter, probe).Is(out var opened, out refusal))
-            return refusal;
-        var (files, state) = opened;
-        if (state.IsGuarded && guard is null)
-        {
-            files.Dispose();
-            return new Refusal(RefusalCode.StoreVersion, "the store stands under a version guard: give --version-guard");
-        }
-
-        var vault = new SealedVault(directory, files, adapter, guard, guarded, state, time, probe, witnesses);
-        if ((vault.OpenTrail(audit) ?? vault.DropRemains()) is { } broken)
-            return vault.Closed(broken);
-        if (vault.Compare() is { } older)
-            return vault.Closed(older);
-        vault.EndRetirement();
-        vault.AwaitWitnesses();
-        return vault;
-    }
-
     /// <summary>The journals of ceremonies, beside the store and sealed under it.</summary>
     public JournalFolder Journals() => new(_directory.CeremoniesPath, _files.JournalKey);
 
@@ -259,42 +190,6 @@ internal sealed partial class SealedVault : IDisposable
     private static Refusal Broken() =>
         new(RefusalCode.EnclaveFault, "the store could not be written; the enclave answers nothing until it is started again");
 
-    // Protocols §2: the store is written first, then the guard, then the answer leaves; so version = guard, or guard + 1 after a crash
-    // between.
-    private Refusal? Compare()
-    {
-        if (_guard is null)
-            return null;
-        if (!_state.IsGuarded)
-        {
-            // The guard is new: it starts with what is there, before the store says that it stands under one.
-            Raise(_state.Version);
-            TryKeep(_state with { IsGuarded = true });
-            return null;
-        }
-
-        if (_state.Version == _guarded)
-            return null;
-        if (_state.Version == _guarded + 1)
-        {
-            Raise(_state.Version);
-            return null;
-        }
-
-        if (PhaseTable.Allows(_state.StoredPhase, EnclavePhase.Held))
-        {
-            _state = _state with { IsHeld = true };
-            return null;
-        }
-
-        return _state.StoredPhase == EnclavePhase.Retired
-            ? null
-            : new Refusal(
-                RefusalCode.StoreVersion,
-                $"the store has version {_state.Version}, its guard {_guarded}, and it is too old to be restored: begin anew, with a new guard"
-            );
-    }
-
     private bool TryKeep(VaultState next, AuditNote? note = null, Action? after = null, CallEntries? call = null)
     {
         var before = _state;
@@ -419,44 +314,6 @@ internal sealed partial class SealedVault : IDisposable
             (_disk, _state) = (next, next);
             handle.Dispose();
         });
-    }
-
-    private void EndRetirement()
-    {
-        try
-        {
-            _ = DestroyRetiredKey();
-        }
-        catch (IOException failed)
-        {
-            Notices.Failed("the device key of this retired node is not destroyed yet: start it again where its token is there", failed);
-        }
-    }
-
-    // A step is told of in the audit log before the next is taken: what the log knows was whole once, and is damaged, not cut off by a
-    // crash.
-    private Refusal? DropRemains()
-    {
-        if (!_files.HasRemains)
-            return null;
-        if (Trail.Steps > _state.Audit.Steps)
-            return new Refusal(
-                RefusalCode.StoreTampered,
-                "the store was changed: a step that the audit log tells of can't be read any more; bring steps.sealed back, or have the node replaced"
-            );
-        _files.DropRemains();
-        return null;
-    }
-
-    private Refusal? OpenTrail(AuditSpace? audit) =>
-        AuditTrail.Open(_directory.AuditPath, _state, Clock, audit ?? AuditSpace.Unlimited).Is(out _trail, out var refusal)
-            ? null
-            : refusal;
-
-    private Refusal Closed(Refusal refusal)
-    {
-        Dispose();
-        return refusal;
     }
 
     // While a step waits for its witnesses the store keeps what that step has to say; what happens beside it is in the log alone.

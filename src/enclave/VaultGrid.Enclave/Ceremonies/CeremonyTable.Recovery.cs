@@ -1,0 +1,83 @@
+namespace VaultGrid.Enclave;
+
+/// <content>Rebuilds the table from the journals after a restart.</content>
+internal sealed partial class CeremonyTable
+{
+    private bool _awake;
+    private volatile bool _isRecalled;
+
+    /// <summary>Knows again what a restart interrupted, before anything happens that it stands against.</summary>
+    public void Recall()
+    {
+        if (_isRecalled || vault.State is not { Phase: EnclavePhase.Member } state)
+            return;
+
+        // Not before all journals are read: a call that comes meanwhile waits here, or it could take a name that one of them is about to
+        // claim.
+        lock (_gate)
+            Wake(state);
+        _isRecalled = true;
+    }
+
+    // Once, at the first call: what was under way when the enclave stopped. What came to its end just then is over.
+    private void Wake(VaultState state)
+    {
+        if (_awake)
+            return;
+        _awake = true;
+        foreach (var (journal, last) in _journals.Open())
+        {
+            using (last)
+            {
+                if (TryRecallWithdrawn(journal, last))
+                    continue;
+                if (Resume(journal, last, state).Is(out var live, out var refusal))
+                {
+                    // Killed while it left a ceremony an enclave finds both: it has left it.
+                    var isTwice = _ceremonies.TryGetValue(live.Plan.Id, out var twin);
+                    if (isTwice && live is LeftCeremony)
+                        TryDrop(twin!, evenIfBound: true);
+                    else if (isTwice)
+                        live.TryClose(evenIfBound: true);
+                    else if (live is LiveDealing dealing)
+                        _undone.Add(dealing);
+                    if (!isTwice || live is LeftCeremony)
+                        _ceremonies[live.Plan.Id] = live;
+                    continue;
+                }
+
+                Notices.Say($"a ceremony that was under way is over: {refusal.Detail}");
+                journal.Release();
+            }
+        }
+
+        foreach (var live in _ceremonies.Values.OfType<LiveDealing>().Where(live => _withdrawn.ContainsKey(NameOf(live.Plan))))
+            live.Withdraw(_ => int.MaxValue);
+
+        // Of several for one version the one goes on that this enclave is bound by, else the one that it has acknowledged something in,
+        // else the newest.
+        foreach (var same in _ceremonies.Values.OfType<LiveDealing>().GroupBy(live => live.Subject))
+        {
+            LiveDealing[] order = [.. same.OrderByDescending(live => live.HasAcknowledged).ThenByDescending(live => live.OpenedAt)];
+            if (Array.FindAll(order, live => live.TrySetAside()).Length == order.Length)
+                order[0].TrySetAside(false);
+        }
+    }
+
+    private Outcome<LiveCeremony> Resume(CeremonyJournal journal, SecretBytes last, VaultState state)
+    {
+        if (!CeremonySnapshot.Read(last).Is(out var read, out var refusal))
+            return refusal;
+        var (snapshot, saved) = read;
+        using (saved)
+        {
+            if (!gate.Check(snapshot.Call, isApproved: true, state).Is(out var opening, out refusal))
+                return refusal;
+            if (snapshot.Public.IsEmpty)
+                return new LeftCeremony(opening.Plan, opening.Subject, clock, journal);
+            var directory = new CeremonyDirectory(peers, opening.Plan);
+            directory.Take(snapshot.Call.Directory, state, fromJournal: true);
+            return LiveDealing.Resume(opening, snapshot, saved, directory, journal, parts, state).Then<LiveCeremony>(live => live);
+        }
+    }
+}
