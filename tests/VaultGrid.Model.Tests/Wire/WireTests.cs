@@ -4,6 +4,13 @@ namespace VaultGrid.Model.Tests;
 
 public sealed class WireTests
 {
+    [Theory]
+    [InlineData(typeof(WireWriter))]
+    [InlineData(typeof(WireReader))]
+    [InlineData(typeof(WireReader.ItemReader<>))]
+    public void Programs_built_against_a_released_Model_still_find_the_codec(Type type) =>
+        Assert.Same(type, Type.GetType($"{type.FullName}, VaultGrid.Model"));
+
     [Fact]
     public void What_was_written_reads_back_the_same()
     {

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using VaultGrid.Model.Wire;
 using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Tests.Dealing;
@@ -294,8 +295,8 @@ internal sealed class CeremonyRun(DealingCeremony ceremony, DeviceKeys dealers, 
                 {
                     var commitment = polynomial.Commit();
                     var proof = PossessionProof.Make(ceremony.Binding, party, polynomial.Constant, commitment.Constant, random);
-                    return new CanonicalWriter()
-                        .List([-commitment.Constant, .. commitment.Elements.Skip(1)], (w, e) => w.Element(e))
+                    return new WireWriter()
+                        .ShortList([-commitment.Constant, .. commitment.Elements.Skip(1)], (w, e) => w.Element(e))
                         .Element(proof.R)
                         .Scalar(proof.Mu)
                         .ToArray();

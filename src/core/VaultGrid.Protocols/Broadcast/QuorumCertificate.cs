@@ -1,5 +1,3 @@
-using VaultGrid.Protocols.Encoding;
-
 namespace VaultGrid.Protocols;
 
 /// <summary>
@@ -23,15 +21,15 @@ public sealed record QuorumCertificate
     /// <summary>Reads what <see cref="ToBytes"/> wrote: voters ascending, none twice. No signature is verified.</summary>
     public static Outcome<QuorumCertificate> Parse(ReadOnlySpan<byte> bytes)
     {
-        var reader = new CanonicalReader(bytes);
+        var reader = new WireReader(bytes);
         var certificate = Read(ref reader);
-        return reader.Ended ? certificate : new Refusal(RefusalCode.InputMalformed, "this is not a certificate of a quorum");
+        return reader.AtEnd ? certificate : new Refusal(RefusalCode.InputMalformed, "this is not a certificate of a quorum");
     }
 
     /// <summary>Digest, votes.</summary>
     public byte[] ToBytes()
     {
-        var writer = new CanonicalWriter();
+        var writer = new WireWriter();
         Write(writer, this);
         return writer.ToArray();
     }
@@ -42,15 +40,15 @@ public sealed record QuorumCertificate
         && Votes.Select(vote => vote.From).Distinct().Count() == Votes.Count
         && Votes.Where(vote => vote.IsFor(kind, binding, Digest, roster)).Take(quorum).Count() == quorum;
 
-    internal static void Write(CanonicalWriter writer, QuorumCertificate certificate) =>
-        writer.Hash(certificate.Digest).List(certificate.Votes, Vote.Write);
+    internal static void Write(WireWriter writer, QuorumCertificate certificate) =>
+        writer.Hash(certificate.Digest).ShortList(certificate.Votes, Vote.Write);
 
-    internal static QuorumCertificate Read(ref CanonicalReader reader)
+    internal static QuorumCertificate Read(ref WireReader reader)
     {
-        var certificate = new QuorumCertificate(reader.Hash(), reader.List(Vote.Read));
+        var certificate = new QuorumCertificate(reader.Hash(), reader.ShortList(Vote.Read));
         for (var i = 1; i < certificate.Votes.Count; i++)
             if (certificate.Votes[i - 1].From >= certificate.Votes[i].From)
-                reader.Fail();
+                reader.Fail("the votes are not in ascending order of party");
         return certificate;
     }
 }

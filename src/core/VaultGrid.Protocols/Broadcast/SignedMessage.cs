@@ -1,5 +1,3 @@
-using VaultGrid.Protocols.Encoding;
-
 namespace VaultGrid.Protocols;
 
 /// <summary>
@@ -28,15 +26,15 @@ public sealed record SignedMessage
     /// <summary>Reads what <see cref="ToBytes"/> wrote. Nothing is verified.</summary>
     public static Outcome<SignedMessage> Parse(ReadOnlySpan<byte> bytes)
     {
-        var reader = new CanonicalReader(bytes);
+        var reader = new WireReader(bytes);
         var message = Read(ref reader);
-        return reader.Ended ? message : new Refusal(RefusalCode.InputMalformed, "this is not a signed message");
+        return reader.AtEnd ? message : new Refusal(RefusalCode.InputMalformed, "this is not a signed message");
     }
 
     /// <summary>Version, sender, body, signature.</summary>
     public byte[] ToBytes()
     {
-        var writer = new CanonicalWriter();
+        var writer = new WireWriter();
         Write(writer, this);
         return writer.ToArray();
     }
@@ -49,16 +47,16 @@ public sealed record SignedMessage
 
     internal bool SaysTheSameAs(SignedMessage other) => From == other.From && PublicBytes.Equal(Body.Span, other.Body.Span);
 
-    internal static void Write(CanonicalWriter writer, SignedMessage message) =>
-        writer.Byte(Version).Party(message.From).Bytes(message.Body.Span).Bytes(message.Signature.Span);
+    internal static void Write(WireWriter writer, SignedMessage message) =>
+        writer.U8(Version).Party(message.From).Bytes(message.Body.Span).Bytes(message.Signature.Span);
 
-    internal static SignedMessage Read(ref CanonicalReader reader)
+    internal static SignedMessage Read(ref WireReader reader)
     {
-        if (reader.Byte() != Version)
-            reader.Fail();
-        return new(reader.Party(), reader.Bytes(MaximumBody), reader.Bytes(MaximumSignature));
+        if (reader.U8() != Version)
+            reader.Fail("unknown version");
+        return new(reader.Party(), reader.Bytes(MaximumBody).ToArray(), reader.Bytes(MaximumSignature).ToArray());
     }
 
     private static byte[] Statement(string kind, Hash256 binding, PartyIndex from, ReadOnlySpan<byte> body) =>
-        Tagged.Statement(kind, new CanonicalWriter().Hash(binding).Party(from).Bytes(body).Written);
+        Tagged.Statement(kind, new WireWriter().Hash(binding).Party(from).Bytes(body).Written);
 }

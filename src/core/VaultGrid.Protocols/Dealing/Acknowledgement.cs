@@ -1,5 +1,3 @@
-using VaultGrid.Protocols.Encoding;
-
 namespace VaultGrid.Protocols;
 
 /// <summary>
@@ -26,11 +24,11 @@ public sealed record Acknowledgement
     /// <summary>Reads what <see cref="ToBytes"/> wrote. Nothing is verified.</summary>
     public static Outcome<Acknowledgement> Parse(ReadOnlySpan<byte> bytes)
     {
-        var reader = new CanonicalReader(bytes);
+        var reader = new WireReader(bytes);
         var from = reader.Party();
-        var held = reader.List((ref CanonicalReader r) => (r.Party(), r.Hash()));
-        var signature = reader.Bytes(MaximumSignature);
-        return reader.Ended
+        var held = reader.ShortList((ref WireReader r) => (r.Party(), r.Hash()));
+        var signature = reader.Bytes(MaximumSignature).ToArray();
+        return reader.AtEnd
             ? new Acknowledgement(from, held, signature)
             : new Refusal(RefusalCode.InputMalformed, "this is not an acknowledgement of dealings");
     }
@@ -51,9 +49,9 @@ public sealed record Acknowledgement
 
     internal bool Covers(PartyIndex dealer, Hash256 digest) => Held.Contains((dealer, digest));
 
-    private static CanonicalWriter Body(PartyIndex from, IReadOnlyList<(PartyIndex Dealer, Hash256 Digest)> held) =>
-        new CanonicalWriter().Party(from).List(held, (w, item) => w.Party(item.Dealer).Hash(item.Digest));
+    private static WireWriter Body(PartyIndex from, IReadOnlyList<(PartyIndex Dealer, Hash256 Digest)> held) =>
+        new WireWriter().Party(from).ShortList(held, (w, item) => w.Party(item.Dealer).Hash(item.Digest));
 
     private static byte[] Statement(DealingCeremony ceremony, PartyIndex from, IReadOnlyList<(PartyIndex Dealer, Hash256 Digest)> held) =>
-        Tagged.Statement(DealingCeremony.AckAllKind, new CanonicalWriter().Hash(ceremony.Binding).Fixed(Body(from, held).Written).Written);
+        Tagged.Statement(DealingCeremony.AckAllKind, new WireWriter().Hash(ceremony.Binding).Fixed(Body(from, held).Written).Written);
 }

@@ -1,5 +1,3 @@
-using VaultGrid.Protocols.Encoding;
-
 namespace VaultGrid.Protocols;
 
 /// <summary>
@@ -18,19 +16,19 @@ public sealed record CommitList
     /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>
     public static Outcome<CommitList> Parse(ReadOnlySpan<byte> bytes)
     {
-        var reader = new CanonicalReader(bytes);
-        var list = new CommitList(reader.List(SignedMessage.Read));
-        return reader.Ended ? list : new Refusal(RefusalCode.InputMalformed, "this is not a list of commitments");
+        var reader = new WireReader(bytes);
+        var list = new CommitList(reader.ShortList(SignedMessage.Read));
+        return reader.AtEnd ? list : new Refusal(RefusalCode.InputMalformed, "this is not a list of commitments");
     }
 
     /// <summary>The messages behind their count.</summary>
-    public byte[] ToBytes() => new CanonicalWriter().List(Commits, SignedMessage.Write).ToArray();
+    public byte[] ToBytes() => new WireWriter().ShortList(Commits, SignedMessage.Write).ToArray();
 
     /// <summary>The hash that is voted for: who committed to what, without the signatures.</summary>
     internal Hash256 Digest(DealingCeremony ceremony) =>
         Tagged.Hash(
             DealingCeremony.ListKind,
-            new CanonicalWriter().Hash(ceremony.Binding).List(Commits, (w, m) => w.Party(m.From).Bytes(m.Body.Span)).Written
+            new WireWriter().Hash(ceremony.Binding).ShortList(Commits, (w, m) => w.Party(m.From).Bytes(m.Body.Span)).Written
         );
 
     internal Hash256? Find(PartyIndex dealer) =>

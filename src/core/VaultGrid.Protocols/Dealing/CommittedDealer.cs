@@ -1,5 +1,3 @@
-using VaultGrid.Protocols.Encoding;
-
 namespace VaultGrid.Protocols;
 
 /// <summary>A dealer of a new key that has committed to its dealing and waits for the list of all commitments.</summary>
@@ -94,9 +92,9 @@ public sealed class CommittedDealer : IDisposable
     {
         if (_polynomial is not { } polynomial)
             return null;
-        var writer = new CanonicalWriter().Party(Index).Bytes(_body);
+        var writer = new WireWriter().Party(Index).Bytes(_body);
         SignedMessage.Write(writer, Commit);
-        return new SavedState(writer.Byte(_voted is null ? 0 : 1).Hash(_voted ?? default).ToArray(), polynomial.ToSecret());
+        return new SavedState(writer.Flag(_voted is not null).Hash(_voted ?? default).ToArray(), polynomial.ToSecret());
     }
 
     /// <summary>Goes on from a saved state.</summary>
@@ -104,11 +102,11 @@ public sealed class CommittedDealer : IDisposable
     {
         ArgumentNullException.ThrowIfNull(ceremony);
         ArgumentNullException.ThrowIfNull(state);
-        var reader = new CanonicalReader(state.PublicPart.Span);
-        var (me, body) = (reader.Party(), reader.Bytes(SignedMessage.MaximumBody));
+        var reader = new WireReader(state.PublicPart.Span);
+        var (me, body) = (reader.Party(), reader.Bytes(SignedMessage.MaximumBody).ToArray());
         var commit = SignedMessage.Read(ref reader);
-        var (hasVoted, voted) = (reader.Byte(), reader.Hash());
-        if (!reader.Ended)
+        var (hasVoted, voted) = (reader.U8(), reader.Hash());
+        if (!reader.AtEnd)
             return new Refusal(RefusalCode.StoreTampered, "the saved state of a dealer can't be read");
         return SecretPolynomial
             .FromSecret(ceremony.Group, ceremony.Degree, state.SecretPart)

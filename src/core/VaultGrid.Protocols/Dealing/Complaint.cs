@@ -1,5 +1,3 @@
-using VaultGrid.Protocols.Encoding;
-
 namespace VaultGrid.Protocols;
 
 /// <summary>A receiver's signed statement that the share it got with a dealing can't be read or doesn't fit.</summary>
@@ -12,5 +10,5 @@ internal static class Complaint
         PublicBytes.Equal(message.Body.Span, Body(dealer, digest))
         && message.IsSigned(DealingCeremony.ComplaintKind, ceremony.Binding, ceremony.Receivers);
 
-    private static byte[] Body(PartyIndex dealer, Hash256 digest) => new CanonicalWriter().Party(dealer).Hash(digest).ToArray();
+    private static byte[] Body(PartyIndex dealer, Hash256 digest) => new WireWriter().Party(dealer).Hash(digest).ToArray();
 }

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols;
 
@@ -11,7 +10,7 @@ internal sealed record DealingBody(FeldmanCommitment Commitment, PossessionProof
         var commitment = polynomial.Commit();
 
         // The constant term of a refresh is 0 by construction: it has no encoding, and needs none.
-        var writer = new CanonicalWriter().List([.. commitment.Elements.Skip(ceremony.Kind == DealingKind.Refresh ? 1 : 0)], (w, element) =>
+        var writer = new WireWriter().ShortList([.. commitment.Elements.Skip(ceremony.Kind == DealingKind.Refresh ? 1 : 0)], (w, element) =>
             w.Element(element)
         );
         if (ceremony.Kind != DealingKind.Generate)
@@ -24,13 +23,13 @@ internal sealed record DealingBody(FeldmanCommitment Commitment, PossessionProof
     /// <summary>Reads and checks, in this order: encoding, degree, constant term, proof.</summary>
     public static StepResult<DealingBody> Read(DealingCeremony ceremony, PartyIndex dealer, ReadOnlySpan<byte> body)
     {
-        var reader = new CanonicalReader(body);
-        var elements = reader.List((ref CanonicalReader r) => r.Element(ceremony.Group));
+        var reader = new WireReader(body);
+        var elements = reader.ShortList((ref WireReader r) => r.Element(ceremony.Group));
         var proof =
             ceremony.Kind == DealingKind.Generate
                 ? new PossessionProof(reader.Element(ceremony.Group), reader.Scalar(ceremony.Group))
                 : null;
-        if (!reader.Ended)
+        if (!reader.AtEnd)
             return new ProtocolFault.Cheated(dealer, ProtocolCheck.Encoding);
 
         if (ceremony.Kind == DealingKind.Refresh)
@@ -46,7 +45,7 @@ internal sealed record DealingBody(FeldmanCommitment Commitment, PossessionProof
 
     /// <summary>What is committed to and acknowledged.</summary>
     public static Hash256 Digest(DealingCeremony ceremony, PartyIndex dealer, ReadOnlySpan<byte> body) =>
-        Tagged.Hash("dealing", new CanonicalWriter().Hash(ceremony.Binding).Party(dealer).Bytes(body).Written);
+        Tagged.Hash("dealing", new WireWriter().Hash(ceremony.Binding).Party(dealer).Bytes(body).Written);
 
     /// <summary>Checks a signed dealing: signature, the commitment to it (for a new key), then its content.</summary>
     public static StepResult<DealingBody> Open(DealingCeremony ceremony, CertifiedList? list, SignedMessage message)

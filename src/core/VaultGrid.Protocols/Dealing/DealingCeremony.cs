@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols;
 
@@ -21,14 +20,14 @@ public sealed class DealingCeremony
         (Kind, Group, Session, Dealers, Receivers, Previous) = (kind, group, session, dealers, receivers, previous);
         Binding = Tagged.Hash(
             "dealing-ceremony",
-            new CanonicalWriter()
-                .Byte((int)kind)
+            new WireWriter()
+                .U8((int)kind)
                 .Text(group.Name)
                 .Hash(session)
-                .Byte(dealers.Parameters.Parties)
-                .Byte(dealers.Parameters.Faulty)
-                .Byte(receivers.Parameters.Parties)
-                .Byte(receivers.Parameters.Faulty)
+                .U8(dealers.Parameters.Parties)
+                .U8(dealers.Parameters.Faulty)
+                .U8(receivers.Parameters.Parties)
+                .U8(receivers.Parameters.Faulty)
                 .Bytes(previous?.ToBytes())
                 .Written
         );

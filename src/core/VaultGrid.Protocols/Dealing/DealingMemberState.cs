@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols;
 
@@ -31,13 +30,13 @@ internal sealed record DealingMemberState(
         IReadOnlyList<DealingOutput> said
     )
     {
-        var writer = new CanonicalWriter();
+        var writer = new WireWriter();
         using var secrets = new SecretBuffer();
         secrets.WriteByte(1);
         Add(writer, secrets, dealer);
         writer.Bytes(list?.ToBytes()).Bytes(certificate?.ToBytes());
         Add(writer, secrets, received);
-        writer.Bytes(share?.Key.ToBytes()).List(said, (w, output) => w.Byte((int)output.Kind).Bytes(output.Body));
+        writer.Bytes(share?.Key.ToBytes()).ShortList(said, (w, output) => w.U8((int)output.Kind).Bytes(output.Body));
         using var scalar = share?.ToSecret();
         if (scalar is not null)
             secrets.Write(scalar);
@@ -48,14 +47,14 @@ internal sealed record DealingMemberState(
     public static Outcome<DealingMemberState> Read(SavedState state)
     {
         var unreadable = new Refusal(RefusalCode.StoreTampered, "the saved state of a ceremony can't be read");
-        var reader = new CanonicalReader(state.PublicPart.Span);
-        var (dealer, dealerLength) = (reader.Bytes(Limit), reader.UInt32());
-        var (list, certificate) = (reader.Bytes(Limit), reader.Bytes(Limit));
-        var (received, receivedLength) = (reader.Bytes(Limit), reader.UInt32());
-        var key = reader.Bytes(Limit);
-        var said = reader.List((ref CanonicalReader r) => new DealingOutput((DealingOutputKind)r.Byte(), r.Bytes(Limit)));
+        var reader = new WireReader(state.PublicPart.Span);
+        var (dealer, dealerLength) = (reader.Bytes(Limit).ToArray(), reader.U32());
+        var (list, certificate) = (reader.Bytes(Limit).ToArray(), reader.Bytes(Limit).ToArray());
+        var (received, receivedLength) = (reader.Bytes(Limit).ToArray(), reader.U32());
+        var key = reader.Bytes(Limit).ToArray();
+        var said = reader.ShortList((ref WireReader r) => new DealingOutput((DealingOutputKind)r.U8(), r.Bytes(Limit).ToArray()));
         var shareLength = key.Length > 0 ? PrimeGroup.ScalarLength : 0u;
-        if (!reader.Ended || state.SecretPart.Length != 1L + dealerLength + receivedLength + shareLength)
+        if (!reader.AtEnd || state.SecretPart.Length != 1L + dealerLength + receivedLength + shareLength)
             return unreadable;
 
         var restored = new DealingMemberState(null, null, null, null, null, said);
@@ -90,9 +89,9 @@ internal sealed record DealingMemberState(
         Share?.Secret.Dispose();
     }
 
-    private static void Add(CanonicalWriter writer, SecretBuffer secrets, SavedState? part)
+    private static void Add(WireWriter writer, SecretBuffer secrets, SavedState? part)
     {
-        writer.Bytes(part is null ? [] : part.PublicPart.Span).UInt32((uint)(part?.SecretPart.Length ?? 0));
+        writer.Bytes(part is null ? [] : part.PublicPart.Span).U32((uint)(part?.SecretPart.Length ?? 0));
         if (part is not null)
             secrets.Write(part.SecretPart);
         part?.Dispose();

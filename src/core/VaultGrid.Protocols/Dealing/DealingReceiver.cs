@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols;
 
@@ -257,11 +256,11 @@ public sealed class DealingReceiver : IDisposable
     /// <summary>The state, for sealing: what was received, and which transcript was voted for.</summary>
     public SavedState Save()
     {
-        var writer = new CanonicalWriter().Party(Index).Byte(_voted is null ? 0 : 1).Hash(_voted ?? default);
-        writer.List(_dealings.Values, (w, received) =>
+        var writer = new WireWriter().Party(Index).Flag(_voted is not null).Hash(_voted ?? default);
+        writer.ShortList(_dealings.Values, (w, received) =>
         {
             SignedMessage.Write(w, received.Dealing);
-            w.Byte(received.Share is null ? 0 : 1);
+            w.Flag(received.Share is not null);
         });
         using var secrets = new SecretBuffer();
         foreach (var received in _dealings.Values)
@@ -280,10 +279,10 @@ public sealed class DealingReceiver : IDisposable
         ArgumentNullException.ThrowIfNull(ceremony);
         ArgumentNullException.ThrowIfNull(state);
         var unreadable = new Refusal(RefusalCode.StoreTampered, "the saved state of a receiver can't be read");
-        var reader = new CanonicalReader(state.PublicPart.Span);
-        var (me, hasVoted, voted) = (reader.Party(), reader.Byte(), reader.Hash());
-        var saved = reader.List((ref CanonicalReader r) => (Dealing: SignedMessage.Read(ref r), HasShare: r.Byte() == 1));
-        if (!reader.Ended || saved.Count(item => item.HasShare) * PrimeGroup.ScalarLength != state.SecretPart.Length)
+        var reader = new WireReader(state.PublicPart.Span);
+        var (me, hasVoted, voted) = (reader.Party(), reader.U8(), reader.Hash());
+        var saved = reader.ShortList((ref WireReader r) => (Dealing: SignedMessage.Read(ref r), HasShare: r.U8() == 1));
+        if (!reader.AtEnd || saved.Count(item => item.HasShare) * PrimeGroup.ScalarLength != state.SecretPart.Length)
             return unreadable;
 
         var receiver = new DealingReceiver(ceremony, me, list, previous) { _voted = hasVoted == 1 ? voted : null };

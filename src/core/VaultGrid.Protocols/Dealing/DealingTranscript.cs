@@ -1,5 +1,3 @@
-using VaultGrid.Protocols.Encoding;
-
 namespace VaultGrid.Protocols;
 
 /// <summary>
@@ -20,17 +18,17 @@ public sealed record DealingTranscript
     /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>
     public static Outcome<DealingTranscript> Parse(ReadOnlySpan<byte> bytes)
     {
-        var reader = new CanonicalReader(bytes);
+        var reader = new WireReader(bytes);
         var transcript = new DealingTranscript(
-            reader.List((ref CanonicalReader r) => (SignedMessage.Read(ref r), QuorumCertificate.Read(ref r)))
+            reader.ShortList((ref WireReader r) => (SignedMessage.Read(ref r), QuorumCertificate.Read(ref r)))
         );
-        return reader.Ended ? transcript : new Refusal(RefusalCode.InputMalformed, "this is not a transcript of dealings");
+        return reader.AtEnd ? transcript : new Refusal(RefusalCode.InputMalformed, "this is not a transcript of dealings");
     }
 
     /// <summary>Dealings and certificates behind their count.</summary>
     public byte[] ToBytes() =>
-        new CanonicalWriter()
-            .List(Dealings, (w, d) =>
+        new WireWriter()
+            .ShortList(Dealings, (w, d) =>
             {
                 SignedMessage.Write(w, d.Dealing);
                 QuorumCertificate.Write(w, d.Certificate);
@@ -50,7 +48,7 @@ public sealed record DealingTranscript
     internal static Hash256 HashOf(DealingCeremony ceremony, IReadOnlyList<(PartyIndex Dealer, Hash256 Digest)> dealings) =>
         Tagged.Hash(
             DealingCeremony.TranscriptKind,
-            new CanonicalWriter().Hash(ceremony.Binding).List(dealings, (w, d) => w.Party(d.Dealer).Hash(d.Digest)).Written
+            new WireWriter().Hash(ceremony.Binding).ShortList(dealings, (w, d) => w.Party(d.Dealer).Hash(d.Digest)).Written
         );
 
     /// <summary>Checks order, number, and every certificate.</summary>

@@ -1,5 +1,3 @@
-using VaultGrid.Protocols.Encoding;
-
 namespace VaultGrid.Protocols;
 
 /// <summary>
@@ -74,7 +72,7 @@ public sealed class RevealedDealer : IDisposable
     /// <summary>The state, for sealing. A restart goes on with the same polynomial.</summary>
     public SavedState Save()
     {
-        var writer = new CanonicalWriter();
+        var writer = new WireWriter();
         SignedMessage.Write(writer, Dealing);
         return new SavedState(writer.ToArray(), _polynomial.ToSecret());
     }

@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols;
 
@@ -8,10 +7,10 @@ internal sealed record ShareOpening(PartyIndex Receiver, Hash256 Digest, PublicS
 {
     public static ShareOpening? Read(PrimeGroup group, ReadOnlySpan<byte> body)
     {
-        var reader = new CanonicalReader(body);
+        var reader = new WireReader(body);
         var opening = new ShareOpening(reader.Party(), reader.Hash(), reader.Scalar(group));
-        return reader.Ended ? opening : null;
+        return reader.AtEnd ? opening : null;
     }
 
-    public byte[] ToBytes() => new CanonicalWriter().Party(Receiver).Hash(Digest).Scalar(Share).ToArray();
+    public byte[] ToBytes() => new WireWriter().Party(Receiver).Hash(Digest).Scalar(Share).ToArray();
 }

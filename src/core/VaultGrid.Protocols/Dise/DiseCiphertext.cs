@@ -1,5 +1,3 @@
-using VaultGrid.Protocols.Encoding;
-
 namespace VaultGrid.Protocols.Dise;
 
 /// <summary>
@@ -26,16 +24,16 @@ public sealed record DiseCiphertext
     public static Outcome<DiseCiphertext> Parse(ReadOnlySpan<byte> bytes)
     {
         var malformed = new Refusal(RefusalCode.InputMalformed, "this is not a ciphertext of DiSE");
-        var reader = new CanonicalReader(bytes);
-        if (reader.Byte() != Version)
-            reader.Fail();
+        var reader = new WireReader(bytes);
+        if (reader.U8() != Version)
+            reader.Fail("unknown version");
         var input = reader.Bytes(sizeof(uint) + DiseInput.MaximumIdentity + Hash256.Length);
-        var sealedMessage = reader.Bytes(MaximumMessage + RandomnessLength + Aes256Gcm.Overhead);
-        return reader.Ended && DiseInput.Parse(input).Is(out var read, out _) ? new DiseCiphertext(read, sealedMessage) : malformed;
+        var sealedMessage = reader.Bytes(MaximumMessage + RandomnessLength + Aes256Gcm.Overhead).ToArray();
+        return reader.AtEnd && DiseInput.Parse(input).Is(out var read, out _) ? new DiseCiphertext(read, sealedMessage) : malformed;
     }
 
     /// <summary>Version, input, nonce ‖ ciphertext ‖ tag, each behind its length.</summary>
-    public byte[] ToBytes() => new CanonicalWriter().Byte(Version).Bytes(Input.ToBytes()).Bytes(Sealed).ToArray();
+    public byte[] ToBytes() => new WireWriter().U8(Version).Bytes(Input.ToBytes()).Bytes(Sealed).ToArray();
 
     /// <inheritdoc/>
     public bool Equals(DiseCiphertext? other) => other is not null && PublicBytes.Equal(ToBytes(), other.ToBytes());

@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Dise;
 
@@ -78,7 +77,7 @@ public sealed class DiseCombiner : IDisposable
         using (sum)
         {
             using var w = sum.ToSecret();
-            var info = Tagged.Statement("dise-key", new CanonicalWriter().Element(_key.PublicKey).Bytes(Input.ToBytes()).Written);
+            var info = Tagged.Statement("dise-key", new WireWriter().Element(_key.PublicKey).Bytes(Input.ToBytes()).Written);
             return HkdfSha256.Derive(w, salt: [], info, Aes256Gcm.KeyLength);
         }
     }

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Dise;
 
@@ -47,7 +46,7 @@ public sealed class DiseEvaluation : IDisposable
         using var k = HedgedScalars.Draw(
             "dise-nonce",
             share.Secret,
-            new CanonicalWriter().Hash(share.Key.Transcript).Party(share.Index).Bytes(input.ToBytes()).Written,
+            new WireWriter().Hash(share.Key.Transcript).Party(share.Index).Bytes(input.ToBytes()).Written,
             random
         );
         var c = Challenge(share.Key, share.Index, input, value, k.TimesGenerator(), h.Multiply(k));
@@ -116,7 +115,7 @@ public sealed class DiseEvaluation : IDisposable
         using var encoded = value.ToSecret();
         using var hidden = new SecretBuffer();
         hidden.Write(
-            new CanonicalWriter()
+            new WireWriter()
                 .Hash(key.Transcript)
                 .Party(party)
                 .Element(key.PublicShare(party))

@@ -1,6 +1,5 @@
 using VaultGrid.Crypto.Groups;
 using VaultGrid.Crypto.HashToCurve;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Dise;
 
@@ -30,13 +29,13 @@ public sealed record DiseInput
     /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>
     public static Outcome<DiseInput> Parse(ReadOnlySpan<byte> bytes)
     {
-        var reader = new CanonicalReader(bytes);
-        var (identity, commitment) = (reader.Bytes(MaximumIdentity), reader.Hash());
-        return reader.Ended ? Of(identity, commitment) : new Refusal(RefusalCode.InputMalformed, "this is not an input of DiSE");
+        var reader = new WireReader(bytes);
+        var (identity, commitment) = (reader.Bytes(MaximumIdentity).ToArray(), reader.Hash());
+        return reader.AtEnd ? Of(identity, commitment) : new Refusal(RefusalCode.InputMalformed, "this is not an input of DiSE");
     }
 
     /// <summary>Identity behind its length, commitment.</summary>
-    public byte[] ToBytes() => new CanonicalWriter().Bytes(Identity.Span).Hash(Commitment).ToArray();
+    public byte[] ToBytes() => new WireWriter().Bytes(Identity.Span).Hash(Commitment).ToArray();
 
     /// <summary>
     /// H₂C(x): 64 uniform bytes by expand_message_xmd, mapped to the group (the construction of RFC 9380, appendix B, with SHA-256).

@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Frost;
 
@@ -10,22 +9,22 @@ public sealed record NonceCommitment(PartyIndex Party, GroupElement Hiding, Grou
     public static Outcome<NonceCommitment> Parse(PrimeGroup group, ReadOnlySpan<byte> bytes)
     {
         ArgumentNullException.ThrowIfNull(group);
-        var reader = new CanonicalReader(bytes);
+        var reader = new WireReader(bytes);
         var commitment = Read(ref reader, group);
-        return reader.Ended ? commitment : new Refusal(RefusalCode.InputMalformed, "this is not a commitment to nonces");
+        return reader.AtEnd ? commitment : new Refusal(RefusalCode.InputMalformed, "this is not a commitment to nonces");
     }
 
     /// <summary>Party, D, E.</summary>
     public byte[] ToBytes()
     {
-        var writer = new CanonicalWriter();
+        var writer = new WireWriter();
         Write(writer, this);
         return writer.ToArray();
     }
 
-    internal static void Write(CanonicalWriter writer, NonceCommitment commitment) =>
+    internal static void Write(WireWriter writer, NonceCommitment commitment) =>
         writer.Party(commitment.Party).Element(commitment.Hiding).Element(commitment.Binding);
 
-    internal static NonceCommitment Read(ref CanonicalReader reader, PrimeGroup group) =>
+    internal static NonceCommitment Read(ref WireReader reader, PrimeGroup group) =>
         new(reader.Party(), reader.Element(group), reader.Element(group));
 }

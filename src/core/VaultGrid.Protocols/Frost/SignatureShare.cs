@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Frost;
 
@@ -10,11 +9,11 @@ public sealed record SignatureShare(PartyIndex Party, PublicScalar Z)
     public static Outcome<SignatureShare> Parse(PrimeGroup group, ReadOnlySpan<byte> bytes)
     {
         ArgumentNullException.ThrowIfNull(group);
-        var reader = new CanonicalReader(bytes);
+        var reader = new WireReader(bytes);
         var share = new SignatureShare(reader.Party(), reader.Scalar(group));
-        return reader.Ended ? share : new Refusal(RefusalCode.InputMalformed, "this is not a signature share");
+        return reader.AtEnd ? share : new Refusal(RefusalCode.InputMalformed, "this is not a signature share");
     }
 
     /// <summary>Party, z.</summary>
-    public byte[] ToBytes() => new CanonicalWriter().Party(Party).Scalar(Z).ToArray();
+    public byte[] ToBytes() => new WireWriter().Party(Party).Scalar(Z).ToArray();
 }

@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Frost;
 
@@ -27,16 +26,16 @@ public sealed record SigningPackage
     public static Outcome<SigningPackage> Parse(PrimeGroup group, ReadOnlySpan<byte> bytes)
     {
         ArgumentNullException.ThrowIfNull(group);
-        var reader = new CanonicalReader(bytes);
+        var reader = new WireReader(bytes);
         var package = new SigningPackage(
-            reader.Bytes(MaximumMessage),
-            reader.List((ref CanonicalReader r) => NonceCommitment.Read(ref r, group))
+            reader.Bytes(MaximumMessage).ToArray(),
+            reader.ShortList((ref WireReader r) => NonceCommitment.Read(ref r, group))
         );
-        return reader.Ended ? package : new Refusal(RefusalCode.InputMalformed, "this is not a signing package");
+        return reader.AtEnd ? package : new Refusal(RefusalCode.InputMalformed, "this is not a signing package");
     }
 
     /// <summary>Message, commitments.</summary>
-    public byte[] ToBytes() => new CanonicalWriter().Bytes(Message.Span).List(Commitments, NonceCommitment.Write).ToArray();
+    public byte[] ToBytes() => new WireWriter().Bytes(Message.Span).ShortList(Commitments, NonceCommitment.Write).ToArray();
 
     /// <summary>Checks signers for a key: f + 1 to n of its holders, each once.</summary>
     internal Refusal? Check(SharedKey key)

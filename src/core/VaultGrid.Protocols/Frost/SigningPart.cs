@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Frost;
 
@@ -21,12 +20,15 @@ public sealed record SigningPart(SignatureShare Share, ReadOnlyMemory<byte> Comm
     public static Outcome<SigningPart> Parse(PrimeGroup group, ReadOnlySpan<byte> bytes)
     {
         ArgumentNullException.ThrowIfNull(group);
-        var reader = new CanonicalReader(bytes);
-        var part = new SigningPart(new SignatureShare(reader.Party(), reader.Scalar(group)), reader.Bytes(Longest), reader.Bytes(Longest));
-        return reader.Ended ? part : new Refusal(RefusalCode.InputMalformed, "this is not a signer's part of a signature");
+        var reader = new WireReader(bytes);
+        var part = new SigningPart(
+            new SignatureShare(reader.Party(), reader.Scalar(group)),
+            reader.Bytes(Longest).ToArray(),
+            reader.Bytes(Longest).ToArray()
+        );
+        return reader.AtEnd ? part : new Refusal(RefusalCode.InputMalformed, "this is not a signer's part of a signature");
     }
 
     /// <summary>Party, z, R, key; the last two behind their lengths.</summary>
-    public byte[] ToBytes() =>
-        new CanonicalWriter().Party(Share.Party).Scalar(Share.Z).Bytes(Commitment.Span).Bytes(PublicKey.Span).ToArray();
+    public byte[] ToBytes() => new WireWriter().Party(Share.Party).Scalar(Share.Z).Bytes(Commitment.Span).Bytes(PublicKey.Span).ToArray();
 }

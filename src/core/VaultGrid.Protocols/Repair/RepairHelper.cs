@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Repair;
 
@@ -46,7 +45,7 @@ public sealed class RepairHelper : IDisposable
             var part = HedgedScalars.Draw(
                 "repair-part",
                 share.Secret,
-                new CanonicalWriter().Hash(session.Binding).Party(share.Index).Party(other).Written,
+                new WireWriter().Hash(session.Binding).Party(share.Index).Party(other).Written,
                 random
             );
             helper._parts.Add(other, part);
@@ -55,7 +54,7 @@ public sealed class RepairHelper : IDisposable
             rest = before.Add(negated);
         }
         helper._parts.Add(session.Helpers[^1], rest);
-        var body = new CanonicalWriter().List(session.Helpers, (w, other) => w.Element(helper._parts[other].TimesGenerator())).ToArray();
+        var body = new WireWriter().ShortList(session.Helpers, (w, other) => w.Element(helper._parts[other].TimesGenerator())).ToArray();
         helper.Commitments = SignedMessage.Sign(RepairSession.MessageKind, session.Binding, share.Index, body, signer);
         helper._received.Add(share.Index, helper._parts[share.Index].Clone());
         return helper;

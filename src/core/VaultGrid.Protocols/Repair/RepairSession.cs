@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Repair;
 
@@ -16,7 +15,7 @@ public sealed class RepairSession
         (Key, Lost, Helpers) = (key, lost, helpers);
         Binding = Tagged.Hash(
             "repair-session",
-            new CanonicalWriter().Hash(session).Bytes(key.ToBytes()).Party(lost).List(helpers, (w, h) => w.Party(h)).Written
+            new WireWriter().Hash(session).Bytes(key.ToBytes()).Party(lost).ShortList(helpers, (w, h) => w.Party(h)).Written
         );
     }
 
@@ -56,9 +55,9 @@ public sealed class RepairSession
     {
         if (!Helpers.Contains(message.From) || !message.IsSigned(MessageKind, Binding, new Roster(Key.Parameters, verifier)))
             return new Refusal(RefusalCode.InputMalformed, "the commitments are not signed by a helper of this repair");
-        var reader = new CanonicalReader(message.Body.Span);
-        var parts = reader.List((ref CanonicalReader r) => r.Element(Key.Group));
-        if (!reader.Ended)
+        var reader = new WireReader(message.Body.Span);
+        var parts = reader.ShortList((ref WireReader r) => r.Element(Key.Group));
+        if (!reader.AtEnd)
             return new ProtocolFault.Cheated(message.From, ProtocolCheck.Encoding);
         if (parts.Count != Helpers.Count)
             return new ProtocolFault.Cheated(message.From, ProtocolCheck.CommitmentLength);

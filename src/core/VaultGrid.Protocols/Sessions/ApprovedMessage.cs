@@ -1,5 +1,3 @@
-using VaultGrid.Protocols.Encoding;
-
 namespace VaultGrid.Protocols.Sessions;
 
 /// <summary>
@@ -36,7 +34,7 @@ public sealed record ApprovedMessage
     internal Hash256 Hash =>
         Hash256.Of(
             "approved-message",
-            new CanonicalWriter()
+            new WireWriter()
                 .Hash(Approval)
                 .Bytes(_message)
                 .Bytes(System.Text.Encoding.ASCII.GetBytes(Path.ToString()))

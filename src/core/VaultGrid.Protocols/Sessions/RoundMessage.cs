@@ -1,5 +1,3 @@
-using VaultGrid.Protocols.Encoding;
-
 namespace VaultGrid.Protocols.Sessions;
 
 /// <summary>
@@ -35,7 +33,7 @@ public sealed class RoundMessage
             throw new ArgumentException($"A body has at most {MaximumBodyLength} bytes.", nameof(body));
         (Header, Round, Sender, Receiver, Answers) = (header, round, sender, receiver, answers);
         _body = body.ToArray();
-        _bytes = new CanonicalWriter().Bytes(header.Bytes).Byte(round).Byte(sender).Byte(receiver).Hash(answers).Bytes(body).ToArray();
+        _bytes = new WireWriter().Bytes(header.Bytes).U8(round).U8(sender).U8(receiver).Hash(answers).Bytes(body).ToArray();
         Hash = Hash256.Of("session-message", _bytes);
     }
 
@@ -71,11 +69,11 @@ public sealed class RoundMessage
     public static Outcome<RoundMessage> Parse(ReadOnlySpan<byte> bytes)
     {
         var malformed = new Refusal(RefusalCode.InputMalformed, "this is not a message of a session");
-        var reader = new CanonicalReader(bytes);
+        var reader = new WireReader(bytes);
         var headerBytes = reader.Bytes(MaximumHeaderLength);
-        var (round, sender, receiver, answers) = (reader.Byte(), reader.Byte(), reader.Byte(), reader.Hash());
-        var body = reader.Bytes(MaximumBodyLength);
-        if (!reader.Ended)
+        var (round, sender, receiver, answers) = (reader.U8(), reader.U8(), reader.U8(), reader.Hash());
+        var body = reader.Bytes(MaximumBodyLength).ToArray();
+        if (!reader.AtEnd)
             return malformed;
         if (!SessionHeader.Parse(headerBytes).Is(out var header, out var refusal))
             return refusal;

@@ -1,5 +1,3 @@
-using VaultGrid.Protocols.Encoding;
-
 namespace VaultGrid.Protocols.Sessions;
 
 /// <summary>
@@ -79,17 +77,17 @@ public sealed class SessionHeader : IEquatable<SessionHeader>
     /// <returns>The header, or <see cref="RefusalCode.InputMalformed"/>.</returns>
     public static Outcome<SessionHeader> Parse(ReadOnlySpan<byte> bytes)
     {
-        var reader = new CanonicalReader(bytes);
-        if (reader.Byte() != Version)
-            reader.Fail();
+        var reader = new WireReader(bytes);
+        if (reader.U8() != Version)
+            reader.Fail("unknown version");
         var protocol = System.Text.Encoding.ASCII.GetString(reader.Bytes(MaximumNameLength));
-        var protocolVersion = reader.Byte();
-        var (session, key, shareVersion) = (reader.Hash(), reader.Hash(), reader.UInt32());
+        var protocolVersion = reader.U8();
+        var (session, key, shareVersion) = (reader.Hash(), reader.Hash(), reader.U32());
         var subject = ReadSubject(ref reader);
-        var participants = new Participant[Math.Min((int)reader.Byte(), MaximumParticipants + 1)];
+        var participants = new Participant[Math.Min((int)reader.U8(), MaximumParticipants + 1)];
         for (var i = 0; i < participants.Length; i++)
-            participants[i] = new(reader.UInt32(), reader.UInt32(), reader.Hash());
-        if (!reader.Ended || !IsName(protocol) || !AreParticipants(participants))
+            participants[i] = new(reader.U32(), reader.U32(), reader.Hash());
+        if (!reader.AtEnd || !IsName(protocol) || !AreParticipants(participants))
             return new Refusal(RefusalCode.InputMalformed, "this is not the header of a session");
         return new SessionHeader(protocol, protocolVersion, session, key, shareVersion, subject, participants);
     }
@@ -114,41 +112,41 @@ public sealed class SessionHeader : IEquatable<SessionHeader>
         && participants.All(p => p.Cluster != 0 && p.Node != 0)
         && participants.Select(p => (p.Cluster, p.Node)).Distinct().Count() == participants.Count;
 
-    private static SessionSubject ReadSubject(ref CanonicalReader reader)
+    private static SessionSubject ReadSubject(ref WireReader reader)
     {
-        switch (reader.Byte())
+        switch (reader.U8())
         {
             case 1:
                 return new SessionSubject.Request(reader.Hash());
             case 2:
                 return new SessionSubject.Presign();
             case 3:
-                return new SessionSubject.Audit(reader.Bytes(SessionSubject.MaximumAuditLength));
+                return new SessionSubject.Audit(reader.Bytes(SessionSubject.MaximumAuditLength).ToArray());
             default:
-                reader.Fail();
+                reader.Fail("unknown subject");
                 return new SessionSubject.Presign();
         }
     }
 
     private byte[] Write()
     {
-        var writer = new CanonicalWriter()
-            .Byte(Version)
+        var writer = new WireWriter()
+            .U8(Version)
             .Bytes(System.Text.Encoding.ASCII.GetBytes(Protocol))
-            .Byte(ProtocolVersion)
+            .U8(ProtocolVersion)
             .Hash(Session)
             .Hash(Key)
-            .UInt32(ShareVersion);
+            .U32(ShareVersion);
         _ = Subject switch
         {
-            SessionSubject.Request request => writer.Byte(1).Hash(request.Hash),
-            SessionSubject.Presign => writer.Byte(2),
-            SessionSubject.Audit audit => writer.Byte(3).Bytes(audit.Bytes),
+            SessionSubject.Request request => writer.U8(1).Hash(request.Hash),
+            SessionSubject.Presign => writer.U8(2),
+            SessionSubject.Audit audit => writer.U8(3).Bytes(audit.Bytes),
             _ => throw new InvalidOperationException("An unlisted subject."),
         };
-        writer.Byte(Participants.Count);
+        writer.U8(Participants.Count);
         foreach (var participant in Participants)
-            writer.UInt32(participant.Cluster).UInt32(participant.Node).Hash(participant.SessionKey);
+            writer.U32(participant.Cluster).U32(participant.Node).Hash(participant.SessionKey);
         return writer.ToArray();
     }
 }

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.Sessions;
 
@@ -25,7 +24,7 @@ public sealed record SessionInput(byte Round, IReadOnlyList<RoundMessage> Messag
     {
         get
         {
-            var writer = new CanonicalWriter().Byte(Round).UInt32((uint)Messages.Count);
+            var writer = new WireWriter().U8(Round).U32((uint)Messages.Count);
             foreach (var message in Messages.OrderBy(m => m.Sender))
                 writer.Hash(message.Hash);
             if (Approved is not null)

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols;
 
@@ -24,12 +23,7 @@ internal sealed record PossessionProof(GroupElement R, PublicScalar Mu)
     )
     {
         // R = k·G, c = H(binding, i, φ_0, R), μ = k + c·a_0
-        using var k = HedgedScalars.Draw(
-            "dealing-possession-nonce",
-            secret,
-            new CanonicalWriter().Hash(binding).Party(dealer).Written,
-            random
-        );
+        using var k = HedgedScalars.Draw("dealing-possession-nonce", secret, new WireWriter().Hash(binding).Party(dealer).Written, random);
         var r = k.TimesGenerator();
         using var scaled = secret.Multiply(Challenge(binding, dealer, constant, r));
         using var mu = k.Add(scaled);
@@ -44,6 +38,6 @@ internal sealed record PossessionProof(GroupElement R, PublicScalar Mu)
         TranscriptScalar.Challenge(
             constant.Group,
             "dealing-possession",
-            new CanonicalWriter().Hash(binding).Party(dealer).Element(constant).Element(r).Written
+            new WireWriter().Hash(binding).Party(dealer).Element(constant).Element(r).Written
         );
 }

@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols;
 
@@ -70,28 +69,28 @@ public sealed class SharedKey : IEquatable<SharedKey>
     public static Outcome<SharedKey> Parse(PrimeGroup group, ReadOnlySpan<byte> bytes)
     {
         ArgumentNullException.ThrowIfNull(group);
-        var reader = new CanonicalReader(bytes);
-        if (reader.Byte() != EncodingVersion || !PublicBytes.Equal(reader.Bytes(64), System.Text.Encoding.ASCII.GetBytes(group.Name)))
-            reader.Fail();
-        var (n, f, version) = (reader.Byte(), reader.Byte(), reader.UInt32());
+        var reader = new WireReader(bytes);
+        if (reader.U8() != EncodingVersion || !PublicBytes.Equal(reader.Bytes(64), System.Text.Encoding.ASCII.GetBytes(group.Name)))
+            reader.Fail("unknown version, or another group");
+        var (n, f, version) = (reader.U8(), reader.U8(), reader.U32());
         var (chainCode, transcript) = (reader.Hash(), reader.Hash());
-        var elements = reader.List((ref CanonicalReader r) => r.Element(group));
-        return reader.Ended && version != 0 && ThresholdParameters.Of(n, f).Is(out var parameters, out _) && elements.Count == f + 1
+        var elements = reader.ShortList((ref WireReader r) => r.Element(group));
+        return reader.AtEnd && version != 0 && ThresholdParameters.Of(n, f).Is(out var parameters, out _) && elements.Count == f + 1
             ? new SharedKey(parameters, version, new FeldmanCommitment(group, elements), chainCode, transcript)
             : new Refusal(RefusalCode.InputMalformed, $"this is not the public side of a key shared in {group.Name}");
     }
 
     /// <summary>Encoding version, group, n, f, version, chain code, transcript, commitment.</summary>
     public byte[] ToBytes() =>
-        new CanonicalWriter()
-            .Byte(EncodingVersion)
+        new WireWriter()
+            .U8(EncodingVersion)
             .Text(Group.Name)
-            .Byte(Parameters.Parties)
-            .Byte(Parameters.Faulty)
-            .UInt32(Version)
+            .U8(Parameters.Parties)
+            .U8(Parameters.Faulty)
+            .U32(Version)
             .Hash(ChainCode)
             .Hash(Transcript)
-            .List(Commitment.Elements, (w, element) => w.Element(element))
+            .ShortList(Commitment.Elements, (w, element) => w.Element(element))
             .ToArray();
 
     /// <inheritdoc/>

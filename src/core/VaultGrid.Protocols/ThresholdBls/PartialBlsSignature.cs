@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Bls12381;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.ThresholdBls;
 
@@ -9,14 +8,14 @@ public sealed record PartialBlsSignature(PartyIndex Party, BlsSignature Signatur
     /// <summary>Reads what <see cref="ToBytes"/> wrote: on the curve, in the group.</summary>
     public static Outcome<PartialBlsSignature> Parse(ReadOnlySpan<byte> bytes)
     {
-        var reader = new CanonicalReader(bytes);
+        var reader = new WireReader(bytes);
         var party = reader.Party();
         var encoded = reader.Fixed(BlsSignature.Length);
-        return reader.Ended && BlsSignature.Parse(encoded).Is(out var signature, out _)
+        return reader.AtEnd && BlsSignature.Parse(encoded).Is(out var signature, out _)
             ? new PartialBlsSignature(party, signature)
             : new Refusal(RefusalCode.InputMalformed, "this is not part of a BLS signature");
     }
 
     /// <summary>Party, σ_i compressed: 97 bytes.</summary>
-    public byte[] ToBytes() => new CanonicalWriter().Party(Party).Fixed(Signature.Compressed).ToArray();
+    public byte[] ToBytes() => new WireWriter().Party(Party).Fixed(Signature.Compressed).ToArray();
 }

@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.ThresholdEcdsa;
 
@@ -72,15 +71,15 @@ public sealed class DealStatement
     public static Outcome<DealStatement> Parse(ReadOnlySpan<byte> bytes)
     {
         var malformed = new Refusal(RefusalCode.InputMalformed, "this is not the statement of a dealer");
-        var reader = new CanonicalReader(bytes);
-        if (reader.Byte() != Version)
+        var reader = new WireReader(bytes);
+        if (reader.U8() != Version)
             return malformed;
-        var clusters = new uint[reader.Byte()];
+        var clusters = new uint[reader.U8()];
         for (var i = 0; i < clusters.Length; i++)
-            clusters[i] = reader.UInt32();
-        var threshold = reader.Byte();
+            clusters[i] = reader.U32();
+        var threshold = reader.U8();
         var chainCode = reader.Fixed(ChainCodeLength);
-        var modulus = reader.Bytes(MaximumModulusLength);
+        var modulus = reader.Bytes(MaximumModulusLength).ToArray();
         if (chainCode.Length != ChainCodeLength)
             return malformed;
         if (!ShareTable.Of(clusters, threshold).Is(out var table, out var refusal))
@@ -100,7 +99,7 @@ public sealed class DealStatement
                 return malformed;
             proofs[i] = new(challenge, response);
         }
-        return reader.Ended ? new DealStatement(table, chainCode, modulus, publicShares, chain, proofs) : malformed;
+        return reader.AtEnd ? new DealStatement(table, chainCode, modulus, publicShares, chain, proofs) : malformed;
     }
 
     /// <summary>Checks every step of the chain, so that the product of the shares behind the X_F is the private key of X.</summary>
@@ -121,14 +120,14 @@ public sealed class DealStatement
 
     /// <summary>What the proof of one step is bound to.</summary>
     internal static byte[] Context(ShareTable table, ReadOnlySpan<byte> chainCode, ReadOnlySpan<byte> modulus, int share) =>
-        WriteTerms(table, chainCode, modulus).UInt32((uint)share).ToArray();
+        WriteTerms(table, chainCode, modulus).U32((uint)share).ToArray();
 
-    private static CanonicalWriter WriteTerms(ShareTable table, ReadOnlySpan<byte> chainCode, ReadOnlySpan<byte> modulus)
+    private static WireWriter WriteTerms(ShareTable table, ReadOnlySpan<byte> chainCode, ReadOnlySpan<byte> modulus)
     {
-        var writer = new CanonicalWriter().Byte(Version).Byte(table.Clusters.Count);
+        var writer = new WireWriter().U8(Version).U8(table.Clusters.Count);
         foreach (var cluster in table.Clusters)
-            writer.UInt32(cluster);
-        return writer.Byte(table.Threshold).Fixed(chainCode).Bytes(modulus);
+            writer.U32(cluster);
+        return writer.U8(table.Threshold).Fixed(chainCode).Bytes(modulus);
     }
 
     private byte[] Write()

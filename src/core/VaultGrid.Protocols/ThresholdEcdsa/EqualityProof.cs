@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols.Encoding;
 
 namespace VaultGrid.Protocols.ThresholdEcdsa;
 
@@ -50,14 +49,7 @@ internal sealed record EqualityProof(PublicScalar Challenge, PublicScalar Respon
         ReadOnlySpan<byte> context
     )
     {
-        var body = new CanonicalWriter()
-            .Bytes(context)
-            .Fixed(x.Bytes)
-            .Fixed(b.Bytes)
-            .Fixed(y.Bytes)
-            .Fixed(t1.Bytes)
-            .Fixed(t2.Bytes)
-            .ToArray();
+        var body = new WireWriter().Bytes(context).Fixed(x.Bytes).Fixed(b.Bytes).Fixed(y.Bytes).Fixed(t1.Bytes).Fixed(t2.Bytes).ToArray();
         return Group.Reduce(Hash256.Of("threshold-ecdsa-equality", body).AsSpan());
     }
 }

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Text;
+using VaultGrid.Crypto;
 
 namespace VaultGrid.Model.Wire;
 
