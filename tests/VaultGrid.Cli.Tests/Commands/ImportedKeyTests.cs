@@ -1,6 +1,8 @@
+using System.Text;
 using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.Crypto;
 using VaultGrid.Dealing;
+using VaultGrid.Testing;
 
 namespace VaultGrid.Cli.Tests.Commands;
 
@@ -24,6 +26,25 @@ public sealed class ImportedKeyTests : IDisposable
             .Take(await File.ReadAllBytesAsync(Path.Combine(_directory, "made"), TestContext.Current.CancellationToken), passphrase)
             .Value;
         Assert.Equal(PublicKey.Parse(Convert.FromBase64String(run.Output)).Value, key.PublicKey);
+    }
+
+    [Fact]
+    public void Every_English_vector_of_BIP_39_imports_its_master_key()
+    {
+        using var file = PublicVectors.Json("bip39/vectors.json");
+        var vectors = file.RootElement.GetProperty("english").EnumerateArray().ToList();
+        Assert.Equal(24, vectors.Count);
+        foreach (var vector in vectors)
+        {
+            var writtenDown = $" {vector[1].GetString()!.ToUpperInvariant().Replace(" ", "\r\n\t", StringComparison.Ordinal)}\n\n";
+            using var words = SecretBytes.Take(Encoding.ASCII.GetBytes(writtenDown));
+            using var passphrase = SecretBytes.Take("TREZOR"u8.ToArray());
+            using var expected = ExtendedPrivateKey.ParseVarTime(Encoding.ASCII.GetBytes(vector[3].GetString()!)).Value;
+
+            using var imported = ExistingWallet.Account(words, passphrase, DerivationPath.Master).Value;
+
+            Assert.Equal(expected.ToPublic(), imported.ToPublic());
+        }
     }
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);

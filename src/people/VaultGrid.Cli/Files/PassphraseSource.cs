@@ -37,11 +37,14 @@ internal static class PassphraseSource
         }
     }
 
-    private static SecretBytes Ask(string prompt)
-    {
-        if (Console.IsInputRedirected)
-            throw CommandEndedException.Usage("a passphrase is needed", "give --passphrase-file; there is no terminal to ask on");
+    private static SecretBytes Ask(string prompt) =>
+        Console.IsInputRedirected
+            ? throw CommandEndedException.Usage("a passphrase is needed", "give --passphrase-file; there is no terminal to ask on")
+            : Prompt(prompt) ?? throw CommandEndedException.Usage("the passphrase is empty");
 
+    /// <summary>Reads a line from the terminal without showing it; null where it is empty.</summary>
+    public static SecretBytes? Prompt(string prompt)
+    {
         Console.Error.Write(prompt);
         Span<char> typed = stackalloc char[Longest];
         Span<byte> utf8 = stackalloc byte[Longest * 3];
@@ -58,7 +61,7 @@ internal static class PassphraseSource
 
             Console.Error.WriteLine();
             var length = Encoding.UTF8.GetBytes(typed[..count], utf8);
-            return length > 0 ? SecretBytes.Take(utf8[..length]) : throw CommandEndedException.Usage("the passphrase is empty");
+            return length > 0 ? SecretBytes.Take(utf8[..length]) : null;
         }
         finally
         {

@@ -10,6 +10,7 @@ namespace VaultGrid.Cli.Threshold;
 internal static class DealText
 {
     private static readonly DerivationPath First = DerivationPath.Parse("m/44/60/0/0/0").Value;
+    private static readonly DerivationPath FirstOfAccount = new(0, 0);
 
     public static JsonObject Json(ManifestCheck check, KeyPolicy policy) =>
         new()
@@ -47,10 +48,10 @@ internal static class DealText
             yield return new Report.Part.Field("address", $"{account.Address} ({account.Path})");
     }
 
-    // The key's own, which an imported key has had before, or its first account's; none where the policy lets it spend from neither.
+    // The key's own, which an imported key has had before, or its first one; none where the policy lets it spend from neither.
     private static (DerivationPath Path, string Address)? Account(ManifestCheck check, KeyPolicy policy)
     {
-        foreach (var path in (DerivationPath[])[DerivationPath.Master, First])
+        foreach (var path in (DerivationPath[])[DerivationPath.Master, First, FirstOfAccount])
         {
             if (
                 AddressUse.CheckEthereum(KeyKind.ThresholdEcdsa, policy, path).Refusal is not null

@@ -5,12 +5,30 @@ using VaultGrid.Dealing;
 
 namespace VaultGrid.Cli.Threshold;
 
-/// <summary>An existing private key on the command line: the file that it is in, its passphrase, its chain code.</summary>
+/// <summary>The options that name an existing key: a file with the key itself, or an account of a BIP-39 mnemonic.</summary>
 internal sealed class KeyToImport
 {
+    private const string Terminal = "-";
+
+    private static readonly DerivationPath FirstEthereumAccount = DerivationPath.Parse("m/44'/60'/0'").Value;
+
+    private readonly Option<string?> _key = new("--import-key")
+    {
+        Description = "Shard this private key instead of drawing one: 32 raw bytes, 64 hex digits, PEM, DER or PKCS#12",
+        HelpName = "FILE",
+    };
+    private readonly Option<string?> _mnemonic = new("--import-mnemonic")
+    {
+        Description = "Shard an account of the wallet with these English BIP-39 words; - asks for them and their passphrase",
+        HelpName = "FILE",
+    };
+    private readonly Option<DerivationPath?> _account = Inputs.Path(
+        "That account's path in the wallet; it becomes the key's m [default: m/44'/60'/0']",
+        "--import-path"
+    );
     private readonly Option<string?> _passphrase = new("--import-passphrase-file")
     {
-        Description = "File with its passphrase, if it is encrypted (else asked for)",
+        Description = "File with the key's passphrase, if it is encrypted (else asked for), or with the mnemonic's (else it has none)",
         HelpName = "FILE",
     };
     private readonly Option<Hash256?> _chainCode = Inputs.Hash(
@@ -18,38 +36,85 @@ internal sealed class KeyToImport
         "BIP-32 chain code of the key that is imported [default: a random one]"
     );
 
-    public Option<string?> File { get; } =
-        new("--import-key")
-        {
-            Description = "Shard this private key instead of drawing one: 32 raw bytes, 64 hex digits, PEM, DER or PKCS#12",
-            HelpName = "FILE",
-        };
+    public IEnumerable<Option> All => [_key, _mnemonic, _account, _passphrase, _chainCode];
 
-    public IEnumerable<Option> All => [File, _passphrase, _chainCode];
+    /// <summary>Where the whole key remains after the deal, for a warning; null where none is imported.</summary>
+    public string? Source(Invocation run) => run.Get(_mnemonic) is Terminal ? "the mnemonic" : run.Get(_mnemonic) ?? run.Get(_key);
 
-    public byte[] ChainCode(Invocation run) => run.Get(_chainCode) is { } code ? code.ToArray() : [];
+    /// <summary>Where the key may sign unless the command says otherwise.</summary>
+    public string[] DefaultPaths(Invocation run) =>
+        run.Get(_mnemonic) is not null ? ["m/0/*"]
+        : run.Get(_key) is not null ? ["m", "m/44/60/*/0/*"]
+        : ["m/44/60/*/0/*"];
 
-    /// <summary>The key, or null where none is imported. Belongs to the caller.</summary>
-    public PrivateKey? Read(Invocation run)
+    /// <summary>The key, which belongs to the caller, or null where none is imported; its chain code, or nothing.</summary>
+    public PrivateKey? Read(Invocation run, out byte[] chainCode)
     {
-        if (run.Get(File) is not { } path)
+        CheckCombination(run);
+        if (run.Get(_mnemonic) is { } mnemonic)
         {
-            return run.Get(_chainCode) is null && run.Get(_passphrase) is null
-                ? null
-                : throw CommandEndedException.Usage("--chain-code and --import-passphrase-file go with --import-key");
+            using var account = ReadAccount(run, mnemonic);
+            chainCode = account.ToPublic().ChainCode.ToArray();
+            return account.PrivateKey.Clone();
         }
 
+        chainCode = run.Get(_chainCode)?.ToArray() ?? [];
+        return run.Get(_key) is { } path ? ReadKey(run, path) : null;
+    }
+
+    private void CheckCombination(Invocation run)
+    {
+        var (hasKey, hasMnemonic) = (run.Get(_key) is not null, run.Get(_mnemonic) is not null);
+        if (hasMnemonic && (hasKey || run.Get(_chainCode) is not null))
+            throw CommandEndedException.Usage("--import-mnemonic gives key and chain code: leave out --import-key and --chain-code");
+        if (!hasMnemonic && run.Get(_account) is not null)
+            throw CommandEndedException.Usage("--import-path goes with --import-mnemonic");
+        if (!hasMnemonic && !hasKey && (run.Get(_chainCode) is not null || run.Get(_passphrase) is not null))
+            throw CommandEndedException.Usage("--chain-code and --import-passphrase-file go with --import-key");
+    }
+
+    private PrivateKey ReadKey(Invocation run, string path)
+    {
         var bytes = Bytes(path);
         using var passphrase = ExistingKey.IsEncrypted(bytes) ? PassphraseSource.Read(run.Get(_passphrase), $"the key {path}") : null;
         return ExistingKey.Take(bytes, passphrase).OrEnd(path);
     }
 
-    // Straight into one pinned buffer, which ExistingKey wipes: no stream keeps a copy.
+    private ExtendedPrivateKey ReadAccount(Invocation run, string path)
+    {
+        using var words = (path is Terminal ? AskForWords() : ReadWords(path))
+            ?? throw CommandEndedException.Usage("the mnemonic is empty");
+        using var passphrase =
+            run.Get(_passphrase) is { } file ? PassphraseSource.Read(file, "the mnemonic")
+            : path is Terminal ? PassphraseSource.Prompt("its passphrase (empty for none): ")
+            : null;
+        return ExistingWallet.Account(words, passphrase, run.Get(_account) ?? FirstEthereumAccount).OrEnd(Source(run)!);
+    }
+
+    private static SecretBytes? AskForWords() =>
+        Console.IsInputRedirected
+            ? throw CommandEndedException.Usage("--import-mnemonic - needs a terminal to ask on", "give a file with the words")
+            : PassphraseSource.Prompt("mnemonic: ");
+
+    private static SecretBytes? ReadWords(string path)
+    {
+        var bytes = Bytes(path);
+        try
+        {
+            return SavedText.Secret(bytes);
+        }
+        finally
+        {
+            CryptographicOperations.ZeroMemory(bytes);
+        }
+    }
+
+    // Straight into one pinned buffer, which its reader wipes: no stream keeps a copy.
     private static byte[] Bytes(string path)
     {
-        if (!System.IO.File.Exists(path))
+        if (!File.Exists(path))
             throw CommandEndedException.Usage($"there is no file {path}");
-        using var handle = System.IO.File.OpenHandle(path);
+        using var handle = File.OpenHandle(path);
         var length = RandomAccess.GetLength(handle);
         if (length is 0 or > ExistingKey.Limit)
             throw CommandEndedException.Refused(

@@ -26,7 +26,8 @@ internal sealed class ThresholdDealCommand : LeafCommand
     private readonly Option<string[]> _paths = new("--allow-path")
     {
         Description =
-            "Where the key may sign, * for any index, no hardened steps; may be given again [default: m/44/60/*/0/*, with --import-key also m]",
+            "Where the key may sign, * for any index, no hardened steps; may be given again [default: m/44/60/*/0/*, "
+            + "with --import-key also m; with --import-mnemonic m/0/*]",
         HelpName = "PATTERN",
         DefaultValueFactory = _ => [],
     };
@@ -102,12 +103,12 @@ internal sealed class ThresholdDealCommand : LeafCommand
         var key = dealt.KeyIn(RequestDocument.Of(request));
         var json = report.Json.AsObject();
         json["key"] = key.ToString();
-        json["imported"] = run.Get(_existing.File) is not null;
+        json["imported"] = _existing.Source(run) is not null;
         json["limits"] = new JsonArray([.. ThreatModel.Lines.Select(line => (JsonNode)line)]);
         report.Field("key hash", key);
         foreach (var line in ThreatModel.Lines)
             report.Line(line);
-        if (run.Get(_existing.File) is { } imported)
+        if (_existing.Source(run) is { } imported)
             report.Line(
                 $"{imported} still holds the whole key, and so does every copy of it: destroy them when all clusters have imported their parts"
             );
@@ -120,20 +121,17 @@ internal sealed class ThresholdDealCommand : LeafCommand
     {
         var watch = new DealProgress(run.Screen);
         using var random = RandomNumberGenerator.Create();
-        using var existing = _existing.Read(run);
+        using var existing = _existing.Read(run, out var chainCode);
         return (
             existing is null
                 ? DealCeremony.Deal(order, random, watch.Show, run.Cancellation)
-                : DealCeremony.Shard(order, existing, _existing.ChainCode(run), random, watch.Show, run.Cancellation)
+                : DealCeremony.Shard(order, existing, chainCode, random, watch.Show, run.Cancellation)
         ).OrEnd();
     }
 
     private KeyPolicy Policy(Invocation run)
     {
-        string[] paths =
-            run.Get(_paths) is { Length: > 0 } given ? given
-            : run.Get(_existing.File) is null ? ["m/44/60/*/0/*"]
-            : ["m", "m/44/60/*/0/*"];
+        var paths = run.Get(_paths) is { Length: > 0 } given ? given : _existing.DefaultPaths(run);
         var policy = PolicyInputs.Checked(
             new KeyPolicy
             {
