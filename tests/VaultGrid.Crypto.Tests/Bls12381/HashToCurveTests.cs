@@ -7,6 +7,8 @@ using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests.Bls12381;
 
+#pragma warning disable CS0618 // Secp256k1Suite is obsolete but released, so it is still tested.
+
 public sealed class HashToCurveTests
 {
     [Fact]

@@ -5,6 +5,8 @@ using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests.Bls12381;
 
+#pragma warning disable CS0618 // Secp256k1Suite is obsolete but released, so it is still tested.
+
 /// <summary>Fresh random inputs each run, answered by @noble/curves in a process of its own (tests/vectors/bls-live.mjs).</summary>
 public sealed class LiveDifferentialTests
 {

@@ -3,6 +3,7 @@ using VaultGrid.Crypto.Fields;
 namespace VaultGrid.Crypto.HashToCurve;
 
 /// <summary>secp256k1_XMD:SHA-256_SSWU_RO_ (RFC 9380, 8.7): a point of secp256k1 that nobody knows the logarithm of.</summary>
+[Obsolete("No protocol of VaultGrid hashes to secp256k1. This class will be removed.")]
 public static class Secp256k1Suite
 {
     private const int FieldBytes = 48;
