@@ -4,7 +4,7 @@ using VaultGrid.Crypto;
 namespace VaultGrid.Samples;
 
 /// <summary>What both applications begin with: a connection to the grid that the command line's five variables name.</summary>
-internal static class SampleProgram
+public static class SampleProgram
 {
     /// <summary>Connects and runs <paramref name="work"/>. Gives the exit code: 1 where something was refused or a file failed.</summary>
     public static async Task<int> RunAsync(Func<IVaultGrid, TlsIdentity, KnownAuthorities, Task> work)
@@ -62,4 +62,4 @@ internal static class SampleProgram
 }
 
 /// <summary>Ends a sample with a message for its user.</summary>
-internal sealed class SampleException(string message) : Exception(message);
+public sealed class SampleException(string message) : Exception(message);
