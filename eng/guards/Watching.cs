@@ -74,8 +74,7 @@ internal static class Watching
         }
 
         Begin(module, state, sites.Count);
-        if (module.GetType("VaultGrid.Enclave.DurableFile") is { } files)
-            TellOfSyncs(files.Methods.Single(method => method.Name == "SyncData"), state.DeclaringType);
+        TellOfSyncs(module, state.DeclaringType);
 
         // Whole or not at all: an assembly that is cut off would be taken for one that is built.
         var folder = Directory.CreateTempSubdirectory("guards-").FullName;
@@ -207,30 +206,47 @@ internal static class Watching
         }
     }
 
-    // For simulated power failures it begins with: Synced?.Invoke(file);
-    private static void TellOfSyncs(MethodDefinition sync, TypeDefinition guards)
+    // For simulated power failures, calls of DurableFile.SyncData go through:
+    // public static Action<object> Synced;
+    // public static void SyncData(SafeFileHandle file) { Synced?.Invoke(file); DurableFile.SyncData(file); }
+    private static void TellOfSyncs(ModuleDefinition module, TypeDefinition guards)
     {
+        var calls = module
+            .GetTypes()
+            .SelectMany(type => type.Methods)
+            .Where(method => method.HasBody)
+            .SelectMany(method => method.Body.Instructions)
+            .Where(instruction => instruction.Operand is MethodReference { Name: "SyncData", DeclaringType.Name: "DurableFile" })
+            .ToArray();
+        if (calls is not [{ Operand: MethodReference sync }, ..])
+            return;
+
         var synced = new FieldDefinition(
             "Synced",
             FieldAttributes.Public | FieldAttributes.Static,
-            sync.Module.ImportReference(typeof(Action<object>))
+            module.ImportReference(typeof(Action<object>))
         );
+        var telling = new MethodDefinition(
+            sync.Name,
+            MethodAttributes.Public | MethodAttributes.Static | MethodAttributes.HideBySig,
+            module.TypeSystem.Void
+        );
+        telling.Parameters.Add(new ParameterDefinition("file", ParameterAttributes.None, sync.Parameters[0].ParameterType));
         guards.Fields.Add(synced);
-        var (il, first, invoke) = (
-            sync.Body.GetILProcessor(),
-            sync.Body.Instructions[0],
-            sync.Module.ImportReference(typeof(Action<object>).GetMethod(nameof(Action.Invoke)))
-        );
-        Instruction[] telling =
-        [
-            il.Create(OpCodes.Ldsfld, synced),
-            il.Create(OpCodes.Brfalse, first),
-            il.Create(OpCodes.Ldsfld, synced),
-            il.Create(OpCodes.Ldarg_0),
-            il.Create(OpCodes.Callvirt, invoke),
-        ];
-        foreach (var instruction in telling)
-            il.InsertBefore(first, instruction);
+        guards.Methods.Add(telling);
+
+        var il = telling.Body.GetILProcessor();
+        var told = Instruction.Create(OpCodes.Ldarg_0);
+        il.Emit(OpCodes.Ldsfld, synced);
+        il.Emit(OpCodes.Brfalse, told);
+        il.Emit(OpCodes.Ldsfld, synced);
+        il.Emit(OpCodes.Ldarg_0);
+        il.Emit(OpCodes.Callvirt, module.ImportReference(typeof(Action<object>).GetMethod(nameof(Action.Invoke))));
+        il.Append(told);
+        il.Emit(OpCodes.Call, sync);
+        il.Emit(OpCodes.Ret);
+        foreach (var call in calls)
+            call.Operand = telling;
     }
 
     private static void Begin(ModuleDefinition module, FieldDefinition state, int count)

@@ -24,7 +24,7 @@ public sealed class IsolatedNode(string directory)
             return refusal;
         OwnFiles.Write(files.InnerOptions, string.Join('\n', options));
         if (parsed.Enclave.VersionGuard is { } guard)
-            OwnFiles.CreateDirectory(Path.GetDirectoryName(guard)!);
+            DurableFile.CreateDirectory(Path.GetDirectoryName(guard)!);
         if (parsed.Enclave.SealingKeyFile == files.SealingKey)
         {
             using var key = SecretBytes.Random(Aes256Gcm.KeyLength);

@@ -1,5 +1,3 @@
-using VaultGrid.Ceremony.Files;
-
 namespace VaultGrid.Dpk;
 
 /// <summary>The files of an installed module.</summary>
@@ -38,8 +36,8 @@ internal sealed class DeviceFolder(string directory)
     /// <exception cref="IOException">Somebody else holds it.</exception>
     public FileStream Lock()
     {
-        AtomicFile.CreateDirectory(directory);
-        return new FileStream(Path.Combine(directory, "lock"), AtomicFile.OwnerOnly(FileMode.OpenOrCreate));
+        DurableFile.CreateDirectory(directory);
+        return DurableFile.Lock(Path.Combine(directory, "lock"));
     }
 
     /// <summary>False where there is a device already. Keys that an interrupted installation left are kept.</summary>
@@ -48,19 +46,19 @@ internal sealed class DeviceFolder(string directory)
         using var held = Lock();
         if (File.Exists(Identity))
             return false;
-        AtomicFile.CreateDirectory(Tickets);
+        DurableFile.CreateDirectory(Tickets);
         if (!File.Exists(Keys))
             DrawKeys(Keys, certified);
         KeyFile.ReadOrDraw(Wallet).Dispose();
         KeyFile.ReadOrDraw(Links).Dispose();
-        AtomicFile.Write(Network, network.ToJson());
-        AtomicFile.Write(Identity, $"{id}\n");
+        DurableFile.Write(Network, network.ToJson());
+        DurableFile.Write(Identity, $"{id}\n");
         return true;
     }
 
     public void TakeNextKeys()
     {
         File.Move(NextKeys, Keys, overwrite: true);
-        DirectorySync.Flush(directory);
+        DurableFile.SyncDirectory(directory);
     }
 }

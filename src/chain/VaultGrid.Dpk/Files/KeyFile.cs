@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using VaultGrid.Ceremony.Files;
 
 namespace VaultGrid.Dpk;
 
@@ -19,7 +18,7 @@ internal static class KeyFile
             bytes[0] = Version;
             secret.CopyTo(bytes[1..^Hash256.Length]);
             SHA256.HashData(bytes[..^Hash256.Length], bytes[^Hash256.Length..]);
-            AtomicFile.Write(path, bytes);
+            DurableFile.Write(path, bytes);
         }
         finally
         {
@@ -52,7 +51,7 @@ internal static class KeyFile
     {
         if (File.Exists(path))
             return Read(path);
-        AtomicFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
 
         // The order of P-256 is below that of secp256k1.
         using var key = P256AgreementKey.Generate();

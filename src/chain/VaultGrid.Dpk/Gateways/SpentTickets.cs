@@ -1,5 +1,4 @@
 using System.Globalization;
-using VaultGrid.Ceremony.Files;
 
 namespace VaultGrid.Dpk;
 
@@ -15,9 +14,9 @@ internal sealed class SpentTickets(string directory)
         var folder = Path.Combine(directory, HourOf(ticket.Expires));
         if (!Directory.Exists(folder))
         {
-            AtomicFile.CreateDirectory(folder);
+            DurableFile.CreateDirectory(folder);
             ForgetBefore(HourOf(now.AddHours(-1)));
-            DirectorySync.Flush(directory);
+            DurableFile.SyncDirectory(directory);
         }
 
         var mark = Path.Combine(folder, ticket.Hash.ToString());
@@ -30,7 +29,7 @@ internal sealed class SpentTickets(string directory)
             return false;
         }
 
-        DirectorySync.Flush(folder);
+        DurableFile.SyncDirectory(folder);
         return true;
     }
 

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace VaultGrid.Crypto.Native;
 
-/// <summary>The C library's memory calls (Linux numbers).</summary>
+/// <summary>The C library's memory and file calls (Linux numbers).</summary>
 internal static partial class Libc
 {
     public const int ProtNone = 0;
@@ -13,8 +13,13 @@ internal static partial class Libc
     public const int MadvDontDump = 16;
     public const int MadvWipeOnFork = 18;
     public const int RlimitMemlock = 8;
+    public const int CloseOnExec = 0x80000;
 
     private const string Library = "libc";
+
+    /// <summary>O_DIRECTORY (asm/fcntl.h): what it is on x86-64 is O_DIRECT on Arm, which no directory takes.</summary>
+    internal static int OpenDirectoryOn(Architecture architecture) =>
+        architecture is Architecture.Arm64 or Architecture.Arm ? 0x4000 : 0x10000;
 
     // void *mmap(void *addr, size_t length, int prot, int flags, int fd, off_t offset); MAP_FAILED = -1
     [LibraryImport(Library, EntryPoint = "mmap", SetLastError = true)]
@@ -39,6 +44,22 @@ internal static partial class Libc
     // int getrlimit(int resource, struct rlimit *rlim); 0 = done
     [LibraryImport(Library, EntryPoint = "getrlimit", SetLastError = true)]
     internal static partial int GetLimit(int resource, out ResourceLimit limit);
+
+    // int open(const char *pathname, int flags); -1 = failed
+    [LibraryImport(Library, EntryPoint = "open", StringMarshalling = StringMarshalling.Utf8, SetLastError = true)]
+    internal static partial int Open(string path, int flags);
+
+    // int fsync(int fd); 0 = done
+    [LibraryImport(Library, EntryPoint = "fsync", SetLastError = true)]
+    internal static partial int Sync(int descriptor);
+
+    // int fdatasync(int fd); 0 = done
+    [LibraryImport(Library, EntryPoint = "fdatasync", SetLastError = true)]
+    internal static partial int SyncData(SafeHandle file);
+
+    // int close(int fd); 0 = done
+    [LibraryImport(Library, EntryPoint = "close", SetLastError = true)]
+    internal static partial int Close(int descriptor);
 
     /// <summary>struct rlimit { rlim_t rlim_cur; rlim_t rlim_max; }</summary>
     [StructLayout(LayoutKind.Sequential)]

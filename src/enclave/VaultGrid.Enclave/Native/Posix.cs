@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace VaultGrid.Enclave.Native;
 
-/// <summary>The C library's process and directory calls (Linux numbers).</summary>
+/// <summary>The C library's process calls (Linux numbers).</summary>
 internal static partial class Posix
 {
     public const int SetDumpable = 4;
@@ -12,14 +12,7 @@ internal static partial class Posix
     public const int ResourceLockedMemory = 8;
     public const int CloseOnExec = 0x80000;
 
-    /// <summary>O_DIRECTORY of this processor.</summary>
-    public static readonly int OpenDirectory = OpenDirectoryOn(RuntimeInformation.ProcessArchitecture);
-
     private const string Library = "libc";
-
-    /// <summary>O_DIRECTORY (asm/fcntl.h): what it is on x86-64 is O_DIRECT on Arm, which no directory takes.</summary>
-    internal static int OpenDirectoryOn(Architecture architecture) =>
-        architecture is Architecture.Arm64 or Architecture.Arm ? 0x4000 : 0x10000;
 
     // int prctl(int option, unsigned long arg2, unsigned long arg3, unsigned long arg4, unsigned long arg5); 0 = done
     [LibraryImport(Library, EntryPoint = "prctl", SetLastError = true)]
@@ -57,14 +50,6 @@ internal static partial class Posix
     // int open(const char *pathname, int flags); -1 = failed
     [LibraryImport(Library, EntryPoint = "open", StringMarshalling = StringMarshalling.Utf8, SetLastError = true)]
     internal static partial int Open(string path, int flags);
-
-    // int fsync(int fd); 0 = done
-    [LibraryImport(Library, EntryPoint = "fsync", SetLastError = true)]
-    internal static partial int Sync(int descriptor);
-
-    // int fdatasync(int fd); 0 = done
-    [LibraryImport(Library, EntryPoint = "fdatasync", SetLastError = true)]
-    internal static partial int SyncData(SafeHandle file);
 
     // int close(int fd); 0 = done
     [LibraryImport(Library, EntryPoint = "close", SetLastError = true)]

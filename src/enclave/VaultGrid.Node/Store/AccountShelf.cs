@@ -74,7 +74,7 @@ internal sealed class AccountShelf(SealedFile store, Dictionary<Hash256, Account
             using var key = store.KeyOf(file.Epoch);
             using var content = new SecretBuffer();
             account.Save(content);
-            OwnFiles.CreateDirectory(_folder);
+            DurableFile.CreateDirectory(_folder);
             DurableFile.Replace(PathOf(account.Id, file.IsSecond), Aes256Gcm.Seal(key, content.Span, account.Id.ToArray()));
             index[account.Id] = file;
         }

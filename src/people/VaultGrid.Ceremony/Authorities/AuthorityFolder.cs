@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using VaultGrid.Ceremony.Files;
 using VaultGrid.Ceremony.Keys;
 using VaultGrid.Crypto;
 using VaultGrid.Model.Certificates;
@@ -53,15 +52,15 @@ internal sealed class AuthorityFolder
     )
     {
         var path = Path.Combine(parent, NameOf(certificate.Identity));
-        AtomicFile.CreateDirectory(path);
-        AtomicFile.CreateDirectory(Path.Combine(path, "issued"));
+        DurableFile.CreateDirectory(path);
+        DurableFile.CreateDirectory(Path.Combine(path, "issued"));
         SigningKeyFile.Write(Path.Combine(path, "key.pem"), key, passphrase, protection);
         var folder = new AuthorityFolder(path, certificate, Ledger.Empty, null);
-        AtomicFile.Write(folder.LedgerPath, Ledger.Empty.ToText());
+        DurableFile.Write(folder.LedgerPath, Ledger.Empty.ToText());
 
         // Last, because a folder with a certificate is a CA.
-        AtomicFile.Write(folder.CertificatePath, Pem(certificate));
-        DirectorySync.Flush(parent);
+        DurableFile.Write(folder.CertificatePath, Pem(certificate));
+        DurableFile.SyncDirectory(parent);
         return folder;
     }
 
@@ -101,21 +100,21 @@ internal sealed class AuthorityFolder
 
     public void Record(Ledger next)
     {
-        AtomicFile.Write(LedgerPath, next.ToText());
+        DurableFile.Write(LedgerPath, next.ToText());
         Ledger = next;
     }
 
-    public void Keep(RoleCertificate issued) => AtomicFile.Write(Path.Combine(_path, "issued", $"{issued.Serial}.pem"), Pem(issued));
+    public void Keep(RoleCertificate issued) => DurableFile.Write(Path.Combine(_path, "issued", $"{issued.Serial}.pem"), Pem(issued));
 
     public void KeepListLifetime(TimeSpan lifetime)
     {
-        AtomicFile.Write(ListLifetimePath, string.Create(CultureInfo.InvariantCulture, $"{(long)lifetime.TotalSeconds}\n"));
+        DurableFile.Write(ListLifetimePath, string.Create(CultureInfo.InvariantCulture, $"{(long)lifetime.TotalSeconds}\n"));
         ListLifetime = lifetime;
     }
 
     public void Publish(RevocationList list)
     {
-        AtomicFile.Write(ListPath, PemEncoding.WriteString("X509 CRL", list.Der.Span) + "\n");
+        DurableFile.Write(ListPath, PemEncoding.WriteString("X509 CRL", list.Der.Span) + "\n");
         List = list;
     }
 

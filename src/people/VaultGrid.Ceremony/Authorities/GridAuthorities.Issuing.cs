@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using VaultGrid.Ceremony.Files;
 using VaultGrid.Crypto;
 using VaultGrid.Model;
 using VaultGrid.Model.Certificates;
@@ -18,7 +17,7 @@ public sealed partial class GridAuthorities
     private string QualifiedMark => Path.Combine(_path, "qualified-uris");
 
     /// <summary>Has all certificates from now on conform. Identities, and what was issued, stay as they are.</summary>
-    public void QualifyUris() => AtomicFile.Write(QualifiedMark, "");
+    public void QualifyUris() => DurableFile.Write(QualifiedMark, "");
 
     /// <summary>
     /// Certifies an admin's, operator's, relay's or client's public key. <c>certificate.role</c>: the identity is a CA's or a device's, or

@@ -1,4 +1,3 @@
-using VaultGrid.Ceremony.Files;
 using VaultGrid.Crypto;
 using VaultGrid.Model;
 using VaultGrid.Model.Certificates;
@@ -68,7 +67,7 @@ public sealed partial class GridAuthorities : IDisposable
         var partial = path + ".partial";
         if (Directory.Exists(partial))
             Directory.Delete(partial, recursive: true);
-        AtomicFile.CreateDirectory(partial);
+        DurableFile.CreateDirectory(partial);
         try
         {
             using (var draft = new GridAuthorities(partial, options, time, Lock(partial)))
@@ -85,7 +84,7 @@ public sealed partial class GridAuthorities : IDisposable
                 Directory.Delete(partial, recursive: true);
         }
 
-        DirectorySync.Flush(Path.GetDirectoryName(path)!);
+        DurableFile.SyncDirectory(Path.GetDirectoryName(path)!);
         return Open(path, options, time);
     }
 
@@ -150,7 +149,7 @@ public sealed partial class GridAuthorities : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _lock.Dispose();
 
-    private static FileStream Lock(string path) => new(Path.Combine(path, "lock"), AtomicFile.OwnerOnly(FileMode.OpenOrCreate));
+    private static FileStream Lock(string path) => DurableFile.Lock(Path.Combine(path, "lock"));
 
     private Refusal? Load()
     {

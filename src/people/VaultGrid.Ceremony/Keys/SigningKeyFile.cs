@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using VaultGrid.Ceremony.Files;
 using VaultGrid.Crypto;
 
 namespace VaultGrid.Ceremony.Keys;
@@ -11,7 +10,7 @@ public static class SigningKeyFile
 
     /// <summary>Writes the key, encrypted, readable by its owner alone.</summary>
     public static void Write(string path, SigningKey key, SecretBytes passphrase, KeyProtection protection) =>
-        AtomicFile.Write(path, ToPem(key, passphrase, protection));
+        DurableFile.Write(path, ToPem(key, passphrase, protection));
 
     /// <summary>What such a file holds.</summary>
     public static string ToPem(SigningKey key, SecretBytes passphrase, KeyProtection protection)

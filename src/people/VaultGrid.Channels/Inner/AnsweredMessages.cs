@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Security.Cryptography;
 
 namespace VaultGrid.Channels;
 
@@ -53,18 +52,9 @@ public sealed class AnsweredMessages
         ArgumentNullException.ThrowIfNull(answer);
         var file = File(message);
         var isNew = !System.IO.File.Exists(file);
-        var partial = $"{file}.{RandomNumberGenerator.GetHexString(16, lowercase: true)}.partial";
-        var bytes = answer.ToBytes();
-        using (var stream = new FileStream(partial, FileMode.CreateNew))
-        {
-            Span<byte> until = stackalloc byte[sizeof(long)];
-            BinaryPrimitives.WriteInt64BigEndian(until, expires.ToUnixTimeSeconds());
-            stream.Write(until);
-            stream.Write(bytes);
-            stream.Flush(flushToDisk: true);
-        }
-
-        System.IO.File.Move(partial, file, overwrite: true);
+        Span<byte> until = stackalloc byte[sizeof(long)];
+        BinaryPrimitives.WriteInt64BigEndian(until, expires.ToUnixTimeSeconds());
+        DurableFile.Write(file, (byte[])[.. until, .. answer.ToBytes()]);
         if (isNew)
             Interlocked.Increment(ref _count);
     }

@@ -1,5 +1,3 @@
-using VaultGrid.Ceremony.Files;
-
 namespace VaultGrid.Cli.Files;
 
 /// <summary>
@@ -45,7 +43,7 @@ internal sealed class OutputData : IAsyncDisposable
         await stream.DisposeAsync();
         if (_partial is null)
             return;
-        AtomicFile.Publish(_partial, _path);
+        DurableFile.Publish(_partial, _path);
     }
 
     public async ValueTask DisposeAsync()

@@ -1,5 +1,3 @@
-using VaultGrid.Ceremony.Files;
-
 namespace VaultGrid.Cli.Files;
 
 /// <summary>
@@ -63,7 +61,7 @@ internal sealed class OutputFiles
         {
             foreach (var (path, bytes) in _files.Where(file => !IsStream(file.Path)))
             {
-                AtomicFile.Write(path, bytes);
+                DurableFile.Write(path, bytes);
                 written.Add(path);
             }
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json;
-using VaultGrid.Ceremony.Files;
 
 namespace VaultGrid.Cli.Grids;
 
@@ -62,7 +61,7 @@ internal sealed record GridSettings
     public void Save()
     {
         var path = ContextPath;
-        AtomicFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
         var full = this with
         {
             Authorities = Full(Authorities),
@@ -70,7 +69,7 @@ internal sealed record GridSettings
             ClientKey = Full(ClientKey),
             PassphraseFile = Full(PassphraseFile),
         };
-        AtomicFile.Write(path, JsonSerializer.Serialize(full, Format) + "\n");
+        DurableFile.Write(path, JsonSerializer.Serialize(full, Format) + "\n");
     }
 
     private static string? Full(string? path) => path is null ? null : Path.GetFullPath(path);

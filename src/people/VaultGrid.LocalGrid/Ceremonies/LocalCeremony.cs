@@ -2,7 +2,6 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using VaultGrid.Ceremony.Authorities;
-using VaultGrid.Ceremony.Files;
 using VaultGrid.Ceremony.Keys;
 using VaultGrid.Model.Certificates;
 
@@ -70,9 +69,9 @@ public sealed partial class LocalCeremony : IDisposable
 
     internal static LocalCeremony Hold(string directory, LocalGridOptions options, TimeProvider time)
     {
-        AtomicFile.CreateDirectory(directory);
+        DurableFile.CreateDirectory(directory);
         var text = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
-        AtomicFile.Write(PassphraseIn(directory), text + "\n");
+        DurableFile.Write(PassphraseIn(directory), text + "\n");
         var passphrase = SecretBytes.Take(Encoding.UTF8.GetBytes(text));
 
         var clusters = Enumerable.Range(1, options.Clusters + options.SmallClusters).Select(number => new ClusterId((uint)number)).ToList();
@@ -82,8 +81,8 @@ public sealed partial class LocalCeremony : IDisposable
         ceremony.Admins = [.. Enumerable.Range(1, options.Admins).Select(number => ceremony.MakeAdmin((uint)number))];
         ceremony.AdminsPolicy = ceremony.Policy(KeyId.Provisioning, options.Quorum, [], []);
         ceremony.MakeTls();
-        AtomicFile.Write(ceremony.AdminsPolicyFile, Encoding.UTF8.GetString(ceremony.AdminsPolicy.ToUtf8()));
-        AtomicFile.Write(ceremony.RootFile, PemEncoding.WriteString("CERTIFICATE", ceremony.Root.Der.Span) + "\n");
+        DurableFile.Write(ceremony.AdminsPolicyFile, Encoding.UTF8.GetString(ceremony.AdminsPolicy.ToUtf8()));
+        DurableFile.Write(ceremony.RootFile, PemEncoding.WriteString("CERTIFICATE", ceremony.Root.Der.Span) + "\n");
         ceremony.WriteBundle();
         return ceremony;
     }
@@ -239,9 +238,9 @@ public sealed partial class LocalCeremony : IDisposable
     {
         var issued = With(authorities => authorities.Issue(identity, key.Public, names, _passphrase, claims)).Value;
         SigningKeyFile.Write(keyFile, key, _passphrase, KeyProtection.UnsafeFast);
-        AtomicFile.Write(certificateFile, issued.FullChainPem);
+        DurableFile.Write(certificateFile, issued.FullChainPem);
         return issued.Certificate;
     }
 
-    private void WriteBundle() => AtomicFile.Write(AuthoritiesFile, Bundle().Pem);
+    private void WriteBundle() => DurableFile.Write(AuthoritiesFile, Bundle().Pem);
 }

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using VaultGrid.Ceremony.Files;
 using VaultGrid.Chain;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
@@ -58,7 +57,7 @@ public sealed class LocalChain : IAsyncDisposable
         if (options.Port != 0)
             FreePort.Demand(options.Port, "the local chain");
         var port = options.Port == 0 ? FreePort.Take() : options.Port;
-        AtomicFile.CreateDirectory(directory);
+        DurableFile.CreateDirectory(directory);
         var chain = new LocalChain(
             new LocalProcess("local chain", program, Anvil.Arguments(directory, port, options), Path.Combine(directory, "chain.log")),
             port,

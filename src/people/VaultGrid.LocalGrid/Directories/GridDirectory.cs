@@ -1,5 +1,3 @@
-using VaultGrid.Ceremony.Files;
-
 namespace VaultGrid.LocalGrid;
 
 /// <summary>
@@ -40,7 +38,7 @@ internal sealed class GridDirectory : IDisposable
         FileStream? held = null;
         try
         {
-            AtomicFile.CreateDirectory(path);
+            DurableFile.CreateDirectory(path);
             held = Hold(path);
             if (LeftGrid.Find(path) is { } left)
                 return new GridDirectory(path, sockets, held, wasThere, left);

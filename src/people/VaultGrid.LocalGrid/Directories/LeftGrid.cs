@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using VaultGrid.Ceremony.Files;
 
 namespace VaultGrid.LocalGrid;
 
@@ -62,10 +61,10 @@ public static class LeftGrid
     internal static int? ConsolePortIn(string directory) => Setting(directory, "Relay", "LocalConsole")?["Port"]?.GetValue<int>();
 
     /// <summary>Marks a directory as one where a grid is being made.</summary>
-    internal static void Begin(string directory) => AtomicFile.Write(Path.Combine(directory, Unfinished), "");
+    internal static void Begin(string directory) => DurableFile.Write(Path.Combine(directory, Unfinished), "");
 
     /// <summary>Takes the mark away, for good.</summary>
-    internal static void Finish(string directory) => AtomicFile.Delete(Path.Combine(directory, Unfinished));
+    internal static void Finish(string directory) => DurableFile.Delete(Path.Combine(directory, Unfinished));
 
     /// <summary>Removes the parts of a grid and nothing else.</summary>
     internal static void Remove(string directory)

@@ -1,5 +1,3 @@
-using VaultGrid.Ceremony.Files;
-
 namespace VaultGrid.LocalGrid;
 
 /// <summary>A PKCS#11 token of SoftHSM2 with a configuration, a store and a PIN of its own.</summary>
@@ -33,10 +31,10 @@ internal sealed class SoftToken(string directory) : IEnclaveHardware
     {
         if (File.Exists(Configuration))
             return;
-        AtomicFile.CreateDirectory(Tokens);
+        DurableFile.CreateDirectory(Tokens);
         PrivateFile.Make(PinFile, PinBytes, isText: true);
         PrivateFile.Make(Path.Combine(Folder, "officer-pin"), PinBytes, isText: true);
-        AtomicFile.Write(Configuration, $"directories.tokendir = {Tokens}\nobjectstore.backend = file\nlog.level = ERROR\n");
+        DurableFile.Write(Configuration, $"directories.tokendir = {Tokens}\nobjectstore.backend = file\nlog.level = ERROR\n");
 
         // The tool takes PINs as arguments only: the shell reads them from their files, and they are this grid's alone.
         string[] script =

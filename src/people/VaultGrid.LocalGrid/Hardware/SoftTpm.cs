@@ -1,5 +1,3 @@
-using VaultGrid.Ceremony.Files;
-
 namespace VaultGrid.LocalGrid;
 
 /// <summary>A TPM 2.0 of swtpm with a state of its own, on Unix sockets; it outlives the enclave's kills as a real one does.</summary>
@@ -44,7 +42,7 @@ internal sealed class SoftTpm : IEnclaveHardware
     {
         if (Process.IsRunning)
             return;
-        AtomicFile.CreateDirectory(_state);
+        DurableFile.CreateDirectory(_state);
         File.Delete(_socket);
         await Process.StartAsync().ConfigureAwait(false);
         await Process.WaitAsync(_ => Task.FromResult(File.Exists(_socket)), timeout, cancellationToken).ConfigureAwait(false);

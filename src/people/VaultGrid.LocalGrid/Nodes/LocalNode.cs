@@ -1,5 +1,4 @@
 using System.Net.Sockets;
-using VaultGrid.Ceremony.Files;
 
 namespace VaultGrid.LocalGrid;
 
@@ -11,8 +10,8 @@ public sealed class LocalNode
     internal LocalNode(NodeId id, string directory, string socket, LocalAdapter adapter)
     {
         (Id, Socket, Store) = (id, socket, Path.Combine(directory, "store"));
-        AtomicFile.CreateDirectory(directory);
-        AtomicFile.CreateDirectory(Store);
+        DurableFile.CreateDirectory(directory);
+        DurableFile.CreateDirectory(Store);
         _hardware = adapter switch
         {
             LocalAdapter.Software => new KeyFileHardware(directory),

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using VaultGrid.Ceremony.Files;
 
 namespace VaultGrid.LocalGrid;
 
@@ -9,7 +8,7 @@ internal static class SocketDirectory
     public static string Make()
     {
         var path = Path.Combine(Path.GetTempPath(), $"vg-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(5))}");
-        AtomicFile.CreateDirectory(path);
+        DurableFile.CreateDirectory(path);
         return path;
     }
 }

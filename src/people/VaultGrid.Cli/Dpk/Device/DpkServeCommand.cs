@@ -3,7 +3,6 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
-using VaultGrid.Ceremony.Files;
 using VaultGrid.Dpk;
 
 namespace VaultGrid.Cli.Dpk;
@@ -53,7 +52,7 @@ internal sealed class DpkServeCommand : DeviceCommand
 
         var bearer = RandomNumberGenerator.GetHexString(64, lowercase: true);
         if (http is not null)
-            AtomicFile.Write(Path.Combine(run.Get(Folder), "api.token"), bearer);
+            DurableFile.Write(Path.Combine(run.Get(Folder), "api.token"), bearer);
         var ready = new JsonObject
         {
             ["identity"] = device.Id.ToString(),
