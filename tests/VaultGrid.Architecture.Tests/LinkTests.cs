@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.RegularExpressions;
 using VaultGrid.Testing;
 
@@ -11,7 +10,7 @@ public sealed partial class LinkTests
     public void Every_link_from_one_page_to_another_file_finds_it()
     {
         var broken =
-            from page in Pages()
+            from page in TrackedFiles.Matching("*.md")
             from Match link in Target().Matches(File.ReadAllText(Repository.PathOf(page)))
             let target = link.Groups[1].Value
             where
@@ -25,7 +24,7 @@ public sealed partial class LinkTests
     public void Every_link_to_a_section_finds_its_heading()
     {
         var broken =
-            from page in Pages()
+            from page in TrackedFiles.Matching("*.md")
             from Match link in Section().Matches(File.ReadAllText(Repository.PathOf(page)))
             let target = link.Groups[1].Success ? Path.Combine(Path.GetDirectoryName(page)!, link.Groups[1].Value) : page
             where
@@ -39,17 +38,6 @@ public sealed partial class LinkTests
             .Trim()
             .Replace(' ', '-')
             .ToLowerInvariant();
-
-    private static string[] Pages()
-    {
-        using var git = Process.Start(
-            new ProcessStartInfo("git", ["ls-files", "*.md"]) { WorkingDirectory = Repository.Root, RedirectStandardOutput = true }
-        )!;
-        var pages = git.StandardOutput.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries);
-        git.WaitForExit();
-        Assert.NotEmpty(pages);
-        return pages;
-    }
 
     [GeneratedRegex(@"\]\(([^)#\s]+)(?:#[^)]*)?\)")]
     private static partial Regex Target();

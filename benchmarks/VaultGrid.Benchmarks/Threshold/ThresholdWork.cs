@@ -1,7 +1,7 @@
 namespace VaultGrid.Benchmarks;
 
 /// <summary>
-/// The exponentiations of one signature of t clusters with a 3072-bit modulus, in GMP alone, as protocols.md counts them.
+/// The exponentiations of one signature of t clusters with a 3072-bit modulus, in GMP alone, by the rounds of ThresholdEcdsa/SPEC.md.
 /// </summary>
 internal static class ThresholdWork
 {

@@ -121,7 +121,8 @@ public sealed class PaillierLawTests
         Assert.Throws<ArgumentException>(() => Key.DecryptScalar(Encrypt(1), PlaintextBound.Of(8)));
         Assert.Throws<ArgumentException>(() => Key.DecryptScalars(Encrypt(1), Encrypt(1), PlaintextBound.Of(8)));
 
-        // protocols.md §4: one prime serves up to t = 4, 6, 8 for 2048, 3072, 4096 bits, where k = t − 1; 3072 bits serve up to t = 12.
+        // ThresholdEcdsa/SPEC.md, "Notation": one prime serves up to t = 4, 6, 8 for 2048, 3072, 4096 bits, where k = t − 1; 3072 bits
+        // serve up to t = 12.
         foreach (var (bits, most) in ((int, int)[])[(1024, 3), (1536, 5), (2048, 7), (3072, 11)])
         {
             Assert.True(PlaintextBound.Of(most).FitsInto(bits));

@@ -1,5 +1,5 @@
 #!/bin/sh
-# A root, an Admin CA, an admin and both first lists, made by OpenSSL alone from the profile of protocols.md §1.
+# A root, an Admin CA, an admin and both first lists, made by OpenSSL alone from the profile of Enclave/SPEC.md, "Certificates".
 # The keys are thrown away: run it again and commit the new files, whose hashes FrozenFormatTests holds.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)

@@ -3,7 +3,8 @@ using System.Buffers.Binary;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// Seals a secret to a P-256 key: an ephemeral key pair, ECDH, HKDF-SHA256 over the transcript, AES-256-GCM (protocols.md, section 2).
+/// Seals a secret to a P-256 key: an ephemeral key pair, ECDH, HKDF-SHA256 over the transcript, AES-256-GCM (Enclave/SPEC.md, "Session
+/// keys").
 /// Sealed = ephemeral public key (65) ‖ nonce (12) ‖ ciphertext ‖ tag (16).
 /// </summary>
 /// <remarks>It hides and protects; it does not say who sealed. The statement around it is signed for that.</remarks>

@@ -5,7 +5,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// One entry of an enclave's audit log. It names the hash of the entry before it, so the last one's hash covers all (protocols §9).
+/// One entry of an enclave's audit log. It names the hash of the entry before it, so the last one's hash covers all (Enclave/SPEC.md,
+/// "Audit log").
 /// </summary>
 /// <remarks>
 /// <c>"VaultGrid/v1/audit-entry" ‖ 0 ‖ cluster (4) ‖ node (4) ‖ number (8) ‖ previous (32) ‖ time (8) ‖ step (8) ‖ action ‖ outcome ‖ key

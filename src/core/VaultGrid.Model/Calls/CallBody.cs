@@ -2,7 +2,7 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Model;
 
-/// <summary>What a caller signs for one use of a secret that nobody approves (protocols.md §3, Calls).</summary>
+/// <summary>What a caller signs for one use of a secret that nobody approves (Enclave/SPEC.md, "Calls").</summary>
 public sealed record CallBody
 {
     /// <summary>The version of the format for calls to one cluster.</summary>

@@ -1,6 +1,6 @@
 namespace VaultGrid.Model.Certificates;
 
-/// <summary>The hierarchy as one table: who issues whom, how deep, for how long (protocols.md §1).</summary>
+/// <summary>The hierarchy as one table: who issues whom, how deep, for how long (Enclave/SPEC.md, "Certificates").</summary>
 public static class CertificateRoles
 {
     /// <summary>The stable name, such as <c>cluster-ca</c>.</summary>

@@ -4,7 +4,7 @@ namespace VaultGrid.Model;
 
 /// <summary>
 /// Who holds the shares of a key, and how many of them may be malicious: (n, f) with n of at least 2f + 1; any f + 1 use the key
-/// (protocols.md, section 5).
+/// (Dealing/SPEC.md, "Parties").
 /// </summary>
 public sealed class HolderSet : IEquatable<HolderSet>
 {

@@ -30,7 +30,7 @@ internal static class DealtKey
     public static PublicScalar Factor(DealingCeremony ceremony, IReadOnlyCollection<PartyIndex> dealers, PartyIndex dealer) =>
         ceremony.Kind == DealingKind.Reshare ? Lagrange.Coefficient(ceremony.Group, dealers, dealer) : ceremony.Group.One;
 
-    // protocols.md, section 5: SHA-256("VaultGrid/v1/chain-code" ‖ transcript hash).
+    // SPEC.md, "Steps": SHA-256("VaultGrid/v1/chain-code" ‖ transcript hash).
     private static Hash256 ChainCode(Hash256 transcript) =>
         new(SHA256.HashData([.. System.Text.Encoding.ASCII.GetBytes("VaultGrid/v1/chain-code"), .. transcript.AsSpan()]));
 }

@@ -1,7 +1,7 @@
 namespace VaultGrid.Protocols;
 
 /// <summary>
-/// n parties of which f may be malicious: polynomials have degree f, any f + 1 parties act, f learn nothing (protocols.md, section 5).
+/// n parties of which f may be malicious: polynomials have degree f, any f + 1 parties act, f learn nothing (Dealing/SPEC.md, "Parties").
 /// </summary>
 public sealed record ThresholdParameters
 {

@@ -4,7 +4,7 @@ using VaultGrid.Crypto.Groups;
 namespace VaultGrid.Protocols.ThresholdEcdsa;
 
 /// <summary>
-/// Deals a key (protocols.md, section 4). The dealer sees the whole key while it runs; the P that it is given goes to every cluster.
+/// Deals a key (SPEC.md, "Deal"). The dealer sees the whole key while it runs; the P that it is given goes to every cluster.
 /// </summary>
 public static class Dealer
 {

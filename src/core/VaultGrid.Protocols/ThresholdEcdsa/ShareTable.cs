@@ -3,7 +3,7 @@ using System.Numerics;
 namespace VaultGrid.Protocols.ThresholdEcdsa;
 
 /// <summary>
-/// Which cluster holds which share (protocols.md, section 4): one share x_F for every set F of t − 1 clusters, held by every cluster that
+/// Which cluster holds which share (SPEC.md, "Notation"): one share x_F for every set F of t − 1 clusters, held by every cluster that
 /// is not in F.
 /// Any t clusters hold all shares; any t − 1 lack exactly the one that is named after them.
 /// </summary>

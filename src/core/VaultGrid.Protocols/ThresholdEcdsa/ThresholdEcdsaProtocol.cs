@@ -3,7 +3,7 @@ using VaultGrid.Protocols.Sessions;
 
 namespace VaultGrid.Protocols.ThresholdEcdsa;
 
-/// <summary>Opens a participant's part of a signing session (protocols.md, section 4; SPEC.md beside this file).</summary>
+/// <summary>Opens a participant's part of a signing session (SPEC.md).</summary>
 public static class ThresholdEcdsaProtocol
 {
     /// <summary>The name in session headers.</summary>

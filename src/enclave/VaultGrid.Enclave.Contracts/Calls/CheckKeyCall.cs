@@ -3,9 +3,9 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// Has an enclave check its part of a key against what was published of it, as at import and at start (protocols §4): a seed against the
-/// fingerprint, a threshold part against every proof, every share and P. <c>key.broken</c> names what does not fit any more. Half a second
-/// for a threshold key.
+/// Has an enclave check its part of a key against what was published of it, as at import and at start (ThresholdEcdsa/SPEC.md, "Deal"): a
+/// seed against the fingerprint, a threshold part against every proof, every share and P. <c>key.broken</c> names what does not fit any
+/// more. Half a second for a threshold key.
 /// </summary>
 /// <param name="Key">The hash of the key's birth record.</param>
 public sealed record CheckKeyCall(Hash256 Key) : EnclaveCall<Done>

@@ -3,8 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// A node's wrap key for one key that will be dealt: the dealer seals the node's part to it. Signed by D, wiped after the import (protocols
-/// §1).
+/// A node's wrap key for one key that will be dealt: the dealer seals the node's part to it. Signed by D, wiped after the import
+/// (Enclave/SPEC.md, "Dealt keys").
 /// </summary>
 /// <param name="Node">Whose it is.</param>
 /// <param name="KeyId">The name of the key that it is for.</param>

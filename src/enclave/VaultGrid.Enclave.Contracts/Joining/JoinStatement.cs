@@ -2,7 +2,7 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>Joiner → holder: "seal this key to this session key of mine" (protocols §2, duplication).</summary>
+/// <summary>Joiner → holder: "seal this key to this session key of mine" (Enclave/SPEC.md, "Copying a key").</summary>
 /// <param name="Joiner">Who asks.</param>
 /// <param name="Nonce">nonce_J, 32 random bytes; the joiner takes one answer for it.</param>
 /// <param name="KeyId">The key that is asked for.</param>

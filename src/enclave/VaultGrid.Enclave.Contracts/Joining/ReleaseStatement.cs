@@ -2,7 +2,7 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
 
-/// <summary>Holder → joiner: a key sealed to the joiner's session key, with all its evidence (protocols §2, duplication).</summary>
+/// <summary>Holder → joiner: a key sealed to the joiner's session key, with all its evidence (Enclave/SPEC.md, "Copying a key").</summary>
 /// <param name="Header">What both sides must agree on; also the additional data of the sealing.</param>
 /// <param name="Evidence">The birth record and the policies.</param>
 /// <param name="SealedKey">The secret, sealed: ephemeral ECDH P-256, HKDF-SHA256 over the header, AES-256-GCM.</param>

@@ -3,7 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// A session key and its period, signed by the D key: what is secret between enclaves is sealed to it, never to D (protocols §2).
+/// A session key and its period, signed by the D key: what is secret between enclaves is sealed to it, never to D (Enclave/SPEC.md,
+/// "Session keys").
 /// </summary>
 /// <param name="Node">Whose it is.</param>
 /// <param name="PublicKey">P-256 public key, uncompressed point, 65 bytes.</param>

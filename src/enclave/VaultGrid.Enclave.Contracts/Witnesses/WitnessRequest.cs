@@ -3,7 +3,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// An enclave to its witnesses: "record this version of my store, and sign what you hold" (protocols §2, rollback). Signed by its D key.
+/// An enclave to its witnesses: "record this version of my store, and sign what you hold" (Enclave/SPEC.md, "Rollback"). Signed by its D
+/// key.
 /// </summary>
 /// <param name="Node">The enclave's node.</param>
 /// <param name="Version">The version of its store's versioned part.</param>

@@ -4,7 +4,10 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Ceremony.Approvals;
 
-/// <summary>Makes an admin's approval on the admin's own machine; whoever has but OpenSSL makes the same one (protocols.md §3).</summary>
+/// <summary>
+/// Makes an admin's approval on the admin's own machine; whoever has but OpenSSL makes the same one (docs/signing.md, "Approving with
+/// OpenSSL alone").
+/// </summary>
 public static class Approver
 {
     /// <summary>

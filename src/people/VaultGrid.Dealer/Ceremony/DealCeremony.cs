@@ -4,8 +4,8 @@ using VaultGrid.Protocols.ThresholdEcdsa;
 namespace VaultGrid.Dealing;
 
 /// <summary>
-/// The dealer's work (protocols.md, section 4): draws P and the key (or takes one that exists), shares and proves it, seals every cluster's
-/// part to the wrap key of its node, and forgets. Secrets are in locked memory and wiped on every way out.
+/// The dealer's work (ThresholdEcdsa/SPEC.md, "Deal"): draws P and the key (or takes one that exists), shares and proves it, seals every
+/// cluster's part to the wrap key of its node, and forgets. Secrets are in locked memory and wiped on every way out.
 /// </summary>
 public static class DealCeremony
 {

@@ -1,6 +1,8 @@
 namespace VaultGrid.Dealing;
 
-/// <summary>What the scheme protects against and what not (protocols.md, section 4), for whoever deals or approves a key.</summary>
+/// <summary>
+/// What the scheme protects against and what not (ThresholdEcdsa/SPEC.md, "What it protects against"), for whoever deals or approves a key.
+/// </summary>
 public static class ThreatModel
 {
     /// <summary>The sentences, one line each.</summary>
