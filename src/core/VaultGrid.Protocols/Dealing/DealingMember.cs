@@ -239,51 +239,6 @@ public sealed partial class DealingMember : IDisposable
     /// <summary>It was done: <see cref="Save"/> is written down.</summary>
     public void Kept() => _progress = DealingProgress.None;
 
-    /// <summary>
-    /// The state, for sealing: the polynomial, the list and the version that were voted for, the shares that were acknowledged, the new
-    /// share.
-    /// </summary>
-    public SavedState Save() =>
-        DealingMemberState.Save(
-            _committed?.Save() ?? _revealed?.Save(),
-            _list,
-            _certified?.Certificate,
-            _acknowledged > 0 && Result is null ? _receiver!.Save() : null,
-            Result,
-            _said
-        );
-
-    /// <summary>Goes on from a saved state; the other arguments as for <see cref="Start"/>.</summary>
-    public static Outcome<DealingMember> Restore(
-        DealingCeremony ceremony,
-        PartyIndex? dealer,
-        PartyIndex? receiver,
-        KeyShare? old,
-        SavedState state,
-        IStatementSigner signer
-    )
-    {
-        ArgumentNullException.ThrowIfNull(ceremony);
-        ArgumentNullException.ThrowIfNull(state);
-        ArgumentNullException.ThrowIfNull(signer);
-        if (!DealingMemberState.Read(state).Is(out var saved, out var refusal))
-            return refusal;
-        using (saved)
-        {
-            var member = new DealingMember(ceremony, dealer, receiver, old, signer) { _isRestoring = true };
-            if (!member.Restore(saved).Is(out _, out refusal))
-            {
-                member.Dispose();
-                return refusal;
-            }
-
-            // What was said before is said again in the same bytes.
-            member._said.AddRange(saved.Said);
-            member._isRestoring = false;
-            return member;
-        }
-    }
-
     /// <summary>Wipes the polynomial and all shares.</summary>
     public void Dispose()
     {
@@ -301,72 +256,6 @@ public sealed partial class DealingMember : IDisposable
 
     private IReadOnlyList<PartyIndex> Expected =>
         _certified is { } certified ? [.. certified.List.Commits.Select(m => m.From)] : _ceremony.Dealers.Parameters.Indices;
-
-    // In the order in which it came about.
-    private Outcome<Done> Restore(DealingMemberState saved)
-    {
-        if (saved.Share is { } share)
-        {
-            if (Receiver is not { } me)
-                return new Refusal(RefusalCode.StoreTampered, "a ceremony's state holds a share for nobody");
-            if (
-                !SharedKey
-                    .Parse(_ceremony.Group, share.Key)
-                    .Then(key => KeyShare.Of(me, key, share.Secret.Clone()))
-                    .Is(out var result, out var refusal)
-            )
-                return refusal;
-            Result = result;
-        }
-
-        if (saved.Dealer is { } dealer)
-        {
-            // Before it is revealed, a new key's dealing stands behind its dealer; later, and in other ceremonies, it is a signed message.
-            if (_ceremony.Kind == DealingKind.Generate && CommittedDealer.Restore(_ceremony, dealer).Is(out var committed, out _))
-                _committed = committed;
-            else if (RevealedDealer.Restore(_ceremony, dealer).Is(out var revealed, out var refusal))
-                _revealed = revealed;
-            else
-                return refusal;
-        }
-
-        Begin();
-        if (_ceremony.Kind != DealingKind.Generate && Result is null)
-            return Gathered(saved);
-        if (saved.List is not { } list)
-            return default(Done);
-        foreach (var commit in list.Commits)
-            AddCommit(commit);
-        VoteFor(list);
-        (_list, _progress) = (list, DealingProgress.None);
-        if (saved.Certificate is not { } certificate || Result is not null)
-            return default(Done);
-
-        // Who voted stands in the certificate; a vote of a device that doesn't count any more is asked for again.
-        foreach (var vote in certificate.Votes)
-            Keep(_listVotes, vote.From, vote);
-        Certify([list]);
-        return Gathered(saved);
-    }
-
-    private Outcome<Done> Gathered(DealingMemberState saved)
-    {
-        if (saved.Received is not { } received || Receiver is null || !HasList)
-            return default(Done);
-        if (
-            !DealingReceiver
-                .Restore(_ceremony, received, _certified, _ceremony.Kind == DealingKind.Refresh ? _old : null)
-                .Is(out var receiver, out _)
-        )
-            return default(Done);
-        _receiver?.Dispose();
-        _receiver = receiver;
-        _acknowledged = receiver.Holding.Count;
-        _acknowledgements.AddRange(
-            saved.Said.Where(said => said.Kind == DealingOutputKind.Acknowledgement).Select(said => Acknowledgement.Parse(said.Body).Value)
-        );
-        return default(Done);
-    }
 
     private void Begin()
     {
@@ -415,65 +304,6 @@ public sealed partial class DealingMember : IDisposable
         if (items.Count == Variants)
             items.RemoveAt(0);
         items.Add(item);
-    }
-
-    private void AddCommit(SignedMessage commit)
-    {
-        if (_commits.TryGetValue(commit.From, out var known) && known.SaysTheSameAs(commit))
-            return;
-        if (commit.Body.Length != Hash256.Length || !commit.IsSigned(DealingCeremony.CommitKind, _ceremony.Binding, _ceremony.Dealers))
-            return;
-        if (!_commits.TryAdd(commit.From, commit))
-            Blame(new ProtocolFault.Equivocated(commit.From, _commits[commit.From], commit));
-    }
-
-    // The lists that a quorum may have voted for: the own one, the proposed one, that of everybody.
-    private List<CommitList> Candidates(DealingProposal? proposal)
-    {
-        var lists = new List<CommitList>();
-        if (_list is not null)
-            lists.Add(_list);
-        if (
-            proposal is DealingProposal.List { Dealers: var dealers }
-            && dealers.Distinct().Count() >= _ceremony.DealerQuorum
-            && dealers.All(_commits.ContainsKey)
-        )
-            lists.Add(CommitList.Of(dealers.Select(dealer => _commits[dealer])));
-        if (_commits.Count == _ceremony.Dealers.Parameters.Parties && _faults.Count == 0)
-            lists.Add(CommitList.Of(_commits.Values));
-        return lists;
-    }
-
-    private void VoteFor(CommitList list)
-    {
-        if (_committed is not { } dealer || !dealer.VoteFor(list, _signer).Is(out var vote, out _))
-            return;
-        (_list, _progress) = (list, DealingProgress.Decided);
-        Keep(_listVotes, vote.From, vote);
-        Say(DealingOutputKind.ListVote, vote.ToBytes());
-    }
-
-    private void Certify(List<CommitList> candidates)
-    {
-        foreach (var list in candidates.Where(_ => _listVotes.Count >= _ceremony.Receivers.Parameters.CertificateQuorum))
-        {
-            var votes = _listVotes
-                .Values.SelectMany(votes => votes)
-                .Where(vote => vote.IsFor(DealingCeremony.ListKind, _ceremony.Binding, list.Digest(_ceremony), _ceremony.Receivers));
-            if (!CertifiedList.Of(_ceremony, list, QuorumCertificate.Of(list.Digest(_ceremony), votes)).Is(out var certified, out _))
-                continue;
-            _certified = certified;
-            if (Receiver is { } me)
-                _receiver = new DealingReceiver(_ceremony, me, certified);
-            if (_committed is { } dealer && dealer.Reveal(certified, _signer).Is(out var revealed, out _))
-                _revealed = revealed;
-            if (_revealed is not null)
-                Deal();
-            foreach (var dealing in _early.Values.SelectMany(dealings => dealings))
-                AddDealing(dealing);
-            _early.Clear();
-            return;
-        }
     }
 
     private void Deal()
