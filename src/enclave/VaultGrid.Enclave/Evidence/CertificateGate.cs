@@ -1,6 +1,8 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>Certificates of others, parsed once, judged every time: role, chain, validity, revocation (protocols §1).</summary>
+/// <summary>
+/// Certificates of others, parsed once, judged every time: role, chain, validity, revocation (Enclave/SPEC.md, "Certificates").
+/// </summary>
 internal sealed class CertificateGate(EnclaveClock clock)
 {
     /// <summary>Parsed certificates.</summary>

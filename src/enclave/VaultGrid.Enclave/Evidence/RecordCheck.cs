@@ -1,7 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Verifies approved records that other enclaves of the cluster carried out, as of the time at which they did (protocols §2).
+/// Verifies approved records that other enclaves of the cluster carried out, as of the time at which they did (Enclave/SPEC.md,
+/// "Approvals").
 /// </summary>
 internal sealed class RecordCheck(CertificateGate certificates)
 {

@@ -3,7 +3,8 @@ using System.Collections.Immutable;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Whether a request that arrives now is approved: the checks that all actions have in common, in their order (protocols §3).
+/// Whether a request that arrives now is approved: the checks that all actions have in common, in their order (Enclave/SPEC.md,
+/// "Approvals").
 /// </summary>
 internal sealed class RequestCheck(EnclaveClock clock, CertificateGate certificates)
 {

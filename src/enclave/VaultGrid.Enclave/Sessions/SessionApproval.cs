@@ -5,7 +5,7 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// Whether a session may sign: this enclave verifies request and approvals, computes what is signed, and asks the key's rules, by itself
-/// (protocols §4, rules).
+/// (Enclave/SPEC.md, "Sessions").
 /// </summary>
 internal sealed class SessionApproval(RequestCheck requests, CallGate calls, RuleGate rules, TokenBucket audits)
 {

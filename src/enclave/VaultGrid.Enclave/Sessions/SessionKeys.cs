@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The enclave's session keys (protocols §2): a new pair at start and every hour, the last two kept, never stored: what was sealed to an
-/// older one nobody can open any more, live sessions excepted. Any thread may call.
+/// The enclave's session keys (Enclave/SPEC.md, "Session keys"): a new pair at start and every hour, the last two kept, never stored: what
+/// was sealed to an older one nobody can open any more, live sessions excepted. Any thread may call.
 /// </summary>
 internal sealed class SessionKeys(EnclaveClock clock) : IDisposable
 {

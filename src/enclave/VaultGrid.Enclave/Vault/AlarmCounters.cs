@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// How often a check of what other nodes sent has failed, per key and set of those nodes (protocols §4, rules). Stored beside the versioned
-/// part:
+/// How often a check of what other nodes sent has failed, per key and set of those nodes (Enclave/SPEC.md, "Sessions"). Stored beside the
+/// versioned part:
 /// a count is no irreversible step. Immutable.
 /// </summary>
 /// <remarks>

@@ -1,7 +1,7 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The enclave's time: the host's, but never below the highest time that a CA has signed and that was seen (protocols §1).
+/// The enclave's time: the host's, but never below the highest time that a CA has signed and that was seen (Enclave/SPEC.md, "Time").
 /// </summary>
 internal sealed class EnclaveClock(TimeProvider time, DateTimeOffset floor)
 {

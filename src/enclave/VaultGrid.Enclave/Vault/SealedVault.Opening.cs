@@ -72,8 +72,8 @@ internal sealed partial class SealedVault
         return vault;
     }
 
-    // Protocols §2: the store is written first, then the guard, then the answer leaves; so version = guard, or guard + 1 after a crash
-    // between.
+    // Enclave/SPEC.md, "Rollback": the store is written first, then the guard, then the answer leaves; so version = guard, or guard + 1
+    // after a crash between.
     private Refusal? Compare()
     {
         if (_guard is null)

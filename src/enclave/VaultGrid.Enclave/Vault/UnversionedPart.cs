@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The part of the store that changes without a step: counters and notes that a rollback may lose (protocols §2). In format 2 alarm
-/// counters alone.
+/// The part of the store that changes without a step: counters and notes that a rollback may lose (Enclave/SPEC.md, "Rollback"). In format
+/// 2 alarm counters alone.
 /// </summary>
 internal static class UnversionedPart
 {

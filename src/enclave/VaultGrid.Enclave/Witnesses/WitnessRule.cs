@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Which others have to know of a step, and of a start (protocols §2): from the first membership record with two nodes or more, where no
-/// counter guards the store.
+/// Which others have to know of a step, and of a start (Enclave/SPEC.md, "Rollback"): from the first membership record with two nodes or
+/// more, where no counter guards the store.
 /// A membership change needs witnesses under the old and the new record.
 /// </summary>
 internal static class WitnessRule

@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Both sides of the witness rule: records what others ask to have recorded, and takes what they say of this enclave's own steps (protocols
-/// §2, rollback).
+/// Both sides of the witness rule: records what others ask to have recorded, and takes what they say of this enclave's own steps
+/// (Enclave/SPEC.md, "Rollback").
 /// </summary>
 internal sealed class Witnessing(SealedVault vault, CertificateGate certificates)
 {

@@ -3,8 +3,8 @@ using VaultGrid.Enclave.Contracts;
 namespace VaultGrid.Grains.Enclaves;
 
 /// <summary>
-/// Carries an enclave's request to the other members of its cluster and their words back (protocols §2, rollback). It can't make, change or
-/// keep one that counts: what they sign has the asker's nonce. A step costs one round to the others; signing takes none.
+/// Carries an enclave's request to the other members of its cluster and their words back (Enclave/SPEC.md, "Rollback"). It can't make,
+/// change or keep one that counts: what they sign has the asker's nonce. A step costs one round to the others; signing takes none.
 /// </summary>
 internal sealed class WitnessCourier(IGrainFactory grains)
 {

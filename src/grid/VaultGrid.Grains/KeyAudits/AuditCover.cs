@@ -5,7 +5,7 @@ namespace VaultGrid.Grains.KeyAudits;
 /// <summary>
 /// Which sessions of a key of several clusters use every share of every node, and whom the failed ones point at; pure. For every set F of t
 /// − 1 clusters there is a share, held by all others, and a session uses it at the first participant, in order of cluster, that is not in F
-/// (protocols §4).
+/// (ThresholdEcdsa/SPEC.md, "Notation").
 /// </summary>
 internal sealed class AuditCover
 {

@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The version guard in a TPM (protocols §2): an NV counter stands at the store's version plus a base, which is what the counter stood at
-/// when the store was begun. The base lies in the store's head, which the sealing authenticates.
+/// The version guard in a TPM (Enclave/SPEC.md, "Rollback"): an NV counter stands at the store's version plus a base, which is what the
+/// counter stood at when the store was begun. The base lies in the store's head, which the sealing authenticates.
 /// </summary>
 internal sealed class TpmVersionGuard(TpmAdapter adapter, string storePath) : IVersionGuard
 {
