@@ -7,13 +7,13 @@ internal static class BenchmarkCommand
 {
     public static RootCommand Root()
     {
-        var output = new Option<DirectoryInfo>("--output")
+        var output = new Option<DirectoryInfo?>("--output")
         {
-            Description = "where latest.json and latest.md go",
+            Description = "where latest.json and latest.md go: benchmarks/results, or artifacts/glance for a glance",
             HelpName = "DIR",
-            DefaultValueFactory = _ => new DirectoryInfo("benchmarks/results"),
         };
         var quick = new Option<bool>("--quick") { Description = "fewer and shorter rounds: to see that everything runs, not to quote" };
+        var glance = new Option<bool>("--glance") { Description = "only the rows of 'At a glance' and their peers, in three rounds" };
         var full = new Option<bool>("--full") { Description = "also what takes many minutes: 1,000 keys of each scheme generated" };
         var only = new Option<string[]>("--only")
         {
@@ -39,6 +39,7 @@ internal static class BenchmarkCommand
         var root = new RootCommand("Measures VaultGrid against raw cryptography, in one run on one machine.")
         {
             output,
+            glance,
             quick,
             full,
             only,
@@ -49,10 +50,14 @@ internal static class BenchmarkCommand
             (parsed, cancel) =>
                 ToldAsync(async () =>
                 {
-                    var (effort, groups) = (
-                        Effort.Of(parsed.GetValue(quick), parsed.GetValue(full)),
-                        parsed.GetValue(only) is { Length: > 0 } some ? some : Suite.Groups
-                    );
+                    var effort = Effort.Of(parsed.GetValue(quick), parsed.GetValue(full));
+                    var groups = parsed.GetValue(only) is { Length: > 0 } some ? some : Suite.Groups;
+                    if (parsed.GetValue(glance))
+                    {
+                        effort = effort.ForGlance();
+                        groups = [.. groups.Intersect(Glance.Groups)];
+                    }
+
                     var report = new Report();
                     if (parsed.GetValue(rows) is { } left)
                     {
@@ -63,13 +68,17 @@ internal static class BenchmarkCommand
 
                     string[] options =
                     [
+                        .. Said(parsed, glance),
                         .. Said(parsed, quick),
                         .. Said(parsed, full),
                         .. parsed.GetValue(soak) is { } requests ? ["--soak", $"{requests}"] : (string[])[],
                     ];
                     foreach (var part in Suite.Parts.Select(part => part.Where(groups.Contains).ToList()).Where(part => part.Count > 0))
                         await PartProcess.MeasureAsync(report, part, options, cancel);
-                    report.Write(parsed.GetValue(output)!, effort);
+                    var usual = new DirectoryInfo(effort.IsGlance ? "artifacts/glance" : "benchmarks/results");
+                    report.Write(parsed.GetValue(output) ?? usual, effort);
+                    if (effort.IsGlance)
+                        Glance.Require(report, groups);
                 })
         );
         return root;

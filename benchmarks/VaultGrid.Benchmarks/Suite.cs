@@ -9,6 +9,7 @@ internal static class Suite
         ["raw", "softhsm"],
         ["bls"],
         ["paillier"],
+        ["timing"],
         ["engine"],
         ["files"],
         ["domains"],
@@ -41,6 +42,8 @@ internal static class Suite
             Group("BLS12-381", () => BlsRows.Measure(report, effort));
         if (groups.Contains("paillier"))
             Group("Paillier", () => PaillierRows.Measure(report, effort));
+        if (groups.Contains("timing"))
+            Group("timing tests", () => TimingRows.Measure(report, effort));
         if (groups.Contains("engine"))
         {
             Progress.Say("grain engine");
@@ -65,7 +68,8 @@ internal static class Suite
         {
             Progress.Say("Domains: bringing up one cluster of three nodes");
             await using var site = await DomainSite.BringUpAsync(cancellationToken);
-            await DomainRows.MeasureAsync(report, effort, site, cancellationToken);
+            if (!effort.IsGlance)
+                await DomainRows.MeasureAsync(report, effort, site, cancellationToken);
             await GridDomainRows.MeasureAsync(report, effort, site, cancellationToken);
         }
 
@@ -79,7 +83,8 @@ internal static class Suite
         if (groups.Contains("hsm"))
         {
             await SharedKeyRows.MeasureAsync(report, effort, 4, 1, cancellationToken);
-            await SharedKeyRows.MeasureAsync(report, effort, 7, 2, cancellationToken);
+            if (!effort.IsGlance)
+                await SharedKeyRows.MeasureAsync(report, effort, 7, 2, cancellationToken);
             if (effort.Generations > 0)
             {
                 await SharedKeyRows.GenerateOnlyAsync(report, effort, 4, 1, cancellationToken);

@@ -24,7 +24,8 @@ internal static class GridDomainRows
             keys[at] = Domain.Parse(answer.Domain!.Value.Span, site.Certificates).Value.Keys;
         });
 
-        await DecryptAsync(report, effort, site, trust, clients, keys, cancellationToken);
+        if (!effort.IsGlance)
+            await DecryptAsync(report, effort, site, trust, clients, keys, cancellationToken);
         await RotateAsync(report, effort, site, trust, count, cancellationToken);
     }
 

@@ -18,6 +18,17 @@ internal sealed record Effort(int Rounds, TimeSpan Round, double Scale, int Gene
         return isFull ? effort with { Generations = effort.Count(ManyGenerations) } : effort;
     }
 
+    /// <summary>True if only the rows of <see cref="Glance"/> and their peers are measured.</summary>
+    public bool IsGlance { get; private init; }
+
+    /// <summary>The same for a glance: at most three rounds.</summary>
+    public Effort ForGlance() => this with { IsGlance = true, Rounds = Math.Min(3, Rounds) };
+
+    /// <summary>
+    /// How many rounds come before a grid is measured. A glance has as many as a whole run, so that its rows are as warm.
+    /// </summary>
+    public int WarmUps => IsQuick ? 3 : 6;
+
     /// <summary>True for rounds that are too few to be quoted.</summary>
     public bool IsQuick => Scale < 1;
 

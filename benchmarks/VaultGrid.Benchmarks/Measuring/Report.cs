@@ -9,25 +9,6 @@ internal sealed class Report
 {
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
-    // The rows that decide, as latest.md begins with them.
-    private static readonly string[] First =
-    [
-        "approved B signature, 64 callers",
-        "approved B signature on PostgreSQL, 64 callers",
-        "approved B signature on PostgreSQL over REST, 64 callers",
-        "approved B signature on PostgreSQL over REST, three silos, 64 callers",
-        "SoftHSM2 secp256k1 signature over PKCS#11, 2 callers",
-        "OpenBao transit P-256 signature over HTTP, 64 callers",
-        "Vault transit P-256 signature over HTTP, 64 callers",
-        "approved B signature, idle caller, p50",
-        "approved B signature on PostgreSQL over REST, idle caller, p50",
-        "signatures at four times the limit",
-        "threshold ecdsa 2-of-3, prepared, idle caller, p50",
-        "sign Schnorr (4,1)",
-        "DKG Schnorr (4,1)",
-        "rotation of 10,000 Domains over 3 HSMs, in the grid",
-    ];
-
     private readonly List<Row> _rows = [];
     private readonly Conditions _before = Conditions.Now();
 
@@ -89,8 +70,8 @@ internal sealed class Report
         text.Append(CultureInfo.InvariantCulture, $"{_before}; {Conditions.Now().Load} at the end. Median of {effort.Rounds} rounds");
         text.Append(!effort.IsQuick ? ".\n" : "; a quick run, not to be quoted.\n");
         text.Append("What the rows mean: [README](../README.md).\n");
-        Table(text, "At a glance", First.SelectMany(name => _rows.Where(row => row.Name == name)));
-        Table(text, "All other rows", _rows.Where(row => !First.Contains(row.Name)));
+        Table(text, "At a glance", Glance.Rows.SelectMany(name => _rows.Where(row => row.Name == name)));
+        Table(text, "All other rows", _rows.Where(row => !Glance.Rows.Contains(row.Name)));
         return text.ToString();
     }
 

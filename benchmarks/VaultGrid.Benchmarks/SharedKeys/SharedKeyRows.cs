@@ -38,11 +38,16 @@ internal sealed class SharedKeyRows(
         var rows = new SharedKeyRows(report, effort, grid, grid.Keys.Holders(nodes, faulty), cancellationToken);
         rows.Bare.Measure(report, effort.Shorter);
         var keys = await rows.KeysAsync();
-        await rows.UseAsync(keys);
+        await rows.SchnorrAsync(keys.Schnorr);
+        if (!effort.IsGlance)
+            await rows.BlsAndDiseAsync(keys);
 
         // After signatures: enclaves have compiled by then what both need.
         if (effort.Generations == 0)
             await rows.GenerateAsync();
+        if (effort.IsGlance)
+            return;
+
         if (faulty == 1)
             await rows.WholeKeyAsync(whole!);
         await rows.ManyAsync(keys);
@@ -80,24 +85,29 @@ internal sealed class SharedKeyRows(
 
     private async Task GenerateAsync()
     {
-        foreach (var kind in (KeyKind[])[KeyKind.FrostSecp256k1, KeyKind.Bls])
+        KeyKind[] kinds = effort.IsGlance ? [KeyKind.FrostSecp256k1] : [KeyKind.FrostSecp256k1, KeyKind.Bls];
+        foreach (var kind in kinds)
             await AddAsync($"DKG {NameOf(kind)} {At}", () => GenerateAsync(kind, effort.UsualGenerations), Bare.Generation(kind));
     }
 
     private Task<Figure> GenerateAsync(KeyKind kind, int count) =>
         _figures.GenerationAsync(kind, count, (request, policy) => grid.Approve(request, policy, cancellationToken), cancellationToken);
 
-    private async Task UseAsync(Keys keys)
+    private async Task SchnorrAsync(VerifiedKey key)
     {
         // A silo and enclaves that were just started would be measured while their code is compiled.
-        await _figures.SignatureAsync(keys.Schnorr, effort.Count(3000), pooled: false, cancellationToken);
-        await _figures.SignatureAsync(keys.Bls, effort.Count(100), null, cancellationToken);
-        await _figures.EncryptionAsync(keys.Symmetric, effort.Count(300), cancellationToken);
+        await _figures.SignatureAsync(key, effort.Count(3000), pooled: false, cancellationToken);
         await AddAsync(
             $"sign Schnorr {At}",
-            () => _figures.SignatureAsync(keys.Schnorr, effort.Count(1000), pooled: false, cancellationToken),
+            () => _figures.SignatureAsync(key, effort.Count(1000), pooled: false, cancellationToken),
             Bare.Schnorr
         );
+    }
+
+    private async Task BlsAndDiseAsync(Keys keys)
+    {
+        await _figures.SignatureAsync(keys.Bls, effort.Count(100), null, cancellationToken);
+        await _figures.EncryptionAsync(keys.Symmetric, effort.Count(300), cancellationToken);
         await AddAsync($"sign BLS {At}", () => _figures.SignatureAsync(keys.Bls, effort.Count(1000), null, cancellationToken), Bare.Bls);
         await AddAsync(
             $"encrypt DiSE {At}",

@@ -41,7 +41,8 @@ internal static class OverloadRows
             "ms",
             Sample.Of(floods.Select(flood => Sample.Percentile(flood.Asked, 0.99)))
         );
-        report.Add("signatures after the overload", "1/s", (await signer.LoadAsync(Signer.Many)).Rate, Limit);
+        if (!effort.IsGlance)
+            report.Add("signatures after the overload", "1/s", (await signer.LoadAsync(Signer.Many)).Rate, Limit);
     }
 
     // What was turned away is as fresh as before, and is offered again in its turn.

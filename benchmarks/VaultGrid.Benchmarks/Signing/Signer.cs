@@ -16,7 +16,7 @@ internal sealed class Signer(Effort effort, SigningGrid grid, IVaultGrid door, C
     /// </summary>
     public async Task WarmUpAsync()
     {
-        for (var round = 0; round <= effort.Rounds; round++)
+        for (var round = 0; round < effort.WarmUps; round++)
         {
             await RunAsync(Many, effort.Count(1000));
             await RunAsync(1, effort.Count(100));

@@ -11,18 +11,24 @@ internal static class SigningRows
 
     public static async Task MeasureAsync(Report report, Effort effort, SigningGrid grid, CancellationToken cancellationToken)
     {
-        Progress.Say("callers over REST");
-        var signer = new Signer(effort, grid, grid.Rest, cancellationToken);
-        await signer.WarmUpAsync();
-        report.Add($"{Name}, idle caller over REST, p50", "ms", await signer.IdleAsync());
-        await signer.BesideBoundAsync(report, $"{Name} over REST");
+        if (!effort.IsGlance)
+        {
+            Progress.Say("callers over REST");
+            var remote = new Signer(effort, grid, grid.Rest, cancellationToken);
+            await remote.WarmUpAsync();
+            report.Add($"{Name}, idle caller over REST, p50", "ms", await remote.IdleAsync());
+            await remote.BesideBoundAsync(report, $"{Name} over REST");
+        }
 
         Progress.Say("the silo moves into this process");
         await grid.MoveSiloInsideAsync(cancellationToken);
-        signer = new Signer(effort, grid, grid.Grains, cancellationToken);
+        var signer = new Signer(effort, grid, grid.Grains, cancellationToken);
         await signer.WarmUpAsync();
         report.Add($"{Name}, idle caller, p50", "ms", await signer.IdleAsync());
         await signer.BesideBoundAsync(report, Name);
+        if (effort.IsGlance)
+            return;
+
         foreach (var (callers, requests) in Loads)
         {
             var (name, (rate, late)) = ($"{Name}, {callers} caller{(callers == 1 ? "" : "s")}", await signer.LoadAsync(callers, requests));

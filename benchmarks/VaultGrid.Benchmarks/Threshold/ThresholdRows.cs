@@ -21,25 +21,17 @@ internal static class ThresholdRows
     public static async Task MeasureAsync(Report report, Effort effort, TogetherGrid grid, CancellationToken cancellationToken)
     {
         report.Add(Plain, "ms", Rate.OfOneCore(effort, Libsecp256k1.Signing()).Inverse(1000));
-        (string Name, int Threshold, KeyStatus Key)[] keys = [("2-of-3", 2, grid.TwoOfThree), ("3-of-5", 3, grid.ThreeOfFive)];
+        MeasuredKey[] keys = [new("2-of-3", 2, grid.TwoOfThree), new("3-of-5", 3, grid.ThreeOfFive)];
+        if (effort.IsGlance)
+            keys = keys[..1];
         foreach (var (name, threshold, _) in keys)
         {
             report.Add(Waited(name), "ms", Rate.OfOneCore(effort, ThresholdWork.Waited(threshold)).Inverse(1000));
             report.Add($"{Alone(name)}: processor time", "ms", Rate.OfOneCore(effort, ThresholdWork.Of(threshold)).Inverse(1000));
         }
 
-        await grid.StartSiloAsync(presign: 0, cancellationToken);
-        foreach (var (name, _, key) in keys)
-        {
-            Progress.Say($"an idle caller, {name}, nothing prepared");
-            await WarmUpAsync(grid, key, 0, cancellationToken);
-            var idle = await IdleAsync(effort, grid, key, effort.Count(40), 0, cancellationToken);
-            report.Add($"threshold ecdsa {name}, unprepared, idle caller, p50", "ms", idle, Waited(name));
-            report.Add($"threshold ecdsa {name}, unprepared, idle caller, p50, against libsecp256k1", "ms", idle, Plain);
-        }
-
-        foreach (var (name, threshold, key) in keys)
-            await LoadAsync(report, effort, grid, (name, threshold, key), cancellationToken);
+        if (!effort.IsGlance)
+            await UnpreparedAsync(report, effort, grid, keys, cancellationToken);
 
         await grid.StartSiloAsync(Prepared, cancellationToken);
         foreach (var (name, _, key) in keys)
@@ -50,6 +42,28 @@ internal static class ThresholdRows
             report.Add($"threshold ecdsa {name}, prepared, idle caller, p50", "ms", idle, Waited(name));
             report.Add($"threshold ecdsa {name}, prepared, idle caller, p50, against libsecp256k1", "ms", idle, Plain);
         }
+    }
+
+    private static async Task UnpreparedAsync(
+        Report report,
+        Effort effort,
+        TogetherGrid grid,
+        MeasuredKey[] keys,
+        CancellationToken cancellationToken
+    )
+    {
+        await grid.StartSiloAsync(presign: 0, cancellationToken);
+        foreach (var (name, _, key) in keys)
+        {
+            Progress.Say($"an idle caller, {name}, nothing prepared");
+            await WarmUpAsync(grid, key, 0, cancellationToken);
+            var idle = await IdleAsync(effort, grid, key, effort.Count(40), 0, cancellationToken);
+            report.Add($"threshold ecdsa {name}, unprepared, idle caller, p50", "ms", idle, Waited(name));
+            report.Add($"threshold ecdsa {name}, unprepared, idle caller, p50, against libsecp256k1", "ms", idle, Plain);
+        }
+
+        foreach (var key in keys)
+            await LoadAsync(report, effort, grid, key, cancellationToken);
     }
 
     private static string Waited(string name) => $"raw GMP exponentiations that an idle {name} signature waits for";
@@ -97,7 +111,7 @@ internal static class ThresholdRows
         Report report,
         Effort effort,
         TogetherGrid grid,
-        (string Name, int Threshold, KeyStatus Key) what,
+        MeasuredKey what,
         CancellationToken cancellationToken
     )
     {
@@ -157,4 +171,6 @@ internal static class ThresholdRows
         Parallel.For(0, count, at => requests[at].Verify(signatures[at]));
         return run;
     }
+
+    private sealed record MeasuredKey(string Name, int Threshold, KeyStatus Key);
 }
