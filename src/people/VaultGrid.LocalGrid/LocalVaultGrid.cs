@@ -146,6 +146,9 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
         var grid = Prepare(options, time);
         try
         {
+            // The start checks the grid's own client, which would fail under lists that have run out.
+            if (grid.IsLeft)
+                grid.Ceremony.RenewLists();
             await grid.StartAsync(cancellationToken).ConfigureAwait(false);
             if (grid.IsLeft)
                 await grid.GoOnAsync(key, cancellationToken).ConfigureAwait(false);

@@ -27,7 +27,9 @@ internal sealed class GridUp : IAsyncDisposable
     public IReadOnlyDictionary<string, string> Environment =>
         Document.GetProperty("environment").EnumerateObject().ToDictionary(setting => setting.Name, setting => setting.Value.GetString()!);
 
-    public static async Task<GridUp> StartAsync(string directory, params string[] arguments)
+    public static Task<GridUp> StartAsync(string directory, params string[] arguments) => StartAsync(directory, [], arguments);
+
+    public static async Task<GridUp> StartAsync(string directory, Dictionary<string, string> environment, params string[] arguments)
     {
         var start = new ProcessStartInfo(
             LocalProgram.Find(LocalProgram.Cli),
@@ -37,6 +39,8 @@ internal sealed class GridUp : IAsyncDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
+        foreach (var (name, value) in environment)
+            start.Environment[name] = value;
         var process = Process.Start(start)!;
         using var patience = new CancellationTokenSource(Patience);
         var text = new StringBuilder();

@@ -11,7 +11,7 @@ public sealed class GridUpTests : IDisposable
     private string Grid => Path.Combine(_directory, "grid");
 
     [Fact]
-    public async Task A_grid_whose_starter_is_killed_leaves_no_process_and_goes_on_when_it_is_started_again()
+    public async Task A_grid_whose_starter_is_killed_leaves_no_process_and_goes_on_after_its_lists_have_run_out()
     {
         string address,
             accounts,
@@ -26,12 +26,14 @@ public sealed class GridUpTests : IDisposable
             await enclave.WaitForExitAsync(TestContext.Current.CancellationToken);
         }
 
-        await using var second = await GridUp.StartAsync(Grid, "--bootstrap-trust");
+        var monthLater = await MovedClock.EnvironmentAsync(_directory, days: 30);
+        await using var second = await GridUp.StartAsync(Grid, monthLater, "--bootstrap-trust");
         Assert.NotEmpty(chain);
         Assert.Equal(chain, second.Document.GetProperty("bootstrapChain").GetString());
         Assert.Equal(address, second.Environment["VAULTGRID_GRID"]);
         Assert.NotEmpty(accounts);
-        Assert.Equal(accounts, (await CommandRun.OfAsync(_directory, Accounts, second.Environment)).Output);
+        var listed = await CommandRun.OfProgramAsync(_directory, Accounts, second.Environment.Concat(monthLater).ToDictionary());
+        Assert.Equal(accounts, listed.Output);
 
         var third = await CommandRun.OfAsync(_directory, $"vaultgrid grid up --directory {Grid}");
         Assert.Equal(

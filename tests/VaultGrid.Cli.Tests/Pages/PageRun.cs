@@ -49,15 +49,6 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
         return grid;
     }
 
-    private static async Task<Dictionary<string, string>> MovedClockAsync(string folder)
-    {
-        var (library, days) = (Path.Combine(folder, "clock.so"), Path.Combine(folder, "days"));
-        var compiled = await Command.RunAsync("gcc", ["-shared", "-fPIC", "-o", library, Shell.Source("clock.c")]);
-        Assert.True(compiled.ExitCode == 0, compiled.Error);
-        await File.WriteAllTextAsync(days, "0000");
-        return new() { ["LD_PRELOAD"] = library, ["MOVED_CLOCK"] = days };
-    }
-
     private static async Task<string?> FaultOfAsync(Block block, Shell shell)
     {
         if (block.Words.TryGetValue("file", out var file))
@@ -97,7 +88,7 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
         if (grid is not null)
             blocks.InsertRange(0, Page.Named("development.md").Blocks().Where(block => block.Has("prelude")));
 
-        var clock = first.Needs("clock") is null ? null : await MovedClockAsync(folder.FullName);
+        var clock = first.Needs("clock") is null ? null : await MovedClock.EnvironmentAsync(folder.FullName);
         var warm = clock is null ? WarmProgram.Rent() : WarmProgram.Start(clock);
         var environment = new Dictionary<string, string>(grid is null ? clock ?? [] : GridEnvironment.Of(grid)) { ["WARM"] = warm.Pipes };
         var isReusable = false;
