@@ -9,11 +9,11 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format build programs demo device docs test chaos silos fuzz mutate bench up install packages clean setup
+.PHONY: help format build programs demo device docs test-build test test-slow check chaos silos fuzz mutate bench up install packages clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
-	@awk -F ':.*## ' '/^[a-z]+:.*## /{printf "  make %-8s %s\n", $$1, $$2}' Makefile
+	@awk -F ':.*## ' '/^[a-z-]+:.*## /{printf "  make %-9s %s\n", $$1, $$2}' Makefile
 
 setup:
 	@eng/setup run
@@ -36,11 +36,19 @@ device: ## 'vaultgrid device' as one file that needs no .NET: artifacts/vaultgri
 	@dotnet publish src/people/VaultGrid.Device -c Release -o .build/device -v q --nologo
 	@install -D .build/device/vaultgrid-device artifacts/vaultgrid-device && echo artifacts/vaultgrid-device
 
-test: ## run every test; ANALYZE=1 runs the analyzers too, SOAK=1 makes the long tests long
+test-build:
 	@eng/setup run
 	@eng/setup test & eng/build; built=$$?; wait $$! && exit $$built
 	@eng/precompile
+
+check: setup ## build one AREA, such as AREA=Model, and run its tests that start no process
+	@eng/check "$(AREA)"
+
+test: test-build ## run all tests but the slow ones; ANALYZE=1 runs the analyzers too, SOAK=1 makes the long tests long
 	@eng/test
+
+test-slow: test-build ## run the slow tests: chaos, silo churn, installation
+	@eng/test slow
 
 docs: build ## write docs/commands.md and docs/codes.md from the code
 	@VAULTGRID_RECORD=docs eng/only VaultGrid.Cli.Tests -class '*.ReferenceTests'

@@ -3,6 +3,7 @@ using System.Text.Json;
 namespace VaultGrid.System.Tests;
 
 /// <summary>The shape of the demo's report, which others read.</summary>
+[Collection(nameof(DemoRun))]
 public sealed class DemoReportTests(DemoRun demo)
 {
     [Fact]

@@ -1,12 +1,11 @@
 using System.Text.Json;
 using VaultGrid.Testing;
 
-[assembly: AssemblyFixture(typeof(VaultGrid.System.Tests.DemoRun))]
-
 namespace VaultGrid.System.Tests;
 
-/// <summary>One run of the demo, as a user starts it; every test reads the report that it left.</summary>
-public sealed class DemoRun : IAsyncLifetime
+/// <summary>One run of the demo, as a user starts it; the tests of this collection read the report that it left.</summary>
+[CollectionDefinition(nameof(DemoRun))]
+public sealed class DemoRun : IAsyncLifetime, ICollectionFixture<DemoRun>
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("vaultgrid-demo-").FullName;
 

@@ -3,6 +3,7 @@ using VaultGrid.Testing;
 namespace VaultGrid.System.Tests;
 
 /// <summary>What the demo signed, checked by libraries and programs that share no code with VaultGrid.</summary>
+[Collection(nameof(DemoRun))]
 public sealed class IndependentTests(DemoRun demo)
 {
     [Theory]

@@ -4,6 +4,7 @@ using VaultGrid.Testing;
 namespace VaultGrid.System.Tests;
 
 /// <summary>What plain OpenSSL says of the demo's certificates and approvals.</summary>
+[Collection(nameof(DemoRun))]
 public sealed class OpenSslTests(DemoRun demo) : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("vaultgrid-openssl-").FullName;

@@ -13,11 +13,12 @@ public sealed partial class ReachedRefusals : IDisposable
 
     public ReachedRefusals() => Refusals.Watch();
 
-    // Whoever runs some tests is told nothing of the others.
+    // Whoever runs some tests is told nothing of the others. A run without the slow tests counts as whole.
     private static bool IsWhole =>
         Environment.GetEnvironmentVariable("VAULTGRID_GUARDS_LOG") is null
         && !Environment
             .GetCommandLineArgs()
+            .Where(argument => argument != "-trait-")
             .Any(argument =>
                 Array.Exists(Filters, filter => argument.TrimStart('-').StartsWith(filter[1..], StringComparison.OrdinalIgnoreCase))
             );

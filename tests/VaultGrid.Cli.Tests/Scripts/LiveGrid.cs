@@ -9,14 +9,21 @@ namespace VaultGrid.Cli.Tests.Scripts;
 /// <summary>
 /// One grid of real processes for all scripts that need one: two clusters of three nodes, the key <c>treasury</c> in each.
 /// </summary>
-public sealed class LiveGrid : IAsyncLifetime
+public sealed class LiveGrid : IAsyncDisposable
 {
-    private LocalVaultGrid? _grid;
+    private readonly Lazy<Task<LocalVaultGrid>> _grid = new(() => Task.Run(BringUpAsync));
 
-    public LocalVaultGrid Grid => _grid ?? throw new InvalidOperationException("The grid is not up.");
+    /// <summary>The first test that asks waits for its start, so that other tests start no process.</summary>
+    public LocalVaultGrid Grid => _grid.Value.GetAwaiter().GetResult();
 
-    public async ValueTask InitializeAsync() =>
-        _grid = await LocalVaultGrid.BringUpAsync(
+    public async ValueTask DisposeAsync()
+    {
+        if (_grid is { IsValueCreated: true, Value.IsCompletedSuccessfully: true })
+            await Grid.DisposeAsync();
+    }
+
+    private static Task<LocalVaultGrid> BringUpAsync() =>
+        LocalVaultGrid.BringUpAsync(
             new LocalGridOptions
             {
                 Inside = new SiloInside(),
@@ -25,12 +32,6 @@ public sealed class LiveGrid : IAsyncLifetime
             },
             KeyId.Parse("treasury"),
             TimeProvider.System,
-            TestContext.Current.CancellationToken
+            CancellationToken.None
         );
-
-    public async ValueTask DisposeAsync()
-    {
-        if (_grid is not null)
-            await _grid.DisposeAsync();
-    }
 }

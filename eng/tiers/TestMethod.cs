@@ -1,0 +1,30 @@
+using Mono.Cecil;
+
+namespace VaultGrid.Tiers;
+
+/// <summary>A test.</summary>
+/// <param name="Name">The name by which xUnit's <c>-method</c> selects it.</param>
+/// <param name="EntryPoints">All that xUnit calls for it: the method, and the set-up and clean-up of its class and fixtures.</param>
+internal sealed record TestMethod(string Name, IReadOnlyList<MethodDefinition> EntryPoints)
+{
+    public static IEnumerable<TestMethod> In(ModuleDefinition module) =>
+        from type in module.GetTypes()
+        where !type.IsAbstract
+        from method in CallGraph.WithBaseTypes(type).SelectMany(each => each.Methods)
+        where method.CustomAttributes.Any(attribute => attribute.AttributeType.Name is "FactAttribute" or "TheoryAttribute")
+        select new TestMethod($"{type.FullName.Replace('/', '+')}.{method.Name}", [method, .. Lifetime(type)]);
+
+    private static IEnumerable<MethodDefinition> Lifetime(TypeDefinition testClass)
+    {
+        var injected = testClass.Methods.Where(method => method.IsConstructor).SelectMany(constructor => constructor.Parameters);
+        var declared = testClass.Interfaces.Select(each => each.InterfaceType).OfType<GenericInstanceType>();
+        var fixtures = injected.Select(parameter => parameter.ParameterType).Concat(declared.SelectMany(each => each.GenericArguments));
+        return fixtures
+            .Where(CallGraph.IsOurs)
+            .Select(fixture => fixture.Resolve())
+            .Prepend(testClass)
+            .SelectMany(CallGraph.WithBaseTypes)
+            .SelectMany(type => type.Methods)
+            .Where(method => method.IsConstructor || method.IsVirtual);
+    }
+}
