@@ -249,6 +249,23 @@ public sealed class OrderTests : IDisposable
     }
 
     [Fact]
+    public void A_transaction_that_is_signed_again_under_a_new_instruction_counts_once()
+    {
+        _node.Change(new UserCommand.ChangeRules("k", RulesOf("mine 1", "permit transfer of ETH total 5 ETH in 1d")));
+        Assert.Null(Sign(nonce: 0, ether: 3));
+
+        // The same command a minute later: its instruction has another expiry.
+        _node.Time.Advance(TimeSpan.FromMinutes(1));
+        Assert.Null(Sign(nonce: 0, ether: 3));
+
+        Assert.Equal(RefusalCode.PolicyRules, Sign(nonce: 1, ether: 3));
+        Assert.Null(Sign(nonce: 1, ether: 1));
+
+        RefusalCode? Sign(int nonce, int ether) =>
+            _node.Ask(_node.Propose(new UserCommand.Sign("k", Payment(nonce, ether)), Owner)).Refusal?.Code;
+    }
+
+    [Fact]
     public void Steady_payments_below_a_limit_never_reach_it()
     {
         _node.Change(new UserCommand.ChangeRules("k", RulesOf("mine 1", "permit transfer of ETH total 62 ETH in 1h")));

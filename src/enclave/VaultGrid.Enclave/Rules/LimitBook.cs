@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Enclave;
 
@@ -24,7 +25,7 @@ internal sealed class LimitBook
         DateTimeOffset.UnixEpoch
     );
 
-    private static readonly TimeSpan LongestMemory = Model.Rules.RuleTotal.Longest + LimitPart.News + TimeSpan.FromDays(1);
+    private static readonly TimeSpan LongestMemory = RuleTotal.Longest + LimitPart.News + TimeSpan.FromDays(1);
 
     private readonly ImmutableSortedDictionary<Hash256, ImmutableArray<Spent>> _counts;
     private readonly ImmutableSortedDictionary<Hash256, DateTimeOffset> _since;
@@ -42,6 +43,9 @@ internal sealed class LimitBook
 
     /// <summary>When it was last written in: no clock that was set back since counts from before.</summary>
     public DateTimeOffset Latest { get; }
+
+    /// <summary>The name under which a limit of a key is counted.</summary>
+    public static Hash256 NameOf(Hash256 key, RuleLimit limit) => Hash256.Of("limit", new WireWriter().Hash(key).Text(limit.Name).Written);
 
     /// <summary>What was drawn of a limit.</summary>
     public ImmutableArray<Spent> Of(Hash256 limit) => _counts.TryGetValue(limit, out var drawn) ? drawn : [];

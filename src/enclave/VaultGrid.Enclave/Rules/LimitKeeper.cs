@@ -41,14 +41,14 @@ internal sealed class LimitKeeper(EnclaveClock clock)
             var history = History(state);
             var verdict = settlement.Decide(claim with { Now = now }, use =>
             {
-                var (name, part) = (NameOf(key, use.Limit), LimitPart.Of(use.Limit, key, state, history, now));
+                var (name, part) = (LimitBook.NameOf(key.Hash, use.Limit), LimitPart.Of(use.Limit, key, state, history, now));
                 return CountOf(name, use.Limit, state).At(now).TryAdd(payment.Cost(name, use.Amount), out var sum) && sum <= part;
             });
             if (verdict is not RuleVerdict.Admitted admitted)
                 return verdict;
 
             var taken = admitted
-                .Limits.Select(use => (Name: NameOf(key, use.Limit), use.Limit, use.Amount))
+                .Limits.Select(use => (Name: LimitBook.NameOf(key.Hash, use.Limit), use.Limit, use.Amount))
                 .Select(use => (use.Name, use.Limit, use.Amount, Cost: payment.Cost(use.Name, use.Amount)))
                 .Where(use => !use.Cost.IsZero)
                 .ToList();
@@ -87,9 +87,6 @@ internal sealed class LimitKeeper(EnclaveClock clock)
                     : full,
             _ => new AuditNote(Drawn) { Key = key.Hash }
         );
-
-    private static Hash256 NameOf(VaultKey key, RuleLimit limit) =>
-        Hash256.Of("limit", new WireWriter().Hash(key.Hash).Text(limit.Name).Written);
 
     private LimitCount CountOf(Hash256 name, RuleLimit limit, VaultState state) =>
         _counts.TryGetValue(name, out var count) ? count : _counts[name] = LimitCount.From(state.Limits.Of(name), limit.Window);

@@ -39,12 +39,15 @@ internal sealed class Payments
         _known.Add(NameOf(First, payment.Key, [payment.Spends.Min!]), payment);
     }
 
+    /// <summary>Names one signature by what is signed.</summary>
+    public static string NameOf(SigningPart part) => $"{part.Path} {part.Digest} {part.Tweak}";
+
     // A nonce is used up for one account alone. What nothing keeps from happening again is known by what is signed: its signature is out,
     // and a second one changes nothing.
     private static SortedSet<string> Spends(SigningReading reading) =>
         new(
             reading.Spends.IsEmpty
-                ? [string.Join(' ', reading.Parts.Select(part => $"{part.Path} {part.Digest} {part.Tweak}"))]
+                ? [string.Join(' ', reading.Parts.Select(NameOf))]
                 : reading.Spends.Select(spend =>
                     spend.Contains("/nonce/", StringComparison.Ordinal) ? $"{reading.Parts[0].Path} {spend}" : spend
                 ),

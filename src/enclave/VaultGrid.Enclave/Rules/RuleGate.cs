@@ -12,8 +12,6 @@ namespace VaultGrid.Enclave;
 /// <param name="signer">Tells accounts' public keys.</param>
 internal sealed class RuleGate(LimitKeeper limits, KeySigner signer)
 {
-    private const string Waits = "request.wait";
-
     /// <summary>
     /// Admits a signature under the policy in force, and counts it under its limits: <c>policy.rules</c>; <c>policy.waiting</c> for an
     /// approved request that is too early. Only for policies with rules; algorithm, approvals' signatures and the caller's permission were
@@ -25,11 +23,16 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer)
     /// <param name="context">The call.</param>
     public Outcome<Done> Admit(VaultKey key, SigningReading reading, RuleAsker asker, CallContext context)
     {
-        var policy = key.Policies.Current;
-        if (!reading.Parts.All(part => policy.Paths.Any(path => path.Allows(part.Path))))
-            return Refused(key);
-        var rules = policy.Rules ?? throw new InvalidOperationException("This policy has no rules.");
-        if (rules.Judge(reading, rules.NamesSelf ? Self(key, reading) : null, policy.Quorum) is not Judgement.Permitted permitted)
+        var ruled = new RuledVaultKey(key, limits, signer, context);
+        var paths = key.Policies.Current.Paths;
+        return reading.Parts.All(part => paths.Any(path => path.Allows(part.Path))) ? Admit(ruled, reading, asker) : Refused(ruled);
+    }
+
+    /// <summary>The same for any key with rules, whose paths are not looked at.</summary>
+    public static Outcome<Done> Admit(IRuledKey key, SigningReading reading, RuleAsker asker)
+    {
+        var self = key.Rules.NamesSelf ? Self(key, reading) : null;
+        if (key.Rules.Judge(reading, self, key.Quorum) is not Judgement.Permitted permitted)
             return Refused(key);
 
         var claim = new RuleClaim
@@ -37,39 +40,30 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer)
             Approvers = asker.Approvers,
             Caller = asker.Caller?.Identity.Name,
             Now = default,
-            Since = permit => context.State.Waiting.Since(NameOf(asker, permit)),
+            Since = permit => key.Waiting.Since(NameOf(asker, permit)),
         };
-        if (!limits.Reserve(key, reading, permitted.Settlement, claim, context).Is(out var verdict, out var refusal))
+        if (!key.Reserve(reading, permitted.Settlement, claim).Is(out var verdict, out var refusal))
             return refusal;
         return verdict switch
         {
             RuleVerdict.Admitted => default(Done),
-            RuleVerdict.Waiting waiting => Wait(key, asker, waiting, context),
+            RuleVerdict.Waiting waiting => Wait(key, asker, waiting),
             _ => Refused(key),
         };
     }
 
-    private static Refusal Refused(VaultKey key) =>
-        new(RefusalCode.PolicyRules, $"the rules of '{key.Birth.KeyId}' do not permit this now");
+    private static Refusal Refused(IRuledKey key) => new(RefusalCode.PolicyRules, $"the rules of '{key.Name}' do not permit this now");
 
-    private static Outcome<Done> Wait(VaultKey key, RuleAsker asker, RuleVerdict.Waiting waiting, CallContext context)
+    private static Outcome<Done> Wait(IRuledKey key, RuleAsker asker, RuleVerdict.Waiting waiting)
     {
-        var kept = waiting.Begun.IsEmpty
-            ? default(Done)
-            : context.Change<Done>(
-                state => new Step<Done>(
-                    state with
-                    {
-                        Waiting = waiting.Begun.Aggregate(state.Waiting, (all, permit) => all.With(NameOf(asker, permit), waiting.Now)),
-                    },
-                    default
-                ),
-                _ => new AuditNote(Waits) { Key = key.Hash, Request = asker.Document }
-            );
+        var kept = waiting.Begun.IsEmpty ? default(Done) : key.BeginWaiting(asker.Document, Add);
         return kept.Then<Done>(_ => new Refusal(
             RefusalCode.PolicyWaiting,
             $"the request is approved and waits until {Model.Json.UtcTime.Format(waiting.Until)}; a change of the policy ends it"
         ));
+
+        WaitingRequests Add(WaitingRequests before) =>
+            waiting.Begun.Aggregate(before, (all, permit) => all.With(NameOf(asker, permit), waiting.Now));
     }
 
     // Each permit's delay runs from when on the request has the approvals that this one asks for.
@@ -77,8 +71,8 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer)
         Hash256.Of("waiting", new WireWriter().Hash(asker.Document).Text(permit.ToString()).Written);
 
     // The account that signs, as others on its chain see it; null where it has several names.
-    private string? Self(VaultKey key, SigningReading reading) =>
-        reading.Parts is [{ Tweak: null } part] && signer.ExtendedPublic(key, part.Path).Is(out var account, out _)
+    private static string? Self(IRuledKey key, SigningReading reading) =>
+        reading.Parts is [{ Tweak: null } part] && key.PublicKeyAt(part.Path).Is(out var account, out _)
             ? EthereumAddress.Of(account.PublicKey).ToString()
             : null;
 }

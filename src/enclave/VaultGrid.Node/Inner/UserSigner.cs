@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Node;
@@ -28,13 +29,23 @@ internal sealed class UserSigner(NodeVault vault, AdmittedOrder order, UserKey k
             return new Refusal(RefusalCode.RequestMalformed, $"what is asked names an account that isn't the key's own at {subject.Path}");
         if (key.View.IsShared)
             return FrostPart.Of(key.View, subject, reading).Then(new ShareSigner(vault, order, key).Advance);
-        if (key.Rules is not null && UserRules.Admit(order, key, reading, vault.Now) is { } forbidden)
+        if (
+            key.Rules is not null
+            && RuleGate.Admit(new RuledUserKey(order.Account, key, vault.Now), reading, Asker()).Refusal is { } forbidden
+        )
             return forbidden;
         return new Served(
             new Several<PartSignature>([.. reading.Parts.Select(SignPart)]).ToBytes(),
             new Meter(Signatures: (uint)reading.Parts.Length)
         );
     }
+
+    // Devices stand where policies have administrators.
+    private RuleAsker Asker() =>
+        new(
+            order.Hash,
+            [.. order.Approvers.Select(member => new PolicyAdmin(CertificateIdentity.Admin(member.Number).Uri, member.Card.Identity.Id))]
+        );
 
     private bool Signs(Signable subject) =>
         !subject.IsRaw || (key.Rules is null && subject.Algorithm is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.Taproot);

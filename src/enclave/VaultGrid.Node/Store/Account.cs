@@ -19,7 +19,7 @@ internal sealed class Account(Hash256 id) : IDisposable
 
     public WaitingRequests Waiting { get; set; } = WaitingRequests.None;
 
-    /// <summary>The latest instructions that limits have counted: sent again they cost nothing.</summary>
+    /// <summary>The latest signatures that limits have counted: made again they cost nothing.</summary>
     public WaitingRequests Charged { get; set; } = WaitingRequests.None;
 
     public List<UserKey> Keys { get; private init; } = [];
