@@ -162,10 +162,10 @@ public sealed class KeyUseTests : IAsyncLifetime
         var keys = state.Keys;
         while (keys.Count < EnclaveLimits.Keys - 1)
             keys = keys.With(
-                new VaultKey(key.Evidence, key.Birth with { KeyId = KeyId.Parse($"key-{keys.Count}") }, key.Policies, key.Seed)
+                new VaultKey(key.Evidence, key.Birth with { KeyId = KeyId.Parse($"key-{keys.Count}") }, key.Policies, key.Material)
             );
         Assert.Null(Births.Room(free, state with { Keys = keys }).Refusal);
-        keys = keys.With(new VaultKey(key.Evidence, key.Birth with { KeyId = KeyId.Parse("last") }, key.Policies, key.Seed));
+        keys = keys.With(new VaultKey(key.Evidence, key.Birth with { KeyId = KeyId.Parse("last") }, key.Policies, key.Material));
         Assert.Equal(RefusalCode.InputTooLarge, Births.Room(free, state with { Keys = keys }).Refusal?.Code);
     }
 

@@ -25,8 +25,12 @@ internal static class PlantedKey
             new KeyEvidence(port.Services.Maker.Make(deal.Import(cluster), deal.Birth.ToUtf8(), port.State), deal.Policy.ToUtf8(), []),
             deal.Birth,
             PolicyChain.Start(deal.Policy).Value,
-            new Leased<SecretBytes>(ThresholdPart.Pack(deal.Manifest.ToBytes(), part)),
-            New<ThresholdPart>(deal.Request.Manifest, deal.Statement, new OpenShare(share, noise: 64))
+            New<DealtShare>(
+                DealtShare.Pack(deal.Manifest.ToBytes(), part),
+                deal.Request.Manifest,
+                deal.Statement,
+                new OpenShare(share, noise: 64)
+            )
         );
 
         using var taken = new CheckedKey(key);

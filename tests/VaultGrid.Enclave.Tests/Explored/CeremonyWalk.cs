@@ -84,7 +84,7 @@ internal sealed class CeremonyWalk : IAsyncDisposable
 
     private CorePort Port(string node) => (CorePort)_grid[node].Port;
 
-    private IEnumerable<SharedPart> Parts() => _nodes.Select(node => Port(node).State.Keys.Find(_current.Version.Key).Value.Shared!);
+    private IEnumerable<Share> Parts() => _nodes.Select(node => Port(node).State.Keys.Find(_current.Version.Key).Value.Shared!);
 
     private async Task ActAsync()
     {
@@ -255,7 +255,7 @@ internal sealed class CeremonyWalk : IAsyncDisposable
         _current = newer;
     }
 
-    private SharedPart Part(string node) => Port(node).State.Keys.Find(_current.Version.Key).Value.Shared!;
+    private Share Part(string node) => Port(node).State.Keys.Find(_current.Version.Key).Value.Shared!;
 
     // Where an enclave is: its share, and what it has done in both ceremonies.
     private string Describe(string node)

@@ -39,7 +39,7 @@ internal sealed class CorePort(EnclaveCore core) : IEnclavePort
     public static KeyVersion? VotedFor(LiveCeremony ceremony) =>
         ceremony is LiveDealing && Field<bool>(ceremony, "_isVoting") ? Field<KeyVersion?>(ceremony, "_version") : null;
 
-    private SealedVault Vault => Field<SealedVault>(core, "_vault");
+    public SealedVault Vault => Field<SealedVault>(core, "_vault");
 
     /// <summary>Brings the enclave into a state that takes long to come to by calls.</summary>
     public void Change(Func<VaultState, VaultState> change) =>

@@ -71,14 +71,14 @@ public sealed class DealGuardTests
         Refused.With(RefusalCode.InputMalformed, Approved((deal.Manifest with { KeyId = KeyId.Parse("other") }).ToBytes()), "another key");
         Refused.With(RefusalCode.InputMalformed, Approved((deal.Manifest with { Statement = deal.Manifest.Statement[..^1] }).ToBytes()));
 
-        Outcome<ThresholdPart> Approved(byte[] named) =>
+        Outcome<DealtShare> Approved(byte[] named) =>
             Open(RequestDocument.Of(deal.Request with { Manifest = DealManifest.HashOf(named) }).Utf8, named);
 
-        Outcome<ThresholdPart> Open(ReadOnlyMemory<byte> request, byte[] brought, byte[]? part = null)
+        Outcome<DealtShare> Open(ReadOnlyMemory<byte> request, byte[] brought, byte[]? part = null)
         {
             using var secret = SecretBytes.Take(part ?? deal.PartOf(cluster));
-            using var stored = ThresholdPart.Pack(brought, secret);
-            return ThresholdPart.Open(stored, evidence with { Birth = evidence.Birth with { Request = request } }, cluster);
+            using var stored = DealtShare.Pack(brought, secret);
+            return DealtShare.Open(stored, evidence with { Birth = evidence.Birth with { Request = request } }, cluster);
         }
     }
 }

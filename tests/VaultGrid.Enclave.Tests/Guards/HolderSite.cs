@@ -78,7 +78,9 @@ public sealed class HolderSite : IAsyncLifetime
             Keys = Enumerable
                 .Range(0, EnclaveLimits.Keys)
                 .Aggregate(state.Keys, (keys, i) =>
-                    keys.With(new VaultKey(like.Evidence, like.Birth with { KeyId = KeyId.Parse($"full-{i}") }, like.Policies, like.Seed))
+                    keys.With(
+                        new VaultKey(like.Evidence, like.Birth with { KeyId = KeyId.Parse($"full-{i}") }, like.Policies, like.Material)
+                    )
                 ),
         };
 }

@@ -72,7 +72,7 @@ public sealed class KeyGuardTests(HolderSite site) : IClassFixture<HolderSite>
 
         Refused.With(
             RefusalCode.InputMalformed,
-            VaultKey.Open(key.Evidence, key.Birth, key.Policies, SecretBytes.Random(RootSeed.Length - 1), site.Holder.Id.Cluster),
+            VaultKey.Open(key.Evidence, key.Birth, key.Policies, SecretBytes.Random(Seed.Length - 1), site.Holder.Id.Cluster),
             "a root seed has"
         );
         Refused.With(

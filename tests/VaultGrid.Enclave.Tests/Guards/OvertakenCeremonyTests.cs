@@ -70,7 +70,7 @@ public sealed class OvertakenCeremonyTests(HolderSite site) : IClassFixture<Hold
             Refused.With(RefusalCode.SessionUnknown, live.Finish(refresh.Certified, context));
         }
 
-        Assert.Equal(1u, port.Key(key.Key).Version);
+        Assert.Equal(1u, port.Key(key.Key).Material.Version);
     }
 
     [Fact]

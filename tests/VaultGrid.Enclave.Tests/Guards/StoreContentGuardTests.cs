@@ -46,7 +46,7 @@ public sealed class StoreContentGuardTests(OpenedStore store) : IClassFixture<Op
     {
         Tampered(WithSecret(0, OpenedStore.BytesOf(store.Adapter.CreateDeviceKey(DeviceKeyAlgorithm.P256))), "isn't the one it names");
         Refused.With(RefusalCode.StoreSealed, store.Open(WithSecret(0, [1])), "device key");
-        Tampered(WithSecret(1, new byte[RootSeed.Length]), "treasury");
+        Tampered(WithSecret(1, new byte[Seed.Length]), "treasury");
 
         byte[] WithSecret(int which, byte[] secret) =>
             store.Content(

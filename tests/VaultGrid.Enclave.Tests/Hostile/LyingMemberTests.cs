@@ -168,7 +168,7 @@ public sealed class LyingMemberTests : IAsyncLifetime
         var recipient = P256PublicKey.Parse(join.Session.PublicKey.Span).Value;
         Assert.True(_holder.Inside.State.Keys.Find(Treasury)!.Seed.TryTake(out var seed));
         using var held = seed;
-        using var own = SecretBytes.Random(RootSeed.Length);
+        using var own = SecretBytes.Random(Seed.Length);
         var box = SealedBox.Seal(recipient, header.ToBytes(), header.ToBytes(), isGenuine ? held.Value : own);
         await _joiner.RefusesAsync(code, new AcceptCall(_liar.Sign(new ReleaseStatement(header, shown, box).ToBytes())));
     }

@@ -161,8 +161,8 @@ public sealed class KeyBackupTests
             RefusalCode.InputTooLarge,
             Refused(held.With(held.Evidence with { Changes = [.. Enumerable.Repeat(change, 32)] }, held.Policies))
         );
-        var closed = new Leased<SecretBytes>(SecretBytes.Random(1));
-        closed.Close();
+        var closed = Seed.Generate();
+        closed.Destroy();
         Assert.Equal(RefusalCode.KeyUnknown, Refused(new VaultKey(held.Evidence, held.Birth, held.Policies, closed)));
         Assert.Null(Refused(held));
     }

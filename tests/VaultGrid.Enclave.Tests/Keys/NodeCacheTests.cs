@@ -15,6 +15,8 @@ public sealed class NodeCacheTests
             using var lease = cache.Take(_key, path).Value;
             Assert.Equal(Derived(path), lease.Value.PublicKey);
         }
+
+        Assert.Equal(Derived(path), _key.Material.PublicKeyAt(path).Value.PublicKey);
     }
 
     [Fact, ByChance]
@@ -56,24 +58,19 @@ public sealed class NodeCacheTests
 
     private static VaultKey MakeKey()
     {
-        var (seed, fingerprint) = RootSeed.Generate();
+        var seed = Seed.Generate();
         var grid = new TestGrid(DateTimeOffset.UtcNow, admins: 2);
         var policy = grid.KeyPolicy();
         var birth = new BirthRecord
         {
             KeyId = policy.KeyId,
             Kind = KeyKind.Bip32,
-            Fingerprint = fingerprint,
+            Fingerprint = seed.Fingerprint,
             Policy = policy.Hash(),
             Request = default,
         };
         var record = new ApprovedRecord(default, [], birth.ToUtf8(), DateTimeOffset.UnixEpoch, default, default);
-        return new VaultKey(
-            new KeyEvidence(record, policy.ToUtf8(), []),
-            birth,
-            PolicyChain.Start(policy).Value,
-            new Leased<SecretBytes>(seed)
-        );
+        return new VaultKey(new KeyEvidence(record, policy.ToUtf8(), []), birth, PolicyChain.Start(policy).Value, seed);
     }
 
     private PublicKey Derived(DerivationPath path)

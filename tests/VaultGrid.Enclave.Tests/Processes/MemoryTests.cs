@@ -52,7 +52,7 @@ public sealed class MemoryTests(ITestOutputHelper output) : IAsyncLifetime
             Assert.True(state.Keys.All.Single().Seed.TryTake(out var lease));
             using (lease)
             {
-                var seed = new byte[RootSeed.Length];
+                var seed = new byte[Enclave.Seed.Length];
                 lease.Value.CopyTo(seed);
                 return seed;
             }

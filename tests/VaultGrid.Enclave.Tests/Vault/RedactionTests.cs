@@ -31,6 +31,7 @@ public sealed class RedactionTests : IDisposable
             state.Keys.All.First(),
             state.Identity!,
             state.Identity!.Key!,
+            state.Keys.All.First().Material,
             state.Keys.All.First().Seed,
             sealing,
             KeyFileSecret.Read(_store.KeyFile).Value,
@@ -110,7 +111,7 @@ public sealed class RedactionTests : IDisposable
         Assert.True(state.Keys.All.First().Seed.TryTake(out var lease));
         using (lease)
         {
-            var (seed, device) = (new byte[RootSeed.Length], new byte[state.Identity!.Handle!.Length]);
+            var (seed, device) = (new byte[Seed.Length], new byte[state.Identity!.Handle!.Length]);
             lease.Value.CopyTo(seed);
             state.Identity.Handle.CopyTo(device);
             return (state, seed, device);

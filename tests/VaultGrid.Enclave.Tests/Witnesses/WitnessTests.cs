@@ -9,6 +9,25 @@ namespace VaultGrid.Enclave.Tests;
 public sealed class WitnessTests
 {
     [Fact]
+    public async Task A_step_that_is_refused_while_another_waits_wipes_its_new_key_and_no_other()
+    {
+        using var cluster = new WitnessCluster(3);
+        await cluster.FormAsync();
+        var node = cluster.Nodes[0];
+        var port = new CorePort(cluster.Core(0));
+        var held = port.Key((await node.CreateKeyAsync()).Key);
+        cluster.Port(0).Carries = false;
+        await node.RefusesAsync(RefusalCode.WitnessPending, new WrapKeyCall(KeyId.Parse("waits")));
+        var brought = new VaultKey(held.Evidence, held.Birth with { KeyId = KeyId.Parse("other") }, held.Policies, Seed.Generate());
+
+        var outcome = port.Vault.Change<Done>(state => new Step<Done>(state with { Keys = state.Keys.With(brought) }, default), null);
+
+        Assert.Equal(RefusalCode.WitnessPending, outcome.Refusal?.Code);
+        Assert.NotNull(brought.Material.PublicKeyAt(DerivationPath.Master).Refusal);
+        Assert.Null(held.Material.PublicKeyAt(DerivationPath.Master).Refusal);
+    }
+
+    [Fact]
     public async Task A_step_takes_effect_when_others_have_recorded_it_and_is_answered_then()
     {
         using var cluster = new WitnessCluster(3);

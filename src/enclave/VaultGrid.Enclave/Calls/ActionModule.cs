@@ -102,8 +102,7 @@ internal sealed class ActionModule : IEnclaveModule
     // At retirement, under the vault's gate; the vault sees to the D key itself.
     private void DestroyKeys(VaultState state)
     {
-        foreach (var key in state.Keys.All)
-            key.Close();
+        state.Keys.Destroy();
         foreach (var wrap in state.WrapKeys)
             wrap.Scalar.Close();
         state.Chains.Close();

@@ -105,17 +105,17 @@ internal sealed class ApprovedActions(
         if (!Births.FirstPolicy(call.Document.Span, request.FirstPolicy, request.KeyId).Is(out var policies, out refusal))
             return refusal;
 
-        var (seed, fingerprint) = RootSeed.Generate();
+        var seed = Seed.Generate();
         var birth = new BirthRecord
         {
             KeyId = request.KeyId,
             Kind = request.Kind,
-            Fingerprint = fingerprint,
+            Fingerprint = seed.Fingerprint,
             Policy = policies.CurrentHash,
             Request = document.Hash,
         };
         var evidence = new KeyEvidence(records.Make(call, birth.ToUtf8(), state), call.Document, []);
-        var key = new VaultKey(evidence, birth, policies, new Leased<SecretBytes>(seed));
+        var key = new VaultKey(evidence, birth, policies, seed);
         return new Step<Performed>(state with { Keys = state.Keys.With(key) }, new Performed.KeyCreated(evidence));
     }
 

@@ -21,7 +21,7 @@ internal static class Births
             return default(Done);
         if (state.Keys.Count + state.Deleted.Count >= EnclaveLimits.Names)
             return new Refusal(RefusalCode.InputTooLarge, $"an enclave remembers at most {EnclaveLimits.Names} names of keys");
-        return state.Keys.All.Count(key => key.IsHeld) < EnclaveLimits.Keys
+        return state.Keys.All.Count(key => key.Material.IsHeld) < EnclaveLimits.Keys
             ? default(Done)
             : new Refusal(RefusalCode.InputTooLarge, $"an enclave holds at most {EnclaveLimits.Keys} keys");
     }

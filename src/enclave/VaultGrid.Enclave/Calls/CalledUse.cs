@@ -29,7 +29,7 @@ internal sealed class CalledUse(Standing standing, CallGate calls, KeySigner sig
             return new Refusal(RefusalCode.CallDenied, "the call is for no key");
         if (!state.Keys.Find(target.Birth).Is(out var key, out refusal))
             return refusal;
-        if (key.Threshold is not null || key.Shared is not null)
+        if (key.Material is not Seed)
             return KeyUse.InSessions(key);
         if (!calls.Asker(document, key, state).Is(out var asker, out refusal))
             return refusal;

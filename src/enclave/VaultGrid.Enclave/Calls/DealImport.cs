@@ -39,14 +39,14 @@ internal sealed class DealImport(EnclaveClock clock, Standing standing, RequestC
             return refusal;
         if (!Documents.Check(DealManifest.HashOf(deal.Manifest.Span), request.Manifest, "manifest").Is(out _, out refusal))
             return refusal;
-        if (!ThresholdPart.PublicFingerprint(deal.Manifest.Span).Is(out var fingerprint, out refusal))
+        if (!DealtShare.PublicFingerprint(deal.Manifest.Span).Is(out var fingerprint, out refusal))
             return refusal;
         if (!Part(deal, request, state).Is(out var part, out refusal))
             return refusal;
 
         SecretBytes stored;
         using (part)
-            stored = ThresholdPart.Pack(deal.Manifest.Span, part);
+            stored = DealtShare.Pack(deal.Manifest.Span, part);
         var birth = new BirthRecord
         {
             KeyId = request.KeyId,

@@ -24,7 +24,7 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
             );
         if (!state.Keys.Find(request.Key).Is(out var key, out var refusal))
             return refusal;
-        if (key.Threshold is not null || key.Shared is not null)
+        if (key.Material is not Seed)
             return InSessions(key);
         if (!standing.Member(state).Is(out _, out refusal))
             return refusal;
@@ -50,7 +50,7 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
             );
         if (!state.Keys.Find(call.Key).Is(out var key, out var refusal))
             return refusal;
-        if (key.Threshold is not null || key.Shared is not null)
+        if (key.Material is not Seed)
             return InSessions(key);
         if (!standing.Member(state, OverdueLists.Tolerated).Is(out _, out refusal))
             return refusal;
@@ -76,7 +76,7 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
     {
         if (!state.Keys.Find(call.Key).Is(out var key, out var refusal))
             return refusal;
-        if (key.Threshold is not { } part)
+        if (key.Material is not DealtShare part)
             return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is a key of this cluster alone");
         var statement = part.Statement;
         return new ThresholdDescription(
@@ -84,7 +84,7 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
             statement.ChainCode.ToArray(),
             (byte)statement.Table.Threshold,
             [.. statement.Table.Clusters.Select(number => new ClusterId(number))],
-            VaultKey.ShareVersion,
+            part.Version,
             part.Manifest
         );
     }

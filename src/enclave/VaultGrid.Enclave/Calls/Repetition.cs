@@ -19,7 +19,7 @@ internal static class Repetition
 
     private static Performed? InKey(VaultKey key, RequestDocument document)
     {
-        if (key.Shared is { } shared && In(shared.Records, document) is { } done)
+        if (key.Material is Share shared && In(shared.Records, document) is { } done)
             return new Performed.Recorded(done);
         var evidence = key.Evidence;
         if (IsOf(evidence.Birth, document))

@@ -21,7 +21,7 @@ internal static class StatusReport
             MembershipNumber = state.Membership?.Number ?? 0,
             RevocationLists = [.. Lists(state)],
             Time = now,
-            Keys = [.. state.Keys.All.Where(key => key.IsHeld).Select(key => key.Held).Take(EnclaveLimits.Keys)],
+            Keys = [.. state.Keys.All.Where(key => key.Material.IsHeld).Select(key => key.Held).Take(EnclaveLimits.Keys)],
             AlarmsHash = state.Alarms.Hash,
             Alarms = state.Alarms.Told,
             Sessions = (uint)sessions,

@@ -36,7 +36,8 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
         evidence.Standings(plan, said, state);
 
     /// <summary>True where a key's policy asks for new shares now.</summary>
-    public bool IsDue(VaultKey key) => key is { Shared: { } part, Policies.Current.Refresh: { } every } && clock.Now >= part.Since + every;
+    public bool IsDue(VaultKey key) =>
+        key is { Material: Share part, Policies.Current.Refresh: { } every } && clock.Now >= part.Since + every;
 
     /// <summary>This enclave's place in a plan whose places are what they should be.</summary>
     public static Outcome<byte> Places(CeremonyPlan plan, VaultState state)
@@ -86,9 +87,9 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
 
     private Outcome<CeremonyOpening> Refresh(CeremonyPlan plan, byte place, OpenCeremonyCall call, bool isApproved, VaultState state)
     {
-        if (!InForce(plan, state).Is(out var key, out var refusal))
+        if (!InForce(plan, state).Is(out var found, out var refusal))
             return refusal;
-        var part = key.Shared!;
+        var (key, part) = found;
         var everybody = Enumerable.Range(0, plan.Members.Count).Select(i => (byte)i);
         if (
             (!isApproved && !plan.Members.SequenceEqual(part.Holders))
@@ -148,7 +149,7 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
             || plan.Members.Count != old.Count + plan.Receivers.Count(receiver => receiver >= old.Count)
         )
             return Mismatch("its receivers are not the nodes of the request, in their order");
-        if (place < old.Count && known.Key?.Shared is not { State: ShareState.Held } && !plan.Receivers.Contains(place))
+        if (place < old.Count && known.Key?.Material is not Share { State: ShareState.Held } && !plan.Receivers.Contains(place))
             return NoShare(known.Birth);
         return new CeremonyOpening(
             plan,
@@ -168,9 +169,9 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
 
     private static Outcome<CeremonyOpening> Repair(CeremonyPlan plan, byte place, OpenCeremonyCall call, VaultState state)
     {
-        if (!InForce(plan, state).Is(out var key, out var refusal))
+        if (!InForce(plan, state).Is(out var found, out var refusal))
             return refusal;
-        var part = key.Shared!;
+        var (key, part) = found;
         if (!call.Request.IsEmpty)
             return Mismatch("a repair needs no request");
         if (!RepairSubject.Fits(plan, part.Key, part.Holders).Is(out _, out refusal))
@@ -207,13 +208,11 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
     private static Outcome<Done> Room(KeyId keyId, bool isApproved, VaultState state) =>
         isApproved ? Births.IsFree(keyId, state) : Births.Room(keyId, state);
 
-    private static Outcome<VaultKey> InForce(CeremonyPlan plan, VaultState state)
+    private static Outcome<(VaultKey Key, Share Share)> InForce(CeremonyPlan plan, VaultState state)
     {
-        if (!state.Keys.Find(plan.Key).Is(out var key, out var refusal))
+        if (!state.Keys.FindShared(plan.Key).Is(out var found, out var refusal))
             return refusal;
-        if (key.Shared is not { State: not ShareState.Deleted } part)
-            return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key, or was deleted");
-        return plan.Version == part.VersionHash ? key : Replaces(key);
+        return plan.Version == found.Share.VersionHash ? found : Replaces(found.Key);
     }
 
     // The key as it stands here, or as it came with the call to a node that is to be a holder.
@@ -221,9 +220,10 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
     {
         if (state.Keys.Find(plan.Key).Refusal is null)
         {
-            if (!InForce(plan, state).Is(out var key, out var refused))
+            if (!InForce(plan, state).Is(out var found, out var refused))
                 return refused;
-            return new KnownKey(key, key.Birth, null, key.Policies, key.Shared!.Key, key.Shared.Holders);
+            var (key, part) = found;
+            return new KnownKey(key, key.Birth, null, key.Policies, part.Key, part.Holders);
         }
 
         var reader = new WireReader(call.Document.Span);
@@ -254,7 +254,7 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
     private static Refusal Replaces(VaultKey key) =>
         new(
             RefusalCode.StateConflict,
-            $"the ceremony is for another version of '{key.Birth.KeyId}' than number {key.Shared!.Number}, which is in force here"
+            $"the ceremony is for another version of '{key.Birth.KeyId}' than number {key.Material.Version}, which is in force here"
         );
 
     private static Refusal NoShare(BirthRecord birth) =>

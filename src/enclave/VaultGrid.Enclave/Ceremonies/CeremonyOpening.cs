@@ -33,19 +33,8 @@ internal sealed record CeremonyOpening(
     public CeremonySubject Subject => new(Plan.Key, Plan.Version, Plan.Kind == CeremonyKind.Generate ? Policies.Current.KeyId : null);
 
     /// <summary>This enclave's place among the dealers, or null.</summary>
-    public PartyIndex? Dealer => IndexIn(Plan.Dealers);
+    public PartyIndex? Dealer => DealingMapping.Index(Plan.Dealers, Place);
 
     /// <summary>This enclave's place among the receivers, or null.</summary>
-    public PartyIndex? Receiver => IndexIn(Plan.Receivers);
-
-    private PartyIndex? IndexIn(IReadOnlyList<byte> places)
-    {
-        for (var i = 0; i < places.Count; i++)
-        {
-            if (places[i] == Place)
-                return new PartyIndex(i + 1);
-        }
-
-        return null;
-    }
+    public PartyIndex? Receiver => DealingMapping.Index(Plan.Receivers, Place);
 }

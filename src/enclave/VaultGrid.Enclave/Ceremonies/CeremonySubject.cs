@@ -16,5 +16,5 @@ internal readonly record struct CeremonySubject(Hash256 Key, Hash256 Version, Ke
         Name is { } name
             ? state.IsTaken(name)
             : state.Keys.Find(Key).Is(out var key, out _)
-                && (key.Shared is not { State: not ShareState.Deleted } part || part.VersionHash != Version);
+                && (key.Material is not Share { State: not ShareState.Deleted } part || part.VersionHash != Version);
 }

@@ -207,7 +207,7 @@ internal sealed partial class LiveDealing : LiveCeremony
     private static Outcome<Done> OldShare(CeremonyOpening opening, out OldShareLease lease)
     {
         lease = default;
-        if (opening.Plan.Kind != CeremonyKind.Refresh || opening.Key?.Shared?.Secret is not { } secret)
+        if (opening.Plan.Kind != CeremonyKind.Refresh || opening.Key?.Material is not Share { Secret: { } secret })
             return default(Done);
         if (!secret.TryTake(out var taken))
             return new Refusal(RefusalCode.StateConflict, "the share is just being replaced");
@@ -320,7 +320,7 @@ internal sealed partial class LiveDealing : LiveCeremony
             return;
         if (
             !state.Keys.Find(Plan.Key).Is(out var key, out _)
-            || key.Shared is not { State: ShareState.Held, Secret: { } secret } part
+            || key.Material is not Share { State: ShareState.Held, Secret: { } secret } part
             || part.VersionHash != Plan.Version
         )
             return;

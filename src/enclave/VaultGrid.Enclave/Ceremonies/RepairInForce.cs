@@ -6,15 +6,17 @@ namespace VaultGrid.Enclave;
 /// <summary>The version in force of a key, for a repair of one of its shares.</summary>
 internal sealed class RepairInForce(VaultKey key) : RepairSubject
 {
-    public override SharedKey Key => key.Shared!.Key;
+    private Share InForce => (Share)key.Material;
 
-    public override IReadOnlyList<KeyHolder> Holders => key.Shared!.Holders;
+    public override SharedKey Key => InForce.Key;
 
-    public override CertifiedVersion? Certified => key.Shared!.Certified;
+    public override IReadOnlyList<KeyHolder> Holders => InForce.Holders;
+
+    public override CertifiedVersion? Certified => InForce.Certified;
 
     public override Outcome<RepairHelper> Help(RepairSession session, IStatementSigner signer)
     {
-        if (key.Shared!.Secret is not { } secret || !secret.TryTake(out var lease))
+        if (InForce.Secret is not { } secret || !secret.TryTake(out var lease))
             return new Refusal(RefusalCode.StateConflict, "the share is just being replaced");
         using (lease)
             return RepairHelper.Start(session, lease.Value.Share, signer);

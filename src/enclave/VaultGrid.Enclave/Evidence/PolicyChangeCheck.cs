@@ -87,7 +87,13 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
     // Any cluster that holds the key may have carried the change out. Shared keys move, so their clusters are not those of today.
     private Outcome<Done> Approved(Change change, KeyPolicy under, BirthRecord birth, VaultState state)
     {
-        var verified = records.Verify(change.Record, change.Document, under, state, ofAnyCluster: birth.Kind != KeyKind.Bip32);
+        var verified = records.Verify(
+            change.Record,
+            change.Document,
+            under,
+            state,
+            ofAnyCluster: birth.Kind.Custody() != KeyCustody.Copied
+        );
         if (!verified.Is(out var witness, out var refusal))
             return refusal;
         return birth.Kind.IsShared() || (witness.Cluster is { } cluster && change.Request.IsFor(cluster))

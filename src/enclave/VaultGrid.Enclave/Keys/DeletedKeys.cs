@@ -5,7 +5,7 @@ namespace VaultGrid.Enclave;
 /// <summary>
 /// Keys of this cluster, dealt ones too, that administrators had destroyed: of each what approved it, with the key's birth record as its
 /// document. Their names stay taken, and no copy, backup or repeated request brings one back. Shared keys remember it themselves
-/// (<see cref="SharedPart"/>). Immutable.
+/// (<see cref="Share"/>). Immutable.
 /// </summary>
 internal sealed class DeletedKeys
 {

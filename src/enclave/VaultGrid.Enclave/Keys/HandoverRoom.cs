@@ -21,7 +21,7 @@ internal static class HandoverRoom
     /// <param name="key">The key after the change.</param>
     public static Outcome<Done> Check(KeyPolicy before, VaultKey key)
     {
-        if (key.Shared is null || PolicyHistory.HaveSameQuorum(before, key.Policies.Current))
+        if (key.Material is not Share || PolicyHistory.HaveSameQuorum(before, key.Policies.Current))
             return default(Done);
         var changes = key.Evidence.Changes;
         var isSmall = changes[^1].Document.Length <= SmallPolicy;

@@ -18,7 +18,7 @@ internal sealed class KeyBackups(EnclaveClock clock, Standing standing, RequestC
             return refusal;
         if (!state.Keys.Find(request.Key).Is(out var key, out refusal))
             return refusal;
-        if (key.Shared is not null)
+        if (key.Material is not ClusterSecret material)
             return new Refusal(
                 RefusalCode.InputUnsupported,
                 $"no node has '{key.Birth.KeyId}': its shares are backed up, one for each holder"
@@ -37,15 +37,15 @@ internal sealed class KeyBackups(EnclaveClock clock, Standing standing, RequestC
             return refusal;
         if (!sealing.Administrators(certificates, policy, state).Is(out var administrators, out refusal))
             return refusal;
-        if (!Seal(key, administrators, state).Is(out var backup, out refusal))
+        if (!Seal(key, material, administrators, state).Is(out var backup, out refusal))
             return refusal;
         var signed = new SignedStatement(backup, state.Certificate!.Der, state.Identity!.Key!.Sign(backup));
         return new Step<Performed>(state, new Performed.KeyBackedUp(signed), Note: AuditNote.Of(document, call.Approvals));
     }
 
-    private Outcome<byte[]> Seal(VaultKey key, List<CertificateKey> administrators, VaultState state)
+    private Outcome<byte[]> Seal(VaultKey key, ClusterSecret material, List<CertificateKey> administrators, VaultState state)
     {
-        if (!key.Seed.TryTake(out var secret))
+        if (!material.Secret.TryTake(out var secret))
             return new Refusal(RefusalCode.KeyUnknown, $"the key '{key.Birth.KeyId}' was destroyed");
         using (secret)
         {

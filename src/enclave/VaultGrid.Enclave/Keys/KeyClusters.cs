@@ -6,16 +6,7 @@ internal static class KeyClusters
     /// <summary>Checks that a request names exactly these; <c>request.cluster</c>.</summary>
     public static Outcome<Done> Check(Request request, VaultKey key)
     {
-        var holders = (key.Threshold, key.Shared) switch
-        {
-            ({ } dealt, _) => ClusterSet.Of(dealt.Statement.Table.Clusters),
-            (_, { } shared)
-                when ClusterSet.TryCreate(
-                    shared.Holders.Select(holder => holder.Node.Cluster).Distinct().OrderBy(cluster => cluster.Number),
-                    out var several
-                ) => several,
-            _ => null,
-        };
+        var holders = key.Material.Clusters;
         return Equals(request.Clusters, holders)
             ? default(Done)
             : new Refusal(

@@ -14,7 +14,8 @@ internal sealed class KeyDeletion(Standing standing, RequestCheck requests, Reco
 {
     /// <summary>True for a key that is, or was, a cluster's and no shared one.</summary>
     public static bool Takes(DeleteKeyRequest request, VaultState state) =>
-        state.Deleted.Find(request.Key) is not null || (state.Keys.Find(request.Key).Is(out var key, out _) && key.Shared is null);
+        state.Deleted.Find(request.Key) is not null
+        || (state.Keys.Find(request.Key).Is(out var key, out _) && key.Material is ClusterSecret);
 
     /// <summary>
     /// Carries out what is approved now. A key that is gone already stays so: clusters that missed a deletion have it approved again, for
@@ -53,7 +54,7 @@ internal sealed class KeyDeletion(Standing standing, RequestCheck requests, Reco
         if (!BirthRecord.Parse(record.Document.Span).Is(out var birth, out var refusal))
             return refusal;
         var isJoint = request.Clusters is not null;
-        if (birth.Hash() != request.Key || birth.Kind != (isJoint ? KeyKind.ThresholdEcdsa : KeyKind.Bip32))
+        if (birth.Hash() != request.Key || birth.Kind.Custody() != (isJoint ? KeyCustody.Dealt : KeyCustody.Copied))
             return new Refusal(
                 RefusalCode.InputMalformed,
                 "the birth record beside a deletion is not that of the key that it names, or not of one that these clusters hold"

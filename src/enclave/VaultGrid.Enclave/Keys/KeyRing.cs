@@ -32,6 +32,9 @@ internal sealed class KeyRing
     public Outcome<VaultKey> Find(Hash256 hash) =>
         _byHash.TryGetValue(hash, out var key) ? key : new Refusal(RefusalCode.KeyUnknown, $"this enclave holds no key {hash}");
 
+    /// <summary>Finds a shared key that is not deleted, with its material; <c>key.unknown</c>.</summary>
+    public Outcome<(VaultKey Key, Share Share)> FindShared(Hash256 hash) => Find(hash).Then(key => key.AsShared());
+
     /// <summary>Finds a key by its name, or null.</summary>
     public VaultKey? Find(KeyId id) => _byName.GetValueOrDefault(id.ToString());
 
@@ -50,6 +53,19 @@ internal sealed class KeyRing
     /// <summary>The ring without a key; the same where it has none of this hash.</summary>
     public KeyRing Without(Hash256 hash) =>
         _byHash.TryGetValue(hash, out var key) ? new(_byName.Remove(key.Birth.KeyId.ToString()), _byHash.Remove(hash)) : this;
+
+    /// <summary>Destroys the secrets of all keys.</summary>
+    public void Destroy() => DestroyExcept(Empty);
+
+    /// <summary>Destroys the secrets that this ring has and the one that stays in force has not.</summary>
+    public void DestroyExcept(KeyRing kept)
+    {
+        foreach (var key in All)
+        {
+            if (!kept._byHash.TryGetValue(key.Hash, out var same) || !same.Material.HasSameSecret(key.Material))
+                key.Close();
+        }
+    }
 
     /// <summary>
     /// The key that this ring has and another one, which it was made of, has not; null where that is not all that tells them apart.

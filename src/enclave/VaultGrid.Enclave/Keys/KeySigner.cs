@@ -77,11 +77,11 @@ internal sealed class KeySigner(NodeCache nodes)
     public Outcome<EcdsaAnswer> SignDigest(VaultKey key, DerivationPath path, Hash256 digest) =>
         Use<EcdsaAnswer>(key, path, account => Sign(account, digest));
 
-    /// <summary>The extended public key at a path, as BIP-32 serialises it (78 bytes).</summary>
+    /// <summary>The extended public key at a path, of any key. A seed's comes from the cache.</summary>
     public Outcome<ExtendedPublicKey> ExtendedPublic(VaultKey key, DerivationPath path)
     {
-        if (key.Threshold is not null || key.Shared is not null)
-            return SharedAccounts.ExtendedPublic(key, path);
+        if (key.Material is not Seed)
+            return key.Material.PublicKeyAt(path);
         if (!nodes.Take(key, path).Is(out var lease, out var refusal))
             return refusal;
         using (lease)

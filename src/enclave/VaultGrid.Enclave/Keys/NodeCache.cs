@@ -14,17 +14,18 @@ internal sealed class NodeCache : IDisposable
     private readonly LinkedList<Entry> _byUse = [];
     private bool _closed;
 
-    /// <summary>The node at a path, derived or found; a lease that the caller gives back.</summary>
+    /// <summary>The node at a path of a copied key, derived or found; a lease that the caller gives back.</summary>
     public Outcome<Leased<ExtendedPrivateKey>.Lease> Take(VaultKey key, DerivationPath path)
     {
         if (TryFind((key.Hash, path), out var found))
             return found;
-        if (!Derive(key, path).Is(out var derived, out var refusal))
+        var seed = (Seed)key.Material;
+        if (!seed.Derive(path).Is(out var derived, out var refusal))
             return refusal;
 
         var kept = new Leased<ExtendedPrivateKey>(derived);
         kept.TryTake(out var lease);
-        Keep(key, path, kept);
+        Keep((key.Hash, path), seed, kept);
         return lease;
     }
 
@@ -58,17 +59,6 @@ internal sealed class NodeCache : IDisposable
     /// <summary>Always the same text.</summary>
     public override string ToString() => "NodeCache(redacted)";
 
-    private static Outcome<ExtendedPrivateKey> Derive(VaultKey key, DerivationPath path)
-    {
-        if (!key.Seed.TryTake(out var seed))
-            return new Refusal(RefusalCode.PhaseRefused, "the key was destroyed");
-        using (seed)
-        {
-            using var root = ExtendedPrivateKey.FromSeed(seed.Value).Value;
-            return root.Derive(path);
-        }
-    }
-
     private bool TryFind((Hash256 Key, DerivationPath Path) name, out Leased<ExtendedPrivateKey>.Lease lease)
     {
         lock (_gate)
@@ -89,12 +79,11 @@ internal sealed class NodeCache : IDisposable
         return false;
     }
 
-    private void Keep(VaultKey key, DerivationPath path, Leased<ExtendedPrivateKey> node)
+    private void Keep((Hash256 Key, DerivationPath Path) name, Seed seed, Leased<ExtendedPrivateKey> node)
     {
-        var name = (key.Hash, path);
         lock (_gate)
         {
-            if (_closed || _entries.ContainsKey(name) || !IsOpen(key))
+            if (_closed || _entries.ContainsKey(name) || !IsOpen(seed))
             {
                 // Another thread derived it meanwhile, or the key is destroyed: this one ends with its lease.
                 node.Close();
@@ -112,10 +101,10 @@ internal sealed class NodeCache : IDisposable
     }
 
     // A key is closed before what was derived from it is forgotten, so that nothing of it is kept afterwards.
-    private static bool IsOpen(VaultKey key)
+    private static bool IsOpen(Seed seed)
     {
-        var isOpen = key.Seed.TryTake(out var seed);
-        seed.Dispose();
+        var isOpen = seed.Secret.TryTake(out var lease);
+        lease.Dispose();
         return isOpen;
     }
 

@@ -3,34 +3,20 @@ using System.Diagnostics;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// A key that this enclave holds: its evidence, its policies, its secret. Immutable; the secret is shared by all snapshots that have it.
+/// A key that this enclave holds: its evidence, its policies, its material. Immutable; the material is shared by all snapshots that have
+/// it.
 /// </summary>
 [DebuggerDisplay("VaultKey({Birth.KeyId}, redacted)")]
 internal sealed class VaultKey
 {
-    /// <summary>The version of the shares of keys that a dealer made.</summary>
-    public const uint ShareVersion = 1;
-
     private byte[]? _stored;
 
-    public VaultKey(
-        KeyEvidence evidence,
-        BirthRecord birth,
-        PolicyChain policies,
-        Leased<SecretBytes> seed,
-        ThresholdPart? threshold = null
-    )
+    public VaultKey(KeyEvidence evidence, BirthRecord birth, PolicyChain policies, KeyMaterial material)
     {
-        (Evidence, Birth, Policies, Seed, Threshold) = (evidence, birth, policies, seed, threshold);
+        (Evidence, Birth, Policies, Material) = (evidence, birth, policies, material);
         Hash = birth.Hash();
-        SecretLength = seed.TryTake(out var lease) ? lease.Value.Length : 0;
-        lease.Dispose();
         Held = new HeldKey(birth.KeyId, birth.Kind, Hash, birth.Fingerprint, policies.CurrentHash, policies.Current.Number);
     }
-
-    /// <summary>A key that nodes share.</summary>
-    public VaultKey(KeyEvidence evidence, BirthRecord birth, PolicyChain policies, SharedPart shared)
-        : this(evidence, birth, policies, Nothing()) => Shared = shared;
 
     /// <summary>The hash of the birth record: how requests name the key.</summary>
     public Hash256 Hash { get; }
@@ -44,32 +30,11 @@ internal sealed class VaultKey
     /// <summary>The key as a status tells it.</summary>
     public HeldKey Held { get; }
 
-    /// <summary>
-    /// What is stored and copied: the BIP-32 seed, 32 bytes; of a threshold key its manifest, T and P (<see cref="ThresholdPart"/>).
-    /// </summary>
-    [DebuggerBrowsable(DebuggerBrowsableState.Never)]
-    public Leased<SecretBytes> Seed { get; }
-
-    /// <summary>Bytes of it. A length is not secret.</summary>
-    public int SecretLength { get; }
-
-    /// <summary>A threshold key's part, ready for use; null for a key of this cluster alone.</summary>
-    public ThresholdPart? Threshold { get; }
-
-    /// <summary>
-    /// What this enclave has of a key that nodes share; null for every other key. Its share is not in <see cref="Seed"/>, and is never
-    /// copied.
-    /// </summary>
-    public SharedPart? Shared { get; }
-
-    /// <summary>False for a shared key that was deleted, or left to other holders: this enclave only remembers it.</summary>
-    public bool IsHeld => Shared is not { State: ShareState.Deleted or ShareState.Released };
+    /// <summary>What this enclave has of its secret.</summary>
+    public KeyMaterial Material { get; }
 
     /// <summary>How it is stored, encoded at the first call and the same bytes ever after: nothing of it changes.</summary>
     public byte[] Stored(Func<VaultKey, byte[]> encode) => _stored ??= encode(this);
-
-    /// <summary>The version of its shares.</summary>
-    public uint Version => Shared?.Number ?? ShareVersion;
 
     /// <summary>Takes a key as it was stored or copied: what the evidence names has to be what the secret leads to.</summary>
     /// <param name="evidence">The evidence, verified.</param>
@@ -83,40 +48,19 @@ internal sealed class VaultKey
         PolicyChain policies,
         SecretBytes secret,
         ClusterId cluster
-    )
-    {
-        var opened = birth.Kind switch
-        {
-            KeyKind.Bip32 => RootSeed.Fingerprint(secret).Then<(Hash256, ThresholdPart?)>(fingerprint => (fingerprint, null)),
-            KeyKind.ThresholdEcdsa => ThresholdPart
-                .Open(secret, evidence, cluster)
-                .Then<(Hash256, ThresholdPart?)>(part => (part.Fingerprint, part)),
-            _ => throw new InvalidOperationException("An unlisted kind of key."),
-        };
-        if (opened.Is(out var found, out var refusal))
-        {
-            var (fingerprint, part) = found;
-            if (fingerprint == birth.Fingerprint)
-                return new VaultKey(evidence, birth, policies, new Leased<SecretBytes>(secret), part);
-            part?.Close();
-            refusal = new Refusal(RefusalCode.InputMalformed, $"the secret of '{birth.KeyId}' isn't the one that its birth record names");
-        }
+    ) => ClusterSecret.Open(evidence, birth, secret, cluster).Then<VaultKey>(material => new VaultKey(evidence, birth, policies, material));
 
-        secret.Dispose();
-        return refusal;
-    }
+    /// <summary>The key with its material, where it is a shared key that is not deleted; <c>key.unknown</c>.</summary>
+    public Outcome<(VaultKey Key, Share Share)> AsShared() =>
+        Material is Share { State: not ShareState.Deleted } share
+            ? (this, share)
+            : new Refusal(RefusalCode.KeyUnknown, $"'{Birth.KeyId}' is no shared key, or was deleted");
 
-    /// <summary>No new uses; wiped when the last has ended.</summary>
-    public void Close()
-    {
-        Seed.Close();
-        Threshold?.Close();
-        Shared?.Close();
-    }
+    /// <inheritdoc cref="KeyMaterial.Destroy"/>
+    public void Close() => Material.Destroy();
 
     /// <summary>The same key under its next policies.</summary>
-    public VaultKey With(KeyEvidence evidence, PolicyChain policies) =>
-        Shared is { } shared ? new(evidence, Birth, policies, shared) : new(evidence, Birth, policies, Seed, Threshold);
+    public VaultKey With(KeyEvidence evidence, PolicyChain policies) => new(evidence, Birth, policies, Material);
 
     /// <summary>The same key after more changes of its policy, without those that it needn't keep.</summary>
     /// <param name="changes">The changes, verified.</param>
@@ -124,19 +68,12 @@ internal sealed class VaultKey
     public VaultKey After(IEnumerable<ApprovedRecord> changes, PolicyChain policies)
     {
         List<ApprovedRecord> all = [.. Evidence.Changes, .. changes];
-        var kept = PolicyHistory.Select(all, policies.All, isShared: Shared is not null);
+        var kept = PolicyHistory.Select(all, policies.All, isShared: Material is Share);
         return With(Evidence with { Changes = [.. kept.Select(index => all[index])] }, policies.Keeping(kept));
     }
 
     /// <summary>The same shared key, in another version or state.</summary>
-    public VaultKey With(SharedPart shared) => new(Evidence, Birth, Policies, shared);
-
-    private static Leased<SecretBytes> Nothing()
-    {
-        var none = new Leased<SecretBytes>(new SecretBytes(1));
-        none.Close();
-        return none;
-    }
+    public VaultKey With(Share shared) => new(Evidence, Birth, Policies, shared);
 
     /// <summary>Name only.</summary>
     public override string ToString() => $"VaultKey({Birth.KeyId}, redacted)";

@@ -41,23 +41,7 @@ internal static class LimitPart
         var from = now - limit.Window - News;
         if (state.Limits.Since(key.Hash) + limit.Window >= now)
             return UInt256.Zero;
-        if (key.Shared is { } shared)
-        {
-            var parameters = shared.Key.Parameters;
-            return shared.SteadySince > from ? UInt256.Zero : limit.Most.Divide((ulong)(parameters.Parties - parameters.Faulty), out _);
-        }
-
-        var nodes = MostNodes(history, from);
-        if (nodes == 0)
-            return UInt256.Zero;
-        if (key.Threshold is not { } dealt)
-            return limit.Most.Divide((ulong)nodes, out _);
-        var table = dealt.Statement.Table;
-
-        // Divided first, so that nothing overflows: at most t smallest units are lost.
-        return limit.Most.Divide((ulong)(table.Clusters.Count * nodes), out _).TryMultiply((ulong)table.Threshold, out var part)
-            ? part
-            : UInt256.Zero;
+        return key.Material.ShareOfLimit(limit.Most, MostNodes(history, from), from);
     }
 
     // 0 where this node wasn't a member all the time.

@@ -32,15 +32,13 @@ internal sealed class BlsSessions : ISessionProtocol
         RandomNumberGenerator random
     )
     {
-        if (key.Shared is not { } part || key.Birth.Kind != KeyKind.Bls)
-            return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no key of {Name}");
         if (header.ProtocolVersion != ProtocolVersion)
             return new Refusal(RefusalCode.InputUnsupported, $"this enclave runs version {ProtocolVersion} of {Name}");
         if (approved is null)
             return new Refusal(RefusalCode.SessionMismatch, "there is nothing to prepare for a signature without nonces");
         if (approved.Path.Depth > 0)
             return new Refusal(RefusalCode.InputUnsupported, "a shared BLS key has no children");
-        if (!Shareholders.Of(part, header).Is(out _, out var refusal))
+        if (!Shareholders.Of((Share)key.Material, header).Is(out _, out var refusal))
             return refusal;
         if (!Shareholders.Take(key, out var lease).Is(out _, out refusal))
             return refusal;

@@ -50,9 +50,9 @@ internal sealed class Duplication(
             return refusal;
         if (state.Keys.Find(join.KeyId) is not { } key)
             return new Refusal(RefusalCode.KeyUnknown, $"this enclave holds no key '{join.KeyId}'");
-        if (key.Shared is not null)
+        if (key.Material is not ClusterSecret material)
             return new Refusal(RefusalCode.InputUnsupported, $"the shares of '{join.KeyId}' are never copied: a lost one is repaired");
-        if (!key.Seed.TryTake(out var seed))
+        if (!material.Secret.TryTake(out var seed))
             return new Refusal(RefusalCode.KeyUnknown, $"the key '{join.KeyId}' was destroyed");
         using (seed)
         {

@@ -19,7 +19,7 @@ internal sealed class EcdsaSessions : ISessionProtocol
         RandomNumberGenerator random
     )
     {
-        if (key.Threshold is not { } part || !part.Share.TryTake(out var lease))
+        if (key.Material is not DealtShare dealt || !dealt.Share.TryTake(out var lease))
             return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no key of {Name}, or was destroyed");
         if (
             ThresholdEcdsaProtocol

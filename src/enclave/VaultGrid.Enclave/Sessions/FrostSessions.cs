@@ -19,8 +19,7 @@ internal sealed class FrostSessions : ISessionProtocol
         RandomNumberGenerator random
     )
     {
-        if (key.Shared is not { } part || key.Birth.Kind.Suite() is not { } suite)
-            return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no key of {Name}");
+        var (part, suite) = ((Share)key.Material, key.Birth.Kind.Suite()!);
         if (!Shareholders.Of(part, header).Is(out var holders, out var refusal))
             return refusal;
         if (!Shareholders.Take(key, out var lease).Is(out _, out refusal))

@@ -11,7 +11,12 @@ internal interface ISessionProtocol
     /// <summary>Its name in headers.</summary>
     string Name { get; }
 
-    /// <summary>Opens this enclave's part with a key of the protocol's kind.</summary>
+    /// <summary>
+    /// Whether it runs with a kind of key. A protocol that doesn't sign, and so is in no row of <see cref="KeyKinds"/>, says so here.
+    /// </summary>
+    bool Accepts(KeyKind kind) => kind.Protocol() == Name;
+
+    /// <summary>Opens this enclave's part with a key that it <see cref="Accepts"/>.</summary>
     /// <param name="key">The key that the header names.</param>
     /// <param name="header">The session, checked.</param>
     /// <param name="place">This enclave's place.</param>

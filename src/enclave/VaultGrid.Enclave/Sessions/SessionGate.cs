@@ -1,4 +1,3 @@
-using VaultGrid.Protocols.Frost;
 using VaultGrid.Protocols.Sessions;
 
 namespace VaultGrid.Enclave;
@@ -9,6 +8,12 @@ namespace VaultGrid.Enclave;
 /// </summary>
 internal sealed class SessionGate(KnownPeers peers, SessionKeys sessions)
 {
+    // In these protocols each node has a share of its own, wherever it is. In the others a cluster has one, whichever node uses it.
+    private static readonly HashSet<string?> OfSharedKeys =
+    [
+        .. Enum.GetValues<KeyKind>().Where(KeyKinds.IsShared).Select(KeyKinds.Protocol),
+    ];
+
     /// <summary>Checks a plan that this enclave takes part in.</summary>
     /// <returns>
     /// Who takes part; <c>session.mismatch</c> where it does not fit, <c>session.unknown</c> where the own session key is gone.
@@ -42,7 +47,7 @@ internal sealed class SessionGate(KnownPeers peers, SessionKeys sessions)
             participants.Add(new Participant(peer.Peer.Node.Cluster.Number, peer.Peer.Node.Index, peer.StatementHash));
         }
 
-        if (AreShareholders(plan.Protocol))
+        if (OfSharedKeys.Contains(plan.Protocol))
         {
             if (participants.Count is 0 or > HolderSet.Limit || known.DistinctBy(peer => peer.Node).Count() != known.Count)
                 return Mismatch("a session has different holders of the key");
@@ -61,9 +66,6 @@ internal sealed class SessionGate(KnownPeers peers, SessionKeys sessions)
             known
         );
     }
-
-    // Each node of these has a share of its own, wherever it is; of the others a cluster has one part, whichever node uses it.
-    private static bool AreShareholders(string protocol) => protocol is FrostProtocol.Name or BlsSessions.ProtocolName;
 
     private static Outcome<SessionSubject> Subject(SessionPlan plan) =>
         (plan.Purpose, plan.Subject.Length) switch

@@ -23,13 +23,13 @@ internal sealed class SessionModule : IEnclaveModule
             gate,
             new SessionApproval(services.Requests, services.Calls, rules, services.Audits),
             services.SessionKeys,
-            [new EcdsaSessions(), new FrostSessions(), new BlsSessions()],
+            Protocols(),
             witness
         );
         _aggregation = new SharedAggregation(services.Standing, gate);
         var vault = services.Vault;
         Filling = new NoiseFilling(
-            () => vault.State.Keys.All.Select(key => key.Threshold?.Share).OfType<Leased<OpenShare>>(),
+            () => vault.State.Keys.All.Select(key => key.Material).OfType<DealtShare>().Select(dealt => dealt.Share),
             () => vault.State.Keys,
             services.Peers.FillOne
         );
@@ -41,6 +41,9 @@ internal sealed class SessionModule : IEnclaveModule
 
     /// <summary>Uses idle time for what sessions will need.</summary>
     public NoiseFilling Filling { get; }
+
+    /// <summary>The protocols that sessions run.</summary>
+    public static ISessionProtocol[] Protocols() => [new EcdsaSessions(), new FrostSessions(), new BlsSessions()];
 
     /// <summary>Gives up all sessions of a key: its shares were replaced.</summary>
     public void EndOf(Hash256 key) => _table.EndOf(key);

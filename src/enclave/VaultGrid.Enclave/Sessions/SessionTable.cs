@@ -188,10 +188,10 @@ internal sealed class SessionTable(
             return new Refusal(RefusalCode.SessionMismatch, "only a prepared session takes a request later");
         if (!state.Keys.Find(header.Key).Is(out var key, out var refusal))
             return refusal;
-        return header.ShareVersion == key.Version ? key : LiveSession.Unknown(header.Session);
+        return header.ShareVersion == key.Material.Version ? key : LiveSession.Unknown(header.Session);
     }
 
-    // Order: key, its version, alarms, room, request and approvals; then the id is spent; then the protocol opens.
+    // Order: key, its version and kind, alarms, room, request and approvals; then the id is spent; then the protocol opens.
     private Outcome<LiveSession> Begin(OpenSessionCall call, SessionCast cast, CallContext context)
     {
         var (header, state) = (cast.Header, context.State);
@@ -199,10 +199,15 @@ internal sealed class SessionTable(
             return new Refusal(RefusalCode.InputUnsupported, $"this enclave does not run the protocol '{header.Protocol}'");
         if (!state.Keys.Find(header.Key).Is(out var key, out var refusal))
             return refusal;
-        if (header.ShareVersion != key.Version)
+        if (header.ShareVersion != key.Material.Version)
             return new Refusal(
                 RefusalCode.SessionMismatch,
-                $"'{key.Birth.KeyId}' has shares of version {key.Version}, not {header.ShareVersion}"
+                $"'{key.Birth.KeyId}' has shares of version {key.Material.Version}, not {header.ShareVersion}"
+            );
+        if (!protocol.Accepts(key.Birth.Kind))
+            return new Refusal(
+                RefusalCode.KeyUnknown,
+                $"'{key.Birth.KeyId}' is no key of {protocol.Name}: its kind is {key.Birth.Kind.Name()}"
             );
         if (state.Alarms.Blocks(key.Hash, cast.Others))
             return new Refusal(
@@ -257,7 +262,7 @@ internal sealed class SessionTable(
             Sweep(MostKept - Capacity);
 
         // Whoever ended the key's sessions since the state was looked at didn't see this one.
-        var isCurrent = context.State.Keys.Find(header.Key).Is(out var current, out _) && current.Version == header.ShareVersion;
+        var isCurrent = context.State.Keys.Find(header.Key).Is(out var current, out _) && current.Material.Version == header.ShareVersion;
         if (Volatile.Read(ref _disposed) != 0 || !isCurrent)
             Forget(opened);
         return opened;

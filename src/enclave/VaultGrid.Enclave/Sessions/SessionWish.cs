@@ -50,7 +50,7 @@ internal sealed record SessionWish(SigningSubject Subject, SigningAlgorithm Algo
         if (Subject is not SigningSubject.Document subject)
             return Whole(key).Then<SessionReading>(message => new SessionReading(message, null));
         var policy = key.Policies.Current;
-        Outcome<ExtendedPublicKey> AccountAt(DerivationPath path) => SharedAccounts.ExtendedPublic(key, path);
+        Outcome<ExtendedPublicKey> AccountAt(DerivationPath path) => key.Material.PublicKeyAt(path);
         return (Request?.Read(Document, policy, AccountAt) ?? SubjectReading.Of(subject, Path, Document, policy, AccountAt)).Then(reading =>
             Part(reading, key).Then<SessionReading>(message => new SessionReading(message, reading))
         );
@@ -80,7 +80,7 @@ internal sealed record SessionWish(SigningSubject Subject, SigningAlgorithm Algo
 
     private Outcome<ApprovedMessage> Whole(VaultKey key)
     {
-        if (key.Threshold is not null)
+        if (key.Birth.Kind.Signs(SigningAlgorithm.EcdsaSecp256k1))
             return KeySigner.DigestOf(Subject).Then<ApprovedMessage>(digest => new ApprovedMessage(Hash, digest.AsSpan(), Path));
         return Subject is SigningSubject.Message message && message.Algorithm == key.Birth.Kind.Algorithm()
             ? new ApprovedMessage(Hash, message.Bytes.Span, Path, message.Tweak?.ToString() ?? "")
@@ -95,12 +95,12 @@ internal sealed record SessionWish(SigningSubject Subject, SigningAlgorithm Algo
                 $"what is asked takes {reading.Parts.Length} signatures, and the session is for number {Number}, counted from 0"
             );
         var part = reading.Parts[Number];
-        var signs = part.Tweak is null ? KeyKind.ThresholdEcdsa : KeyKind.Taproot;
-        return key.Birth.Kind == signs
+        var needed = part.Tweak is null ? SigningAlgorithm.EcdsaSecp256k1 : SigningAlgorithm.Taproot;
+        return key.Birth.Kind.Signs(needed)
             ? new ApprovedMessage(Hash, part.Digest.AsSpan(), part.Path, part.Tweak?.ToString() ?? "")
             : new Refusal(
                 RefusalCode.PolicyAlgorithm,
-                $"a key of kind {key.Birth.Kind.Name()} does not sign for {part.Path}: that takes one of kind {signs.Name()}"
+                $"a key of kind {key.Birth.Kind.Name()} does not sign for {part.Path}: that takes one that signs with {needed.Name()}"
             );
     }
 }

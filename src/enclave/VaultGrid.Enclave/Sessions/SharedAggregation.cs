@@ -17,12 +17,11 @@ internal sealed class SharedAggregation(Standing standing, SessionGate gate)
     {
         if (!standing.Member(state).Is(out _, out var refusal))
             return refusal;
-        if (!state.Keys.Find(call.Plan.Key).Is(out var key, out refusal))
+        if (!state.Keys.FindShared(call.Plan.Key).Is(out var found, out refusal))
             return refusal;
-        if (key.Shared is not { State: not ShareState.Deleted } part)
-            return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key, or was deleted");
-        if (call.Plan.ShareVersion != part.Number)
-            return Mismatch($"'{key.Birth.KeyId}' has shares of version {part.Number}, not {call.Plan.ShareVersion}");
+        var (key, part) = found;
+        if (call.Plan.ShareVersion != part.Version)
+            return Mismatch($"'{key.Birth.KeyId}' has shares of version {part.Version}, not {call.Plan.ShareVersion}");
         if (!gate.Header(call.Plan, state).Is(out var known, out refusal))
             return refusal;
         if (!Shareholders.Of(part, known.Header).Is(out var holders, out refusal))
@@ -36,7 +35,13 @@ internal sealed class SharedAggregation(Standing standing, SessionGate gate)
         var outcome = known.Header.Protocol switch
         {
             FrostProtocol.Name when key.Birth.Kind.Suite() is { } suite => Frost(suite, part.Key, message, messages, holders, known.Peers),
-            BlsSessions.ProtocolName when key.Birth.Kind == KeyKind.Bls => Bls(part.Key, message, messages, holders, known.Peers),
+            BlsSessions.ProtocolName when key.Birth.Kind.Protocol() == BlsSessions.ProtocolName => Bls(
+                part.Key,
+                message,
+                messages,
+                holders,
+                known.Peers
+            ),
             _ => Mismatch("a key of this kind is not used in sessions of this protocol"),
         };
 

@@ -7,7 +7,7 @@ namespace VaultGrid.Enclave;
 internal static class Shareholders
 {
     /// <summary>The index of each participant's share; <c>session.mismatch</c> for who holds none.</summary>
-    public static Outcome<PartyIndex[]> Of(SharedPart part, SessionHeader header)
+    public static Outcome<PartyIndex[]> Of(Share part, SessionHeader header)
     {
         var indices = new PartyIndex[header.Participants.Count];
         for (var i = 0; i < indices.Length; i++)
@@ -31,7 +31,7 @@ internal static class Shareholders
     public static Outcome<Done> Take(VaultKey key, out Leased<OpenSharedShare>.Lease lease)
     {
         lease = default;
-        return key.Shared?.Secret is { } secret && secret.TryTake(out lease)
+        return key.Material is Share { Secret: { } secret } && secret.TryTake(out lease)
             ? default(Done)
             : new Refusal(RefusalCode.StateConflict, $"this enclave has no share of the version of '{key.Birth.KeyId}' that is in force");
     }

@@ -25,7 +25,7 @@ internal sealed class DiseUse(Standing standing, CallGate calls)
             return new Refusal(RefusalCode.CallDenied, "the call is no evaluation with a key");
         if (!state.Keys.Find(target.Birth).Is(out var key, out refusal))
             return refusal;
-        if (key.Birth.Kind != KeyKind.Dise || key.Shared is not { } part)
+        if (!key.Birth.Kind.Operations().HasFlag(KeyOperations.Encrypt) || key.Material is not Share part)
             return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no DiSE key");
         if (!DiseInput.Parse(call.Input.Span).Is(out var input, out refusal))
             return refusal;
@@ -46,8 +46,8 @@ internal sealed class DiseUse(Standing standing, CallGate calls)
                 return new Refusal(RefusalCode.CallDenied, $"{caller} encrypts under its own identity, not under another");
             using var evaluation = DiseEvaluation.Of(lease.Value.Share, input);
             using var secret = evaluation.ToSecret();
-            var header = EvaluateAnswer.Header(call.Call.Body.Span, part.VersionHash, part.Share);
-            var answer = new EvaluateAnswer(part.VersionHash, part.Share, SealedBox.Seal(admitted.AnswerKey, header, header, secret));
+            var header = EvaluateAnswer.Header(call.Call.Body.Span, part.VersionHash, part.Index);
+            var answer = new EvaluateAnswer(part.VersionHash, part.Index, SealedBox.Seal(admitted.AnswerKey, header, header, secret));
             var action = body.Action == KeyCallRules.Encrypt ? EncryptAction : DecryptAction;
             return (
                 answer,

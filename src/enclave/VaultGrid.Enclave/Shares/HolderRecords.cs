@@ -12,7 +12,7 @@ internal sealed class HolderRecords(RecordCheck records)
     /// <param name="part">What this enclave has of the key.</param>
     /// <param name="state">Administrators and authorities.</param>
     /// <returns>The record of one of them; <c>approval.quorum</c>.</returns>
-    public Outcome<ApprovedRecord> Check(RequestDocument document, PerformCall call, SharedPart part, VaultState state)
+    public Outcome<ApprovedRecord> Check(RequestDocument document, PerformCall call, Share part, VaultState state)
     {
         if (!CarriedOut.Read(call).Is(out var brought, out var refusal))
             return refusal;

@@ -28,8 +28,8 @@ internal sealed class ShareActions(
     {
         if (!Decided(document, request.Key, call, state).Is(out var decided, out var refusal))
             return refusal;
-        var (key, record) = decided;
-        var holder = key.Shared!.Holders.FirstOrDefault(holder => holder.Node == request.Node);
+        var (key, part, record) = decided;
+        var holder = part.Holders.FirstOrDefault(holder => holder.Node == request.Node);
         if (holder is null)
             return new Refusal(RefusalCode.NodeForeign, $"{request.Node} holds no share of '{key.Birth.KeyId}'");
         if (holder.Device != request.Replaces && holder.Device != request.Device)
@@ -39,7 +39,7 @@ internal sealed class ShareActions(
             );
         if (request.Node == state.Node && state.Identity!.KeyHash != request.Device)
             return new Refusal(RefusalCode.NodeForeign, "the request means another device than this one");
-        var next = key.With(key.Shared.WithDevice(new KeyHolder(request.Node, request.Device), state.Node, record));
+        var next = key.With(part.WithDevice(new KeyHolder(request.Node, request.Device), state.Node, record));
         return new Step<Performed>(state with { Keys = state.Keys.With(next) }, new Performed.Recorded(record), () =>
             endSessions(key.Hash)
         );
@@ -49,10 +49,9 @@ internal sealed class ShareActions(
     {
         if (!Decided(document, request.Key, call, state).Is(out var decided, out var refusal))
             return refusal;
-        var (key, record) = decided;
+        var (key, part, record) = decided;
         if (call.Document.IsEmpty && request.Replaces != key.Policies.CurrentHash)
             return new Refusal(RefusalCode.StateConflict, "the request names another policy than the one in force");
-        var part = key.Shared!;
         return new Step<Performed>(
             state with
             {
@@ -61,7 +60,7 @@ internal sealed class ShareActions(
             new Performed.Recorded(record),
             () =>
             {
-                part.Close();
+                part.Destroy();
                 endSessions(key.Hash);
             }
         );
@@ -73,28 +72,29 @@ internal sealed class ShareActions(
             return refusal;
         if (!requests.Approved(document, call.Approvals, state.Admins!, state).Is(out _, out refusal))
             return refusal;
-        if (!Find(request.Key, state).Is(out var key, out refusal))
+        if (!state.Keys.FindShared(request.Key).Is(out var found, out refusal))
             return refusal;
+        var (key, part) = found;
         if (request.Node != state.Node)
             return new Refusal(RefusalCode.NodeForeign, $"the request is for {request.Node}, this is {state.Node}");
-        if (request.Replaces != key.Shared!.VersionHash)
+        if (request.Replaces != part.VersionHash)
             return new Refusal(RefusalCode.StateConflict, "a share is restored of the version in force, and the request names another");
-        if (key.Shared.State != ShareState.Missing)
+        if (part.State != ShareState.Missing)
             return new Refusal(RefusalCode.StateConflict, "this enclave misses no share of the key");
-        if (!restoring.Open(request, call.Document.Span, key, state).Is(out var share, out refusal))
+        if (!restoring.Open(request, call.Document.Span, part, state).Is(out var share, out refusal))
             return refusal;
         var record = records.Make(call, default, state);
         return new Step<Performed>(
             state with
             {
-                Keys = state.Keys.With(key.With(key.Shared.WithShare(share, key.Birth.Kind, record))),
+                Keys = state.Keys.With(key.With(part.WithShare(share, record))),
             },
             new Performed.Recorded(record)
         );
     }
 
     // Approved now, or carried out by others when it was.
-    private Outcome<(VaultKey Key, ApprovedRecord Record)> Decided(
+    private Outcome<(VaultKey Key, Share Part, ApprovedRecord Record)> Decided(
         RequestDocument document,
         Hash256 name,
         PerformCall call,
@@ -105,19 +105,11 @@ internal sealed class ShareActions(
             return refusal;
         if (call.Document.IsEmpty && !requests.Approved(document, call.Approvals, state.Admins!, state).Is(out _, out refusal))
             return refusal;
-        if (!Find(name, state).Is(out var key, out refusal))
+        if (!state.Keys.FindShared(name).Is(out var found, out refusal))
             return refusal;
+        var (key, part) = found;
         if (call.Document.IsEmpty)
-            return (key, records.Make(call, default, state));
-        return others.Check(document, call, key.Shared!, state).Is(out var record, out refusal) ? (key, record) : refusal;
-    }
-
-    private static Outcome<VaultKey> Find(Hash256 name, VaultState state)
-    {
-        if (!state.Keys.Find(name).Is(out var key, out var refusal))
-            return refusal;
-        return key.Shared is { State: not ShareState.Deleted }
-            ? key
-            : new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key, or was deleted");
+            return (key, part, records.Make(call, default, state));
+        return others.Check(document, call, part, state).Is(out var record, out refusal) ? (key, part, record) : refusal;
     }
 }

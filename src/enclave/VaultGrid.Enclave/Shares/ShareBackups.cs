@@ -10,7 +10,7 @@ internal sealed class ShareBackups(Standing standing, BackupSealing sealing)
             return refusal;
         if (!state.Keys.Find(call.Key).Is(out var key, out refusal))
             return refusal;
-        if (key.Shared is not { } part)
+        if (key.Material is not Share part)
             return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key");
         if (!sealing.Administrators(call.Administrators, key.Policies.Current, state).Is(out var administrators, out refusal))
             return refusal;
@@ -24,9 +24,9 @@ internal sealed class ShareBackups(Standing standing, BackupSealing sealing)
                 share,
                 quorum,
                 administrators,
-                ShareBackup.Header(part.Certified.Version, state.Node, part.Share)
+                ShareBackup.Header(part.Certified.Version, state.Node, part.Index)
             );
-            var backup = new ShareBackup(state.Node, part.Share, part.Certified, (byte)quorum, pieces, box).ToBytes();
+            var backup = new ShareBackup(state.Node, part.Index, part.Certified, (byte)quorum, pieces, box).ToBytes();
             return new SignedStatement(backup, state.Certificate!.Der, state.Identity!.Key!.Sign(backup));
         }
     }

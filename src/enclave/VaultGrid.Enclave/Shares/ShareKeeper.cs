@@ -28,8 +28,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
         context.Change<KeyEvidence>(state =>
         {
             var name = $"{birth.KeyId} version {certified.Version.Number}";
-            SharedPart Part(SharedPart? before) =>
-                SharedPart.Of(certified, share.Key, birth.Kind, Self(state), share.Clone(), clock.NowInSeconds, before);
+            Share Part(Share? before) => Share.Of(certified, share.Key, birth.Kind, Self(state), share.Clone(), clock.NowInSeconds, before);
             if (opening.Plan.Kind != CeremonyKind.Generate && state.Keys.Find(opening.Plan.Key).Is(out var known, out _))
                 return Follows(known, certified).Is(out var before, out var conflict)
                     ? Step(known.With(Part(before)), state, before, name)
@@ -54,9 +53,12 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
         {
             if (!state.Keys.Find(key.Hash).Is(out var known, out var refusal))
                 return refusal;
-            if (known.Shared is not { State: not ShareState.Deleted } before || before.VersionHash != key.Shared!.VersionHash)
+            if (
+                known.Material is not Share { State: not ShareState.Deleted } before
+                || before.VersionHash != ((Share)key.Material).VersionHash
+            )
                 return new Refusal(RefusalCode.StateConflict, $"another version of '{known.Birth.KeyId}' came into force meanwhile");
-            var part = SharedPart.Of(certified, version, key.Birth.Kind, Self(state), null, clock.NowInSeconds, before);
+            var part = Share.Of(certified, version, key.Birth.Kind, Self(state), null, clock.NowInSeconds, before);
             var step = Step(known.With(part), state, before, $"{key.Birth.KeyId} version {certified.Version.Number} learned");
             return new Step<Done>(step.Next, default, step.After, step.Note);
         });
@@ -101,7 +103,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
         {
             if (!Births.Room(birth.KeyId, state).Is(out _, out var refusal))
                 return refusal;
-            var part = SharedPart.Of(certified, version, birth.Kind, Self(state), null, clock.NowInSeconds);
+            var part = Share.Of(certified, version, birth.Kind, Self(state), null, clock.NowInSeconds);
             var step = Step(
                 new VaultKey(evidence, birth, policies, part),
                 state,
@@ -117,16 +119,16 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
         {
             if (!state.Keys.Find(key).Is(out var known, out var refusal))
                 return refusal;
-            if (known.Shared is not { State: ShareState.Missing } part || !part.Key.Equals(share.Key))
+            if (known.Material is not Share { State: ShareState.Missing } part || !part.Key.Equals(share.Key))
                 return new Refusal(RefusalCode.StateConflict, "another version came into force while the share was repaired");
-            var next = known.With(part.WithShare(share.Clone(), known.Birth.Kind, null));
+            var next = known.With(part.WithShare(share.Clone(), null));
             return new Step<Done>(
                 state with
                 {
                     Keys = state.Keys.With(next),
                 },
                 default,
-                Note: new AuditNote(RepairAction) { Key = key, Subject = $"{known.Birth.KeyId} version {part.Number}" }
+                Note: new AuditNote(RepairAction) { Key = key, Subject = $"{known.Birth.KeyId} version {part.Version}" }
             );
         });
 
@@ -138,12 +140,12 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
 
     private static KeyHolder Self(VaultState state) => new(state.Node, state.Identity!.KeyHash);
 
-    private static Outcome<SharedPart> Follows(VaultKey known, CertifiedVersion certified) =>
-        known.Shared is { State: not ShareState.Deleted } old && old.VersionHash == certified.Version.Previous
+    private static Outcome<Share> Follows(VaultKey known, CertifiedVersion certified) =>
+        known.Material is Share { State: not ShareState.Deleted } old && old.VersionHash == certified.Version.Previous
             ? old
             : new Refusal(RefusalCode.StateConflict, $"the version does not follow the one of '{known.Birth.KeyId}' that is in force here");
 
-    private Step<KeyEvidence> Step(VaultKey key, VaultState state, SharedPart? old, string name) =>
+    private Step<KeyEvidence> Step(VaultKey key, VaultState state, Share? old, string name) =>
         new(
             state with
             {
@@ -155,7 +157,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
                 // Of a new key there are no sessions to be looked for among thousands.
                 if (old is null)
                     return;
-                old.Close();
+                old.Destroy();
                 endSessions(key.Hash);
             },
             new AuditNote(VersionAction) { Key = key.Hash, Subject = name }

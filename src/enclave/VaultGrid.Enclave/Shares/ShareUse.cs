@@ -18,13 +18,13 @@ internal sealed class ShareUse(
             return refusal;
         if (!state.Keys.Find(call.Key).Is(out var key, out refusal))
             return refusal;
-        if (key.Shared is not { } part)
+        if (key.Material is not Share part)
             return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key");
         var statement = new ShareStatement(
             state.Node,
             clock.NowInSeconds,
             part.Certified,
-            part.Share,
+            part.Index,
             part.State,
             part.State != ShareState.Deleted && ceremonies.IsDue(key)
         ).ToBytes();
@@ -53,8 +53,9 @@ internal sealed class ShareUse(
 
         if (!state.Keys.Find(version.Key).Is(out var key, out refusal))
             return call.Evidence is { } brought ? Add(call, brought, state, context) : refusal;
-        if (key.Shared is not { State: not ShareState.Deleted } part)
-            return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key, or was deleted");
+        if (!key.AsShared().Is(out var found, out refusal))
+            return refusal;
+        var part = found.Share;
         if (call.Evidence is { } told && IsAhead(told, key))
         {
             if (!evidence.Verify(told, state).Is(out var verified, out refusal))
@@ -63,7 +64,7 @@ internal sealed class ShareUse(
                 return refusal;
         }
 
-        if (version.Number <= part.Number)
+        if (version.Number <= part.Version)
             return default(Done);
         if (!evidence.Verify(call.Certified, key.Birth, state).Is(out var shared, out refusal))
             return refusal;
@@ -94,16 +95,16 @@ internal sealed class ShareUse(
 
     // More voters that this enclave knows as holders than can lie: whoever is honest among them has checked who holds the version and who
     // approved that, however long ago it was, and every version in between, whose votes may have run out by now.
-    private bool IsVouchedFor(CertifiedVersion certified, SharedPart part, VaultState state) =>
+    private bool IsVouchedFor(CertifiedVersion certified, Share part, VaultState state) =>
         evidence.Voters(certified, state).Count(voter => part.Holders.Contains(voter)) > part.Key.Parameters.Faulty;
 
     // Where too few of them stay there is the request: other holders are what administrators approved for the version that they replace.
-    private Outcome<Done> Follows(LearnVersionCall call, VaultKey key, SharedPart part, VaultState state)
+    private Outcome<Done> Follows(LearnVersionCall call, VaultKey key, Share part, VaultState state)
     {
         if (call.Certified.Version.Previous != part.VersionHash)
             return new Refusal(
                 RefusalCode.StateStale,
-                $"version {call.Certified.Version.Number} does not follow version {part.Number} of '{key.Birth.KeyId}', and too few known holders vouch for it: those in between come first"
+                $"version {call.Certified.Version.Number} does not follow version {part.Version} of '{key.Birth.KeyId}', and too few known holders vouch for it: those in between come first"
             );
         var missing = new Refusal(
             RefusalCode.SessionMismatch,

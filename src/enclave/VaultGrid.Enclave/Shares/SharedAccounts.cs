@@ -21,14 +21,4 @@ internal static class SharedAccounts
             return new Refusal(RefusalCode.InputMalformed, "the tweak is none");
         return tweak.IsOutput ? account.TaprootOutput(tweak.MerkleRoot) : account;
     }
-
-    /// <summary>The extended public key at a path, for keys of several holders on secp256k1: they have no hardened children.</summary>
-    public static Outcome<ExtendedPublicKey> ExtendedPublic(VaultKey key, DerivationPath path)
-    {
-        if (key.Threshold is { } part)
-            return part.Statement.ExtendedPublicKey.Derive([.. path.Steps]);
-        return key.Shared is { Key.ExtendedPublicKey: { } root }
-            ? root.Derive([.. path.Steps])
-            : new Refusal(RefusalCode.InputUnsupported, $"a key of kind {key.Birth.Kind.Name()} has no extended public keys");
-    }
 }

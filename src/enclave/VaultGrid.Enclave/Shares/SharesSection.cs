@@ -17,7 +17,7 @@ internal static class SharesSection
     {
         List<ReadOnlyMemory<byte>> pieces =
         [
-            .. state.Keys.All.Where(key => key.Shared is not null).Select(key => (ReadOnlyMemory<byte>)Encoded(key)),
+            .. state.Keys.All.Where(key => key.Material is Share).Select(key => (ReadOnlyMemory<byte>)Encoded(key)),
         ];
         if (pieces.Count > 0)
             pieces.Insert(0, new WireWriter().U8(Version).U32((uint)pieces.Count).ToArray());
@@ -62,12 +62,12 @@ internal static class SharesSection
 
     private static byte[] Encode(VaultKey key)
     {
-        var (writer, part) = (new WireWriter(), key.Shared!);
+        var (writer, part) = (new WireWriter(), (Share)key.Material);
         KeyEvidence.Write(writer, key.Evidence);
         CertifiedVersion.Write(writer, part.Certified);
         writer
             .List(part.Holders, KeyHolder.Write)
-            .U8(part.Share)
+            .U8(part.Index)
             .U8((byte)part.State)
             .Time(part.Since)
             .List(part.Records, ApprovedRecord.Write);
@@ -88,13 +88,13 @@ internal static class SharesSection
         KeyShare? share = null;
         if (stored.State == ShareState.Held)
         {
-            if (!secrets.Share(birth).Is(out var secret, out refusal))
+            if (!secrets.Take(birth).Is(out var secret, out refusal))
                 return refusal;
             if (!KeyShare.Of(new PartyIndex(Math.Max((byte)1, stored.Share)), key, secret).Is(out share, out refusal))
                 return refusal;
         }
 
-        var part = SharedPart.Stored(
+        var part = Share.Stored(
             stored.Certified,
             key,
             birth.Kind,

@@ -97,9 +97,9 @@ internal sealed partial class SealedVault : IDisposable
                 // Nor does a held enclave learn while its restoration waits: that takes effect as it was written, and the news would be
                 // forgotten.
                 if (waiting is not null && (step.Next.IsHeld ? !_files.IsSame(step.Next, _state) : IsStep(step.Next)))
-                    return Waits();
+                    return Dropped(step.Next, Waits());
                 if (!TryKeep(step.Next, step.Note, step.After, call?.Entries))
-                    return Broken();
+                    return Dropped(step.Next, Broken());
 
                 // It takes effect, and is cleaned up after, once its witnesses have said so.
                 if (!ReferenceEquals(_step, waiting))
@@ -169,10 +169,8 @@ internal sealed partial class SealedVault : IDisposable
         {
             _broken = true;
             _trail?.Dispose();
-            foreach (var key in _state.Keys.All)
-                key.Close();
-            foreach (var key in _step?.Next.Keys.All ?? [])
-                key.Close();
+            _state.Keys.Destroy();
+            _step?.Next.Keys.Destroy();
             foreach (var wrap in _state.WrapKeys)
                 wrap.Scalar.Close();
             _state.Chains.Close();
@@ -189,6 +187,13 @@ internal sealed partial class SealedVault : IDisposable
 
     private static Refusal Broken() =>
         new(RefusalCode.EnclaveFault, "the store could not be written; the enclave answers nothing until it is started again");
+
+    // Nobody else has the seed or share that a refused step brought.
+    private Refusal Dropped(VaultState next, Refusal why)
+    {
+        next.Keys.DestroyExcept(_state.Keys);
+        return why;
+    }
 
     private bool TryKeep(VaultState next, AuditNote? note = null, Action? after = null, CallEntries? call = null)
     {

@@ -27,11 +27,11 @@ internal static class StoreFormat
     {
         if (state.Keys.All.Any(key => key.Policies.HasGaps))
             return Gaps;
-        if (state.Keys.All.Any(key => key.Shared is not null))
+        if (state.Keys.All.Any(key => key.Material is Share))
             return Steps;
         if (NeedsSections(state))
             return Sections;
-        return state.WrapKeys.Length > 0 || !state.Alarms.IsEmpty || state.Keys.All.Any(key => key.Threshold is not null) ? 2u : 1u;
+        return state.WrapKeys.Length > 0 || !state.Alarms.IsEmpty || state.Keys.All.Any(key => key.Material is DealtShare) ? 2u : 1u;
     }
 
     // Every section that formats 1 and 2 don't know is named here.

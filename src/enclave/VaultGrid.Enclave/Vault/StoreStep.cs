@@ -19,7 +19,7 @@ internal static class StoreStep
         var added = ReferenceEquals(next.Keys, disk.Keys) ? null : next.Keys.AddedTo(disk.Keys);
         if (!IsSameBut(next with { Keys = disk.Keys, Version = disk.Version, TimeFloor = disk.TimeFloor }, disk))
             return false;
-        if (added is null ? !ReferenceEquals(next.Keys, disk.Keys) : added.Shared is null)
+        if (added is null ? !ReferenceEquals(next.Keys, disk.Keys) : added.Material is not Share)
             return false;
 
         // The file's header has to name the format that knows gaps.
@@ -29,7 +29,7 @@ internal static class StoreStep
         step.List<VaultKey>(added is null ? [] : [added], (writer, key) => writer.Fixed(SharesSection.Encoded(key)));
         Write(to, step.Written, next);
         if (added is not null)
-            StoredSecrets.WriteShare(to, added);
+            StoredSecrets.WriteKey(to, added);
         hash = Hash(disk.VersionedPart, step.Written);
         return true;
     }

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Enclave;
 
@@ -11,10 +10,10 @@ internal sealed class StoredSecrets : IDisposable
 {
     private const byte DeviceKeyKind = 1;
     private const byte SeedKind = 2;
-    private const byte SharesKind = 3;
+    private const byte DealtShareKind = 3;
     private const byte WrapKeyKind = 4;
     private const byte ChainKeyKind = 5;
-    private const byte SharedShareKind = 6;
+    private const byte ShareKind = 6;
     private const int HeadSize = 1 + Hash256.Length + sizeof(uint);
 
     private readonly Dictionary<(byte Kind, Hash256 Name), SecretBytes> _entries = [];
@@ -22,8 +21,7 @@ internal sealed class StoredSecrets : IDisposable
     /// <summary>How many bytes <see cref="Write"/> appends.</summary>
     public static int SizeOf(VaultState state) =>
         (state.Identity?.Handle is { } handle ? HeadSize + handle.Length : 0)
-        + state.Keys.All.Where(key => key.Shared is null).Sum(key => HeadSize + key.SecretLength)
-        + (state.Keys.All.Count(key => key.Shared?.Secret is not null) * (HeadSize + PrimeGroup.ScalarLength))
+        + state.Keys.All.Sum(key => key.Material.SecretLength is > 0 and var length ? HeadSize + length : 0)
         + (state.WrapKeys.Length * (HeadSize + WrapKey.Length))
         + state.Chains.All.Sum(SizeOf);
 
@@ -33,18 +31,7 @@ internal sealed class StoredSecrets : IDisposable
         if (state.Identity is { Handle: { } handle } identity)
             Append(to, DeviceKeyKind, identity.KeyHash, handle);
         foreach (var key in state.Keys.All)
-        {
-            if (key.Shared is { } part)
-            {
-                AppendShare(to, key, part);
-                continue;
-            }
-
-            if (!key.Seed.TryTake(out var seed))
-                throw new InvalidOperationException("A key's seed is gone while the key is held.");
-            using (seed)
-                Append(to, KindOf(key.Birth), key.Hash, seed.Value);
-        }
+            WriteKey(to, key);
 
         foreach (var wrap in state.WrapKeys)
         {
@@ -63,8 +50,14 @@ internal sealed class StoredSecrets : IDisposable
         }
     }
 
-    /// <summary>Appends the share of a shared key alone, where it has one.</summary>
-    public static void WriteShare(SecretBuffer to, VaultKey key) => AppendShare(to, key, key.Shared!);
+    /// <summary>Appends the secret of one key, where it has one.</summary>
+    public static void WriteKey(SecretBuffer to, VaultKey key)
+    {
+        if (key.Material.SecretLength == 0)
+            return;
+        AppendHead(to, KindOf(key.Birth), key.Hash, key.Material.SecretLength);
+        key.Material.Export(to);
+    }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
     public static Outcome<StoredSecrets> Read(ReadOnlySpan<byte> bytes)
@@ -111,13 +104,11 @@ internal sealed class StoredSecrets : IDisposable
         return key.PublicKey.Equals(expected) ? (key, handle) : Refused("a device key that isn't the one it names");
     }
 
-    /// <summary>The seed or shares of a key.</summary>
-    public Outcome<SecretBytes> Seed(BirthRecord birth) =>
-        _entries.Remove((KindOf(birth), birth.Hash()), out var seed) ? seed : Refused($"no secret of '{birth.KeyId}'");
-
-    /// <summary>The share of a shared key.</summary>
-    public Outcome<SecretBytes> Share(BirthRecord birth) =>
-        _entries.Remove((SharedShareKind, birth.Hash()), out var share) ? share : Refused($"no share of '{birth.KeyId}'");
+    /// <summary>The seed or share of a key, which is the caller's from now on.</summary>
+    public Outcome<SecretBytes> Take(BirthRecord birth) =>
+        _entries.Remove((KindOf(birth), birth.Hash()), out var secret)
+            ? secret
+            : Refused($"no {(birth.Kind.IsShared() ? "share" : "secret")} of '{birth.KeyId}'");
 
     /// <summary>The private half of a wrap key.</summary>
     public Outcome<WrapKey> Wrap(WrapKeyStatement statement) =>
@@ -151,32 +142,25 @@ internal sealed class StoredSecrets : IDisposable
     }
 
     private static byte KindOf(BirthRecord birth) =>
-        birth.Kind switch
+        birth.Kind.Custody() switch
         {
-            KeyKind.Bip32 => SeedKind,
-            KeyKind.ThresholdEcdsa => SharesKind,
-            _ => throw new InvalidOperationException("An unlisted kind of key."),
+            KeyCustody.Copied => SeedKind,
+            KeyCustody.Dealt => DealtShareKind,
+            KeyCustody.Shared => ShareKind,
+            _ => throw new InvalidOperationException("The vault holds no key of this custody."),
         };
-
-    private static void AppendShare(SecretBuffer to, VaultKey key, SharedPart part)
-    {
-        if (part.Secret is not { } held)
-            return;
-        if (!held.TryTake(out var lease))
-            throw new InvalidOperationException("A share is gone while it is held.");
-        using (lease)
-        {
-            using var share = lease.Value.Share.ToSecret();
-            Append(to, SharedShareKind, key.Hash, share);
-        }
-    }
 
     private static void Append(SecretBuffer to, byte kind, Hash256 name, SecretBytes secret)
     {
+        AppendHead(to, kind, name, secret.Length);
+        to.Write(secret);
+    }
+
+    private static void AppendHead(SecretBuffer to, byte kind, Hash256 name, int length)
+    {
         to.WriteByte(kind);
         to.Write(name.AsSpan());
-        to.WriteUInt32((uint)secret.Length);
-        to.Write(secret);
+        to.WriteUInt32((uint)length);
     }
 
     private static Refusal Refused(string what) => new(RefusalCode.StoreTampered, $"the store holds {what}");

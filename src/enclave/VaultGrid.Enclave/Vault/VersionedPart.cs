@@ -30,7 +30,7 @@ internal static class VersionedPart
         writer.List(state.Pins, (to, pin) => to.Bytes(pin.Span));
         writer.List(state.AdminChanges, ApprovedRecord.Write);
         writer.List(state.Memberships, ApprovedRecord.Write);
-        writer.List([.. state.Keys.All.Where(key => key.Shared is null).Select(key => key.Evidence)], KeyEvidence.Write);
+        writer.List([.. state.Keys.All.Where(key => key.Material is ClusterSecret).Select(key => key.Evidence)], KeyEvidence.Write);
         writer.List(state.Moves, (to, move) => to.Hash(move.Request).U8((byte)move.Phase));
         if (sections is not null)
             sections.Write(writer);
@@ -228,7 +228,7 @@ internal static class VersionedPart
                 return refusal;
             if (!PolicyChain.Of(evidence).Is(out var policies, out refusal))
                 return refusal;
-            if (!secrets.Seed(birth).Is(out var seed, out refusal))
+            if (!secrets.Take(birth).Is(out var seed, out refusal))
                 return refusal;
             if (!VaultKey.Open(evidence, birth, policies, seed, state.Node.Cluster).Is(out var key, out refusal))
                 return refusal;

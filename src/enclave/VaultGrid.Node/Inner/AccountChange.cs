@@ -42,7 +42,7 @@ internal sealed class AccountChange(NodeVault vault, AdmittedOrder order)
                     $"a user has at most {AccountView.KeyLimit} keys on one node; each has any number of addresses"
                 );
             case UserCommand.CreateKey create:
-                return Add(UserKey.Root(create.Key, order.Hash, SecretBytes.Random(RootSeed.Length, vault.Random)));
+                return Add(UserKey.Root(create.Key, order.Hash, SecretBytes.Random(Seed.Length, vault.Random)));
             case UserCommand.GenerateKey generate:
                 return new KeyGeneration(vault, order, generate).Begin().Is(out var begun, out var refusal) ? Add(begun) : refusal;
             case UserCommand.ChangeDevices change:

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Crypto.Groups;
 using VaultGrid.Protocols;
 
 namespace VaultGrid.Enclave;
@@ -8,12 +10,15 @@ namespace VaultGrid.Enclave;
 /// What this enclave has of a shared key: the version in force, who holds its shares, its own share. Immutable; the share is shared by all
 /// snapshots that have it.
 /// </summary>
-[DebuggerDisplay("SharedPart(redacted)")]
-internal sealed class SharedPart
+[DebuggerDisplay("Share(redacted)")]
+internal sealed class Share : KeyMaterial
 {
-    private SharedPart(
+    private readonly KeyKind _kind;
+
+    private Share(
         CertifiedVersion certified,
         SharedKey key,
+        KeyKind kind,
         ImmutableArray<KeyHolder> holders,
         byte share,
         ShareState state,
@@ -21,9 +26,10 @@ internal sealed class SharedPart
         ImmutableArray<ApprovedRecord> records,
         Leased<OpenSharedShare>? secret
     ) =>
-        (Certified, Key, Holders, Share, State, Since, Records, Secret, VersionHash) = (
+        (Certified, Key, _kind, Holders, Index, State, Since, Records, Secret, VersionHash) = (
             certified,
             key,
+            kind,
             holders,
             share,
             state,
@@ -42,14 +48,14 @@ internal sealed class SharedPart
     /// <summary>The hash that names it.</summary>
     public Hash256 VersionHash { get; }
 
-    /// <summary>The version's number.</summary>
-    public uint Number => Certified.Version.Number;
+    /// <inheritdoc/>
+    public override uint Version => Certified.Version.Number;
 
     /// <summary>Who holds the shares, with the devices that took the place of lost ones.</summary>
     public ImmutableArray<KeyHolder> Holders { get; }
 
-    /// <summary>This enclave's share, or 0.</summary>
-    public byte Share { get; }
+    /// <summary>The index of this enclave's share, from 1; 0 where it is no holder.</summary>
+    public byte Index { get; }
 
     /// <summary>What became of it.</summary>
     public ShareState State { get; }
@@ -69,6 +75,18 @@ internal sealed class SharedPart
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     public Leased<OpenSharedShare>? Secret { get; }
 
+    /// <inheritdoc/>
+    public override bool IsHeld => State is not (ShareState.Deleted or ShareState.Released);
+
+    /// <inheritdoc/>
+    public override ClusterSet? Clusters =>
+        ClusterSet.TryCreate(Holders.Select(holder => holder.Node.Cluster).Distinct().OrderBy(cluster => cluster.Number), out var several)
+            ? several
+            : null;
+
+    /// <inheritdoc/>
+    public override int SecretLength => Secret is null ? 0 : PrimeGroup.ScalarLength;
+
     /// <summary>A version that has come into force, as it stands for a node.</summary>
     /// <param name="certified">The version, verified.</param>
     /// <param name="key">Its public side.</param>
@@ -79,14 +97,14 @@ internal sealed class SharedPart
     /// <param name="before">
     /// The version before, where this enclave knows it: a device that took the place of one that this version still names keeps it.
     /// </param>
-    public static SharedPart Of(
+    public static Share Of(
         CertifiedVersion certified,
         SharedKey key,
         KeyKind kind,
         KeyHolder self,
         KeyShare? share,
         DateTimeOffset since,
-        SharedPart? before = null
+        Share? before = null
     )
     {
         var (holders, records) = WithFreshDevices([.. certified.Version.Holders], before?.Records ?? []);
@@ -95,7 +113,7 @@ internal sealed class SharedPart
             share is not null ? ShareState.Held
             : place > 0 ? ShareState.Missing
             : ShareState.Released;
-        return new SharedPart(certified, key, holders, (byte)place, state, since, records, Open(share, kind))
+        return new Share(certified, key, kind, holders, (byte)place, state, since, records, Open(share, kind))
         {
             SteadySince =
                 IsFounder(certified, place, self) ? DateTimeOffset.MinValue
@@ -105,7 +123,7 @@ internal sealed class SharedPart
     }
 
     /// <summary>The part as it was stored.</summary>
-    public static SharedPart Stored(
+    public static Share Stored(
         CertifiedVersion certified,
         SharedKey key,
         KeyKind kind,
@@ -116,14 +134,14 @@ internal sealed class SharedPart
         ImmutableArray<ApprovedRecord> records,
         KeyShare? secret
     ) =>
-        new(certified, key, holders, share, state, since, records, Open(secret, kind))
+        new(certified, key, kind, holders, share, state, since, records, Open(secret, kind))
         {
             // What was before this version isn't stored.
             SteadySince = share > 0 && IsFounder(certified, share, holders[share - 1]) ? DateTimeOffset.MinValue : since,
         };
 
     /// <summary>The holder of a place took another device.</summary>
-    public SharedPart WithDevice(KeyHolder holder, NodeId self, ApprovedRecord record)
+    public Share WithDevice(KeyHolder holder, NodeId self, ApprovedRecord record)
     {
         var place = 0;
         while (place < Holders.Length && Holders[place].Node != holder.Node)
@@ -132,8 +150,9 @@ internal sealed class SharedPart
         return new(
             Certified,
             Key,
+            _kind,
             Holders.SetItem(place, holder),
-            isSelf ? (byte)(place + 1) : Share,
+            isSelf ? (byte)(place + 1) : Index,
             isSelf && State == ShareState.Released ? ShareState.Missing : State,
             Since,
             Records.Add(record),
@@ -145,8 +164,18 @@ internal sealed class SharedPart
     }
 
     /// <summary>The share was repaired, or restored.</summary>
-    public SharedPart WithShare(KeyShare share, KeyKind kind, ApprovedRecord? record) =>
-        new(Certified, Key, Holders, Share, ShareState.Held, Since, record is null ? Records : Records.Add(record), Open(share, kind))
+    public Share WithShare(KeyShare share, ApprovedRecord? record) =>
+        new(
+            Certified,
+            Key,
+            _kind,
+            Holders,
+            Index,
+            ShareState.Held,
+            Since,
+            record is null ? Records : Records.Add(record),
+            Open(share, _kind)
+        )
         {
             SteadySince = SteadySince,
         };
@@ -155,14 +184,53 @@ internal sealed class SharedPart
     /// The key was deleted: no share, and nothing comes after. What approved that stays, so that others may hear of it; votes and earlier
     /// records prove nothing any more.
     /// </summary>
-    public SharedPart Deleted(ApprovedRecord record) =>
-        new(Certified with { Votes = [] }, Key, Holders, Share, ShareState.Deleted, Since, [record], null);
+    public Share Deleted(ApprovedRecord record) =>
+        new(Certified with { Votes = [] }, Key, _kind, Holders, Index, ShareState.Deleted, Since, [record], null);
 
-    /// <summary>No new uses; wiped when the last has ended.</summary>
-    public void Close() => Secret?.Close();
+    /// <inheritdoc/>
+    public override Outcome<ExtendedPublicKey> PublicKeyAt(DerivationPath path) =>
+        Key.ExtendedPublicKey is { } root
+            ? root.Derive([.. path.Steps])
+            : new Refusal(RefusalCode.InputUnsupported, $"a key of kind {_kind.Name()} has no extended public keys");
 
-    /// <summary>Always the same text.</summary>
-    public override string ToString() => "SharedPart(redacted)";
+    /// <inheritdoc/>
+    public override UInt256 ShareOfLimit(UInt256 limit, int nodes, DateTimeOffset from) =>
+        SteadySince > from ? UInt256.Zero : limit.Divide((ulong)(Key.Parameters.Parties - Key.Parameters.Faulty), out _);
+
+    /// <summary>A node that is no holder has nothing that could be broken; a holder without its share is reported.</summary>
+    public override Outcome<Done> Check(KeyEvidence evidence, ClusterId cluster)
+    {
+        if (State == ShareState.Missing)
+            return new Refusal(RefusalCode.KeyBroken, "its share is missing: have it repaired");
+        if (Secret is null || !Secret.TryTake(out var lease))
+            return default(Done);
+        using (lease)
+        {
+            var held = lease.Value.Share;
+            if (!KeyShare.Of(held.Index, held.Key, held.ToSecret()).Is(out var again, out var refusal))
+                return refusal;
+            again.Dispose();
+            return default(Done);
+        }
+    }
+
+    /// <inheritdoc/>
+    public override void Export(SecretBuffer to)
+    {
+        if (Secret is null || !Secret.TryTake(out var lease))
+            throw new InvalidOperationException("A share is gone while it is held.");
+        using (lease)
+        {
+            using var scalar = lease.Value.Share.ToSecret();
+            to.Write(scalar);
+        }
+    }
+
+    /// <inheritdoc/>
+    public override bool HasSameSecret(KeyMaterial other) => other is Share share && ReferenceEquals(Secret, share.Secret);
+
+    /// <inheritdoc/>
+    public override void Destroy() => Secret?.Close();
 
     // Before a key's first version nobody signed with it.
     private static bool IsFounder(CertifiedVersion certified, int place, KeyHolder self) =>

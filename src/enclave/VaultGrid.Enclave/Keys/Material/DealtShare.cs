@@ -1,20 +1,21 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
+using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Protocols.ThresholdEcdsa;
 
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// This cluster's part of a threshold key, checked against the manifest whenever it is opened (import, copy, start). Stored and copied as
+/// This cluster's share of a dealt key, checked against the manifest whenever it is opened (import, copy, start). Stored and copied as
 /// <c>length (4) ‖ manifest ‖ length (4) ‖ T ‖ P</c>; a dealer wraps what follows the manifest.
 /// </summary>
-[DebuggerDisplay("ThresholdPart(redacted)")]
-internal sealed class ThresholdPart
+[DebuggerDisplay("DealtShare(redacted)")]
+internal sealed class DealtShare : ClusterSecret
 {
     private const int NoiseCapacity = 64;
 
-    private ThresholdPart(Hash256 manifest, DealStatement statement, OpenShare share) =>
-        (Manifest, Statement, Share) = (manifest, statement, new Leased<OpenShare>(share));
+    private DealtShare(SecretBytes stored, Hash256 manifest, DealStatement statement, OpenShare share)
+        : base(stored) => (Manifest, Statement, Share) = (manifest, statement, new Leased<OpenShare>(share));
 
     /// <summary>The hash of the manifest that the administrators approved.</summary>
     public Hash256 Manifest { get; }
@@ -26,11 +27,11 @@ internal sealed class ThresholdPart
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     public Leased<OpenShare> Share { get; }
 
-    /// <summary>The fingerprint of the key: X and its chain code, like a BIP-32 root's.</summary>
-    public Hash256 Fingerprint => FingerprintOf(Statement);
+    /// <inheritdoc/>
+    public override Hash256 Fingerprint => FingerprintOf(Statement);
 
-    /// <summary>No new uses; wiped when the last has ended.</summary>
-    public void Close() => Share.Close();
+    /// <inheritdoc/>
+    public override ClusterSet Clusters => ClusterSet.Of(Statement.Table.Clusters);
 
     /// <summary>The fingerprint that a manifest leads to, before anything of it is checked.</summary>
     public static Outcome<Hash256> PublicFingerprint(ReadOnlySpan<byte> manifest) =>
@@ -54,10 +55,10 @@ internal sealed class ThresholdPart
     /// <summary>
     /// Opens what was stored, and checks all of it: the manifest that the birth's request names, the proofs, every share, P. Half a second.
     /// </summary>
-    /// <param name="stored">As <see cref="Pack"/> made it; stays the caller's.</param>
+    /// <param name="stored">As <see cref="Pack"/> made it; belongs to the share, and stays the caller's where it is refused.</param>
     /// <param name="evidence">The key's evidence.</param>
     /// <param name="cluster">This cluster.</param>
-    public static Outcome<ThresholdPart> Open(SecretBytes stored, KeyEvidence evidence, ClusterId cluster)
+    public static Outcome<DealtShare> Open(SecretBytes stored, KeyEvidence evidence, ClusterId cluster)
     {
         if (!RequestDocument.Parse(evidence.Birth.Request.Span).Is(out var document, out var refusal))
             return refusal;
@@ -78,12 +79,49 @@ internal sealed class ThresholdPart
         return ThresholdShare
             .Import(statement, cluster.Number, shares, primes, PaillierModulusSize.Bits3072, random)
             .Is(out var share, out refusal)
-            ? new ThresholdPart(request.Manifest, statement, new OpenShare(share, NoiseCapacity))
+            ? new DealtShare(stored, request.Manifest, statement, new OpenShare(share, NoiseCapacity))
             : refusal;
     }
 
-    /// <summary>Always the same text.</summary>
-    public override string ToString() => "ThresholdPart(redacted)";
+    /// <inheritdoc/>
+    public override Outcome<ExtendedPublicKey> PublicKeyAt(DerivationPath path) => Statement.ExtendedPublicKey.Derive([.. path.Steps]);
+
+    /// <inheritdoc/>
+    public override UInt256 ShareOfLimit(UInt256 limit, int nodes, DateTimeOffset from)
+    {
+        if (nodes == 0)
+            return UInt256.Zero;
+
+        // Divided first, so that nothing overflows: at most t smallest units are lost.
+        var perNode = limit.Divide((ulong)(Statement.Table.Clusters.Count * nodes), out _);
+        return perNode.TryMultiply((ulong)Statement.Table.Threshold, out var part) ? part : UInt256.Zero;
+    }
+
+    /// <inheritdoc/>
+    public override void Destroy()
+    {
+        base.Destroy();
+        Share.Close();
+    }
+
+    /// <summary>What is in use first, then what is stored and copied: memory decays in one place at a time.</summary>
+    protected override Outcome<Done> Check(SecretBytes stored, KeyEvidence evidence, ClusterId cluster)
+    {
+        if (!Share.TryTake(out var share))
+            return new Refusal(RefusalCode.KeyBroken, "it was destroyed");
+        using (share)
+        using (var random = RandomNumberGenerator.Create())
+        {
+            if (!share.Value.Share.Check(random).Is(out _, out var refusal))
+                return refusal;
+        }
+
+        using var copy = stored.Clone();
+        if (!Open(copy, evidence, cluster).Is(out var again, out var broken))
+            return broken;
+        again.Destroy();
+        return default(Done);
+    }
 
     private static Hash256 FingerprintOf(DealStatement statement) =>
         BirthRecord.FingerprintOf(statement.PublicKey.Compressed, statement.ChainCode);
