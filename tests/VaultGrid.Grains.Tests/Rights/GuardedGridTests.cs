@@ -6,6 +6,8 @@ namespace VaultGrid.Grains.Tests;
 /// <summary>What callers of two customers get of one grid.</summary>
 public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : IClassFixture<GuardedGridTests.Customers>
 {
+    private const string Denied = "the grid's rights don't grant";
+
     private static readonly ClusterId Acme = new(1),
         Nova = new(2);
     private static readonly string[] Public =
@@ -32,37 +34,46 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
     [InlineData("client/audit", "StartKeyAudit GetKeyAudit AuditSign GetAuditLog ListAudit ProveAudit GetAuditHead")]
     [InlineData("client/operate", "ProvisionNode CertifyNode Synchronise Backup Refresh Repair")]
     [InlineData("client/archive", "GetTrust VerifyTrust GetChain StoreDomain GetDomain GetSessionKey RetireDomain CallDomain VerifyDomain")]
+    [InlineData("client/reader", "GetTrust VerifyTrust GetChain GetDomain ListDomains VerifyDomain")]
     [InlineData(
         "operator/7",
         "FileTrust GetTrust ListTrusts SignTrust ApproveTrust SealTrust VerifyTrust GetChain NewHsmKey ListHsmKeys RetireHsm StartRewrap GetRewrap ListOperators RegisterOperator StoreDomain GetDomain ListDomains VerifyDomain"
     )]
     public async Task Of_all_calls_about_one_customers_things_a_right_opens_its_own(string caller, string open)
     {
-        var (grid, passed) = (Site.As(caller), new List<string>());
-        (Type Face, object Door)[] doors =
-        [
-            (typeof(IVaultGrid), grid),
-            (typeof(ISharedKeyGrid), grid.SharedKeys),
-            (typeof(IClusterDoors), grid.Doors),
-            (typeof(ITrustGrid), grid.Trusts),
-        ];
-        foreach (var (face, door) in doors)
+        // Sessions and the wallet are tried where there are some.
+        var calls = CallsOf(Site.As(caller))
+            .Where(call => call.Method.DeclaringType != typeof(IWallet) && call.Method.Name != nameof(IVaultGrid.GetSessionAsync))
+            .Where(call => !Public.Contains(call.Method.Name));
+        var passed = new List<string>();
+        foreach (var (method, target) in calls)
         {
-            // Sessions are tried where there are some.
-            foreach (
-                var method in face.GetMethods()
-                    .Where(method =>
-                        !method.IsSpecialName && !Public.Contains(method.Name) && method.Name != nameof(IVaultGrid.GetSessionAsync)
-                    )
-            )
-            {
-                Refusal? refusal = (await (dynamic)method.Invoke(door, [.. method.GetParameters().Select(Argument)])!).Refusal;
-                if (refusal?.Detail.StartsWith("the grid's rights don't grant", StringComparison.Ordinal) is not true)
-                    passed.Add(method.Name[..^"Async".Length]);
-            }
+            if ((await RefusalAsync(method, target))?.Detail.StartsWith(Denied, StringComparison.Ordinal) is not true)
+                passed.Add(method.Name[..^"Async".Length]);
         }
 
         Assert.Equal(open, string.Join(' ', passed));
+    }
+
+    [Fact]
+    public async Task Each_operation_needs_its_frozen_right_and_scope()
+    {
+        // The refusal of a caller without rights names both.
+        var calls = CallsOf(Site.As("client/stranger"))
+            .Concat(CallsOf(Site.As("relay/stranger")).Where(call => call.Method.DeclaringType == typeof(IClusterDoors)));
+        var lines = new List<string>();
+        foreach (var (method, target) in calls)
+        {
+            var answer = await RefusalAsync(method, target) switch
+            {
+                null => "answered",
+                { Code: RefusalCode.CallerRefused } denied => denied.Detail.Replace(Denied, "needs", StringComparison.Ordinal),
+                var other => other.Code.Name(),
+            };
+            lines.Add($"{method.DeclaringType!.Name}.{method.Name}: {answer}");
+        }
+
+        await FrozenText.AssertAsync("tests/VaultGrid.Grains.Tests/Rights/frozen/rights.txt", lines);
     }
 
     [Fact]
@@ -171,6 +182,25 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         );
     }
 
+    private static IEnumerable<(MethodInfo Method, object Target)> CallsOf(IVaultGrid grid)
+    {
+        (Type Interface, object Target)[] parts =
+        [
+            (typeof(IVaultGrid), grid),
+            (typeof(ISharedKeyGrid), grid.SharedKeys),
+            (typeof(IClusterDoors), grid.Doors),
+            (typeof(ITrustGrid), grid.Trusts),
+            (typeof(IWallet), grid.Wallet),
+        ];
+        return parts.SelectMany(
+            part => part.Interface.GetMethods().Where(method => !method.IsSpecialName),
+            (part, method) => (method, part.Target)
+        );
+    }
+
+    private async Task<Refusal?> RefusalAsync(MethodInfo method, object target) =>
+        (await (dynamic)method.Invoke(target, [.. method.GetParameters().Select(Argument)])!).Refusal;
+
     private object? Argument(ParameterInfo parameter)
     {
         var (submission, approvals) = customers.Filed;
@@ -226,6 +256,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
                 "grant requester to client/payouts on key 1/treasury",
                 "grant requester to client/joint on key 2/joint",
                 "grant execute to client/archive on domains",
+                "grant see to client/reader on domains",
                 "grant operator to operator/* on trusts",
                 "grant execute to relay/far on cluster 1",
                 "grant requester to client/alpha on key 1/alpha",
