@@ -55,6 +55,20 @@ public sealed class InputTests : IClassFixture<RelayFixture>, IDisposable
         Assert.Empty(_relay.Grid.Calls);
     }
 
+    [Theory]
+    [InlineData("""{"approvals":[]}""", "at $ the member 'request' is missing")]
+    [InlineData("{}", "at $ the members 'request', 'approvals' are missing")]
+    [InlineData(
+        """{"request":"0x00","approvals":[{"certificate":"0x00","signature":"0x00"},{"certificate":"0x00"}]}""",
+        "at $.approvals[1] the member 'signature' is missing"
+    )]
+    public async Task Missing_member_is_named(string body, string expected)
+    {
+        using var response = await _http.PostAsync("/v1/requests/execute-approved", TestRelay.Json(body));
+        var detail = await Problems.AssertAsync(response, HttpStatusCode.BadRequest, RefusalCode.InputMalformed);
+        Assert.Equal($"the body can't be taken: {expected}", detail);
+    }
+
     [Fact]
     public async Task The_detail_says_where_and_what()
     {

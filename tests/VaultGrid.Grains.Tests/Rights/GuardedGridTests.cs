@@ -1,4 +1,5 @@
 using System.Reflection;
+using VaultGrid.Client.Operations;
 using VaultGrid.Relay.Tests.Grid;
 
 namespace VaultGrid.Grains.Tests;
@@ -74,6 +75,28 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         }
 
         await FrozenText.AssertAsync("tests/VaultGrid.Grains.Tests/Rights/frozen/rights.txt", lines);
+    }
+
+    [Fact]
+    public async Task Operation_without_its_rule_is_refused_even_with_all_rights()
+    {
+        var anyCaller = new Requirement.AnyCaller();
+        Assert.Null(await SendAsync(anyCaller));
+        Assert.Equal(RefusalCode.CallerRefused, await SendAsync(Requirement.SeeOnAnswer));
+        Assert.Equal(RefusalCode.CallerRefused, await SendAsync(anyCaller.AndRule().And(anyCaller)));
+
+        async Task<RefusalCode?> SendAsync(Requirement needs)
+        {
+            var operation = new Operation<Done, GridStatus>(new OperationGroup("new"))
+            {
+                Summary = "An operation for which nobody wrote a rule.",
+                Route = Route.Get("/new"),
+                Needs = _ => needs,
+                Call = (grid, _, cancel) => grid.GetGridAsync(cancel),
+            };
+            var guard = ((VaultGridClient)Site.As("client/ops")).Transport;
+            return (await guard.SendAsync(operation, default, Cancellation)).Refusal?.Code;
+        }
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Text.Json;
+using VaultGrid.Client.Operations;
 
 namespace VaultGrid.Relay;
 
@@ -10,7 +11,7 @@ internal sealed class KeyManagerSocket(RelayOptions options) : IDeviceRegistrar
 {
     private const int AnswerLimit = 16 * 1024;
 
-    private static readonly Uri Registrations = new($"http://localhost/v1{DeviceResource.Registrations}");
+    private static readonly Uri Registrations = new($"http://localhost/{DeviceOperations.RegisterDevice.Route.Path}");
 
     public async Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(
         DeviceRegistration registration,

@@ -92,22 +92,7 @@ public static class RelayHosting
     {
         var v1 = endpoints.MapGroup("/v1");
         v1.AddEndpointFilter<QueryFilter>();
-        GridResource.Map(v1);
-        ClusterResource.Map(v1);
-        NodeResource.Map(v1);
-        AuthorityResource.Map(v1);
-        RequestResource.Map(v1);
-        KeyResource.Map(v1);
-        DoorResource.Map(v1);
-        SessionResource.Map(v1);
-        TrustResource.Map(v1);
-        ChainResource.Map(v1);
-        OperatorResource.Map(v1);
-        DeviceResource.Map(v1);
-        DomainResource.Map(v1);
-        AuditResource.Map(v1);
-        WalletResource.Map(v1);
-        SharedKeyResource.Map(v1);
+        OperationEndpoints.Map(v1);
         return v1;
     }
 }

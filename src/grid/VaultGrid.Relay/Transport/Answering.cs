@@ -35,14 +35,11 @@ internal static class Answering
         return Result(await tell(http.Grid(), body, http.RequestAborted), type);
     }
 
-    /// <summary>The refusal as an answer.</summary>
-    public static Task<IResult> Problem(this Refusal refusal) => Task.FromResult<IResult>(new ProblemResult(refusal));
-
-    private static IResult Result<T>(Outcome<T> outcome, JsonTypeInfo<T> type)
+    public static IResult Result<T>(Outcome<T> outcome, JsonTypeInfo<T> type)
         where T : notnull => outcome.Is(out var value, out var refusal) ? Results.Json(value, type) : new ProblemResult(refusal);
 
     // Without a verified caller there is no grid: a resource that was mapped past the check fails closed.
-    private static IVaultGrid Grid(this HttpContext http) =>
+    public static IVaultGrid Grid(this HttpContext http) =>
         http
             .RequestServices.GetRequiredService<IVaultGridProvider>()
             .For(http.Features.Get<Caller>() ?? throw new InvalidOperationException("No caller was verified for this request."));

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using VaultGrid.Client.Operations;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Relay;
@@ -23,12 +24,12 @@ internal static class ConsoleResource
         );
         Add(HttpMethods.Get, "/requests/{id}", http =>
             http.AnswerAsync(Json.Value.RequestReading, async (grid, cancel) =>
-                Ids.Request(Id(http)).Is(out var id, out var refusal) ? await RequestReading.AskAsync(grid, id, cancel) : refusal
+                Ids.ParseRequest(Id(http)).Is(out var id, out var refusal) ? await RequestReading.AskAsync(grid, id, cancel) : refusal
             )
         );
         Add(HttpMethods.Post, "/clusters/{id}/verify", http =>
             http.AnswerAsync(Json.Value.AuditVerdict, async (grid, cancel) =>
-                Ids.Cluster(Id(http)).Is(out var id, out var refusal)
+                Ids.ParseCluster(Id(http)).Is(out var id, out var refusal)
                     ? await VerifyAsync(grid, id, Authorities(http).Current, cancel)
                     : refusal
             )

@@ -1,4 +1,5 @@
 using System.Buffers;
+using VaultGrid.Client.Operations;
 
 namespace VaultGrid.Channels;
 
@@ -15,8 +16,6 @@ public sealed record ChannelRequest
     public const int BodyLimit = 1 << 20;
 
     private const int TextLimit = 4096;
-
-    private const string Authorities = "v1/authorities";
 
     private static readonly string[] Methods = ["GET", "POST"];
     private static readonly SearchValues<char> OfPaths = SearchValues.Create("abcdefghijklmnopqrstuvwxyz0123456789-/");
@@ -63,7 +62,7 @@ public sealed record ChannelRequest
     /// <summary>
     /// What overdue revocation lists are to whoever verifies this message or its answer: newer ones have to pass, and prove themselves.
     /// </summary>
-    internal OverdueLists Overdue => Route == Authorities ? OverdueLists.Tolerated : OverdueLists.Refused;
+    internal OverdueLists Overdue => Route == AuthorityOperations.GetAuthorities.Route.Path ? OverdueLists.Tolerated : OverdueLists.Refused;
 
     /// <summary>The bytes that the sender signs.</summary>
     public byte[] ToBytes() =>

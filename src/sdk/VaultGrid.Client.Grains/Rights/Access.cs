@@ -22,6 +22,14 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
         inForce.Document?.Assignments.Any(assigned => assigned.Customer.ToString() == customer && rights.SeesInto(assigned.Cluster))
             is true;
 
+    /// <summary>The grid without the clusters that the caller doesn't see, and with the state of its rights.</summary>
+    public GridStatus Seen(GridStatus grid) =>
+        grid with
+        {
+            Clusters = [.. grid.Clusters.Where(line => SeesNodes(line.Cluster))],
+            Rights = RightsMapping.State(inForce),
+        };
+
     /// <summary>A node without the keys that the caller doesn't see.</summary>
     public NodeStatus Seen(NodeStatus node)
     {
@@ -64,8 +72,19 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
         return placed?.Allows(rights, right) is true ? null : rights.Lacks(right, "this key");
     }
 
+    public ValueTask<Refusal?> SeeAsync(SessionStatus session, CancellationToken cancellationToken) =>
+        SeeAsync(
+            [.. session.Tries.SelectMany(tried => tried.Participants, (_, node) => node.Cluster)],
+            session.Key,
+            "this session",
+            cancellationToken
+        );
+
+    public ValueTask<Refusal?> SeeAsync(CeremonyStatus ceremony, CancellationToken cancellationToken) =>
+        SeeAsync([.. ceremony.Members.Select(member => member.Node.Cluster)], ceremony.Key, "this ceremony", cancellationToken);
+
     /// <summary>What happened in some clusters, perhaps to a key, is seen by who sees one of them or the key.</summary>
-    public async ValueTask<Refusal?> SeeAsync(
+    private async ValueTask<Refusal?> SeeAsync(
         IReadOnlyList<ClusterId> clusters,
         Hash256? key,
         string what,

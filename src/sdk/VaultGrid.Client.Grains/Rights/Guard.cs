@@ -1,89 +1,81 @@
+using VaultGrid.Client.Operations;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Client.Grains;
 
-/// <summary>Stands before each call of one caller. Where the rights can't be learned, nothing passes.</summary>
+/// <summary>Checks the rights that each operation declares, for one caller. Where the rights can't be read, nothing passes.</summary>
 internal sealed class Guard(
     IGrainFactory grains,
     RightsView view,
     KeyRegister keys,
+    IDeviceRegistrar? devices,
     CertificateIdentity caller,
     CertificateIdentity? relay,
     int hops,
     string name
-)
+) : IOperationTransport
 {
-    /// <summary>Who calls.</summary>
-    public CertificateIdentity Caller => caller;
+    private readonly GrainVaultGrid _grid = GrainVaultGrid.For(grains, name);
 
-    /// <summary>Makes a call that sees to the rights itself.</summary>
-    public async Task<Outcome<T>> WithAsync<T>(Func<Access, Task<Outcome<T>>> call, CancellationToken cancellationToken)
-        where T : notnull
+    public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(
+        Operation<TArguments, TAnswer> operation,
+        TArguments arguments,
+        CancellationToken cancellationToken
+    )
+        where TArguments : notnull
+        where TAnswer : notnull
     {
-        var learned = await GrainDoor
-            .AskAsync<RightsInForce, Access>(
-                async () => await view.GetAsync(cancellationToken).ConfigureAwait(false),
-                inForce => AccessUnder(inForce)
-            )
-            .ConfigureAwait(false);
-        return learned.Is(out var access, out var refusal) ? await call(access).ConfigureAwait(false) : refusal;
+        var needs = operation.Needs(arguments);
+        if (needs is Requirement.Public)
+            return await operation.Call(_grid, arguments, cancellationToken).ConfigureAwait(false);
+
+        var rule = OperationRules.Of(operation);
+        if (needs is Requirement.WithRule withRule)
+        {
+            if (rule is null)
+                return new Refusal(RefusalCode.CallerRefused, $"operation {operation.Id} needs a rights rule, and has none");
+            needs = withRule.First;
+        }
+
+        if (operation.FoundsGrid && await FoundIfClosedAsync(cancellationToken).ConfigureAwait(false) is { } unfounded)
+            return unfounded;
+        if (!(await AccessAsync(cancellationToken).ConfigureAwait(false)).Is(out var access, out var refusal))
+            return refusal;
+
+        var call = new GuardedCall(caller, access, _grid, devices, cancellationToken);
+        if (await RequirementCheck.RefusalAsync(call, needs).ConfigureAwait(false) is { } denied)
+        {
+            return
+                needs is Requirement.OnRequest { OrSeeResult: true } repeated
+                && await RequestRules.ResultAsync(call, repeated.Document).ConfigureAwait(false) is TAnswer result
+                ? result
+                : denied;
+        }
+
+        var answer = rule is null ? operation.Call(_grid, arguments, cancellationToken) : rule(call, arguments);
+        return await answer.ConfigureAwait(false);
     }
 
-    /// <summary>Makes a call unless a check refuses it.</summary>
-    public Task<Outcome<T>> UnlessAsync<T>(
-        Func<Access, ValueTask<Refusal?>> check,
-        Func<Task<Outcome<T>>> call,
-        CancellationToken cancellationToken
-    )
-        where T : notnull =>
-        WithAsync<T>(
-            async access => await check(access).ConfigureAwait(false) is { } refusal ? refusal : await call().ConfigureAwait(false),
-            cancellationToken
+    private async Task<Refusal?> FoundIfClosedAsync(CancellationToken cancellationToken)
+    {
+        if (!(await AccessAsync(cancellationToken).ConfigureAwait(false)).Is(out var access, out var refusal))
+            return refusal;
+        if (!access.InForce.IsClosed)
+            return null;
+
+        var rights = grains.GetGrain<IRightsGrain>(IGridGrain.Key);
+        var founded = await GrainDoor
+            .AskAsync<Nothing, Nothing>(() => rights.FoundAsync(caller.Uri, cancellationToken), done => done)
+            .ConfigureAwait(false);
+        return founded.Refusal;
+    }
+
+    private Task<Outcome<Access>> AccessAsync(CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync<RightsInForce, Access>(
+            async () => await view.GetAsync(cancellationToken).ConfigureAwait(false),
+            inForce => new Access(inForce, RightsUnder(inForce), keys, name)
         );
 
-    /// <summary>Makes a call that takes a right on something.</summary>
-    public Task<Outcome<T>> OnAsync<T>(Right right, RightsScope on, Func<Task<Outcome<T>>> call, CancellationToken cancellationToken)
-        where T : notnull => UnlessAsync(access => new(access.Rights.Check(right, on)), call, cancellationToken);
-
-    /// <summary>Reads something whose owner it names itself, and hands it out unless a check refuses that.</summary>
-    public Task<Outcome<T>> ReadAsync<T>(
-        Func<Task<Outcome<T>>> read,
-        Func<Access, T, ValueTask<Refusal?>> check,
-        CancellationToken cancellationToken
-    )
-        where T : notnull =>
-        WithAsync<T>(
-            async access =>
-                !(await read().ConfigureAwait(false)).Is(out var value, out var refusal) ? refusal
-                : await check(access, value).ConfigureAwait(false) is { } denied ? denied
-                : value,
-            cancellationToken
-        );
-
-    /// <summary>Makes a call with which setting a grid up may begin: in one that is closed the caller becomes its founder.</summary>
-    public Task<Outcome<T>> FoundingAsync<T>(Func<Task<Outcome<T>>> call, CancellationToken cancellationToken)
-        where T : notnull =>
-        UnlessAsync(
-            async access =>
-                !access.InForce.IsClosed
-                    ? null
-                    : (
-                        await GrainDoor
-                            .AskAsync<Nothing, Nothing>(
-                                () => grains.GetGrain<IRightsGrain>(IGridGrain.Key).FoundAsync(caller.Uri, cancellationToken),
-                                done => done
-                            )
-                            .ConfigureAwait(false)
-                    ).Refusal,
-            call,
-            cancellationToken
-        );
-
-    private Access AccessUnder(RightsInForce inForce) =>
-        new(
-            inForce,
-            inForce.Document?.For(caller, relay, hops) ?? (inForce.IsOpen ? CallerRights.Open(caller) : CallerRights.None(caller)),
-            keys,
-            name
-        );
+    private CallerRights RightsUnder(RightsInForce inForce) =>
+        inForce.Document?.For(caller, relay, hops) ?? (inForce.IsOpen ? CallerRights.Open(caller) : CallerRights.None(caller));
 }

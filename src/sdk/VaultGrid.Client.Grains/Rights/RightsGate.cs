@@ -19,5 +19,5 @@ public sealed class RightsGate(IGrainFactory grains, TimeProvider time)
     /// <param name="hops">How many relays the call has passed.</param>
     /// <param name="name">What the request history calls the two.</param>
     public IVaultGrid For(CertificateIdentity caller, CertificateIdentity? relay, int hops, string name) =>
-        new GuardedGrid(GrainVaultGrid.For(grains, name), new Guard(grains, _rights, _keys, caller, relay, hops, name), Devices);
+        new VaultGridClient(new Guard(grains, _rights, _keys, Devices, caller, relay, hops, name));
 }

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net.Http.Headers;
-using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
 namespace VaultGrid.Client;
@@ -13,45 +12,13 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
     private readonly RetryPlan _plan = new(options);
     private readonly Restraint _restraint = new(time);
 
-    public Task<Outcome<T>> GetAsync<T>(string route, JsonTypeInfo<T> answer, Forwarding? forwarding, CancellationToken cancellationToken)
-        where T : notnull => RepeatAsync(HttpMethod.Get, route, null, answer, forwarding, Repeating.Harmless, cancellationToken);
-
-    public Task<Outcome<T>> PostAsync<T>(
-        string route,
-        JsonTypeInfo<T> answer,
-        Forwarding? forwarding,
-        Repeating repeating,
-        CancellationToken cancellationToken
-    )
-        where T : notnull => RepeatAsync(HttpMethod.Post, route, null, answer, forwarding, repeating, cancellationToken);
-
-    public Task<Outcome<T>> PostAsync<TBody, T>(
-        string route,
-        TBody body,
-        JsonTypeInfo<TBody> bodyType,
-        JsonTypeInfo<T> answer,
-        Forwarding? forwarding,
-        Repeating repeating,
-        CancellationToken cancellationToken
-    )
-        where T : notnull =>
-        RepeatAsync(
-            HttpMethod.Post,
-            route,
-            () => JsonSerializer.SerializeToUtf8Bytes(body, bodyType),
-            answer,
-            forwarding,
-            repeating,
-            cancellationToken
-        );
-
-    private async Task<Outcome<T>> RepeatAsync<T>(
+    public async Task<Outcome<T>> SendAsync<T>(
         HttpMethod method,
         string route,
         Func<byte[]>? body,
         JsonTypeInfo<T> answer,
         Forwarding? forwarding,
-        Repeating repeating,
+        bool isIdempotent,
         CancellationToken cancellationToken
     )
         where T : notnull
@@ -70,7 +37,7 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
             if (attempt.Outcome.Refusal is not { } refusal)
                 return attempt.Outcome;
 
-            var mayRepeat = repeating == Repeating.Harmless || attempt.NothingDone;
+            var mayRepeat = isIdempotent || attempt.NothingDone;
             if (_plan.Wait(refusal, number, mayRepeat, attempt.RetryAfter) is not { } wait)
                 return attempt.Outcome;
             await Task.Delay(wait, time, cancellationToken);

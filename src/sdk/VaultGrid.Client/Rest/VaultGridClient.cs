@@ -1,4 +1,4 @@
-using VaultGrid.Client.Json;
+using VaultGrid.Client.Operations;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Client;
@@ -8,19 +8,14 @@ namespace VaultGrid.Client;
 /// name, revocation lists); calls that may be made twice are repeated when the grid is busy or a connection is lost. Safe from any thread;
 /// keep one.
 /// </summary>
-public sealed class VaultGridClient : IVaultGrid, IDisposable
+public sealed partial class VaultGridClient : IVaultGrid, IDisposable
 {
     private readonly HttpClient[] _owned;
-    private readonly GridHttp _http;
-    private readonly GridHttp _news;
-    private readonly Forwarding? _forwarding;
 
-    private VaultGridClient(HttpClient[] owned, GridHttp http, GridHttp news, Forwarding? forwarding) =>
-        (_owned, _http, _news, _forwarding, SharedKeys) = (owned, http, news, forwarding, new SharedKeyClient(http, forwarding));
+    /// <summary>Makes a client over any transport; the rights check is one.</summary>
+    internal VaultGridClient(IOperationTransport transport, params HttpClient[] owned) => (Transport, _owned) = (transport, owned);
 
-    private static VaultGridJson Bodies => VaultGridJson.Requests;
-
-    private static VaultGridJson Answers => VaultGridJson.Answers;
+    internal IOperationTransport Transport { get; }
 
     /// <summary>Makes a client; connects at the first call.</summary>
     /// <param name="options">Where and how.</param>
@@ -47,7 +42,7 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
         // out.
         var http = Http(options, Handler(options, identity, authorities, time, OverdueLists.Refused));
         var news = Http(options, Handler(options, identity, authorities, time, OverdueLists.Tolerated));
-        return new VaultGridClient([http, news], new GridHttp(http, options, time), new GridHttp(news, options, time), forwarding: null);
+        return new VaultGridClient(new RestTransport(new GridHttp(http, options, time), new GridHttp(news, options, time)), http, news);
     }
 
     /// <summary>
@@ -64,7 +59,7 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
             return refusal;
         var http = Http(options, handler);
         var calls = new GridHttp(http, options, time);
-        return new VaultGridClient([http], calls, calls, forwarding: null);
+        return new VaultGridClient(new RestTransport(calls, calls), http);
     }
 
     /// <summary>What carries calls over verified TLS; for those who carry HTTP calls of others on.</summary>
@@ -96,20 +91,10 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
     {
         ArgumentNullException.ThrowIfNull(caller);
         ArgumentOutOfRangeException.ThrowIfLessThan(hops, 1);
-        return new VaultGridClient(owned: [], _http, _news, new Forwarding(caller.Uri, hops));
+        return Transport is RestTransport rest
+            ? new VaultGridClient(rest with { Forwarding = new Forwarding(caller.Uri, hops) })
+            : throw new InvalidOperationException("Only a client that calls over HTTP can name another caller.");
     }
-
-    /// <inheritdoc/>
-    public ITrustGrid Trusts => new RestTrustGrid(_http, _forwarding);
-
-    /// <inheritdoc/>
-    public ISharedKeyGrid SharedKeys { get; }
-
-    /// <inheritdoc/>
-    public IWallet Wallet => new WalletClient(_http, _forwarding);
-
-    /// <inheritdoc/>
-    public IClusterDoors Doors => new ClusterDoorClient(_http, _forwarding);
 
     /// <inheritdoc/>
     public void Dispose()
@@ -117,252 +102,6 @@ public sealed class VaultGridClient : IVaultGrid, IDisposable
         foreach (var http in _owned)
             http.Dispose();
     }
-
-    /// <inheritdoc/>
-    public Task<Outcome<GridStatus>> GetGridAsync(CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.Grid, Answers.GridStatus, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<RightsStatus>> GetRightsAsync(CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.Rights, Answers.RightsStatus, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<ClusterStatus>> GetClusterAsync(ClusterId cluster, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.Cluster(cluster), Answers.ClusterStatus, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<NodeStatus>> GetNodeAsync(NodeId node, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.Node(node), Answers.NodeStatus, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<CertificateRequest>> ProvisionNodeAsync(
-        NodeId node,
-        NodeProvisioning provisioning,
-        CancellationToken cancellationToken
-    ) =>
-        _http.PostAsync(
-            Routes.Provision(node),
-            provisioning,
-            Bodies.NodeProvisioning,
-            Answers.CertificateRequest,
-            _forwarding,
-            Repeating.IfNothingWasDone,
-            cancellationToken
-        );
-
-    /// <inheritdoc/>
-    public Task<Outcome<NodeStatus>> CertifyNodeAsync(NodeId node, NodeCertification certification, CancellationToken cancellationToken) =>
-        _http.PostAsync(
-            Routes.Certificate(node),
-            certification,
-            Bodies.NodeCertification,
-            Answers.NodeStatus,
-            _forwarding,
-            Repeating.Harmless,
-            cancellationToken
-        );
-
-    /// <inheritdoc/>
-    public Task<Outcome<DeviceStatement>> GetWrapKeyAsync(NodeId node, KeyId key, CancellationToken cancellationToken) =>
-        _http.PostAsync(Routes.WrapKey(node, key), Answers.DeviceStatement, _forwarding, Repeating.Harmless, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<AuthorityFile>> GetAuthoritiesAsync(CancellationToken cancellationToken) =>
-        _news.GetAsync(Routes.Authorities, Answers.AuthorityFile, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<AuthoritiesPublished>> PublishAuthoritiesAsync(AuthorityFile bundle, CancellationToken cancellationToken) =>
-        _news.PostAsync(
-            Routes.Authorities,
-            bundle,
-            Bodies.AuthorityFile,
-            Answers.AuthoritiesPublished,
-            _forwarding,
-            Repeating.Harmless,
-            cancellationToken
-        );
-
-    /// <inheritdoc/>
-    public Task<Outcome<RequestStatus>> SubmitAsync(RequestSubmission submission, CancellationToken cancellationToken) =>
-        _http.PostAsync(
-            Routes.Requests,
-            submission,
-            Bodies.RequestSubmission,
-            Answers.RequestStatus,
-            _forwarding,
-            Repeating.Harmless,
-            cancellationToken
-        );
-
-    /// <inheritdoc/>
-    public Task<Outcome<RequestStatus>> ApproveAsync(RequestId request, RequestApproval approval, CancellationToken cancellationToken) =>
-        _http.PostAsync(
-            Routes.Approvals(request),
-            approval,
-            Bodies.RequestApproval,
-            Answers.RequestStatus,
-            _forwarding,
-            Repeating.IfNothingWasDone,
-            cancellationToken
-        );
-
-    /// <inheritdoc/>
-    public Task<Outcome<RequestStatus>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
-        _http.PostAsync(Routes.Execute(request), Answers.RequestStatus, _forwarding, Repeating.Harmless, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<RequestStatus>> ExecuteApprovedAsync(
-        RequestSubmission submission,
-        IReadOnlyList<RequestApproval> approvals,
-        CancellationToken cancellationToken
-    )
-    {
-        ArgumentNullException.ThrowIfNull(submission);
-        var body = new ApprovedSubmission(submission.Request, approvals, submission.Document);
-        return _http.PostAsync(
-            Routes.ExecuteApproved,
-            body,
-            Bodies.ApprovedSubmission,
-            Answers.RequestStatus,
-            _forwarding,
-            Repeating.Harmless,
-            cancellationToken
-        );
-    }
-
-    /// <inheritdoc/>
-    public Task<Outcome<RequestStatus>> GetRequestAsync(RequestId request, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.Request(request), Answers.RequestStatus, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<Page<RequestStatus>>> ListRequestsAsync(RequestQuery query, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.RequestPage(query), Answers.RequestPage, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<Page<KeyStatus>>> ListKeysAsync(ClusterId cluster, PageQuery page, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.KeyPage(cluster, page), Answers.KeyPage, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<KeyStatus>> GetKeyAsync(ClusterId cluster, KeyId key, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.Key(cluster, key), Answers.KeyStatus, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<AccountStatus>> GetAccountAsync(
-        ClusterId cluster,
-        KeyId key,
-        DerivationPath path,
-        CancellationToken cancellationToken
-    ) => _http.GetAsync(Routes.Account(cluster, key, path), Answers.AccountStatus, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<SyncReport>> SynchroniseAsync(ClusterId cluster, CancellationToken cancellationToken) =>
-        _http.PostAsync(Routes.Sync(cluster), Answers.SyncReport, _forwarding, Repeating.Harmless, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<SessionStatus>> GetSessionAsync(Hash256 session, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.Session(session), Answers.SessionStatus, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(
-        DeviceRegistration registration,
-        CancellationToken cancellationToken
-    ) =>
-        _http.PostAsync(
-            Routes.DeviceRegistrations,
-            registration,
-            Bodies.DeviceRegistration,
-            Answers.DeviceRegistrationStatus,
-            _forwarding,
-            Repeating.Harmless,
-            cancellationToken
-        );
-
-    /// <inheritdoc/>
-    public Task<Outcome<ClusterAssignment>> AssignClusterAsync(
-        ClusterId cluster,
-        ClusterAssignment assignment,
-        CancellationToken cancellationToken
-    ) =>
-        _http.PostAsync(
-            Routes.Assignment(cluster),
-            assignment,
-            Bodies.ClusterAssignment,
-            Answers.ClusterAssignment,
-            _forwarding,
-            Repeating.Harmless,
-            cancellationToken
-        );
-
-    /// <inheritdoc/>
-    public Task<Outcome<KeyAuditStatus>> StartKeyAuditAsync(ClusterId cluster, KeyAuditOrder order, CancellationToken cancellationToken) =>
-        _http.PostAsync(
-            Routes.KeyAudit(cluster),
-            order,
-            Bodies.KeyAuditOrder,
-            Answers.KeyAuditStatus,
-            _forwarding,
-            Repeating.Harmless,
-            cancellationToken
-        );
-
-    /// <inheritdoc/>
-    public Task<Outcome<KeyAuditStatus>> GetKeyAuditAsync(ClusterId cluster, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.KeyAudit(cluster), Answers.KeyAuditStatus, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<SignatureStatus>> AuditSignAsync(
-        ClusterId cluster,
-        KeyId key,
-        uint? node,
-        ReadOnlyMemory<byte> message,
-        CancellationToken cancellationToken
-    ) =>
-        _http.PostAsync(
-            Routes.Audit(cluster, key),
-            new AuditMessage(message, node),
-            Bodies.AuditMessage,
-            Answers.SignatureStatus,
-            _forwarding,
-            Repeating.Harmless,
-            cancellationToken
-        );
-
-    /// <inheritdoc/>
-    public Task<Outcome<DeviceStatement>> BackupKeyAsync(
-        ClusterId cluster,
-        KeyId key,
-        ApprovedSubmission backup,
-        CancellationToken cancellationToken
-    ) =>
-        _http.PostAsync(
-            Routes.Backup(cluster, key),
-            backup,
-            Bodies.ApprovedSubmission,
-            Answers.DeviceStatement,
-            _forwarding,
-            Repeating.Harmless,
-            cancellationToken
-        );
-
-    /// <inheritdoc/>
-    public Task<Outcome<AuditLogStatus>> GetAuditLogAsync(ClusterId cluster, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.AuditLog(cluster), Answers.AuditLogStatus, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<Page<AuditEntryStatus>>> ListAuditAsync(ClusterId cluster, PageQuery page, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.AuditPage(cluster, page), Answers.AuditPage, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<AuditProof>> ProveAuditAsync(ClusterId cluster, AuditProofQuery query, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.AuditProof(cluster, query), Answers.AuditProof, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<DeviceStatement>> GetAuditHeadAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.AuditHead(node, nonce.Span), Answers.DeviceStatement, _forwarding, cancellationToken);
-
-    /// <inheritdoc/>
-    public Task<Outcome<DeviceStatement>> AttestNodeAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken) =>
-        _http.GetAsync(Routes.Attestation(node, nonce.Span), Answers.DeviceStatement, _forwarding, cancellationToken);
 
     private static HttpClient Http(VaultGridClientOptions options, HttpMessageHandler handler) =>
         new(handler, disposeHandler: true) { BaseAddress = options.Address, Timeout = Timeout.InfiniteTimeSpan };

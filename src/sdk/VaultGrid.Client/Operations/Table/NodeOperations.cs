@@ -1,0 +1,45 @@
+using VaultGrid.Model.Rights;
+using static VaultGrid.Client.Operations.Parameters;
+using static VaultGrid.Client.Operations.Requirement;
+using static VaultGrid.Client.Operations.Route;
+
+namespace VaultGrid.Client.Operations;
+
+/// <summary><c>/v1/clusters/{cluster}/nodes/{node}</c></summary>
+internal static class NodeOperations
+{
+    public static readonly OperationGroup Group = new("nodes");
+
+    public static readonly Operation<NodeId, NodeStatus> GetNode = new(Group)
+    {
+        Summary = "One node, asked now.",
+        Route = Get("/clusters/{cluster}/nodes/{node}", Ids.Node),
+        Needs = node => new SeeNodes(node.Cluster).AndRule(),
+        Call = (grid, node, cancel) => grid.GetNodeAsync(node, cancel),
+    };
+
+    public static readonly Operation<(NodeId Node, NodeProvisioning Body), CertificateRequest> ProvisionNode = new(Group)
+    {
+        Summary = "Gives a fresh node its identity and pins; it answers a certificate request for its new device key.",
+        Route = Post("/clusters/{cluster}/nodes/{node}/provision", Ids.Node.And(Body<NodeProvisioning>())),
+        Needs = call => On(Right.Operate, call.Node.Cluster),
+        Call = (grid, call, cancel) => grid.ProvisionNodeAsync(call.Node, call.Body, cancel),
+        FoundsGrid = true,
+    };
+
+    public static readonly Operation<(NodeId Node, NodeCertification Body), NodeStatus> CertifyNode = new(Group)
+    {
+        Summary = "Installs or renews a node's device certificate.",
+        Route = IdempotentPost("/clusters/{cluster}/nodes/{node}/certificate", Ids.Node.And(Body<NodeCertification>())),
+        Needs = call => On(Right.Operate, call.Node.Cluster).AndRule(),
+        Call = (grid, call, cancel) => grid.CertifyNodeAsync(call.Node, call.Body, cancel),
+    };
+
+    public static readonly Operation<(NodeId Node, KeyId Key), DeviceStatement> GetWrapKey = new(Group)
+    {
+        Summary = "The node's wrap key for a key that will be dealt under this name; the same until the import.",
+        Route = IdempotentPost("/clusters/{cluster}/nodes/{node}/wrap-keys/{key}", Ids.Node.And(Ids.Key)),
+        Needs = call => On(Right.File, call.Node.Cluster, call.Key),
+        Call = (grid, call, cancel) => grid.GetWrapKeyAsync(call.Node, call.Key, cancel),
+    };
+}
