@@ -33,6 +33,7 @@ internal static class OpenApiDocumentation
                     };
                     document.Servers = [];
                     TextForms.AllowNull(document);
+                    UnwrapDescriptions(document);
                     return Task.CompletedTask;
                 }
             );
@@ -44,5 +45,16 @@ internal static class OpenApiDocumentation
                 }
             );
         });
+    }
+
+    // Descriptions come from comments. Where a comment's lines break must not change the document.
+    private static void UnwrapDescriptions(OpenApiDocument document)
+    {
+        var types = document.Components?.Schemas?.Values ?? [];
+        foreach (var schema in types.Concat(types.SelectMany(type => type.Properties?.Values ?? [])))
+        {
+            if (schema.Description?.Split('\n', StringSplitOptions.TrimEntries) is { Length: > 1 } lines)
+                schema.Description = string.Join(' ', lines);
+        }
     }
 }
