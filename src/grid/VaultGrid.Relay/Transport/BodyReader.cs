@@ -91,9 +91,13 @@ internal static class BodyReader
         catch (JsonException failure)
         {
             // The serializer's own words name types of this program: they stay here.
-            return Malformed(
-                $"at {Where(failure)} it is not JSON, or a member is unknown, missing, doubled or of another type than /openapi/v1.json says"
-            );
+            var fault = MissingMembers.At(failure.Path ?? "$", body, type) switch
+            {
+                [] => "it is not JSON, or a member is unknown, missing, doubled or of another type than /openapi/v1.json says",
+                [var member] => $"the member '{member}' is missing",
+                var members => $"the members '{string.Join("', '", members)}' are missing",
+            };
+            return Malformed($"at {Where(failure)} {fault}");
         }
     }
 
