@@ -14,6 +14,9 @@ public enum KeyCustody
 
     /// <summary>The key lies in a Domain, encrypted to the enclaves of a Trust. It has no <see cref="KeyKind"/>: <c>domain</c>.</summary>
     Domain,
+
+    /// <summary>A user's own key on isolated nodes, whole or in shares. No grid knows it: <c>isolated</c>.</summary>
+    Isolated,
 }
 
 /// <summary>The names of <see cref="KeyCustody"/>.</summary>
@@ -27,6 +30,7 @@ public static class KeyCustodies
             KeyCustody.Dealt => "dealt",
             KeyCustody.Shared => "shared",
             KeyCustody.Domain => "domain",
+            KeyCustody.Isolated => "isolated",
             _ => throw new ArgumentOutOfRangeException(nameof(custody), custody, "Not a custody."),
         };
 

@@ -21,9 +21,25 @@ public sealed record SignedBitcoin(string? Psbt = null, ReadOnlyMemory<byte>? Tr
     public static Outcome<SignedBitcoin> Of(SignRequest request, ReadOnlySpan<byte> document, IReadOnlyList<KeySignature> signatures)
     {
         ArgumentNullException.ThrowIfNull(request);
+        return Of(request.Subject, request.Path, document, signatures);
+    }
+
+    /// <summary>Puts them together without a request.</summary>
+    /// <param name="asked">The document's algorithm and account.</param>
+    /// <param name="path">The path that signed.</param>
+    /// <param name="document">The document.</param>
+    /// <param name="signatures">One for each part of its reading.</param>
+    public static Outcome<SignedBitcoin> Of(
+        SigningSubject asked,
+        DerivationPath path,
+        ReadOnlySpan<byte> document,
+        IReadOnlyList<KeySignature> signatures
+    )
+    {
+        ArgumentNullException.ThrowIfNull(path);
         ArgumentNullException.ThrowIfNull(signatures);
-        if (request.Subject is not SigningSubject.Document { Account: { } key } subject)
-            throw new ArgumentException("The request is for nothing of Bitcoin's.", nameof(request));
+        if (asked is not SigningSubject.Document { Account: { } key } subject)
+            throw new ArgumentException("The subject is no Bitcoin document.", nameof(asked));
         if (subject.Algorithm == SigningAlgorithm.BitcoinTransaction)
         {
             if (!Crypto.Bitcoin.Psbt.Parse(document).Then(psbt => psbt.WithSignatures(signatures)).Is(out var signed, out var refusal))
@@ -40,8 +56,8 @@ public sealed record SignedBitcoin(string? Psbt = null, ReadOnlyMemory<byte>? Tr
         var format = subject.Algorithm == SigningAlgorithm.BitcoinMessage ? BitcoinMessageFormat.Simple : BitcoinMessageFormat.Legacy;
         var text = Encoding.UTF8.GetString(document);
         return BitcoinAccount
-            .Of(new DerivationPath(request.Path.Steps[..Math.Min(key.Depth, request.Path.Depth)]), key)
-            .Then(account => BitcoinMessageReading.Message(text, account, request.Path))
+            .Of(new DerivationPath(path.Steps[..Math.Min(key.Depth, path.Depth)]), key)
+            .Then(account => BitcoinMessageReading.Message(text, account, path))
             .Then(message => message.Finish(format, signature))
             .Then<SignedBitcoin>(proof => new SignedBitcoin(null, null, proof));
     }
