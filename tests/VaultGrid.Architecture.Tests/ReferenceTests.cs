@@ -17,7 +17,7 @@ public sealed class ReferenceTests
         ["VaultGrid.Tunnels"] = ["VaultGrid.Model"], // apart from Protocols, since platforms end the outer tunnel and must reach no share
         ["VaultGrid.Node"] = ["VaultGrid.Enclave", "VaultGrid.Tunnels"],
         ["VaultGrid.Platform"] = ["VaultGrid.Tunnels", "VaultGrid.Chain"],
-        ["VaultGrid.Client.Device"] = ["VaultGrid.Tunnels", "VaultGrid.Protocols"],
+        ["VaultGrid.Client.Device"] = ["VaultGrid.Tunnels", "VaultGrid.Protocols", "VaultGrid.Client"], // for the key handle
         ["VaultGrid.Device"] = ["VaultGrid.Cli", "VaultGrid.Node"],
         ["VaultGrid.Ceremony"] = ["VaultGrid.Model"],
         ["VaultGrid.Dealer"] = ["VaultGrid.Ceremony", "VaultGrid.Protocols", "VaultGrid.Enclave.Contracts"],

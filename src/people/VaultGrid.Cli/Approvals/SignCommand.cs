@@ -55,7 +55,14 @@ internal sealed class SignCommand : LeafCommand
             : run.Get(_replace) is { } replacement ? SigningOrder.Replacing(run, file, replacement)
             : SigningOrder.Of(file);
         var sign = order.Request;
-        var status = RequestExecuteCommand.Done(await PatientSigning.AskAsync(run, order, approvals));
+        var executed = await Client.PsbtSigning.FinishAsync(
+            run.Grid,
+            sign,
+            () => run.Grid.ExecuteApprovedAsync(order.Submission, approvals, run.Cancellation),
+            signed => run.Screen.Progress($"{signed} inputs are signed"),
+            run.Cancellation
+        );
+        var status = RequestExecuteCommand.Done(executed.OrEnd());
         if (sign.Subject is SigningSubject.Message)
         {
             var message = status.Message ?? throw Unsigned();

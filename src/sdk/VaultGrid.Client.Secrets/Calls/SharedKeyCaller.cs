@@ -112,7 +112,7 @@ public sealed class SharedKeyCaller(ISharedKeyGrid grid, TlsIdentity identity, K
     }
 
     private static Refusal? CheckEncrypts(VerifiedKey key) =>
-        key.Birth.Kind == KeyKind.Dise
+        key.Birth.Kind.Operations().HasFlag(KeyOperations.Encrypt)
             ? null
             : new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{key.Birth.Kind.Name()}' encrypts nothing");
 

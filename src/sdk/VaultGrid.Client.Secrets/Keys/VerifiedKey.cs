@@ -1,4 +1,3 @@
-using VaultGrid.Crypto.Groups;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Protocols;
 using VaultGrid.Protocols.Frost;
@@ -70,7 +69,7 @@ public sealed class VerifiedKey
             return new Refusal(RefusalCode.KeyUnknown, $"'{birth.KeyId}' is no shared key");
         if (!VersionCheck.Check(certified, evidence.Statements, authorities, now).Is(out _, out refusal))
             return refusal;
-        if (!SharedKey.Parse(GroupOf(birth.Kind), certified.Version.Shared.Span).Is(out var shared, out refusal))
+        if (!SharedKey.Parse(birth.Kind.Group(), certified.Version.Shared.Span).Is(out var shared, out refusal))
             return refusal;
         var version = certified.Version;
         if (
@@ -118,17 +117,6 @@ public sealed class VerifiedKey
             ? root.Derive(path.Steps)
             : new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{Birth.Kind.Name()}' has no extended public keys");
     }
-
-    private static PrimeGroup GroupOf(KeyKind kind) =>
-        kind switch
-        {
-            KeyKind.FrostSecp256k1 or KeyKind.Taproot => PrimeGroup.Secp256k1,
-            KeyKind.Ed25519 => PrimeGroup.Ed25519,
-            KeyKind.Bls => PrimeGroup.Bls12381G1,
-            KeyKind.Dise => PrimeGroup.Ristretto255,
-            KeyKind.Bip32 or KeyKind.ThresholdEcdsa => throw new ArgumentException("Not a kind of shared key.", nameof(kind)),
-            _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of key."),
-        };
 
     private static FrostSuite? SuiteOf(KeyKind kind) =>
         kind switch

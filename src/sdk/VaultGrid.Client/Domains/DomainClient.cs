@@ -284,7 +284,8 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
         return Trust.Parse((found.Document ?? default).Span, _certificates).Then<(ChainStatus, Trust)>(trust => (status, trust));
     }
 
-    private Outcome<Domain> Take(DomainId id, ReadOnlyMemory<byte> document) =>
+    /// <summary>Reads and checks the document that the grid answered for a Domain.</summary>
+    internal Outcome<Domain> Take(DomainId id, ReadOnlyMemory<byte> document) =>
         Domain
             .Parse(document.Span, _certificates)
             .Then<Domain>(domain =>

@@ -1,0 +1,41 @@
+namespace VaultGrid.Client.Secrets;
+
+/// <summary>A shared key. Its public keys are derived here, from what its holders signed.</summary>
+internal sealed class SharedKeyHandle(GridCaller caller, SharedKeySource source, SharedKeyCaller keys, VerifiedKey opened)
+    : PolicyKey(caller, StateOf(opened))
+{
+    private volatile VerifiedKey _key = opened;
+
+    protected override async Task<Outcome<PolicyKeyState>> ReadAsync(CancellationToken cancellationToken) =>
+        (await source.ReadAsync(State.Hash, cancellationToken).ConfigureAwait(false)).Then<PolicyKeyState>(key => StateOf(_key = key));
+
+    protected override async Task<Outcome<PublicKeyInfo>> DeriveAsync(DerivationPath path, CancellationToken cancellationToken)
+    {
+        // As enclaves do for other keys: coins that are paid to an address outside the policy could not be spent.
+        if (!LeadsTo(path) && (await ReloadAsync(cancellationToken).ConfigureAwait(false)).Refusal is { } unread)
+            return unread;
+        if (!LeadsTo(path))
+            return new Refusal(RefusalCode.PolicyPath, $"the policy of '{Description.Name}' does not lead to the path {path}");
+        return Description.Type == KeyType.Secp256k1
+            ? _key.ExtendedKeyOf(path).Then(PublicKeyInfo.Of)
+            : _key.PublicKeyOf(path, null).Then<PublicKeyInfo>(bytes => new PublicKeyInfo(Description.Type, bytes));
+    }
+
+    protected override async Task<Outcome<SignResult>> CallAsync(ExpectedSignature expected, CancellationToken cancellationToken)
+    {
+        if (expected.Subject is not SigningSubject.Message message)
+            return await base.CallAsync(expected, cancellationToken).ConfigureAwait(false);
+        if (SigningRequests.CheckSize(expected) is { } tooLarge)
+            return tooLarge;
+
+        // SharedKeyCaller verifies the signature, and begins with that while the holders work.
+        var path = expected.Input.Path;
+        var answer = await keys.SignAsync(_key, new SignParameters(message, path), cancellationToken).ConfigureAwait(false);
+        return answer.Then<SignResult>(signed => new SignResult.Signed([new SignaturePart(path, signed.PublicKey, signed.Signature)]));
+    }
+
+    private static PolicyKeyState StateOf(VerifiedKey key) =>
+        new(new KeyReference.Shared(key.Key), key.Key, key.Birth.Kind, key.Policy, key.Clusters?.All ?? [key.Cluster]);
+
+    private bool LeadsTo(DerivationPath path) => State.Policy.Paths.Any(pattern => pattern.AllowsAbove(path));
+}

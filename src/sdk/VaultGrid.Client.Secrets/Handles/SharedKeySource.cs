@@ -1,0 +1,61 @@
+namespace VaultGrid.Client.Secrets;
+
+/// <summary>The shared keys of a grid. The grid finds them; their holders' signatures prove them.</summary>
+internal sealed class SharedKeySource(GridCaller caller, SharedKeyCaller keys) : IKeySource
+{
+    public IReadOnlyList<KeyCustody> Custodies => [KeyCustody.Shared];
+
+    public async Task<Outcome<List<KeyDescription>>> ListAsync(CancellationToken cancellationToken) =>
+        (await InUseAsync(null, cancellationToken).ConfigureAwait(false)).Then<List<KeyDescription>>(all =>
+            PolicyKeyState.Describe(
+                all.Select(key =>
+                    PolicyKeyState.Read(new KeyReference.Shared(key.Key), key.Key, key.Kind, key.PolicyDocument, key.Clusters)
+                )
+            )
+        );
+
+    public async Task<Outcome<List<KeyHandle>>> FindAsync(KeyReference reference, CancellationToken cancellationToken)
+    {
+        var found = new List<KeyHandle>();
+        if (reference is KeyReference.Shared { Hash: var hash })
+            return (await ReadAsync(hash, cancellationToken).ConfigureAwait(false)).Then<List<KeyHandle>>(key => new List<KeyHandle>
+            {
+                new SharedKeyHandle(caller, this, keys, key),
+            });
+        if (reference is not KeyReference.Named named)
+            return found;
+        if (!(await InUseAsync(named.Name, cancellationToken).ConfigureAwait(false)).Is(out var all, out var refusal))
+            return refusal;
+        foreach (var status in all.Where(key => named.Cluster is null || key.Holders.Any(holder => holder.Node.Cluster == named.Cluster)))
+        {
+            if (!(await keys.VerifyAsync(status.Key, cancellationToken).ConfigureAwait(false)).Is(out var key, out refusal))
+                return refusal;
+            if (key.Birth.KeyId != named.Name)
+                return new Refusal(RefusalCode.KeyUnknown, $"the grid answered for another key than '{named}'");
+            found.Add(new SharedKeyHandle(caller, this, keys, key));
+        }
+
+        return found;
+    }
+
+    /// <summary>The version in force, verified; <c>key.unknown</c> if the key was deleted.</summary>
+    public async Task<Outcome<VerifiedKey>> ReadAsync(Hash256 hash, CancellationToken cancellationToken)
+    {
+        if (!(await caller.Grid.SharedKeys.GetAsync(hash, cancellationToken).ConfigureAwait(false)).Is(out var status, out var refusal))
+            return refusal;
+        return IsInUse(status)
+            ? await keys.VerifyAsync(hash, cancellationToken).ConfigureAwait(false)
+            : new Refusal(RefusalCode.KeyUnknown, $"the key '{status.KeyId}' was deleted");
+    }
+
+    private static bool IsInUse(SharedKeyStatus key) => key.State == "in-use";
+
+    private async Task<Outcome<List<SharedKeyStatus>>> InUseAsync(KeyId? name, CancellationToken cancellationToken)
+    {
+        var query = new SharedKeyQuery { Name = name, Limit = PageQuery.LimitMax };
+        var listed = await Pages
+            .AllAsync(after => caller.Grid.SharedKeys.ListAsync(query with { After = after }, cancellationToken))
+            .ConfigureAwait(false);
+        return listed.Then<List<SharedKeyStatus>>(all => all.FindAll(IsInUse));
+    }
+}

@@ -1,0 +1,91 @@
+namespace VaultGrid.Client;
+
+/// <summary>
+/// The master key that was a Domain's newest when it was opened. The handle stays with that key after a rotation, so that its public key
+/// never changes.
+/// </summary>
+internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domains, Domain opened) : KeyHandle
+{
+    // An enclave signs any digest for a caller with the claim, so Ethereum's formats can be hashed on this side.
+    private static readonly KeyAlgorithm[] OnSecp256k1 =
+    [
+        SigningAlgorithm.EcdsaSecp256k1,
+        SigningAlgorithm.EthereumTransaction,
+        SigningAlgorithm.EthereumTypedData,
+        SigningAlgorithm.EthereumMessage,
+    ];
+
+    private readonly DomainMaster _master = opened.Keys.Current;
+    private volatile Domain _domain = opened;
+
+    public override KeyDescription Description { get; } = Describe(opened.Keys.Id, opened.Keys.Current.Kind);
+
+    protected override string Route => _domain.Keys.Hash.ToString();
+
+    private Task<Outcome<SignResult>> NoApprovers =>
+        Task.FromResult<Outcome<SignResult>>(
+            new Refusal(
+                RefusalCode.InputUnsupported,
+                $"Domain {Description.Name} has no approvers: sign by an own call, with a certificate that claims 'sign' for it"
+            )
+        );
+
+    public static KeyDescription Describe(DomainId id, MasterKeyKind kind)
+    {
+        (KeyType Type, KeyAlgorithm[] Algorithms) key = kind switch
+        {
+            MasterKeyKind.Aes256 => (KeyType.Symmetric, []),
+            MasterKeyKind.Ed25519 => (KeyType.Ed25519, [SigningAlgorithm.Ed25519]),
+            MasterKeyKind.EcdsaP256 => (KeyType.P256, [KeyAlgorithm.EcdsaP256]),
+            MasterKeyKind.EcdsaSecp256k1 => (KeyType.Secp256k1, [.. OnSecp256k1]),
+            MasterKeyKind.Rsa3072 => (KeyType.Rsa3072, [KeyAlgorithm.RsaPss]),
+            _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of master key."),
+        };
+        return new KeyDescription
+        {
+            Reference = new KeyReference.OfDomain(id),
+            Name = id.ToString(),
+            Custody = KeyCustody.Domain,
+            Type = key.Type,
+            Algorithms = key.Algorithms,
+            Derivation = KeyDerivation.None,
+        };
+    }
+
+    public override Task<Outcome<SignResult>> ResumeAsync(ReadOnlyMemory<byte> request, CancellationToken cancellationToken) =>
+        cancellationToken.IsCancellationRequested ? Task.FromCanceled<Outcome<SignResult>>(cancellationToken) : NoApprovers;
+
+    protected override async Task<Outcome<Done>> ReloadAsync(CancellationToken cancellationToken)
+    {
+        if (!(await source.ReadAsync(_domain.Keys.Id, cancellationToken).ConfigureAwait(false)).Is(out var domain, out var refusal))
+            return refusal;
+        if (!domain.Keys.Masters.Any(_master.IsSameKey))
+            return new Refusal(
+                RefusalCode.KeyUnknown,
+                $"Domain {Description.Name} has dropped master key {_master.Version}: open it again"
+            );
+        _domain = domain;
+        return default(Done);
+    }
+
+    protected override Task<Outcome<PublicKeyInfo>> DeriveAsync(DerivationPath path, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<PublicKeyInfo>>(new PublicKeyInfo(Description.Type, _master.Public));
+
+    protected override async Task<Outcome<SignResult>> CallAsync(ExpectedSignature expected, CancellationToken cancellationToken)
+    {
+        var message = expected.Subject is SigningSubject.Message ? expected.Input.Data : expected.Reading.Parts[0].Digest.ToArray();
+        if (message.Length > DomainParameters.MessageLimit)
+            return new Refusal(
+                RefusalCode.InputTooLarge,
+                $"a message has at most {DomainParameters.MessageLimit} bytes, not {message.Length}: sign its hash"
+            );
+        var answer = await domains.SignAsync(_domain, _master.Version, message, cancellationToken).ConfigureAwait(false);
+        return answer.Then(given => expected.Verify(given.Result.GetValueOrDefault()));
+    }
+
+    protected override Task<Outcome<SignResult>> RequestApprovalAsync(
+        ExpectedSignature expected,
+        Authorisation.Approvals approvals,
+        CancellationToken cancellationToken
+    ) => NoApprovers;
+}

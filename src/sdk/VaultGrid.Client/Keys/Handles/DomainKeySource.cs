@@ -1,0 +1,44 @@
+namespace VaultGrid.Client;
+
+/// <summary>The Domains that a grid serves.</summary>
+internal sealed class DomainKeySource(ITrustGrid grid, DomainClient domains) : IKeySource
+{
+    public IReadOnlyList<KeyCustody> Custodies => [KeyCustody.Domain];
+
+    public async Task<Outcome<List<KeyDescription>>> ListAsync(CancellationToken cancellationToken)
+    {
+        var listed = await Pages
+            .AllAsync(after => grid.ListDomainsAsync(new() { After = after, Limit = PageQuery.LimitMax }, cancellationToken))
+            .ConfigureAwait(false);
+        if (!listed.Is(out var all, out var refusal))
+            return refusal;
+        var keys = new List<KeyDescription>();
+        foreach (var status in all)
+        {
+            if (!status.Retired && MasterKeyKinds.TryParse(status.Kind, out var kind))
+                keys.Add(DomainKeyHandle.Describe(status.Domain, kind));
+        }
+
+        return keys;
+    }
+
+    public async Task<Outcome<List<KeyHandle>>> FindAsync(KeyReference reference, CancellationToken cancellationToken)
+    {
+        if (reference is not KeyReference.OfDomain { Id: var id })
+            return new List<KeyHandle>();
+        return (await ReadAsync(id, cancellationToken).ConfigureAwait(false)).Then<List<KeyHandle>>(domain => new List<KeyHandle>
+        {
+            new DomainKeyHandle(this, domains, domain),
+        });
+    }
+
+    /// <summary>The newest revision, verified; <c>key.unknown</c> if the grid doesn't serve it.</summary>
+    public async Task<Outcome<Domain>> ReadAsync(DomainId id, CancellationToken cancellationToken)
+    {
+        if (!(await grid.GetDomainAsync(id, cancellationToken).ConfigureAwait(false)).Is(out var status, out var refusal))
+            return refusal.Code == RefusalCode.DomainUnknown ? refusal with { Code = RefusalCode.KeyUnknown } : refusal;
+        return status.Retired
+            ? new Refusal(RefusalCode.KeyUnknown, $"Domain {id} was retired")
+            : domains.Take(id, status.Document ?? default);
+    }
+}

@@ -1,0 +1,158 @@
+using System.Security.Cryptography;
+using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Effects;
+
+namespace VaultGrid.Client;
+
+/// <summary>
+/// An input with the public key that must sign it. Only the signatures' bytes are taken from an answer: digests, keys and the signed
+/// transaction are computed here. Pure.
+/// </summary>
+internal sealed class ExpectedSignature
+{
+    // m / purpose' / coin' / account'
+    private const int AccountDepth = 3;
+    private const int Compact = EcdsaSignature.CompactLength;
+
+    private ExpectedSignature(SignInput input, PublicKeyInfo key, SigningSubject subject, SigningReading reading) =>
+        (Input, Key, Subject, Reading) = (input, key, subject, reading);
+
+    public SignInput Input { get; }
+
+    /// <summary>The public key at <see cref="AccountPath"/>.</summary>
+    public PublicKeyInfo Key { get; }
+
+    /// <summary>The input as requests and calls name it.</summary>
+    public SigningSubject Subject { get; }
+
+    public SigningReading Reading { get; }
+
+    /// <summary>The path whose public key is needed: a Bitcoin message names the account above its address.</summary>
+    public static DerivationPath AccountPath(SignInput input) =>
+        input.Algorithm.InPolicies is SigningAlgorithm.BitcoinMessage or SigningAlgorithm.BitcoinMessageLegacy
+        && input.Path.Depth > AccountDepth
+            ? new DerivationPath(input.Path.Steps[..AccountDepth])
+            : input.Path;
+
+    /// <summary>Reads an input as an enclave will, and refuses what it would.</summary>
+    public static Outcome<ExpectedSignature> Of(SignInput input, PublicKeyInfo key)
+    {
+        if (input.Tweak is not null && input.Algorithm.InPolicies != SigningAlgorithm.Taproot)
+            return new Refusal(RefusalCode.InputMalformed, $"a tweak is for taproot, not for {input.Algorithm}");
+        if (input.Algorithm.SignsDigest && input.Data.Length != Hash256.Length)
+            return new Refusal(
+                RefusalCode.InputMalformed,
+                $"{input.Algorithm} signs a digest of {Hash256.Length} bytes, not {input.Data.Length}"
+            );
+        var subject = SubjectOf(input, key);
+        return SigningReader
+            .Read(subject, input.Path, input.Data.Span, TokenBook.BuiltIn)
+            .Then<ExpectedSignature>(reading => new ExpectedSignature(input, key, subject, reading));
+    }
+
+    /// <summary>Verifies signatures, one for each part; ECDSA on secp256k1 is r ‖ s ‖ recovery id, which Bitcoin can do without.</summary>
+    public Outcome<SignResult> Verify(params IReadOnlyList<ReadOnlyMemory<byte>> signatures)
+    {
+        SignaturePart?[] parts = Subject switch
+        {
+            SigningSubject.Message message => signatures is [var one] ? [VerifyMessage(message, one)] : [],
+            _ => signatures.Count == Reading.Parts.Length ? [.. Reading.Parts.Zip(signatures, VerifyPart)] : [],
+        };
+        return parts.Length == 0 || parts.Contains(null)
+            ? new Refusal(RefusalCode.EnclaveFault, "the answer is not a signature of this input by this key: don't use it")
+            : Assemble(new SignResult.Signed([.. parts.OfType<SignaturePart>()]));
+    }
+
+    private static SigningSubject SubjectOf(SignInput input, PublicKeyInfo key) =>
+        input.Algorithm.InPolicies switch
+        {
+            null or SigningAlgorithm.EcdsaSecp256k1 => new SigningSubject.Digest(new Hash256(input.Data.Span)),
+            SigningAlgorithm.Taproot => new SigningSubject.Message(SigningAlgorithm.Taproot, input.Data, input.Tweak ?? TaprootTweak.None),
+            { } algorithm when algorithm == SigningAlgorithm.EthereumTransaction || SigningSubject.Document.IsFor(algorithm) =>
+                new SigningSubject.Document(
+                    algorithm,
+                    Hash256.Sha256(input.Data.Span),
+                    SigningSubject.Document.HasAccount(algorithm) ? key.Extended : null
+                ),
+            { } algorithm => new SigningSubject.Message(algorithm, input.Data, null),
+        };
+
+    private SignaturePart? VerifyMessage(SigningSubject.Message message, ReadOnlyMemory<byte> signature)
+    {
+        var key = message.Tweak is { } tweak ? Tweaked(PublicKey.Parse(Key.Bytes.Span).Value, tweak) : Key.Bytes;
+        return MessageSignatures.Verify(message.Algorithm, key.Span, message.Bytes.Span, signature.Span)
+            ? new SignaturePart(Input.Path, key, signature)
+            : null;
+    }
+
+    private SignaturePart? VerifyPart(SigningPart part, ReadOnlyMemory<byte> signature)
+    {
+        var digest = part.Digest.ToArray();
+        if (Key.Type != KeyType.Secp256k1)
+            return VerifiesNist(digest, signature.Span) ? new SignaturePart(part.Path, Key.Bytes, signature) : null;
+
+        var account = (Subject as SigningSubject.Document)?.Account;
+        var key = account is null
+            ? PublicKey.Parse(Key.Bytes.Span).Value
+            : account.Derive(part.Path.Steps[account.Depth..]).Value.PublicKey;
+        if (part.Tweak is { } tweak)
+        {
+            var output = Tweaked(key, tweak);
+            return MessageSignatures.Verify(SigningAlgorithm.Taproot, output.Span, digest, signature.Span)
+                ? new SignaturePart(part.Path, output, signature)
+                : null;
+        }
+
+        int? recoveryId = account is null && signature.Span is { Length: Compact + 1 } and [.., 0 or 1] ? signature.Span[Compact] : null;
+        var isValid =
+            signature.Length >= Compact
+            && EcdsaSignature.FromCompact(signature.Span[..Compact], recoveryId).Is(out var ecdsa, out _)
+            && ecdsa.IsLowS
+            && (
+                account is null
+                    ? recoveryId is not null && ecdsa.Recover(digest).Is(out var signer, out _) && signer.Equals(key)
+                    : key.Verify(digest, ecdsa)
+            );
+        return isValid ? new SignaturePart(part.Path, key.Compressed.ToArray(), signature[..Compact], recoveryId) : null;
+    }
+
+    private bool VerifiesNist(byte[] digest, ReadOnlySpan<byte> signature)
+    {
+        if (Key.Type == KeyType.P256)
+        {
+            using var ecdsa = ECDsa.Create();
+            ecdsa.ImportSubjectPublicKeyInfo(P256PublicKey.Parse(Key.Bytes.Span).Value.ToSubjectPublicKeyInfo(), out _);
+            return ecdsa.VerifyHash(digest, signature, DSASignatureFormat.Rfc3279DerSequence);
+        }
+
+        using var rsa = RSA.Create();
+        rsa.ImportSubjectPublicKeyInfo(Key.Bytes.Span, out _);
+        return rsa.VerifyHash(digest, signature, HashAlgorithmName.SHA256, RSASignaturePadding.Pss);
+    }
+
+    private static ReadOnlyMemory<byte> Tweaked(PublicKey key, TaprootTweak tweak)
+    {
+        var inner = key.ToXOnly();
+        var output =
+            tweak.MerkleRoot is { } root ? TaprootOutput.Of(inner, root).Key
+            : tweak.IsOutput ? TaprootOutput.Of(inner).Key
+            : inner;
+        return output.Bytes.ToArray();
+    }
+
+    private Outcome<SignResult> Assemble(SignResult.Signed signed)
+    {
+        if (Input.Algorithm.InPolicies == SigningAlgorithm.EthereumTransaction)
+        {
+            var signature = EcdsaSignature.FromCompact(signed.Parts[0].Signature.Span, signed.Parts[0].RecoveryId).Value;
+            return signed with { Transaction = EthereumTransaction.DecodeUnsigned(Input.Data.Span).Value.EncodeSigned(signature) };
+        }
+
+        if (Subject is not SigningSubject.Document { Account: not null } document)
+            return signed;
+        return SignedBitcoin
+            .Of(document, Input.Path, Input.Data.Span, [.. signed.Parts.Select(part => new KeySignature(part.PublicKey, part.Signature))])
+            .Then<SignResult>(bitcoin => signed with { Transaction = bitcoin.Transaction, Bitcoin = bitcoin });
+    }
+}

@@ -1,0 +1,4 @@
+namespace VaultGrid.Client;
+
+/// <summary>A client and the grid that it calls. Without authorities it can only make own calls on copied and dealt keys.</summary>
+internal sealed record GridCaller(IVaultGrid Grid, TlsIdentity Identity, KnownAuthorities? Authorities, TimeProvider Time);

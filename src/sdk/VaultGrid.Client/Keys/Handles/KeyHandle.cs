@@ -1,0 +1,107 @@
+using System.Collections.Concurrent;
+
+namespace VaultGrid.Client;
+
+/// <summary>The checks and the order of steps that all custodies share. A custody adds how it derives, calls and files.</summary>
+internal abstract class KeyHandle : IKey
+{
+    private const int CachedPaths = 1024;
+
+    // Saves each signature a round trip for the key that verifies it.
+    private readonly ConcurrentDictionary<DerivationPath, PublicKeyInfo> _publicKeys = new();
+
+    public abstract KeyDescription Description { get; }
+
+    public async Task<Outcome<PublicKeyInfo>> GetPublicKeyAsync(DerivationPath path, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(path);
+        cancellationToken.ThrowIfCancellationRequested();
+        if (CheckPath(path) is { } underivable)
+            return underivable;
+        if (!(await DeriveAsync(path, cancellationToken).ConfigureAwait(false)).Is(out var key, out var refusal))
+            return refusal;
+        if (_publicKeys.Count >= CachedPaths)
+            _publicKeys.Clear();
+        return PublicBytes.Equal(_publicKeys.GetOrAdd(path, key).Bytes.Span, key.Bytes.Span)
+            ? key
+            : new Refusal(RefusalCode.EnclaveFault, $"'{Description.Name}' has another public key at {path} than before: don't use either");
+    }
+
+    public async Task<Outcome<SignResult>> SignAsync(SignInput input, Authorisation authorisation, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(input);
+        ArgumentNullException.ThrowIfNull(authorisation);
+        cancellationToken.ThrowIfCancellationRequested();
+        if (!(await ExpectAsync(input, cancellationToken).ConfigureAwait(false)).Is(out var expected, out var refusal))
+            return refusal;
+        if (authorisation is Authorisation.Approvals approvals)
+            return await RequestApprovalAsync(expected, approvals, cancellationToken).ConfigureAwait(false);
+
+        var route = Route;
+        var outcome = await CallAsync(expected, cancellationToken).ConfigureAwait(false);
+
+        // A busy grid isn't asked for more. Holders in clusters that a call doesn't name look unavailable, though.
+        if (outcome.Refusal is not { } refused || (refused.Code.IsRetriable() && refused.Code != RefusalCode.GridUnavailable))
+            return outcome;
+
+        // A handle may live for months, while its key is reshared, re-wrapped or deleted.
+        var reloaded = await ReloadAsync(cancellationToken).ConfigureAwait(false);
+        if (reloaded.Refusal is { Code: RefusalCode.KeyUnknown } deleted)
+            return deleted;
+        return Route == route ? outcome : await CallAsync(expected, cancellationToken).ConfigureAwait(false);
+    }
+
+    public abstract Task<Outcome<SignResult>> ResumeAsync(ReadOnlyMemory<byte> request, CancellationToken cancellationToken);
+
+    /// <summary>The part of the key's state that calls name. A call that was refused under an outdated one is made again.</summary>
+    protected abstract string Route { get; }
+
+    protected Refusal Deleted => new(RefusalCode.KeyUnknown, $"the key '{Description.Name}' was deleted");
+
+    protected Refusal ForeignRequest => new(RefusalCode.RequestAction, $"the request doesn't ask for a signature of '{Description.Name}'");
+
+    /// <summary>True if the key can sign this way, whatever its policy says.</summary>
+    protected virtual bool Signs(KeyAlgorithm algorithm) => Description.Algorithms.Contains(algorithm);
+
+    /// <summary>Reads the key's state again; <c>key.unknown</c> if it was deleted.</summary>
+    protected abstract Task<Outcome<Done>> ReloadAsync(CancellationToken cancellationToken);
+
+    protected abstract Task<Outcome<PublicKeyInfo>> DeriveAsync(DerivationPath path, CancellationToken cancellationToken);
+
+    protected abstract Task<Outcome<SignResult>> CallAsync(ExpectedSignature expected, CancellationToken cancellationToken);
+
+    protected abstract Task<Outcome<SignResult>> RequestApprovalAsync(
+        ExpectedSignature expected,
+        Authorisation.Approvals approvals,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>Checks an input, and finds the public key that its signature must verify under.</summary>
+    protected async Task<Outcome<ExpectedSignature>> ExpectAsync(SignInput input, CancellationToken cancellationToken)
+    {
+        if (!Signs(input.Algorithm))
+        {
+            var others = Description.Algorithms.Count == 0 ? "nothing" : $"with {string.Join(", ", Description.Algorithms)}";
+            return new Refusal(RefusalCode.PolicyAlgorithm, $"'{Description.Name}' doesn't sign with {input.Algorithm}: it signs {others}");
+        }
+
+        var path = ExpectedSignature.AccountPath(input);
+        if (_publicKeys.TryGetValue(path, out var known))
+            return ExpectedSignature.Of(input, known);
+        return (await GetPublicKeyAsync(path, cancellationToken).ConfigureAwait(false)).Then(key => ExpectedSignature.Of(input, key));
+    }
+
+    private Refusal? CheckPath(DerivationPath path)
+    {
+        var reason = Description switch
+        {
+            { Type: KeyType.Symmetric } => "it is a symmetric key",
+            { Derivation: KeyDerivation.None } when path.Depth > 0 => "it has no child keys, and its only path is m",
+            { Derivation: KeyDerivation.NonHardened } when path.HasHardenedSteps => "a key in shares has no hardened steps",
+            _ => null,
+        };
+        return reason is null
+            ? null
+            : new Refusal(RefusalCode.InputUnsupported, $"'{Description.Name}' has no public key at {path}: {reason}");
+    }
+}

@@ -1,0 +1,125 @@
+namespace VaultGrid.Client;
+
+/// <summary>A key whose policy enclaves enforce: copied, dealt or shared. All three take the same requests and own calls.</summary>
+internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : KeyHandle
+{
+    private volatile PolicyKeyState _state = opened;
+
+    public override KeyDescription Description => _state.Description;
+
+    protected GridCaller Caller => caller;
+
+    protected PolicyKeyState State => _state;
+
+    protected override string Route => string.Join(',', _state.Clusters);
+
+    public override async Task<Outcome<SignResult>> ResumeAsync(ReadOnlyMemory<byte> request, CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        if (!RequestDocument.Parse(request.Span).Is(out var document, out var refusal))
+            return refusal;
+        if (document.Request is not SignRequest sign || sign.Key != State.Hash)
+            return ForeignRequest;
+        if (!(await caller.Grid.GetRequestAsync(sign.Id, cancellationToken).ConfigureAwait(false)).Is(out var filed, out refusal))
+            return refusal;
+        if (!SigningRequests.InputOf(document, filed).Is(out var input, out refusal))
+            return refusal;
+        if (filed.State == "open" && LacksApprovals(sign, filed.Approvals))
+            return Awaiting(document, filed, null);
+        if (!(await ExpectAsync(input, cancellationToken).ConfigureAwait(false)).Is(out var expected, out refusal))
+            return refusal;
+
+        var executed =
+            filed.State == "done"
+                ? filed
+                : await PsbtSigning
+                    .FinishAsync(caller.Grid, sign, () => caller.Grid.ExecuteAsync(sign.Id, cancellationToken), null, cancellationToken)
+                    .ConfigureAwait(false);
+
+        // Rules don't say what they miss. They were judged before filing, so it is approvers, or room in a limit.
+        return executed.Refusal is { Code: RefusalCode.ApprovalQuorum or RefusalCode.PolicyWaiting or RefusalCode.PolicyRules } reason
+            ? Awaiting(document, filed, reason)
+            : executed.Then(status => Verify(expected, status));
+    }
+
+    /// <summary>Asks for the key's state now.</summary>
+    protected abstract Task<Outcome<PolicyKeyState>> ReadAsync(CancellationToken cancellationToken);
+
+    protected override bool Signs(KeyAlgorithm algorithm) => algorithm.InPolicies is { } known && State.Kind.Signs(known);
+
+    protected override async Task<Outcome<Done>> ReloadAsync(CancellationToken cancellationToken)
+    {
+        if (!(await ReadAsync(cancellationToken).ConfigureAwait(false)).Is(out var state, out var refusal))
+            return refusal;
+        if (state.Hash != State.Hash)
+            return Deleted;
+        _state = state;
+        return default(Done);
+    }
+
+    protected override async Task<Outcome<SignResult>> CallAsync(ExpectedSignature expected, CancellationToken cancellationToken)
+    {
+        if (expected.Subject is not SigningSubject.Document subject)
+            return new Refusal(
+                RefusalCode.CallDenied,
+                $"'{Description.Name}' signs with {expected.Input.Algorithm} only under approvals: no rule can read what such a signature does"
+            );
+        var executed = await CallAgain.AskAsync(caller.Time, CallOnceAsync, cancellationToken).ConfigureAwait(false);
+        return executed.Then(status => Verify(expected, status));
+
+        Task<Outcome<RequestStatus>> CallOnceAsync()
+        {
+            var asked = new SubjectParameters(subject, expected.Input.Path);
+            var call = OwnCall.ToSign(caller.Identity, State.Hash, State.Clusters, asked, expected.Input.Data, caller.Time.GetUtcNow());
+            var request = (SignRequest)RequestDocument.ParseAsked(call.Request.Span).Value.Request;
+            return PsbtSigning.FinishAsync(
+                caller.Grid,
+                request,
+                () => caller.Grid.ExecuteApprovedAsync(call, [], cancellationToken),
+                null,
+                cancellationToken
+            );
+        }
+    }
+
+    protected override async Task<Outcome<SignResult>> RequestApprovalAsync(
+        ExpectedSignature expected,
+        Authorisation.Approvals approvals,
+        CancellationToken cancellationToken
+    )
+    {
+        // A request names the policy in force. Under a replaced one, people would approve it for nothing.
+        if (!(await ReloadAsync(cancellationToken).ConfigureAwait(false)).Is(out _, out var refusal))
+            return refusal;
+        if (!SigningRequests.Write(caller, State, expected, approvals).Is(out var request, out refusal))
+            return refusal;
+        var hasDocument = request.Request is SignRequest { Subject: SigningSubject.Document };
+        var submission = new RequestSubmission(request.Utf8, hasDocument ? expected.Input.Data : default(ReadOnlyMemory<byte>?));
+        return (await caller.Grid.SubmitAsync(submission, cancellationToken).ConfigureAwait(false)).Then(filed =>
+            Awaiting(request, filed, null)
+        );
+    }
+
+    private static Outcome<SignResult> Awaiting(RequestDocument request, RequestStatus filed, Refusal? reason) =>
+        new SignResult.AwaitingApproval(request.Request.Id.ToString(), request.Utf8, request.Request.Expires, filed.Approvals)
+        {
+            Reason = reason,
+        };
+
+    private static Outcome<SignResult> Verify(ExpectedSignature expected, RequestStatus status) =>
+        status switch
+        {
+            { State: not "done", Refusal: { } problem } when RefusalCodes.TryParse(problem.Code, out var code) => new Refusal(
+                code,
+                problem.Detail
+            ),
+            { Signatures: { } parts } => expected.Verify([.. parts.Select(part => part.Signature)]),
+            { Message: { } message } => expected.Verify(message.Signature),
+            { Signature: { } ecdsa } => expected.Verify(new ReadOnlyMemory<byte>([.. ecdsa.R.Span, .. ecdsa.S.Span, (byte)ecdsa.V])),
+            _ => new Refusal(RefusalCode.EnclaveFault, $"request {status.RequestId} is {status.State}, and has no signature"),
+        };
+
+    // Polling must not cost an enclave's check, or a signing session, each time.
+    private bool LacksApprovals(SignRequest request, int approvals) =>
+        approvals == 0 || (State.Policy is { Rules: null } policy && approvals < policy.Quorum && policy.Hash() == request.Policy);
+}

@@ -1,0 +1,56 @@
+namespace VaultGrid.Client;
+
+/// <summary>The facts about a copied, dealt or shared key that requests and calls name.</summary>
+/// <param name="Reference">Opens it.</param>
+/// <param name="Hash">The hash of its birth record.</param>
+/// <param name="Kind">Its kind.</param>
+/// <param name="Policy">The policy in force.</param>
+/// <param name="Clusters">The clusters that hold it, ascending.</param>
+internal sealed record PolicyKeyState(
+    KeyReference Reference,
+    Hash256 Hash,
+    KeyKind Kind,
+    KeyPolicy Policy,
+    IReadOnlyList<ClusterId> Clusters
+)
+{
+    public KeyDescription Description { get; } =
+        new()
+        {
+            Reference = Reference,
+            Name = Policy.KeyId.ToString(),
+            Custody = Kind.Custody(),
+            Type = Kind.Algorithms() switch
+            {
+                [] => KeyType.Symmetric,
+                [SigningAlgorithm.Ed25519, ..] => KeyType.Ed25519,
+                [SigningAlgorithm.Bls, ..] => KeyType.Bls12381,
+                _ => KeyType.Secp256k1,
+            },
+            Algorithms = [.. Kind.Algorithms().Where(Policy.Allows).Select(KeyAlgorithm.Of)],
+            Derivation =
+                !Kind.HasChildKeys() ? KeyDerivation.None
+                : Kind.Custody() == KeyCustody.Copied ? KeyDerivation.Hardened
+                : KeyDerivation.NonHardened,
+            Policy = Policy,
+        };
+
+    /// <summary>Describes the keys of a listing. One that a newer grid has made, and this version can't read, is left out.</summary>
+    public static List<KeyDescription> Describe(IEnumerable<Outcome<PolicyKeyState>> keys) =>
+        [.. keys.Where(key => key.Refusal is null).Select(key => key.Value.Description)];
+
+    /// <summary>Reads the kind and the policy as a grid reports them.</summary>
+    public static Outcome<PolicyKeyState> Read(
+        KeyReference reference,
+        Hash256 hash,
+        string kind,
+        ReadOnlyMemory<byte> policy,
+        IReadOnlyList<ClusterId> clusters
+    ) =>
+        KeyKinds.TryParse(kind, out var known)
+            ? KeyPolicy.Parse(policy.Span).Then<PolicyKeyState>(parsed => new PolicyKeyState(reference, hash, known, parsed, clusters))
+            : new Refusal(
+                RefusalCode.InputUnsupported,
+                $"the key '{reference}' is of kind '{kind}', which needs a newer version of the SDK"
+            );
+}

@@ -1,0 +1,36 @@
+namespace VaultGrid.Client;
+
+/// <summary>
+/// A key of any custody, opened by a <see cref="KeyDirectory"/>. Safe from any thread; it holds no secret and no connection.
+/// </summary>
+/// <remarks>
+/// Every signature is verified here, over the input and under the public key of its path, before it is returned; one that fails is refused
+/// with <c>enclave.fault</c>. A cancelled call throws <see cref="OperationCanceledException"/>, and the key may still sign.
+/// </remarks>
+public interface IKey
+{
+    /// <summary>The key as it was last read: when it was opened, or when a request for approval was filed.</summary>
+    KeyDescription Description { get; }
+
+    /// <summary>The public key at a path; <see cref="DerivationPath.Master"/> is the key itself.</summary>
+    /// <returns>
+    /// The public key; <c>input.unsupported</c> for a symmetric key or a path that the key can't derive, <c>policy.path</c> for one that
+    /// its policy excludes.
+    /// </returns>
+    Task<Outcome<PublicKeyInfo>> GetPublicKeyAsync(DerivationPath path, CancellationToken cancellationToken);
+
+    /// <summary>Signs by the caller's own call, or files a request for approval.</summary>
+    /// <returns>
+    /// The signature or the pending request; <c>policy.algorithm</c> if the key doesn't sign that way, <c>key.unknown</c> if it was
+    /// deleted, <c>call.denied</c> or <c>policy.rules</c> if the caller may not.
+    /// </returns>
+    Task<Outcome<SignResult>> SignAsync(SignInput input, Authorisation authorisation, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Signs if a pending request has its approvals by now. It can be called again, from any process, with the same result.
+    /// </summary>
+    /// <param name="request">The bytes of <see cref="SignResult.AwaitingApproval.Request"/>.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    /// <returns>The signature, or the request while it is pending; <c>request.expired</c> when it is too late.</returns>
+    Task<Outcome<SignResult>> ResumeAsync(ReadOnlyMemory<byte> request, CancellationToken cancellationToken);
+}

@@ -1,0 +1,61 @@
+namespace VaultGrid.Client;
+
+/// <summary>The public facts of a key. Its public key comes from <see cref="IKey.GetPublicKeyAsync"/>, which checks it.</summary>
+public sealed record KeyDescription
+{
+    /// <summary>Opens this key and no other. Store it, not the name.</summary>
+    public required KeyReference Reference { get; init; }
+
+    /// <summary>The name that people gave it; the id of a Domain.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>How its secret is held.</summary>
+    public required KeyCustody Custody { get; init; }
+
+    /// <summary>Its curve or cipher.</summary>
+    public required KeyType Type { get; init; }
+
+    /// <summary>The algorithms that it can sign with and its policy allows; none for a symmetric key.</summary>
+    public required IReadOnlyList<KeyAlgorithm> Algorithms { get; init; }
+
+    /// <summary>The paths that it can derive.</summary>
+    public required KeyDerivation Derivation { get; init; }
+
+    /// <summary>The policy in force; null for Domains and isolated keys. It is a copy: enclaves go by their own.</summary>
+    public KeyPolicy? Policy { get; init; }
+}
+
+/// <summary>The curve or cipher of a key, and the encoding of its public key.</summary>
+public enum KeyType
+{
+    /// <summary>secp256k1: a compressed point, 33 bytes.</summary>
+    Secp256k1,
+
+    /// <summary>NIST P-256: an uncompressed point, 65 bytes.</summary>
+    P256,
+
+    /// <summary>Ed25519: 32 bytes.</summary>
+    Ed25519,
+
+    /// <summary>BLS12-381: a compressed point of G1, 48 bytes.</summary>
+    Bls12381,
+
+    /// <summary>RSA of 3072 bits: a SubjectPublicKeyInfo in DER.</summary>
+    Rsa3072,
+
+    /// <summary>A key that only encrypts, and has no public key.</summary>
+    Symmetric,
+}
+
+/// <summary>The child keys that a key has.</summary>
+public enum KeyDerivation
+{
+    /// <summary>None: its only path is <c>m</c>.</summary>
+    None,
+
+    /// <summary>Those at paths without hardened steps.</summary>
+    NonHardened,
+
+    /// <summary>Those at all paths.</summary>
+    Hardened,
+}

@@ -1,0 +1,111 @@
+namespace VaultGrid.Client;
+
+/// <summary>Lists the keys that a caller may see, and opens them. Immutable, and safe from any thread.</summary>
+/// <remarks>
+/// Two custodies need code that this package leaves out. <c>WithSharedKeys()</c> of VaultGrid.Client.Secrets adds shared keys, and
+/// <c>With(device.Keys())</c> of VaultGrid.Client.Device adds keys on isolated nodes.
+/// </remarks>
+public sealed class KeyDirectory
+{
+    private readonly IReadOnlyList<IKeySource> _sources;
+
+    /// <summary>The copied keys, dealt keys and Domains of a grid.</summary>
+    /// <param name="grid">The grid.</param>
+    /// <param name="identity">The caller, whose certificate signs its own calls.</param>
+    /// <param name="authorities">The caller's CAs and revocation lists, by which keys are verified.</param>
+    /// <param name="time">The clock.</param>
+    public KeyDirectory(IVaultGrid grid, TlsIdentity identity, KnownAuthorities authorities, TimeProvider time)
+    {
+        ArgumentNullException.ThrowIfNull(grid);
+        ArgumentNullException.ThrowIfNull(authorities);
+        Caller = new GridCaller(grid, identity, authorities, time);
+        _sources =
+        [
+            new ClusterKeySource(Caller),
+            new DomainKeySource(grid.Trusts, new DomainClient(grid.Trusts, identity, authorities, time)),
+        ];
+    }
+
+    internal KeyDirectory(GridCaller? caller, params IReadOnlyList<IKeySource> sources) => (Caller, _sources) = (caller, sources);
+
+    /// <summary>The custodies that it serves.</summary>
+    public IReadOnlyList<KeyCustody> Custodies => [.. _sources.SelectMany(source => source.Custodies).Distinct()];
+
+    internal GridCaller? Caller { get; }
+
+    /// <summary>The copied and dealt keys alone, for a caller that has no CA bundle at hand and signs only by its own calls.</summary>
+    public static KeyDirectory ForOwnCalls(IVaultGrid grid, TlsIdentity identity, TimeProvider time) =>
+        new(null, new ClusterKeySource(new GridCaller(grid, identity, null, time)));
+
+    /// <summary>A directory with the keys of this one and of another.</summary>
+    public KeyDirectory With(KeyDirectory other)
+    {
+        ArgumentNullException.ThrowIfNull(other);
+        return new KeyDirectory(Caller ?? other.Caller, [.. _sources, .. other._sources]);
+    }
+
+    /// <summary>All keys in use, each once, as the grid reports them: only opening a key verifies it.</summary>
+    /// <param name="custody">Only the keys of this custody; null for all.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    /// <returns>The keys that the caller may see; <c>caller.refused</c> if it may list no custody at all.</returns>
+    public async Task<Outcome<IReadOnlyList<KeyDescription>>> ListAsync(KeyCustody? custody, CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        var asked = _sources.Where(source => custody is null || source.Custodies.Contains(custody.Value));
+        var lists = await Task.WhenAll(asked.Select(source => source.ListAsync(cancellationToken))).ConfigureAwait(false);
+        if (lists.Length == 0)
+            return new Refusal(RefusalCode.InputUnsupported, $"this directory has no {custody?.Name()} keys{Omitted()}");
+        var isAnyListed = lists.Any(list => list.Refusal is null);
+        if (
+            lists.Select(list => list.Refusal).FirstOrDefault(refusal => refusal is not null && !(isAnyListed && IsHidden(refusal))) is
+            { } failure
+        )
+            return failure;
+        return lists
+            .Where(list => list.Refusal is null)
+            .SelectMany(list => list.Value)
+            .Where(key => custody is null || key.Custody == custody)
+            .ToList();
+    }
+
+    /// <summary>Opens a key. A shared key is verified by its holders' signatures, and a Domain by its seals.</summary>
+    /// <returns>The key; <c>key.unknown</c> if none is in use, <c>input.malformed</c> for a name that several keys have.</returns>
+    public async Task<Outcome<IKey>> OpenAsync(KeyReference reference, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(reference);
+        cancellationToken.ThrowIfCancellationRequested();
+        var found = new List<KeyHandle>();
+        Refusal? hidden = null;
+        foreach (var source in _sources)
+        {
+            if ((await source.FindAsync(reference, cancellationToken).ConfigureAwait(false)).Is(out var keys, out var refusal))
+                found.AddRange(keys);
+            else if (IsHidden(refusal))
+                hidden ??= refusal;
+            else
+                return refusal;
+
+            // Only a bare name can be in use in several custodies.
+            if (found.Count > 0 && reference is not KeyReference.Named { Cluster: null })
+                break;
+        }
+
+        if (found is [var key])
+            return key;
+        if (found.Count == 0)
+            return hidden ?? new Refusal(RefusalCode.KeyUnknown, $"there is no key '{reference}' in use{Omitted()}");
+        var choices = string.Join(", ", found.Select(each => each.Description.Reference));
+        return new Refusal(RefusalCode.InputMalformed, $"several keys are named '{reference}': give one of {choices}");
+    }
+
+    /// <summary>Opens a key by the text of a reference (<see cref="KeyReference.Parse"/>).</summary>
+    public async Task<Outcome<IKey>> OpenAsync(string reference, CancellationToken cancellationToken) =>
+        KeyReference.Parse(reference).Is(out var parsed, out var refusal)
+            ? await OpenAsync(parsed, cancellationToken).ConfigureAwait(false)
+            : refusal;
+
+    private static bool IsHidden(Refusal refusal) => refusal.Code == RefusalCode.CallerRefused;
+
+    private string Omitted() =>
+        Caller is null || Custodies.Contains(KeyCustody.Shared) ? "" : "; shared keys need WithSharedKeys() of VaultGrid.Client.Secrets";
+}

@@ -1,0 +1,63 @@
+namespace VaultGrid.Client;
+
+/// <summary>Names a key of any custody. <see cref="object.ToString"/> and <see cref="Parse"/> convert it to and from text.</summary>
+public abstract record KeyReference
+{
+    private const string IsolatedPrefix = "isolated:";
+
+    private KeyReference() { }
+
+    /// <summary>Reads <c>NAME</c>, <c>CLUSTER/NAME</c>, a shared key's hash, a Domain's id or <c>isolated:NAME</c>.</summary>
+    /// <returns>The reference, or <c>input.malformed</c>.</returns>
+    public static Outcome<KeyReference> Parse(string? text)
+    {
+        // A Domain's id can be a valid name too; a key of such a name is reached as CLUSTER/NAME.
+        if (DomainId.TryParse(text, out var domain))
+            return new OfDomain(domain);
+        if (Hash256.TryParse(text, out var hash))
+            return new Shared(hash);
+        if (KeyId.TryParse(text, out var name))
+            return new Named(name);
+        if (text?.Split('/') is [var left, var right] && ClusterId.TryParse(left, out var cluster) && KeyId.TryParse(right, out name))
+            return new Named(name, cluster);
+        if (text?.Length > IsolatedPrefix.Length && text.StartsWith(IsolatedPrefix, StringComparison.Ordinal))
+            return new Isolated(text[IsolatedPrefix.Length..]);
+        return new Refusal(
+            RefusalCode.InputMalformed,
+            $"'{text}' is not a key: expected a name, CLUSTER/NAME, the hash of a shared key or the id of a Domain"
+        );
+    }
+
+    /// <summary>A key by its name: <c>1/treasury</c>, or <c>treasury</c> if only one key has that name.</summary>
+    /// <param name="Name">The name.</param>
+    /// <param name="Cluster">A cluster that holds the key or a share of it; null for any.</param>
+    public sealed record Named(KeyId Name, ClusterId? Cluster = null) : KeyReference
+    {
+        /// <inheritdoc/>
+        public override string ToString() => Cluster is { } cluster ? $"{cluster}/{Name}" : Name.ToString();
+    }
+
+    /// <summary>A shared key by the hash of its birth record. A grid can't substitute another key for it.</summary>
+    /// <param name="Hash">The hash.</param>
+    public sealed record Shared(Hash256 Hash) : KeyReference
+    {
+        /// <inheritdoc/>
+        public override string ToString() => Hash.ToString();
+    }
+
+    /// <summary>The newest master key of a Domain.</summary>
+    /// <param name="Id">The Domain.</param>
+    public sealed record OfDomain(DomainId Id) : KeyReference
+    {
+        /// <inheritdoc/>
+        public override string ToString() => Id.ToString();
+    }
+
+    /// <summary>A user's key on isolated nodes: <c>isolated:savings</c>.</summary>
+    /// <param name="Name">The name.</param>
+    public sealed record Isolated(string Name) : KeyReference
+    {
+        /// <inheritdoc/>
+        public override string ToString() => IsolatedPrefix + Name;
+    }
+}

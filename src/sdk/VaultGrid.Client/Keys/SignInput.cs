@@ -1,0 +1,18 @@
+namespace VaultGrid.Client;
+
+/// <summary>The data to sign, with its algorithm and path. It is the same for every custody.</summary>
+/// <param name="Algorithm">One of <see cref="KeyDescription.Algorithms"/>.</param>
+/// <param name="Data">
+/// A digest of 32 bytes for plain ECDSA and RSA. Otherwise the thing itself: the message, the unsigned Ethereum transaction, the JSON of
+/// typed data, or the binary PSBT.
+/// </param>
+public sealed record SignInput(KeyAlgorithm Algorithm, ReadOnlyMemory<byte> Data)
+{
+    /// <summary>The path that signs; for a PSBT that of the account, such as <c>m/84'/0'/0'</c>.</summary>
+    /// <value><c>m</c>, the key itself.</value>
+    public DerivationPath Path { get; init; } = DerivationPath.Master;
+
+    /// <summary>For <c>taproot</c> alone: the output key that signs.</summary>
+    /// <value>Null, which signs without a tweak.</value>
+    public TaprootTweak? Tweak { get; init; }
+}
