@@ -9,13 +9,10 @@ namespace VaultGrid.Dpk;
 /// </summary>
 public sealed class VaultAccount : ISigningAccount
 {
-    private readonly IVaultGrid _grid;
-    private readonly TlsIdentity _caller;
-    private readonly KeyStatus _key;
+    private readonly IKey _key;
     private readonly DerivationPath _path;
 
-    private VaultAccount(IVaultGrid grid, TlsIdentity caller, KeyStatus key, DerivationPath path, EthereumAddress address) =>
-        (_grid, _caller, _key, _path, Address) = (grid, caller, key, path, address);
+    private VaultAccount(IKey key, DerivationPath path, EthereumAddress address) => (_key, _path, Address) = (key, path, address);
 
     /// <inheritdoc/>
     public EthereumAddress Address { get; }
@@ -30,55 +27,56 @@ public sealed class VaultAccount : ISigningAccount
         CancellationToken cancellationToken = default
     )
     {
-        if (!(await grid.GetKeyAsync(cluster, keyId, cancellationToken)).Is(out var key, out var refusal))
-            return refusal;
-        var chosen = path ?? DerivationPath.Parse(key.Threshold is null ? "m/44'/60'/0'/0/0" : "m/44/60/0/0/0").Value;
+        var keys = KeyDirectory.ForOwnCalls(grid, caller, TimeProvider.System);
+        return (await keys.OpenAsync(new KeyReference.Named(keyId, cluster), cancellationToken)).Is(out var key, out var refusal)
+            ? await OfAsync(key, path, cancellationToken)
+            : refusal;
+    }
+
+    /// <summary>The same for an open key of any custody. A Domain has no rules: enclaves then check only the caller's claim.</summary>
+    public static async Task<Outcome<VaultAccount>> OfAsync(
+        IKey key,
+        DerivationPath? path = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var description = key.Description;
+        var chosen = path ?? FirstAccount(description.Derivation);
 
         // Otherwise this would come out at the first token, after its fee was paid.
-        if (
-            KeyPolicy.Parse(key.PolicyDocument.Span).Then(policy => policy.CheckUse(SigningAlgorithm.EthereumTypedData, chosen)).Refusal is
-            { } unfit
-        )
+        if (description.Policy?.CheckUse(SigningAlgorithm.EthereumTypedData, chosen).Refusal is { } unfit)
             return unfit;
-        return (await grid.GetAccountAsync(cluster, keyId, chosen, cancellationToken))
-            .Then(account => EthereumAddress.Parse(account.Ethereum))
-            .Then<VaultAccount>(address => new VaultAccount(grid, caller, key, chosen, address));
+        if (!description.Algorithms.Contains(SigningAlgorithm.EthereumTypedData))
+            return new Refusal(RefusalCode.PolicyAlgorithm, $"'{description.Name}' doesn't sign Ethereum's typed data");
+        return (await key.GetPublicKeyAsync(chosen, cancellationToken))
+            .Then(account => PublicKey.Parse(account.Bytes.Span))
+            .Then<VaultAccount>(account => new VaultAccount(key, chosen, EthereumAddress.Of(account)));
     }
 
     /// <inheritdoc/>
     public Task<Outcome<EcdsaSignature>> SignAsync(EthereumTransaction transaction, CancellationToken cancellationToken) =>
-        SignAsync(SigningAlgorithm.EthereumTransaction, transaction.EncodeUnsigned(), transaction.SigningHash, cancellationToken);
+        SignAsync(SigningAlgorithm.EthereumTransaction, transaction.EncodeUnsigned(), cancellationToken);
 
     /// <inheritdoc/>
-    public async Task<Outcome<EcdsaSignature>> SignTypedDataAsync(byte[] json, CancellationToken cancellationToken) =>
-        TypedData.Parse(json).Is(out var data, out var refusal)
-            ? await SignAsync(SigningAlgorithm.EthereumTypedData, json, data.Digest, cancellationToken)
-            : refusal;
+    public Task<Outcome<EcdsaSignature>> SignTypedDataAsync(byte[] json, CancellationToken cancellationToken) =>
+        SignAsync(SigningAlgorithm.EthereumTypedData, json, cancellationToken);
 
-    private async Task<Outcome<EcdsaSignature>> SignAsync(
-        SigningAlgorithm algorithm,
-        byte[] document,
-        Hash256 digest,
-        CancellationToken cancellationToken
-    )
+    private static DerivationPath FirstAccount(KeyDerivation derivation) =>
+        derivation switch
+        {
+            KeyDerivation.Hardened => DerivationPath.Parse("m/44'/60'/0'/0/0").Value,
+            KeyDerivation.NonHardened => DerivationPath.Parse("m/44/60/0/0/0").Value,
+            _ => DerivationPath.Master,
+        };
+
+    private async Task<Outcome<EcdsaSignature>> SignAsync(SigningAlgorithm algorithm, byte[] document, CancellationToken cancellationToken)
     {
-        var asked = new SubjectParameters(new SigningSubject.Document(algorithm, Hash256.Sha256(document)), _path);
-        var call = OwnCall.ToSign(
-            _caller,
-            _key.Key,
-            _key.Threshold?.Clusters ?? [_key.Cluster],
-            asked,
-            document,
-            TimeProvider.System.GetUtcNow()
-        );
-        if (!(await _grid.ExecuteApprovedAsync(call, [], cancellationToken)).Is(out var status, out var refusal))
+        var input = new SignInput(algorithm, document) { Path = _path };
+        if (!(await _key.SignAsync(input, Authorisation.OwnCall, cancellationToken)).Is(out var result, out var refusal))
             return refusal;
-        if (status.Refusal is { } problem && RefusalCodes.TryParse(problem.Code, out var code))
-            return new Refusal(code, problem.Detail);
-
         return
-            status.Signature is { } signed && AccountSignature.IsBy(Address, digest, [.. signed.R.Span, .. signed.S.Span, (byte)signed.V])
-            ? EcdsaSignature.FromCompact([.. signed.R.Span, .. signed.S.Span], signed.V)
-            : new Refusal(RefusalCode.GridUnavailable, $"the grid answered with no signature of {Address}");
+            result is SignResult.Signed { Parts: [var part] } && EthereumAddress.Of(PublicKey.Parse(part.PublicKey.Span).Value) == Address
+            ? EcdsaSignature.FromCompact(part.Signature.Span, part.RecoveryId)
+            : new Refusal(RefusalCode.EnclaveFault, $"the answer is not a signature of {Address}");
     }
 }
