@@ -1,0 +1,6 @@
+using System.Runtime.Versioning;
+using VaultGrid.Client.Tests;
+
+[assembly: AssemblyFixture(typeof(KeyGrid))]
+[assembly: CollectionBehavior(DisableTestParallelization = true)]
+[assembly: SupportedOSPlatform("linux")]
