@@ -7,13 +7,14 @@ namespace VaultGrid.Telemetry;
 public static class TelemetryHosting
 {
     /// <summary>
-    /// Adds what the section <see cref="TelemetryOptions.Section"/> asks for. Call it before anything that listens or traces.
+    /// Adds what the section <see cref="TelemetryOptions.Section"/> asks for. Call it before anything that listens or traces, and
+    /// after checking that the section binds: the binder's own message would quote a collector's address, which may hold a key.
     /// </summary>
     /// <param name="builder">The application.</param>
     /// <param name="service">What the process is: <c>vaultgrid-silo</c> or <c>vaultgrid-relay</c>.</param>
     /// <param name="instance">Which one of its kind.</param>
     /// <returns>True where calls are traced.</returns>
-    /// <exception cref="InvalidDataException">The section holds something that is no option, or makes no sense.</exception>
+    /// <exception cref="InvalidDataException">The settings contradict each other, or one is out of range.</exception>
     public static bool AddVaultGridTelemetry(this WebApplicationBuilder builder, string service, string instance)
     {
         ArgumentNullException.ThrowIfNull(builder);
@@ -50,15 +51,7 @@ public static class TelemetryHosting
         var section = configuration.GetSection(TelemetryOptions.Section);
         if (!section.Exists())
             return null;
-        try
-        {
-            var options = section.Get<TelemetryOptions>(binder => binder.ErrorOnUnknownConfiguration = true) ?? new TelemetryOptions();
-            return TelemetryOptionsCheck.Fault(options) is { } fault ? throw new InvalidDataException(fault) : options;
-        }
-        catch (InvalidOperationException)
-        {
-            // The binder's message quotes the value, and a collector's address may hold a key.
-            throw new InvalidDataException($"{section.Path} has an unknown setting, or one of the wrong form");
-        }
+        var options = section.Get<TelemetryOptions>() ?? new TelemetryOptions();
+        return TelemetryOptionsCheck.Fault(options) is { } fault ? throw new InvalidDataException(fault) : options;
     }
 }
