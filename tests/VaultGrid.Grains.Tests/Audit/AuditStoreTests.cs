@@ -110,6 +110,19 @@ public abstract class AuditStoreTests
     }
 
     [Fact]
+    public async Task Missing_log_is_begun_once_and_only_from_size_zero()
+    {
+        var store = await OpenAsync();
+        var first = new AuditMerge(await store.LoadAsync(Cluster, Cancellation)).Append with { Size = 1 };
+        Assert.False(await store.AppendAsync(Cluster, first with { Before = 1, Size = 2 }, Cancellation));
+
+        var begun = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => store.AppendAsync(Cluster, first, Cancellation)));
+
+        Assert.Single(begun, isBegun => isBegun);
+        Assert.Equal(1UL, (await store.LoadAsync(Cluster, Cancellation)).Size);
+    }
+
+    [Fact]
     public async Task An_enclave_that_was_put_back_is_found_and_its_other_past_is_not_taken_in()
     {
         var store = await FilledAsync();

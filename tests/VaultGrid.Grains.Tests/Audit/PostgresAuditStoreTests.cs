@@ -1,6 +1,7 @@
 using Npgsql;
 using VaultGrid.Grains.Audit;
 using VaultGrid.Silo.Audit;
+using VaultGrid.Silo.Storage.Postgres;
 
 namespace VaultGrid.Grains.Tests.Audit;
 
@@ -14,7 +15,7 @@ public sealed class PostgresAuditStoreTests : AuditStoreTests, IAsyncDisposable
     internal override async Task<IAuditStore> OpenAsync()
     {
         _source = await SharedPostgres.OpenDatabaseAsync();
-        return new PostgresAuditStore(_source);
+        return new AuditStore(new PostgresTables(_source));
     }
 
     internal override async Task TamperAsync(string sql)

@@ -8,22 +8,22 @@ namespace VaultGrid.Grains.Tests.Audit;
 public sealed class SqliteAuditStoreTests : AuditStoreTests, IAsyncDisposable
 {
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("vga-");
-    private SqliteAuditStore? _store;
+    private SqliteAuditTables? _tables;
 
     private string File => Path.Combine(_directory.FullName, "audit.db");
 
     public async ValueTask DisposeAsync()
     {
-        if (_store is not null)
-            await _store.DisposeAsync();
+        if (_tables is not null)
+            await _tables.DisposeAsync();
         _directory.Delete(recursive: true);
     }
 
     internal override async Task<IAuditStore> OpenAsync()
     {
-        _store = new SqliteAuditStore(File);
-        await _store.StartAsync(TestContext.Current.CancellationToken);
-        return _store;
+        _tables = new SqliteAuditTables(File);
+        await _tables.StartAsync(TestContext.Current.CancellationToken);
+        return new AuditStore(_tables);
     }
 
     internal override async Task TamperAsync(string sql)

@@ -3,6 +3,7 @@ using VaultGrid.Grains.Trusts;
 using VaultGrid.Silo.Catalogue;
 using VaultGrid.Silo.Engine.State;
 using VaultGrid.Silo.Hosting;
+using VaultGrid.Silo.Storage.Postgres;
 
 namespace VaultGrid.Grains.Tests.Catalogue;
 
@@ -16,6 +17,6 @@ public sealed class PostgresTrustCatalogueTests : TrustCatalogueTests, IAsyncDis
     internal override async Task<ITrustCatalogue> OpenAsync()
     {
         _source = await SharedPostgres.OpenDatabaseAsync();
-        return new PostgresTrustCatalogue(_source, new GridStateSerializer(GrainAssemblies.All));
+        return new TrustCatalogue(new PostgresTables(_source), new GridStateSerializer(GrainAssemblies.All));
     }
 }

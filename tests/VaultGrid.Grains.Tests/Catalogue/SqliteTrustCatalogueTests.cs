@@ -9,22 +9,19 @@ namespace VaultGrid.Grains.Tests.Catalogue;
 public sealed class SqliteTrustCatalogueTests : TrustCatalogueTests, IAsyncDisposable
 {
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("vgc-");
-    private SqliteTrustCatalogue? _catalogue;
+    private SqliteCatalogueTables? _tables;
 
     public async ValueTask DisposeAsync()
     {
-        if (_catalogue is not null)
-            await _catalogue.DisposeAsync();
+        if (_tables is not null)
+            await _tables.DisposeAsync();
         _directory.Delete(recursive: true);
     }
 
     internal override async Task<ITrustCatalogue> OpenAsync()
     {
-        _catalogue = new SqliteTrustCatalogue(
-            Path.Combine(_directory.FullName, "catalogue.db"),
-            new GridStateSerializer(GrainAssemblies.All)
-        );
-        await _catalogue.StartAsync(TestContext.Current.CancellationToken);
-        return _catalogue;
+        _tables = new SqliteCatalogueTables(Path.Combine(_directory.FullName, "catalogue.db"));
+        await _tables.StartAsync(TestContext.Current.CancellationToken);
+        return new TrustCatalogue(_tables, new GridStateSerializer(GrainAssemblies.All));
     }
 }

@@ -13,14 +13,14 @@ public sealed class SqliteRequestHistoryTests : RequestHistoryTests, IAsyncDispo
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("vgh-");
     private const int StepsAtOnce = 1000;
 
-    private SqliteRequestHistory? _history;
+    private SqliteHistoryTables? _tables;
 
     private string File => Path.Combine(_directory.FullName, "history.db");
 
     public async ValueTask DisposeAsync()
     {
-        if (_history is not null)
-            await _history.DisposeAsync();
+        if (_tables is not null)
+            await _tables.DisposeAsync();
         _directory.Delete(recursive: true);
     }
 
@@ -64,14 +64,14 @@ public sealed class SqliteRequestHistoryTests : RequestHistoryTests, IAsyncDispo
 
     internal override async Task<IRequestHistory> OpenAsync()
     {
-        _history = new SqliteRequestHistory(File, new GridStateSerializer(GrainAssemblies.All));
-        await _history.StartAsync(TestContext.Current.CancellationToken);
-        return _history;
+        _tables = new SqliteHistoryTables(File);
+        await _tables.StartAsync(TestContext.Current.CancellationToken);
+        return new RequestHistory(_tables, new GridStateSerializer(GrainAssemblies.All));
     }
 
     internal override async Task<IRequestHistory> UpgradeAsync()
     {
-        await _history!.DisposeAsync();
+        await _tables!.DisposeAsync();
         await using (var database = SqliteDatabase.Open(File))
         {
             await database.WriteAsync(session =>

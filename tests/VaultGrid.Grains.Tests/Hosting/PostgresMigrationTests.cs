@@ -53,7 +53,7 @@ public sealed class PostgresMigrationTests
     // Half of them are of two clusters.
     private static async Task FillAsync(NpgsqlDataSource source, int requests)
     {
-        var history = new PostgresRequestHistory(source, new GridStateSerializer(GrainAssemblies.All));
+        var history = new RequestHistory(new PostgresHistoryTables(source), new GridStateSerializer(GrainAssemblies.All));
         var report = new RequestReport
         {
             RequestId = RequestId.FromRandom(new byte[16]),

@@ -1,9 +1,11 @@
+using System.Data.Common;
+using VaultGrid.Silo.Storage;
 using VaultGrid.Silo.Wallets;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>The real tables, whose writes fail before or after they take effect.</summary>
-internal sealed class FailingTables(SqliteWalletTables tables) : IWalletTables
+internal sealed class FailingTables(SqliteWalletTables tables) : ISqlTables
 {
     private int _writes;
 
@@ -13,14 +15,19 @@ internal sealed class FailingTables(SqliteWalletTables tables) : IWalletTables
     /// <summary>While true, every write fails: in turn, one is lost and one loses its answer.</summary>
     public bool IsFlaky { get; set; }
 
-    public Task<List<byte[]>> ReadAsync(WalletStatement query, CancellationToken cancellationToken) =>
-        tables.ReadAsync(query, cancellationToken);
+    public bool OrdersWrites => tables.OrdersWrites;
 
-    public async Task<bool> WriteAsync(WalletStatement first, IReadOnlyList<WalletStatement> others)
+    public Task ReadAsync(SqlStatement query, Func<DbDataReader, bool> read, CancellationToken cancellationToken) =>
+        tables.ReadAsync(query, read, cancellationToken);
+
+    public Task WriteAsync(IReadOnlyList<SqlStatement> statements, CancellationToken cancellationToken) =>
+        throw new NotSupportedException("All of the wallet's writes have a guard.");
+
+    public async Task<bool> TryWriteAsync(SqlStatement guard, IReadOnlyList<SqlStatement> statements, CancellationToken cancellationToken)
     {
         if (IsDown || (IsFlaky && Interlocked.Increment(ref _writes) % 2 == 1))
             throw new IOException("The write was lost.");
-        var isStored = await tables.WriteAsync(first, others);
+        var isStored = await tables.TryWriteAsync(guard, statements, cancellationToken);
         return IsFlaky ? throw new IOException("The answer was lost.") : isStored;
     }
 }

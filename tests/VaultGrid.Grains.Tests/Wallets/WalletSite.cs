@@ -3,6 +3,7 @@ using VaultGrid.Chain;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Enclave.Tests;
+using VaultGrid.Grains.Wallets;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model.Rules;
 using VaultGrid.Silo.Wallets;
@@ -39,7 +40,7 @@ public sealed class WalletSite : IAsyncLifetime
 
     internal VaultSite Site { get; private set; } = null!;
 
-    internal FailingTables Tables => (FailingTables)Site.Service<IWalletTables>();
+    internal FailingTables Tables => Site.Service<FailingTables>();
 
     public async ValueTask InitializeAsync()
     {
@@ -73,7 +74,12 @@ public sealed class WalletSite : IAsyncLifetime
         Site = await VaultSite.StartClustersAsync(
             2,
             2,
-            services => services.AddSingleton<IWalletTables, FailingTables>(),
+            services =>
+                services
+                    .AddSingleton<FailingTables>()
+                    .AddSingleton<IWalletStore>(provider =>
+                        ActivatorUtilities.CreateInstance<WalletStore>(provider, provider.GetRequiredService<FailingTables>())
+                    ),
             [
                 .. ChainConfiguration
                     .Of("local", evm)

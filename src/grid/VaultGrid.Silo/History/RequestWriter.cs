@@ -5,17 +5,12 @@ using VaultGrid.Silo.Storage;
 namespace VaultGrid.Silo.History;
 
 /// <summary>A silo's one writer of requests: one commit for all that wait, and each is answered after it.</summary>
-/// <param name="serializer">Encodes them.</param>
-/// <param name="commit">
-/// Writes rows of different requests, each unless its request has moved past the version before it, and counts their signatures. Says which
-/// it wrote.
-/// </param>
-internal sealed class RequestWriter(IGrainStorageSerializer serializer, Func<List<HistoryRow>, Task<HashSet<Guid>>> commit)
+internal sealed class RequestWriter(IHistoryTables tables, IGrainStorageSerializer serializer)
 {
     // Of two for one request the first wins, as it would have a moment earlier.
     private readonly Grouped<HistoryRow, bool> _rows = new(TimeProvider.System, async rows =>
     {
-        var written = await commit([.. rows.DistinctBy(row => row.RequestId)]);
+        var written = await tables.WriteRowsAsync([.. rows.DistinctBy(row => row.RequestId)]);
         return [.. rows.Select(row => written.Remove(row.RequestId))];
     });
 

@@ -1,5 +1,4 @@
 using Npgsql;
-using Orleans.Storage;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Audit;
 using VaultGrid.Grains.Trusts;
@@ -26,6 +25,7 @@ internal static class StorageComposition
             AddPostgres(services, storage.Connection!);
         else
             AddSqlite(services, storage.Directory!);
+        services.AddSingleton<IRequestHistory, RequestHistory>();
         services.AddSingleton<WalletAlarms>().AddHostedService(provider => provider.GetRequiredService<WalletAlarms>());
     }
 
@@ -35,10 +35,12 @@ internal static class StorageComposition
         // Nothing is left behind in a session, and to reset it would cost a statement each time and all its plans.
         services.AddSingleton(_ => NpgsqlDataSource.Create(new NpgsqlConnectionStringBuilder(connection) { NoResetOnClose = true }));
         services.AddHostedService<PostgresMigrationService>();
-        services.AddSingleton<IRequestHistory, PostgresRequestHistory>();
-        services.AddSingleton<ITrustCatalogue, PostgresTrustCatalogue>();
-        services.AddSingleton<IAuditStore, PostgresAuditStore>();
-        services.AddSingleton<IWalletStore, WalletStore>().AddSingleton<IWalletTables, PostgresWalletTables>();
+        services.AddSingleton<IHistoryTables, PostgresHistoryTables>();
+        services.AddStore<ITrustCatalogue, TrustCatalogue>(provider => new PostgresTables(Source(provider)));
+        services.AddStore<IAuditStore, AuditStore>(provider => new PostgresTables(Source(provider)));
+        services.AddStore<IWalletStore, WalletStore>(provider => new PostgresTables(Source(provider), prepares: true));
+
+        static NpgsqlDataSource Source(IServiceProvider provider) => provider.GetRequiredService<NpgsqlDataSource>();
     }
 
     private static void AddSqlite(IServiceCollection services, string directory)
@@ -48,17 +50,20 @@ internal static class StorageComposition
         // One file for all that changes with a request: its row and its session's journal then share a commit.
         var grains = Path.Combine(directory, "grains.db");
         services.AddTables(_ => new GrainTables(grains));
-        services.AddTables(provider => new SqliteRequestHistory(grains, provider.GetRequiredService<IGrainStorageSerializer>()));
-        services.AddTables(provider => new SqliteTrustCatalogue(grains, provider.GetRequiredService<IGrainStorageSerializer>()));
-        services.AddTables(_ => new SqliteAuditStore(Path.Combine(directory, "audit.db")));
+        services.AddTables(_ => new SqliteHistoryTables(grains));
+        services.AddTables(_ => new SqliteCatalogueTables(grains));
+        services.AddTables(_ => new SqliteAuditTables(Path.Combine(directory, "audit.db")));
         services.AddTables(_ => new SqliteWalletTables(grains));
-        services
-            .AddSingleton<IWalletStore, WalletStore>()
-            .AddSingleton<IWalletTables>(provider => provider.GetRequiredService<SqliteWalletTables>());
-        services.AddSingleton<IRequestHistory>(provider => provider.GetRequiredService<SqliteRequestHistory>());
-        services.AddSingleton<ITrustCatalogue>(provider => provider.GetRequiredService<SqliteTrustCatalogue>());
-        services.AddSingleton<IAuditStore>(provider => provider.GetRequiredService<SqliteAuditStore>());
+        services.AddSingleton<IHistoryTables>(provider => provider.GetRequiredService<SqliteHistoryTables>());
+        services.AddStore<ITrustCatalogue, TrustCatalogue>(provider => provider.GetRequiredService<SqliteCatalogueTables>());
+        services.AddStore<IAuditStore, AuditStore>(provider => provider.GetRequiredService<SqliteAuditTables>());
+        services.AddStore<IWalletStore, WalletStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
     }
+
+    private static void AddStore<TService, TStore>(this IServiceCollection services, Func<IServiceProvider, ISqlTables> tables)
+        where TService : class
+        where TStore : TService =>
+        services.AddSingleton<TService>(provider => ActivatorUtilities.CreateInstance<TStore>(provider, tables(provider)));
 
     private static void AddTables<TTables>(this IServiceCollection services, Func<IServiceProvider, TTables> make)
         where TTables : SqliteTables

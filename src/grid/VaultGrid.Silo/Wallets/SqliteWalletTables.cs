@@ -3,7 +3,7 @@ using VaultGrid.Silo.Storage.Sqlite;
 namespace VaultGrid.Silo.Wallets;
 
 /// <summary>The wallet's tables in SQLite.</summary>
-internal sealed class SqliteWalletTables(string file) : SqliteTables(file, "wallet", Steps), IWalletTables
+internal sealed class SqliteWalletTables(string file) : SqliteTables(file, "wallet", Steps)
 {
     private static readonly string[] Steps =
     [
@@ -41,26 +41,4 @@ internal sealed class SqliteWalletTables(string file) : SqliteTables(file, "wall
             ) STRICT, WITHOUT ROWID;
             """,
     ];
-
-    public Task<List<byte[]>> ReadAsync(WalletStatement query, CancellationToken cancellationToken) =>
-        Task.FromResult(
-            Database.Read(session =>
-            {
-                using var reader = session.Command(query.Sql, query.Parameters).ExecuteReader();
-                var rows = new List<byte[]>();
-                while (reader.Read())
-                    rows.Add(reader.GetFieldValue<byte[]>(0));
-                return rows;
-            })
-        );
-
-    public Task<bool> WriteAsync(WalletStatement first, IReadOnlyList<WalletStatement> others) =>
-        Database.WriteAsync(session =>
-        {
-            if (session.Command(first.Sql, first.Parameters).ExecuteNonQuery() == 0)
-                return false;
-            foreach (var statement in others)
-                session.Command(statement.Sql, statement.Parameters).ExecuteNonQuery();
-            return true;
-        });
 }

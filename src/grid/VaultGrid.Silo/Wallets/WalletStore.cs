@@ -1,25 +1,27 @@
 using Orleans.Storage;
 using VaultGrid.Grains;
 using VaultGrid.Grains.Wallets;
+using VaultGrid.Silo.Storage;
 
 namespace VaultGrid.Silo.Wallets;
 
 /// <summary>Accounts and payments as rows: each is its record in the form of grain state, beside the columns that it is found by.</summary>
-internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer serializer) : IWalletStore
+internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer serializer) : IWalletStore
 {
     public Task AddAsync(WalletAccount account, string place) =>
-        tables.WriteAsync(
+        tables.TryWriteAsync(
             new(
                 "INSERT INTO wallet_account (name, place, version, record) VALUES (@name, @place, 0, @record) ON CONFLICT DO NOTHING",
                 ("@name", account.Name),
                 ("@place", place),
                 Record(account)
             ),
-            []
+            [],
+            CancellationToken.None
         );
 
     public Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments) =>
-        tables.WriteAsync(
+        tables.TryWriteAsync(
             new(
                 """
                 UPDATE wallet_account SET version = @version, watched = @watched, record = @record
@@ -30,14 +32,15 @@ internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer 
                 ("@watched", account is not { WatchedUntil: null, Alarm: null }),
                 Record(account)
             ),
-            [.. payments.SelectMany(Statements)]
+            [.. payments.SelectMany(Statements)],
+            CancellationToken.None
         );
 
     public async Task<bool> ClaimAsync(WalletAccount account, string hash)
     {
-        if (await tables.WriteAsync(Claim(account.Chain, hash, account.Name), []))
+        if (await tables.TryWriteAsync(Claim(account.Chain, hash, account.Name), [], CancellationToken.None))
             return true;
-        var first = new WalletStatement(
+        var first = new SqlStatement(
             "SELECT record FROM wallet_transaction JOIN wallet_account ON name = account WHERE chain = @chain AND hash = @hash",
             ("@chain", account.Chain),
             ("@hash", hash)
@@ -109,7 +112,7 @@ internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer 
             cancellationToken
         );
 
-    private static WalletStatement Claim(string chain, string hash, string account) =>
+    private static SqlStatement Claim(string chain, string hash, string account) =>
         new(
             "INSERT INTO wallet_transaction (chain, hash, account) VALUES (@chain, @hash, @account) ON CONFLICT DO NOTHING",
             ("@chain", chain),
@@ -117,7 +120,7 @@ internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer 
             ("@account", account)
         );
 
-    private IEnumerable<WalletStatement> Statements(Payment payment)
+    private IEnumerable<SqlStatement> Statements(Payment payment)
     {
         yield return new(
             """
@@ -144,11 +147,15 @@ internal sealed class WalletStore(IWalletTables tables, IGrainStorageSerializer 
 
     private (string, object?) Record<T>(T record) => ("@record", serializer.Serialize(record).ToArray());
 
-    private async Task<T?> OneAsync<T>(WalletStatement query, CancellationToken cancellationToken) =>
+    private async Task<T?> OneAsync<T>(SqlStatement query, CancellationToken cancellationToken) =>
         (await AllAsync<T>(query, cancellationToken)).SingleOrDefault();
 
-    private async Task<IReadOnlyList<T>> AllAsync<T>(WalletStatement query, CancellationToken cancellationToken) =>
-        (await tables.ReadAsync(query, cancellationToken)).ConvertAll(row =>
-            serializer.Deserialize<T>(new BinaryData(row)) ?? throw new InvalidOperationException("A row of the wallet is empty.")
+    private async Task<IReadOnlyList<T>> AllAsync<T>(SqlStatement query, CancellationToken cancellationToken) =>
+        await tables.ListAsync(
+            query,
+            row =>
+                serializer.Deserialize<T>(new BinaryData(row.GetBlob(0)))
+                ?? throw new InvalidOperationException("A row of the wallet is empty."),
+            cancellationToken
         );
 }

@@ -37,6 +37,4 @@ internal sealed class GrainTables(string file) : SqliteTables(file, "engine", St
             ALTER TABLE grain_state_by_row RENAME TO grain_state;
             """,
     ];
-
-    public new SqliteDatabase Database => base.Database;
 }

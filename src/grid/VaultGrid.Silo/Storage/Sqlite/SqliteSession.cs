@@ -47,7 +47,14 @@ internal sealed class SqliteSession : IDisposable
 
         for (var at = 0; at < parameters.Length; at++)
         {
-            command.Parameters[at].Value = parameters[at].Value ?? DBNull.Value;
+            command.Parameters[at].Value = parameters[at].Value switch
+            {
+                null => DBNull.Value,
+
+                // Ids are stored in lower case; the provider would write capitals.
+                Guid id => id.ToString("D"),
+                var value => value,
+            };
         }
 
         return command;

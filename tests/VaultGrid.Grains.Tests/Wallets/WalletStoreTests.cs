@@ -1,0 +1,88 @@
+using VaultGrid.Grains.Wallets;
+using VaultGrid.Silo.Engine.State;
+using VaultGrid.Silo.Hosting;
+using VaultGrid.Silo.Storage;
+using VaultGrid.Silo.Storage.Postgres;
+using VaultGrid.Silo.Wallets;
+
+namespace VaultGrid.Grains.Tests.Wallets;
+
+/// <summary>The wallet's guarded writes, in each database.</summary>
+public sealed class WalletStoreTests
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task In_PostgreSQL_the_first_writer_wins()
+    {
+        await using var source = await SharedPostgres.OpenDatabaseAsync();
+        await AssertFirstWriterWinsAsync(new PostgresTables(source, prepares: true));
+    }
+
+    [Fact]
+    public async Task In_SQLite_the_first_writer_wins()
+    {
+        var directory = Directory.CreateTempSubdirectory("vgw-");
+        await using (var tables = new SqliteWalletTables(Path.Combine(directory.FullName, "wallet.db")))
+        {
+            await tables.StartAsync(Cancellation);
+            await AssertFirstWriterWinsAsync(tables);
+        }
+
+        directory.Delete(recursive: true);
+    }
+
+    private static async Task AssertFirstWriterWinsAsync(ISqlTables tables)
+    {
+        var store = new WalletStore(tables, new GridStateSerializer(GrainAssemblies.All));
+        var (one, other) = (Account("one"), Account("other"));
+        await store.AddAsync(one, "chain 0xa 1");
+        await store.AddAsync(other, "chain 0xa 2");
+        await store.AddAsync(Account("same-place"), "chain 0xa 1");
+        Assert.Equal(["one", "other"], (await store.ListAccountsAsync("", 10, Cancellation)).Select(account => account.Name));
+
+        Assert.True(await store.CommitAsync(one with { Version = 1 }, [Paid("first", 1)]));
+        Assert.False(await store.CommitAsync(one with { Version = 1 }, [Paid("second", 2)]));
+        Assert.Equal("first", Assert.Single(await store.ListPaymentsAsync("one", long.MaxValue, 10, Cancellation)).Id);
+
+        Assert.True(await store.ClaimAsync(one, "0x1"));
+        Assert.True(await store.ClaimAsync(one, "0x1"));
+        Assert.False(await store.ClaimAsync(other, "0x1"));
+    }
+
+    private static WalletAccount Account(string name) =>
+        new()
+        {
+            Name = name,
+            Chain = "chain",
+            Address = "0xa",
+            Path = "m",
+        };
+
+    private static Payment Paid(string id, long number) =>
+        new()
+        {
+            Account = "one",
+            Id = id,
+            Number = number,
+            Order = null,
+            Chain = "chain",
+            To = "0xb",
+            Amount = 1,
+            Asset = new("ETH", 18, null),
+            Coin = new("ETH", 18, null),
+            Purpose = "rent",
+            Caller = "desk",
+            Ordered = DateTimeOffset.UnixEpoch,
+            Versions =
+            [
+                new()
+                {
+                    Transaction = new byte[1],
+                    MaxFee = 1,
+                    FeeCeiling = 4,
+                    Expires = DateTimeOffset.UnixEpoch,
+                },
+            ],
+        };
+}
