@@ -2,9 +2,12 @@ using VaultGrid.Testing.Postgres;
 
 namespace VaultGrid.Operations.Tests.Faults;
 
-/// <summary>A database that goes and comes back under a running silo.</summary>
+/// <summary>A database that goes and comes back under a running silo and its relay.</summary>
 public sealed class DatabaseTests
 {
+    private const string OutageBegan = "The database is unreachable: ";
+    private const string OutageEnded = "The database is reachable again";
+
     private static readonly ClusterId Cluster = new(1);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -23,6 +26,7 @@ public sealed class DatabaseTests
 
         // What runs in the background when the database goes ends too, and can begin anew.
         var audit = (await grid.Client.StartKeyAuditAsync(Cluster, new KeyAuditOrder(true), Token)).Value;
+        IEnumerable<string>[] logs = [LogFromNow(grid.Silo), LogFromNow(grid.Relay)];
         await database.CrashAsync();
         var lost = await SignAsync(grid, key, retries: 0);
         Assert.True(
@@ -38,12 +42,47 @@ public sealed class DatabaseTests
             );
         Assert.True(grid.Silo.IsRunning);
 
+        // Then long enough for Orleans to miss its membership table again.
+        await WaitForAsync(logs, OutageBegan);
+        await Task.Delay(TimeSpan.FromSeconds(3), Token);
         await database.StartAgainAsync();
         var again = await grid.Requests.ExecuteAsync(lost.Request, null, grid.Requests.Approve(lost.Request, 2), Token);
         Assert.Equal("done", again.Value.State);
         Assert.NotEqual(audit.Started, (await AuditAsync(grid, audit.Started)).Started);
         var known = (await grid.Client.GetRequestAsync(before.Request.Request.Id, Token)).Value;
         Assert.Equal(before.Outcome.Value.Signature!.Signature.ToArray(), known.Signature!.Signature.ToArray());
+        await WaitForAsync(logs, OutageEnded);
+        Assert.All(logs, AssertOutageIsTwoLines);
+    }
+
+    // Reads the file again whenever it is enumerated.
+    private static IEnumerable<string> LogFromNow(LocalProcess server)
+    {
+        var earlier = File.ReadLines(server.LogFile).Count();
+        return Lines();
+
+        IEnumerable<string> Lines()
+        {
+            foreach (var line in File.ReadLines(server.LogFile).Skip(earlier))
+                yield return line;
+        }
+    }
+
+    private static async Task WaitForAsync(IEnumerable<string>[] logs, string text)
+    {
+        for (var tries = 0; tries < 300 && !logs.All(log => log.Any(line => line.Contains(text, StringComparison.Ordinal))); tries++)
+            await Task.Delay(TimeSpan.FromMilliseconds(100), Token);
+    }
+
+    private static void AssertOutageIsTwoLines(IEnumerable<string> log)
+    {
+        // A busy machine makes Orleans warn of other things.
+        string[] words = ["database", "Npgsql", "Exception", "SQL"];
+        Assert.Collection(
+            log.Where(line => words.Any(word => line.Contains(word, StringComparison.Ordinal))),
+            line => Assert.Contains(OutageBegan, line, StringComparison.Ordinal),
+            line => Assert.Contains(OutageEnded, line, StringComparison.Ordinal)
+        );
     }
 
     private static async Task<KeyAuditStatus> AuditAsync(LocalVaultGrid grid, DateTimeOffset lost)

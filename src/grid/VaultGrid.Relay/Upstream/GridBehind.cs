@@ -28,6 +28,7 @@ internal static class GridBehind
         if (SettingsBinder.ConnectionFault($"{RelayOptions.Section}:Membership:Connection", membership.Connection) is { } fault)
             throw new RelayStartException(fault);
 
+        builder.Services.AddDatabaseOutageLog(membership.Connection);
         builder.UseOrleansClient(client =>
         {
             client.Configure<ClusterOptions>(cluster =>

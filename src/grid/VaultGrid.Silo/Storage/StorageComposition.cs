@@ -3,6 +3,7 @@ using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Audit;
 using VaultGrid.Grains.Trusts;
 using VaultGrid.Grains.Wallets;
+using VaultGrid.Relay;
 using VaultGrid.Silo.Audit;
 using VaultGrid.Silo.Catalogue;
 using VaultGrid.Silo.History;
@@ -34,6 +35,7 @@ internal static class StorageComposition
         // One for the whole process, Orleans' providers too: so that Maximum Pool Size means what it says.
         // Nothing is left behind in a session, and to reset it would cost a statement each time and all its plans.
         services.AddSingleton(_ => NpgsqlDataSource.Create(new NpgsqlConnectionStringBuilder(connection) { NoResetOnClose = true }));
+        services.AddDatabaseOutageLog(connection);
         services.AddHostedService<PostgresMigrationService>();
         services.AddSingleton<IHistoryTables, PostgresHistoryTables>();
         services.AddStore<ITrustCatalogue, TrustCatalogue>(provider => new PostgresTables(Source(provider)));

@@ -1,0 +1,38 @@
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Npgsql;
+
+namespace VaultGrid.Relay;
+
+/// <summary>Makes an outage of PostgreSQL two lines in a server's log, one when it begins and one when it ends.</summary>
+public static class DatabaseOutages
+{
+    private const int ProbeSeconds = 3;
+
+    /// <summary>Puts an <see cref="OutageWatch"/> in front of all loggers, those of Orleans too.</summary>
+    /// <param name="services">The server's services.</param>
+    /// <param name="connection">The database's connection string.</param>
+    public static IServiceCollection AddDatabaseOutageLog(this IServiceCollection services, string connection)
+    {
+        // Outside the pool, which may be exhausted or hold dead connections.
+        var probe = new NpgsqlConnectionStringBuilder(connection)
+        {
+            Pooling = false,
+            Multiplexing = false,
+            Timeout = ProbeSeconds,
+        }.ConnectionString;
+        return services
+            .AddSingleton<LoggerFactory>()
+            .AddSingleton(provider => new OutageWatch(
+                cancellationToken => ConnectAsync(probe, cancellationToken),
+                provider.GetRequiredService<LoggerFactory>().CreateLogger<OutageWatch>(),
+                TimeProvider.System
+            ))
+            .Replace(ServiceDescriptor.Singleton<ILoggerFactory, WatchedLoggerFactory>());
+    }
+
+    private static async Task ConnectAsync(string connectionString, CancellationToken cancellationToken)
+    {
+        await using var connection = new NpgsqlConnection(connectionString);
+        await connection.OpenAsync(cancellationToken);
+    }
+}
