@@ -3,8 +3,8 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
-/// The witness rule (protocols §2, rollback): steps take effect when others have recorded them, starts are completed by them, and what goes
-/// unseen.
+/// The witness rule (Enclave/SPEC.md, "Rollback"): steps take effect when others have recorded them, starts are completed by them, and what
+/// goes unseen.
 /// </summary>
 public sealed class WitnessTests
 {

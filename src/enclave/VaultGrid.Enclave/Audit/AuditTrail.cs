@@ -1,11 +1,11 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The enclave's audit log (protocols §9). <see cref="Write"/> numbers and chains an entry at once; a thread of its own signs and writes
-/// what has gathered, one signature and one fsync for all of it, and only then the answers of those calls leave; who came alone does it
-/// without that thread. While the D key signs or the disk writes, the next batch gathers: a slow D key makes batches longer, not calls
-/// fewer. A batch also waits a moment for calls that have come and will write (<see cref="Expect"/>), and behind a long batch for callers
-/// who come again: so that many share one signature and one fsync. A few callers never wait for each other.
+/// The enclave's audit log (Enclave/SPEC.md, "Audit log"). <see cref="Write"/> numbers and chains an entry at once; a thread of its own
+/// signs and writes what has gathered, one signature and one fsync for all of it, and only then the answers of those calls leave; who came
+/// alone does it without that thread. While the D key signs or the disk writes, the next batch gathers: a slow D key makes batches longer,
+/// not calls fewer. A batch also waits a moment for calls that have come and will write (<see cref="Expect"/>), and behind a long batch for
+/// callers who come again: so that many share one signature and one fsync. A few callers never wait for each other.
 /// </summary>
 internal sealed partial class AuditTrail : IDisposable
 {

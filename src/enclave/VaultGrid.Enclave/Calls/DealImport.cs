@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Takes a cluster's part of a dealt key: the wrap key, then the approved import (protocols §2 and §4). Under the vault's gate, but for
-/// <see cref="Check"/>.
+/// Takes a cluster's part of a dealt key: the wrap key, then the approved import (Enclave/SPEC.md, "Dealt keys"). Under the vault's gate,
+/// but for <see cref="Check"/>.
 /// </summary>
 internal sealed class DealImport(EnclaveClock clock, Standing standing, RequestCheck requests, RecordMaker records)
 {

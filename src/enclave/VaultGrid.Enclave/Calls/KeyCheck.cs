@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Checks parts of keys again while they are held (protocols §4: at import, at start and on audit). Outside the vault's gate, and not too
-/// often.
+/// Checks parts of keys again while they are held (ThresholdEcdsa/SPEC.md, "Deal"): at import, at start and on audit. Outside the vault's
+/// gate, and not too often.
 /// </summary>
 internal sealed class KeyCheck(Standing standing, TokenBucket audits)
 {

@@ -5,7 +5,7 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Signs with B keys: derives the account, signs, verifies, answers (protocols §3). What may be signed was decided before.
+/// Signs with B keys: derives the account, signs, verifies, answers (Enclave/SPEC.md, "Signing"). What may be signed was decided before.
 /// </summary>
 internal sealed class KeySigner(NodeCache nodes)
 {

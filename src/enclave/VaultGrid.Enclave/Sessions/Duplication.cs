@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Copies a key from one enclave of a cluster to another through hostile hands (protocols §2, duplication). Each side checks the other's
-/// certificate, role, cluster, chain and revocation, and the membership. Under the vault's gate, but for <see cref="Check"/>.
+/// Copies a key from one enclave of a cluster to another through hostile hands (Enclave/SPEC.md, "Copying a key"). Each side checks the
+/// other's certificate, role, cluster, chain and revocation, and the membership. Under the vault's gate, but for <see cref="Check"/>.
 /// </summary>
 internal sealed class Duplication(
     EnclaveClock clock,

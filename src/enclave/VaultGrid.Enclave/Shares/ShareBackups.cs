@@ -1,6 +1,6 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>Makes backups of shares for the administrators of a key's policy (protocols §5).</summary>
+/// <summary>Makes backups of shares for the administrators of a key's policy (Enclave/SPEC.md, "Shared keys").</summary>
 internal sealed class ShareBackups(Standing standing, BackupSealing sealing)
 {
     /// <summary>Makes a backup.</summary>

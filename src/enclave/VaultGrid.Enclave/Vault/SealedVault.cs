@@ -132,8 +132,8 @@ internal sealed partial class SealedVault : IDisposable
     }
 
     /// <summary>
-    /// Seals into the store which entry of the audit log is the last: a log that ends before it is noticed at the next start (protocols
-    /// §9).
+    /// Seals into the store which entry of the audit log is the last: a log that ends before it is noticed at the next start
+    /// (Enclave/SPEC.md, "Audit log").
     /// </summary>
     public void KeepMark()
     {
