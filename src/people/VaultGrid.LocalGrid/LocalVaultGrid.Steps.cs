@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using VaultGrid.Ceremony.Files;
 using VaultGrid.Client.Secrets;
 
 namespace VaultGrid.LocalGrid;
@@ -178,7 +177,7 @@ public sealed partial class LocalVaultGrid
         await Silo.DisposeAsync().ConfigureAwait(false);
         var configuration = JsonNode.Parse(await File.ReadAllTextAsync(SiloFile, cancellationToken).ConfigureAwait(false))!;
         configuration["VaultGrid"]!["Grains"] = new JsonObject { [nameof(SharedKeys)] = new JsonObject { ["Pool"] = pool } };
-        AtomicFile.Write(SiloFile, configuration.ToJsonString());
+        DurableFile.Write(SiloFile, configuration.ToJsonString());
         await StartSiloAsync(cancellationToken).ConfigureAwait(false);
     }
 

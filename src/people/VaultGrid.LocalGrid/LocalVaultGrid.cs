@@ -1,5 +1,3 @@
-using VaultGrid.Ceremony.Files;
-
 namespace VaultGrid.LocalGrid;
 
 /// <summary>
@@ -207,9 +205,9 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
     private LocalProcess MakeProcess(string name, string program, string configuration)
     {
         var directory = Path.Combine(Directory, name);
-        AtomicFile.CreateDirectory(directory);
+        DurableFile.CreateDirectory(directory);
         var file = Path.Combine(directory, $"{name}.json");
-        AtomicFile.Write(file, configuration);
+        DurableFile.Write(file, configuration);
         return new LocalProcess(
             name,
             LocalProgram.Find(program),
