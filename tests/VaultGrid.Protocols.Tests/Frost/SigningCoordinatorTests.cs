@@ -2,6 +2,8 @@ using VaultGrid.Crypto.Groups;
 using VaultGrid.Protocols.Frost;
 using VaultGrid.Protocols.Tests.Dealing;
 
+#pragma warning disable CS0618 // SigningCoordinator is obsolete but released, so it is still tested.
+
 namespace VaultGrid.Protocols.Tests.Frost;
 
 /// <summary>One signature over a simulated network, with signers that are silent, late, or lie.</summary>

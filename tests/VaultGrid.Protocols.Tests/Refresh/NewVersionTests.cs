@@ -106,6 +106,7 @@ public sealed class NewVersionTests
         Assert.True(run.Aborted is null, seed);
         var ceremony = DealingCeremony.Refresh(old.Values.First().Key, Tagged.Hash("test", [2]), keys.Roster);
         var key = run.Shares.Values.First().Key;
+#pragma warning disable CS0618 // CommitCertificate is obsolete but released, so it is still tested.
         var statements = run.Shares.Values.Select(share => CommitCertificate.SaySealed(ceremony, share, keys.Of(share.Index))).ToArray();
         Assert.All(statements, statement => Assert.True(CommitCertificate.Counts(ceremony, key, statement)));
         Assert.False(CommitCertificate.Counts(ceremony, old.Values.First().Key, statements[0]));
@@ -114,6 +115,7 @@ public sealed class NewVersionTests
         Assert.False(
             CommitCertificate.Holds(ceremony, key, run.Certificate!, QuorumCertificate.Of(key.Transcript, run.Certificate!.Votes))
         );
+#pragma warning restore CS0618
     }
 
     private static (CeremonyRun Run, DeviceKeys Keys, Dictionary<PartyIndex, Cheat> Cheaters) Refresh(

@@ -2,6 +2,8 @@ using VaultGrid.Crypto.Groups;
 using VaultGrid.Protocols.Refresh;
 using VaultGrid.Protocols.Tests.Dealing;
 
+#pragma warning disable CS0618 // ShareVersions is obsolete but released, so it is still tested.
+
 namespace VaultGrid.Protocols.Tests.Refresh;
 
 /// <summary>The switch from one version to the next, with crashes between any two steps of any node, in every order.</summary>

@@ -1,6 +1,7 @@
 namespace VaultGrid.Protocols.Frost;
 
 /// <summary>What the coordinator wants done next.</summary>
+[Obsolete("Only the obsolete SigningCoordinator uses this. It will be removed.")]
 public abstract record SigningAction
 {
     private SigningAction() { }

@@ -10,6 +10,7 @@ namespace VaultGrid.Protocols.Frost;
 /// that stays silent blocks one session only, and there are at most n − f of them before one finishes. Asking begins with f + 1 parties;
 /// the first silence or bad share widens it to all.
 /// </remarks>
+[Obsolete("VaultGrid coordinates FROST in the silo (SPEC.md), not with this class. It will be removed.")]
 public sealed class SigningCoordinator
 {
     private readonly SigningKey _key;

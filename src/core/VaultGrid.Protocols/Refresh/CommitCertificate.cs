@@ -4,6 +4,7 @@ namespace VaultGrid.Protocols.Refresh;
 /// 2f + 1 receivers' signed statements "I have sealed my share of this version": from here on it is in force, and old shares are to be
 /// destroyed.
 /// </summary>
+[Obsolete("Enclaves certify a version with CertifiedVersion (SPEC.md), not with these statements. They will be removed.")]
 public static class CommitCertificate
 {
     /// <summary>The statement of one receiver. The caller has sealed the share durably before it asks for this.</summary>

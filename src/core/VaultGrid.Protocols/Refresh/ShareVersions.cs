@@ -8,6 +8,7 @@ namespace VaultGrid.Protocols.Refresh;
 /// The old share is destroyed only with the commit certificate in hand: 2f + 1 parties have sealed the new one, f + 1 of them honest, so it
 /// is usable; and it is certified by all, so nobody can make another. Before it, the new share is destroyed when the ceremony was given up.
 /// </remarks>
+[Obsolete("Enclaves switch versions by CertifiedVersion (SPEC.md), not by this table. It will be removed.")]
 public sealed record ShareVersions
 {
     /// <summary>The version in force: the one that signs.</summary>
