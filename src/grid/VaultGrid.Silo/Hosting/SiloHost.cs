@@ -151,6 +151,7 @@ internal static class SiloHost
         builder.AddGridEngine(EngineOptions(options), isTraced ? Trace : null);
         services.AddHostedService<AttachmentAnnouncer>();
         WalletComposition.Add(services, builder.Configuration);
+        services.AddHostedService(provider => ActivatorUtilities.CreateInstance<JournalRetention>(provider, options.Storage.KeepJournals));
         if (options.Storage.KeepRequests is { } keep)
             services.AddHostedService(provider => ActivatorUtilities.CreateInstance<HistoryRetention>(provider, keep));
     }

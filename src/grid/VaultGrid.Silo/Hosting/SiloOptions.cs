@@ -44,6 +44,10 @@ public sealed class StorageOptions
     /// </summary>
     /// <value>For ever.</value>
     public TimeSpan? KeepRequests { get; set; }
+
+    /// <summary>The time after which the journals of failed and cancelled sessions, and of audits, are removed.</summary>
+    /// <value>30 days</value>
+    public TimeSpan KeepJournals { get; set; } = TimeSpan.FromDays(30);
 }
 
 /// <summary>An enclave at a socket of this machine.</summary>

@@ -38,6 +38,7 @@ internal static class StorageComposition
         services.AddDatabaseOutageLog(connection);
         services.AddHostedService<PostgresMigrationService>();
         services.AddSingleton<IHistoryTables, PostgresHistoryTables>();
+        services.AddSingleton<IStoredJournals, PostgresJournals>();
         services.AddStore<ITrustCatalogue, TrustCatalogue>(provider => new PostgresTables(Source(provider)));
         services.AddStore<IAuditStore, AuditStore>(provider => new PostgresTables(Source(provider)));
         services.AddStore<IWalletStore, WalletStore>(provider => new PostgresTables(Source(provider), prepares: true));
@@ -57,6 +58,7 @@ internal static class StorageComposition
         services.AddTables(_ => new SqliteAuditTables(Path.Combine(directory, "audit.db")));
         services.AddTables(_ => new SqliteWalletTables(grains));
         services.AddSingleton<IHistoryTables>(provider => provider.GetRequiredService<SqliteHistoryTables>());
+        services.AddSingleton<IStoredJournals, SqliteJournals>();
         services.AddStore<ITrustCatalogue, TrustCatalogue>(provider => provider.GetRequiredService<SqliteCatalogueTables>());
         services.AddStore<IAuditStore, AuditStore>(provider => provider.GetRequiredService<SqliteAuditTables>());
         services.AddStore<IWalletStore, WalletStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
