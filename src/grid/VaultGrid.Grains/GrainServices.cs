@@ -5,8 +5,8 @@ using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Bridges;
 using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Enclaves;
-using VaultGrid.Grains.Sessions;
 using VaultGrid.Grains.SharedKeys;
+using VaultGrid.Grains.Signing;
 using VaultGrid.Grains.Trusts;
 
 namespace VaultGrid.Grains;
@@ -37,11 +37,9 @@ public static class GrainServices
         services.AddSingleton<ApprovalInstruments>();
         services.AddSingleton<JointExecution>();
         services.TryAddSingleton<IClusterGateways, BridgeGateways>();
-        services.AddSingleton<SessionKeyBook>();
+        services.AddSingleton<SessionKeyCache>();
         services.AddSingleton<HolderBook>();
-        services.AddSingleton<SessionKeyView>();
-        services.AddSingleton<SessionGrudges>();
-        services.AddSingleton<SessionLoad>();
+        services.AddSingleton<DealtKeys>();
         services.AddSingleton<SessionInstruments>();
         services.AddSingleton<SessionCoordination>();
         services.AddSingleton<TrustDocuments>();

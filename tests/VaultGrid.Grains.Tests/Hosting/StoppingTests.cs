@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 using VaultGrid.Grains.Tests.Sessions;
 
 namespace VaultGrid.Grains.Tests.Hosting;

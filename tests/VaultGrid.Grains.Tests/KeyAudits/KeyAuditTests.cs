@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 using VaultGrid.Grains.Tests.Sessions;
 
 namespace VaultGrid.Grains.Tests.KeyAudits;

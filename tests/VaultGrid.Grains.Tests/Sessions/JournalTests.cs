@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Grains.Approvals;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 
 namespace VaultGrid.Grains.Tests.Sessions;
 

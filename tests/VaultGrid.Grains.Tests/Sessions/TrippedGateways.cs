@@ -1,4 +1,4 @@
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 
 namespace VaultGrid.Grains.Tests.Sessions;
 

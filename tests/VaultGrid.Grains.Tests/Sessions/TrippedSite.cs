@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 
 namespace VaultGrid.Grains.Tests.Sessions;
 

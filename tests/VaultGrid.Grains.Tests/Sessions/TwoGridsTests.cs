@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Client.Grains;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 using VaultGrid.Silo.Gateways;
 
 namespace VaultGrid.Grains.Tests.Sessions;

@@ -13,8 +13,8 @@ using VaultGrid.Grains.KeyAudits;
 using VaultGrid.Grains.Nodes;
 using VaultGrid.Grains.Rewraps;
 using VaultGrid.Grains.Rights;
-using VaultGrid.Grains.Sessions;
 using VaultGrid.Grains.SharedKeys;
+using VaultGrid.Grains.Signing;
 using VaultGrid.Grains.Trusts;
 
 namespace VaultGrid.Grains.Tests;

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Enclave.Tests;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Grains.SharedKeys;
@@ -139,20 +138,18 @@ internal sealed partial class VaultSite
     /// <summary>Whether these enclaves begin a signature with their shares of a version, whatever the grid thinks of them.</summary>
     public async Task<bool> CanSignAsync(KeyVersion version, params NodeId[] signers)
     {
-        var desk = _silo!.Services.GetRequiredService<SharedKeyDesk>();
-        foreach (var signer in signers)
-            desk.Keys.Forget(signer);
-        var planned = await SigningTry.PlanAsync(
-            desk,
-            Grains,
-            version,
-            "frost",
-            [.. signers],
-            SessionPurpose.Presign,
-            default,
-            Cancellation
-        );
-        return planned.Try is { } one && (await one.OpenAsync(default, [], Cancellation)).Mishaps.IsEmpty;
+        var keys = new List<SignedStatement>();
+        foreach (var signer in signers.OrderBy(node => (node.Cluster.Number, node.Index)))
+        {
+            if (!(await AskAsync(signer, new SessionKeyCall())).Is(out var statement, out _))
+                return false;
+            keys.Add(statement);
+        }
+
+        var session = Hash256.Sha256(Guid.NewGuid().ToByteArray());
+        var plan = new SessionPlan("frost", 1, session, version.Key, version.Number, SessionPurpose.Presign, default, keys);
+        var answers = await Task.WhenAll(signers.Select(signer => AskAsync(signer, new OpenSessionCall(plan, default, []))));
+        return answers.All(answer => answer.Is(out var opened, out _) && opened.Failure is null);
     }
 
     /// <summary>Asks until it is so: the grid sees to it by itself.</summary>

@@ -1,6 +1,6 @@
 using Orleans.Placement;
 using Orleans.Storage;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 
 namespace VaultGrid.Grains.Approvals;
 

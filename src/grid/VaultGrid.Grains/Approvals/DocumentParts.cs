@@ -1,5 +1,5 @@
 using VaultGrid.Enclave.Contracts;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Grains.Approvals;

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Options;
 using VaultGrid.Enclave.Contracts;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 
 namespace VaultGrid.Grains.Approvals;
 

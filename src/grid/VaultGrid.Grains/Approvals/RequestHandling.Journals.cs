@@ -1,5 +1,5 @@
 using Orleans.Storage;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 
 namespace VaultGrid.Grains.Approvals;
 

@@ -5,7 +5,7 @@ using VaultGrid.Grains.Audit;
 using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Grains.Enclaves;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 
 namespace VaultGrid.Grains.Bridges;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using VaultGrid.Grains.Enclaves;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 
 namespace VaultGrid.Grains.Clusters;
 

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Enclaves;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 
 namespace VaultGrid.Grains.KeyAudits;
 

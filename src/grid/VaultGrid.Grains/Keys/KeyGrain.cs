@@ -3,7 +3,7 @@ using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Clusters;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Grains.Keys;

@@ -19,8 +19,11 @@ internal sealed partial class SharedKeyGrain
         return requests.Sum() + _signedCalls;
     }
 
-    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) =>
-        KeepCountAsync(cancellationToken);
+    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
+    {
+        Signer.Stop();
+        return KeepCountAsync(cancellationToken);
+    }
 
     private Task KeepCountAsync(CancellationToken cancellationToken) =>
         _signedCalls == kept.State.SignedCalls

@@ -46,7 +46,7 @@ internal sealed partial class SharedKeyGrain
             );
         if (isDeletion && kept.State.IsDeleted)
         {
-            _stock.Clear();
+            Signer.Stop();
             _ = TendAsync(CancellationToken.None);
         }
 

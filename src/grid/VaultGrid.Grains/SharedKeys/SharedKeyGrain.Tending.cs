@@ -3,11 +3,9 @@ using VaultGrid.Enclave.Contracts;
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <content>What the grid does for a key without being asked: versions to who missed them or left, shares to who lost them, a refresh when
-/// it is due, nonces ahead of signatures.</content>
+/// it is due.</content>
 internal sealed partial class SharedKeyGrain
 {
-    private static readonly TimeSpan StockLife = TimeSpan.FromMinutes(45);
-
     // Where all is well holders are asked more and more rarely, so that a thousand keys that nobody uses cost next to nothing.
     private const int LongestRest = 6;
 
@@ -129,67 +127,5 @@ internal sealed partial class SharedKeyGrain
                 new LearnSharedKey(EnclaveDocuments.Of(voted), default, CeremonyKinds.Refresh, default, []),
                 cancellationToken
             );
-    }
-
-    // One at a time, while nobody signs: what is prepared never holds up what is asked for.
-    private async Task FillAsync(string protocol)
-    {
-        try
-        {
-            while (!IsStopping && _stock.Count < desk.Options.Pool && InUse().Is(out var key, out _))
-            {
-                // A caller that signs one message after the other isn't quiet between two: it takes what there is without anything beside
-                // it.
-                if (_signing > 0 || desk.Time.GetElapsedTime(_signed) < Quiet)
-                {
-                    await Task.Delay(Quiet, desk.Time);
-                    continue;
-                }
-
-                if (!await PrepareAsync(key, protocol))
-                    return;
-            }
-        }
-        catch (Exception exception) when (exception.MayPass())
-        {
-            LogUntended(logger, exception, this.GetPrimaryKeyString());
-        }
-    }
-
-    private async Task<bool> PrepareAsync(KnownKey key, string protocol)
-    {
-        ImmutableArray<NodeId> crew =
-        [
-            .. _standing.Order(key.Nodes).Where(node => !_standing.IsGrudged(node)).Take(key.Version.Faulty + 1),
-        ];
-        if (crew.Length <= key.Version.Faulty)
-            return false;
-        var planned = await SigningTry.PlanAsync(
-            desk,
-            GrainFactory,
-            key.Version,
-            protocol,
-            crew,
-            SessionPurpose.Presign,
-            default,
-            CancellationToken.None
-        );
-        if (planned.Try is not { } one)
-            return false;
-        var sent = await one.OpenAsync(default, [], CancellationToken.None);
-        if (sent.Mishaps.IsEmpty && Known().Is(out var now, out _) && now.Version.Number == key.Version.Number)
-        {
-            _stock.Add(new PreparedCrew(one.Plan, one.Crew, sent.Packets, desk.Time.GetUtcNow() + StockLife));
-            return true;
-        }
-
-        one.Abandon();
-        foreach (var mishap in sent.Mishaps)
-        {
-            desk.Keys.Forget(mishap.Node);
-            _standing.Hold(mishap.Node, desk.Options.Grudge);
-        }
-
-        return false;
     }
 }

@@ -18,15 +18,7 @@ internal sealed partial class SharedKeyGrain(
     private const string Watch = "watch";
     private static readonly TimeSpan ReminderPeriod = TimeSpan.FromMinutes(1);
 
-    // Nobody has signed for so long: time to prepare nonces.
-    private static readonly TimeSpan Quiet = TimeSpan.FromMilliseconds(5);
-
-    private readonly HolderStanding _standing = new(desk.Time);
-    private readonly NonceStock _stock = new(desk.Time);
     private (SharedKeyState State, KnownKey Key)? _known;
-    private Task? _filling;
-    private int _signing;
-    private long _signed;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -96,79 +88,8 @@ internal sealed partial class SharedKeyGrain(
             return refusal;
         if (!isNewer)
             return Nothing.Value;
-        _stock.Clear();
         LogVersion(logger, key.Birth.KeyId, certified.Version.Number, key.Nodes.Count, certified.Version.Faulty);
         return Nothing.Value;
-    }
-
-    public async Task<Answer<MessageSignatureReport>> SignAsync(SignMessage command, CancellationToken cancellationToken)
-    {
-        if (MayServeUnderOldPolicy())
-            await CarryOutPendingAsync(cancellationToken);
-        if (!InUse().Is(out var key, out var refusal))
-            return refusal;
-        if (!SigningWish.Of(command.Request).Is(out var wish, out refusal))
-            return refusal;
-        if (wish.Key != key.Version.Key)
-            return new Refusal(RefusalCode.KeyUnknown, "this is asked of another key");
-        if (SharedKeyProtocols.Of(key.Birth.Kind) is not { } protocol || wish.Subject.Algorithm != key.Birth.Kind.Algorithm())
-            return new Refusal(
-                RefusalCode.InputUnsupported,
-                $"a key of kind '{key.Birth.Kind.Name()}' does not sign '{wish.Subject.Algorithm.Name()}'"
-            );
-
-        var started = desk.Time.GetTimestamp();
-
-        // Prepared sessions come with any signers, and each of those would count the payment.
-        var stock =
-            SharedKeyProtocols.TakesSecondRound(protocol) && desk.Options.Pool > 0 && key.Policy.Rules is not { HasTotals: true }
-                ? _stock
-                : null;
-        _signing++;
-        try
-        {
-            var outcome = await SignAsync(key, wish, protocol, command, stock, cancellationToken);
-
-            // Holders that are at another version refuse: a ceremony has just ended, and this grain hears of it from them.
-            while (
-                outcome.Refusal is { } stale
-                && MayBeStale(stale.Code)
-                && desk.Time.GetElapsedTime(started) < desk.Options.Deadline
-                && await FindNewerAsync(key, cancellationToken)
-                && InUse().Is(out key, out _)
-            )
-                outcome = await SignAsync(key, wish, protocol, command, stock, cancellationToken);
-            if (outcome.Refusal is null && CallDocument.Is(command.Request.Span))
-                _signedCalls++;
-            desk.Instruments.OnSigned(
-                wish.Subject.Algorithm.Name(),
-                outcome.Is(out var made, out refusal) && made.IsPooled,
-                refusal?.Code,
-                desk.Time.GetElapsedTime(started)
-            );
-            return outcome;
-        }
-        finally
-        {
-            _signing--;
-            _signed = desk.Time.GetTimestamp();
-            if (stock is not null)
-                _ = UnderWay.Share(ref _filling, () => FillAsync(protocol));
-        }
-    }
-
-    public async Task<Answer<EvaluationsReport>> EvaluateAsync(EvaluateKey command, CancellationToken cancellationToken)
-    {
-        if (MayServeUnderOldPolicy())
-            await CarryOutPendingAsync(cancellationToken);
-        if (!InUse().Is(out var key, out var refusal))
-            return refusal;
-        if (key.Birth.Kind != KeyKind.Dise)
-            return new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{key.Birth.Kind.Name()}' encrypts nothing");
-        var outcome = await new KeyEvaluation(desk, GrainFactory, key.Version, _standing).RunAsync(command, cancellationToken);
-        if (outcome.Is(out var told, out _) && told.Evaluations.Any(one => one.Version != key.Version.Hash()))
-            _ = await FindNewerAsync(key, cancellationToken);
-        return outcome;
     }
 
     public async Task<Answer<StatementsReport>> BackupAsync(BackupSharedKey command, CancellationToken cancellationToken)
@@ -250,48 +171,6 @@ internal sealed partial class SharedKeyGrain(
         return order;
 
         bool IsSame(CeremonyOrder other) => PublicBytes.Equal(other.Request.Span, order.Request.Span);
-    }
-
-    private static bool MayBeStale(RefusalCode code) =>
-        code
-            is RefusalCode.SessionMismatch
-                or RefusalCode.SessionAborted
-                or RefusalCode.SessionUnknown
-                or RefusalCode.StateStale
-                or RefusalCode.StateConflict
-                or RefusalCode.GridUnavailable
-                or RefusalCode.KeyUnknown
-                or RefusalCode.EnclaveDetached;
-
-    private async Task<Outcome<MessageSignatureReport>> SignAsync(
-        KnownKey key,
-        SigningWish wish,
-        string protocol,
-        SignMessage command,
-        NonceStock? stock,
-        CancellationToken cancellationToken
-    )
-    {
-        var isCounted = key.Policy.Rules is { HasTotals: true };
-        var signing = new MessageSigning(desk, GrainFactory, key.Version, protocol, wish, command, _standing, stock, isCounted);
-        var outcome = await signing.RunAsync(cancellationToken);
-        foreach (var blame in signing.Blames.ToReports())
-        {
-            desk.Instruments.OnBlamed(blame.Node, blame.Why);
-            LogBlamed(logger, key.Birth.KeyId, blame.Node, blame.Why, blame.By.Length);
-        }
-
-        return outcome;
-    }
-
-    // True where this grain knows a newer version now than the one that was tried.
-    private async Task<bool> FindNewerAsync(KnownKey tried, CancellationToken cancellationToken)
-    {
-        if (Known().Is(out var now, out _) && now.Version.Number > tried.Version.Number)
-            return true;
-        var census = await ShareCensus.AskAsync(desk, GrainFactory, tried, cancellationToken);
-        await LearnFromAsync(census, tried, cancellationToken);
-        return Known().Is(out now, out _) && now.Version.Number > tried.Version.Number;
     }
 
     private Outcome<KnownKey> Known()

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using VaultGrid.Client;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains;
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 
 namespace VaultGrid.Silo.Gateways;
 

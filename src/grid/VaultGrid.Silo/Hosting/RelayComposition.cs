@@ -1,4 +1,4 @@
-using VaultGrid.Grains.Sessions;
+using VaultGrid.Grains.Signing;
 using VaultGrid.Relay;
 using VaultGrid.Silo.Gateways;
 

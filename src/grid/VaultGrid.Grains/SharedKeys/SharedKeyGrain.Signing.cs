@@ -1,0 +1,91 @@
+using VaultGrid.Grains.Signing;
+
+namespace VaultGrid.Grains.SharedKeys;
+
+/// <content>Signatures and evaluations, with the version that the holders have in force.</content>
+internal sealed partial class SharedKeyGrain
+{
+    private SharedKeySigner Signer => field ??= new(desk, GrainFactory, InUse);
+
+    public async Task<Answer<MessageSignatureReport>> SignAsync(SignMessage command, CancellationToken cancellationToken)
+    {
+        if (MayServeUnderOldPolicy())
+            await CarryOutPendingAsync(cancellationToken);
+        if (!InUse().Is(out var key, out var refusal) || !SigningIntent.Read(command.Request).Is(out var intent, out refusal))
+            return refusal;
+        if (intent.Key != key.Version.Key)
+            return new Refusal(RefusalCode.KeyUnknown, "this is asked of another key");
+        if (!intent.MessageFor(key.Birth.Kind).Is(out var message, out refusal))
+            return refusal;
+
+        var started = desk.Time.GetTimestamp();
+        var job = SigningJob.ForRequest(command.Request, command.Approvals, intent.Clusters) with { Intent = intent };
+        var result = await SignAsync(key, job, cancellationToken);
+
+        // Holders that are at another version refuse: a ceremony has just ended, and this grain hears of it from them.
+        while (
+            result.Outcome.Refusal is { } stale
+            && MayBeStale(stale.Code)
+            && desk.Time.GetElapsedTime(started) < desk.Options.Deadline
+            && await FindNewerAsync(key, cancellationToken)
+            && InUse().Is(out var newer, out _)
+        )
+            result = await SignAsync(key = newer, job, cancellationToken);
+
+        var algorithm = message.Algorithm.Name();
+        desk.Instruments.OnSigned(algorithm, result.IsPrepared, result.Outcome.Refusal?.Code, desk.Time.GetElapsedTime(started));
+        if (!result.Outcome.Is(out var signature, out refusal))
+            return refusal;
+        if (CallDocument.Is(command.Request.Span))
+            _signedCalls++;
+        return new MessageSignatureReport(
+            algorithm,
+            signature.Bytes,
+            signature.PublicKey,
+            intent.Path.ToString(),
+            key.Version.Number,
+            result.Signers,
+            result.Blamed,
+            result.IsPrepared
+        );
+    }
+
+    public async Task<Answer<EvaluationsReport>> EvaluateAsync(EvaluateKey command, CancellationToken cancellationToken)
+    {
+        if (MayServeUnderOldPolicy())
+            await CarryOutPendingAsync(cancellationToken);
+        if (!InUse().Is(out var key, out var refusal))
+            return refusal;
+        if (key.Birth.Kind != KeyKind.Dise)
+            return new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{key.Birth.Kind.Name()}' encrypts nothing");
+        var outcome = await Signer.EvaluateAsync(key, command, cancellationToken);
+        if (outcome.Is(out var told, out _) && told.Evaluations.Any(one => one.Version != key.Version.Hash()))
+            _ = await FindNewerAsync(key, cancellationToken);
+        return outcome;
+    }
+
+    private static bool MayBeStale(RefusalCode code) =>
+        code is RefusalCode.SessionAborted or RefusalCode.GridUnavailable || code.Cause() == RefusalCause.NodeUnfit;
+
+    private async Task<SessionResult> SignAsync(KnownKey key, SigningJob job, CancellationToken cancellationToken)
+    {
+        var result = await Signer.SignAsync(key, job, cancellationToken);
+        foreach (var blame in result.Blamed)
+        {
+            desk.Instruments.OnBlamed(blame.Node, blame.Why);
+            LogBlamed(logger, key.Birth.KeyId, blame.Node, blame.Why, blame.By.Length);
+        }
+
+        return result;
+    }
+
+    // True where this grain knows a newer version now than the one that was tried.
+    private async Task<bool> FindNewerAsync(KnownKey tried, CancellationToken cancellationToken)
+    {
+        if (Known().Is(out var now, out _) && now.Version.Number > tried.Version.Number)
+            return true;
+        var census = await ShareCensus.AskAsync(desk, GrainFactory, tried, cancellationToken);
+        await LearnFromAsync(census, tried, cancellationToken);
+        return Known().Is(out now, out _) && now.Version.Number > tried.Version.Number;
+    }
+}

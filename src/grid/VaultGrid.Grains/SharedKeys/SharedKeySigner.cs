@@ -1,0 +1,78 @@
+using VaultGrid.Grains.Signing;
+
+namespace VaultGrid.Grains.SharedKeys;
+
+/// <summary>
+/// Puts one shared key before the coordinator, and keeps what outlives a signature: penalties, the hedging delay and presignatures. Used on
+/// the turns of the key's grain.
+/// </summary>
+/// <param name="desk">The silo's services.</param>
+/// <param name="grains">The grain engine.</param>
+/// <param name="inUse">Gives the key as it is now; a refusal once it is deleted.</param>
+internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, Func<Outcome<KnownKey>> inUse)
+{
+    private const int TriesPerHolder = 4;
+
+    // A caller that signs one message after the other isn't idle between two.
+    private static readonly TimeSpan PresignAfter = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan PresignLife = TimeSpan.FromMinutes(45);
+
+    private readonly NodePenalties _penalties = new(desk.Options.Grudge, desk.Time);
+    private readonly HedgingDelay _hedging = new(desk.Options.HedgeAfter, desk.Options.StepTimeout);
+    private readonly SessionLoad _load = new(desk.Time);
+    private Task? _filling;
+    private bool _isStopped;
+    private uint _signatures;
+
+    private Presigner Presigner =>
+        field ??= new(desk.Coordination, new PresignLimits(desk.Options.Pool, PresignAfter, PresignLife), GroupToPresign);
+
+    /// <summary>Signs with one version of the key.</summary>
+    public async Task<SessionResult> SignAsync(KnownKey key, SigningJob job, CancellationToken cancellationToken)
+    {
+        // Under a limit over time every signer counts the payment, so the same holders are asked each time, and no others beside them.
+        var group = IsCounted(key) ? GroupOf(key, 0) : GroupOf(key, _signatures++) with { Hedging = _hedging };
+        if (Presigns(key))
+            group = group with { Presignatures = Presigner };
+
+        var result = await new SessionRunner(desk.Coordination, group, job).RunAsync(cancellationToken);
+        if (group.Presignatures is not null)
+            _ = UnderWay.Share(ref _filling, () => Presigner.FillAsync(CancellationToken.None));
+        return result;
+    }
+
+    /// <summary>Collects partial evaluations of a DiSE key.</summary>
+    public Task<Outcome<EvaluationsReport>> EvaluateAsync(KnownKey key, EvaluateKey command, CancellationToken cancellationToken) =>
+        new PartialEvaluations(GroupOf(key, _signatures++), _hedging).RunAsync(command, cancellationToken);
+
+    /// <summary>Stops presigning, and gives up the presignatures.</summary>
+    public void Stop()
+    {
+        _isStopped = true;
+        Presigner.Clear();
+    }
+
+    private static bool IsCounted(KnownKey key) => key.Policy.Rules is { HasTotals: true };
+
+    private bool Presigns(KnownKey key) =>
+        desk.Options.Pool > 0 && !IsCounted(key) && SessionFlows.Of(key.Birth.Kind)?.RequestRound is not null;
+
+    private SigningGroup? GroupToPresign() =>
+        !_isStopped && inUse().Is(out var key, out _) && Presigns(key) ? GroupOf(key, _signatures + (uint)Presigner.Count) : null;
+
+    // Holders take turns at being asked first.
+    private SigningGroup GroupOf(KnownKey key, uint turn)
+    {
+        var (version, first) = (key.Version, (int)(turn % (uint)key.Nodes.Count));
+        return new SigningGroup(
+            new ThresholdKey(key.Birth.Kind, version.Key, version.Number, version.Faulty + 1, version.PublicKey),
+            new ShareHolders(grains, [.. key.Nodes.Skip(first), .. key.Nodes.Take(first)]),
+            new SessionLimits(desk.Options.StepTimeout, desk.Options.Deadline, TriesPerHolder * key.Nodes.Count),
+            _penalties,
+            desk.Time
+        )
+        {
+            Load = _load,
+        };
+    }
+}

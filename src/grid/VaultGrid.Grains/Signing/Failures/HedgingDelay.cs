@@ -1,0 +1,21 @@
+namespace VaultGrid.Grains.Signing;
+
+/// <summary>
+/// The time after which a second try begins beside a slow one: several times what a try usually takes now. Where all holders are slow
+/// because many callers have come, more tries would only make it slower. Used on the turns of one activation.
+/// </summary>
+internal sealed class HedgingDelay(TimeSpan least, TimeSpan most)
+{
+    private const int Factor = 4;
+    private const double Weight = 0.125;
+
+    private TimeSpan _usual;
+
+    public TimeSpan Delay =>
+        Factor * _usual < least ? least
+        : Factor * _usual > most ? most
+        : Factor * _usual;
+
+    /// <summary>Takes the duration of a try that succeeded.</summary>
+    public void Observe(TimeSpan elapsed) => _usual += Weight * (elapsed - _usual);
+}

@@ -1,0 +1,54 @@
+namespace VaultGrid.Grains.Signing;
+
+/// <summary>Picks the refusal that the caller gets from the failures of a signature; pure.</summary>
+internal static class RefusalChoice
+{
+    /// <summary>A final refusal that <paramref name="threshold"/> different nodes gave, or null.</summary>
+    public static Refusal? Agreed(IReadOnlyList<SessionMishap> failures, int threshold) =>
+        Commonest(failures) is { } same && same.Count >= threshold ? same[0].ToRefusal() : null;
+
+    /// <summary>The refusal that tells most, where the nodes don't agree.</summary>
+    /// <param name="failures">In the order in which they came.</param>
+    /// <param name="otherwise">The reason why no further try is made.</param>
+    public static Refusal Best(IReadOnlyList<SessionMishap> failures, Refusal otherwise)
+    {
+        var lastWords = failures.Reverse().DistinctBy(failure => failure.Node).ToList();
+
+        // A final refusal of too few nodes may be a lie, and a busy node may yet sign.
+        if (lastWords.Find(failure => failure.KnownCode() == RefusalCode.EnclaveBusy) is { } busy)
+            return busy.ToRefusal();
+        if ((Commonest(failures)?[0] ?? lastWords.Find(SessionMishaps.IsRightful)) is { } rightful)
+            return rightful.ToRefusal();
+        if (failures.LastOrDefault(failure => failure.KnownCode() == RefusalCode.SessionAborted) is { } abort)
+            return Aborted(abort, failures);
+        if (otherwise.Code != RefusalCode.GridUnavailable)
+            return otherwise;
+        if (lastWords.Find(failure => !Passes(failure.KnownCode())) is { } lasting)
+            return lasting.ToRefusal();
+        return lastWords.Find(failure => failure.KnownCode() != RefusalCode.EnclaveDetached) is { } passing
+            ? new Refusal(otherwise.Code, $"{otherwise.Detail} ({passing.ToRefusal().Detail})")
+            : otherwise;
+    }
+
+    // The final refusal that most nodes gave, once for each node.
+    private static List<SessionMishap>? Commonest(IEnumerable<SessionMishap> failures) =>
+        failures
+            .Where(failure => failure.KnownCode()?.IsFinal() is true)
+            .GroupBy(failure => failure.Code, (_, same) => same.DistinctBy(failure => failure.Node).ToList())
+            .MaxBy(same => same.Count);
+
+    // A node says these while it is silent, has just started, lags a version behind or waits for its share. The caller should come again.
+    private static bool Passes(RefusalCode? code) =>
+        code is RefusalCode.EnclaveDetached or RefusalCode.SessionUnknown or RefusalCode.SessionMismatch or RefusalCode.StateConflict;
+
+    private static Refusal Aborted(SessionMishap abort, IEnumerable<SessionMishap> failures)
+    {
+        var suspects = failures
+            .SelectMany(failure => failure.Culprits)
+            .Distinct()
+            .OrderBy(node => (node.Cluster.Number, node.Index))
+            .ToList();
+        var who = suspects.Count == 0 ? "nobody can be named" : $"the cause is among {string.Join(", ", suspects)}";
+        return new Refusal(RefusalCode.SessionAborted, $"the key's holders made no signature: in round {abort.Round} {abort.Why}; {who}");
+    }
+}

@@ -1,0 +1,209 @@
+using System.Security.Cryptography;
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Model.Wire;
+
+namespace VaultGrid.Grains.Signing;
+
+/// <summary>
+/// Drives one try, whatever its protocol: opens every signer's part, and carries packets between them until none is left to carry or one
+/// has failed. Steps of different signers run side by side. It opens no packet, and a packet that leads nowhere is its sender's fault.
+/// </summary>
+/// <remarks>Used once, on the turns of one activation, so its fields need no lock.</remarks>
+internal sealed class SessionDrive(SessionCoordination coordination, SigningGroup group, ImmutableArray<NodeId> signers)
+{
+    private const byte Opening = 0;
+
+    private readonly ISessionFlow _flow = group.Flow;
+    private readonly PacketRouter _router = new(group.Flow, signers.Length);
+    private readonly List<SessionStepEntry> _steps = [];
+    private readonly List<SessionMishap> _failures = [];
+    private Hash256 _id;
+    private CancellationToken _deadline;
+    private bool _isPreparing;
+
+    // The job of a prepared session, which its signers get in the request round.
+    private SigningJob? _resumedFor;
+
+    /// <summary>Called whenever steps were sent: openings keep the processors busy, the steps after them leave some idle.</summary>
+    public Action? Meanwhile { get; init; }
+
+    /// <summary>The signers, in the plan's order.</summary>
+    public ImmutableArray<NodeId> Signers => signers;
+
+    /// <summary>Null while a signer's session key is missing.</summary>
+    public SessionPlan? Plan { get; private set; }
+
+    /// <summary>The signers that haven't answered their last call.</summary>
+    public HashSet<NodeId> Awaited { get; } = [];
+
+    /// <summary>Everything that signers sent to the coordinator.</summary>
+    public IReadOnlyList<SessionPacket> Published => _router.Published;
+
+    /// <summary>The packets that the signature is made of.</summary>
+    public IReadOnlyList<SessionPacket> Results => [.. Published.Where(packet => !_flow.IsBroadcast(packet.Round))];
+
+    /// <summary>All signers of a round are heard before any is judged, so there may be several; in the signers' order.</summary>
+    public ImmutableArray<SessionMishap> Failures => [.. _failures.OrderBy(failure => signers.IndexOf(failure.Node))];
+
+    /// <summary>Runs the whole protocol.</summary>
+    public async Task SignAsync(SigningJob job, CancellationToken deadline)
+    {
+        _deadline = deadline;
+        if (await PlanAsync(job.Purpose, job.Subject) is { } plan)
+            await OpenAsync(new OpenSessionCall(plan, job.Request, job.Approvals));
+        RequireResult();
+    }
+
+    /// <summary>Runs the protocol up to where it needs the request.</summary>
+    /// <returns>Null where that failed.</returns>
+    public async Task<Presignature?> PrepareAsync(CancellationToken deadline)
+    {
+        (_deadline, _isPreparing) = (deadline, true);
+        if (await PlanAsync(SessionPurpose.Presign, default) is { } plan)
+            await OpenAsync(new OpenSessionCall(plan, default, []));
+        return _failures.Count == 0
+            ? new Presignature(Plan!, signers, [.. _steps], [.. Published.Where(packet => _flow.IsBroadcast(packet.Round))])
+            : null;
+    }
+
+    /// <summary>Brings a prepared session its request, and runs the rest of the protocol.</summary>
+    public async Task ResumeAsync(Presignature presignature, SigningJob job, CancellationToken deadline)
+    {
+        var round = _flow.RequestRound ?? throw new InvalidOperationException($"{_flow.Protocol} has no presignatures.");
+        (_deadline, _resumedFor, _id, Plan) = (deadline, job, presignature.Plan.Session, presignature.Plan);
+        _steps.AddRange(presignature.Steps);
+        _router.Resume(round, presignature.Broadcasts);
+
+        var running = AdvanceAsync();
+        var announced = Announce(job);
+        await running;
+
+        // The others have seen the request too. Their word on it spares a second try that would only ask for it.
+        if (_failures.Exists(failure => failure.KnownCode()?.IsFinal() is true))
+        {
+            foreach (var (node, answer) in announced)
+            {
+                if ((await answer).Refusal is { } refusal && refusal.Code.IsFinal())
+                    Fail(round, node, refusal);
+            }
+        }
+
+        RequireResult();
+    }
+
+    /// <summary>Has every signer wipe its part.</summary>
+    public void Abandon()
+    {
+        if (Plan is not null)
+            group.Close(_id, signers);
+    }
+
+    /// <summary>Ends the try.</summary>
+    public void Fail(byte round, NodeId node, Refusal why, params ImmutableArray<NodeId> culprits) =>
+        _failures.Add(new SessionMishap(round, node, why.Code.Name(), why.Detail, culprits));
+
+    /// <summary>The try as a journal has it.</summary>
+    public SessionTry ToJournal() => new(_id, _resumedFor is not null, signers, [.. _steps], Failures);
+
+    private async Task<SessionPlan?> PlanAsync(SessionPurpose purpose, ReadOnlyMemory<byte> subject)
+    {
+        _id = new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length));
+        var keys = await Task.WhenAll(signers.Select(SessionKeyAsync));
+        if (_failures.Count > 0)
+            return null;
+        var key = group.Key;
+        return Plan = new SessionPlan(_flow.Protocol, _flow.Version, _id, key.Hash, key.ShareVersion, purpose, subject, keys!);
+    }
+
+    private async Task<SignedStatement?> SessionKeyAsync(NodeId node)
+    {
+        Awaited.Add(node);
+        var outcome = await coordination.SessionKeys.GetAsync(node, group.Reach(node), _deadline);
+        Awaited.Remove(node);
+        if (!outcome.Is(out var statement, out var refusal))
+            Fail(Opening, node, refusal);
+        return statement;
+    }
+
+    // No step is sent before every part is open.
+    private async Task OpenAsync(OpenSessionCall call)
+    {
+        await Task.WhenAll(signers.Select((_, place) => AskAsync(Opening, place, call)));
+        await AdvanceAsync();
+    }
+
+    private Task AdvanceAsync()
+    {
+        var steps = new List<Task>();
+        while (_failures.Count == 0 && _router.TryTakeStep(out var step))
+        {
+            if (!_isPreparing || step.Round != _flow.RequestRound)
+                steps.Add(StepAsync(step));
+        }
+
+        if (_failures.Count == 0)
+            Meanwhile?.Invoke();
+        return Task.WhenAll(steps);
+    }
+
+    private async Task StepAsync(DueStep step)
+    {
+        var job = step.Round == _flow.RequestRound ? _resumedFor : null;
+        await AskAsync(
+            step.Round,
+            step.Place,
+            new StepSessionCall(_id, step.Round, step.Packets, job?.Request ?? default, job?.Approvals ?? [])
+        );
+        await AdvanceAsync();
+    }
+
+    private async Task AskAsync(byte round, int place, EnclaveCall<SessionAnswer> call)
+    {
+        var (node, started) = (signers[place], coordination.Time.GetTimestamp());
+        using var span = SessionInstruments.Round(_flow.Protocol, round, node);
+        Awaited.Add(node);
+        var outcome = await group.Reach(node).AskAsync(call, _deadline);
+        Awaited.Remove(node);
+
+        var elapsed = coordination.Time.GetElapsedTime(started);
+        coordination.Instruments.OnRound(_flow.Protocol, round, outcome.Refusal?.Code, elapsed);
+        var isAnswered = outcome.Is(out var answer, out var refusal);
+        if (group.HasJournal)
+            _steps.Add(new SessionStepEntry(round, node, elapsed, isAnswered ? [.. answer!.Packets.Select(HashOf)] : []));
+
+        if (!isAnswered)
+            Fail(round, node, refusal!);
+        else if (answer!.Failure is { } failure)
+            Fail(round, node, new Refusal(RefusalCode.SessionAborted, failure.Why), [.. failure.Culprits]);
+        else if (!answer.Packets.All(packet => packet.Session == _id && _router.TryPost(place, packet)))
+            Fail(round, node, new Refusal(RefusalCode.SessionMismatch, "it sent a packet that leads nowhere"), node);
+    }
+
+    // Signers that get the request only with others' packets can check it while those work.
+    private List<(NodeId Node, Task<Outcome<Done>> Answer)> Announce(SigningJob job) =>
+        [
+            .. signers
+                .Where((node, place) => !_flow.BeginsRequest(place, signers.Length) && group.Candidates.TakesHints(node))
+                .Select(node =>
+                    (node, group.Reach(node).AskAsync(new AnnounceRequestCall(_id, job.Request, job.Approvals), CancellationToken.None))
+                ),
+        ];
+
+    private void RequireResult()
+    {
+        if (_failures.Count > 0 || Results.Count > 0)
+            return;
+
+        // Where some have broadcast, the round waits for those that haven't.
+        ImmutableArray<NodeId> mute = [.. signers.Where((_, place) => Published.All(packet => packet.Sender != place))];
+        var culprits = mute.IsEmpty ? signers : mute;
+        Fail(Opening, culprits[0], new Refusal(RefusalCode.SessionMismatch, "the session ended without a result"), culprits);
+    }
+
+    private static Hash256 HashOf(SessionPacket packet)
+    {
+        var writer = new WireWriter();
+        SessionPacket.Write(writer, packet);
+        return Hash256.Sha256(writer.Written);
+    }
+}

@@ -1,0 +1,165 @@
+using VaultGrid.Enclave.Contracts;
+
+namespace VaultGrid.Grains.Signing;
+
+/// <summary>
+/// The coordinator of one signature, for every protocol. It takes a presignature or chooses signers, and tries others after a failure or
+/// beside a slow try, until a signature verifies, a refusal is final, nobody is left or the time is over.
+/// </summary>
+/// <remarks>
+/// It isn't trusted: a wrong decision costs tries, never a key. Each try is a session of its own, with its own id and nonces. Used once,
+/// on the turns of one activation.
+/// </remarks>
+internal sealed class SessionRunner(SessionCoordination coordination, SigningGroup group, SigningJob job)
+{
+    private static readonly Refusal NoSignature = new(RefusalCode.GridUnavailable, "the key's holders made no signature in time");
+
+    private readonly ISessionFlow _flow = group.Flow;
+    private readonly SessionFailures _failures = group.NewFailures();
+    private readonly List<Try> _running = [];
+    private readonly ImmutableArray<SessionTry>.Builder _ended = ImmutableArray.CreateBuilder<SessionTry>();
+    private bool _hasRefreshed;
+
+    private TimeProvider Time => coordination.Time;
+
+    private int Begun => _ended.Count + _running.Count;
+
+    /// <summary>Signs, or says why not.</summary>
+    public async Task<SessionResult> RunAsync(CancellationToken cancellationToken)
+    {
+        var started = Time.GetTimestamp();
+        using var load = group.Load.Begin();
+        using var span = SessionInstruments.Session(_flow.Protocol);
+        using var deadline = new CancellationTokenSource(group.Limits.Deadline, Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        try
+        {
+            var outcome = _flow.Expect(group.Key, job).Is(out var expected, out var refusal)
+                ? await SignAsync(expected, either.Token)
+                : refusal;
+            var result = new SessionResult(outcome, _ended.ToImmutable(), _failures.Blames.ToReports());
+            coordination.Instruments.OnSession(_flow.Protocol, result.IsPrepared, outcome.Refusal?.Code, Time.GetElapsedTime(started));
+            return result;
+        }
+        finally
+        {
+            foreach (var overtaken in _running)
+                overtaken.Drive.Abandon();
+            await either.CancelAsync();
+        }
+    }
+
+    private async Task<Outcome<SessionSignature>> SignAsync(IExpectedSignature expected, CancellationToken deadline)
+    {
+        while (!deadline.IsCancellationRequested)
+        {
+            if ((await BeginAsync(expected, deadline)).Is(out var begun, out var refusal))
+                _running.Add(begun);
+            else if (_running.Count == 0)
+                return _failures.BestRefusal(refusal);
+
+            if (await FirstToEndAsync(mayHedge: refusal is null) is not { } ended)
+                continue;
+            if (await JudgeAsync(ended, expected, deadline) is { } signature)
+                return signature;
+            if (_failures.Agreed is { } agreed)
+                return agreed;
+
+            // Where nobody else may take part, a check that failed would fail again, and raise an alarm each time.
+            if (job.HasFixedSigners && _failures.HasAbort)
+                break;
+        }
+
+        return _failures.BestRefusal(NoSignature);
+    }
+
+    private async ValueTask<Outcome<Try>> BeginAsync(IExpectedSignature expected, CancellationToken deadline)
+    {
+        if (Begun >= group.Limits.Tries)
+            return NoSignature;
+        var started = Time.GetTimestamp();
+
+        // Only the first try: whatever spoiled it may have spoiled the other presignatures too.
+        if (Begun == 0 && group.Presignatures is { } pool && await pool.TakeAsync(job, deadline) is { } presignature)
+        {
+            var resumed = new SessionDrive(coordination, group, presignature.Signers) { Meanwhile = expected.Precompute };
+            return new Try(resumed, resumed.ResumeAsync(presignature, job, deadline), started);
+        }
+
+        if (!(await ChooseAsync(deadline)).Is(out var signers, out var refusal))
+            return refusal;
+        var drive = new SessionDrive(coordination, group, signers) { Meanwhile = expected.Precompute };
+        return new Try(drive, drive.SignAsync(job, deadline), started);
+    }
+
+    // Once, before giving up, the clusters ask their nodes: some may be back by now.
+    private async ValueTask<Outcome<ImmutableArray<NodeId>>> ChooseAsync(CancellationToken deadline)
+    {
+        var chosen = Choose(await group.Candidates.ListAsync(fresh: false, deadline));
+        if (chosen.Refusal is not { Code: RefusalCode.GridUnavailable } || !group.Candidates.TracksHealth || _hasRefreshed)
+            return chosen;
+        _hasRefreshed = true;
+        _failures.ReadmitAbsent();
+        return Choose(await group.Candidates.ListAsync(fresh: true, deadline));
+    }
+
+    private Outcome<ImmutableArray<NodeId>> Choose(IEnumerable<NodeId> candidates) =>
+        SignerChoice.Choose(group, candidates.Where(node => job.Admits(node) && !IsAwaited(node)), _failures);
+
+    private bool IsAwaited(NodeId node) => _running.Exists(one => one.Drive.Awaited.Contains(node));
+
+    // Null where it is time for a hedged try.
+    private async Task<Try?> FirstToEndAsync(bool mayHedge)
+    {
+        var first = _running is [var only] ? only.Run : Task.WhenAny(_running.Select(one => one.Run));
+        if (mayHedge && group.Hedging is { } hedging)
+            first = first.WaitAsync(hedging.Delay, Time);
+        await first.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        return _running.Find(one => one.Run.IsCompleted);
+    }
+
+    private async Task<SessionSignature?> JudgeAsync(Try ended, IExpectedSignature expected, CancellationToken deadline)
+    {
+        await ended.Run;
+        var drive = ended.Drive;
+        var signature = drive.Failures.IsEmpty ? await CombineAsync(drive, expected, deadline) : null;
+        if (signature is not null)
+        {
+            // Tries that began later have had less time: nobody in them is late.
+            foreach (var late in _running.TakeWhile(earlier => earlier != ended).SelectMany(earlier => earlier.Drive.Awaited))
+                _failures.AddLate(late);
+            _failures.Succeeded(drive.Signers);
+            group.Hedging?.Observe(Time.GetElapsedTime(ended.Started));
+        }
+        else
+        {
+            drive.Abandon();
+
+            // A call that was given up says nothing about the nodes that it waited for.
+            if (!deadline.IsCancellationRequested)
+                coordination.RecordFailure(group, drive, _failures);
+        }
+
+        _running.Remove(ended);
+        _ended.Add(drive.ToJournal());
+        return signature;
+    }
+
+    private async Task<SessionSignature?> CombineAsync(SessionDrive drive, IExpectedSignature expected, CancellationToken deadline)
+    {
+        var results = drive.Results;
+        if ((await expected.CombineAsync(results)).Is(out var signature, out var refusal))
+            return signature;
+        if (expected is not IExpectedAggregate aggregate)
+        {
+            drive.Fail(results[0].Round, drive.Signers[results[0].Sender], refusal, drive.Signers);
+            return null;
+        }
+
+        var others = (await group.Candidates.ListAsync(fresh: false, deadline)).Where(job.Admits);
+        var call = new AggregateCall(drive.Plan!, job.Request, drive.Published);
+        return await new ShareArbitration(group, _failures, drive.Signers).RunAsync(call, aggregate, others, deadline);
+    }
+
+    private sealed record Try(SessionDrive Drive, Task Run, long Started);
+}

@@ -1,0 +1,102 @@
+using VaultGrid.Grains.Signing;
+using static VaultGrid.Grains.Tests.Signing.SignerChoiceTests;
+
+namespace VaultGrid.Grains.Tests.Signing;
+
+public sealed class SessionFailuresTests
+{
+    private static readonly ImmutableArray<NodeId> Signers = NodesOf("1/1 2/1");
+    private static readonly Refusal NobodyLeft = new(RefusalCode.GridUnavailable, "nobody is left");
+
+    private readonly NodePenalties _penalties = new(TimeSpan.FromHours(1), TimeProvider.System);
+    private readonly SessionFailures _failures;
+
+    public SessionFailuresTests() => _failures = new SessionFailures(2, _penalties, penalisesAbsence: false);
+
+    [Theory]
+    [InlineData("enclave.detached", true, false)]
+    [InlineData("node.not-member", true, false)]
+    [InlineData("key.unknown", true, false)]
+    [InlineData("revocations.overdue", true, false)]
+    [InlineData("policy.rules", true, false)]
+    [InlineData("enclave.busy", false, false)]
+    [InlineData("session.unknown", false, false)]
+    [InlineData("session.alarmed", false, true)]
+    [InlineData("certificate.revoked", false, false)]
+    [InlineData("code.of-a-newer-enclave", false, false)]
+    public void Refusal_excludes_its_node_or_blocks_its_set_or_raises_suspicion(string code, bool isExcluded, bool isBlocked)
+    {
+        Said("1/1", code);
+        Assert.Equal(isExcluded, _failures.IsExcluded(Signers[0]));
+        Assert.Equal(isBlocked, _failures.IsBlocked(Signers));
+        Assert.Equal(!isExcluded && !isBlocked, _failures.Suspicions(Signers[0]) > 0);
+        Assert.Equal(code.StartsWith("certificate", StringComparison.Ordinal), _failures.Suspicions(Signers[1]) > 0);
+    }
+
+    [Fact]
+    public void Every_final_code_ends_the_signature_without_penalty_or_blame() =>
+        Assert.All(Enum.GetValues<RefusalCode>().Where(code => code.IsFinal()), code =>
+        {
+            var failures = new SessionFailures(2, _penalties, penalisesAbsence: true);
+            failures.Add(Signers, [.. Signers.Select(node => new SessionMishap(0, node, code.Name(), "", []))]);
+            Assert.Equal(code, failures.Agreed?.Code);
+            Assert.Empty(failures.Blames.ToReports());
+            Assert.Empty(_penalties.Penalised);
+        });
+
+    [Fact]
+    public void Final_refusal_counts_once_the_threshold_of_different_nodes_gives_it()
+    {
+        Said("1/1", "approval.quorum");
+        Said("1/1", "approval.quorum");
+        Said("2/1", "approval.invalid");
+        Said("3/1", "enclave.detached");
+        Said("3/2", "enclave.detached");
+        Assert.Null(_failures.Agreed);
+        Said("4/1", "approval.quorum");
+        Assert.Equal(RefusalCode.ApprovalQuorum, _failures.Agreed?.Code);
+    }
+
+    [Fact]
+    public void Final_refusal_that_others_disprove_by_signing_is_penalised()
+    {
+        Said("1/1", "call.denied");
+        _failures.Succeeded(NodesOf("2/1 3/1"));
+        Assert.Equal([Signers[0]], _penalties.Penalised);
+    }
+
+    [Fact]
+    public void Holders_that_miss_their_shares_keep_no_others_from_being_asked()
+    {
+        Said("1/1", "state.conflict");
+        Said("2/1", "state.conflict");
+        Assert.Null(_failures.Agreed);
+    }
+
+    [Theory]
+    [InlineData("session.unknown", "enclave.detached", RefusalCode.GridUnavailable)]
+    [InlineData("state.conflict", "enclave.detached", RefusalCode.GridUnavailable)]
+    [InlineData("enclave.detached", "enclave.detached", RefusalCode.GridUnavailable)]
+    [InlineData("session.unknown", "enclave.busy", RefusalCode.EnclaveBusy)]
+    [InlineData("revocations.overdue", "call.denied", RefusalCode.CallDenied)]
+    [InlineData("enclave.detached", "approval.quorum", RefusalCode.ApprovalQuorum)]
+    [InlineData("enclave.detached", "revocations.overdue", RefusalCode.RevocationsOverdue)]
+    [InlineData("key.unknown", "session.unknown", RefusalCode.KeyUnknown)]
+    public void Caller_gets_the_refusal_that_tells_most(string first, string second, RefusalCode best)
+    {
+        Said("1/1", first);
+        Said("2/1", second);
+        Assert.Equal(best, _failures.BestRefusal(NobodyLeft).Code);
+    }
+
+    [Fact]
+    public void Abort_names_its_suspects()
+    {
+        _failures.Add(Signers, [new SessionMishap(2, Signers[1], "session.aborted", "what came does not fit", Signers)]);
+        var best = _failures.BestRefusal(NobodyLeft);
+        Assert.Equal(RefusalCode.SessionAborted, best.Code);
+        Assert.Contains("1/1, 2/1", best.Detail, StringComparison.Ordinal);
+    }
+
+    private void Said(string node, string code) => _failures.Add(Signers, [new SessionMishap(0, NodeId.Parse(node), code, "", [])]);
+}
