@@ -3,6 +3,10 @@ namespace VaultGrid.Client.Grains;
 /// <summary>Turns the engine's own failures into refusals: to the caller they are a grid that can't be used right now.</summary>
 internal static class GrainDoor
 {
+    public static Task<Outcome<TValue>> AskAsync<TMessage, TValue>(Func<Task<Answer<TMessage>>> call, Func<TMessage, TValue> map)
+        where TMessage : class
+        where TValue : notnull => AskAsync<TMessage, TValue>(call, message => (Outcome<TValue>)map(message));
+
     public static async Task<Outcome<TValue>> AskAsync<TMessage, TValue>(
         Func<Task<Answer<TMessage>>> call,
         Func<TMessage, Outcome<TValue>> map

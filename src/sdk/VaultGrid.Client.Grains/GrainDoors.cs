@@ -4,13 +4,10 @@ namespace VaultGrid.Client.Grains;
 internal sealed class GrainDoors(IGrainFactory grains) : IClusterDoors
 {
     public Task<Outcome<KeyStatus>> FindKeyAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Cluster(cluster).FindKeyAsync(key, cancellationToken), KeyMapping.Status);
+        GrainDoor.AskAsync(() => Cluster(cluster).FindKeyAsync(key, cancellationToken), Mapping.ToStatus);
 
     public Task<Outcome<ServingNodes>> GetHoldersAsync(ClusterId cluster, Hash256 key, bool fresh, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync<KeyHolders, ServingNodes>(
-            () => Cluster(cluster).GetHoldersAsync(key, fresh, cancellationToken),
-            holders => new ServingNodes(holders.Nodes)
-        );
+        GrainDoor.AskAsync(() => Cluster(cluster).GetHoldersAsync(key, fresh, cancellationToken), Mapping.ToStatus);
 
     public async Task<Outcome<SessionCallAnswer>> CallAsync(NodeId node, SessionCall call, CancellationToken cancellationToken)
     {
@@ -28,16 +25,8 @@ internal sealed class GrainDoors(IGrainFactory grains) : IClusterDoors
     public Task<Outcome<PartDone>> PerformAsync(ClusterId cluster, PartOrder order, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(order);
-        var command = new PerformApproved(
-            order.Request,
-            [.. order.Approvals.Select(RequestMapping.Approval)],
-            order.Document ?? default,
-            order.First
-        );
-        return GrainDoor.AskAsync<PerformedApproved, PartDone>(
-            () => Cluster(cluster).PerformAsync(command, cancellationToken),
-            done => new PartDone(done.Node, done.Key)
-        );
+        var command = Mapping.ToCommand(order);
+        return GrainDoor.AskAsync(() => Cluster(cluster).PerformAsync(command, cancellationToken), Mapping.ToStatus);
     }
 
     private IClusterBridgeGrain Cluster(ClusterId cluster) => grains.GetGrain<IClusterBridgeGrain>(cluster.ToString());

@@ -41,15 +41,15 @@ public sealed class GrainVaultGrid : IVaultGrid
 
     /// <inheritdoc/>
     public Task<Outcome<GridStatus>> GetGridAsync(CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Grid.GetGridAsync(cancellationToken), GridMapping.Grid);
+        GrainDoor.AskAsync(() => Grid.GetGridAsync(cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
     public Task<Outcome<ClusterStatus>> GetClusterAsync(ClusterId cluster, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Cluster(cluster).GetClusterAsync(cancellationToken), GridMapping.Cluster);
+        GrainDoor.AskAsync(() => Cluster(cluster).GetClusterAsync(cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
     public Task<Outcome<NodeStatus>> GetNodeAsync(NodeId node, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Cluster(node.Cluster).GetNodeAsync(node, cancellationToken), NodeMapping.Status);
+        GrainDoor.AskAsync(() => Cluster(node.Cluster).GetNodeAsync(node, cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
     public Task<Outcome<CertificateRequest>> ProvisionNodeAsync(
@@ -60,8 +60,8 @@ public sealed class GrainVaultGrid : IVaultGrid
     {
         ArgumentNullException.ThrowIfNull(provisioning);
         return GrainDoor.AskAsync(
-            () => Cluster(node.Cluster).ProvisionAsync(node, NodeMapping.Command(provisioning), cancellationToken),
-            NodeMapping.Request
+            () => Cluster(node.Cluster).ProvisionAsync(node, Mapping.ToCommand(provisioning), cancellationToken),
+            Mapping.ToStatus
         );
     }
 
@@ -77,17 +77,17 @@ public sealed class GrainVaultGrid : IVaultGrid
             return refusal;
         var command = new CertifyNode(certification.Certificate, bundle.ToBytes());
         return await GrainDoor
-            .AskAsync(() => Cluster(node.Cluster).CertifyAsync(node, command, cancellationToken), NodeMapping.Status)
+            .AskAsync(() => Cluster(node.Cluster).CertifyAsync(node, command, cancellationToken), Mapping.ToStatus)
             .ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
     public Task<Outcome<DeviceStatement>> GetWrapKeyAsync(NodeId node, KeyId key, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Cluster(node.Cluster).GetWrapKeyAsync(node, key, cancellationToken), NodeMapping.Statement);
+        GrainDoor.AskAsync(() => Cluster(node.Cluster).GetWrapKeyAsync(node, key, cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
     public Task<Outcome<AuthorityFile>> GetAuthoritiesAsync(CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Grid.GetAuthoritiesAsync(cancellationToken), AuthorityMapping.File);
+        GrainDoor.AskAsync(() => Grid.GetAuthoritiesAsync(cancellationToken), Mapping.ToFile);
 
     /// <inheritdoc/>
     public async Task<Outcome<AuthoritiesPublished>> PublishAuthoritiesAsync(AuthorityFile bundle, CancellationToken cancellationToken)
@@ -97,7 +97,7 @@ public sealed class GrainVaultGrid : IVaultGrid
             return refusal;
         var message = new AuthoritiesBundle(parsed.ToBytes());
         return await GrainDoor
-            .AskAsync(() => Grid.PublishAuthoritiesAsync(message, cancellationToken), AuthorityMapping.Published)
+            .AskAsync(() => Grid.PublishAuthoritiesAsync(message, cancellationToken), Mapping.ToStatus)
             .ConfigureAwait(false);
     }
 
@@ -113,15 +113,12 @@ public sealed class GrainVaultGrid : IVaultGrid
     public Task<Outcome<RequestStatus>> ApproveAsync(RequestId request, RequestApproval approval, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(approval);
-        return GrainDoor.AskAsync(
-            () => Grid.ApproveAsync(request, RequestMapping.Approval(approval), cancellationToken),
-            RequestMapping.Status
-        );
+        return GrainDoor.AskAsync(() => Grid.ApproveAsync(request, Mapping.ToCommand(approval), cancellationToken), Mapping.ToStatus);
     }
 
     /// <inheritdoc/>
     public Task<Outcome<RequestStatus>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Grid.ExecuteAsync(request, cancellationToken), RequestMapping.Status);
+        GrainDoor.AskAsync(() => Grid.ExecuteAsync(request, cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
     public Task<Outcome<RequestStatus>> ExecuteApprovedAsync(
@@ -133,7 +130,7 @@ public sealed class GrainVaultGrid : IVaultGrid
         ArgumentNullException.ThrowIfNull(approvals);
         return WithRequestAsync(submission, (request, command) =>
         {
-            var execute = new ExecuteRequest(command, [.. approvals.Select(RequestMapping.Approval)]);
+            var execute = new ExecuteRequest(command, [.. approvals.Select(Mapping.ToCommand)]);
             return request.Clusters is null
                 ? Cluster(request.Cluster).ExecuteApprovedAsync(request.Id, execute, cancellationToken)
                 : Grid.ExecuteApprovedAsync(request.Id, execute, cancellationToken);
@@ -142,7 +139,7 @@ public sealed class GrainVaultGrid : IVaultGrid
 
     /// <inheritdoc/>
     public Task<Outcome<RequestStatus>> GetRequestAsync(RequestId request, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Grid.GetRequestAsync(request, cancellationToken), RequestMapping.Status);
+        GrainDoor.AskAsync(() => Grid.GetRequestAsync(request, cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
     public Task<Outcome<Page<RequestStatus>>> ListRequestsAsync(RequestQuery query, CancellationToken cancellationToken) =>
@@ -155,10 +152,10 @@ public sealed class GrainVaultGrid : IVaultGrid
     )
     {
         ArgumentNullException.ThrowIfNull(query);
-        if (!RequestMapping.Query(query).Is(out var message, out var refusal))
+        if (!Mapping.ToQuery(query).Is(out var message, out var refusal))
             return refusal;
         return await GrainDoor
-            .AskAsync(() => Grid.ListRequestsAsync(message with { Among = among }, cancellationToken), RequestMapping.Page)
+            .AskAsync(() => Grid.ListRequestsAsync(message with { Among = among }, cancellationToken), Mapping.ToPage)
             .ConfigureAwait(false);
     }
 
@@ -166,16 +163,16 @@ public sealed class GrainVaultGrid : IVaultGrid
     public async Task<Outcome<Page<KeyStatus>>> ListKeysAsync(ClusterId cluster, PageQuery page, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(page);
-        if (!KeyMapping.Check(page).Is(out _, out var refusal))
+        if (!Mapping.CheckKeyPage(page).Is(out _, out var refusal))
             return refusal;
         return await GrainDoor
-            .AskAsync(() => Cluster(cluster).ListKeysAsync(page.After, page.Limit, cancellationToken), KeyMapping.Page)
+            .AskAsync(() => Cluster(cluster).ListKeysAsync(page.After, page.Limit, cancellationToken), Mapping.ToPage)
             .ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
     public Task<Outcome<KeyStatus>> GetKeyAsync(ClusterId cluster, KeyId key, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Cluster(cluster).GetKeyAsync(key, cancellationToken), KeyMapping.Status);
+        GrainDoor.AskAsync(() => Cluster(cluster).GetKeyAsync(key, cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
     public Task<Outcome<AccountStatus>> GetAccountAsync(
@@ -188,17 +185,17 @@ public sealed class GrainVaultGrid : IVaultGrid
         ArgumentNullException.ThrowIfNull(path);
         return GrainDoor.AskAsync(
             () => Cluster(cluster).GetAccountAsync(key, path.ToString(), cancellationToken),
-            account => KeyMapping.Account(key, account)
+            account => Mapping.ToStatus(account, key)
         );
     }
 
     /// <inheritdoc/>
     public Task<Outcome<SyncReport>> SynchroniseAsync(ClusterId cluster, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Cluster(cluster).SynchroniseAsync(cancellationToken), report => GridMapping.Synchronised(cluster, report));
+        GrainDoor.AskAsync(() => Cluster(cluster).SynchroniseAsync(cancellationToken), report => Mapping.ToStatus(report, cluster));
 
     /// <inheritdoc/>
     public Task<Outcome<SessionStatus>> GetSessionAsync(Hash256 session, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Grid.GetSessionAsync(session, cancellationToken), SessionMapping.Status);
+        GrainDoor.AskAsync(() => Grid.GetSessionAsync(session, cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
     public Task<Outcome<ClusterAssignment>> AssignClusterAsync(
@@ -209,8 +206,8 @@ public sealed class GrainVaultGrid : IVaultGrid
     {
         ArgumentNullException.ThrowIfNull(assignment);
         return GrainDoor.AskAsync(
-            () => Cluster(cluster).AssignAsync(new AssignedCluster(cluster, assignment.Customer, assignment.MaxKeys), cancellationToken),
-            GridMapping.Assignment
+            () => Cluster(cluster).AssignAsync(Mapping.ToCommand(assignment, cluster), cancellationToken),
+            Mapping.ToStatus
         );
     }
 
@@ -220,13 +217,13 @@ public sealed class GrainVaultGrid : IVaultGrid
         ArgumentNullException.ThrowIfNull(order);
         return GrainDoor.AskAsync(
             () => Cluster(cluster).StartKeyAuditAsync(new StartKeyAudit(_caller, order.Everything), cancellationToken),
-            KeyAuditMapping.Status
+            Mapping.ToStatus
         );
     }
 
     /// <inheritdoc/>
     public Task<Outcome<KeyAuditStatus>> GetKeyAuditAsync(ClusterId cluster, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Cluster(cluster).GetKeyAuditAsync(cancellationToken), KeyAuditMapping.Status);
+        GrainDoor.AskAsync(() => Cluster(cluster).GetKeyAuditAsync(cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
     public Task<Outcome<SignatureStatus>> AuditSignAsync(
@@ -235,11 +232,7 @@ public sealed class GrainVaultGrid : IVaultGrid
         uint? node,
         ReadOnlyMemory<byte> message,
         CancellationToken cancellationToken
-    ) =>
-        GrainDoor.AskAsync(
-            () => Cluster(cluster).AuditSignAsync(key, new AuditSign(node, message), cancellationToken),
-            KeyMapping.Signature
-        );
+    ) => GrainDoor.AskAsync(() => Cluster(cluster).AuditSignAsync(key, new AuditSign(node, message), cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
     public Task<Outcome<DeviceStatement>> BackupKeyAsync(
@@ -250,18 +243,13 @@ public sealed class GrainVaultGrid : IVaultGrid
     )
     {
         ArgumentNullException.ThrowIfNull(backup);
-        var command = new PerformApproved(
-            backup.Request,
-            [.. backup.Approvals.Select(RequestMapping.Approval)],
-            backup.Document ?? default,
-            null
-        );
-        return GrainDoor.AskAsync(() => Cluster(cluster).BackupKeyAsync(key, command, cancellationToken), NodeMapping.Statement);
+        var command = Mapping.ToCommand(backup);
+        return GrainDoor.AskAsync(() => Cluster(cluster).BackupKeyAsync(key, command, cancellationToken), Mapping.ToStatus);
     }
 
     /// <inheritdoc/>
     public Task<Outcome<AuditLogStatus>> GetAuditLogAsync(ClusterId cluster, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Cluster(cluster).GetAuditLogAsync(cancellationToken), report => AuditMapping.Log(cluster, report));
+        GrainDoor.AskAsync(() => Cluster(cluster).GetAuditLogAsync(cancellationToken), report => Mapping.ToStatus(report, cluster));
 
     /// <inheritdoc/>
     public async Task<Outcome<Page<AuditEntryStatus>>> ListAuditAsync(
@@ -271,10 +259,10 @@ public sealed class GrainVaultGrid : IVaultGrid
     )
     {
         ArgumentNullException.ThrowIfNull(page);
-        if (!AuditMapping.Start(page).Is(out var from, out var refusal))
+        if (!Mapping.ToAuditPosition(page).Is(out var from, out var refusal))
             return refusal;
         return await GrainDoor
-            .AskAsync(() => Cluster(cluster).ListAuditAsync(from, page.Limit, cancellationToken), AuditMapping.Page)
+            .AskAsync(() => Cluster(cluster).ListAuditAsync(from, page.Limit, cancellationToken), Mapping.ToPage)
             .ConfigureAwait(false);
     }
 
@@ -282,22 +270,19 @@ public sealed class GrainVaultGrid : IVaultGrid
     public Task<Outcome<AuditProof>> ProveAuditAsync(ClusterId cluster, AuditProofQuery query, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(query);
-        return GrainDoor.AskAsync(() => Cluster(cluster).ProveAuditAsync(AuditMapping.Query(query), cancellationToken), AuditMapping.Proof);
+        return GrainDoor.AskAsync(() => Cluster(cluster).ProveAuditAsync(Mapping.ToQuery(query), cancellationToken), Mapping.ToStatus);
     }
 
     /// <inheritdoc/>
     public Task<Outcome<DeviceStatement>> GetAuditHeadAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(
             () => Cluster(node.Cluster).GetAuditHeadAsync(node, new VerifierNonce(nonce), cancellationToken),
-            NodeMapping.Statement
+            Mapping.ToStatus
         );
 
     /// <inheritdoc/>
     public Task<Outcome<DeviceStatement>> AttestNodeAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(
-            () => Cluster(node.Cluster).AttestAsync(node, new VerifierNonce(nonce), cancellationToken),
-            NodeMapping.Statement
-        );
+        GrainDoor.AskAsync(() => Cluster(node.Cluster).AttestAsync(node, new VerifierNonce(nonce), cancellationToken), Mapping.ToStatus);
 
     private IClusterBridgeGrain Cluster(ClusterId cluster) => _grains.GetGrain<IClusterBridgeGrain>(cluster.ToString());
 
@@ -310,6 +295,6 @@ public sealed class GrainVaultGrid : IVaultGrid
         if (!RecentRequests.Read(submission.Request.Span).Is(out var document, out var refusal))
             return refusal;
         var command = new SubmitRequest(submission.Request, submission.Document ?? default, _caller);
-        return await GrainDoor.AskAsync(() => call(document.Request, command), RequestMapping.Status).ConfigureAwait(false);
+        return await GrainDoor.AskAsync(() => call(document.Request, command), Mapping.ToStatus).ConfigureAwait(false);
     }
 }

@@ -6,43 +6,37 @@ internal sealed class GrainWallet(IGrainFactory grains, string caller) : IWallet
     private IWalletBridgeGrain Door => grains.GetGrain<IWalletBridgeGrain>(IGridGrain.Key);
 
     public Task<Outcome<Page<WalletChain>>> ListChainsAsync(CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Door.ListChainsAsync(cancellationToken), listed => WalletMapping.Page(listed, WalletMapping.Chain));
+        GrainDoor.AskAsync(() => Door.ListChainsAsync(cancellationToken), listed => Mapping.ToPage(listed, Mapping.ToStatus));
 
     public Task<Outcome<WalletAccountStatus>> OpenAccountAsync(AccountOpening opening, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Door.OpenAsync(WalletMapping.Command(opening), cancellationToken), WalletMapping.Account);
+        GrainDoor.AskAsync(() => Door.OpenAsync(Mapping.ToCommand(opening), cancellationToken), Mapping.ToStatus);
 
     public Task<Outcome<Page<WalletAccountStatus>>> ListAccountsAsync(PageQuery page, CancellationToken cancellationToken) =>
-        PageAsync(page, () => Door.ListAccountsAsync(page.After, page.Limit, cancellationToken), WalletMapping.Account);
+        PageAsync(page, () => Door.ListAccountsAsync(page.After, page.Limit, cancellationToken), Mapping.ToStatus);
 
     public Task<Outcome<WalletAccountStatus>> GetAccountAsync(string account, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Door.GetAccountAsync(account, cancellationToken), WalletMapping.Account);
+        GrainDoor.AskAsync(() => Door.GetAccountAsync(account, cancellationToken), Mapping.ToStatus);
 
     public Task<Outcome<Page<AssetBalance>>> GetBalancesAsync(string account, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(
-            () => Door.GetBalancesAsync(account, cancellationToken),
-            listed => WalletMapping.Page(listed, WalletMapping.Balance)
-        );
+        GrainDoor.AskAsync(() => Door.GetBalancesAsync(account, cancellationToken), listed => Mapping.ToPage(listed, Mapping.ToStatus));
 
     public Task<Outcome<Page<BookEntry>>> GetAddressBookAsync(string account, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(
-            () => Door.GetAddressBookAsync(account, cancellationToken),
-            listed => WalletMapping.Page(listed, WalletMapping.Entry)
-        );
+        GrainDoor.AskAsync(() => Door.GetAddressBookAsync(account, cancellationToken), listed => Mapping.ToPage(listed, Mapping.ToStatus));
 
     public Task<Outcome<PaymentStatus>> PreviewAsync(string account, PaymentOrder order, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Door.PreviewAsync(account, WalletMapping.Command(order, caller), cancellationToken), WalletMapping.Status);
+        GrainDoor.AskAsync(() => Door.PreviewAsync(account, Mapping.ToCommand(order, caller), cancellationToken), Mapping.ToStatus);
 
     public Task<Outcome<PaymentStatus>> SendAsync(string account, PaymentOrder order, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Door.OrderAsync(account, WalletMapping.Command(order, caller), cancellationToken), WalletMapping.Status);
+        GrainDoor.AskAsync(() => Door.OrderAsync(account, Mapping.ToCommand(order, caller), cancellationToken), Mapping.ToStatus);
 
     public Task<Outcome<PaymentStatus>> GetPaymentAsync(string account, string payment, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Door.GetPaymentAsync(account, payment, cancellationToken), WalletMapping.Status);
+        GrainDoor.AskAsync(() => Door.GetPaymentAsync(account, payment, cancellationToken), Mapping.ToStatus);
 
     public Task<Outcome<PaymentStatus>> FindPaymentAsync(RequestId request, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Door.FindPaymentAsync(request, cancellationToken), WalletMapping.Status);
+        GrainDoor.AskAsync(() => Door.FindPaymentAsync(request, cancellationToken), Mapping.ToStatus);
 
     public Task<Outcome<Page<PaymentStatus>>> ListPaymentsAsync(string account, PageQuery page, CancellationToken cancellationToken) =>
-        PageAsync(page, () => Door.ListPaymentsAsync(account, page.After, page.Limit, cancellationToken), WalletMapping.Status);
+        PageAsync(page, () => Door.ListPaymentsAsync(account, page.After, page.Limit, cancellationToken), Mapping.ToStatus);
 
     public Task<Outcome<PaymentStatus>> SubmitSignedAsync(
         string account,
@@ -52,7 +46,7 @@ internal sealed class GrainWallet(IGrainFactory grains, string caller) : IWallet
     ) =>
         GrainDoor.AskAsync(
             () => Door.SubmitAsync(account, new SubmitSignature(payment, signature.Transaction), cancellationToken),
-            WalletMapping.Status
+            Mapping.ToStatus
         );
 
     public Task<Outcome<PaymentStatus>> SpeedUpAsync(
@@ -62,8 +56,8 @@ internal sealed class GrainWallet(IGrainFactory grains, string caller) : IWallet
         CancellationToken cancellationToken
     ) =>
         GrainDoor.AskAsync(
-            () => Door.ReplaceAsync(account, WalletMapping.Command(payment, cancels: false, order, caller), cancellationToken),
-            WalletMapping.Status
+            () => Door.ReplaceAsync(account, Mapping.ToCommand(order, payment, cancels: false, caller), cancellationToken),
+            Mapping.ToStatus
         );
 
     public Task<Outcome<PaymentStatus>> CancelAsync(
@@ -73,20 +67,20 @@ internal sealed class GrainWallet(IGrainFactory grains, string caller) : IWallet
         CancellationToken cancellationToken
     ) =>
         GrainDoor.AskAsync(
-            () => Door.ReplaceAsync(account, WalletMapping.Command(payment, cancels: true, order, caller), cancellationToken),
-            WalletMapping.Status
+            () => Door.ReplaceAsync(account, Mapping.ToCommand(order, payment, cancels: true, caller), cancellationToken),
+            Mapping.ToStatus
         );
 
     public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Door.RepairAsync(account, cancellationToken), WalletMapping.Account);
+        GrainDoor.AskAsync(() => Door.RepairAsync(account, cancellationToken), Mapping.ToStatus);
 
     private static async Task<Outcome<Page<T>>> PageAsync<TReport, T>(
         PageQuery page,
         Func<Task<Answer<WalletPage<TReport>>>> list,
-        Func<TReport, Outcome<T>> map
+        Func<TReport, T> map
     )
         where T : notnull =>
         page.Limit is < 1 or > PageQuery.LimitMax
             ? new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {PageQuery.LimitMax} items, not {page.Limit}")
-            : await GrainDoor.AskAsync(list, listed => WalletMapping.Page(listed, map)).ConfigureAwait(false);
+            : await GrainDoor.AskAsync(list, listed => Mapping.ToPage(listed, map)).ConfigureAwait(false);
 }

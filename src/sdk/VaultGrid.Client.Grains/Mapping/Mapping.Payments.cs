@@ -1,0 +1,108 @@
+namespace VaultGrid.Client.Grains;
+
+internal static partial class Mapping
+{
+    [MapProperty(nameof(PaymentOrder.Amount), nameof(OrderPayment.Amount), Use = nameof(NullIfAll))]
+    public static partial OrderPayment ToCommand(PaymentOrder order, string caller);
+
+    public static ReplacePayment ToCommand(ReplacementOrder order, string payment, bool cancels, string caller) =>
+        new(payment, cancels, caller, order.FeeCeiling, order.Replaces, cancels && order.GiveUp is true, cancels && order.FreeId is true);
+
+    public static PaymentStatus ToStatus(Payment payment) =>
+        ToStatus(
+            payment,
+            detail: DetailOf(payment),
+            amount: Whole(payment.Amount, payment.Asset),
+            fee: payment.Receipt is { } paid ? Whole(paid.Fee, payment.Coin) : null,
+            feeCeiling: Whole(payment.Versions[^1].FeeCeiling, payment.Coin),
+            nonce: (long?)payment.Nonce,
+            requestId: payment.Versions[^1].ApprovedIn ?? payment.Versions[^1].RequestId,
+            unsigned: NullIfEmpty(payment.Pending()?.Transaction ?? default),
+            hash: payment.Receipt?.Hash ?? payment.LastSigned()?.Hash,
+            block: payment.Receipt is { } receipt ? BlockOf(receipt) : null,
+            transactions: [.. payment.Versions.Select(version => TransactionOf(version, payment.Coin))],
+            idIsFree: payment.FreesId ? true : null,
+            lostEnds: payment.LostEnds.IsEmpty ? null : [.. payment.LostEnds.Select(lost => LostEndOf(lost, payment.Coin))]
+        );
+
+    // The stored payment's other members are read above, or are the wallet's own bookkeeping.
+    [MapperRequiredMapping(RequiredMappingStrategy.Target)]
+    [MapProperty(nameof(Payment.State), nameof(PaymentStatus.State), Use = nameof(PaymentStateName))]
+    [MapProperty(nameof(@Payment.Asset.Symbol), nameof(PaymentStatus.Asset))]
+    [MapProperty(nameof(@Payment.Asset.Contract), nameof(PaymentStatus.Contract))]
+    [MapProperty(nameof(@Payment.Coin.Symbol), nameof(PaymentStatus.Coin))]
+    [MapProperty(nameof(Payment.Moves), nameof(PaymentStatus.Moves), Use = nameof(MovesOf))]
+    private static partial PaymentStatus ToStatus(
+        Payment payment,
+        string? detail,
+        string amount,
+        string? fee,
+        string feeCeiling,
+        long? nonce,
+        RequestId? requestId,
+        ReadOnlyMemory<byte>? unsigned,
+        string? hash,
+        PaymentBlock? block,
+        IReadOnlyList<PaymentTransaction> transactions,
+        bool? idIsFree,
+        IReadOnlyList<LostPaymentEnd>? lostEnds
+    );
+
+    // A missing amount must not become null, which orders everything.
+    private static string? NullIfAll(string amount) => PastedText.Trim(amount) == PaymentOrder.All ? null : amount ?? "";
+
+    [UserMapping]
+    private static bool FalseIfNull(bool? flag) => flag is true;
+
+    private static PaymentTransaction TransactionOf(PaymentVersion version, AssetUnit coin) =>
+        new(version.Cancels, Whole(version.MaxFee, coin), version.Hash);
+
+    // Every payment that waits says for what.
+    private static string? DetailOf(Payment payment) =>
+        (payment.Detail, payment.Hindrance) switch
+        {
+            ({ } detail, { } hindrance) => $"{detail}; {hindrance}",
+            _ => payment.Detail
+                ?? payment.Hindrance
+                ?? payment.State switch
+                {
+                    PaymentState.AwaitsNode => "waits to be sent",
+                    PaymentState.Sent => "waits for a block",
+                    PaymentState.Included => "waits until its block is final",
+                    _ => null,
+                },
+        };
+
+    private static PaymentBlock BlockOf(PaymentReceipt receipt) => new((long)receipt.BlockNumber, receipt.BlockHash);
+
+    private static IReadOnlyList<PaymentMove>? MovesOf(ImmutableArray<AssetMove> moves) => moves.IsEmpty ? null : [.. moves.Select(MoveOf)];
+
+    private static PaymentMove MoveOf(AssetMove move) =>
+        new(move.Asset.Symbol, move.Asset.Contract!, Whole(move.Amount, move.Asset), move.Party, move.IsIncoming);
+
+    private static LostPaymentEnd LostEndOf(LostEnd lost, AssetUnit coin) =>
+        new(
+            PaymentStateName(lost.State),
+            lost.Receipt.Hash,
+            BlockOf(lost.Receipt),
+            Whole(lost.Receipt.Fee, coin),
+            lost.Ended,
+            lost.Lost,
+            MovesOf(lost.Moves)
+        );
+
+    private static string PaymentStateName(PaymentState state) =>
+        state switch
+        {
+            PaymentState.AwaitsSignature => PaymentStates.Unsigned,
+            PaymentState.AwaitsNode => PaymentStates.Signed,
+            PaymentState.Sent => PaymentStates.Sent,
+            PaymentState.Included => PaymentStates.Included,
+            PaymentState.Unknown => PaymentStates.Unknown,
+            PaymentState.Final => PaymentStates.Final,
+            PaymentState.Reverted => PaymentStates.Reverted,
+            PaymentState.Cancelled => PaymentStates.Cancelled,
+            PaymentState.Dropped => PaymentStates.Dropped,
+            _ => throw new ArgumentOutOfRangeException(nameof(state), state, "Not a payment's state."),
+        };
+}

@@ -1,0 +1,59 @@
+namespace VaultGrid.Client.Grains;
+
+internal static partial class Mapping
+{
+    public static partial GivenApproval ToCommand(RequestApproval approval);
+
+    [MapValue(nameof(PerformApproved.First), null)]
+    public static partial PerformApproved ToCommand(ApprovedSubmission submission);
+
+    [MapProperty(nameof(RequestReport.State), nameof(RequestStatus.State), Use = nameof(RequestStateName))]
+    [MapProperty(nameof(RequestReport.Approvers), nameof(RequestStatus.Approvers))]
+    [MapProperty(nameof(@RequestReport.Approvers.Length), nameof(RequestStatus.Approvals))]
+    [MapProperty(nameof(RequestReport.Clusters), nameof(RequestStatus.Clusters), Use = nameof(ClustersOrNull))]
+    [MapProperty(nameof(RequestReport.Parts), nameof(RequestStatus.Parts), Use = nameof(PartsOrNull))]
+    [MapProperty(nameof(RequestReport.Behind), nameof(RequestStatus.Behind), Use = nameof(NodesOrNull))]
+    [MapProperty(nameof(RequestReport.Signatures), nameof(RequestStatus.Signatures), Use = nameof(SignaturesOrNull))]
+    [MapperIgnoreSource(nameof(RequestReport.Customers))]
+    public static partial RequestStatus ToStatus(RequestReport report);
+
+    [MapProperty(nameof(HistoryPage.Requests), nameof(Page<>.Items))]
+    public static partial Page<RequestStatus> ToPage(HistoryPage page);
+
+    public static Outcome<HistoryQuery> ToQuery(RequestQuery query)
+    {
+        if (query.Limit is < 1 or > PageQuery.LimitMax)
+            return new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {PageQuery.LimitMax} items, not {query.Limit}");
+        RequestState? state = null;
+        if (query.State is { } name)
+        {
+            if (!RequestStates.TryParse(name, out var known))
+                return new Refusal(RefusalCode.InputMalformed, $"'{name}' is no state of a request: open, done, refused and expired are");
+            state = known;
+        }
+
+        if (query.Customer is { } customer && !CustomerId.TryParse(customer, out _))
+            return new Refusal(RefusalCode.InputMalformed, "a customer's name is 1 to 64 of a-z, 0-9 and '-', starting with a letter");
+        return ToQuery(query, state);
+    }
+
+    // The rights check narrows a query to some clusters.
+    [MapperIgnoreSource(nameof(RequestQuery.State)), MapperIgnoreTarget(nameof(HistoryQuery.Among))]
+    private static partial HistoryQuery ToQuery(RequestQuery query, RequestState? state);
+
+    private static partial ClusterProgress ToStatus(ClusterPart part);
+
+    [MapProperty(nameof(PartSignatureReport.Path), nameof(PartSignatureStatus.KeyPath))]
+    private static partial PartSignatureStatus ToStatus(PartSignatureReport signature);
+
+    private static string RequestStateName(RequestState state) => state.Name();
+
+    private static IReadOnlyList<ClusterId>? ClustersOrNull(ImmutableArray<ClusterId> clusters) =>
+        clusters.IsDefaultOrEmpty ? null : clusters;
+
+    private static IReadOnlyList<ClusterProgress>? PartsOrNull(ImmutableArray<ClusterPart> parts) =>
+        parts.IsDefaultOrEmpty ? null : [.. parts.Select(ToStatus)];
+
+    private static IReadOnlyList<PartSignatureStatus>? SignaturesOrNull(ImmutableArray<PartSignatureReport> signatures) =>
+        signatures.IsDefaultOrEmpty ? null : [.. signatures.Select(ToStatus)];
+}
