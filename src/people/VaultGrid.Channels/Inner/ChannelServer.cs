@@ -1,8 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net;
-using System.Net.Http.Headers;
-using System.Text.Json;
-using VaultGrid.Client.Json;
 
 namespace VaultGrid.Channels;
 
@@ -20,8 +16,7 @@ public sealed class ChannelServer : IDisposable
     private readonly TlsIdentity _identity;
     private readonly KnownAuthorities _authorities;
     private readonly TimeProvider _time;
-    private readonly HttpMessageInvoker _http;
-    private readonly HttpMessageInvoker _news;
+    private readonly InternalRelay _relay;
     private readonly ConcurrentDictionary<Hash256, Pause> _pauses = new();
     private Dictionary<Hash256, (DateTime Request, DateTime Answer)> _settled = [];
     private DateTimeOffset _tidied;
@@ -43,15 +38,7 @@ public sealed class ChannelServer : IDisposable
     )
     {
         (_channel, _answered, _options, _identity, _authorities, _time) = (channel, answered, options, identity, authorities, time);
-        var reach = new VaultGridClientOptions { Address = options.Address, Timeout = options.Timeout };
-        _http = new HttpMessageInvoker(
-            VaultGridClient.Handler(reach, identity, authorities, time, OverdueLists.Refused),
-            disposeHandler: true
-        );
-        _news = new HttpMessageInvoker(
-            VaultGridClient.Handler(reach, identity, authorities, time, OverdueLists.Tolerated),
-            disposeHandler: true
-        );
+        _relay = new InternalRelay(options, identity, authorities, time);
     }
 
     private string Self => _identity.Certificate.Identity.Uri;
@@ -80,11 +67,7 @@ public sealed class ChannelServer : IDisposable
     }
 
     /// <inheritdoc/>
-    public void Dispose()
-    {
-        _http.Dispose();
-        _news.Dispose();
-    }
+    public void Dispose() => _relay.Dispose();
 
     private IEnumerable<ServedMessage> Tidy()
     {
@@ -168,7 +151,7 @@ public sealed class ChannelServer : IDisposable
                 new Refusal(RefusalCode.GridOverloaded, $"{AnsweredMessages.Capacity} answers are remembered already"),
                 false
             );
-        if (!(await CarryAsync(request, cancellationToken).ConfigureAwait(false)).Is(out var answer, out refusal))
+        if (!(await _relay.CarryAsync(request, cancellationToken).ConfigureAwait(false)).Is(out var answer, out refusal))
         {
             Rest(subject);
             return new ServedMessage(subject, refusal, IsRepeated: false);
@@ -186,7 +169,11 @@ public sealed class ChannelServer : IDisposable
         {
             // A full disk, say: the others go on, and this one is asked again, which comes to the same.
             Rest(subject);
-            return new ServedMessage(subject, Passing($"its answer could not be written ({failure.Message})"), IsRepeated: false);
+            return new ServedMessage(
+                subject,
+                InternalRelay.Passing($"its answer could not be written ({failure.Message})"),
+                IsRepeated: false
+            );
         }
     }
 
@@ -221,98 +208,6 @@ public sealed class ChannelServer : IDisposable
         return request.Subject == subject
             ? request
             : new Refusal(RefusalCode.InputMalformed, "the message lies under another name than its own");
-    }
-
-    // Refused where the grid can't answer now, or the internal relay wasn't reached: the message is tried again, and nobody is told a
-    // failure that may pass.
-    private async Task<Outcome<ChannelAnswer>> CarryAsync(ChannelRequest request, CancellationToken cancellationToken)
-    {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(_options.Timeout);
-        using var call = new HttpRequestMessage(new HttpMethod(request.Method), new Uri(_options.Address, request.Route))
-        {
-            Version = new Version(2, 0),
-        };
-        if (request.Caller.Length > 0)
-        {
-            call.Headers.Add(GridHeaders.Caller, request.Caller);
-            call.Headers.Add(GridHeaders.Hops, request.Hops.ToString(System.Globalization.CultureInfo.InvariantCulture));
-        }
-
-        if (!request.Body.IsEmpty)
-            call.Content = new ByteArrayContent(request.Body.ToArray())
-            {
-                Headers = { ContentType = new MediaTypeHeaderValue("application/json") },
-            };
-        try
-        {
-            var way = request.Overdue == OverdueLists.Tolerated ? _news : _http;
-            using var response = await way.SendAsync(call, limit.Token).ConfigureAwait(false);
-            await response.Content.LoadIntoBufferAsync(ChannelAnswer.BodyLimit, limit.Token).ConfigureAwait(false);
-            var body = await response.Content.ReadAsByteArrayAsync(limit.Token).ConfigureAwait(false);
-            if (MayPass(response.StatusCode))
-                return Passing(Why(body) ?? $"the internal relay answered {(int)response.StatusCode}");
-            if (request.Overdue == OverdueLists.Tolerated && response.IsSuccessStatusCode)
-                Learn(request.Body.IsEmpty ? body : request.Body.Span);
-            return new ChannelAnswer
-            {
-                Request = Hash256.Sha256(request.ToBytes()),
-                Subject = request.Subject,
-                From = Self,
-                To = request.From,
-                Made = _time.GetUtcNow(),
-                Status = (uint)response.StatusCode,
-                MediaType = response.Content.Headers.ContentType?.ToString() ?? "",
-                Body = body,
-            };
-        }
-        catch (Exception failure)
-            when (failure is HttpRequestException || (failure is OperationCanceledException && !cancellationToken.IsCancellationRequested))
-        {
-            return Passing("the internal relay did not answer");
-        }
-    }
-
-    // Too busy, away for now, or not content with this relay's own certificate: all that is mended on this side, and the sender can do
-    // nothing about it.
-    private static bool MayPass(HttpStatusCode status) =>
-        status
-            is HttpStatusCode.ServiceUnavailable
-                or HttpStatusCode.TooManyRequests
-                or HttpStatusCode.RequestTimeout
-                or HttpStatusCode.Unauthorized;
-
-    private static Refusal Passing(string why) => new(RefusalCode.GridUnavailable, $"{why}; the message stays and is tried again");
-
-    // Lists that pass by are news for this side too: else it would go on refusing its peers under the old ones.
-    private void Learn(ReadOnlySpan<byte> json)
-    {
-        try
-        {
-            if (
-                JsonSerializer.Deserialize(json, VaultGridJson.Answers.AuthorityFile) is { } file
-                && AuthorityBundle.ParsePem(file.Pem).Is(out var bundle, out _)
-            )
-                _ = _authorities.Take(bundle, _time.GetUtcNow());
-        }
-        catch (JsonException)
-        {
-            // Whoever asked gets it as it is.
-        }
-    }
-
-    private static string? Why(byte[] problem)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(problem, VaultGridJson.Answers.ProblemDetails) is { } details
-                ? $"{details.Code}: {details.Detail}"
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
     }
 
     private static Refusal Refused(string why) => new(RefusalCode.CallerRefused, why);
