@@ -22,38 +22,6 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
         inForce.Document?.Assignments.Any(assigned => assigned.Customer.ToString() == customer && rights.SeesInto(assigned.Cluster))
             is true;
 
-    /// <summary>The grid without the clusters that the caller doesn't see, and with the state of its rights.</summary>
-    public GridStatus Seen(GridStatus grid) =>
-        grid with
-        {
-            Clusters = [.. grid.Clusters.Where(line => SeesNodes(line.Cluster))],
-            Rights = RightsMapping.State(inForce),
-        };
-
-    /// <summary>A node without the keys that the caller doesn't see.</summary>
-    public NodeStatus Seen(NodeStatus node)
-    {
-        if (rights.Has(Right.See, new OfCluster(node.Node.Cluster)))
-            return node;
-        List<NodeKey> seen = [.. node.Keys.Where(key => rights.Has(Right.See, new OfKey(node.Node.Cluster, key.KeyId)))];
-        return node with { Keys = seen, Alarms = [.. node.Alarms.Where(alarm => seen.Exists(key => key.Key == alarm.Key))] };
-    }
-
-    /// <summary>The same of a cluster.</summary>
-    public ClusterStatus Seen(ClusterStatus cluster)
-    {
-        if (rights.Has(Right.See, new OfCluster(cluster.Cluster)))
-            return cluster;
-        List<NodeStatus> nodes = [.. cluster.Nodes.Select(Seen)];
-        return cluster with
-        {
-            Nodes = nodes,
-            Keys = nodes.SelectMany(node => node.Keys).DistinctBy(key => key.Key).Count(),
-            Assignment = cluster.Assignment is { } assigned ? new ClusterAssignment(assigned.Customer) : null,
-            DeletedKeys = null,
-        };
-    }
-
     /// <summary>A key by its hash: a shared one, or one of these clusters'.</summary>
     public async ValueTask<Refusal?> KeyAsync(
         Right right,
