@@ -106,6 +106,16 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
     }
 
     [Theory]
+    [InlineData("/console/api/clusters/1/verify", "this resource takes no body")]
+    [InlineData("/console/api/policy", "the member 'document' is missing")]
+    public async Task Wrong_body_is_refused(string path, string why)
+    {
+        using var response = await _client.PostAsync(new Uri(path, UriKind.Relative), TestRelay.Json("{}"), Cancel);
+        var detail = await Problems.AssertAsync(response, HttpStatusCode.BadRequest, RefusalCode.InputMalformed);
+        Assert.EndsWith(why, detail, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("good morning", "good morning")]
     [InlineData("good night", "not the document that the request names")]
     public async Task Words_and_hash_come_from_the_bytes_whatever_the_grid_says(string document, string told)

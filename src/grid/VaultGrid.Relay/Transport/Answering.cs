@@ -2,7 +2,7 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace VaultGrid.Relay;
 
-/// <summary>From a request to the grid's answer: the steps that all resources share.</summary>
+/// <summary>From a request to the grid's answer, for the console's own resources and for the table's operations.</summary>
 internal static class Answering
 {
     public delegate Task<Outcome<T>> Ask<T>(IVaultGrid grid, CancellationToken cancellationToken)
