@@ -51,41 +51,9 @@ public sealed record AuditEntryStatus
     public static AuditEntryStatus Of(ulong position, Hash256 chain, AuditEntry entry, ReadOnlyMemory<byte> signature)
     {
         ArgumentNullException.ThrowIfNull(entry);
-        return new AuditEntryStatus
-        {
-            Position = position,
-            Chain = chain,
-            Node = entry.Node,
-            Number = entry.Number,
-            Previous = entry.Previous,
-            Time = entry.Time,
-            Step = entry.Step,
-            Action = entry.Action,
-            Outcome = entry.Outcome,
-            Key = OrNull(entry.Key),
-            Request = OrNull(entry.Request),
-            Approvals = entry.Approvals,
-            Subject = entry.Subject,
-            Signature = signature.IsEmpty ? (ReadOnlyMemory<byte>?)null : signature,
-        };
+        return AuditEntryMapping.ToStatus(entry, position, chain, signature.IsEmpty ? default(ReadOnlyMemory<byte>?) : signature);
     }
 
     /// <summary>The entry as its enclave wrote it; its bytes are what is hashed and signed.</summary>
-    public AuditEntry ToEntry() =>
-        new()
-        {
-            Node = Node,
-            Number = Number,
-            Previous = Previous,
-            Time = Time,
-            Step = Step,
-            Action = Action,
-            Outcome = Outcome,
-            Key = Key ?? default,
-            Request = Request ?? default,
-            Approvals = [.. Approvals],
-            Subject = Subject,
-        };
-
-    private static Hash256? OrNull(Hash256 hash) => hash == default ? null : hash;
+    public AuditEntry ToEntry() => AuditEntryMapping.ToEntry(this);
 }
