@@ -266,6 +266,37 @@ public sealed class OrderTests : IDisposable
     }
 
     [Fact]
+    public void A_transaction_that_counted_under_one_limit_is_not_free_under_another()
+    {
+        _node.Change(new UserCommand.ChangeDevices(TwoOfThree));
+        var rules = RulesOf(
+            "mine 1 2 3",
+            "permit transfer of ETH total 5 ETH in 1d with 1 of mine",
+            "permit transfer of ETH total 500 ETH in 1d with 2 of mine"
+        );
+        _node.Change(new UserCommand.ChangeRules("k", rules), Owner, Phone);
+        var large = new UserCommand.Sign("k", Payment(0, 100));
+        Assert.Null(_node.Ask(_node.Propose(large, Owner, Phone)).Refusal);
+
+        _node.Time.Advance(TimeSpan.FromMinutes(1));
+
+        Refused(RefusalCode.PolicyRules, _node.Ask(_node.Propose(large, Spare), Spare));
+    }
+
+    [Fact]
+    public void A_transaction_above_a_lowered_limit_is_not_signed_again()
+    {
+        var large = new UserCommand.Sign("k", Payment(0, 100));
+        _node.Change(new UserCommand.ChangeRules("k", RulesOf("mine 1", "permit transfer of ETH total 500 ETH in 1d")));
+        Assert.Null(_node.Ask(_node.Propose(large, Owner)).Refusal);
+
+        _node.Change(new UserCommand.ChangeRules("k", RulesOf("mine 1", "permit transfer of ETH total 5 ETH in 1d")));
+        _node.Time.Advance(TimeSpan.FromDays(2));
+
+        Refused(RefusalCode.PolicyRules, _node.Ask(_node.Propose(large, Owner)));
+    }
+
+    [Fact]
     public void Steady_payments_below_a_limit_never_reach_it()
     {
         _node.Change(new UserCommand.ChangeRules("k", RulesOf("mine 1", "permit transfer of ETH total 62 ETH in 1h")));

@@ -28,21 +28,23 @@ internal sealed class RuledUserKey(Account account, UserKey key, DateTimeOffset 
     {
         // Never back: what is counted at a time that lies behind would leave too early once the clock is right again.
         var now = clock > account.Limits.Latest ? clock : account.Limits.Latest;
-        var signed = NameOf(reading);
-        var isCharged = account.Charged.Since(signed) is not null;
-        var verdict = settlement.Decide(claim with { Now = now }, use => isCharged || HasRoom(use, now));
-        if (isCharged || verdict is not RuleVerdict.Admitted { Limits.IsEmpty: false } admitted)
+        var verdict = settlement.Decide(claim with { Now = now }, use => IsCharged(use) ? use.Amount <= use.Limit.Most : HasRoom(use, now));
+        var due = (verdict as RuleVerdict.Admitted)?.Limits.RemoveAll(IsCharged) ?? [];
+        if (due.IsEmpty)
             return verdict;
 
-        var drawn = admitted.Limits.Select(use =>
+        var drawn = due.Select(use =>
             KeyValuePair.Create(NameOf(use.Limit), Counted(account.Limits.Of(NameOf(use.Limit)), use.Amount, use.Limit.Window, now))
         );
         if (!account.Limits.With(drawn, now).Is(out var book, out var full))
             return full;
         if (book.ToBytes().Length > BookLimit)
             return new Refusal(RefusalCode.PolicyRules, "your rules count more limits at a time than a node keeps for one user");
-        (account.Limits, account.Charged, account.IsChanged) = (book, account.Charged.With(signed, now), true);
+        var charged = due.Aggregate(account.Charged, (all, use) => all.With(NameOf(reading, use.Limit), now));
+        (account.Limits, account.Charged, account.IsChanged) = (book, charged, true);
         return verdict;
+
+        bool IsCharged(LimitUse use) => account.Charged.Since(NameOf(reading, use.Limit)) is not null;
     }
 
     public Outcome<Done> BeginWaiting(Hash256 request, Func<WaitingRequests, WaitingRequests> add)
@@ -57,9 +59,13 @@ internal sealed class RuledUserKey(Account account, UserKey key, DateTimeOffset 
 
     private Hash256 NameOf(RuleLimit limit) => LimitBook.NameOf(key.View.Id, limit);
 
-    // By what is signed, whichever instruction asks: its signature is out, and a second one spends nothing more.
-    private Hash256 NameOf(SigningReading reading) =>
-        Hash256.Of("charged", new WireWriter().Hash(key.View.Id).List(reading.Parts, (to, part) => to.Text(Payments.NameOf(part))).Written);
+    // By what is signed, whichever instruction asks: a second signature spends nothing more. And by limit, or one device could have signed
+    // under its small limit what several were allowed under a large one.
+    private Hash256 NameOf(SigningReading reading, RuleLimit limit) =>
+        Hash256.Of(
+            "charged",
+            new WireWriter().Hash(NameOf(limit)).List(reading.Parts, (to, part) => to.Text(Payments.NameOf(part))).Written
+        );
 
     // What is signed in the same eighth of a window leaves together, so a count stays short however many payments there are.
     private static ImmutableArray<Spent> Counted(ImmutableArray<Spent> before, UInt256 amount, TimeSpan window, DateTimeOffset now)

@@ -19,7 +19,7 @@ internal sealed class Account(Hash256 id) : IDisposable
 
     public WaitingRequests Waiting { get; set; } = WaitingRequests.None;
 
-    /// <summary>The latest signatures that limits have counted: made again they cost nothing.</summary>
+    /// <summary>The latest signatures that each limit has counted: made again they cost that limit nothing.</summary>
     public WaitingRequests Charged { get; set; } = WaitingRequests.None;
 
     public List<UserKey> Keys { get; private init; } = [];
