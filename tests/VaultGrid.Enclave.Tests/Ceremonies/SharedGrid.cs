@@ -202,7 +202,13 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
             )
         );
 
-    public TestCeremony Reshare(CertifiedVersion current, KeyEvidence evidence, IEnumerable<string> nodes, int faulty)
+    public TestCeremony Reshare(
+        CertifiedVersion current,
+        KeyEvidence evidence,
+        IEnumerable<string> nodes,
+        int faulty,
+        PolicyVoucher? voucher = null
+    )
     {
         var holders = HolderSet.Of(nodes.Select(NodeId.Parse), faulty).Value;
         KeyHolder[] old = [.. current.Version.Holders];
@@ -223,6 +229,7 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
         var writer = new Model.Wire.WireWriter();
         KeyEvidence.Write(writer, evidence);
         CertifiedVersion.Write(writer, current);
+        PolicyVoucher.WriteLast(writer, voucher);
         return new TestCeremony(this, plan, approved with { Document = writer.ToArray() }, dealersFaulty: current.Version.Faulty);
     }
 

@@ -166,6 +166,9 @@ internal sealed class CallSeeds
             var said = await shared["2/2"]
                 .AskAsync(new BackupShareCall(made.Key, [.. shared.Grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))]));
             _ = await shared["2/2"].AskAsync(new DescribeShareCall(made.Key));
+            var vouch = new VouchCall(made.Key, made.Certified.Version.Hash(), HolderSite.PolicyOf(made).Hash());
+            var voucher = new PolicyVoucher(made.Certified.Version, vouch.Policy, [await shared["1/1"].AskAsync(vouch)]);
+            await shared["2/2"].AskAsync(new LearnVersionCall(made.Certified, made.Routes.Evidence, default, []) { Voucher = voucher });
             var input = VaultGrid.Protocols.Dise.DiseInput.Of("desk"u8, made.Key).Value;
             seeds.Add(new DescribeShareCall(made.Key), QuorumCertificate.Of(made.Key, []).ToBytes());
             seeds.Add(new DescribeShareCall(made.Key), new WireWriter().U8(1).Bytes(input.ToBytes()).Bytes(new byte[60]).ToArray());

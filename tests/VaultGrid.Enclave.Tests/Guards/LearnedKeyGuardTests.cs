@@ -99,6 +99,7 @@ public sealed class LearnedKeyGuardTests(HolderSite site) : IClassFixture<Holder
     {
         var key = await site.Generate().RunAsync();
         var (evidence, change) = (key.Routes.Evidence!, await ChangePolicyAsync(site.Holder, key, 2));
+        await RefusesAsync(RefusalCode.StateConflict, key, evidence with { Changes = [change, change] }, "replaces another policy");
         await site.Outsider.AskAsync(new LearnVersionCall(key.Certified, evidence, default, []));
         var another = KeyPolicy.Parse(change.Document.Span).Value with { Quorum = 3 };
 
@@ -120,9 +121,8 @@ public sealed class LearnedKeyGuardTests(HolderSite site) : IClassFixture<Holder
             },
             "does not follow"
         );
-        await RefusesAsync(RefusalCode.StateConflict, key, evidence with { Changes = [change, change] }, "replaces another policy");
 
-        // A longer chain that went another way than the one that is known; and the chain of a key that isn't.
+        // A longer chain that went another way than the one that is known; and the chain of another key.
         await ChangePolicyAsync(site.Outsider, key, 3);
         await RefusesAsync(
             RefusalCode.StateConflict,
@@ -134,7 +134,7 @@ public sealed class LearnedKeyGuardTests(HolderSite site) : IClassFixture<Holder
         );
         var other = await site.Generate().RunAsync();
         await RefusesAsync(
-            RefusalCode.KeyUnknown,
+            RefusalCode.SessionMismatch,
             key,
             other.Routes.Evidence! with
             {

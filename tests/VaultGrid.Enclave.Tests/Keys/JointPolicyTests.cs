@@ -28,25 +28,6 @@ public sealed class JointPolicyTests(HolderSite site) : IClassFixture<HolderSite
     }
 
     [Fact]
-    public async Task Shared_key_that_is_full_of_handovers_still_takes_other_changes_and_small_handovers()
-    {
-        var key = await site.Generate(KeyKind.Taproot).RunAsync();
-        var policy = HolderSite.PolicyOf(key);
-        KeyPolicy Handover() => policy.NextWithBook(Bitcoin) with { Quorum = 3 - policy.Quorum };
-        while (
-            site.Holder.Inside.Key(key.Key).Evidence.Changes.Sum(PolicyHistory.SizeOf) + Handover().ToUtf8().Length
-            < HandoverRoom.Limit - 4096
-        )
-            policy = await ChangeAsync(key, policy, Handover());
-
-        policy = await ChangeAsync(key, policy, policy.NextWithBook(Bitcoin));
-        await site.Holder.RefusesAsync(RefusalCode.InputTooLarge, Change(key, policy, Handover()), "take its lists out first");
-        policy = await ChangeAsync(key, policy, policy.Next() with { Rules = null });
-        policy = await ChangeAsync(key, policy, policy.Next() with { Quorum = 3 - policy.Quorum });
-        await ChangeAsync(key, policy, policy.NextWithBook(Bitcoin));
-    }
-
-    [Fact]
     public async Task Policy_of_a_dealt_key_is_learned_from_another_cluster_that_was_asked()
     {
         await using var grid = new ThresholdGrid(clusters: 3);

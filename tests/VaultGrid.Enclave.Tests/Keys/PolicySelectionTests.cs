@@ -3,10 +3,8 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>Whatever the sizes of policies and wherever the quorum changes, what is kept can be followed by the rules for gaps.</summary>
 public sealed class PolicySelectionTests
 {
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void Every_gap_is_followed_by_two_consecutive_changes_of_the_same_quorum(bool isShared)
+    [Fact]
+    public void Every_gap_is_followed_by_two_consecutive_changes_of_the_same_quorum()
     {
         var seed = Soak.IsOn ? Random.Shared.Next() : 1;
         TestContext.Current.TestOutputHelper?.WriteLine($"seed {seed}");
@@ -24,7 +22,7 @@ public sealed class PolicySelectionTests
                 new ApprovedRecord(default, [], new byte[random.Next(2) == 0 ? 2_000 : 60_000], DateTimeOffset.UnixEpoch, default, default)
             );
 
-            var kept = PolicyHistory.Select(changes, policies, isShared);
+            var kept = PolicyHistory.Select(changes, policies);
             changes = [.. kept.Select(index => changes[index])];
             policies = [policies[0], .. kept.Select(index => policies[index + 1])];
 
@@ -34,12 +32,11 @@ public sealed class PolicySelectionTests
             )
             {
                 Assert.Equal(policies[place].Number + 1, policies[place + 1].Number);
-                if (isShared || place > 1)
+                if (place > 1)
                     Assert.Equal(policies[place - 1].Quorum, policies[place].Quorum);
             }
         }
 
-        var missing = handovers.Except(policies.Select(policy => policy.Number));
-        Assert.Equal(isShared, !missing.Any());
+        Assert.NotEmpty(handovers.Except(policies.Select(policy => policy.Number)));
     }
 }

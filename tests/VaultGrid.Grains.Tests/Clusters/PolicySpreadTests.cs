@@ -181,6 +181,45 @@ public sealed class PolicySpreadTests
     }
 
     [Fact]
+    public async Task Shared_key_whose_handovers_were_dropped_reaches_returning_and_new_holders()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 5, null, NoChecks);
+        NodeId[] nodes = [.. Enumerable.Range(1, 5).Select(index => NodeId.Parse($"1/{index}"))];
+        var (request, policy) = site.GenerateShared("shared", KeyKind.Taproot, nodes[..4]);
+        var key = (await site.DoAsync(request, policy.ToUtf8())).Key!.Value;
+        var grain = site.Grains.GetGrain<ISharedKeyGrain>(key.ToString());
+        await site.Enclave("1/4").KillAsync();
+
+        // More than 2 MiB of handovers, and the last quorum is not the first.
+        for (var i = 0; i < 45; i++)
+            await ChangeAsync(
+                site,
+                key,
+                policy,
+                policy = policy.NextWithBook(SigningAlgorithm.BitcoinTransaction) with { Quorum = 1 + (i % 2) }
+            );
+        await ChangeAsync(site, key, policy, policy = policy.Next() with { Algorithms = [SigningAlgorithm.Taproot], Rules = null });
+        var evidence = (await grain.GetEvidenceAsync(Cancellation)).Value!.Evidence;
+        Assert.InRange(evidence.Length, 1, PolicyHistory.HandoverBytes + (3 * PolicyHistory.RecentBytes));
+
+        // Too few are left to vouch now: the voucher was collected before.
+        await Task.WhenAll(site.Enclave("1/1").KillAsync(), site.Enclave("1/2").KillAsync(), site.Enclave("1/4").StartAsync());
+        await VaultSite.UntilAsync("the holder has the policy", async () =>
+        {
+            await grain.TendAsync(Cancellation);
+            return await NumberAsync(site, nodes[3], key) == policy.Number;
+        });
+
+        await Task.WhenAll(site.Enclave("1/1").StartAsync(), site.Enclave("1/2").StartAsync());
+        await site.DoAsync(site.ReshareShared(await site.VersionAsync(key), nodes[1..]));
+        Assert.Equal(policy.Number, await NumberAsync(site, nodes[4], key));
+        await Task.WhenAll(site.Enclave("1/2").KillAsync(), site.Enclave("1/3").KillAsync());
+        await site.DoAsync(
+            site.Admins.Sign(key, policy, new SigningSubject.Message(SigningAlgorithm.Taproot, new byte[32], TaprootTweak.None), "m")
+        );
+    }
+
+    [Fact]
     public async Task Holders_that_all_missed_a_policy_do_not_sign_under_the_old_one()
     {
         var noTending = ("VaultGrid:Grains:SharedKeys:TendEvery", "00:10:00");

@@ -21,8 +21,8 @@ namespace VaultGrid.Enclave.Contracts;
 /// <param name="Request">The request's exact bytes, or empty: a refresh that is due, a repair.</param>
 /// <param name="Approvals">Its approvals.</param>
 /// <param name="Document">
-/// The first policy of a new key; the key's evidence (<see cref="KeyEvidence"/> behind the certified version in force) for a new holder;
-/// else empty.
+/// The first policy of a new key; for a new holder the key's <see cref="KeyEvidence"/>, the certified version in force and the
+/// <see cref="PolicyVoucher"/>, if any; else empty.
 /// </param>
 public sealed record OpenCeremonyCall(
     ReadOnlyMemory<byte> Plan,

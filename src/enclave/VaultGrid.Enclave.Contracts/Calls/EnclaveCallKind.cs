@@ -155,4 +155,7 @@ public enum EnclaveCallKind : byte
 
     /// <summary><see cref="WithdrawCeremonyCall"/>.</summary>
     WithdrawCeremony = 70,
+
+    /// <summary><see cref="VouchCall"/>.</summary>
+    Vouch = 71,
 }

@@ -48,6 +48,9 @@ public sealed record LearnVersionCall(
     IReadOnlyList<Approval> Approvals
 ) : EnclaveCall<Done>
 {
+    /// <summary>Stands for the handovers that <see cref="Evidence"/> has dropped; may be null where it has all.</summary>
+    public PolicyVoucher? Voucher { get; init; }
+
     /// <inheritdoc/>
     public override EnclaveCallKind Kind => EnclaveCallKind.LearnVersion;
 
@@ -60,6 +63,7 @@ public sealed record LearnVersionCall(
             .List<KeyEvidence>(Evidence is { } evidence ? [evidence] : [], KeyEvidence.Write)
             .Bytes(Request.Span)
             .List(Approvals, Approval.Write);
+        PolicyVoucher.WriteLast(writer, Voucher);
     }
 
     /// <inheritdoc/>
@@ -72,7 +76,10 @@ public sealed record LearnVersionCall(
             reader.List(1, KeyEvidence.Read) is [var evidence] ? evidence : null,
             reader.Memory(EnclaveLimits.Document),
             reader.List(Approval.Limit, Approval.Read)
-        );
+        )
+        {
+            Voucher = PolicyVoucher.ReadLast(ref reader),
+        };
 }
 
 /// <summary>

@@ -7,13 +7,15 @@ namespace VaultGrid.Enclave.Contracts;
 /// Kept are the newest changes, and each <em>handover</em> (a change of the administrators or their quorum) with the change before it.
 /// Between two handovers the same quorum approves every policy, so a verifier can skip the changes that were left out.
 /// Every gap is followed by two consecutive changes: the first shows under which policy the second was approved.
+/// The oldest handovers are dropped too. Only those who have the key can vouch for what follows them: the sender of a copy, or f + 1
+/// holders of a shared key (<see cref="PolicyVoucher"/>).
 /// </remarks>
 public static class PolicyHistory
 {
     /// <summary>Bytes of the newest changes that are kept. The last two are kept whatever their size.</summary>
     public const int RecentBytes = 64 * 1024;
 
-    /// <summary>Bytes of older handovers that are kept of a key that nodes copy to each other. A shared key keeps all.</summary>
+    /// <summary>Bytes of older handovers that are kept.</summary>
     public const int HandoverBytes = 1024 * 1024;
 
     /// <summary>True where the same approvals replace either policy.</summary>
@@ -35,8 +37,7 @@ public static class PolicyHistory
     /// <summary>The indexes of the changes to keep, ascending.</summary>
     /// <param name="changes">The changes, in order; at least one.</param>
     /// <param name="policies">The key's first policy, then the policy of each change.</param>
-    /// <param name="isShared">True for a shared key: no single holder can vouch for handovers that were dropped.</param>
-    public static IReadOnlyList<int> Select(IReadOnlyList<ApprovedRecord> changes, IReadOnlyList<KeyPolicy> policies, bool isShared)
+    public static IReadOnlyList<int> Select(IReadOnlyList<ApprovedRecord> changes, IReadOnlyList<KeyPolicy> policies)
     {
         ArgumentNullException.ThrowIfNull(changes);
         ArgumentNullException.ThrowIfNull(policies);
@@ -55,9 +56,6 @@ public static class PolicyHistory
 
         var older = Enumerable.Range(0, firstRecent).Where(change => IsHandover(change) || IsHandover(change + 1)).ToList();
         var recent = Enumerable.Range(firstRecent, changes.Count - firstRecent);
-        if (isShared)
-            return [.. older, .. recent];
-
         var excess = older.Sum(change => SizeOf(changes[change])) - HandoverBytes;
         var dropped = 0;
         while (dropped < older.Count && excess > 0)
@@ -71,8 +69,8 @@ public static class PolicyHistory
         return kept;
     }
 
-    /// <summary>The evidence of a shared key after one more change. Its policies are read, and nothing else is verified.</summary>
-    public static Outcome<KeyEvidence> AppendShared(KeyEvidence evidence, ApprovedRecord change)
+    /// <summary>The evidence after one more change. Its policies are read, and nothing else is verified.</summary>
+    public static Outcome<KeyEvidence> Append(KeyEvidence evidence, ApprovedRecord change)
     {
         ArgumentNullException.ThrowIfNull(evidence);
         List<ApprovedRecord> changes = [.. evidence.Changes, change];
@@ -86,7 +84,7 @@ public static class PolicyHistory
 
         return evidence with
         {
-            Changes = [.. Select(changes, policies, isShared: true).Select(index => changes[index])],
+            Changes = [.. Select(changes, policies).Select(index => changes[index])],
         };
     }
 }

@@ -19,14 +19,8 @@ public sealed record CertifiedVersion(KeyVersion Version, IReadOnlyList<VersionV
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static CertifiedVersion Read(ref WireReader reader)
-    {
-        var inner = new WireReader(reader.Bytes(4 * KeyVersion.SharedLimit));
-        var version = KeyVersion.Read(ref inner);
-        if (!inner.End("a version of a shared key", out var refusal))
-            reader.Fail(refusal.Detail);
-        return new CertifiedVersion(version, reader.List(HolderSet.Limit, VersionVote.Read));
-    }
+    public static CertifiedVersion Read(ref WireReader reader) =>
+        new(KeyVersion.ReadEnclosed(ref reader), reader.List(HolderSet.Limit, VersionVote.Read));
 }
 
 /// <summary>One holder's vote for a version; in a refresh or resharing also its word before that, that its share is sealed.</summary>

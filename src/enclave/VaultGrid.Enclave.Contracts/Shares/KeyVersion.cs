@@ -80,6 +80,15 @@ public sealed record KeyVersion(
         return reader.End("a version of a shared key", out var refusal) ? version : refusal;
     }
 
+    internal static KeyVersion ReadEnclosed(ref WireReader reader)
+    {
+        var inner = new WireReader(reader.Bytes(4 * SharedLimit));
+        var version = Read(ref inner);
+        if (!inner.End("a version of a shared key", out var refusal))
+            reader.Fail(refusal.Detail);
+        return version;
+    }
+
     internal static KeyVersion Read(ref WireReader reader)
     {
         reader.Tag(Tag);

@@ -136,8 +136,6 @@ internal sealed class ApprovedActions(
             return refusal;
 
         var changed = key.After([next.Record], next.Policies);
-        if (!HandoverRoom.Check(key.Policies.Current, changed).Is(out _, out refusal))
-            return refusal;
         return new Step<Performed>(state with { Keys = state.Keys.With(changed) }, new Performed.Recorded(next.Record));
     }
 

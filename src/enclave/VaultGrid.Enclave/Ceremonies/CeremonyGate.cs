@@ -228,9 +228,11 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
 
         var reader = new WireReader(call.Document.Span);
         var (brought, version) = (KeyEvidence.Read(ref reader), CertifiedVersion.Read(ref reader));
+        var voucher = PolicyVoucher.ReadLast(ref reader);
         if (!reader.End("what comes to a new holder", out var refusal))
             return refusal;
-        if (!(isApproved ? Read(brought) : evidence.Verify(brought, state)).Is(out var verified, out refusal))
+        var history = isApproved ? SharedEvidenceCheck.Accepted(brought, voucher) : evidence.Verify(brought, state, voucher);
+        if (!history.Is(out var verified, out refusal))
             return refusal;
         if (verified.Birth.Hash() != plan.Key || version.Version.Hash() != plan.Version)
             return Mismatch("another key or version came than the plan names");
@@ -239,14 +241,9 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
         return (
             isApproved ? SharedEvidenceCheck.Public(version.Version, verified.Birth) : evidence.Verify(version, verified.Birth, state)
         ).Is(out var current, out refusal)
-            ? new KnownKey(null, verified.Birth, brought, verified.Policies, current, version.Version.Holders)
+            ? new KnownKey(null, verified.Birth, verified.Evidence, verified.Policies, current, version.Version.Holders)
             : refusal;
     }
-
-    private static Outcome<(BirthRecord Birth, PolicyChain Policies)> Read(KeyEvidence brought) =>
-        BirthRecord
-            .Parse(brought.Birth.Document.Span)
-            .Then(birth => PolicyChain.Of(brought).Then<(BirthRecord, PolicyChain)>(policies => (birth, policies)));
 
     private static Refusal Action(RequestDocument document) =>
         new(RefusalCode.RequestAction, $"this kind of ceremony does not carry out '{document.Request.Action}'");

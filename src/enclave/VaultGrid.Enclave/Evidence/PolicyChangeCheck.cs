@@ -6,6 +6,7 @@ namespace VaultGrid.Enclave;
 /// <remarks>
 /// Every change needs the approvals of the quorum that is in force here. A gap is crossed only to a policy with that same quorum, and
 /// only together with the change that follows it: its request names that policy, so its approvals are known to be all that it took.
+/// A gap that hides handovers is crossed only on the word of those who have the key.
 /// </remarks>
 internal sealed class PolicyChangeCheck(RecordCheck records)
 {
@@ -16,6 +17,39 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
         if (news.Count == 0)
             return key;
         return Follow(key.Policies, news, key.Birth, state, own: key.Policies).Then<VaultKey>(policies => key.After(news, policies));
+    }
+
+    /// <summary>The same for a shared key, by the voucher where the changes alone don't lead on from the policy in force here.</summary>
+    public Outcome<VaultKey> Learn(VaultKey key, IReadOnlyList<ApprovedRecord> changes, PolicyVoucher? voucher, VaultState state)
+    {
+        var learned = Learn(key, changes, state);
+        if (learned.Refusal is null || voucher is null)
+            return learned;
+        if (!VoucherCheck.Vouched(voucher, changes, key.Birth).Is(out var vouched, out var refusal))
+            return refusal;
+
+        // Where the voucher crosses no gap, the changes contradict this enclave's own: a fork.
+        if (!key.Policies.IsFarAhead(KeyPolicy.Parse(vouched[0].Document.Span).Value))
+            return learned;
+        return FollowVouched(key.Policies, vouched, key.Birth, state, own: key.Policies).Then<VaultKey>(all => key.After(vouched, all));
+    }
+
+    /// <summary>The chain after the changes of <see cref="VoucherCheck.Vouched"/>, whatever lies before the first of them.</summary>
+    public Outcome<PolicyChain> FollowVouched(
+        PolicyChain policies,
+        IReadOnlyList<ApprovedRecord> vouched,
+        BirthRecord birth,
+        VaultState state,
+        PolicyChain? own = null
+    )
+    {
+        if (!Read(vouched[0], birth, state).Is(out var first, out var refusal))
+            return refusal;
+
+        // The time of the second is verified below; nothing covers that of the first.
+        if (own?.Since is { } since && vouched[1].Time < since)
+            return Older(first, own, birth);
+        return Follow(policies.SkipTo(first.Policy, first.Record.Time), [.. vouched.Skip(1)], birth, state, own);
     }
 
     /// <summary>The chain after all of these changes.</summary>

@@ -11,8 +11,10 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     /// <summary>Verifies changes of policies.</summary>
     public PolicyChangeCheck Changes { get; } = new(records);
 
-    /// <summary>The evidence: birth and policies, on nobody's word, whichever cluster's devices were the witnesses.</summary>
-    public Outcome<(BirthRecord Birth, PolicyChain Policies)> Verify(KeyEvidence evidence, VaultState state)
+    /// <summary>
+    /// The evidence, whichever cluster's devices were the witnesses: the birth, and the policies from the first on or from a voucher's.
+    /// </summary>
+    public Outcome<SharedHistory> Verify(KeyEvidence evidence, VaultState state, PolicyVoucher? voucher = null)
     {
         if (!RequestDocument.Parse(evidence.Birth.Request.Span).Is(out var document, out var refusal))
             return refusal;
@@ -34,8 +36,31 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
             return refusal;
         if (policies.CurrentHash != birth.Policy || policies.Current.KeyId != birth.KeyId)
             return Mismatch("the first policy isn't the one that the birth record names");
-        return Changes.Follow(policies, evidence.Changes, birth, state).Then<(BirthRecord, PolicyChain)>(all => (birth, all));
+
+        Refusal? unvouched = null;
+        if (voucher is not null && VoucherCheck.Vouched(voucher, evidence.Changes, birth).Is(out var changes, out unvouched))
+        {
+            return Changes
+                .FollowVouched(policies, changes, birth, state)
+                .Then<SharedHistory>(all => new SharedHistory(evidence with { Changes = changes }, birth, all));
+        }
+
+        // A voucher that does not count spoils no evidence that needs none.
+        return Changes.Follow(policies, evidence.Changes, birth, state).Is(out policies, out refusal)
+            ? new SharedHistory(evidence, birth, policies)
+            : unvouched ?? refusal;
     }
+
+    /// <summary>What <see cref="Verify(KeyEvidence, VaultState, PolicyVoucher)"/> gave for evidence that it has accepted before.</summary>
+    public static Outcome<SharedHistory> Accepted(KeyEvidence evidence, PolicyVoucher? voucher) =>
+        BirthRecord
+            .Parse(evidence.Birth.Document.Span)
+            .Then(birth =>
+            {
+                if (voucher is not null && VoucherCheck.Vouched(voucher, evidence.Changes, birth).Is(out var changes, out _))
+                    evidence = evidence with { Changes = changes };
+                return PolicyChain.Of(evidence).Then<SharedHistory>(policies => new SharedHistory(evidence, birth, policies));
+            });
 
     /// <summary>A version: its public side belongs to the key, and a quorum of its holders voted for it.</summary>
     /// <returns>The public side; <c>session.mismatch</c>.</returns>
@@ -121,3 +146,6 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
 
     private static Refusal Mismatch(string why) => new(RefusalCode.SessionMismatch, $"what came with the key does not fit: {why}");
 }
+
+/// <summary>A shared key's verified evidence, without the changes that a voucher stood for, and what it says.</summary>
+internal sealed record SharedHistory(KeyEvidence Evidence, BirthRecord Birth, PolicyChain Policies);

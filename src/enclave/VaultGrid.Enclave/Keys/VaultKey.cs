@@ -68,7 +68,7 @@ internal sealed class VaultKey
     public VaultKey After(IEnumerable<ApprovedRecord> changes, PolicyChain policies)
     {
         List<ApprovedRecord> all = [.. Evidence.Changes, .. changes];
-        var kept = PolicyHistory.Select(all, policies.All, isShared: Material is Share);
+        var kept = PolicyHistory.Select(all, policies.All);
         return With(Evidence with { Changes = [.. kept.Select(index => all[index])] }, policies.Keeping(kept));
     }
 

@@ -66,26 +66,27 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
     /// <summary>The key's policies went on while this enclave was away.</summary>
     /// <param name="key">The hash of the key's birth record.</param>
     /// <param name="changes">The changes that its evidence keeps.</param>
+    /// <param name="voucher">Stands for the handovers that are missing from them, or null.</param>
     /// <param name="check">Verifies them, from the policy in force here on.</param>
     /// <param name="context">The call that brought them.</param>
     public static Outcome<Done> LearnPolicies(
         Hash256 key,
         IReadOnlyList<ApprovedRecord> changes,
+        PolicyVoucher? voucher,
         PolicyChangeCheck check,
         CallContext context
     ) =>
         context.Change<Done>(state =>
         {
-            if (!state.Keys.Find(key).Is(out var known, out var refusal))
+            var found = state.Keys.Find(key);
+            if (!found.Then(known => check.Learn(known, changes, voucher, state)).Is(out var next, out var refusal))
                 return refusal;
-            if (!check.Learn(known, changes, state).Is(out var next, out refusal))
-                return refusal;
-            if (ReferenceEquals(next, known))
+            if (ReferenceEquals(next, found.Value))
                 return new Step<Done>(state, default);
             var note = new AuditNote(AuditActions.Learn)
             {
                 Key = key,
-                Subject = $"{known.Birth.KeyId} policy {next.Policies.Current.Number}",
+                Subject = $"{next.Birth.KeyId} policy {next.Policies.Current.Number}",
             };
             return new Step<Done>(state with { Keys = state.Keys.With(next) }, default, Note: note);
         });

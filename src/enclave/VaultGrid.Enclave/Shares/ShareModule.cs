@@ -47,6 +47,12 @@ internal sealed class ShareModule : IEnclaveModule
         );
         calls.Add(EnclaveCallKind.LearnVersion, LearnVersionCall.Read, _shares.Learn);
         calls.Add(
+            EnclaveCallKind.Vouch,
+            VouchCall.Read,
+            (call, context) => _shares.Vouch(call, context.State),
+            (writer, proof) => writer.Bytes(proof)
+        );
+        calls.Add(
             EnclaveCallKind.BackupShare,
             BackupShareCall.Read,
             (call, context) => context.Noted(_backups.Make(call, context.State), _ => new AuditNote("share.backup") { Key = call.Key }),

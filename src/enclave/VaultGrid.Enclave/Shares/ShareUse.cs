@@ -1,3 +1,6 @@
+using System.Security.Cryptography;
+using VaultGrid.Protocols;
+
 namespace VaultGrid.Enclave;
 
 /// <summary>What is asked about versions and shares of a shared key, and versions that were missed.</summary>
@@ -31,6 +34,22 @@ internal sealed class ShareUse(
         return new SignedStatement(statement, state.Certificate!.Der, state.Identity!.Key!.Sign(statement));
     }
 
+    /// <summary>This enclave's proof that a policy is in force here.</summary>
+    public Outcome<byte[]> Vouch(VouchCall call, VaultState state)
+    {
+        if (!standing.Member(state).Then(_ => state.Keys.Find(call.Key)).Is(out var key, out var refusal))
+            return refusal;
+        if (call.Version != (key.Material as Share)?.VersionHash || call.Policy != key.Policies.CurrentHash)
+            return new Refusal(RefusalCode.StateConflict, $"another version or policy of '{key.Birth.KeyId}' is in force here");
+        if (!Shareholders.Take(key, out var lease).Is(out _, out refusal))
+            return refusal;
+        using (lease)
+        {
+            using var random = RandomNumberGenerator.Create();
+            return ShareProof.Make(lease.Value.Share, PolicyVoucher.Statement(call.Version, call.Policy), random);
+        }
+    }
+
     /// <summary>A version that has its certificate.</summary>
     public Outcome<Done> Learn(LearnVersionCall call, CallContext context)
     {
@@ -56,13 +75,12 @@ internal sealed class ShareUse(
         if (!key.AsShared().Is(out var found, out refusal))
             return refusal;
         var part = found.Share;
-        if (call.Evidence is { } told && IsAhead(told, key))
-        {
-            if (!evidence.Verify(told, state).Is(out var verified, out refusal))
-                return refusal;
-            if (!ShareKeeper.LearnPolicies(verified.Birth.Hash(), told.Changes, evidence.Changes, context).Is(out _, out refusal))
-                return refusal;
-        }
+        if (
+            call.Evidence is { } told
+            && IsAhead(told, key)
+            && !ShareKeeper.LearnPolicies(key.Hash, told.Changes, call.Voucher, evidence.Changes, context).Is(out _, out refusal)
+        )
+            return refusal;
 
         if (version.Number <= part.Version)
             return default(Done);
@@ -83,11 +101,11 @@ internal sealed class ShareUse(
 
     private Outcome<Done> Add(LearnVersionCall call, KeyEvidence brought, VaultState state, CallContext context)
     {
-        if (!evidence.Verify(brought, state).Is(out var verified, out var refusal))
+        if (!evidence.Verify(brought, state, call.Voucher).Is(out var verified, out var refusal))
             return refusal;
         if (!evidence.Verify(call.Certified, verified.Birth, state).Is(out var shared, out refusal))
             return refusal;
-        if (!keeper.Add(brought, verified.Birth, verified.Policies, call.Certified, shared, context).Is(out _, out refusal))
+        if (!keeper.Add(verified.Evidence, verified.Birth, verified.Policies, call.Certified, shared, context).Is(out _, out refusal))
             return refusal;
         table.EndOver();
         return default(Done);

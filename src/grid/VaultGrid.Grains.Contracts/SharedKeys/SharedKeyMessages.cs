@@ -119,7 +119,12 @@ public sealed record SharedKeyEvidenceReport(
     [property: Id(1)] ReadOnlyMemory<byte> Evidence,
     [property: Id(2)] ImmutableArray<NodeStatement> Statements,
     [property: Id(3)] ImmutableArray<ReadOnlyMemory<byte>> Replacements
-);
+)
+{
+    /// <summary>The holders' voucher for a recent policy, for new holders; empty while the evidence has all changes.</summary>
+    [Id(4)]
+    public ReadOnlyMemory<byte> Voucher { get; init; }
+}
 
 /// <summary>An approved request that holders carry out each by itself.</summary>
 /// <param name="Request">The request's exact bytes.</param>

@@ -11,6 +11,9 @@ internal sealed record KnownKey(
     ReadOnlyMemory<byte> PolicyDocument
 )
 {
+    /// <summary>The holders' word for a recent policy; null while the evidence has all changes.</summary>
+    public PolicyVoucher? Voucher { get; private init; }
+
     /// <summary>The version in force.</summary>
     public KeyVersion Version => Certified.Version;
 
@@ -24,12 +27,15 @@ internal sealed record KnownKey(
             return new Refusal(RefusalCode.KeyUnknown, $"the grid knows no shared key with the birth record {key}");
         if (!EnclaveDocuments.Certified(state.Certified.Span).Is(out var certified, out var refusal))
             return refusal;
-        if (!EnclaveDocuments.Evidence(state.Evidence.Span).Is(out var evidence, out refusal))
+        if (!EnclaveDocuments.Vouched(state.Evidence.Span).Is(out var vouched, out refusal))
             return refusal;
+        var (evidence, voucher) = vouched;
         if (!BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out refusal))
             return refusal;
         var policy = evidence.Changes.Count == 0 ? evidence.FirstPolicy : evidence.Changes[^1].Document;
-        return KeyPolicy.Parse(policy.Span).Then<KnownKey>(parsed => new KnownKey(certified, evidence, birth, parsed, policy));
+        return KeyPolicy
+            .Parse(policy.Span)
+            .Then<KnownKey>(parsed => new KnownKey(certified, evidence, birth, parsed, policy) { Voucher = voucher });
     }
 
     /// <summary>The clusters that its birth was approved for.</summary>

@@ -44,6 +44,8 @@ internal sealed partial class SharedKeyGrain
                 state => Witnessed(state, command, told, blames).WithCarriedOut(command, records, key.Version),
                 CancellationToken.None
             );
+        if (told.Count > 0)
+            await RenewVoucherAsync(CancellationToken.None);
         if (isDeletion && kept.State.IsDeleted)
         {
             Signer.Stop();
@@ -223,7 +225,10 @@ internal sealed partial class SharedKeyGrain
             key.Evidence,
             version.Request,
             [.. version.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))]
-        );
+        )
+        {
+            Voucher = key.Voucher,
+        };
         return (await desk.AskAsync(GrainFactory, node, call, cancellationToken)).Refusal;
     }
 
@@ -258,12 +263,12 @@ internal sealed partial class SharedKeyGrain
         Blames blames
     )
     {
-        if (!EnclaveDocuments.Evidence(state.Evidence.Span).Is(out var known, out _))
+        if (!EnclaveDocuments.Vouched(state.Evidence.Span).Is(out var known, out _))
             return state;
         foreach (var (holder, evidence) in told)
         {
-            if (WitnessedChange.After(known, evidence, command, holder) is { } next)
-                return state with { Evidence = EnclaveDocuments.Of(next) };
+            if (WitnessedChange.After(known.Evidence, evidence, command, holder) is { } next)
+                return state with { Evidence = EnclaveDocuments.Of(next, known.Voucher) };
             blames.Add(holder.Node, "evidence");
         }
 

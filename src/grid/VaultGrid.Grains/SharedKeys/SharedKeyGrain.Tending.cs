@@ -58,6 +58,7 @@ internal sealed partial class SharedKeyGrain
         if (!_hasRemembered)
             await kept.WriteAsync(state => state.WithForgotten(key.Version), cancellationToken);
         _hasRemembered = true;
+        await RenewVoucherAsync(cancellationToken);
         await TellFormerAsync(key, cancellationToken);
         await CarryOutPendingAsync(cancellationToken);
         if (kept.State.IsOver)

@@ -67,7 +67,10 @@ internal sealed partial class SharedKeyGrain(
             return refusal;
         var census = await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken);
         ImmutableArray<ReadOnlyMemory<byte>> replacements = [.. kept.State.Replacements.Select(command => command.Request)];
-        return new SharedKeyEvidenceReport(kept.State.Certified, kept.State.Evidence, census.Statements, replacements);
+        return new SharedKeyEvidenceReport(kept.State.Certified, EnclaveDocuments.Of(key.Evidence), census.Statements, replacements)
+        {
+            Voucher = EnclaveDocuments.Of(key.Voucher),
+        };
     }
 
     public async Task<Answer<Nothing>> LearnAsync(LearnSharedKey command, CancellationToken cancellationToken)

@@ -12,7 +12,7 @@ internal sealed record SharedKeyState
     [Id(0)]
     public ReadOnlyMemory<byte> Certified { get; init; }
 
-    /// <summary>The key's evidence.</summary>
+    /// <summary>The key's evidence, and behind it the voucher, if any: older silos would refuse a member of its own.</summary>
     [Id(1)]
     public ReadOnlyMemory<byte> Evidence { get; init; }
 

@@ -24,7 +24,7 @@ internal static class WitnessedChange
         if (told.Changes.LastOrDefault(change => change.Request.Span.SequenceEqual(command.Request.Span)) is not { } record)
             return null;
         var current = known.Changes.Count > 0 ? known.Changes[^1].Document : known.FirstPolicy;
-        return Follows(record, current) && IsOf(record, command, holder) ? PolicyHistory.AppendShared(known, record).Value : null;
+        return Follows(record, current) && IsOf(record, command, holder) ? PolicyHistory.Append(known, record).Value : null;
     }
 
     private static bool Follows(ApprovedRecord record, ReadOnlyMemory<byte> current) =>

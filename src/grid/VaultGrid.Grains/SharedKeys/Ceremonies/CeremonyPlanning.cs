@@ -41,7 +41,14 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
                 ),
                 []
             ),
-            CeremonyKinds.Reshare => await ReshareAsync(order, request, certified, holders, evidence, cancellationToken),
+            CeremonyKinds.Reshare => await ReshareAsync(
+                order,
+                request,
+                certified,
+                holders,
+                EnclaveDocuments.ForNewHolder(certified, evidence, known.Voucher.Span),
+                cancellationToken
+            ),
             CeremonyKinds.Repair => await RepairAsync(order, version, holders, avoid, cancellationToken),
             _ => new Refusal(RefusalCode.InputUnsupported, $"there is no ceremony '{order.Kind}'"),
         };
@@ -96,7 +103,7 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
         Hash256 request,
         CertifiedVersion certified,
         IReadOnlyList<KeyHolder> old,
-        KeyEvidence evidence,
+        byte[] forNewHolders,
         CancellationToken cancellationToken
     )
     {
@@ -121,7 +128,7 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
             [.. receivers.Select(receiver => (byte)members.IndexOf(receiver))],
             (byte)reshare.Holders.Faulty
         );
-        return (plan, EnclaveDocuments.ForNewHolder(certified, evidence));
+        return (plan, forNewHolders);
     }
 
     private async Task<Outcome<(CeremonyPlan, byte[])>> RepairAsync(
