@@ -31,6 +31,13 @@ contract Tools {
         to.transfer(amount);
     }
 
+    event Transfer(address indexed from, address indexed to, uint256 amount);
+
+    /// A token's function that also keeps the coins which come with it.
+    function transfer(address to, uint256 amount) external payable {
+        emit Transfer(msg.sender, to, amount);
+    }
+
     /// Each account's balance of the coin, then of each token.
     function balances(address[] calldata accounts, ERC20[] calldata tokens) external view returns (uint256[][] memory all) {
         all = new uint256[][](accounts.length);

@@ -6,7 +6,7 @@ import { withNode } from "../anvil.mjs";
 import { createKey, json, sign } from "./enclave.mjs";
 import { observe } from "./evm-changes.mjs";
 import { Safe, Token } from "./evm-contracts.mjs";
-import { assets, drawCalls, drawMessages, drawReplacements, drawTransaction, feeCeiling } from "./evm-requests.mjs";
+import { assets, drawCalls, drawMessages, drawReplacements, drawTransaction, feeCeiling, safeTxHash } from "./evm-requests.mjs";
 import { World, blocked, chainId, clients, multiSend, multiSendCallOnly, nodeOptions } from "./evm-world.mjs";
 import { Books, askers, drawRules, openRules, writeRules } from "./rules.mjs";
 import { chance, count, demand, note, pick, playRounds, several } from "./run.mjs";
@@ -33,6 +33,26 @@ const termsOf = (world) => ({
     { kinds: ["any"], calling: [Safe.face.getFunction("execTransaction").selector] },
   ],
 });
+
+// The clauses of a permit that names functions, and the calls that are `likely` to meet it.
+function drawCalling(world) {
+  const tests = (...optional) => [{ argument: 1, in: "clients" }, ...optional.filter(() => chance(25))];
+  const ofToken = (name, likely) => ({
+    calling: [Token.face.getFunction(name).selector],
+    at: pick([[world.safe], [world.safe], [world.safe, world.usd], [world.safe, world.tools], undefined]),
+    where: chance(75) ? tests({ argument: 2, most: 3n * assets.USD.unit }) : undefined,
+    likely,
+  });
+  const ofSafe = () => ({
+    calling: [Safe.face.getFunction("execTransaction").selector, safeTxHash],
+    at: [world.safe],
+    where: tests({ argument: 2, most: 3n * assets.ETH.unit }, pick([{ argument: 7, most: 0n }, { argument: 9, in: "clients" }])),
+    likely: ["payment"],
+  });
+  const ofTransfer = () => ofToken("transfer", ["token", "token with coins", "token with coins", "multicall"]);
+  const ofApproval = () => ({ ...ofToken("approve", ["approval", "multicall"]), kinds: ["transfer", "allowance", "revocation"] });
+  return { kinds: ["transfer"], ...pick([ofSafe, ofSafe, ofTransfer, ofTransfer, ofApproval])() };
+}
 
 // One key under its rules.
 class Round {
@@ -137,7 +157,7 @@ async function play(world, number) {
   world.plan();
   const terms = termsOf(world);
   const isOpen = number % 100 === 0;
-  const rules = isOpen ? openRules : drawRules(terms);
+  const rules = isOpen ? openRules : drawRules(terms, number % 4 === 1 ? () => drawCalling(world) : undefined);
   note("rules", writeRules(rules, terms));
   const accounts = await createKey({
     tokens: [`eip155:${chainId}/coin ETH 18`, `eip155:${chainId}/${world.usd} USD 6`],
@@ -154,15 +174,21 @@ async function play(world, number) {
   const [calls, messages] = [drawCalls(world), drawMessages(world)];
   const all = [...Object.keys(calls), ...Object.keys(messages)];
   const usual = [...all, ...Array(3).fill(["payment", "token", "Safe", "signed Safe transaction"]).flat()];
-  for (const name of isOpen ? [...all, ...usual] : several(24, 24, () => pick(usual))) {
+  for (const drawn of isOpen ? [...all, ...usual] : several(24, 24, () => pick(usual))) {
     const asker = isOpen ? "quorum" : pick(askers);
+
+    // Few requests would meet a permit that names functions by chance.
+    const { likely } = pick(rules.permits.filter((permit) => permit.asker === asker));
+    const name = likely && chance(90) ? pick(["Safe", "Safe", "signed Safe transaction", "signed Safe transaction", pick(likely)]) : drawn;
+    const draw = () => (calls[name] ?? messages[name])(likely);
     note("replacement", null);
-    await (name in calls ? round.transaction(name, asker, calls[name]) : round.message(name, asker, messages[name]));
+    await (name in calls ? round.transaction(name, asker, draw) : round.message(name, asker, draw));
   }
 }
 
+const expected = ["mined", "refused", "Safe", "signed Safe transaction", "multicall", "permitted by its function", ...agreed];
 await withNode(chainId, async (node) => {
   const world = await World.start(node);
-  await playRounds((number) => play(world, number), ["mined", "refused", "Safe", "signed Safe transaction", "multicall", ...agreed]);
+  await playRounds((number) => play(world, number), expected);
 }, ...nodeOptions);
 process.stdin.destroy();

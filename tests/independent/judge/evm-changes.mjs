@@ -1,5 +1,6 @@
-// What a mined transaction really did, from the node's trace: { kind, asset, amount, from, to, way }.
+// What a mined transaction really did, from the node's trace: { kind, asset, amount, from, to, way, own, isRefund, comesWithCall }.
 import { Interface, getAddress, id } from "ethers";
+import { Safe } from "./evm-contracts.mjs";
 import { multiSend } from "./evm-world.mjs";
 import { demand } from "./run.mjs";
 
@@ -26,17 +27,33 @@ function changeOf(log) {
   return { kind: "allowance", ...parties, amount: event.name === "ApprovalForAll" ? 2n ** 256n : amount };
 }
 
+function callIn({ input }) {
+  const words = input.slice(10).match(/.{64}/g) ?? [];
+  return { selector: input.slice(0, 10), words: words.map((word) => BigInt(`0x${word}`)) };
+}
+
+// Where its transaction has a gas price, a Safe's last call is the refund.
+function refundIn(frame) {
+  const { selector, words } = callIn(frame);
+  const isSafe = frame.type === "DELEGATECALL" && selector === Safe.face.getFunction("execTransaction").selector;
+  return isSafe && words[6] > 0n ? frame.calls.at(-1) : null;
+}
+
+// `outer` is what holds for the frame's caller. A plain payment and a refund have no call of their own, so they keep the caller's.
 function* changesIn(frame, outer) {
   if (frame.error) return;
 
   // A proxy and its code are one contract.
   const contract = getAddress(frame.to);
-  const isOnTheWay = frame.input.length > 2 && (frame.type === "CALL" || contract === multiSend);
-  const way = isOnTheWay ? [...outer, { contract, selector: frame.input.slice(0, 10) }] : outer;
+  const isCall = frame.input.length > 2;
+  const isOnTheWay = isCall && (frame.type === "CALL" || contract === multiSend);
+  const way = isOnTheWay ? [...outer.way, { contract, selector: frame.input.slice(0, 10) }] : outer.way;
+  const here = { ...outer, way, own: isCall && !outer.isRefund ? callIn(frame) : outer.own };
   const amount = frame.type === "CALL" ? BigInt(frame.value ?? 0) : 0n;
-  if (amount > 0n) yield { kind: "transfer", asset: "coin", amount, from: getAddress(frame.from), to: contract, way };
-  for (const change of (frame.logs ?? []).map(changeOf)) if (change) yield { ...change, way };
-  for (const inner of frame.calls ?? []) yield* changesIn(inner, way);
+  const coins = { kind: "transfer", asset: "coin", amount, from: getAddress(frame.from), to: contract, comesWithCall: isCall };
+  if (amount > 0n) yield { ...coins, ...here };
+  for (const change of (frame.logs ?? []).map(changeOf)) if (change) yield { ...change, ...here };
+  for (const inner of frame.calls ?? []) yield* changesIn(inner, { ...here, isRefund: here.isRefund || inner === refundIn(frame) });
 }
 
 const hasFailure = (frame) => Boolean(frame.error) || (frame.calls ?? []).some(hasFailure);
@@ -49,7 +66,7 @@ export async function observe(world, send) {
   const receipt = await world.node.send("eth_getTransactionReceipt", [hash]);
   demand(receipt, "the transaction is mined");
   const trace = await world.node.send("debug_traceTransaction", [hash, { tracer: "callTracer", tracerConfig: { withLog: true } }]);
-  const changes = [...changesIn(trace, [])];
+  const changes = [...changesIn(trace, { way: [], isRefund: false })];
   const fee = getAddress(receipt.from) === world.account ? BigInt(receipt.gasUsed) * BigInt(receipt.effectiveGasPrice) : 0n;
 
   // The balances prove that the trace was read whole.

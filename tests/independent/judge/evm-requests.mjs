@@ -32,6 +32,7 @@ function plainCalls(world, holder) {
     "token": () => call(world.usd, transfer()),
     "unlisted token": () => call(world.unlisted, transfer()),
     "approval": () => call(world.usd, approval()),
+    "token with coins": () => call(world.tools, transfer(), amountOf("ETH")),
     "call with a tag": () => call(world.usd, concat([pick([transfer, approval])(), "0x80218021"])),
     "multicall": () => call(world.usd, tokenCalls()),
     "NFT": () => call(world.nft, Collectible.call("safeTransferFrom(address,address,uint256)", holder, somebody(), collectible())),
@@ -56,10 +57,10 @@ function safeCall(world, depth = 0) {
   return pick(choices)();
 }
 
-// The fields that a Safe's owners sign, but for the nonce.
-function safeTransaction(world) {
-  const { to, value, data, operation } = safeCall(world);
-  const refund = chance(15)
+// The fields that a Safe's owners sign, but for the nonce. `likely` names plain calls that a permit is about.
+function safeTransaction(world, likely) {
+  const { to, value, data, operation } = likely && chance(85) ? plainCalls(world, world.safe)[pick(likely)]() : safeCall(world);
+  const refund = chance(likely ? 35 : 15)
     ? { safeTxGas: 1_000_000n, baseGas: 0n, gasPrice: 1000n, gasToken: pick([ZeroAddress, world.usd]), refundReceiver: somebody() }
     : { safeTxGas: 0n, baseGas: 0n, gasPrice: 0n, gasToken: ZeroAddress, refundReceiver: ZeroAddress };
   return { to, value, data, operation, ...refund };
@@ -68,7 +69,8 @@ function safeTransaction(world) {
 export function drawCalls(world) {
   // A Safe takes an owner who sends the transaction as having signed it.
   const bySender = concat([zeroPadValue(world.account, 32), zeroPadValue("0x", 32), "0x01"]);
-  const throughSafe = () => call(world.safe, Safe.call("execTransaction", ...Object.values(safeTransaction(world)), bySender));
+  const throughSafe = (likely) =>
+    call(world.safe, Safe.call("execTransaction", ...Object.values(safeTransaction(world, likely)), bySender));
   return {
     ...plainCalls(world, world.account),
     "token of the Safe": () => call(world.usd, Token.call("transferFrom", world.safe, somebody(), amountOf("USD"))),
@@ -116,6 +118,10 @@ export function drawReplacements(world, approved) {
   };
 }
 
+const safeTx = "address to,uint256 value,bytes data,uint8 operation,uint256 safeTxGas,uint256 baseGas,uint256 gasPrice,"
+  + "address gasToken,address refundReceiver,uint256 nonce";
+export const safeTxHash = id(`SafeTx(${safeTx})`);
+
 const members = (text) => text.split(",").map((member) => ({ type: member.split(" ")[0], name: member.split(" ")[1] }));
 
 // Typed data, each with the call by which anybody uses its signature.
@@ -131,13 +137,11 @@ export function drawMessages(world) {
         use: ({ v, r, s }) => Token.call("permit", world.account, spender, value, MaxUint256, v, r, s),
       };
     },
-    "signed Safe transaction": async () => {
-      const fields = safeTransaction(world);
-      const type = "address to,uint256 value,bytes data,uint8 operation,uint256 safeTxGas,uint256 baseGas,uint256 gasPrice,"
-        + "address gasToken,address refundReceiver,uint256 nonce";
+    "signed Safe transaction": async (likely) => {
+      const fields = safeTransaction(world, likely);
       return {
         domain: { chainId, verifyingContract: world.safe },
-        types: { SafeTx: members(type) },
+        types: { SafeTx: members(safeTx) },
         message: { ...fields, nonce: await world.read(world.safe, Safe, "nonce") },
         use: (signature) => Safe.call("execTransaction", ...Object.values(fields), signature.serialized),
       };

@@ -1,7 +1,8 @@
 // Draws rules, and holds what really happened against them. It follows docs/policies.md, and shares nothing with the enclave.
 // A change is { kind, asset, amount, to, way }: its asset is a symbol, and its way the { contract, selector } of each call that led to it.
+// It may have its `own` call's { selector, words }, be a Safe's refund (`isRefund`), or be coins that a call brings (`comesWithCall`).
 import { formatUnits } from "ethers";
-import { chance, demand, pick, several, sum } from "./run.mjs";
+import { chance, count, demand, pick, several, sum } from "./run.mjs";
 
 export const askers = ["client", "desk", "quorum"];
 
@@ -13,11 +14,11 @@ export const openRules = { permits: [{ asker: "quorum", kinds: ["any"], each: {}
 
 // `chain` has the `assets` by symbol, each with `decimals` and a `unit` of which amounts are small multiples; the symbol of its `coin`;
 // the `kinds`, `fees`, `contracts` and `forbids` to draw from; its `lists`; the `batchers` that need no listing;
-// and the `defaultFee` of permits with a limit.
-export function drawRules(chain) {
+// and the `defaultFee` of permits with a limit. With `drawCalling`, every permit has the clauses that it draws.
+export function drawRules(chain, drawCalling) {
   const symbols = Object.keys(chain.assets);
   const limits = (assets, units) => Object.fromEntries(assets.map((symbol) => [symbol, chain.assets[symbol].unit * pick(units)]));
-  const permit = (asker) => {
+  const plain = (asker) => {
     const of = chance(25) ? [pick(symbols)] : undefined;
     const limited = of ?? symbols;
     return {
@@ -32,6 +33,11 @@ export function drawRules(chain) {
     };
   };
 
+  // Most of these rely on their function and its arguments alone.
+  const bare = { of: undefined, to: undefined, each: {}, total: {} };
+  const calling = (asker) => ({ ...plain(asker), ...(chance(80) && bare), ...drawCalling() });
+  const permit = drawCalling ? calling : plain;
+
   // Most askers get one permit, because a generous second one would hide a fault in the first.
   const permits = askers.flatMap((asker) => (chance(25) ? [permit(asker), permit(asker)] : [permit(asker)]));
   return { permits, forbids: several(0, 1, () => pick(chain.forbids)) };
@@ -41,8 +47,9 @@ export function writeRules(rules, chain) {
   const amount = (symbol, units) => `${formatUnits(units, chain.assets[symbol].decimals).replace(/\.0$/, "")} ${symbol}`;
   const amounts = (limits, period = "") => Object.entries(limits).map(([symbol, units]) => amount(symbol, units) + period);
   const clause = (word, values) => (values?.length > 0 ? ` ${word} ${[...new Set(values)].join(", ")}` : "");
+  const test = ({ argument, most, in: list }) => `arg${argument} ${list ? `in ${list}` : `<= ${most}`}`;
   const scope = (rule) => rule.kinds.join(", ") + clause("of", rule.of) + clause("to", rule.to && [rule.to]) + clause("at", rule.at)
-    + clause("calling", rule.calling);
+    + clause("calling", rule.calling) + clause("where", rule.where?.map(test));
   const limits = (permit) => clause("each", amounts(permit.each)) + clause("total", amounts(permit.total, " in 1d"))
     + clause("fee", permit.fee && [amount(chain.coin, permit.fee)]);
   return [...new Set([
@@ -79,6 +86,7 @@ export class Books {
       .filter((change) => change.kind !== "revocation")
       .map((change) => ({ ...change, permits: paying.filter((permit) => this.#fits(permit, change)) }));
     for (const change of taken) demand(change.permits.length > 0, `a permit allows the ${change.kind} to ${change.to}, with its fee`);
+    if (taken.some((change) => change.permits.every((permit) => permit.calling))) count("permitted by its function");
     for (const symbol of Object.keys(this.#chain.assets)) this.#judgeLimits(asker, permits, taken, symbol, fee);
   }
 
@@ -112,8 +120,22 @@ export class Books {
     return areListed(way) || (change.kind === "transfer" && (areListed(way.slice(-1)) || areListed(carriers)));
   }
 
+  #isCalled(permit, { own, to, isRefund, comesWithCall }) {
+    if (!own || !permit.calling.includes(own.selector)) return false;
+    if (comesWithCall && permit.at && !permit.at.includes(to)) return false;
+    if (!permit.where) return true;
+
+    const holds = ({ argument, most, in: list }) => {
+      const word = own.words[argument - 1];
+      return list ? this.#chain.lists[list].some((address) => BigInt(address) === word) : word <= most;
+    };
+    const speaksOfRefunds = permit.to || permit.where.some(({ argument }) => argument >= 7 && argument <= 9);
+    return permit.where.every(holds) && (!isRefund || speaksOfRefunds);
+  }
+
   #fits(permit, change) {
     if (!this.#inScope(permit, change) || (permit.at && !this.#isAt(permit.at, change))) return false;
+    if (permit.calling && !this.#isCalled(permit, change)) return false;
     if (!isLimited(permit)) return true;
     if (change.asset === undefined) return permit.kinds.includes(change.kind);
     const most = permit.each[change.asset] ?? permit.total[change.asset];
