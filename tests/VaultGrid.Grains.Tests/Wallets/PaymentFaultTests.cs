@@ -115,6 +115,34 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
     }
 
     [Fact]
+    public async Task A_payment_that_an_enclave_may_have_signed_does_not_give_its_id_back()
+    {
+        var account = await Site.OpenAsync();
+        var payment = await account.SendAsync("doubted");
+        await Task.WhenAll(Site.Site.Enclaves.Select(enclave => enclave.KillAsync()));
+        try
+        {
+            await account.ApproveAsync(payment);
+            var store = Site.Site.Service<IWalletStore>();
+            await VaultSite.UntilAsync("no enclave has answered", async () =>
+                (await store.FindPaymentAsync(account.Name, "doubted", Cancellation))!.Versions[0].MayBeSigned
+            );
+
+            var refusal = (await account.CancelAsync("doubted", new() { FreeId = true })).Refusal;
+            Assert.Contains("an enclave may have signed it", refusal?.Detail, StringComparison.Ordinal);
+            Assert.Equal(Unsigned, (await account.GetAsync("doubted")).State);
+            Assert.Equal(Dropped, (await account.CancelAsync("doubted")).Value.State);
+        }
+        finally
+        {
+            await Task.WhenAll(Site.Site.Enclaves.Select(enclave => enclave.StartAsync()));
+            await VaultSite.UntilAsync("the key is back", async () => (await account.TryAsync(account.Order("next"))).Refusal is null);
+        }
+
+        Assert.Equal(Dropped, (await account.SendAsync("doubted")).State);
+    }
+
+    [Fact]
     public async Task What_its_signer_has_sent_past_the_wallet_is_neither_cancelled_nor_left_to_expire()
     {
         using var key = PrivateKey.Generate();

@@ -95,6 +95,7 @@ public sealed class PaymentRecordTests
     public void A_new_policy_keeps_the_id_of_a_payment_that_an_enclave_may_have_signed()
     {
         Assert.True(Call.Superseded(Call.Versions[0]).FreesId);
+        Assert.False(Call.PerhapsSigned().Without(Call.Versions[0], "cancelled", freesId: true).FreesId);
         Assert.True(Call.PerhapsSigned().Superseded(Call.Versions[0]) is { State: PaymentState.Dropped, FreesId: false });
     }
 

@@ -179,9 +179,12 @@ internal sealed partial class AccountDesk
                 freesId: true,
                 cancellationToken
             );
-        return payment.FreesId
-            ? payment
-            : new Refusal(RefusalCode.WalletConflict, "only a payment that waits for its first signature gives its id back");
+        if (payment.FreesId)
+            return payment;
+        var why = payment is { Versions: [{ MayBeSigned: true, Hash: null }] }
+            ? "an enclave may have signed it, so its id stays taken; cancel it, check the chain, then take a new id"
+            : "only a payment that waits for its first signature gives its id back";
+        return new Refusal(RefusalCode.WalletConflict, why);
     }
 
     private async Task<Outcome<Payment>> GiveUpAsync(Payment payment, string caller, CancellationToken cancellationToken)

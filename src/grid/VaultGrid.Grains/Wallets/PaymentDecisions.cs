@@ -68,7 +68,7 @@ internal static class PaymentDecisions
             {
                 State = PaymentState.Dropped,
                 Detail = why,
-                FreesId = freesId,
+                FreesId = freesId && !payment.Versions[0].MayBeSigned,
             }
             : payment with
             {

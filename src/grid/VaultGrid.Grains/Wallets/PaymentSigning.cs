@@ -73,10 +73,7 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
         var version = payment.Pending()!;
         var id = version.RequestId!.Value;
         using var turn = await _turns.TakeAsync(id, cancellationToken);
-
-        // Anybody with the right may have had the request carried out, and lost the answer.
-        if ((await desk.Records.FindAsync(id, cancellationToken)).Report?.Refusal?.ToRefusal().Code.IsRetriable() is true)
-            await MarkPerhapsSignedAsync(payment, version);
+        await MarkLostAnswerAsync(payment, version, cancellationToken);
         var withdrawn = await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), "the key has a new policy", cancellationToken);
         if (withdrawn.Refusal?.ToRefusal().Code.IsRetriable() is true)
             return;
@@ -105,7 +102,7 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
     public Task<Payment> WithdrawAsync(Payment payment, string why, CancellationToken cancellationToken) =>
         WithdrawAsync(payment, why, freesId: false, cancellationToken);
 
-    /// <summary>The same; a payment that is dropped by it may give its id back.</summary>
+    /// <summary>The same; a payment that is dropped by it may give its id back. One that may be signed is then left as it is.</summary>
     public async Task<Payment> WithdrawAsync(Payment payment, string why, bool freesId, CancellationToken cancellationToken)
     {
         if (payment.Pending() is not { } version)
@@ -113,6 +110,8 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
 
         // Whoever found the request closed before the payment is changed would drop it, and keep its id.
         using var turn = freesId && version.RequestId is { } closing ? await _turns.TakeAsync(closing, cancellationToken) : default;
+        if (freesId && await MarkLostAnswerAsync(payment, version, cancellationToken) is { Versions: [{ MayBeSigned: true }] } doubted)
+            return doubted;
         if (
             version.RequestId is { } id
             && (await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken)).Value
@@ -215,6 +214,13 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
             _ => null,
         };
     }
+
+    // Anybody with the right may have had the request carried out, and lost the answer.
+    private async Task<Payment> MarkLostAnswerAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken) =>
+        version.RequestId is { } id
+        && (await desk.Records.FindAsync(id, cancellationToken)).Report?.Refusal?.ToRefusal().Code.IsRetriable() is true
+            ? await MarkPerhapsSignedAsync(payment, version)
+            : (await ledger.FindAsync(payment.Id))!;
 
     private Task<Payment> MarkPerhapsSignedAsync(Payment payment, PaymentVersion version) =>
         ledger.ChangeAsync(payment.Id, current => current.Awaits(version) ? current.PerhapsSigned() : current);
