@@ -53,6 +53,23 @@ public sealed class OrderTests(WalletSite site) : WalletTests(site)
     }
 
     [Fact]
+    public async Task An_approved_payment_says_that_its_permit_has_ended()
+    {
+        // The client's permit lets the order in, as the other one would have before its end.
+        var rules = Rules("permit transfer until 2020-01-01T00:00:00Z", "permit transfer fee 1 ETH by payouts");
+        var policy = Site.Policy("lapsed", rules: rules) with
+        {
+            Permissions = [new("vaultgrid://client/payouts", default, KeyOperations.Sign)],
+        };
+        await Site.MakeKeyAsync(policy);
+        var account = await Site.OpenAsync(opening => opening with { KeyId = policy.KeyId });
+
+        await account.ApproveAsync(await account.SendAsync("late"));
+
+        Assert.Equal(Unsigned, (await account.UntilItSaysAsync("late", "its permit has ended, so no approval helps")).State);
+    }
+
+    [Fact]
     public async Task A_gap_that_the_rules_kept_open_is_filled_once_a_new_policy_permits_it()
     {
         const string Payee = "0x8617E340B3D01FA5F11F306F4090FD50E238070D";
@@ -69,5 +86,6 @@ public sealed class OrderTests(WalletSite site) : WalletTests(site)
         await account.UntilItSaysAsync("second", "gap-0-3");
     }
 
-    private static PolicyRules Rules(string rule) => PolicyRules.Create([PolicyRule.Understand(rule).Value], [], [], []).Value;
+    private static PolicyRules Rules(params string[] rules) =>
+        PolicyRules.Create(rules.Select(rule => PolicyRule.Understand(rule).Value), [new("eip155:31337", "coin", "ETH", 18)], [], []).Value;
 }

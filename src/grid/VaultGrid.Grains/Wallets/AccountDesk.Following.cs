@@ -13,6 +13,9 @@ internal sealed partial class AccountDesk
 
     public bool IsBusy => _ledger.UnderWay.Count > 0 || _ledger.Account.WatchedUntil is not null;
 
+    private bool IsFillingPaused =>
+        _filled is { } last && last.Policy == _writer.Policy && _time.GetUtcNow().IsWithin(FillingPause, last.At);
+
     public string? Alarm => _ledger.Account.Alarm;
 
     public TimeSpan PollInterval => _chain.PollInterval;
@@ -78,7 +81,7 @@ internal sealed partial class AccountDesk
     private async Task CheckKeyAsync(CancellationToken cancellationToken)
     {
         var waiting = _ledger.UnderWay.Where(payment => payment.Pending()?.Policy is not null).ToList();
-        if (waiting.Count == 0)
+        if (waiting.Count == 0 && !IsFillingPaused)
             return;
 
         // A key that is gone may be restored, so its payments wait until they are cancelled or expire.
@@ -125,13 +128,13 @@ internal sealed partial class AccountDesk
     private async Task<Payment?> FillAsync(ulong nonce, string caller, CancellationToken cancellationToken)
     {
         var (account, now) = (_ledger.Account, _time.GetUtcNow());
-        var policy = (await _writer.TermsAsync(cancellationToken)).Is(out var terms, out _) ? terms.Key?.PolicyHash : null;
-        if (_filled is { } last && (last.Nonce, last.Policy) == (nonce, policy) && now.IsWithin(FillingPause, last.At))
+        if (IsFillingPaused && _filled?.Nonce == nonce)
             return null;
 
         var purpose = $"uses up nonce {nonce} of {account.Name}, which later payments wait for";
         var order = new OrderPayment($"gap-{nonce}-{account.Payments + 1}", account.Address, "0", caller, Purpose: purpose);
         var prepared = await _writer.PrepareAsync(order, cancellationToken);
+        var policy = _writer.Policy;
         var added = await _ledger.AddAsync(order.Id, () =>
             prepared
                 .Then(make => make())

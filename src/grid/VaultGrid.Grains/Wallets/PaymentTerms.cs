@@ -38,15 +38,13 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
     public Refusal? Screen(SigningReading reading, DateTimeOffset now)
     {
         var judgement = Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum);
-        if (judgement is Judgement.Permitted permitted && permitted.Settlement.Effects.Any(one => one.Permits.All(HasEnded)))
+        if (judgement is Judgement.Permitted permitted && permitted.Settlement.HasEnded(now))
             return new Refusal(RefusalCode.PolicyRules, $"the permit of '{Account.KeyId}' for this transaction has ended");
         if (judgement is null or Judgement.Permitted)
             return null;
         var isTooDear = judgement is Judgement.Unpermitted unpermitted && unpermitted.Misfits.Any(misfit => misfit.Clause == "fee");
         var why = isTooDear ? ": its fee is above a permit's; wait for lower fees, or raise that permit's 'fee'" : "";
         return new Refusal(RefusalCode.PolicyRules, $"the rules of '{Account.KeyId}' don't permit this transaction{why}");
-
-        bool HasEnded(PolicyRule permit) => permit.Ends <= now;
     }
 
     /// <summary>A transaction with a request of its own.</summary>

@@ -57,6 +57,9 @@ internal sealed class PaymentWriter(
             : EthereumTransaction.DecodeUnsigned(payment.Versions[0].Transaction.Span).Is(out var first, out _)
                 && first.Data.Span.SequenceEqual(data);
 
+    /// <summary>The hash of the key's policy when the terms were last looked up.</summary>
+    public Hash256? Policy => _terms?.Key?.PolicyHash;
+
     public async Task<Outcome<PaymentTerms>> TermsAsync(CancellationToken cancellationToken)
     {
         if (ledger.Account.Key is null)

@@ -26,6 +26,10 @@ public sealed class RuleSettlement
     public IEnumerable<(Effect Effect, IEnumerable<PolicyRule> Permits)> Effects =>
         _effects.Select(one => (one.Effect, one.Permits.Select(permit => permit.Rule)));
 
+    /// <summary>True where every permit for one of the effects has ended, so that no claimant gets the signature.</summary>
+    public bool HasEnded(DateTimeOffset now) =>
+        _effects.Any(one => one.Permits.All(permit => Lacks(permit.Rule, new RuleClaim { Now = now }) == RuleLack.Ended));
+
     /// <summary>Decides for one claimant.</summary>
     /// <param name="claim">Who asks, and when.</param>
     /// <param name="hasRoom">Whether a limit over time has room for what the whole signature takes of it.</param>
