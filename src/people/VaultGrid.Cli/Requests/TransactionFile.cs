@@ -1,5 +1,6 @@
 using System.Text;
 using VaultGrid.Cli.Files;
+using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Cli.Requests;
@@ -24,8 +25,17 @@ internal static class TransactionFile
     }
 
     /// <summary>Reads unsigned transaction bytes from hex.</summary>
-    public static EthereumTransaction ReadRaw(string hex, string name = "--raw") =>
-        WrittenHex.TryRead(hex, out var bytes)
-            ? EthereumTransaction.DecodeUnsigned(bytes).OrEnd(name)
-            : throw CommandEndedException.Usage($"{name} is not 0x and an even number of hex digits");
+    public static EthereumTransaction ReadRaw(string hex, string name = "--raw")
+    {
+        if (!WrittenHex.TryRead(hex, out var bytes))
+            throw CommandEndedException.Usage($"{name} is not 0x and an even number of hex digits");
+        var decoded = EthereumTransaction.DecodeUnsigned(bytes);
+        if (decoded.Refusal is { } refusal && BitcoinTransaction.Parse(bytes).Refusal is null)
+        {
+            const string Why = "it is a raw Bitcoin transaction; have the wallet export a PSBT, which also says what the inputs spend";
+            decoded = new Refusal(refusal.Code, Why);
+        }
+
+        return decoded.OrEnd(name);
+    }
 }

@@ -89,7 +89,7 @@ internal sealed class RuleText
         foreach (var text in texts)
         {
             if (!parser(text, out var item))
-                _fault ??= $"{Quoted(text)} is nothing that stands behind '{clause}': {RuleHints.Of(clause, text)}";
+                _fault ??= Misfit(clause, text);
             else if (!items.TryAdd(spelled = spell(item), item))
                 _fault ??= $"'{spelled}' stands twice behind '{clause}'";
         }
@@ -119,16 +119,26 @@ internal sealed class RuleText
     {
         Verb = Next();
         Kinds = [.. List(1).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
-        while (_fault is null && _at < _words.Length)
+        for (string? before = null; _fault is null && _at < _words.Length; )
         {
             var name = Next();
             var clause = Clauses.FirstOrDefault(clause => clause.Name == name);
             if (clause.Name is null)
-                _fault ??= $"{Quoted(name)} is no clause; there are {string.Join(", ", Clauses.Select(known => known.Name))}";
+                _fault ??= NoClause(name, before);
             else if (!_clauses.TryAdd(name, List(clause.Words)))
                 _fault ??= $"'{name}' stands twice";
+            before = name;
         }
     }
+
+    // After a number that stands for a time, the word is the rest of that time, as in 'in 1 month' or 'after 2 days'.
+    private string NoClause(string word, string? before) =>
+        before is "total" or "after" or "until" && _clauses[before][^1] is [.., >= '0' and <= '9'] item
+            ? Misfit(before, $"{item} {word}")
+            : $"{Quoted(word)} is no clause; there are {string.Join(", ", Clauses.Select(known => known.Name))}";
+
+    private static string Misfit(string clause, string text) =>
+        $"{Quoted(text)} is nothing that stands behind '{clause}': {RuleHints.Of(clause, text)}";
 
     // A comma behind the last word of a thing says that another follows.
     private ImmutableArray<string> List(int words)
