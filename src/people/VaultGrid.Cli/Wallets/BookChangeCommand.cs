@@ -1,5 +1,6 @@
 using System.CommandLine;
 using VaultGrid.Cli.Keys;
+using VaultGrid.Cli.Policies;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
 using VaultGrid.Crypto.Bitcoin;
@@ -58,6 +59,7 @@ internal sealed class BookChangeCommand : LeafCommand
             );
 
         var next = PolicyInputs.Checked(Ruled(run, inForce, addresses) with { Number = inForce.Number + 1, Predecessor = inForce.Hash() });
+        NewRules.Check(run, next, file: null);
         run.Screen.Progress(
             "note: payments of this key that still wait for approvals when the policy changes are dropped, and can be ordered again"
         );

@@ -73,7 +73,7 @@ internal sealed class WalletSendCommand : LeafCommand
         if (!_following.OutputExists(run) || !await IsOrderedAsync(run, account, order.Id))
             _following.Check(run);
         if (run.Get(_dryRun))
-            return WalletText.Report(await run.Grid.Wallet.PreviewAsync(account, order, run.Cancellation).OrEnd());
+            return WalletText.Report(await PreviewAsync(run, account, order).OrEnd());
 
         // Said before the grid is asked: its answer may be what gets lost.
         if (run.Get(_id) is null)
@@ -82,6 +82,14 @@ internal sealed class WalletSendCommand : LeafCommand
             ? run.Grid.PayByOwnCallAsync(run.Identity, account, order, run.Cancellation)
             : run.Grid.Wallet.SendAsync(account, order, run.Cancellation);
         return await _following.WatchAsync(run, await ordered.OrEnd(), PaymentStates.Final);
+    }
+
+    private async Task<Outcome<PaymentStatus>> PreviewAsync(Invocation run, string account, PaymentOrder order)
+    {
+        if (!_following.IsOwnCall(run))
+            return await run.Grid.Wallet.PreviewAsync(account, order, run.Cancellation);
+        var payer = await OwnCallPayer.OpenAsync(run.Grid, run.Identity, account, run.Cancellation).OrEnd();
+        return await payer.PreviewAsync(order, run.Cancellation);
     }
 
     private static async Task<string> OnlyAccountAsync(Invocation run) =>

@@ -1,11 +1,12 @@
 using VaultGrid.Model.Effects;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Client;
 
 /// <summary>
 /// Pays from one account without people, where the rules of its key have a permit for the caller (docs/policies.md). The wallet builds each
-/// transaction; it is compared with the order here, signed by the caller's own call, and handed back. Thread-safe; it knows the tokens that
-/// the policy had when it was opened.
+/// transaction; it is compared with the order here, signed by the caller's own call, and handed back. Thread-safe; it knows the tokens and
+/// rules that the policy had when it was opened.
 /// </summary>
 public sealed class OwnCallPayer
 {
@@ -15,11 +16,13 @@ public sealed class OwnCallPayer
     private readonly IVaultGrid _grid;
     private readonly TlsIdentity _identity;
     private readonly WalletAccountStatus _account;
-    private readonly TokenBook _tokens;
+    private readonly KeyPolicy _policy;
     private readonly TimeProvider _time = TimeProvider.System;
 
-    private OwnCallPayer(IVaultGrid grid, TlsIdentity identity, WalletAccountStatus account, TokenBook tokens) =>
-        (_grid, _identity, _account, _tokens) = (grid, identity, account, tokens);
+    private OwnCallPayer(IVaultGrid grid, TlsIdentity identity, WalletAccountStatus account, KeyPolicy policy) =>
+        (_grid, _identity, _account, _policy) = (grid, identity, account, policy);
+
+    private TokenBook Tokens => _policy.Rules?.Book ?? TokenBook.BuiltIn;
 
     /// <summary>Looks an account and its key up.</summary>
     public static async Task<Outcome<OwnCallPayer>> OpenAsync(
@@ -43,14 +46,41 @@ public sealed class OwnCallPayer
             )
                 return KeyPolicy
                     .Parse(key.PolicyDocument.Span)
-                    .Then<OwnCallPayer>(policy => new OwnCallPayer(grid, identity, found, policy.Rules?.Book ?? TokenBook.BuiltIn));
+                    .Then<OwnCallPayer>(policy => new OwnCallPayer(grid, identity, found, policy));
         }
 
         if (refusal is { Code: not RefusalCode.KeyUnknown })
             return refusal;
-        return (await grid.SharedKeys.GetAsync(hash, cancellationToken).ConfigureAwait(false)).Then<OwnCallPayer>(
-            shared => new OwnCallPayer(grid, identity, found with { Clusters = shared.Clusters }, TokenBook.BuiltIn)
+        return (await grid.SharedKeys.GetAsync(hash, cancellationToken).ConfigureAwait(false)).Then(shared =>
+            KeyPolicy
+                .Parse(shared.PolicyDocument.Span)
+                .Then<OwnCallPayer>(policy => new OwnCallPayer(grid, identity, found with { Clusters = shared.Clusters }, policy))
         );
+    }
+
+    /// <summary>
+    /// Builds and explains a payment, and orders nothing. Refuses with <c>policy.rules</c> what no permit lets this caller sign. Only
+    /// enclaves know how much of a <c>total</c> is used up.
+    /// </summary>
+    public async Task<Outcome<PaymentStatus>> PreviewAsync(PaymentOrder order, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(order);
+        var built = await _grid.Wallet.PreviewAsync(_account.Name, order, cancellationToken).ConfigureAwait(false);
+        if (
+            !built.Is(out var payment, out var refusal)
+            || !PaymentCheck.Check(_account, payment, order, Tokens).Is(out var asked, out refusal)
+        )
+            return refusal;
+        if (_policy.Rules is not { } rules)
+            return payment;
+
+        var reading = SigningReader.Read(asked.Subject, asked.Path, payment.Unsigned!.Value.Span, Tokens).Value.SeenBy(_account.Address);
+        var claim = new RuleClaim { Caller = _identity.Certificate.Identity.Name, Now = _time.GetUtcNow() };
+        return
+            rules.Judge(reading, _account.Address, _policy.Quorum) is Judgement.Permitted permitted
+            && permitted.Settlement.Decide(claim, use => use.Amount <= use.Limit.Most) is RuleVerdict.Admitted
+            ? payment
+            : new Refusal(RefusalCode.PolicyRules, $"no permit of '{_account.KeyId}' lets '{claim.Caller}' sign this by its own call");
     }
 
     /// <summary>
@@ -99,7 +129,7 @@ public sealed class OwnCallPayer
     {
         if (payment.Unsigned is not { } transaction)
             return payment;
-        if (!PaymentCheck.Check(_account, payment, order, _tokens).Is(out var asked, out var refusal))
+        if (!PaymentCheck.Check(_account, payment, order, Tokens).Is(out var asked, out var refusal))
             return refusal;
         var executed = await CallAgain
             .AskAsync(
