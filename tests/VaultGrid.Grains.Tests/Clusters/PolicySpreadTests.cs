@@ -180,7 +180,7 @@ public sealed class PolicySpreadTests
         });
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Shared_key_whose_handovers_were_dropped_reaches_returning_and_new_holders()
     {
         await using var site = await VaultSite.StartClustersAsync(1, 5, null, NoChecks);
