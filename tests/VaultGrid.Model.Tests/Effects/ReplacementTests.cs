@@ -30,6 +30,8 @@ public sealed class ReplacementTests
             { "cancelled with a call", false },
             { "access list", false },
             { "cancelled with an access list", false },
+            { "cancelled as type 1", true },
+            { "cancelled as type 1 with an access list", false },
             { "cancelled with blobs", false },
             { "cancelled with an authorisation", false },
         };
@@ -67,6 +69,8 @@ public sealed class ReplacementTests
             "cancelled with a call" => Transaction(to: own, value: 0, data: [1]),
             "access list" => Transaction(price: 200, touches: Payee),
             "cancelled with an access list" => Transaction(to: own, value: 0, touches: Payee),
+            "cancelled as type 1" => OfTypeOne(own),
+            "cancelled as type 1 with an access list" => OfTypeOne(own, new AccessListEntry(Payee, [])),
             "cancelled with blobs" => new Eip4844Transaction
             {
                 ChainId = 1,
@@ -183,6 +187,18 @@ public sealed class ReplacementTests
             MaxPriorityFeePerGas = 1,
             Data = data,
             AccessList = touches is { } account ? [new AccessListEntry(account, [])] : [],
+        };
+
+    private static Eip2930Transaction OfTypeOne(EthereumAddress to, params AccessListEntry[] accessList) =>
+        new()
+        {
+            ChainId = 1,
+            Nonce = 7,
+            GasLimit = 21_000,
+            GasPrice = 200,
+            To = to,
+            Value = 0,
+            AccessList = accessList,
         };
 
     private static EcdsaSignature SomeSignature()

@@ -60,7 +60,7 @@ public static class Replacement
 
     // A cancellation carries nothing: no data, authorisations or blobs, and no access list, whose bytes a rollup charges beside the fee.
     private static bool Cancels(EthereumTransaction next, EthereumAddress signer) =>
-        next is Eip155Transaction or Eip1559Transaction { AccessList.Count: 0 }
+        next is Eip155Transaction or Eip2930Transaction { AccessList.Count: 0 } or Eip1559Transaction { AccessList.Count: 0 }
         && next.To == signer
         && next.Value.IsZero
         && next.Data.IsEmpty;
