@@ -4,7 +4,7 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// Verifies what came from others about a shared key: its evidence under the own pins, and versions by the votes of their holders
-/// (protocols §5).
+/// (Enclave/SPEC.md, "Shared keys").
 /// </summary>
 internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCheck records)
 {
