@@ -27,7 +27,7 @@ internal sealed class OperationRequest(HttpContext http) : IOperationVisitor<IRe
         // Lists that the grid accepted apply here from the next request on, not from the next refresh.
         if (operation.CarriesRevocationLists && arguments is AuthorityFile published && answer.Refusal is null)
             http.RequestServices.GetRequiredService<AuthorityIntake>().Take(published);
-        return Answering.Result(answer, operation.AnswerJson);
+        return Answering.Result(answer, OperationJson.Answer<TAnswer>());
     }
 
     public string? Text(string name) => PathValue(name) ?? (string?)http.Request.Query[name];

@@ -45,5 +45,5 @@ internal static partial class Mapping
     [MapperIgnoreSource(nameof(NodeSynchronisation.Lacks))]
     private static partial NodeSync ToStatus(NodeSynchronisation node);
 
-    private static IReadOnlyList<KeyId>? KeysOrNull(ImmutableArray<KeyId> keys) => keys.IsDefaultOrEmpty ? null : keys;
+    private static IReadOnlyList<KeyId>? KeysOrNull(ImmutableArray<KeyId> keys) => keys.IsDefaultOrEmpty ? null : [.. keys];
 }

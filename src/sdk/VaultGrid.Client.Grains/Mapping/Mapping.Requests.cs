@@ -49,7 +49,7 @@ internal static partial class Mapping
     private static string RequestStateName(RequestState state) => state.Name();
 
     private static IReadOnlyList<ClusterId>? ClustersOrNull(ImmutableArray<ClusterId> clusters) =>
-        clusters.IsDefaultOrEmpty ? null : clusters;
+        clusters.IsDefaultOrEmpty ? null : [.. clusters];
 
     private static IReadOnlyList<ClusterProgress>? PartsOrNull(ImmutableArray<ClusterPart> parts) =>
         parts.IsDefaultOrEmpty ? null : [.. parts.Select(ToStatus)];

@@ -18,5 +18,5 @@ internal static partial class Mapping
     [UserMapping]
     private static ReadOnlyMemory<byte> EmptyIfNull(ReadOnlyMemory<byte>? bytes) => bytes ?? default;
 
-    private static IReadOnlyList<NodeId>? NodesOrNull(ImmutableArray<NodeId> nodes) => nodes.IsDefaultOrEmpty ? null : nodes;
+    private static IReadOnlyList<NodeId>? NodesOrNull(ImmutableArray<NodeId> nodes) => nodes.IsDefaultOrEmpty ? null : [.. nodes];
 }

@@ -1,7 +1,5 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
-using VaultGrid.Client.Json;
 
 namespace VaultGrid.Client.Operations;
 
@@ -10,7 +8,7 @@ namespace VaultGrid.Client.Operations;
 /// it.
 /// </summary>
 /// <typeparam name="TArguments">The values of path, query and body; a tuple where there are several.</typeparam>
-/// <typeparam name="TAnswer">The answer; it must be listed in <see cref="VaultGridJson"/>.</typeparam>
+/// <typeparam name="TAnswer">The answer; it must be listed in <see cref="Json.VaultGridJson"/>.</typeparam>
 internal sealed class Operation<TArguments, TAnswer> : IOperation
     where TArguments : notnull
     where TAnswer : notnull
@@ -43,8 +41,6 @@ internal sealed class Operation<TArguments, TAnswer> : IOperation
 
     /// <summary>True where setting up a grid may begin with this operation: in a closed grid, the caller becomes its founder.</summary>
     public bool FoundsGrid { get; init; }
-
-    public JsonTypeInfo<TAnswer> AnswerJson => (JsonTypeInfo<TAnswer>)VaultGridJson.Answers.Options.GetTypeInfo(typeof(TAnswer));
 
     Route IOperation.Route => Route;
 

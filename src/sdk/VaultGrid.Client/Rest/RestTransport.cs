@@ -23,7 +23,7 @@ internal sealed record RestTransport(GridHttp Http, GridHttp OverdueTolerant, Fo
             route.Method,
             request.Target,
             request.Body,
-            operation.AnswerJson,
+            OperationJson.Answer<TAnswer>(),
             Forwarding,
             route.IsIdempotent(arguments),
             cancellationToken

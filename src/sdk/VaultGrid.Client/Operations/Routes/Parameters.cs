@@ -1,6 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
-using VaultGrid.Client.Json;
 
 namespace VaultGrid.Client.Operations;
 
@@ -73,15 +71,13 @@ internal static class Parameters
         where T : notnull =>
         new([name], null, (request, value) => request.Text(name, format(value)), request => new(parse(request.Text(name) ?? "")));
 
-    /// <summary>A JSON body, whose type must be listed in <see cref="VaultGridJson"/>.</summary>
+    /// <summary>A JSON body, whose type must be listed in <see cref="Json.VaultGridJson"/>.</summary>
     public static Parameters<T> Body<T>()
         where T : notnull =>
         new(
             [],
             typeof(T),
-            (request, value) => request.Body = () => JsonSerializer.SerializeToUtf8Bytes(value, BodyJson<T>()),
-            request => new(request.BodyAsync(BodyJson<T>()))
+            (request, value) => request.Body = () => JsonSerializer.SerializeToUtf8Bytes(value, OperationJson.Body<T>()),
+            request => new(request.BodyAsync(OperationJson.Body<T>()))
         );
-
-    private static JsonTypeInfo<T> BodyJson<T>() => (JsonTypeInfo<T>)VaultGridJson.Requests.Options.GetTypeInfo(typeof(T));
 }
