@@ -11,7 +11,7 @@ internal static class ClusterCommands
             new ClusterCreateCommand(),
             new ClusterMembershipCommand(),
             new ClusterStatusCommand(),
-            new ClusterKeysCommand(),
+            new ClusterKeysCommand { Hidden = true },
             new ClusterSyncCommand(),
             new ClusterAuditCommand(),
             new ClusterAssignCommand()

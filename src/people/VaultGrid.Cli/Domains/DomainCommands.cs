@@ -1,4 +1,5 @@
 using System.CommandLine;
+using VaultGrid.Cli.Keys;
 
 namespace VaultGrid.Cli.Domains;
 
@@ -7,12 +8,12 @@ internal static class DomainCommands
     public static Command Group() =>
         new GroupCommand(
             "domain",
-            "Domains: data keys and key pairs that the HSMs of a Trust serve, stored anywhere",
+            "What only Domains have: ids, verification, decryption and rotation; 'key' has the rest",
             new DomainNewIdCommand(),
-            new DomainCreateCommand(),
+            new KeyCreateCommand("create", "vaultgrid domain create 7d9b1c4e-… --chain 3f0c… --out d.json", KeyCustody.Domain),
             new DomainListCommand(),
-            new DomainShowCommand(),
-            new DomainStoreCommand(),
+            new KeyShowCommand("vaultgrid domain show 7d9b1c4e-… --out d.json", KeyCustody.Domain),
+            new KeyRestoreCommand("store", "vaultgrid domain store d.json", KeyCustody.Domain),
             new DomainVerifyCommand(),
             new DomainPublicKeyCommand(),
             new GroupCommand(
@@ -25,6 +26,6 @@ internal static class DomainCommands
             new DomainSignCommand("vaultgrid domain sign 7d9b1c4e-… contract.pdf --out contract.sig"),
             new DomainRotateCommand(),
             new DomainRewrapFileCommand(),
-            new DomainRetireCommand()
+            new KeyDeleteCommand("retire", "vaultgrid domain retire 7d9b1c4e-…", KeyCustody.Domain)
         );
 }

@@ -5,6 +5,7 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Domains;
 
+/// <summary>The spelling of <c>key sign</c> for a Domain in earlier versions, with its own output.</summary>
 internal sealed class DomainSignCommand : LeafCommand
 {
     private const int MessageLimit = 16 * 1024 * 1024;
@@ -16,6 +17,7 @@ internal sealed class DomainSignCommand : LeafCommand
     public DomainSignCommand(string example)
         : base("sign", "Sign a file with a key-pair Domain: ed25519 the file, all others its SHA-256", example)
     {
+        Hidden = true;
         Arguments.Add(_domain);
         Arguments.Add(_message);
         Options.Add(_out);

@@ -30,6 +30,15 @@ internal static class DomainText
             .Field("sealed by", $"{domain.Seal.Signatory} at {UtcTime.Format(domain.Seal.Time)}");
     }
 
+    /// <summary>The same after its document was written to a file, if one is named.</summary>
+    public static Report Saved(Domain domain, string? file)
+    {
+        if (file is null)
+            return Report(domain);
+        DomainInput.Write(file, domain);
+        return Report(domain, $"wrote {file}");
+    }
+
     public static JsonObject Json(Domain domain)
     {
         var (keys, body) = (domain.Keys, domain.Trust.Body);

@@ -46,7 +46,9 @@ internal static class CompletionScript
         foreach (var command in root.Walk())
         {
             var name = command.FullName();
-            var next = command.Arguments is [var only] ? only.Choices() : [.. command.Subcommands.Select(below => below.Name)];
+            var next = command.Arguments is [var only]
+                ? only.Choices()
+                : [.. command.Subcommands.Where(below => !below.Hidden).Select(below => below.Name)];
             if (next.Count > 0)
                 yield return (name, string.Join(' ', next));
             yield return (

@@ -3,7 +3,7 @@ using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Hsm;
 
-/// <summary>Has a message signed by a call of one's own.</summary>
+/// <summary>The spelling of <c>key sign</c> for a shared key in earlier versions, with its own output.</summary>
 internal sealed class HsmSignCommand : LeafCommand
 {
     private readonly SharedKeyInput _key = new();

@@ -8,6 +8,8 @@ namespace VaultGrid.Cli.Hsm;
 /// <summary>A message to be signed or checked: as text, as hex, or a file.</summary>
 internal sealed class MessageInput
 {
+    private const int FileLimit = 16 * 1024 * 1024;
+
     private readonly Option<string?> _text = new("--message") { Description = "The message, as text (UTF-8)", HelpName = "TEXT" };
     private readonly Option<string?> _hex = new("--message-hex")
     {
@@ -18,17 +20,22 @@ internal sealed class MessageInput
 
     public IEnumerable<Option> All => [_text, _hex, _file];
 
-    public byte[] Read(Invocation run)
-    {
-        var bytes = (run.Get(_text), run.Get(_hex), run.Get(_file)) switch
+    /// <summary>The message, of any size that is worth hashing here.</summary>
+    public byte[] ReadAny(Invocation run) =>
+        (run.Get(_text), run.Get(_hex), run.Get(_file)) switch
         {
             ({ } text, null, null) => Encoding.UTF8.GetBytes(text),
             (null, { } hex, null) => WrittenHex.TryRead(hex, out var decoded)
                 ? decoded
                 : throw CommandEndedException.Usage("--message-hex is 0x and pairs of hex digits"),
-            (null, null, { } file) => InputFile.Bytes(file),
+            (null, null, { } file) => InputFile.Bytes(file, FileLimit),
             _ => throw CommandEndedException.Usage("give the message once: --message, --message-hex or --in"),
         };
+
+    /// <summary>The message, which a shared key signs as it is.</summary>
+    public byte[] Read(Invocation run)
+    {
+        var bytes = ReadAny(run);
         return bytes.Length <= SigningSubject.Message.Limit
             ? bytes
             : throw CommandEndedException.Usage(

@@ -19,13 +19,9 @@ internal static class PermitOption
     public static ImmutableArray<KeyGrant> Read(string[] given, KeyKind kind) =>
         [.. given.Select(one => Read(one, kind)).OrderBy(grant => grant.Identity, StringComparer.Ordinal)];
 
-    /// <summary>Everything that a key of a kind can be used for.</summary>
-    private static KeyOperations AllOf(KeyKind kind) =>
-        kind == KeyKind.Dise ? KeyOperations.Encrypt | KeyOperations.Decrypt : KeyOperations.Sign;
-
     private static KeyGrant Read(string given, KeyKind kind)
     {
-        var all = AllOf(kind);
+        var all = kind.Operations();
         var end = given.LastIndexOf('=');
         if (end < 0 || !KeyOperationNames.TryParse(given[(end + 1)..], out var operations))
             return KeyGrant.For(CertificateFile.Read(given), all);

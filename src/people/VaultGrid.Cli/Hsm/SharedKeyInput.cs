@@ -44,7 +44,7 @@ internal sealed class SharedKeyInput
             [] => throw CommandEndedException.Refused(new Refusal(RefusalCode.KeyUnknown, $"the grid has no shared key '{name}' in use")),
             _ => throw CommandEndedException.Usage(
                 $"several keys have the name '{name}'",
-                "name it by the hash of its birth record: 'vaultgrid hsm keys'"
+                "name it by the hash of its birth record: 'vaultgrid key list'"
             ),
         };
     }

@@ -16,7 +16,7 @@ internal sealed class AccountKey
         (_run, _cluster, _key, _kind) = (run, cluster, key, kind);
 
     /// <summary>Only a key of one cluster has hardened children; others have accounts at the same numbers without the mark.</summary>
-    public bool HasHardened => _kind == KeyKind.Bip32;
+    public bool HasHardened => _kind.Custody() == KeyCustody.Copied;
 
     private KeyPolicy Policy => _key.Policy;
 
@@ -87,11 +87,10 @@ internal sealed class AccountKey
         if (refusal.Code == RefusalCode.InputUnsupported)
             return refusal;
         var algorithm = (type is null ? SigningAlgorithm.EthereumTransaction : SigningAlgorithm.BitcoinTransaction).Name();
-        var command = _key.Shared is null ? "key policy" : "hsm policy";
         return refusal with
         {
             Detail =
-                $"{refusal.Detail}: what is paid there could not be spent. A new policy can allow it: vaultgrid {command} {Policy.KeyId} … --algorithm {algorithm} --allow-path \"{Pattern(path)}\"",
+                $"{refusal.Detail}: what is paid there could not be spent. A new policy can allow it: vaultgrid key policy {Policy.KeyId} … --algorithm {algorithm} --allow-path \"{Pattern(path)}\"",
         };
     }
 

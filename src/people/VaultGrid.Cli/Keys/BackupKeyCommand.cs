@@ -1,26 +1,46 @@
+using System.CommandLine;
 using VaultGrid.Cli.Requests;
 
 namespace VaultGrid.Cli.Keys;
 
-/// <summary>Writes the request for a key's backup, with which <c>key backup</c> fetches it.</summary>
-internal sealed class BackupKeyCommand()
-    : KeyRequestCommand(
-        "backup-key",
-        "Write the request for a backup of a key, which a quorum of the key's administrators can open",
-        "vaultgrid request new backup-key treasury --cluster 1 --purpose 'for the safe' --out backup.json"
-    )
+/// <summary>Writes the request for the backup of a copied or dealt key, with which <c>key backup</c> fetches it.</summary>
+internal sealed class BackupKeyCommand : LeafCommand
 {
-    protected override Request Make(RequestTerms terms, ClusterId cluster, KeyTerms key, Hash256 admins) =>
-        new BackupKeyRequest
+    private readonly Argument<KeyId> _key = Inputs.KeyArgument();
+    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+    private readonly KeyInForce _inForce = new();
+    private readonly Option<string?> _admins = AdminsInForce.Option();
+    private readonly RequestOptions _request = new();
+
+    public BackupKeyCommand()
+        : base(
+            "backup-key",
+            "Write the request for a backup of a key, which a quorum of the key's administrators can open",
+            "vaultgrid request new backup-key treasury --cluster 1 --purpose 'for the safe' --out backup.json"
+        )
+    {
+        Arguments.Add(_key);
+        foreach (var option in (Option[])[_cluster, _admins, .. _inForce.All, .. _request.All])
+            Options.Add(option);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var cluster = run.Get(_cluster);
+        var key = await _inForce.ReadAsync(run, cluster, run.Get(_key));
+        var terms = await _request.ReadAsync(run);
+        var request = new BackupKeyRequest
         {
             Id = terms.Id,
-            Cluster = cluster,
+            Cluster = key.Clusters?.All[0] ?? cluster,
             Clusters = key.Clusters,
-            Policy = admins,
+            Policy = await AdminsInForce.HashAsync(run, _admins, cluster),
             Revocations = terms.Revocations,
             Expires = terms.Expires,
             Purpose = terms.Purpose,
             Key = key.Key,
             Replaces = key.Policy.Hash(),
         };
+        return _request.Write(run, request, document: null);
+    }
 }

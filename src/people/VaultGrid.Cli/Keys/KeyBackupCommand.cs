@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Domains;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Client;
@@ -9,11 +10,10 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Cli.Keys;
 
-/// <summary>Fetches an approved backup of a cluster's key, or of its part of a dealt one.</summary>
-internal sealed class KeyBackupCommand : LeafCommand
+/// <summary>Fetches the backup of a copied key, of a cluster's part of a dealt one, of a shared key's shares, or of a Domain.</summary>
+internal sealed class KeyBackupCommand : KeyVerb
 {
-    private readonly Argument<KeyId> _key = Inputs.KeyArgument();
-    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+    private readonly KeyInput _key;
     private readonly Option<string> _request = new("--request")
     {
         Description = "The request of 'vaultgrid request new backup-key'",
@@ -29,27 +29,43 @@ internal sealed class KeyBackupCommand : LeafCommand
     private readonly Option<string[]> _admins = PolicyAdministrators.Option();
     private readonly Option<string> _out = new("--out")
     {
-        Description = "Where the backup goes",
+        Description = "Where the backup goes; for a shared key a folder, with one file for each share",
         HelpName = "FILE",
         Required = true,
     };
 
-    public KeyBackupCommand()
-        : base(
-            "backup",
-            "Fetch an approved backup of a key, which a quorum of its administrators opens",
-            "vaultgrid key backup treasury --cluster 1 --request backup.json --approval 1.approval --approval 2.approval --admin admin-1.pem --admin admin-2.pem --out treasury.backup"
-        )
+    public KeyBackupCommand(string example, KeyCustody? only = null)
+        : base("backup", "Fetch a key's backup, which a quorum of its administrators opens; of a Domain, its document", example, only)
     {
-        Arguments.Add(_key);
-        foreach (var option in new Option[] { _cluster, _request, _approvals, _admins, _out })
-            Options.Add(option);
+        _key = new KeyInput(only);
+        _key.AddTo(this);
+        Offer(ForClusters, [_request, _approvals]);
+        Offer(ForPolicies, [_admins]);
+        Offer(ForAll, [_out]);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
+        var key = await _key.LocateAsync(run);
+        if (ForClusters.Contains(key.Custody) && !run.IsGiven(_request))
+            throw CommandEndedException.Usage(
+                $"option '--request' is required: administrators approve each backup of a {key.Custody.Name()} key",
+                $"write the request with 'vaultgrid request new backup-key {key.Name} --cluster {key.Cluster}'"
+            );
+        CheckOptions(run, key.Custody);
+        return key switch
+        {
+            { Custody: KeyCustody.Domain } => DomainText
+                .Saved(await _key.ReadDomainAsync(run), run.Get(_out))
+                .Line("only the HSMs of its Trust open this document: it doesn't help if all of them are lost"),
+            { Shared: { } shared } => await ShareBackups.FetchAsync(run, shared, run.Get(_admins), run.Get(_out)),
+            _ => await FetchApprovedAsync(run, key.Cluster, key.Name),
+        };
+    }
+
+    private async Task<Report> FetchApprovedAsync(Invocation run, ClusterId cluster, KeyId keyId)
+    {
         _ = OutputFiles.Check(run.Get(_out));
-        var (cluster, keyId) = (run.Get(_cluster), run.Get(_key));
         var request = RequestFile.Read(run.Get(_request)).Request;
         var approvals = run.Get(_approvals).Select(ApprovalFile.Read).Select(ApprovalFile.ForGrid).ToList();
         var key = await run.Grid.GetKeyAsync(cluster, keyId, run.Cancellation).OrEnd();

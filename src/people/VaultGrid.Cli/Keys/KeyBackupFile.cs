@@ -1,3 +1,4 @@
+using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Enclave.Contracts;
 
@@ -6,6 +7,15 @@ namespace VaultGrid.Cli.Keys;
 /// <summary>A backup of a cluster's key as a file.</summary>
 internal static class KeyBackupFile
 {
+    /// <summary>The custody that a file of <c>key backup</c> is of; a dealt key's part counts as copied.</summary>
+    public static KeyCustody CustodyOf(string path)
+    {
+        // A Domain's document is JSON, which an editor may have saved in another encoding.
+        if (SavedText.ToUtf8(InputFile.Bytes(path, SigningSubject.Document.Limit)).AsSpan().TrimStart(" \t\r\n"u8) is [(byte)'{', ..])
+            return KeyCustody.Domain;
+        return ShareBackup.Parse(BackupFile.ReadStatement(path).Statement.Span).Refusal is null ? KeyCustody.Shared : KeyCustody.Copied;
+    }
+
     /// <summary>Reads a backup that a node is to restore.</summary>
     public static (SignedStatement Statement, ClusterKeyBackup Backup) Read(string path, NodeId node)
     {

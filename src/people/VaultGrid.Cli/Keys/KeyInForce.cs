@@ -29,6 +29,7 @@ internal sealed class KeyInForce
         var (hash, policyPath) = (run.Get(_hash), run.Get(_policy));
         var policy = policyPath is null ? null : PolicyFile.Read(policyPath);
         var clusters = run.Get(_clusters) is { } list ? ClusterList.Read(list, "--clusters") : null;
+        var kind = KeyKind.Bip32;
         if (hash is null || policy is null)
         {
             if (!run.HasGrid)
@@ -40,10 +41,11 @@ internal sealed class KeyInForce
             hash ??= named.Key;
             clusters ??= named.Clusters;
             policy ??= named.Policy;
+            kind = KeyTerms.Of(named).Kind;
         }
 
         return policy.KeyId == key
-            ? new KeyTerms(hash.Value, policy, clusters)
+            ? new KeyTerms(hash.Value, policy, clusters) { Kind = kind }
             : throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.PolicyMalformed, $"the policy is that of '{policy.KeyId}', not of '{key}'")
             );
@@ -54,4 +56,11 @@ internal sealed class KeyInForce
 /// <param name="Key">The hash of its birth record.</param>
 /// <param name="Policy">The policy in force.</param>
 /// <param name="Clusters">The clusters that act together; null for a key of one cluster.</param>
-internal sealed record KeyTerms(Hash256 Key, KeyPolicy Policy, ClusterSet? Clusters);
+internal sealed record KeyTerms(Hash256 Key, KeyPolicy Policy, ClusterSet? Clusters)
+{
+    /// <summary>Its kind; that of a copied key where no grid was asked.</summary>
+    public KeyKind Kind { get; init; }
+
+    public static KeyTerms Of(NamedKey key) =>
+        new(key.Key, key.Policy, key.Clusters) { Kind = KeyKinds.TryParse(key.Kind, out var kind) ? kind : KeyKind.Bip32 };
+}

@@ -1,12 +1,18 @@
 using System.CommandLine;
+using VaultGrid.Cli.Domains;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Requests;
+using VaultGrid.Cli.Trusts;
+using VaultGrid.Client;
 using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Cli.Keys;
 
-/// <summary>Writes the request to restore a key from its backup, with the administrators' opened pieces beside it.</summary>
-internal sealed class KeyRestoreCommand : LeafCommand
+/// <summary>
+/// Writes the request to restore a key or a share from its backup, with the administrators' opened pieces beside it; or hands the grid a
+/// Domain's document.
+/// </summary>
+internal sealed class KeyRestoreCommand : KeyVerb
 {
     private readonly Argument<string> _backup = new("BACKUP") { Description = "The backup's file" };
     private readonly Option<NodeId> _node = new("--node")
@@ -25,15 +31,32 @@ internal sealed class KeyRestoreCommand : LeafCommand
     private readonly Option<string?> _admins = AdminsInForce.Option();
     private readonly RequestOptions _request = new();
 
-    public KeyRestoreCommand(string name, string example)
-        : base(name, "Write the request to restore a key from its backup, where all nodes of its cluster have lost it", example)
+    public KeyRestoreCommand(string name, string example, KeyCustody? only = null)
+        : base(
+            name,
+            "Write the request to restore a lost key or share from its backup, or give the grid a Domain's document",
+            example,
+            only
+        )
     {
         Arguments.Add(_backup);
-        foreach (var option in new Option[] { _node, _pieces, _admins }.Concat(_request.All))
-            Options.Add(option);
+        Offer(ForClusters, [_node]);
+        Offer(ForPolicies, [_pieces, _admins, .. _request.All]);
     }
 
-    protected override async Task<Report> RunAsync(Invocation run)
+    protected override Task<Report> RunAsync(Invocation run)
+    {
+        var custody = Only ?? (run.IsGiven(_node) ? KeyCustody.Copied : KeyBackupFile.CustodyOf(run.Get(_backup)));
+        CheckOptions(run, custody);
+        return custody switch
+        {
+            KeyCustody.Domain => StoreDomainAsync(run),
+            KeyCustody.Shared => RestoreShareAsync(run),
+            _ => RestoreKeyAsync(run),
+        };
+    }
+
+    private async Task<Report> RestoreKeyAsync(Invocation run)
     {
         var node = run.Get(_node);
         var (statement, backup) = KeyBackupFile.Read(run.Get(_backup), node);
@@ -52,5 +75,34 @@ internal sealed class KeyRestoreCommand : LeafCommand
             Backup = backup.Hash(),
         };
         return _request.Write(run, request, new RestoreDocument(statement, pieces).ToBytes());
+    }
+
+    private async Task<Report> RestoreShareAsync(Invocation run)
+    {
+        var (statement, backup) = BackupFile.Read(run.Get(_backup));
+        var pieces = BackupFile.ReadPieces(run.Get(_pieces), backup.Hash(), backup.Quorum);
+        var terms = await _request.ReadAsync(run);
+        var cluster = backup.Node.Cluster;
+        var request = new RestoreShareRequest
+        {
+            Id = terms.Id,
+            Cluster = cluster,
+            Policy = await AdminsInForce.HashAsync(run, _admins, cluster),
+            Revocations = terms.Revocations,
+            Expires = terms.Expires,
+            Purpose = terms.Purpose,
+            Key = backup.Certified.Version.Key,
+            Node = backup.Node,
+            Backup = backup.Hash(),
+            Replaces = backup.Certified.Version.Hash(),
+        };
+        return _request.Write(run, request, new RestoreDocument(statement, pieces).ToBytes());
+    }
+
+    private async Task<Report> StoreDomainAsync(Invocation run)
+    {
+        var domain = TrustFile.ReadDomain(run.Get(_backup));
+        var status = await run.Trusts.StoreDomainAsync(new DocumentSubmission(domain.ToBytes()), run.Cancellation).OrEnd();
+        return new Report(DomainText.Json(status)).Line($"the grid keeps Domain {status.Domain} at revision {status.Revision}");
     }
 }

@@ -1,19 +1,41 @@
 using System.CommandLine;
+using VaultGrid.Cli.Domains;
+using VaultGrid.Cli.Hsm;
+using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Keys;
 
-internal sealed class KeyShowCommand : LeafCommand
+internal sealed class KeyShowCommand : KeyVerb
 {
-    private readonly Argument<KeyId> _key = Inputs.KeyArgument();
-    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+    private readonly KeyInput _key;
+    private readonly Option<string?> _out = new("--out") { Description = "Where its document goes", HelpName = "FILE" };
 
-    public KeyShowCommand()
-        : base("show", "Show a key, who holds it and its policy in force", "vaultgrid key show treasury --cluster 1")
+    public KeyShowCommand(string example, KeyCustody? only = null)
+        : base("show", "Show a key, who holds it and its policy in force", example, only)
     {
-        Arguments.Add(_key);
-        Options.Add(_cluster);
+        _key = new KeyInput(only);
+        _key.AddTo(this);
+        Offer([KeyCustody.Domain], [_out]);
     }
 
-    protected override async Task<Report> RunAsync(Invocation run) =>
-        KeyText.Report(await run.Grid.GetKeyAsync(run.Get(_cluster), run.Get(_key), run.Cancellation).OrEnd());
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var key = await _key.LocateAsync(run);
+        CheckOptions(run, key.Custody);
+
+        // With --cluster, a shared key has always been shown as that cluster reports it.
+        if (
+            key.Shared is not null
+            && _key.HasClusterOption(run)
+            && _key.Reference(run) is KeyReference.Named { Cluster: { } cluster }
+            && (await run.Grid.GetKeyAsync(cluster, key.Name, run.Cancellation)).Is(out var reported, out _)
+        )
+            return KeyText.Report(reported);
+        return key switch
+        {
+            { Custody: KeyCustody.Domain } => DomainText.Saved(await _key.ReadDomainAsync(run), run.Get(_out)),
+            { Shared: { } shared } => HsmText.Key(shared),
+            _ => KeyText.Report(await run.Grid.GetKeyAsync(key.Cluster, key.Name, run.Cancellation).OrEnd()),
+        };
+    }
 }

@@ -18,6 +18,10 @@ internal sealed record NamedKey(Hash256 Key, string Kind, KeyPolicy Policy, Clus
         if (!(await run.Grid.GetKeyAsync(cluster, name, run.Cancellation)).Is(out var status, out var refusal))
             return (refusal.Code == RefusalCode.KeyUnknown ? await FindSharedAsync(run, cluster, name) : null)
                 ?? throw CommandEndedException.Refused(refusal);
+
+        // A cluster reports a shared key that its nodes hold, but not the other clusters that hold it.
+        if (KeyKinds.TryParse(status.Kind, out var kind) && kind.IsShared() && await FindSharedAsync(run, cluster, name) is { } shared)
+            return shared;
         var clusters = status.Threshold is { } threshold ? ClusterSet.Of(threshold.Clusters.Select(holder => holder.Number)) : null;
         return new NamedKey(
             status.Key,
@@ -37,7 +41,13 @@ internal sealed record NamedKey(Hash256 Key, string Kind, KeyPolicy Policy, Clus
             is not { } status
         )
             return null;
-        var key = await run.SharedKeys.VerifyAsync(status.Key, run.Cancellation).OrEnd();
+        return await VerifyAsync(run, status with { KeyId = name });
+    }
+
+    /// <summary>A shared key as its holders sign it; they must give it the name that the grid does.</summary>
+    public static async Task<NamedKey> VerifyAsync(Invocation run, SharedKeyStatus status)
+    {
+        var (name, key) = (status.KeyId, await run.SharedKeys.VerifyAsync(status.Key, run.Cancellation).OrEnd());
         return key.Birth.KeyId == name
             ? new NamedKey(key.Key, key.Birth.Kind.Name(), key.Policy, key.Clusters, key)
             : throw CommandEndedException.Refused(new Refusal(RefusalCode.KeyUnknown, $"the grid answered for another key than '{name}'"));

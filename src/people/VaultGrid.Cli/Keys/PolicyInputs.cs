@@ -8,10 +8,9 @@ namespace VaultGrid.Cli.Keys;
 /// <summary>How a policy is given on the command line.</summary>
 internal static class PolicyInputs
 {
-    private static IEnumerable<string> AlgorithmNames =>
-        Enum.GetValues<SigningAlgorithm>()
-            .Where(algorithm => algorithm is not (SigningAlgorithm.Schnorr or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls))
-            .Select(algorithm => algorithm.Name());
+    public const string EthereumPaths = "m/44'/60'/*'/0/*";
+
+    public static IEnumerable<string> AlgorithmNames => Enum.GetValues<SigningAlgorithm>().Select(algorithm => algorithm.Name());
 
     public static Option<int> Quorum() =>
         new("--quorum")
@@ -28,22 +27,6 @@ internal static class PolicyInputs
             HelpName = "FILE",
             Required = true,
             AllowMultipleArgumentsPerToken = false,
-        };
-
-    public static Option<string[]> Algorithms() =>
-        new("--algorithm")
-        {
-            Description =
-                $"What the key may sign: {string.Join(", ", AlgorithmNames)}; raw digests are ecdsa-secp256k1 and taproot; may be given again",
-            DefaultValueFactory = _ => [SigningAlgorithm.EthereumTransaction.Name()],
-        };
-
-    public static Option<string[]> Paths() =>
-        new("--allow-path")
-        {
-            Description = "Where the key may sign, * for any index; may be given again",
-            HelpName = "PATTERN",
-            DefaultValueFactory = _ => ["m/44'/60'/*'/0/*"],
         };
 
     public static Option<string?> Rules() =>

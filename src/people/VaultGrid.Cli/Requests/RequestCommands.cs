@@ -34,22 +34,30 @@ internal static class RequestCommands
             new SignDigestCommand(),
             new SignTaprootCommand(),
             new SignMessageCommand(),
-            new CreateKeyCommand(
+            new KeyCreateCommand(
                 "create-key",
-                "vaultgrid request new create-key treasury --cluster 1 --quorum 2 --admin admin-1.pem --admin admin-2.pem --purpose 'treasury' --out create.json"
+                "vaultgrid request new create-key treasury --cluster 1 --quorum 2 --admin admin-1.pem --admin admin-2.pem --purpose 'treasury' --out create.json",
+                KeyCustody.Copied
             ),
-            new ChangePolicyCommand(
+            new KeyPolicyCommand(
                 "change-policy",
                 "vaultgrid request new change-policy treasury --cluster 1 --quorum 2 --admin admin-1.pem --admin admin-2.pem --purpose 'admin 3 left' --out policy.json"
-            ),
-            new DeleteKeyCommand(
+            )
+            {
+                Hidden = true,
+            },
+            new KeyDeleteCommand(
                 "delete-key",
                 "vaultgrid request new delete-key treasury --cluster 1 --purpose 'moved to treasury-2' --out delete.json"
-            ),
+            )
+            {
+                Hidden = true,
+            },
             new BackupKeyCommand(),
             new KeyRestoreCommand(
                 "restore-key",
-                "vaultgrid request new restore-key treasury.backup --node 1/1 --piece 1.piece --piece 2.piece --purpose 'all nodes were lost' --out restore.json"
+                "vaultgrid request new restore-key treasury.backup --node 1/1 --piece 1.piece --piece 2.piece --purpose 'all nodes were lost' --out restore.json",
+                KeyCustody.Copied
             ),
             new ChangeAdminsCommand(),
             new ChangeMembershipCommand(),

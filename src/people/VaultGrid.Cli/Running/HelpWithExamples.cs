@@ -11,9 +11,14 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
 
     public override int Invoke(ParseResult parseResult)
     {
+        var (command, output) = (parseResult.CommandResult.Command, parseResult.InvocationConfiguration.Output);
+
+        // A hidden command is only left out of listings. System.CommandLine would print no help for it at all.
+        if (command.Hidden)
+            output.WriteLine("This is a spelling of earlier versions. 'vaultgrid key --help' lists the verbs for all keys.\n");
+        command.Hidden = false;
         var result = help.Invoke(parseResult);
-        var output = parseResult.InvocationConfiguration.Output;
-        switch (parseResult.CommandResult.Command)
+        switch (command)
         {
             case LeafCommand leaf:
                 output.WriteLine("Example:");
@@ -24,7 +29,7 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
                 output.WriteLine("Exit codes:");
                 output.WriteLine("  0 done, 1 refused, 2 usage, 3 unreachable");
                 break;
-            case GroupCommand group when group.Subcommands.OfType<LeafCommand>().FirstOrDefault() is { } first:
+            case GroupCommand group when group.Subcommands.OfType<LeafCommand>().FirstOrDefault(below => !below.Hidden) is { } first:
                 output.WriteLine("Example:");
                 output.WriteLine($"  {first.Example.Split('\n')[0]}");
                 break;

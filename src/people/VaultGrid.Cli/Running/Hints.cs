@@ -41,10 +41,9 @@ internal static class Hints
                 "publish the newest bundle; if the CA directory came from a backup, run 'vaultgrid ca catch-up' and 'vaultgrid ca refresh-lists' first (docs/backup.md)",
             RefusalCode.RevocationsMalformed => "write the bundle again with 'vaultgrid ca bundle DIR --out FILE'",
             RefusalCode.PolicyMalformed => "correct what the error names; docs/policies.md describes policies and rules",
-            RefusalCode.PolicyPath =>
-                "'vaultgrid key show' lists the allowed paths; 'vaultgrid key policy --allow-path' (shared keys: 'vaultgrid hsm policy') requests others",
+            RefusalCode.PolicyPath => "'vaultgrid key show' lists the allowed paths; 'vaultgrid key policy --allow-path' requests others",
             RefusalCode.PolicyAlgorithm =>
-                "'vaultgrid key show' lists what the key may sign; 'vaultgrid key policy --algorithm' (shared keys: 'vaultgrid hsm policy') requests more",
+                "'vaultgrid key show' lists what the key may sign; 'vaultgrid key policy --algorithm' requests more",
             RefusalCode.TransactionMalformed => "correct it in the program that made it; docs/signing.md lists the accepted forms",
             RefusalCode.PhaseRefused =>
                 "'vaultgrid node status' shows the phase; a held node needs its cluster's other nodes running, or an approved 'vaultgrid node restore' (docs/backup.md)",
@@ -151,7 +150,7 @@ internal static class Hints
             RefusalCode.TrustRetired => "an HSM that retired from a chain comes back with a new node, never with its old key",
             RefusalCode.TrustUnknown => "file the chain's Trusts with 'vaultgrid trust submit', from the first",
             RefusalCode.DomainInvalid =>
-                "the Domain was changed or put together from several; take the grid's with 'vaultgrid domain show ID --out'",
+                "the Domain was changed or put together from several; take the grid's with 'vaultgrid key show ID --out'",
             RefusalCode.DomainForeign => "have the Domain re-wrapped for the newest Trust: 'vaultgrid domain rotate'",
             RefusalCode.DpkUnknown =>
                 "check the identity, and that both devices have the same network file; 'vaultgrid dpk register' lists a device",
@@ -168,13 +167,13 @@ internal static class Hints
             RefusalCode.DpkHandshake => "check that the address is this device's; if it is, somebody stands between you",
             RefusalCode.DpkGateway => "register the device on the gateway, with a token for the gateway's wallet",
             RefusalCode.DpkUnreachable => "check the address, and that 'vaultgrid dpk serve' or 'vaultgrid dpk manage' runs there",
-            RefusalCode.DomainUnknown => "give the Domain's file, or hand it to the grid with 'vaultgrid domain store'",
-            RefusalCode.DomainUse => "'vaultgrid domain show' says what its master keys are and which versions it holds",
+            RefusalCode.DomainUnknown => "give the Domain's file, or hand it to the grid with 'vaultgrid key restore'",
+            RefusalCode.DomainUse => "'vaultgrid key show' says what its master keys are and which versions it holds",
             RefusalCode.CallMalformed or RefusalCode.CallInvalid => "sign the call anew with the key of --client-cert",
             RefusalCode.CallExpired or RefusalCode.CallReplayed =>
                 "compare this machine's clock with the grid's ('vaultgrid node status'), then try again",
             RefusalCode.CallDenied =>
-                "a cluster's key: its rules and permissions name who signs without people ('vaultgrid key show KEY'); a Domain: ask for a certificate with the claim, 'vaultgrid ca issue DIR client NAME --claim ID=…'; a shared key: its policy names who may use it, 'vaultgrid hsm keys KEY'; or have it approved, 'vaultgrid request new sign-message'",
+                "a key's policy names who uses it without people ('vaultgrid key show KEY'), and others have it approved ('vaultgrid key sign KEY --purpose …'); a Domain: ask for a certificate with the claim, 'vaultgrid ca issue DIR client NAME --claim ID=…'",
             _ => null,
         };
 }

@@ -6,6 +6,8 @@ namespace VaultGrid.Cli.Running;
 /// <summary>Arguments and options of the model's own types: parsed with the command line, so a wrong one is wrong usage.</summary>
 internal static class Inputs
 {
+    private const string NoKeyName = "is not a key's name: 1 to 64 of a-z, 0-9 and '-', starting with a letter";
+
     private delegate bool TryParse<T>(string text, out T value);
 
     public static Argument<ClusterId> ClusterArgument() =>
@@ -26,12 +28,12 @@ internal static class Inputs
             CustomParser = One<NodeId>(NodeId.TryParse, "is not a node: expected cluster/node, such as 1/2"),
         };
 
+    /// <summary>Reads the name of a key from an argument that may be something else too.</summary>
+    public static KeyId KeyName(string text) =>
+        KeyId.TryParse(text, out var name) ? name : throw CommandEndedException.Usage($"'{text}' {NoKeyName}");
+
     public static Argument<KeyId> KeyArgument() =>
-        new("KEY")
-        {
-            Description = "Name of the key",
-            CustomParser = One<KeyId>(KeyId.TryParse, "is not a key's name: 1 to 64 of a-z, 0-9 and '-', starting with a letter"),
-        };
+        new("KEY") { Description = "Name of the key", CustomParser = One<KeyId>(KeyId.TryParse, NoKeyName) };
 
     public static Option<KeyId> KeyOption(string name, string description, string fallback) =>
         new(name)
@@ -39,7 +41,7 @@ internal static class Inputs
             Description = description,
             HelpName = "KEY",
             DefaultValueFactory = _ => KeyId.Parse(fallback),
-            CustomParser = One<KeyId>(KeyId.TryParse, "is not a key's name: 1 to 64 of a-z, 0-9 and '-', starting with a letter"),
+            CustomParser = One<KeyId>(KeyId.TryParse, NoKeyName),
         };
 
     public static Argument<TrustId> ChainArgument() =>
@@ -47,13 +49,6 @@ internal static class Inputs
         {
             Description = "Id of the chain of Trusts",
             CustomParser = One<TrustId>(TrustId.TryParse, "is not a chain's id: expected a lower-case UUID"),
-        };
-
-    public static Argument<DomainId> DomainArgument() =>
-        new("DOMAIN")
-        {
-            Description = "Id of the Domain",
-            CustomParser = One<DomainId>(DomainId.TryParse, "is not a Domain's id: expected a lower-case UUID"),
         };
 
     public static Option<TrustId?> Chain(string description) =>

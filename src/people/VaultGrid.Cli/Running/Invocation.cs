@@ -1,6 +1,7 @@
 using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
+using VaultGrid.Client.Secrets;
 
 namespace VaultGrid.Cli.Running;
 
@@ -44,6 +45,9 @@ internal sealed class Invocation : IDisposable
     /// <summary>The grid's Trusts, operators and Domains.</summary>
     public ITrustGrid Trusts => Grid.Trusts;
 
+    /// <summary>The handles of keys of every custody, under the caller's certificate.</summary>
+    public KeyDirectory Keys => new KeyDirectory(Grid, Identity, _door.Value.Authorities, Time).WithSharedKeys();
+
     /// <summary>The use of Domains, under the caller's certificate.</summary>
     public DomainClient Domains => _door.Value.Domains;
 
@@ -51,7 +55,7 @@ internal sealed class Invocation : IDisposable
     public KnownAuthorities Authorities => new(OwnAuthorities());
 
     /// <summary>The use of shared keys, under the caller's certificate.</summary>
-    public Client.Secrets.SharedKeyCaller SharedKeys => _door.Value.SharedKeys;
+    public SharedKeyCaller SharedKeys => _door.Value.SharedKeys;
 
     /// <summary>The caller's certificate and key.</summary>
     public TlsIdentity Identity => _door.Value.Identity;

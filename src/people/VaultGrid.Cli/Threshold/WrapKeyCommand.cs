@@ -63,7 +63,7 @@ internal sealed class WrapKeyCommand : LeafCommand
                 ["made"] = UtcTime.Format(statement.Made),
                 ["file"] = path,
             }
-        ).Line($"wrote {path}").Field("node", node).Field("for key", key).Field("wrap key hash", statement.Hash()).Field("made", UtcTime.Format(statement.Made)).Line("next: carry it to the dealer's machine, 'vaultgrid threshold deal'");
+        ).Line($"wrote {path}").Field("node", node).Field("for key", key).Field("wrap key hash", statement.Hash()).Field("made", UtcTime.Format(statement.Made)).Line("next: carry it to the dealer's machine, 'vaultgrid key create --custody dealt'");
     }
 
     private static KeyId Wrong(System.CommandLine.Parsing.ArgumentResult result)

@@ -23,7 +23,7 @@ async function list() {
     }, 'No keys yet. ‘vaultgrid key create’ asks for one.')),
     card('Shared keys', table('Shared keys', shared, {
       Key: key => link(`keys/shared/${key.key}`, key.keyId), State: key => [badge(key.state), key.isRefreshDue && badge('refresh due', 'warn')], ...common, Version: key => key.version,
-    }, 'No shared keys yet. ‘vaultgrid hsm keygen’ asks for one.')),
+    }, 'No shared keys yet. ‘vaultgrid key create --custody shared’ asks for one.')),
   ];
 }
 

@@ -1,0 +1,46 @@
+using System.CommandLine;
+using VaultGrid.Cli.Ca;
+using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Trusts;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Domains;
+
+/// <summary>Has an HSM make a Domain. The caller's certificate must claim <c>create</c> for its id.</summary>
+internal sealed class DomainCreation
+{
+    private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the chain of Trusts that it stands under");
+    private readonly Option<string> _kind = new Option<string>("--kind")
+    {
+        Description = $"What its master key is: {string.Join(", ", MasterKeyKinds.Names)}",
+        DefaultValueFactory = _ => "aes-256",
+    }.Among([.. MasterKeyKinds.Names]);
+
+    private readonly Option<string?> _owner = new("--owner")
+    {
+        Description = "The operator whose signing key it will be: a number or an identity",
+        HelpName = "N|URI",
+    };
+
+    public DomainCreation() => _chain.Required = true;
+
+    public IEnumerable<Option> Options => [_chain, _kind, _owner];
+
+    public async Task<Report> RunAsync(Invocation run, string text, string? file)
+    {
+        if (!DomainId.TryParse(text, out var id))
+            throw CommandEndedException.Usage(
+                $"'{text}' is not a Domain's id: expected a lower-case UUID",
+                "Domains have no names: 'vaultgrid domain new-id' draws an id, which your certificate must claim"
+            );
+        if (file is not null)
+            _ = OutputFiles.Check(file);
+        _ = MasterKeyKinds.TryParse(run.Get(_kind), out var kind);
+        var owner = OperatorName.Uri(run.Get(_owner)) ?? "";
+        var domain = await run.Domains.CreateAsync(id, kind, owner, run.Get(_chain)!.Value, run.Cancellation).OrEnd();
+        if (file is null)
+            return DomainText.Report(domain, $"made Domain {id}");
+        DomainInput.Write(file, domain);
+        return DomainText.Report(domain, $"made Domain {id}, wrote {file}");
+    }
+}

@@ -1,0 +1,48 @@
+using System.CommandLine;
+using VaultGrid.Cli.Keys;
+using VaultGrid.Cli.Requests;
+
+namespace VaultGrid.Cli.Hsm;
+
+/// <summary>Writes the request for a key that nodes generate together.</summary>
+internal sealed class SharedKeyCreation
+{
+    private readonly Option<string?> _scheme = SchemeOption.Option(required: true);
+    private readonly HolderOptions _holders = new();
+
+    public SharedKeyCreation(bool needsScheme)
+    {
+        _scheme.Required = needsScheme;
+        if (!needsScheme)
+            _scheme.Description += " [default: the one that signs with --algorithm, else taproot]";
+    }
+
+    public IEnumerable<Option> Options => _holders.All.Prepend(_scheme);
+
+    public async Task<Report> RunAsync(Invocation run, KeyId name, NewKeyOptions options)
+    {
+        var algorithms = options.Policy.GivenAlgorithms(run);
+        var kind = SchemeOption.Read(run.Get(_scheme))
+            ?? Enum.GetValues<KeyKind>().FirstOrDefault(each => each.Algorithm() is { } raw && algorithms.Contains(raw), KeyKind.Taproot);
+        var holders = _holders.Read(run);
+        var policy = options.Policy.First(run, name, kind, "m");
+        var (cluster, clusters) = HolderOptions.Scope(holders.Clusters);
+        var terms = await options.Request.ReadAsync(run);
+        var request = new GenerateKeyRequest
+        {
+            Id = terms.Id,
+            Cluster = cluster,
+            Clusters = clusters,
+            Policy = await AdminsInForce.HashAsync(run, options.Admins, cluster),
+            Revocations = terms.Revocations,
+            Expires = terms.Expires,
+            Purpose = terms.Purpose,
+            KeyId = policy.KeyId,
+            Kind = kind,
+            Holders = holders,
+            FirstPolicy = policy.Hash(),
+        };
+        await FreeName.CheckAsync(run, policy.KeyId, holders.Nodes);
+        return options.Request.Write(run, request, policy.ToUtf8());
+    }
+}

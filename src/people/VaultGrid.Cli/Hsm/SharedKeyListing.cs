@@ -1,0 +1,73 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Hsm;
+
+/// <summary>A page of shared keys, or all that the caller may use by its own calls.</summary>
+internal sealed class SharedKeyListing(PageOptions paging)
+{
+    public Option<bool> Mine { get; } =
+        new("--mine") { Description = "Only keys whose policy lets your certificate use them without approvals, with what it may do" };
+
+    public static Report Table(Page<SharedKeyStatus> page) =>
+        new Report(new JsonObject { ["keys"] = new JsonArray([.. page.Items.Select(HsmText.Json)]), ["next"] = page.Next }).Table(
+            ["key", "scheme", "state", "shared by", "version", "hash"],
+            page.Items.Select(key =>
+                new[]
+                {
+                    key.KeyId.ToString(),
+                    SchemeOption.NameOf(key.Kind),
+                    key.State,
+                    $"({key.Holders.Count}, {key.Faulty})",
+                    key.Version.ToString(CultureInfo.InvariantCulture),
+                    key.Key.ToString(),
+                }
+            )
+        );
+
+    public SharedKeyQuery Query(Invocation run) => new() { Limit = paging.ReadLimit(run), After = run.Get(paging.After) };
+
+    /// <summary>The listing; with a cluster, only the keys that have a holder there.</summary>
+    public async Task<Outcome<Report>> ReadAsync(Invocation run, ClusterId? cluster)
+    {
+        if (run.Get(Mine))
+            return await MineAsync(run, cluster);
+        var listed = await run.Grid.SharedKeys.ListAsync(Query(run), run.Cancellation);
+        return listed.Then<Report>(page => Table(page with { Items = [.. page.Items.Where(key => IsIn(key, cluster))] }));
+    }
+
+    private static bool IsIn(SharedKeyStatus key, ClusterId? cluster) =>
+        cluster is null || key.Holders.Any(holder => holder.Node.Cluster == cluster);
+
+    private async Task<Report> MineAsync(Invocation run, ClusterId? cluster)
+    {
+        if (paging.All.Any(run.IsGiven))
+            throw CommandEndedException.Usage("--mine lists all of your keys: it takes no --limit or --after");
+        var own = KeyGrant.For(run.Identity.Certificate, KeyOperations.None);
+        var mine = new List<(SharedKeyStatus Key, string May)>();
+        string? after = null;
+        do
+        {
+            var page = await run
+                .Grid.SharedKeys.ListAsync(new SharedKeyQuery { Limit = PageQuery.LimitMax, After = after }, run.Cancellation)
+                .OrEnd();
+            mine.AddRange(
+                from key in page.Items
+                where key.State == "in-use" && IsIn(key, cluster)
+                from grant in KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd("the grid's copy of the policy").Permissions
+                where grant.Identity == own.Identity && grant.Key == own.Key
+                select (key, grant.Operations.Name())
+            );
+            after = page.Next;
+        } while (after is not null);
+
+        return new Report(
+            new JsonObject { ["keys"] = new JsonArray([.. mine.Select(each => HsmText.Json(each.Key))]), ["next"] = null }
+        ).Table(
+            ["key", "scheme", "you may", "hash"],
+            mine.Select(each => new[] { each.Key.KeyId.ToString(), SchemeOption.NameOf(each.Key.Kind), each.May, each.Key.Key.ToString() })
+        );
+    }
+}

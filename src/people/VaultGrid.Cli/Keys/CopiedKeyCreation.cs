@@ -1,0 +1,42 @@
+using System.CommandLine;
+using VaultGrid.Cli.Requests;
+
+namespace VaultGrid.Cli.Keys;
+
+/// <summary>Writes the request for a key that one node makes, and copies to the others of its cluster.</summary>
+internal sealed class CopiedKeyCreation
+{
+    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+    private readonly Option<uint> _node = new("--node")
+    {
+        Description = "Number of the node that makes it",
+        HelpName = "N",
+        DefaultValueFactory = _ => 1,
+    };
+
+    public IEnumerable<Option> Options => [_cluster, _node];
+
+    public async Task<Report> RunAsync(Invocation run, KeyId name, NewKeyOptions options)
+    {
+        var cluster = run.Get(_cluster);
+        if (run.Get(_node) == 0)
+            throw CommandEndedException.Usage("--node is a node's number, from 1");
+        var policy = options.Policy.First(run, name, KeyKind.Bip32, PolicyInputs.EthereumPaths);
+        var terms = await options.Request.ReadAsync(run);
+        var request = new CreateKeyRequest
+        {
+            Id = terms.Id,
+            Cluster = cluster,
+            Policy = await AdminsInForce.HashAsync(run, options.Admins, cluster),
+            Revocations = terms.Revocations,
+            Expires = terms.Expires,
+            Purpose = terms.Purpose,
+            KeyId = policy.KeyId,
+            Kind = KeyKind.Bip32,
+            Node = run.Get(_node),
+            FirstPolicy = policy.Hash(),
+        };
+        await FreeName.CheckAsync(run, policy.KeyId, [new NodeId(cluster, request.Node)]);
+        return options.Request.Write(run, request, policy.ToUtf8());
+    }
+}

@@ -1,0 +1,63 @@
+using System.CommandLine;
+using VaultGrid.Cli.Domains;
+using VaultGrid.Cli.Hsm;
+using VaultGrid.Cli.Requests;
+using VaultGrid.Cli.Threshold;
+
+namespace VaultGrid.Cli.Keys;
+
+/// <summary>Writes the request for a new key and, beside it, its first policy; or has a Domain made, which takes no request.</summary>
+internal sealed class KeyCreateCommand : KeyVerb
+{
+    private readonly Argument<string> _key = new("KEY") { Description = "Name of the key; for a Domain its id, from 'domain new-id'" };
+    private readonly Option<string?> _custody = CustodyOption(
+        "Who holds it: every node of a cluster a copy, clusters a dealer's shares, nodes the shares that they generate, "
+            + "or the HSMs of a Trust a Domain [default: copied]"
+    );
+    private readonly NewKeyOptions _new = new(new PolicyOptions(isFirst: true), AdminsInForce.Option(), new RequestOptions());
+    private readonly CopiedKeyCreation _copied = new();
+    private readonly DealtKeyCreation _dealt = new();
+    private readonly SharedKeyCreation _shared;
+    private readonly DomainCreation _domain = new();
+
+    public KeyCreateCommand(string name, string example, KeyCustody? only = null)
+        : base(name, "Write the request for a new key and its first policy, or have a Domain made", example, only)
+    {
+        var (policy, admins, request) = _new;
+        _shared = new SharedKeyCreation(needsScheme: only is not null);
+        Arguments.Add(_key);
+        if (only is null)
+            Options.Add(_custody);
+        Offer([KeyCustody.Copied], _copied.Options);
+        Offer([KeyCustody.Shared], [.. _shared.Options, policy.Refresh]);
+        Offer([KeyCustody.Dealt], _dealt.Options);
+        Offer([KeyCustody.Domain], _domain.Options);
+        Offer(ForPolicies, [.. policy.Common, request.Purpose, request.Expires]);
+        Offer(ForClusters, [policy.Rules]);
+
+        // The dealer has no grid to ask.
+        (admins.Required, request.Authorities.Required) = (true, true);
+        Offer(ForPolicies, [admins, request.Authorities], needs: [KeyCustody.Dealt]);
+        request.Out.Description = "Where the request goes, with its document beside it; for a Domain, where its document goes";
+        Offer(ForAll, [request.Out], needs: ForPolicies);
+    }
+
+    protected override Task<Report> RunAsync(Invocation run)
+    {
+        var (custody, key) = (Only ?? ReadCustody(run, _custody) ?? KeyCustody.Copied, PastedText.Trim(run.Get(_key)));
+        CheckOptions(run, custody);
+        return custody switch
+        {
+            KeyCustody.Dealt => _dealt.RunAsync(run, Inputs.KeyName(key), _new),
+            KeyCustody.Shared => _shared.RunAsync(run, Inputs.KeyName(key), _new),
+            KeyCustody.Domain => _domain.RunAsync(run, key, run.Get(_new.Request.Out)),
+            _ => _copied.RunAsync(run, Inputs.KeyName(key), _new),
+        };
+    }
+}
+
+/// <summary>The options that requests for a new key of any custody have.</summary>
+/// <param name="Policy">The key's first policy.</param>
+/// <param name="Admins">The administrators' policy in force, which approves the request.</param>
+/// <param name="Request">The request's terms and file.</param>
+internal sealed record NewKeyOptions(PolicyOptions Policy, Option<string?> Admins, RequestOptions Request);

@@ -1,0 +1,68 @@
+using System.CommandLine;
+using VaultGrid.Cli.Domains;
+using VaultGrid.Cli.Hsm;
+using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Keys;
+
+/// <summary>Writes the request to destroy a key, which its clusters' administrators approve; or retires a Domain.</summary>
+internal sealed class KeyDeleteCommand : KeyVerb
+{
+    private readonly KeyInput _key;
+    private readonly Option<string?> _admins = AdminsInForce.Option();
+    private readonly KeyInForce _inForce = new();
+    private readonly RequestOptions _request = new();
+
+    public KeyDeleteCommand(string name, string example, KeyCustody? only = null)
+        : base(name, "Write the request to destroy a key on all its nodes, for good. A Domain is retired at once", example, only)
+    {
+        _key = new KeyInput(only);
+        _key.AddTo(this);
+        Offer(ForClusters, _inForce.All);
+        Offer(ForPolicies, _request.All.Prepend(_admins));
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var located = await _key.LocateForRequestAsync(run);
+        CheckOptions(run, located.Custody);
+        if (located.Custody == KeyCustody.Domain)
+            return await RetireAsync(run);
+
+        var key = located.Shared is { } shared ? TermsOf(shared) : await _inForce.ReadAsync(run, located.Cluster, located.Name);
+        var terms = await _request.ReadAsync(run);
+        var request = new DeleteKeyRequest
+        {
+            Id = terms.Id,
+            Cluster = key.Clusters?.All[0] ?? located.Cluster,
+            Clusters = key.Clusters,
+            Policy = await AdminsInForce.HashAsync(run, _admins, [.. (key.Clusters?.All ?? []).Prepend(located.Cluster).Distinct()]),
+            Revocations = terms.Revocations,
+            Expires = terms.Expires,
+            Purpose = terms.Purpose,
+            Key = key.Key,
+            Replaces = key.Policy.Hash(),
+        };
+        return _request.Write(run, request, document: null);
+    }
+
+    // As the grid reports it: too few holders may be left to vouch for a key that is to go.
+    private static KeyTerms TermsOf(SharedKeyStatus key) =>
+        new(
+            key.Key,
+            KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd("the grid's copy of the policy"),
+            HolderOptions.Scope(key.Holders.Select(holder => holder.Node.Cluster)).Several
+        );
+
+    private async Task<Report> RetireAsync(Invocation run)
+    {
+        var domain = await _key.ReadDomainAsync(run);
+        var status = await run.Domains.RetireAsync(domain, run.Cancellation).OrEnd();
+        return new Report(DomainText.Json(status))
+            .Line($"the grid serves Domain {status.Domain} no more")
+            .Line(
+                "whoever kept its document can still store it in another grid with the same HSMs: those stop with the chain's next Trust"
+            );
+    }
+}

@@ -1,0 +1,112 @@
+using System.CommandLine;
+using VaultGrid.Cli.Domains;
+using VaultGrid.Cli.Hsm;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Keys;
+
+/// <summary>An existing key on the command line, of any custody or, for a spelling of earlier versions, of one.</summary>
+internal sealed class KeyInput(KeyCustody? only = null)
+{
+    private readonly SharedKeyInput _shared = new();
+    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+
+    private Argument<string> Key => _shared.Key;
+
+    public void AddTo(Command command)
+    {
+        command.Arguments.Add(Key);
+        if (only == KeyCustody.Shared)
+        {
+            command.Options.Add(_shared.Scheme);
+        }
+        else if (only == KeyCustody.Domain)
+        {
+            Key.Description = DomainInput.Description;
+        }
+        else
+        {
+            Key.Description = "The key: NAME, CLUSTER/NAME, the hash of a shared key, or the id or file of a Domain";
+            (_cluster.Required, _cluster.Description) = (false, "The key's cluster; the same as CLUSTER/NAME");
+            command.Options.Add(_cluster);
+        }
+    }
+
+    public bool HasClusterOption(Invocation run) => run.IsGiven(_cluster);
+
+    /// <summary>The key's reference; null for the file of a Domain.</summary>
+    public KeyReference? Reference(Invocation run)
+    {
+        var text = PastedText.Trim(run.Get(Key));
+        if (HasClusterOption(run))
+            return new KeyReference.Named(Inputs.KeyName(text), run.Get(_cluster));
+        if (!KeyReference.Parse(text).Is(out var reference, out var refusal))
+            return File.Exists(run.Get(Key)) ? null : throw CommandEndedException.Usage($"{refusal.Detail}, or its file");
+        return reference is KeyReference.Isolated
+            ? throw CommandEndedException.Usage($"no grid knows '{text}'", "'vaultgrid device' uses keys on isolated nodes")
+            : reference;
+    }
+
+    public Task<Domain> ReadDomainAsync(Invocation run) => DomainInput.ReadAsync(run, PastedText.Trim(run.Get(Key)));
+
+    /// <summary>Finds the key as the grid reports it. Nothing is verified, so that a key whose holders are down is found too.</summary>
+    public async Task<LocatedKey> LocateAsync(Invocation run)
+    {
+        if (only == KeyCustody.Shared)
+            return LocatedKey.Of(await _shared.ReadAsync(run));
+        return (only == KeyCustody.Domain ? null : Reference(run)) switch
+        {
+            KeyReference.Named named => await FindAsync(run, named),
+            KeyReference.Shared shared => LocatedKey.Of(await run.Grid.SharedKeys.GetAsync(shared.Hash, run.Cancellation).OrEnd()),
+            _ => new LocatedKey(KeyCustody.Domain),
+        };
+    }
+
+    /// <summary>The same for a command that writes a request, and may have no grid: a name with its cluster isn't looked up here.</summary>
+    public async Task<LocatedKey> LocateForRequestAsync(Invocation run) =>
+        only is null && Reference(run) is KeyReference.Named { Cluster: { } cluster } named
+            ? new LocatedKey(KeyCustody.Copied, cluster, named.Name)
+            : await LocateAsync(run);
+
+    private static async Task<LocatedKey> FindAsync(Invocation run, KeyReference.Named named)
+    {
+        var opened = await KeyDirectory.ForOwnCalls(run.Grid, run.Identity, run.Time).OpenAsync(named, run.Cancellation);
+        var found = new List<(LocatedKey Key, KeyReference Reference)>();
+        if (opened.Refusal?.Code != RefusalCode.KeyUnknown)
+        {
+            var key = opened.OrEnd().Description;
+            found.Add((new LocatedKey(key.Custody, ((KeyReference.Named)key.Reference).Cluster!.Value, named.Name), key.Reference));
+            if (named.Cluster is not null)
+                return found[0].Key;
+        }
+
+        var shared = await run.Grid.SharedKeys.ListAsync(new SharedKeyQuery { Name = named.Name }, run.Cancellation);
+        if (shared.Refusal?.Code != RefusalCode.CallerRefused)
+            found.AddRange(
+                from key in shared.OrEnd().Items
+                where key.State == "in-use" && (named.Cluster is null || key.Holders.Any(holder => holder.Node.Cluster == named.Cluster))
+                select (LocatedKey.Of(key), (KeyReference)new KeyReference.Shared(key.Key))
+            );
+        return found switch
+        {
+            [var one] => one.Key,
+            [] => throw CommandEndedException.Refused(opened.Refusal!),
+            _ => throw CommandEndedException.Refused(
+                new Refusal(
+                    RefusalCode.InputMalformed,
+                    $"several keys are named '{named}': give one of {string.Join(", ", found.Select(each => each.Reference))}"
+                )
+            ),
+        };
+    }
+}
+
+/// <summary>The custody of a key, and where to ask about it.</summary>
+/// <param name="Custody">Its custody.</param>
+/// <param name="Cluster">A cluster that holds it; unset for a Domain.</param>
+/// <param name="Name">Its name; unset for a Domain.</param>
+/// <param name="Shared">The grid's report of a shared key; null for others.</param>
+internal sealed record LocatedKey(KeyCustody Custody, ClusterId Cluster = default, KeyId Name = default, SharedKeyStatus? Shared = null)
+{
+    public static LocatedKey Of(SharedKeyStatus key) => new(KeyCustody.Shared, key.Holders[0].Node.Cluster, key.KeyId, key);
+}

@@ -1,0 +1,104 @@
+using System.CommandLine;
+using VaultGrid.Cli.Policies;
+using VaultGrid.Cli.Requests;
+
+namespace VaultGrid.Cli.Keys;
+
+/// <summary>Writes the request to replace a key's policy and, beside it, the next policy. The quorum in force approves it.</summary>
+internal sealed class KeyPolicyCommand : KeyVerb
+{
+    private readonly KeyInput _key;
+    private readonly PolicyOptions _policy = new(isFirst: false);
+    private readonly Option<bool> _noRules = new("--no-rules") { Description = "The key signs whatever its quorum approves" };
+    private readonly Option<bool> _nobody = new("--permit-nobody")
+    {
+        Description = "No client may use the key without approvals from now on",
+    };
+    private readonly Option<bool> _never = new("--refresh-never")
+    {
+        Description = "Shares are refreshed only when administrators approve it",
+    };
+    private readonly KeyInForce _inForce = new();
+    private readonly RequestOptions _request = new();
+
+    public KeyPolicyCommand(string name, string example, KeyCustody? only = null)
+        : base(name, "Write the request to change a key's policy; what isn't given stays", example, only)
+    {
+        _key = new KeyInput(only);
+        _key.AddTo(this);
+        Offer(ForPolicies, [.. _policy.Common, _nobody]);
+        Offer(ForClusters, [_policy.Rules, _noRules]);
+        Offer([KeyCustody.Shared], [_policy.Refresh, _never]);
+        Offer(ForPolicies, [.. _inForce.All, .. _request.All]);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        CheckEither(run, _policy.Rules, _noRules);
+        CheckEither(run, _policy.Clients, _nobody);
+        CheckEither(run, _policy.Refresh, _never);
+        var located = await _key.LocateForRequestAsync(run);
+        if (located.Custody == KeyCustody.Domain)
+            throw new CommandEndedException(
+                ExitCode.Refused,
+                RefusalCode.InputUnsupported.Name(),
+                "a Domain has no policy: the claims in clients' certificates say who may use it",
+                "grant one with 'vaultgrid ca issue DIR client NAME --claim ID=sign', and withdraw it with 'vaultgrid ca revoke'"
+            );
+        var key =
+            located.Shared is { } shared && !_inForce.All.Any(run.IsGiven)
+                ? KeyTerms.Of(await NamedKey.VerifyAsync(run, shared))
+                : await _inForce.ReadAsync(run, located.Cluster, located.Name);
+        CheckOptions(run, key.Kind.Custody());
+
+        var next = PolicyInputs.Checked(_policy.Over(run, Unchanged(run, key), key.Kind));
+        _ = next.CheckFollows(key.Policy).OrEnd();
+        NewRules.Check(run, next, run.Get(_policy.Rules), key.Policy);
+        NoteLost(run, key.Policy, next);
+        return await _request.WriteChangeAsync(run, located.Cluster, key, next);
+    }
+
+    private static void CheckEither(Invocation run, Option setting, Option<bool> clearing)
+    {
+        if (run.IsGiven(setting) && run.Get(clearing))
+            throw CommandEndedException.Usage($"give {setting.Name} or {clearing.Name}, not both");
+    }
+
+    // The next policy before the options that set something.
+    private KeyPolicy Unchanged(Invocation run, KeyTerms key)
+    {
+        var before = key.Policy;
+        var next = before with
+        {
+            Number = before.Number + 1,
+            Predecessor = before.Hash(),
+            Permissions = run.Get(_nobody) || run.Get(_noRules) ? [] : before.Permissions,
+            Rules = run.Get(_noRules) ? null : before.Rules,
+            Refresh = run.Get(_never) ? null : before.Refresh,
+        };
+
+        // Up to 0.2.0 these three options were required and meant a whole policy. Scripts that rely on that must not keep more.
+        var isWhole = _key.HasClusterOption(run) && _policy.NamesApprovers(run) && !key.Kind.IsShared();
+        return isWhole
+            ? next with
+            {
+                Algorithms = [SigningAlgorithm.EthereumTransaction],
+                Paths = PolicyInputs.ReadPaths([PolicyInputs.EthereumPaths]),
+            }
+            : next;
+    }
+
+    // A policy is replaced as a whole: who only wanted to add an account would lock all others.
+    private static void NoteLost(Invocation run, KeyPolicy inForce, KeyPolicy next)
+    {
+        string[] lost =
+        [
+            .. inForce.Algorithms.Where(algorithm => !next.Allows(algorithm)).Select(algorithm => algorithm.Name()),
+            .. inForce.Paths.Except(next.Paths).Select(path => path.ToString()),
+        ];
+        if (lost.Length > 0)
+            run.Screen.Progress(
+                $"note: the policy in force allows more, which this one doesn't list: {string.Join(", ", lost)}; coins there stay until a policy allows it again"
+            );
+    }
+}

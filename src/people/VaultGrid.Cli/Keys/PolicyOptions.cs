@@ -1,0 +1,96 @@
+using System.Collections.Immutable;
+using System.CommandLine;
+using VaultGrid.Cli.Hsm;
+using VaultGrid.Cli.Policies;
+
+namespace VaultGrid.Cli.Keys;
+
+/// <summary>The options that write a key's first policy, or change the one in force.</summary>
+internal sealed class PolicyOptions
+{
+    private const string Kept = "as before; but Ethereum's for a copied or dealt key if --cluster, --quorum and --admin are all given";
+
+    private readonly Option<int> _quorum = PolicyInputs.Quorum();
+    private readonly Option<string[]> _admins = PolicyInputs.Admins();
+    private readonly Option<string[]> _clients = PermitOption.Option();
+    private readonly Option<string[]> _algorithms;
+    private readonly Option<string[]> _paths;
+
+    public PolicyOptions(bool isFirst)
+    {
+        string Default(string first) => $"[default: {(isFirst ? first : Kept)}]";
+        (_quorum.Required, _admins.Required) = (isFirst, isFirst);
+        _algorithms = new("--algorithm")
+        {
+            Description =
+                $"What the key may sign: {string.Join(", ", PolicyInputs.AlgorithmNames)}; raw digests are ecdsa-secp256k1 and taproot; "
+                + $"may be given again {Default("ethereum-transaction; for a shared key what its scheme signs")}",
+            HelpName = "ALGORITHM",
+            DefaultValueFactory = _ => [],
+        };
+        _paths = new("--allow-path")
+        {
+            Description =
+                "Where the key may sign, * for any index; only a copied key has hardened steps; may be given again "
+                + Default($"{PolicyInputs.EthereumPaths}; dealt m/44/60/*/0/*; shared m"),
+            HelpName = "PATTERN",
+            DefaultValueFactory = _ => [],
+        };
+        Refresh = Inputs.Span(
+            "--refresh",
+            $"How old shares may get before their holders refresh them by themselves [default: {(isFirst ? "never" : "as before")}]"
+        );
+    }
+
+    public Option<string?> Rules { get; } = PolicyInputs.Rules();
+
+    public Option<TimeSpan?> Refresh { get; }
+
+    public Option Clients => _clients;
+
+    /// <summary>Those that every key with a policy takes.</summary>
+    public IEnumerable<Option> Common => [_quorum, _admins, _algorithms, _paths, _clients];
+
+    public ImmutableArray<SigningAlgorithm> GivenAlgorithms(Invocation run) => PolicyInputs.ReadAlgorithms(run.Get(_algorithms));
+
+    public bool NamesApprovers(Invocation run) => run.IsGiven(_quorum) && run.IsGiven(_admins);
+
+    /// <summary>A key's first policy, checked.</summary>
+    public KeyPolicy First(Invocation run, KeyId name, KeyKind kind, params string[] defaultPaths)
+    {
+        var defaults = new KeyPolicy
+        {
+            KeyId = name,
+            Number = 1,
+            Predecessor = null,
+            Quorum = 0,
+            Admins = [],
+            Algorithms = [kind.Algorithm() ?? SigningAlgorithm.EthereumTransaction],
+            Paths = PolicyInputs.ReadPaths(defaultPaths),
+        };
+        var given = Over(run, defaults, kind);
+        var policy = PolicyInputs.Checked(kind.Algorithms().IsEmpty ? given with { Algorithms = [], Paths = [] } : given);
+        NewRules.Check(run, policy, run.Get(Rules));
+        return policy;
+    }
+
+    /// <summary>A policy with what the options give in the place of its own.</summary>
+    public KeyPolicy Over(Invocation run, KeyPolicy policy, KeyKind kind)
+    {
+        var algorithms = GivenAlgorithms(run);
+        if (kind.IsShared() && algorithms.Except(kind.Algorithms()).ToList() is [var foreign, ..])
+            throw CommandEndedException.Usage($"a key of kind {kind.Name()} doesn't sign with {foreign.Name()}");
+        var admins = run.IsGiven(_admins) ? PolicyInputs.ReadAdmins(run.Get(_admins)) : policy.Admins;
+        return policy with
+        {
+            Quorum = run.IsGiven(_quorum) ? run.Get(_quorum) : policy.Quorum,
+            Admins = admins,
+            Passkeys = PolicyInputs.KeptPasskeys(policy, admins),
+            Algorithms = algorithms.IsEmpty ? policy.Algorithms : algorithms,
+            Paths = run.IsGiven(_paths) ? PolicyInputs.ReadPaths(run.Get(_paths)) : policy.Paths,
+            Permissions = run.IsGiven(_clients) ? PermitOption.Read(run.Get(_clients), kind) : policy.Permissions,
+            Rules = run.Get(Rules) is { } file ? RuleFile.Read(file) : policy.Rules,
+            Refresh = run.Get(Refresh) ?? policy.Refresh,
+        };
+    }
+}

@@ -1,0 +1,86 @@
+using System.CommandLine;
+using VaultGrid.Cli.Ca;
+using VaultGrid.Cli.Hsm;
+using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Keys;
+
+/// <summary>The data to sign on the command line: a message, a digest, an Ethereum transaction or a PSBT.</summary>
+internal sealed class SignInputOptions
+{
+    private readonly MessageInput _message = new();
+    private readonly Option<Hash256?> _digest = Inputs.Hash("--digest", "A digest for ECDSA or RSA; of a message they sign the SHA-256");
+    private readonly Option<string?> _transaction = new("--transaction")
+    {
+        Description = "An Ethereum transaction, as JSON or hex",
+        HelpName = "FILE",
+    };
+    private readonly Option<string?> _psbt = new("--psbt") { Description = "A PSBT; --path is that of its account", HelpName = "FILE" };
+    private readonly Option<string?> _algorithm = new Option<string?>("--algorithm")
+    {
+        Description = "How it is signed [default: the one of the key's algorithms that fits]",
+    }.Among([.. KeyAlgorithm.All.Select(algorithm => algorithm.Name)]);
+    private readonly Option<DerivationPath?> _path = Inputs.Path("Path of the account that signs [default: m, the key itself]");
+    private readonly Option<string?> _tweak = TweakOption.Option();
+
+    public IEnumerable<Option> All => [.. Sources, _algorithm, _path, _tweak];
+
+    private IEnumerable<Option> Sources => [.. _message.All, _digest, _transaction, _psbt];
+
+    public void Check(Invocation run)
+    {
+        if (Sources.Count(run.IsGiven) != 1)
+            throw CommandEndedException.Usage(
+                $"give exactly one of {string.Join(", ", Sources.Select(option => option.Name))}, or --resume"
+            );
+    }
+
+    public SignInput Read(Invocation run, KeyDescription key)
+    {
+        var algorithm = KeyAlgorithm.TryParse(run.Get(_algorithm), out var named) ? named : Choose(run, key);
+        if (!Fits(run, algorithm))
+            throw CommandEndedException.Usage($"{algorithm} doesn't sign what {Sources.First(run.IsGiven).Name} gives");
+        return new SignInput(algorithm, Data(run, algorithm))
+        {
+            Path = run.Get(_path) ?? DerivationPath.Master,
+            Tweak = TweakOption.Read(run.Get(_tweak), algorithm.InPolicies),
+        };
+    }
+
+    private bool Fits(Invocation run, KeyAlgorithm algorithm) =>
+        algorithm.InPolicies switch
+        {
+            SigningAlgorithm.EthereumTransaction => run.IsGiven(_transaction),
+            SigningAlgorithm.BitcoinTransaction => run.IsGiven(_psbt),
+            _ => _message.All.Any(run.IsGiven) || (algorithm.SignsDigest && run.IsGiven(_digest)),
+        };
+
+    private KeyAlgorithm Choose(Invocation run, KeyDescription key)
+    {
+        // A key's raw algorithm is its first. A copied or dealt key signs a message in ways that mean different things, so it must be told.
+        var fitting = key.Algorithms.Where(algorithm => Fits(run, algorithm)).ToList();
+        if (fitting.Count == 1 || (fitting.Count > 1 && key.Custody is KeyCustody.Shared or KeyCustody.Domain))
+            return fitting[0];
+        if (fitting.Count > 1)
+            throw CommandEndedException.Usage(
+                $"'{key.Name}' can sign this in several ways: give --algorithm {string.Join(" or ", fitting)}"
+            );
+        var signs = key.Algorithms.Count == 0 ? "nothing" : $"with {string.Join(", ", key.Algorithms)}";
+        throw CommandEndedException.Refused(
+            new Refusal(
+                RefusalCode.PolicyAlgorithm,
+                $"'{key.Name}' doesn't sign what {Sources.First(run.IsGiven).Name} gives: it signs {signs}"
+            )
+        );
+    }
+
+    private byte[] Data(Invocation run, KeyAlgorithm algorithm)
+    {
+        if (run.Get(_transaction) is { } transaction)
+            return TransactionFile.Read(transaction).Transaction.EncodeUnsigned();
+        if (run.Get(_psbt) is { } psbt)
+            return PsbtFile.Read(psbt).ToBytes();
+        return algorithm.SignsDigest ? (run.Get(_digest) ?? Hash256.Sha256(_message.ReadAny(run))).ToArray() : _message.ReadAny(run);
+    }
+}
