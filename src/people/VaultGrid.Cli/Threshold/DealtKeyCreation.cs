@@ -61,15 +61,14 @@ internal sealed class DealtKeyCreation
         var key = dealt.KeyIn(RequestDocument.Of(request));
         var json = report.Json.AsObject();
         json["key"] = key.ToString();
-        json["imported"] = _existing.Source(run) is not null;
+        var warning = _existing.Warning(run);
+        json["imported"] = warning is not null;
         json["limits"] = new JsonArray([.. ThreatModel.Lines.Select(line => (JsonNode)line)]);
         report.Field("key hash", key);
         foreach (var line in ThreatModel.Lines)
             report.Line(line);
-        if (_existing.Source(run) is { } imported)
-            report.Line(
-                $"{imported} still holds the whole key, and so does every copy of it: destroy them when all clusters have imported their parts"
-            );
+        if (warning is not null)
+            report.Line(warning);
         return report.Line(
             "next: 'vaultgrid threshold verify-manifest' and 'vaultgrid approve' by the administrators, then 'vaultgrid request execute'"
         );

@@ -38,8 +38,14 @@ internal sealed class KeyToImport
 
     public IEnumerable<Option> All => [_key, _mnemonic, _account, _passphrase, _chainCode];
 
-    /// <summary>Where the whole key remains after the deal, for a warning; null where none is imported.</summary>
-    public string? Source(Invocation run) => run.Get(_mnemonic) is Terminal ? "the mnemonic" : run.Get(_mnemonic) ?? run.Get(_key);
+    /// <summary>Says where the whole key remains after the deal, and what to do about it; null where none is imported.</summary>
+    public string? Warning(Invocation run) =>
+        run.Get(_mnemonic) is { } mnemonic
+            ? $"{NameOf(mnemonic)} still holds the whole key, and the wallet's other accounts, which were NOT imported: "
+                + "move their funds before you destroy every copy of the words, once all clusters have imported their parts"
+        : run.Get(_key) is { } file
+            ? $"{file} still holds the whole key, and so does every copy of it: destroy them when all clusters have imported their parts"
+        : null;
 
     /// <summary>Where the key may sign unless the command says otherwise.</summary>
     public string[] DefaultPaths(Invocation run) =>
@@ -88,8 +94,10 @@ internal sealed class KeyToImport
             run.Get(_passphrase) is { } file ? PassphraseSource.Read(file, "the mnemonic")
             : path is Terminal ? PassphraseSource.Prompt("its passphrase (empty for none): ")
             : null;
-        return ExistingWallet.Account(words, passphrase, run.Get(_account) ?? FirstEthereumAccount).OrEnd(Source(run)!);
+        return ExistingWallet.Account(words, passphrase, run.Get(_account) ?? FirstEthereumAccount).OrEnd(NameOf(path));
     }
+
+    private static string NameOf(string mnemonic) => mnemonic is Terminal ? "the mnemonic" : mnemonic;
 
     private static SecretBytes? AskForWords() =>
         Console.IsInputRedirected
