@@ -15,6 +15,7 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
 
     private readonly ISessionFlow _flow = group.Flow;
     private readonly PacketRouter _router = new(group.Flow, signers.Length);
+    private readonly IEnclavePort[] _enclaves = [.. signers.Select(group.Reach)];
     private readonly List<SessionStepEntry> _steps = [];
     private readonly List<SessionMishap> _failures = [];
     private Hash256 _id;
@@ -40,10 +41,12 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
     public IReadOnlyList<SessionPacket> Published => _router.Published;
 
     /// <summary>The packets that the signature is made of.</summary>
-    public IReadOnlyList<SessionPacket> Results => [.. Published.Where(packet => !_flow.IsBroadcast(packet.Round))];
+    public IReadOnlyList<SessionPacket> Results => [.. Published.Where(IsResult)];
 
     /// <summary>All signers of a round are heard before any is judged, so there may be several; in the signers' order.</summary>
-    public ImmutableArray<SessionMishap> Failures => [.. _failures.OrderBy(failure => signers.IndexOf(failure.Node))];
+    public ImmutableArray<SessionMishap> Failures => HasFailed ? [.. _failures.OrderBy(failure => signers.IndexOf(failure.Node))] : [];
+
+    public bool HasFailed => _failures.Count > 0;
 
     /// <summary>Runs the whole protocol.</summary>
     public async Task SignAsync(SigningJob job, CancellationToken deadline)
@@ -61,7 +64,7 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
         (_deadline, _isPreparing) = (deadline, true);
         if (await PlanAsync(SessionPurpose.Presign, default) is { } plan)
             await OpenAsync(new OpenSessionCall(plan, default, []));
-        return _failures.Count == 0
+        return !HasFailed
             ? new Presignature(Plan!, signers, [.. _steps], [.. Published.Where(packet => _flow.IsBroadcast(packet.Round))])
             : null;
     }
@@ -109,16 +112,16 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
     {
         _id = new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length));
         var keys = await Task.WhenAll(signers.Select(SessionKeyAsync));
-        if (_failures.Count > 0)
+        if (HasFailed)
             return null;
         var key = group.Key;
         return Plan = new SessionPlan(_flow.Protocol, _flow.Version, _id, key.Hash, key.ShareVersion, purpose, subject, keys!);
     }
 
-    private async Task<SignedStatement?> SessionKeyAsync(NodeId node)
+    private async Task<SignedStatement?> SessionKeyAsync(NodeId node, int place)
     {
         Awaited.Add(node);
-        var outcome = await coordination.SessionKeys.GetAsync(node, group.Reach(node), _deadline);
+        var outcome = await coordination.SessionKeys.GetAsync(node, _enclaves[place], _deadline);
         Awaited.Remove(node);
         if (!outcome.Is(out var statement, out var refusal))
             Fail(Opening, node, refusal);
@@ -135,13 +138,13 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
     private Task AdvanceAsync()
     {
         var steps = new List<Task>();
-        while (_failures.Count == 0 && _router.TryTakeStep(out var step))
+        while (!HasFailed && _router.TryTakeStep(out var step))
         {
             if (!_isPreparing || step.Round != _flow.RequestRound)
                 steps.Add(StepAsync(step));
         }
 
-        if (_failures.Count == 0)
+        if (!HasFailed)
             Meanwhile?.Invoke();
         return Task.WhenAll(steps);
     }
@@ -162,7 +165,7 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
         var (node, started) = (signers[place], coordination.Time.GetTimestamp());
         using var span = SessionInstruments.Round(_flow.Protocol, round, node);
         Awaited.Add(node);
-        var outcome = await group.Reach(node).AskAsync(call, _deadline);
+        var outcome = await _enclaves[place].AskAsync(call, _deadline);
         Awaited.Remove(node);
 
         var elapsed = coordination.Time.GetElapsedTime(started);
@@ -189,9 +192,11 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
                 ),
         ];
 
+    private bool IsResult(SessionPacket packet) => !_flow.IsBroadcast(packet.Round);
+
     private void RequireResult()
     {
-        if (_failures.Count > 0 || Results.Count > 0)
+        if (HasFailed || Published.Any(IsResult))
             return;
 
         // Where some have broadcast, the round waits for those that haven't.

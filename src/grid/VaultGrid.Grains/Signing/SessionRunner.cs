@@ -45,7 +45,8 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
         {
             foreach (var overtaken in _running)
                 overtaken.Drive.Abandon();
-            await either.CancelAsync();
+            if (_running.Count > 0)
+                await either.CancelAsync();
         }
     }
 
@@ -122,7 +123,7 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
     {
         await ended.Run;
         var drive = ended.Drive;
-        var signature = drive.Failures.IsEmpty ? await CombineAsync(drive, expected, deadline) : null;
+        var signature = drive.HasFailed ? null : await CombineAsync(drive, expected, deadline);
         if (signature is not null)
         {
             // Tries that began later have had less time: nobody in them is late.

@@ -12,10 +12,10 @@ internal sealed class TimedPort(IEnclavePort inner, NodeId node, TimeSpan timeou
     )
     {
         using var silent = new CancellationTokenSource(timeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(silent.Token, cancellationToken);
+        using var link = cancellationToken.UnsafeRegister(static source => ((CancellationTokenSource)source!).Cancel(), silent);
         try
         {
-            return await inner.CallAsync(kind, body, either.Token);
+            return await inner.CallAsync(kind, body, silent.Token);
         }
         catch (OperationCanceledException)
         {
