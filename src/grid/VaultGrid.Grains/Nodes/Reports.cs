@@ -1,34 +1,17 @@
+using Riok.Mapperly.Abstractions;
 using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Grains.Nodes;
 
 /// <summary>Writes an enclave's status as a report.</summary>
-internal static class Reports
+[Mapper(
+    RequiredMappingStrategy = RequiredMappingStrategy.Both,
+    EnabledConversions = MappingConversionType.ImplicitCast | MappingConversionType.Enumerable,
+    AutoUserMappings = false
+)]
+internal static partial class Reports
 {
-    public static NodeReport Of(NodeId node, EnclaveStatus status, DateTimeOffset now) =>
-        new()
-        {
-            Node = node,
-            Phase = NameOf(status.Phase),
-            LastSeen = now,
-            Adapter = status.Adapter,
-            SoftwareVersion = status.SoftwareVersion,
-            Certificate = status.Certificate,
-            DeviceKey = OrNull(status.DeviceKey),
-            StoreVersion = status.StoreVersion,
-            VersionedPart = OrNull(status.VersionedPart),
-            Admins = OrNull(status.Admins),
-            AdminsNumber = status.AdminsNumber,
-            Membership = OrNull(status.Membership),
-            MembershipNumber = status.MembershipNumber,
-            RevocationLists =
-            [
-                .. status.RevocationLists.Select(list => new RevocationListReport(list.Issuer, list.Number, list.NextUpdate)),
-            ],
-            Keys = [.. status.Keys.Select(Of)],
-            AlarmsHash = status.AlarmsHash,
-            Alarms = [.. status.Alarms.Select(alarm => new AlarmReport(alarm.Key, [.. alarm.Nodes], alarm.Count))],
-        };
+    public static NodeReport Of(NodeId node, EnclaveStatus status, DateTimeOffset now) => ToReport(status, node, lastSeen: now);
 
     /// <summary>A node that does not answer keeps what was known of it.</summary>
     public static NodeReport Detached(NodeId node, NodeReport? last) =>
@@ -37,8 +20,19 @@ internal static class Reports
             Phase = NodeReport.Detached,
         };
 
-    private static HeldKeyReport Of(HeldKey key) =>
-        new(key.KeyId, key.Key, key.Fingerprint, key.Policy, key.PolicyNumber) { Kind = key.Kind.Name() };
+    [MapProperty(nameof(EnclaveStatus.Phase), nameof(NodeReport.Phase), Use = nameof(NameOf))]
+    [MapProperty(nameof(EnclaveStatus.DeviceKey), nameof(NodeReport.DeviceKey), Use = nameof(OrNull))]
+    [MapProperty(nameof(EnclaveStatus.VersionedPart), nameof(NodeReport.VersionedPart), Use = nameof(OrNull))]
+    [MapProperty(nameof(EnclaveStatus.Admins), nameof(NodeReport.Admins), Use = nameof(OrNull))]
+    [MapProperty(nameof(EnclaveStatus.Membership), nameof(NodeReport.Membership), Use = nameof(OrNull))]
+    [MapperIgnoreSource(nameof(EnclaveStatus.Node)), MapperIgnoreSource(nameof(EnclaveStatus.Time))]
+    [MapperIgnoreSource(nameof(EnclaveStatus.Sessions))]
+    private static partial NodeReport ToReport(EnclaveStatus status, NodeId node, DateTimeOffset lastSeen);
+
+    [MapProperty(nameof(HeldKey.Kind), nameof(HeldKeyReport.Kind), Use = nameof(KindName))]
+    private static partial HeldKeyReport ToReport(HeldKey key);
+
+    private static string? KindName(KeyKind kind) => kind.Name();
 
     private static Hash256? OrNull(Hash256 hash) => hash == default ? null : hash;
 

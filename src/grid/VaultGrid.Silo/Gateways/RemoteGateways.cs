@@ -35,45 +35,15 @@ internal sealed class RemoteGateway(IClusterDoors doors, ClusterId cluster) : IC
     /// <inheritdoc/>
     public async Task<Outcome<PerformedApproved>> PerformAsync(PerformApproved command, CancellationToken cancellationToken)
     {
-        var order = new PartOrder(
-            command.Request,
-            [.. command.Approvals.Select(approval => new RequestApproval(approval.Certificate, approval.Signature))],
-            command.Document.IsEmpty ? default(ReadOnlyMemory<byte>?) : command.Document,
-            command.First
-        );
-        return (await doors.PerformAsync(cluster, order, cancellationToken)).Then<PerformedApproved>(done => new PerformedApproved(
-            done.Node,
-            done.Key
-        ));
+        var answer = await doors.PerformAsync(cluster, RemoteMapping.ToOrder(command), cancellationToken);
+        return answer.Then<PerformedApproved>(done => RemoteMapping.ToReport(done));
     }
 
     private Outcome<KeyReport> Report(KeyStatus status)
     {
         if (status.Cluster != cluster)
             return new Refusal(RefusalCode.JoinMismatch, $"the grid of cluster {cluster} answered for cluster {status.Cluster}");
-        return new KeyReport
-        {
-            KeyId = status.KeyId,
-            Cluster = status.Cluster,
-            Kind = status.Kind,
-            Key = status.Key,
-            Fingerprint = status.Fingerprint,
-            Policy = status.Policy,
-            PolicyDocument = status.PolicyDocument,
-            Holders = [.. status.Holders],
-            Created = status.Created,
-            Signatures = status.Signatures,
-            Threshold = status.Threshold is { } shared
-                ? new ThresholdReport(
-                    shared.PublicKey,
-                    shared.ChainCode,
-                    shared.Needed,
-                    [.. shared.Clusters],
-                    (uint)shared.ShareVersion,
-                    shared.Manifest
-                )
-                : null,
-        };
+        return RemoteMapping.ToReport(status);
     }
 
     private sealed class Port(IClusterDoors doors, NodeId node) : IEnclavePort
