@@ -6,6 +6,7 @@ namespace VaultGrid.System.Tests;
 /// <summary>
 /// VaultGrid as people install it, in folders outside any checkout: programs from a clone, a tool and the SDK from a feed that is a folder.
 /// </summary>
+[Slow]
 public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<InstalledTests.Clone>, IDisposable
 {
     // A grid that stays up, and the commands that it prints for newcomers; nobody is there to say yes.

@@ -7,6 +7,7 @@ namespace VaultGrid.Grains.Tests.Ceremonies;
 /// <summary>
 /// A silo process that is killed in the middle of its work: nothing that was acknowledged is lost, and what was not can be repeated.
 /// </summary>
+[Slow]
 public sealed class CrashTests
 {
     private static readonly int Rounds = Soak.Cases(5);

@@ -42,8 +42,7 @@ public sealed class StoppingTests
     public async Task A_key_audit_that_the_stop_ends_finds_no_fault_with_the_key()
     {
         var gateways = new TrippedGateways();
-        await using var site = await VaultSite.StartClustersAsync(2, 1, services => services.AddSingleton<IClusterGateways>(gateways));
-        await site.DealAsync(2);
+        await using var site = await VaultSite.StartWithDealtKeyAsync(2, services => services.AddSingleton<IClusterGateways>(gateways));
         var (reached, stopping) = (
             new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously),
             site.Service<IHostApplicationLifetime>().ApplicationStopping

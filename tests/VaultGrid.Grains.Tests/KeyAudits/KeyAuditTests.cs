@@ -65,10 +65,9 @@ public sealed class KeyAuditTests
     public async Task An_audit_keeps_the_journals_of_the_sessions_that_failed_and_no_others()
     {
         var (sessions, gateways) = (new WatchedSessions(), new TrippedGateways());
-        await using var site = await VaultSite.StartClustersAsync(2, 1, services =>
+        await using var site = await VaultSite.StartWithDealtKeyAsync(2, services =>
             services.AddSingleton<IIncomingGrainCallFilter>(sessions).AddSingleton<IClusterGateways>(gateways)
         );
-        await site.DealAsync(2);
         Assert.Empty(Assert.Single((await AuditAsync(site, VaultSite.Cluster)).Keys).Failures);
         Assert.NotEmpty(sessions.Run);
         Assert.Equal(0, await sessions.JournalsAsync(site));

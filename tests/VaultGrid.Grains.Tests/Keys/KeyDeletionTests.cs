@@ -43,8 +43,8 @@ public sealed class KeyDeletionTests
     [Theory, InlineData(false), InlineData(true)]
     public async Task A_dealt_key_is_destroyed_in_a_cluster_that_was_away_without_anybody_asking_again(bool isExpired)
     {
-        await using var site = await VaultSite.StartClustersAsync(2, 1, null, Often);
-        var key = await site.DealAsync(threshold: 2);
+        await using var site = await VaultSite.StartWithDealtKeyAsync(2, null, Often);
+        var key = site.Dealt;
         await site.Enclave("2/1").KillAsync();
         var delete = site.DeleteShared(
             key.Key,

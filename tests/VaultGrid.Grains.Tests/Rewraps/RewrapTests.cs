@@ -13,6 +13,7 @@ public sealed class RewrapTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Slow]
     public async Task A_thousand_Domains_are_re_wrapped_through_kills_of_silo_and_enclave_and_stay_readable()
     {
         await using var grid = await LocalVaultGrid.BringUpAsync(

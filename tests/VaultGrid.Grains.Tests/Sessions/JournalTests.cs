@@ -65,9 +65,9 @@ public sealed class JournalTests
     public async Task A_signature_whose_journal_can_not_be_kept_is_answered()
     {
         var sessions = new WatchedSessions { Fails = method => method == nameof(ISigningSessionGrain.KeepAsync) };
-        await using var site = await VaultSite.StartClustersAsync(2, 1, services =>
+        await using var site = await VaultSite.StartWithDealtKeyAsync(2, services =>
             services.AddSingleton<IIncomingGrainCallFilter>(sessions)
         );
-        (await site.ExecuteAsync(site.SignTogether(await site.DealAsync(2)))).EnsureDone();
+        (await site.ExecuteAsync(site.SignTogether(site.Dealt))).EnsureDone();
     }
 }

@@ -7,6 +7,7 @@ namespace VaultGrid.Grains.Tests.Sessions;
 /// Many sessions while enclaves are killed at random: every request ends in a signature that verifies or in a typed refusal, and by the
 /// enclaves' own record no nonce is spent twice. Sixty by default; VAULTGRID_SESSIONS says how many, VAULTGRID_SEED repeats a run.
 /// </summary>
+[Slow]
 public sealed class RandomKillTests
 {
     private const int Callers = 4;

@@ -8,6 +8,7 @@ namespace VaultGrid.Grains.Tests.Sessions;
 /// The coordinator dies with its silo, wherever its sessions happen to be: no result that was told is lost, and the same requests go
 /// through again.
 /// </summary>
+[Slow]
 public sealed class SiloCrashTests
 {
     private static readonly int Rounds = Soak.Cases(5);

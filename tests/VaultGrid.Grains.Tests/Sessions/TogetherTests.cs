@@ -51,8 +51,8 @@ public sealed class TogetherTests
     [Fact]
     public async Task A_silo_that_has_just_started_makes_an_audit_signature_of_several_clusters()
     {
-        await using var site = await VaultSite.StartClustersAsync(2, 1);
-        var key = await site.DealAsync(2);
+        await using var site = await VaultSite.StartWithDealtKeyAsync(2);
+        var key = site.Dealt;
         await site.StopSiloAsync();
         await site.StartSiloAsync();
         var signed = (await site.Grid.AuditSignAsync(new ClusterId(1), key.KeyId, null, new byte[] { 1, 2, 3 }, Cancellation)).Value;
@@ -111,8 +111,8 @@ public sealed class TogetherTests
     [Fact]
     public async Task A_policy_changes_in_all_clusters_or_stays_open_and_requests_under_the_old_one_are_refused()
     {
-        await using var site = await VaultSite.StartClustersAsync(2, 1);
-        var key = await site.DealAsync(2);
+        await using var site = await VaultSite.StartWithDealtKeyAsync(2);
+        var key = site.Dealt;
         var first = KeyPolicy.Parse(key.PolicyDocument.Span).Value;
         var next = site.SharedPolicy("shared", first) with { Quorum = 1 };
         var change = site.Admins.ChangePolicy(key.Key, first, next);
@@ -129,8 +129,8 @@ public sealed class TogetherTests
     [Fact]
     public async Task What_the_clusters_refuse_of_the_request_itself_is_answered_as_they_say_it_and_costs_one_try()
     {
-        await using var site = await VaultSite.StartClustersAsync(3, 1);
-        var key = await site.DealAsync(2);
+        await using var site = await VaultSite.StartWithDealtKeyAsync(3);
+        var key = site.Dealt;
         var (submission, approvals) = site.Approved(site.SignTogether(key, 1));
         var refused = await site.Grid.ExecuteApprovedAsync(submission, [approvals[0]], Cancellation);
         Assert.Equal(RefusalCode.ApprovalQuorum, refused.Code());

@@ -17,13 +17,12 @@ internal sealed class TrippedSite : IAsyncDisposable
     public static async Task<TrippedSite> StartAsync(int presign = 0, params (string Key, string Value)[] settings)
     {
         var gateways = new TrippedGateways();
-        var site = await VaultSite.StartClustersAsync(
+        var site = await VaultSite.StartWithDealtKeyAsync(
             3,
-            1,
             services => services.AddSingleton<IClusterGateways>(gateways),
             [("VaultGrid:Grains:Sessions:Presign", presign.ToString(System.Globalization.CultureInfo.InvariantCulture)), .. settings]
         );
-        return new TrippedSite(site, await site.DealAsync(2), gateways);
+        return new TrippedSite(site, site.Dealt, gateways);
     }
 
     public async Task<SignatureStatus> SignAsync(int n) => (await Site.ExecuteAsync(Site.SignTogether(Key, n))).EnsureDone().Signature!;

@@ -19,6 +19,28 @@ internal sealed partial class VaultSite
         params (string Key, string Value)[] settings
     )
     {
+        var site = Unstarted(clusters, nodes, new TestGrid(DateTimeOffset.UtcNow.AddDays(-1), clusters: clusters), configure, settings);
+        await OrDisposeAsync(site, async () =>
+        {
+            await site.StartAllAsync();
+            await site.CertifyAllAsync();
+            foreach (var cluster in Enumerable.Range(1, clusters).Select(number => (uint)number))
+            {
+                var members = TestGrid.Membership([.. Enumerable.Range(1, nodes).Select(index => (uint)index)], cluster: cluster);
+                (await site.ExecuteAsync(site.Admins.ChangeMembership(members, cluster: cluster), members.ToUtf8())).EnsureDone();
+            }
+        });
+        return site;
+    }
+
+    private static VaultSite Unstarted(
+        int clusters,
+        int nodes,
+        TestGrid admins,
+        Action<IServiceCollection>? configure,
+        (string Key, string Value)[] settings
+    )
+    {
         var directory = Directory.CreateTempSubdirectory("vgs-");
         var enclaves = (
             from cluster in Enumerable.Range(1, clusters)
@@ -28,27 +50,15 @@ internal sealed partial class VaultSite
                 RecordsNonces = settings.Contains(RecordsNonces),
             }
         ).ToImmutableArray();
-        var site = new VaultSite(
+        return new VaultSite(
             directory,
             enclaves,
             settings.Where(setting => setting != RecordsNonces).ToDictionary(pair => pair.Key, pair => (string?)pair.Value)
         )
         {
-            Admins = new TestGrid(DateTimeOffset.UtcNow.AddDays(-1), clusters: clusters),
+            Admins = admins,
             Configure = configure,
         };
-        await OrDisposeAsync(site, async () =>
-        {
-            await Task.WhenAll(enclaves.Select(enclave => enclave.StartAsync()));
-            await site.StartSiloAsync();
-            await site.CertifyAllAsync();
-            foreach (var cluster in Enumerable.Range(1, clusters).Select(number => (uint)number))
-            {
-                var members = TestGrid.Membership([.. Enumerable.Range(1, nodes).Select(index => (uint)index)], cluster: cluster);
-                (await site.ExecuteAsync(site.Admins.ChangeMembership(members, cluster: cluster), members.ToUtf8())).EnsureDone();
-            }
-        });
-        return site;
     }
 
     public EnclaveProcess Enclave(string node) => Enclaves.Single(enclave => enclave.Node.ToString() == node);

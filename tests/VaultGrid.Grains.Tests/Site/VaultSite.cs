@@ -84,11 +84,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
             enclaves,
             settings.Where(setting => setting != Witnessed).ToDictionary(pair => pair.Key, pair => (string?)pair.Value)
         );
-        await OrDisposeAsync(site, async () =>
-        {
-            await Task.WhenAll(enclaves.Select(enclave => enclave.StartAsync()));
-            await site.StartSiloAsync();
-        });
+        await OrDisposeAsync(site, site.StartAllAsync);
         return site;
     }
 
@@ -117,6 +113,12 @@ internal sealed partial class VaultSite : IAsyncDisposable
             await site.DisposeAsync();
             throw;
         }
+    }
+
+    private async Task StartAllAsync()
+    {
+        await Task.WhenAll(Enclaves.Select(enclave => enclave.StartAsync()));
+        await StartSiloAsync();
     }
 
     public async Task StartSiloAsync()

@@ -3,6 +3,7 @@ using VaultGrid.LocalGrid;
 namespace VaultGrid.Grains.Tests.Trusts;
 
 /// <summary>A silo process that is killed while Trusts are sealed and Domains are rotated.</summary>
+[Slow]
 public sealed class TrustCrashTests(TrustCrashTests.WithSiloProcess fixture) : IClassFixture<TrustCrashTests.WithSiloProcess>
 {
     private static readonly int Rounds = Soak.Cases(10);

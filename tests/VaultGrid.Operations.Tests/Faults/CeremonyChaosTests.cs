@@ -10,6 +10,7 @@ namespace VaultGrid.Operations.Tests.Faults;
 /// Refreshes and resharings without a pause, one holder lying, while enclaves, silos and the database are killed at moments that nobody
 /// chose. `make chaos ROUNDS=500` does it for long; VAULTGRID_CHAOS_SEED repeats a run's order of faults.
 /// </summary>
+[Slow]
 public sealed class CeremonyChaosTests(ITestOutputHelper output)
 {
     private const int UsualRounds = 20;

@@ -7,6 +7,7 @@ namespace VaultGrid.Operations.Tests.Faults;
 /// kill -9 of an enclave, of the silo, of several, of everything, at moments that nobody chose, under load. `make chaos ROUNDS=500` does it
 /// for long; VAULTGRID_CHAOS_SEED repeats a run's order of faults.
 /// </summary>
+[Slow]
 public sealed class ChaosTests(ITestOutputHelper output)
 {
     // An ordinary run has each kind of fault once.

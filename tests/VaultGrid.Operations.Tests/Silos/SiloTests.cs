@@ -35,6 +35,7 @@ public sealed class SiloTests(ITestOutputHelper output)
             : UsualAnswers;
 
     [Fact]
+    [Slow]
     public async Task Silos_are_killed_added_replaced_and_hang_under_load_and_nothing_acknowledged_is_lost()
     {
         var options = new LocalGridOptions { Silos = 3, StepTimeout = TimeSpan.FromMinutes(2) };
