@@ -77,7 +77,7 @@ internal static class BenchmarkCommand
                         await PartProcess.MeasureAsync(report, part, options, cancel);
                     var usual = new DirectoryInfo(effort.IsGlance ? "artifacts/glance" : "benchmarks/results");
                     report.Write(parsed.GetValue(output) ?? usual, effort);
-                    if (effort.IsGlance)
+                    if (effort.IsGlance && !effort.IsQuick)
                         Glance.Require(report, groups);
                 })
         );

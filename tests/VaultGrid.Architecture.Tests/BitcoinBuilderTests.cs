@@ -1,6 +1,5 @@
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Architecture.Tests;
 

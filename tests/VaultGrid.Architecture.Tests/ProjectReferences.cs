@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Architecture.Tests;
 

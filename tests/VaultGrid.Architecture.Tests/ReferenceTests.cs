@@ -1,5 +1,3 @@
-using VaultGrid.Testing;
-
 namespace VaultGrid.Architecture.Tests;
 
 /// <summary>Who may reference whom (docs/architecture.md): arrows point downwards, and no silo-side process can hold a share.</summary>

@@ -1,18 +1,17 @@
 using System.Xml.Linq;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Architecture.Tests;
 
 public sealed class SourceFileTests
 {
-    // The next version's contracts (*.Next.cs) are compiled only for the rolling restart of eng/silos.
+    // tests/guards and tests/silos belong to no project: assembly attributes, and the next version's contracts for eng/silos.
     [Fact]
-    public void No_product_or_sample_compiles_source_files_of_another_project() =>
+    public void No_project_compiles_source_files_of_another_project() =>
         Assert.Empty(
-            from project in TrackedFiles.Matching("src/*.csproj", "samples/*.csproj")
+            from project in TrackedFiles.Matching("*.csproj")
             from item in XDocument.Load(Repository.PathOf(project)).Descendants("Compile")
             let files = (string?)item.Attribute("Include") ?? ""
-            where files.Contains("..", StringComparison.Ordinal) && !files.EndsWith("*.Next.cs", StringComparison.Ordinal)
+            where files.Contains("../", StringComparison.Ordinal) && files.Contains("VaultGrid.", StringComparison.Ordinal)
             select $"{project} → {files}"
         );
 }

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Architecture.Tests;
 

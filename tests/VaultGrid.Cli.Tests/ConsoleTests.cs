@@ -4,7 +4,6 @@ using VaultGrid.Crypto;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Cli.Tests;
 

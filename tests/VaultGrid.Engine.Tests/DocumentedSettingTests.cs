@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 using VaultGrid.Chain;
 using VaultGrid.Grains;
 using VaultGrid.Platform;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Engine.Tests;
 

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text;
 using VaultGrid.Relay.Tests.Grid;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Relay.Tests;
 

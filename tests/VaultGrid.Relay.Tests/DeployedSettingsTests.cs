@@ -1,6 +1,5 @@
 using System.Text;
 using Microsoft.Extensions.Configuration;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Relay.Tests;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using VaultGrid.Client.Json;
-using VaultGrid.Enclave.Tests.Fuzz;
 using VaultGrid.Relay.Tests.Grid;
+using VaultGrid.Testing.Fuzz;
 
 namespace VaultGrid.Relay.Tests;
 

@@ -2,7 +2,6 @@ using System.Net;
 using System.Reflection;
 using Microsoft.AspNetCore.Routing;
 using VaultGrid.Relay.Tests.Grid;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Relay.Tests;
 

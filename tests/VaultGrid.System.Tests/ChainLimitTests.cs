@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json;
 using VaultGrid.Crypto;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Testing;
 
 namespace VaultGrid.System.Tests;
 

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using VaultGrid.Testing;
 
 namespace VaultGrid.System.Tests;
 

@@ -1,5 +1,3 @@
-using VaultGrid.Testing;
-
 namespace VaultGrid.System.Tests;
 
 /// <summary>What the demo signed, checked by libraries and programs that share no code with VaultGrid.</summary>

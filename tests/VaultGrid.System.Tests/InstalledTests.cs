@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using VaultGrid.Testing;
 
 namespace VaultGrid.System.Tests;
 

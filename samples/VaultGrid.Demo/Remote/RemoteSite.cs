@@ -13,7 +13,7 @@ namespace VaultGrid.Demo;
 /// devices.
 /// </summary>
 [SupportedOSPlatform("linux")]
-internal sealed class RemoteSite(TimeProvider? time = null) : IAsyncDisposable
+public sealed class RemoteSite(TimeProvider? time = null) : IAsyncDisposable
 {
     private readonly List<IDisposable> _opened = [];
     private readonly List<Task> _switches = [];
@@ -130,9 +130,9 @@ internal sealed class RemoteSite(TimeProvider? time = null) : IAsyncDisposable
     }
 }
 
-internal sealed record SiteNode(string Directory, IsolatedNode Node, NodeCard Card);
+public sealed record SiteNode(string Directory, IsolatedNode Node, NodeCard Card);
 
-internal sealed record SitePlatform(PlatformHome Home, SecretIdentity Identity, PlatformServer Server)
+public sealed record SitePlatform(PlatformHome Home, SecretIdentity Identity, PlatformServer Server)
 {
     public Invitation Invite(string user) => Home.Invite(Identity, user, TimeSpan.FromHours(1)).Value;
 }

@@ -2,8 +2,7 @@ using System.Text.Json.Nodes;
 using VaultGrid.Chain.Bitcoin;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Model.Effects;
-using VaultGrid.Model.Tests.Effects;
-using static VaultGrid.Chain.Tests.BitcoinFaucet;
+using static VaultGrid.Testing.BitcoinFaucet;
 
 namespace VaultGrid.Chain.Tests;
 

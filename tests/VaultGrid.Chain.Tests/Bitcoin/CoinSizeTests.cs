@@ -1,7 +1,6 @@
 using VaultGrid.Chain.Bitcoin;
 using VaultGrid.Crypto.Bitcoin;
-using VaultGrid.Model.Tests.Effects;
-using static VaultGrid.Chain.Tests.BitcoinFaucet;
+using static VaultGrid.Testing.BitcoinFaucet;
 
 namespace VaultGrid.Chain.Tests;
 

@@ -16,7 +16,7 @@ public sealed class AirGapTests(LiveGrid live) : IDisposable
         """;
 
     private readonly string _directory = Directory.CreateTempSubdirectory("vg-gap-").FullName;
-    private readonly int _port = FreePort.Take();
+    private readonly int _port = Testing.FreePort.Take();
     private Process? _relay;
 
     [Fact]

@@ -92,6 +92,6 @@ public sealed class CommandTests
         Assert.Contains(word, run.Error.Split('\n')[0], StringComparison.Ordinal);
     }
 
-    private static IEnumerable<(string Path, LeafCommand Leaf)> Leaves(Command command, string path) =>
+    private static IEnumerable<(string Path, LeafCommand Leaf)> Leaves(System.CommandLine.Command command, string path) =>
         command is LeafCommand leaf ? [(path, leaf)] : command.Subcommands.SelectMany(sub => Leaves(sub, $"{path} {sub.Name}"));
 }

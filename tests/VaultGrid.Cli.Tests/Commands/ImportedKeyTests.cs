@@ -2,7 +2,6 @@ using System.Text;
 using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.Crypto;
 using VaultGrid.Dealing;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Cli.Tests.Commands;
 

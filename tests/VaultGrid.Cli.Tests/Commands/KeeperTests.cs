@@ -1,5 +1,4 @@
 using VaultGrid.LocalGrid;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Cli.Tests.Commands;
 

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Cli.Tests.Pages;
 

@@ -4,7 +4,6 @@ using System.Text.RegularExpressions;
 using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Cli.Tests.Pages;
 

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using VaultGrid.Cli.Running;
 using VaultGrid.LocalGrid;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Cli.Tests.Pages;
 

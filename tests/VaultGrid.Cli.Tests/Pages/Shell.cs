@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.LocalGrid;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Cli.Tests.Pages;
 

@@ -1,5 +1,3 @@
-using VaultGrid.Testing;
-
 namespace VaultGrid.Cli.Tests.Scripts;
 
 public sealed class BareGridScriptTests(BareGrid bare) : IClassFixture<BareGrid>

@@ -162,7 +162,7 @@ internal sealed class DividedGrid : IAsyncDisposable
         Keep(far, cluster => cluster != "1");
         Keep(near, cluster => cluster == "1");
 
-        var port = FreePort.Take();
+        var port = Testing.FreePort.Take();
         Far = new Uri(string.Create(CultureInfo.InvariantCulture, $"https://127.0.0.1:{port}"));
         (far["VaultGrid"]!["Relay"]!["Port"], far["VaultGrid"]!["Storage"]!["Directory"]) = (port, Path.Combine(Folder, "far"));
 

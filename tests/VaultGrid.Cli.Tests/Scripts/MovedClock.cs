@@ -1,6 +1,5 @@
 using System.Globalization;
 using VaultGrid.Cli.Tests.Pages;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Cli.Tests.Scripts;
 

@@ -6,7 +6,6 @@ using NBitcoin;
 using NBitcoin.Crypto;
 using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.Model;
-using VaultGrid.Testing;
 using Script = NBitcoin.Script;
 
 namespace VaultGrid.Cli.Tests.Subjects;

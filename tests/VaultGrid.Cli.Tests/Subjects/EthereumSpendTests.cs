@@ -2,7 +2,6 @@ using System.Text.Json;
 using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.Crypto;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Cli.Tests.Subjects;
 

@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using NBitcoin;
 using VaultGrid.Cli.Tests.Scripts;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Cli.Tests.Subjects;
 

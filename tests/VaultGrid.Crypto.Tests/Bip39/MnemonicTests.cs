@@ -1,5 +1,4 @@
 using System.Text;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests;
 

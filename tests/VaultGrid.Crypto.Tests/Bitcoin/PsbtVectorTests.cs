@@ -1,6 +1,5 @@
 using System.Text.Json;
 using VaultGrid.Crypto.Bitcoin;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests;
 

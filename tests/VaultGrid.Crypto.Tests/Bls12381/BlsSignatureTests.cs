@@ -1,7 +1,6 @@
 using System.Numerics;
 using System.Text;
 using VaultGrid.Crypto.Bls12381;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests.Bls12381;
 

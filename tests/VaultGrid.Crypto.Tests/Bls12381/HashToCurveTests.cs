@@ -3,7 +3,6 @@ using System.Text;
 using System.Text.Json;
 using VaultGrid.Crypto.Bls12381;
 using VaultGrid.Crypto.HashToCurve;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests.Bls12381;
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using VaultGrid.Crypto.Bls12381;
 using VaultGrid.Crypto.HashToCurve;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests.Bls12381;
 

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests;
 

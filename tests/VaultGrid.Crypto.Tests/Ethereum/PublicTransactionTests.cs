@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests;
 

@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests;
 

@@ -1,5 +1,3 @@
-using VaultGrid.Testing;
-
 namespace VaultGrid.Crypto.Tests;
 
 public sealed class WycheproofPrimalityTests

@@ -1,6 +1,5 @@
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests;
 

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Crypto.Tests;
 

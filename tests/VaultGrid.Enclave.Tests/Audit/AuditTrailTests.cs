@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using FsCheck.Fluent;
 using VaultGrid.Model.Certificates;
-using VaultGrid.Model.Tests.Properties;
 
 namespace VaultGrid.Enclave.Tests;
 

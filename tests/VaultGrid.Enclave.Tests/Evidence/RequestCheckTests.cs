@@ -1,5 +1,4 @@
 using VaultGrid.Model.Certificates;
-using VaultGrid.Model.Tests.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 

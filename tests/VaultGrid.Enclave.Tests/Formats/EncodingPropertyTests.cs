@@ -1,6 +1,6 @@
 using FsCheck.Fluent;
 using VaultGrid.Enclave.Tests.Fuzz;
-using VaultGrid.Model.Tests.Properties;
+using VaultGrid.Testing.Fuzz;
 
 namespace VaultGrid.Enclave.Tests;
 

@@ -1,3 +1,5 @@
+using VaultGrid.Testing.Fuzz;
+
 namespace VaultGrid.Enclave.Tests.Fuzz;
 
 /// <summary>

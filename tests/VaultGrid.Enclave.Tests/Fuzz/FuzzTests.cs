@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using VaultGrid.Testing.Fuzz;
 
 namespace VaultGrid.Enclave.Tests.Fuzz;
 

@@ -1,4 +1,5 @@
 using System.Reflection;
+using VaultGrid.Testing.Fuzz;
 
 namespace VaultGrid.Enclave.Tests.Fuzz;
 

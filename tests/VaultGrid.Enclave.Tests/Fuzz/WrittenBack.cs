@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 using VaultGrid.Enclave.Contracts.Framing;
+using VaultGrid.Testing.Fuzz;
 
 namespace VaultGrid.Enclave.Tests.Fuzz;
 

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using VaultGrid.Model.Tests.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 

@@ -85,7 +85,7 @@ public sealed class LimitFormatTests
     [Fact, ByChance]
     public void A_count_that_only_knows_what_the_store_said_allows_no_more_than_the_limit()
     {
-        var random = Testing.Seeded.New(out var seed);
+        var random = Seeded.New(out var seed);
         var window = TimeSpan.FromHours(8);
         for (var run = 0; run < 50; run++)
         {

@@ -32,7 +32,7 @@ public sealed class LimitPartTests
     [Fact, ByChance]
     public async Task Limits_hold_while_nodes_come_go_and_are_killed()
     {
-        var random = Testing.Seeded.New(out var seed);
+        var random = Seeded.New(out var seed);
         using var cluster = new WitnessCluster(4);
         foreach (var node in cluster.Nodes)
             await node.CertifyAsync();

@@ -193,7 +193,7 @@ public sealed class RuleGateTests : IAsyncLifetime
     public async Task A_limit_holds_whatever_comes_at_once_and_however_often_the_enclave_is_killed()
     {
         const ulong Limit = 1000;
-        var random = Testing.Seeded.New(out var seed);
+        var random = Seeded.New(out var seed);
         var key = await KeyAsync(Limit);
         var signed = new List<(DateTimeOffset At, ulong Amount)>();
         var nonce = 0;

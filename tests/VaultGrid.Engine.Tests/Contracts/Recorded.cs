@@ -1,5 +1,3 @@
-using VaultGrid.Testing;
-
 namespace VaultGrid.Engine.Tests.Contracts;
 
 /// <summary>

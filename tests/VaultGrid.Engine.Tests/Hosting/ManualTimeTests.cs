@@ -1,5 +1,3 @@
-using VaultGrid.Testing;
-
 namespace VaultGrid.Engine.Tests.Hosting;
 
 /// <summary>The clock that these tests move has to tell Orleans the time as a real one would.</summary>

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Logging;
 using VaultGrid.Grains;
 using VaultGrid.Silo.Engine;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Engine.Tests.Hosting;
 

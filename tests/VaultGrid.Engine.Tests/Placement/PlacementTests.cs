@@ -1,6 +1,5 @@
 using VaultGrid.Engine.Tests.Hosting;
 using VaultGrid.Silo.Hosting;
-using VaultGrid.Testing;
 using VaultGrid.Testing.Postgres;
 
 namespace VaultGrid.Engine.Tests.Placement;

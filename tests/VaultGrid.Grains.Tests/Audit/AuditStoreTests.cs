@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Merkle;
-using VaultGrid.Enclave.Tests;
 using VaultGrid.Grains.Audit;
 
 namespace VaultGrid.Grains.Tests.Audit;

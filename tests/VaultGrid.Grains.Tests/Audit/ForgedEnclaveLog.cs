@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using VaultGrid.Model.Certificates;
-using VaultGrid.Model.Tests.Certificates;
 
 namespace VaultGrid.Grains.Tests.Audit;
 

@@ -1,4 +1,3 @@
-using VaultGrid.Enclave.Tests;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains.Tests.Ceremonies;

@@ -1,4 +1,3 @@
-using VaultGrid.Enclave.Tests;
 using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Silo.Engine.State;
 

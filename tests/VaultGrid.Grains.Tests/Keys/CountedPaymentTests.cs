@@ -1,6 +1,5 @@
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Enclave.Tests;
 using VaultGrid.Grains.Clusters;
 using VaultGrid.Model.Rules;
 

@@ -1,6 +1,5 @@
 using System.Reflection;
 using VaultGrid.Client.Operations;
-using VaultGrid.Relay.Tests.Grid;
 
 namespace VaultGrid.Grains.Tests;
 

@@ -1,4 +1,3 @@
-using VaultGrid.Enclave.Tests;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Bridges;
 using VaultGrid.Grains.Clusters;

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using VaultGrid.Enclave.Tests;
 
 namespace VaultGrid.Grains.Tests.Sessions;
 

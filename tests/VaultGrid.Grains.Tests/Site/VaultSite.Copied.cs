@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
-using VaultGrid.Enclave.Tests;
 
 namespace VaultGrid.Grains.Tests;
 

@@ -1,4 +1,3 @@
-using VaultGrid.Enclave.Tests;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Grains.SharedKeys;
 

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Dealing;
-using VaultGrid.Enclave.Tests;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains.Tests;

@@ -2,7 +2,6 @@ using System.Globalization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Client.Grains;
-using VaultGrid.Enclave.Tests;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Silo.Health;
 using VaultGrid.Silo.Hosting;

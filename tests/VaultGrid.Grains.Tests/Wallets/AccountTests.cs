@@ -1,7 +1,6 @@
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Rules;
-using VaultGrid.Relay.Tests.Grid;
 using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;

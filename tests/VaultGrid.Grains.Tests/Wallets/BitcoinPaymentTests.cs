@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Model.Effects;
-using VaultGrid.Model.Tests.Effects;
 using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
@@ -203,7 +202,7 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
     {
         var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/3'" }, coins: 1);
         var coin = new TransactionOutput(10_000_000, BitcoinAddress.Parse(account.Status.Address).Value.Script.Bytes);
-        await Site.Faucet.MineTransactionsAsync(Enumerable.Repeat(new[] { coin, Chain.Tests.BitcoinFaucet.Padding(90_000) }, 7));
+        await Site.Faucet.MineTransactionsAsync(Enumerable.Repeat(new[] { coin, BitcoinFaucet.Padding(90_000) }, 7));
 
         var sweep = await account.PayAsync(account.Order("all", PaymentOrder.All), Sent);
         Assert.Contains(sweep.Warnings, warning => warning.Contains("leaves 0.2 BTC in 2 of the coins", StringComparison.Ordinal));

@@ -2,7 +2,6 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
 using VaultGrid.Model.Certificates;
-using VaultGrid.Model.Tests.Certificates;
 using VaultGrid.Model.Wire;
 using static VaultGrid.Client.PaymentStates;
 

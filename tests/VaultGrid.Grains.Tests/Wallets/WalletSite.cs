@@ -2,7 +2,6 @@ using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Chain;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Enclave.Tests;
 using VaultGrid.Grains.Wallets;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model.Rules;
@@ -28,7 +27,7 @@ public sealed class WalletSite : IAsyncLifetime
 
     public NodeProxy Node { get; private set; } = null!;
 
-    public Chain.Tests.BitcoinFaucet Faucet { get; } = new();
+    public BitcoinFaucet Faucet { get; } = new();
 
     public RegtestNode Bitcoin => Faucet.Node;
 

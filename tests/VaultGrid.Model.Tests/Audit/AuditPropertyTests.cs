@@ -4,7 +4,6 @@ using FsCheck.Fluent;
 using VaultGrid.Crypto;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Tests.Certificates;
-using VaultGrid.Model.Tests.Properties;
 
 namespace VaultGrid.Model.Tests.Audit;
 

@@ -3,7 +3,6 @@ using System.Text.Json;
 using VaultGrid.Crypto;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Tests.Trusts;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Model.Tests.Domains;
 

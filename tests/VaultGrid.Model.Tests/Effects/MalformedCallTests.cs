@@ -2,7 +2,6 @@ using System.Diagnostics;
 using VaultGrid.Crypto;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
-using VaultGrid.Testing;
 using static VaultGrid.Model.Tests.Effects.EthereumSamples;
 
 namespace VaultGrid.Model.Tests.Effects;

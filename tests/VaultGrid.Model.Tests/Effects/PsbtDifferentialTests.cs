@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using VaultGrid.Crypto;
 using VaultGrid.Crypto.Bitcoin;
-using VaultGrid.Crypto.Tests;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Model.Tests.Effects;

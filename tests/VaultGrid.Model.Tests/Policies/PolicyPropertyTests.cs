@@ -1,7 +1,6 @@
 using FsCheck;
 using FsCheck.Fluent;
 using VaultGrid.Crypto;
-using VaultGrid.Model.Tests.Properties;
 
 namespace VaultGrid.Model.Tests.Policies;
 

@@ -2,8 +2,6 @@ using System.Text.Json.Nodes;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
-using VaultGrid.Model.Tests.Effects;
-using VaultGrid.Testing;
 
 namespace VaultGrid.NBitcoin.Tests;
 

@@ -1,4 +1,3 @@
-using VaultGrid.Crypto.Tests.Groups;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model;
 

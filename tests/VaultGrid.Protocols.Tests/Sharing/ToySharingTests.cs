@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Crypto.Tests.Groups;
 
 namespace VaultGrid.Protocols.Tests.Sharing;
 

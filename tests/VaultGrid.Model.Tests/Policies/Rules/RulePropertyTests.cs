@@ -114,7 +114,7 @@ public sealed class RulePropertyTests
 
     private static void Try(Action<Random, string[], SigningReading, RuleClaim> property)
     {
-        var random = Testing.Seeded.New(out var seed);
+        var random = Seeded.New(out var seed);
         var admitted = 0;
         for (var round = 0; round < Rounds; round++)
         {

@@ -1,16 +1,16 @@
 using FsCheck;
 using FsCheck.Fluent;
 
-namespace VaultGrid.Model.Tests.Properties;
+namespace VaultGrid.Testing;
 
 /// <summary>
 /// Checks a property with made-up values; a failure prints the smallest that it found, and the seed that VAULTGRID_SEED brings back.
 /// </summary>
-internal static class PropertyCheck
+public static class PropertyCheck
 {
     public static void Holds<T>(this Gen<T> values, Action<T> property, int tries = 200)
     {
-        var random = Testing.Seeded.New(out var seed);
+        var random = Seeded.New(out var seed);
         var replay = ((ulong)random.NextInt64(), ((ulong)random.NextInt64() << 1) | 1);
         try
         {

@@ -1,14 +1,13 @@
 using System.Security.Cryptography;
 using VaultGrid.Model.Certificates;
-using VaultGrid.Model.Tests.Certificates;
 
-namespace VaultGrid.Enclave.Tests;
+namespace VaultGrid.Testing;
 
 /// <summary>
 /// What administrators' own machines have: CAs with their lists, administrators with keys, requests and approvals. Two clusters, or as many
 /// as asked for.
 /// </summary>
-internal sealed class TestGrid
+public sealed class TestGrid
 {
     private ulong _requests;
     private byte[]? _bundle;

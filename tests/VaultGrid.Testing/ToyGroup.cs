@@ -1,11 +1,11 @@
 using VaultGrid.Crypto.Groups;
 
-namespace VaultGrid.Crypto.Tests.Groups;
+namespace VaultGrid.Testing;
 
 /// <summary>
 /// The integers modulo 13 under addition, generator 1: small enough to try everything. An element is one byte, its own discrete logarithm.
 /// </summary>
-internal sealed class ToyGroup : PrimeGroup
+public sealed class ToyGroup : PrimeGroup
 {
     public const int Order = 13;
 

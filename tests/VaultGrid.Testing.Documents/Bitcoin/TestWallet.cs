@@ -2,10 +2,10 @@ using VaultGrid.Crypto;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Model.Effects;
 
-namespace VaultGrid.Model.Tests.Effects;
+namespace VaultGrid.Testing;
 
 /// <summary>A wallet from a fixed seed, which knows its private keys.</summary>
-internal sealed class TestWallet : IDisposable
+public sealed class TestWallet : IDisposable
 {
     private readonly ExtendedPrivateKey _master;
 

@@ -2,10 +2,10 @@ using VaultGrid.Crypto;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Model.Effects;
 
-namespace VaultGrid.Model.Tests.Effects;
+namespace VaultGrid.Testing;
 
 /// <summary>A wallet whose coins some of several keys spend together, with all of its keys.</summary>
-internal sealed class SharedWallet : IDisposable
+public sealed class SharedWallet : IDisposable
 {
     public SharedWallet(int needed, byte count, uint coin = 0)
     {

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using VaultGrid.Crypto;
 
 namespace VaultGrid.Demo;
 
@@ -7,7 +8,7 @@ namespace VaultGrid.Demo;
 /// <c>openssl s_server</c> or <c>s_client</c> on the loopback. Its key stands on its command line, which is good for keys that protect
 /// nothing.
 /// </summary>
-internal sealed class OpenSslPeer : IDisposable
+public sealed class OpenSslPeer : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 

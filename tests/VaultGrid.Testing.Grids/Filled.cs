@@ -1,9 +1,9 @@
 using System.Reflection;
 
-namespace VaultGrid.Relay.Tests.Grid;
+namespace VaultGrid.Testing;
 
 /// <summary>Values whose every member is set to something that isn't its default, so that a member lost on the way shows.</summary>
-internal static class Filled
+public static class Filled
 {
     public static T Of<T>() => (T)Make(typeof(T), sparse: false);
 

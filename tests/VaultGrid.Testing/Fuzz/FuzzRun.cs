@@ -2,13 +2,13 @@
 using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
 
-namespace VaultGrid.Enclave.Tests.Fuzz;
+namespace VaultGrid.Testing.Fuzz;
 
 /// <summary>
 /// Throws bytes at one target. What led to an answer that was not seen before is kept and built upon: the target's own words, without their
 /// numbers, stand for the way that was taken through its code.
 /// </summary>
-internal sealed partial class FuzzRun
+public sealed partial class FuzzRun
 {
     private const int LargestPool = 400;
     private const long MostAllocated = 192L << 20;

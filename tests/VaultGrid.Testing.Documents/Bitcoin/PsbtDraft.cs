@@ -2,10 +2,10 @@ using System.Buffers.Binary;
 using VaultGrid.Crypto;
 using VaultGrid.Crypto.Bitcoin;
 
-namespace VaultGrid.Model.Tests.Effects;
+namespace VaultGrid.Testing;
 
 /// <summary>Makes PSBTs as wallets do, and as none should. Each input spends an output of a transaction of its own.</summary>
-internal sealed class PsbtDraft
+public sealed class PsbtDraft
 {
     private readonly List<(TransactionInput Spends, List<(byte[] Key, byte[] Value)> Fields)> _inputs = [];
     private readonly List<(TransactionOutput Pays, List<(byte[] Key, byte[] Value)> Fields)> _outputs = [];

@@ -1,9 +1,9 @@
 using VaultGrid.Model.Rules;
 
-namespace VaultGrid.Enclave.Tests;
+namespace VaultGrid.Testing;
 
 /// <summary>Successors of policies, among them the largest that desks write: with a book of 1,000 addresses.</summary>
-internal static class AddressBook
+public static class AddressBook
 {
     private const int Size = 1000;
 

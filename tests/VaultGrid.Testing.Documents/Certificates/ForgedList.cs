@@ -1,9 +1,9 @@
 using System.Formats.Asn1;
 
-namespace VaultGrid.Model.Tests.Certificates;
+namespace VaultGrid.Testing;
 
 /// <summary>A revocation list written byte by byte.</summary>
-internal static class ForgedList
+public static class ForgedList
 {
     public static byte[] Write(
         ForgedCertificate issuer,

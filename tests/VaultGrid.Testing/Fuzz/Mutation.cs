@@ -4,10 +4,10 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace VaultGrid.Enclave.Tests.Fuzz;
+namespace VaultGrid.Testing.Fuzz;
 
 /// <summary>Changes bytes with an eye for what they are: lengths and counts, DER, JSON; and without one.</summary>
-internal sealed class Mutation(Random random)
+public sealed class Mutation(Random random)
 {
     private const int LongestInput = 128 * 1024;
 

@@ -2,13 +2,13 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Silo.Hosting;
 
-namespace VaultGrid.LocalGrid;
+namespace VaultGrid.Testing;
 
 /// <summary>
 /// The real silo and its relay in this process. A process of its own spends three seconds on loading and compiling, ten times what most
 /// tests ask of it.
 /// </summary>
-internal sealed class SiloInside : ISiloInside
+public sealed class SiloInside : ISiloInside
 {
     private WebApplication? _silo;
 

@@ -9,7 +9,7 @@ namespace VaultGrid.Demo;
 /// Somebody hostile between the silo and one enclave: what the enclave says in sessions, ceremonies and evaluations is changed on its way,
 /// everything else passes. No enclave was changed for it, and none could tell it from an enclave that lies.
 /// </summary>
-internal sealed class LyingDoor : IAsyncDisposable
+public sealed class LyingDoor : IAsyncDisposable
 {
     private static readonly HashSet<EnclaveCallKind> Sessions =
     [

@@ -1,7 +1,7 @@
-namespace VaultGrid.Enclave.Tests.Fuzz;
+namespace VaultGrid.Testing.Fuzz;
 
 /// <summary>DER as a tree (X.690), so that one element can be changed and all lengths around it still be right.</summary>
-internal sealed class DerTree
+public sealed class DerTree
 {
     private const byte Constructed = 0x20;
 

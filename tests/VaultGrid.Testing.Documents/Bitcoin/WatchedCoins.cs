@@ -1,9 +1,9 @@
 using VaultGrid.Crypto.Bitcoin;
 
-namespace VaultGrid.Enclave.Tests;
+namespace VaultGrid.Testing;
 
 /// <summary>Coins of an account, as somebody has them who knows its extended public key alone.</summary>
-internal static class WatchedCoins
+public static class WatchedCoins
 {
     /// <summary>
     /// A PSBT (BIP-174) that spends a million satoshi at each of an account's receiving addresses, at most five, and pays all but a fee to

@@ -1,4 +1,4 @@
-namespace VaultGrid.Enclave.Tests.Fuzz;
+namespace VaultGrid.Testing.Fuzz;
 
 /// <summary>Something that meets bytes from outside.</summary>
 /// <param name="Name">Its name: also the name of its folder in the corpus.</param>
@@ -7,7 +7,7 @@ namespace VaultGrid.Enclave.Tests.Fuzz;
 /// parser may:
 /// an exception that isn't its own, two encodings of one value, a fault.
 /// </param>
-internal sealed record FuzzTarget(string Name, Func<byte[], string> Run)
+public sealed record FuzzTarget(string Name, Func<byte[], string> Run)
 {
     /// <summary>What a parser's target says of an input that it took.</summary>
     public const string Accepted = "read";

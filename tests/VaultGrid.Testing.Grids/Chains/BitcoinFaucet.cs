@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
+using VaultGrid.Chain;
 using VaultGrid.Chain.Bitcoin;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Model.Effects;
-using VaultGrid.Model.Tests.Effects;
 
-namespace VaultGrid.Chain.Tests;
+namespace VaultGrid.Testing;
 
 /// <summary>A regtest node, and an account with a mature reward that gives tests their coins.</summary>
 public sealed class BitcoinFaucet : IAsyncLifetime
@@ -88,7 +88,7 @@ public sealed class BitcoinFaucet : IAsyncLifetime
     public static TransactionOutput Padding(int bytes) => new(0, (byte[])[0x6A, .. new byte[bytes]]);
 
     /// <summary>Signs what the enclave's decoder finds to sign.</summary>
-    internal static BitcoinTransaction Sign(TestWallet wallet, PreparedPsbt prepared) =>
+    public static BitcoinTransaction Sign(TestWallet wallet, PreparedPsbt prepared) =>
         prepared
             .Psbt.WithSignatures(PsbtReading.Of(prepared.Psbt, wallet.Account).Value.Parts.Select(wallet.Sign))
             .Value.ToTransaction()

@@ -2,10 +2,10 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Security.Cryptography;
 
-namespace VaultGrid.Crypto.Tests;
+namespace VaultGrid.Testing;
 
 /// <summary>Bytes of a seed that a failure prints and VAULTGRID_SEED brings back: SHA-256 of seed and counter.</summary>
-internal sealed class SeededBytes
+public sealed class SeededBytes
 {
     private readonly ulong _seed = Environment.GetEnvironmentVariable("VAULTGRID_SEED") is { Length: > 0 } given
         ? ulong.Parse(given, CultureInfo.InvariantCulture)

@@ -2,10 +2,10 @@ using System.Formats.Asn1;
 using System.Security.Cryptography;
 using VaultGrid.Model.Certificates;
 
-namespace VaultGrid.Model.Tests.Certificates;
+namespace VaultGrid.Testing;
 
 /// <summary>A certificate written byte by byte, right by default, so that a test can break exactly one thing.</summary>
-internal sealed class ForgedCertificate
+public sealed class ForgedCertificate
 {
     private const string EcdsaWithSha256 = "1.2.840.10045.4.3.2";
 

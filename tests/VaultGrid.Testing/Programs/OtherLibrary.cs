@@ -1,13 +1,12 @@
 using System.Diagnostics;
 using System.Text.Json;
-using VaultGrid.Testing;
 
-namespace VaultGrid.Crypto.Tests;
+namespace VaultGrid.Testing;
 
 /// <summary>
 /// Asks a library that shares no code with VaultGrid, in a process of its own (tests/vectors, the files that end in -live.mjs).
 /// </summary>
-internal static class OtherLibrary
+public static class OtherLibrary
 {
     /// <summary>Hands the questions over and answers one for one; skips the test where the library isn't installed.</summary>
     public static async Task<JsonElement[]> AskAsync(
