@@ -38,7 +38,10 @@ public sealed class SessionFailuresTests
         Assert.All(Enum.GetValues<RefusalCode>().Where(code => code.IsFinal()), code =>
         {
             var failures = new SessionFailures(2, _penalties, penalisesAbsence: true);
-            failures.Add(Signers, [.. Signers.Select(node => new SessionMishap(0, node, code.Name(), "", []))]);
+            ImmutableArray<SessionMishap> refusals = [.. Signers.Select(node => new SessionMishap(0, node, code.Name(), "", []))];
+            failures.Add(Signers, refusals);
+            if (refusals[0].IsAboutCertificate())
+                failures.Add(Signers, refusals);
             Assert.Equal(code, failures.Agreed?.Code);
             Assert.Empty(failures.Blames.ToReports());
             Assert.Empty(_penalties.Penalised);
@@ -55,6 +58,23 @@ public sealed class SessionFailuresTests
         Assert.Null(_failures.Agreed);
         Said("4/1", "approval.quorum");
         Assert.Equal(RefusalCode.ApprovalQuorum, _failures.Agreed?.Code);
+    }
+
+    [Fact]
+    public void Refused_certificate_is_final_only_when_no_one_signer_was_in_every_try()
+    {
+        Refuse("1/1 2/1");
+        Assert.Null(_failures.Agreed);
+        Refuse("1/1 3/1");
+        Assert.Null(_failures.Agreed);
+        Refuse("2/1 3/1");
+        Assert.Equal(RefusalCode.CertificateRevoked, _failures.Agreed?.Code);
+
+        void Refuse(string signers) =>
+            _failures.Add(
+                NodesOf(signers),
+                [.. NodesOf(signers).Select(node => new SessionMishap(0, node, "certificate.revoked", "", []))]
+            );
     }
 
     [Fact]

@@ -19,7 +19,12 @@ internal sealed class SessionKeyCache(TimeProvider time)
             return known.Statement;
         if (!(await port.AskAsync(new SessionKeyCall(), cancellationToken)).Is(out var said, out var refusal))
             return refusal;
-        if (!SessionKeyStatement.Parse(said.Statement.Span, said.Signature).Is(out var statement, out refusal))
+
+        // The other signers would refuse a malformed one as if the caller's input were at fault.
+        if (
+            !SessionKeyStatement.Parse(said.Statement.Span, said.Signature).Is(out var statement, out refusal)
+            || !P256PublicKey.Parse(statement.PublicKey.Span).Is(out _, out refusal)
+        )
             return new Refusal(RefusalCode.EnclaveFault, $"node {node} told a session key that can't be read: {refusal.Detail}");
         _known[node] = (said, statement.To - Margin);
         return said;

@@ -15,6 +15,9 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
     private readonly List<(ImmutableArray<NodeId> Signers, bool IsBlocked)> _failedSets = [];
     private readonly Dictionary<NodeId, Standing> _nodes = [];
 
+    // The signers whose own certificate would explain all refusals of certificates so far; null before the first.
+    private ImmutableArray<NodeId>? _certificateSuspects;
+
     /// <summary>The nodes that failed their part.</summary>
     public Blames Blames { get; } = new();
 
@@ -22,7 +25,9 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
     public bool HasAbort => _all.Exists(failure => failure.KnownCode() == RefusalCode.SessionAborted);
 
     /// <summary>A final refusal that so many nodes gave that one of them is honest; null while there is none.</summary>
-    public Refusal? Agreed => RefusalChoice.Agreed(_all, threshold);
+    /// <remarks>Honest nodes also refuse the certificate of a revoked signer, which others can do without.</remarks>
+    public Refusal? Agreed =>
+        RefusalChoice.Agreed(_certificateSuspects is [_, ..] ? _all.FindAll(failure => !failure.IsAboutCertificate()) : _all, threshold);
 
     /// <summary>The refusal that tells most about why there is no signature.</summary>
     public Refusal BestRefusal(Refusal otherwise) => Agreed ?? RefusalChoice.Best(_all, otherwise);
@@ -43,6 +48,10 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
     /// <summary>Takes a try that failed.</summary>
     public void Add(ImmutableArray<NodeId> signers, ImmutableArray<SessionMishap> failures)
     {
+        // A set is repeated only when all have failed: then nobody can be left out.
+        if (failures.Any(SessionMishaps.IsAboutCertificate))
+            _certificateSuspects = HasFailed(signers) ? [] : [.. signers.Intersect(_certificateSuspects ?? signers)];
+
         var isBlocked = failures.Any(failure => failure.KnownCode() == RefusalCode.SessionAlarmed);
         _failedSets.Add((signers, isBlocked));
         if (isBlocked)

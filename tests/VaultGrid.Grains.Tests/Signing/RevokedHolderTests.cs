@@ -1,0 +1,31 @@
+using System.Security.Cryptography.X509Certificates;
+using VaultGrid.Grains.Tests.SharedKeys;
+
+namespace VaultGrid.Grains.Tests.Signing;
+
+public sealed class RevokedHolderTests
+{
+    [Fact]
+    public async Task Shared_key_signs_without_a_revoked_holder_that_goes_on_answering()
+    {
+        var way = new LostMessages();
+        await using var site = await VaultSite.StartClustersAsync(1, 3, way.Attach, ("VaultGrid:Grains:SharedKeys:Pool", "0"));
+        var (key, policy) = await site.MakeSharedAsync("revoked");
+        var revoked = site.Enclaves[0].Node;
+        using var device = X509CertificateLoader.LoadCertificate(
+            (await site.AskAsync(revoked, new SessionKeyCall())).Value.Certificate.Span
+        );
+        var since = DateTimeOffset.UtcNow.AddMinutes(-5);
+        var bundle = site.Admins.Bundle(site.Admins.Clusters[0].List(2, since, (device.SerialNumberBytes.ToArray(), since)));
+
+        // The revoked enclave never hears of it, as a stolen one wouldn't.
+        var never = new TaskCompletionSource();
+        way.Holds = (node, kind) => node == revoked && kind == EnclaveCallKind.AddAuthorities ? never.Task : Task.CompletedTask;
+        foreach (var other in site.Enclaves.Skip(1))
+            Assert.Null((await site.AskAsync(other.Node, new AddAuthoritiesCall(bundle))).Refusal);
+
+        // Holders take turns at being asked first.
+        foreach (var _ in site.Enclaves)
+            Assert.DoesNotContain(revoked, (await site.ExecuteAsync(site.SignShared(key, policy))).EnsureDone().Message!.Signers);
+    }
+}
