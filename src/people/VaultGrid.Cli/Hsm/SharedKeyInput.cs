@@ -1,4 +1,5 @@
 using System.CommandLine;
+using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 using VaultGrid.Client.Secrets;
 
@@ -17,7 +18,7 @@ internal sealed class SharedKeyInput
     public async Task<SharedKeyStatus> ReadAsync(Invocation run)
     {
         var status = Hash256.TryParse(run.Get(Key), out var hash)
-            ? await run.Grid.SharedKeys.GetAsync(hash, run.Cancellation).OrEnd()
+            ? await run.Grid.SharedKeys.GetAsync(new KeyReference.Shared(hash), run.Cancellation).OrEnd()
             : await FindAsync(run, run.Get(Key));
         if (SchemeOption.Read(run.Get(Scheme)) is { } kind && kind.Name() != status.Kind)
             throw CommandEndedException.Refused(
@@ -37,8 +38,7 @@ internal sealed class SharedKeyInput
     {
         if (!KeyId.TryParse(text, out var name))
             throw CommandEndedException.Usage($"'{text}' is neither a key's name nor a hash");
-        var found = await run.Grid.SharedKeys.ListAsync(new SharedKeyQuery { Name = name }, run.Cancellation).OrEnd();
-        return found.Items.Where(key => key.State == "in-use").ToList() switch
+        return await run.Grid.SharedKeys.InUseAsync(new KeyReference.Named(name), run.Cancellation).OrEnd() switch
         {
             [var one] => one,
             [] => throw CommandEndedException.Refused(new Refusal(RefusalCode.KeyUnknown, $"the grid has no shared key '{name}' in use")),

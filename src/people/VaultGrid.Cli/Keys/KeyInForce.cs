@@ -1,5 +1,6 @@
 using System.CommandLine;
 using VaultGrid.Cli.Files;
+using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Keys;
 
@@ -24,20 +25,21 @@ internal sealed class KeyInForce
     /// <summary>True where options say all of it, as on a machine without a grid.</summary>
     public bool IsGiven(Invocation run) => run.Get(_hash) is not null && run.Get(_policy) is not null;
 
-    public async Task<KeyTerms> ReadAsync(Invocation run, ClusterId cluster, KeyId key)
+    /// <summary>A shared key that was found already isn't looked up by its name again, which another key may have too.</summary>
+    public async Task<KeyTerms> ReadAsync(Invocation run, ClusterId cluster, KeyId key, SharedKeyStatus? found = null)
     {
         var (hash, policyPath) = (run.Get(_hash), run.Get(_policy));
         var policy = policyPath is null ? null : PolicyFile.Read(policyPath);
         var clusters = run.Get(_clusters) is { } list ? ClusterList.Read(list, "--clusters") : null;
         var kind = KeyKind.Bip32;
-        if (hash is null || policy is null)
+        if (hash is null || policy is null || found is not null)
         {
             if (!run.HasGrid)
                 throw CommandEndedException.Usage(
                     "give --grid, or both --key-hash and --policy",
                     "a request names its key and the policy in force by hash"
                 );
-            var named = await NamedKey.FindAsync(run, cluster, key);
+            var named = found is null ? await NamedKey.FindAsync(run, cluster, key) : await NamedKey.VerifyAsync(run, found);
             hash ??= named.Key;
             clusters ??= named.Clusters;
             policy ??= named.Policy;

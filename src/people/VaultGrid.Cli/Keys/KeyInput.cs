@@ -57,7 +57,7 @@ internal sealed class KeyInput(KeyCustody? only = null)
         return (only == KeyCustody.Domain ? null : Reference(run)) switch
         {
             KeyReference.Named named => await FindAsync(run, named),
-            KeyReference.Shared shared => LocatedKey.Of(await run.Grid.SharedKeys.GetAsync(shared.Hash, run.Cancellation).OrEnd()),
+            KeyReference.Shared shared => LocatedKey.Of(await run.Grid.SharedKeys.GetAsync(shared, run.Cancellation).OrEnd()),
             _ => new LocatedKey(KeyCustody.Domain),
         };
     }
@@ -80,23 +80,14 @@ internal sealed class KeyInput(KeyCustody? only = null)
                 return found[0].Key;
         }
 
-        var shared = await run.Grid.SharedKeys.ListAsync(new SharedKeyQuery { Name = named.Name }, run.Cancellation);
+        var shared = await run.Grid.SharedKeys.InUseAsync(named, run.Cancellation);
         if (shared.Refusal?.Code != RefusalCode.CallerRefused)
-            found.AddRange(
-                from key in shared.OrEnd().Items
-                where key.State == "in-use" && (named.Cluster is null || key.Holders.Any(holder => holder.Node.Cluster == named.Cluster))
-                select (LocatedKey.Of(key), (KeyReference)new KeyReference.Shared(key.Key))
-            );
+            found.AddRange(shared.OrEnd().Select(key => (LocatedKey.Of(key), (KeyReference)new KeyReference.Shared(key.Key))));
         return found switch
         {
             [var one] => one.Key,
             [] => throw CommandEndedException.Refused(opened.Refusal!),
-            _ => throw CommandEndedException.Refused(
-                new Refusal(
-                    RefusalCode.InputMalformed,
-                    $"several keys are named '{named}': give one of {string.Join(", ", found.Select(each => each.Reference))}"
-                )
-            ),
+            _ => throw SharedKeyLookup.Ambiguous(named, found.Select(each => each.Reference)),
         };
     }
 }

@@ -45,10 +45,7 @@ internal sealed class KeyPolicyCommand : KeyVerb
                 "a Domain has no policy: the claims in clients' certificates say who may use it",
                 "grant one with 'vaultgrid ca issue DIR client NAME --claim ID=sign', and withdraw it with 'vaultgrid ca revoke'"
             );
-        var key =
-            located.Shared is { } shared && !_inForce.All.Any(run.IsGiven)
-                ? KeyTerms.Of(await NamedKey.VerifyAsync(run, shared))
-                : await _inForce.ReadAsync(run, located.Cluster, located.Name);
+        var key = await _inForce.ReadAsync(run, located.Cluster, located.Name, located.Shared);
         CheckOptions(run, key.Kind.Custody());
 
         var next = PolicyInputs.Checked(_policy.Over(run, Unchanged(run, key), key.Kind));

@@ -35,13 +35,13 @@ internal sealed record NamedKey(Hash256 Key, string Kind, KeyPolicy Policy, Clus
     // The holders answer for it, not the grid.
     private static async Task<NamedKey?> FindSharedAsync(Invocation run, ClusterId cluster, KeyId name)
     {
-        var found = await run.Grid.SharedKeys.ListAsync(new SharedKeyQuery { Name = name }, run.Cancellation).OrEnd();
-        if (
-            found.Items.FirstOrDefault(key => key.State == "in-use" && key.Holders.Any(holder => holder.Node.Cluster == cluster))
-            is not { } status
-        )
-            return null;
-        return await VerifyAsync(run, status with { KeyId = name });
+        var named = new KeyReference.Named(name, cluster);
+        return await run.Grid.SharedKeys.InUseAsync(named, run.Cancellation).OrEnd() switch
+        {
+            [] => null,
+            [var one] => await VerifyAsync(run, one),
+            var several => throw SharedKeyLookup.Ambiguous(named, several.Select(key => new KeyReference.Shared(key.Key))),
+        };
     }
 
     /// <summary>A shared key as its holders sign it; they must give it the name that the grid does.</summary>
