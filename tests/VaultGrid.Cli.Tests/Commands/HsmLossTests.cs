@@ -68,6 +68,9 @@ public sealed class HsmLossTests
         Assert.Equal("missing", await StateAsync(grid, files, 3));
         Assert.NotEqual(0, (await TryAsync(grid, files, "vaultgrid hsm sign vault --message hello")).ExitCode);
 
+        // One holder can't vouch for the key, and a request to delete it needs none to.
+        await RunAsync(grid, files, "vaultgrid key delete vault --cluster 1 --purpose 'given up' --out delete.json");
+
         foreach (var admin in (int[])[1, 3])
             await RunAsync(
                 grid,

@@ -25,7 +25,8 @@ internal sealed class KeyDeleteCommand : KeyVerb
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var located = await _key.LocateForRequestAsync(run);
+        var asksGrid = run.HasGrid && !_inForce.All.Any(run.IsGiven);
+        var located = asksGrid ? await _key.LocateAsync(run) : await _key.LocateForRequestAsync(run);
         CheckOptions(run, located.Custody);
         if (located.Custody == KeyCustody.Domain)
             return await RetireAsync(run);
