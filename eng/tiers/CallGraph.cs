@@ -1,5 +1,6 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using Mono.Collections.Generic;
 
 namespace VaultGrid.Tiers;
 
@@ -72,5 +73,5 @@ internal static class CallGraph
         return callees;
     }
 
-    private static IEnumerable<Instruction> Instructions(MethodDefinition method) => method.HasBody ? method.Body.Instructions : [];
+    private static Collection<Instruction> Instructions(MethodDefinition method) => method.HasBody ? method.Body.Instructions : [];
 }

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
 using VaultGrid.Client.Json;
-using VaultGrid.Relay.Tests.Grid;
 using VaultGrid.Testing.Fuzz;
 
 namespace VaultGrid.Relay.Tests;

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using VaultGrid.Crypto;
 using VaultGrid.Crypto.Bitcoin;
 
 namespace VaultGrid.Testing;

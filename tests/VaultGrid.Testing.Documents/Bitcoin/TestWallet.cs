@@ -1,4 +1,3 @@
-using VaultGrid.Crypto;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Model.Effects;
 

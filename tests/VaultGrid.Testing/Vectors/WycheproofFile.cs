@@ -1,5 +1,3 @@
-using Xunit;
-
 namespace VaultGrid.Testing;
 
 /// <summary>One file of Wycheproof, read wholly: every case of every group, and as many as the file says there are.</summary>
