@@ -216,7 +216,7 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
         byte[] receivers = [.. holders.Nodes.Select(node => (byte)Array.FindIndex(members, member => member.Node == node))];
         var approved = ReshareRequest(current, holders);
         var plan = new CeremonyPlan(
-            new Hash256(RandomNumberGenerator.GetBytes(32)),
+            CeremonyId.Under(Documents.PolicyHash((evidence.Changes is [.., var last] ? last.Document : evidence.FirstPolicy).Span)),
             CeremonyKind.Reshare,
             current.Version.Key,
             current.Version.Hash(),

@@ -61,6 +61,8 @@ internal sealed class TestCeremony(
     public TestCeremony With(CeremonyPlan other, IReadOnlyList<SignedStatement> statements) =>
         new(grid, other, approved, statements, dealersFaulty);
 
+    public TestCeremony WithId(Hash256 id) => new(grid, plan with { Id = id }, approved, directory, dealersFaulty);
+
     /// <summary>Hands a message of a member outside the enclaves over.</summary>
     public void Inject(CeremonyMessage message) =>
         Routes.Take(message.From, new CeremonyAnswer(CeremonyStage.Committing, [message], [], [], null, null));

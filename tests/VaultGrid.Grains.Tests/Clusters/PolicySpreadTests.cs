@@ -218,6 +218,27 @@ public sealed class PolicySpreadTests
         );
     }
 
+    [Fact, Slow]
+    public async Task Holder_that_missed_a_policy_and_a_refresh_gets_the_policy_and_its_share()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 4, null, NoChecks);
+        var (key, policy) = await site.MakeSharedAsync("shared");
+        var away = NodeId.Parse("1/4");
+        await site.Enclave("1/4").KillAsync();
+        await ChangeAsync(site, key, policy, policy = policy.Next());
+        await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
+        await site.Enclave("1/4").StartAsync();
+
+        await VaultSite.UntilAsync("the share is repaired", async () =>
+        {
+            await site.Grains.GetGrain<ISharedKeyGrain>(key.ToString()).TendAsync(Cancellation);
+            return (await site.AskAsync(away, new DescribeShareCall(key))).Is(out var said, out _)
+                && ShareStatement.Parse(said.Statement.Span).Value is { State: ShareState.Held, Certified.Version.Number: 2 };
+        });
+
+        Assert.Equal(policy.Number, await NumberAsync(site, away, key));
+    }
+
     [Fact]
     public async Task Holders_that_all_missed_a_policy_do_not_sign_under_the_old_one()
     {

@@ -6,7 +6,7 @@ namespace VaultGrid.Enclave.Contracts;
 /// What a coordinator asks enclaves to do together over a longer time. Every enclave checks all of it against what it knows and what was
 /// approved; two plans that differ are two ceremonies, and nothing that is said in one counts in another.
 /// </summary>
-/// <param name="Id">The ceremony's id: 32 random bytes, never used before.</param>
+/// <param name="Id">The ceremony's id, never used before: random, or a <see cref="CeremonyId"/>.</param>
 /// <param name="Kind">What for.</param>
 /// <param name="Key">The hash of the key's birth record; zeros for <see cref="CeremonyKind.Generate"/>.</param>
 /// <param name="Version">

@@ -151,6 +151,15 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
             return Mismatch("its receivers are not the nodes of the request, in their order");
         if (place < old.Count && known.Key?.Material is not Share { State: ShareState.Held } && !plan.Receivers.Contains(place))
             return NoShare(known.Birth);
+        if (
+            !isApproved
+            && plan.Receivers.Contains(place)
+            && PlannedPolicy.CheckReached(plan, known.Key, known.Policies).Refusal is { } stale
+        )
+            return stale;
+
+        // A holder with another policy begins nothing, but must help to end what others began before a change.
+        isLate |= !isApproved && place < old.Count && !PlannedPolicy.IsInForce(plan, known.Policies);
         return new CeremonyOpening(
             plan,
             place,
@@ -178,6 +187,13 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
             return refusal;
         if (place == 0 ? part.State != ShareState.Missing : part.State != ShareState.Held)
             return NoShare(key.Birth);
+        if (!PlannedPolicy.CheckReached(plan, key, key.Policies).Is(out _, out refusal))
+            return refusal;
+        if (place > 0 && !PlannedPolicy.IsInForce(plan, key.Policies))
+            return new Refusal(
+                RefusalCode.StateConflict,
+                $"the repair is under another policy of '{key.Birth.KeyId}' than number {key.Policies.Current.Number}, which is in force here"
+            );
         return new CeremonyOpening(plan, place, key.Birth.Kind, key, key.Birth, null, key.Policies, part.Key, null);
     }
 

@@ -25,7 +25,8 @@ internal sealed record CeremonyOpening(
 )
 {
     /// <summary>
-    /// True where the approvals have run out: this enclave takes part in what others have begun in time, and begins nothing.
+    /// True where the approvals have run out, or another policy is in force than the plan names: this enclave takes part in what others
+    /// have begun in time, and begins nothing.
     /// </summary>
     public bool IsLate { get; init; }
 

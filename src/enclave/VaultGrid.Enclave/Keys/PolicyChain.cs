@@ -30,6 +30,9 @@ internal sealed class PolicyChain
     /// <summary>The policies that are kept, in order.</summary>
     public IReadOnlyList<KeyPolicy> All => [.. _links.Select(link => link.Policy)];
 
+    /// <summary>Their hashes.</summary>
+    public IEnumerable<Hash256> Hashes => _links.Select(link => link.Hash);
+
     /// <summary>True where policies were left out.</summary>
     public bool HasGaps => Current.Number != (ulong)Length;
 

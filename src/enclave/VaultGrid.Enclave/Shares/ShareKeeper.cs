@@ -30,9 +30,12 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
             var name = $"{birth.KeyId} version {certified.Version.Number}";
             Share Part(Share? before) => Share.Of(certified, share.Key, birth.Kind, Self(state), share.Clone(), clock.NowInSeconds, before);
             if (opening.Plan.Kind != CeremonyKind.Generate && state.Keys.Find(opening.Plan.Key).Is(out var known, out _))
-                return Follows(known, certified).Is(out var before, out var conflict)
-                    ? Step(known.With(Part(before)), state, before, name)
-                    : conflict;
+            {
+                // The key may have been told to this enclave since the opening, with other policies than came with that.
+                var replaced = PlannedPolicy.CheckReached(opening.Plan, known, known.Policies).Then(_ => Follows(known, certified));
+                return replaced.Is(out var before, out var conflict) ? Step(known.With(Part(before)), state, before, name) : conflict;
+            }
+
             if (!Births.Room(birth.KeyId, state).Is(out _, out var taken))
                 return taken;
             if (opening.Evidence is { } brought)

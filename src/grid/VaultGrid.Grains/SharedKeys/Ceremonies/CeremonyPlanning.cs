@@ -27,10 +27,14 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
             return refusal;
         var version = certified.Version;
         var holders = FreshDevices.HoldersOf(version, known.Replacements);
+        var inForce = evidence.Changes is [.., var last] ? last.Document : evidence.FirstPolicy;
+        if (!KeyPolicy.Parse(inForce.Span).Then<Hash256>(read => read.Hash()).Is(out var policy, out refusal))
+            return refusal;
         return order.Kind switch
         {
             CeremonyKinds.Refresh => (
                 Plan(
+                    NewId(),
                     CeremonyKind.Refresh,
                     version,
                     order.Request.IsEmpty ? default : request,
@@ -45,11 +49,12 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
                 order,
                 request,
                 certified,
+                policy,
                 holders,
                 EnclaveDocuments.ForNewHolder(certified, evidence, known.Voucher.Span),
                 cancellationToken
             ),
-            CeremonyKinds.Repair => await RepairAsync(order, version, holders, avoid, cancellationToken),
+            CeremonyKinds.Repair => await RepairAsync(order, version, policy, holders, avoid, cancellationToken),
             _ => new Refusal(RefusalCode.InputUnsupported, $"there is no ceremony '{order.Kind}'"),
         };
     }
@@ -57,6 +62,7 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
     private static Hash256 NewId() => new(RandomNumberGenerator.GetBytes(Hash256.Length));
 
     private static CeremonyPlan Plan(
+        Hash256 id,
         CeremonyKind kind,
         KeyVersion version,
         Hash256 request,
@@ -64,7 +70,7 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
         IReadOnlyList<byte> dealers,
         IReadOnlyList<byte> receivers,
         byte faulty
-    ) => new(NewId(), kind, version.Key, version.Hash(), request, members, dealers, receivers, faulty);
+    ) => new(id, kind, version.Key, version.Hash(), request, members, dealers, receivers, faulty);
 
     private static byte[] Places(IReadOnlyCollection<KeyHolder> members) =>
         [.. Enumerable.Range(0, members.Count).Select(place => (byte)place)];
@@ -102,6 +108,7 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
         CeremonyOrder order,
         Hash256 request,
         CertifiedVersion certified,
+        Hash256 policy,
         IReadOnlyList<KeyHolder> old,
         byte[] forNewHolders,
         CancellationToken cancellationToken
@@ -120,6 +127,7 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
             return refusal;
         List<KeyHolder> members = [.. old, .. receivers.Where(receiver => !old.Contains(receiver))];
         var plan = Plan(
+            CeremonyId.Under(policy),
             CeremonyKind.Reshare,
             certified.Version,
             request,
@@ -134,6 +142,7 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
     private async Task<Outcome<(CeremonyPlan, byte[])>> RepairAsync(
         CeremonyOrder order,
         KeyVersion version,
+        Hash256 policy,
         IReadOnlyList<KeyHolder> holders,
         ImmutableArray<NodeId> avoid,
         CancellationToken cancellationToken
@@ -158,6 +167,7 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
         List<KeyHolder> members = [lost, .. helpers];
         return (
             Plan(
+                CeremonyId.Under(policy),
                 CeremonyKind.Repair,
                 version,
                 default,
