@@ -34,6 +34,12 @@ internal static class StoreFormat
         return state.WrapKeys.Length > 0 || !state.Alarms.IsEmpty || state.Keys.All.Any(key => key.Material is DealtShare) ? 2u : 1u;
     }
 
+    /// <summary>
+    /// True where <see cref="For"/> gives <see cref="Sections"/> or a later one. Every step asks, and once the audit log is marked the
+    /// answer needs no walk over the keys.
+    /// </summary>
+    public static bool HasSections(VaultState state) => NeedsSections(state) || For(state) >= Sections;
+
     // Every section that formats 1 and 2 don't know is named here.
     private static bool NeedsSections(VaultState state) =>
         state.Audit != AuditMark.None

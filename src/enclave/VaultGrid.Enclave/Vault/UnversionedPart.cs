@@ -9,7 +9,7 @@ internal static class UnversionedPart
     /// <summary>Writes it in the state's format.</summary>
     public static byte[] Write(VaultState state)
     {
-        if (StoreFormat.For(state) < StoreFormat.Sections)
+        if (!StoreFormat.HasSections(state))
             return state.Alarms.ToBytes();
         var writer = new WireWriter();
         new StoreSections()

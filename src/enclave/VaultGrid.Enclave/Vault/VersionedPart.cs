@@ -20,7 +20,7 @@ internal static class VersionedPart
     /// <summary>Writes it behind what a writer has.</summary>
     public static WireWriter Write(WireWriter writer, VaultState state)
     {
-        var sections = StoreFormat.For(state) >= StoreFormat.Sections ? Sections(state) : null;
+        var sections = StoreFormat.HasSections(state) ? Sections(state) : null;
         writer.Fixed(Tag).U64(state.Version).U8((byte)state.StoredPhase).Flag(state.IsGuarded).Time(state.TimeFloor);
         writer.List<DeviceIdentity>(state.Identity is { } identity ? [identity] : [], (to, item) =>
             to.Node(item.Node).U8((byte)item.Algorithm).Bytes(item.PublicKey.Spki.Span).Bytes(item.Request.Span).Hash(item.Provisioning)
