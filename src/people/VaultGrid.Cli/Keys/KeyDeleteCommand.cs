@@ -23,11 +23,16 @@ internal sealed class KeyDeleteCommand : KeyVerb
         Offer(ForPolicies, _request.All.Prepend(_admins));
     }
 
+    /// <summary>True under <c>request new</c>, where nobody expects a command to act at once.</summary>
+    public bool OnlyWrites { get; init; }
+
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var asksGrid = run.HasGrid && !_inForce.All.Any(run.IsGiven);
         var located = asksGrid ? await _key.LocateAsync(run) : await _key.LocateForRequestAsync(run);
         CheckOptions(run, located.Custody);
+        if (located.Custody == KeyCustody.Domain && OnlyWrites)
+            throw CommandEndedException.Usage("a Domain is retired without a request", "'vaultgrid key delete' retires it at once");
         if (located.Custody == KeyCustody.Domain)
             return await RetireAsync(run);
 

@@ -52,7 +52,7 @@ internal abstract class KeyVerb : LeafCommand
         foreach (var (option, takes, _) in _options)
         {
             if (run.IsGiven(option) && !takes.Contains(custody))
-                throw CommandEndedException.Usage($"{option.Name} is for custody {Names(takes, " or ")}, not for {custody.Name()}", help);
+                throw CommandEndedException.Usage($"{option.Name} is for custody {Alternatives(takes)}, not for {custody.Name()}", help);
         }
 
         foreach (var (option, _, needs) in _options)
@@ -71,6 +71,8 @@ internal abstract class KeyVerb : LeafCommand
             : $"{Names(takes)}; required for {Names(needs)}";
     }
 
-    private static string Names(KeyCustody[] custodies, string separator = ", ") =>
-        string.Join(separator, custodies.Select(custody => custody.Name()));
+    private static string Names(KeyCustody[] custodies) => string.Join(", ", custodies.Select(custody => custody.Name()));
+
+    private static string Alternatives(KeyCustody[] custodies) =>
+        custodies is [var one] ? one.Name() : $"{Names(custodies[..^1])} or {custodies[^1].Name()}";
 }

@@ -52,6 +52,7 @@ internal static class RequestCommands
             )
             {
                 Hidden = true,
+                OnlyWrites = true,
             },
             new BackupKeyCommand(),
             new KeyRestoreCommand(
