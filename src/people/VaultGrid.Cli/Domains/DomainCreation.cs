@@ -37,7 +37,15 @@ internal sealed class DomainCreation
             _ = OutputFiles.Check(file);
         _ = MasterKeyKinds.TryParse(run.Get(_kind), out var kind);
         var owner = OperatorName.Uri(run.Get(_owner)) ?? "";
-        var domain = await run.Domains.CreateAsync(id, kind, owner, run.Get(_chain)!.Value, run.Cancellation).OrEnd();
+        var made = await run.Domains.CreateAsync(id, kind, owner, run.Get(_chain)!.Value, run.Cancellation);
+        if (made.Refusal is { Code: RefusalCode.StateConflict } exists)
+            throw new CommandEndedException(
+                ExitCode.Refused,
+                exists.Code.Name(),
+                exists.Detail,
+                $"'vaultgrid key show {id}' shows it; another Domain needs another id, from 'vaultgrid domain new-id'"
+            );
+        var domain = made.OrEnd();
         if (file is null)
             return DomainText.Report(domain, $"made Domain {id}");
         DomainInput.Write(file, domain);

@@ -1,3 +1,4 @@
+using VaultGrid.Client;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Model.Effects;
 
@@ -18,11 +19,17 @@ internal sealed class AccountKey
     /// <summary>Only a key of one cluster has hardened children; others have accounts at the same numbers without the mark.</summary>
     public bool HasHardened => _kind.Custody() == KeyCustody.Copied;
 
-    private KeyPolicy Policy => _key.Policy;
+    public KeyPolicy Policy => _key.Policy;
 
-    public static async Task<AccountKey> FetchAsync(Invocation run, ClusterId cluster, KeyId name)
+    public static async Task<AccountKey> FetchAsync(Invocation run, KeyInput input)
     {
-        var key = await NamedKey.FindAsync(run, cluster, name);
+        var key = await input.LocateWithPolicyAsync(run, "accounts");
+        return await FetchAsync(run, key.Cluster, key.Name, key.Shared);
+    }
+
+    public static async Task<AccountKey> FetchAsync(Invocation run, ClusterId cluster, KeyId name, SharedKeyStatus? found = null)
+    {
+        var key = found is null ? await NamedKey.FindAsync(run, cluster, name) : await NamedKey.VerifyAsync(run, found);
         return KeyKinds.TryParse(key.Kind, out var kind)
             ? new AccountKey(run, cluster, key, kind)
             : throw CommandEndedException.Refused(
@@ -90,7 +97,7 @@ internal sealed class AccountKey
         return refusal with
         {
             Detail =
-                $"{refusal.Detail}: what is paid there could not be spent. A new policy can allow it: vaultgrid key policy {Policy.KeyId} … --algorithm {algorithm} --allow-path \"{Pattern(path)}\"",
+                $"{refusal.Detail}: what is paid there could not be spent. A new policy can allow it, if it lists beside the present algorithms and paths: vaultgrid key policy {Policy.KeyId} … --algorithm {algorithm} --allow-path \"{Pattern(path)}\"",
         };
     }
 

@@ -3,7 +3,8 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>
-/// Says that a new key's name is taken before anybody approves it. A courtesy: enclaves decide, so a grid that can't tell stops nothing.
+/// Says before anybody approves a new key that its name is taken, or that a node to make it doesn't exist. A courtesy: enclaves decide, so
+/// a grid that can't tell stops nothing.
 /// </summary>
 internal static class FreeName
 {
@@ -21,6 +22,7 @@ internal static class FreeName
                 throw Taken(name, $"in cluster {cluster}");
             if (!(await run.Grid.GetClusterAsync(cluster, run.Cancellation)).Is(out var status, out _))
                 continue;
+            CheckNodes(status, makers);
             if (status.DeletedKeys?.Contains(name) is true)
                 throw Taken(name, $"by a deleted key of cluster {cluster}");
             if (key is null && status.Keys >= status.Assignment?.MaxKeys)
@@ -31,6 +33,18 @@ internal static class FreeName
             return;
         if (shared.Items.FirstOrDefault(key => key.Key != own && key.Holders.Any(holder => makers.Contains(holder.Node))) is { } other)
             throw Taken(name, $"by a shared key ({other.State})");
+    }
+
+    private static void CheckNodes(ClusterStatus cluster, IReadOnlyList<NodeId> makers)
+    {
+        var nodes = cluster.Nodes.Select(node => node.Node).ToList();
+        if (nodes.Count > 0 && makers.Where(node => node.Cluster == cluster.Cluster).Except(nodes).ToList() is [var unknown, ..])
+            throw CommandEndedException.Refused(
+                new Refusal(
+                    RefusalCode.NodeUnknown,
+                    $"there is no node {unknown}: cluster {cluster.Cluster} has {string.Join(", ", nodes)}"
+                )
+            );
     }
 
     private static CommandEndedException Taken(KeyId name, string where) =>

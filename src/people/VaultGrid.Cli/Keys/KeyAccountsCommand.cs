@@ -19,8 +19,7 @@ internal sealed class KeyAccountsCommand : LeafCommand
 
     private const int Usual = 3;
 
-    private readonly Argument<KeyId> _key = Inputs.KeyArgument();
-    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+    private readonly KeyInput _key = new();
     private readonly Option<uint> _account = new("--account")
     {
         Description = "Which account, from 0",
@@ -48,8 +47,8 @@ internal sealed class KeyAccountsCommand : LeafCommand
         : base("accounts", "List derived accounts with their addresses", "vaultgrid key accounts treasury --cluster 1 --count 3")
     {
         _network.AcceptOnlyFromAmong([.. Enum.GetValues<BitcoinNetwork>().Select(network => network.Name())]);
-        Arguments.Add(_key);
-        foreach (var option in new Option[] { _cluster, _account, _count, _network, _wallets })
+        _key.AddTo(this);
+        foreach (var option in new Option[] { _account, _count, _network, _wallets })
             Options.Add(option);
     }
 
@@ -63,9 +62,9 @@ internal sealed class KeyAccountsCommand : LeafCommand
         if (count is 0 or > 100 || number >= DerivationPath.Hardened)
             throw CommandEndedException.Usage("--count is 1 to 100, --account below 2^31");
 
-        var key = await AccountKey.FetchAsync(run, run.Get(_cluster), run.Get(_key));
+        var key = await AccountKey.FetchAsync(run, _key);
         var (found, wallets, refused) = (
-            new List<(Account Account, string? Address, string Extended)>(),
+            new List<(Account Account, string? Address, string? Extended)>(),
             new List<WalletAccount>(),
             new List<(DerivationPath Path, Refusal Refusal)>()
         );
@@ -104,11 +103,20 @@ internal sealed class KeyAccountsCommand : LeafCommand
                 wallets.Add(wallet);
         }
 
+        var hasBip44 = found.Exists(entry => entry.Address is not null);
+        foreach (var path in OtherPaths.Of(key, number, count))
+        {
+            if (Types.Where(type => key.SpendsAt(path, type).Refusal is null).ToList() is not [var first, ..])
+                continue;
+            var account = key.At(path, (await key.ExtendedAsync(path).OrEnd()).PublicKey, network);
+            found.Add((account, key.AddressAt(path, account.Key, first, network).Value, null));
+        }
+
         if (found.TrueForAll(entry => entry.Address is null))
             throw CommandEndedException.Refused(refused.MinBy(entry => entry.Refusal.Code == RefusalCode.InputUnsupported).Refusal);
         var json = new JsonObject
         {
-            ["key"] = run.Get(_key).ToString(),
+            ["key"] = key.Policy.KeyId.ToString(),
             ["accounts"] = new JsonArray([
                 .. found.Select(entry =>
                 {
@@ -132,6 +140,8 @@ internal sealed class KeyAccountsCommand : LeafCommand
             );
         }
 
-        return report.AddAll(refused.Select(entry => new Report.Part.Line($"none at {entry.Path}: {entry.Refusal.Detail}")));
+        return hasBip44
+            ? report.AddAll(refused.Select(entry => new Report.Part.Line($"none at {entry.Path}: {entry.Refusal.Detail}")))
+            : report;
     }
 }

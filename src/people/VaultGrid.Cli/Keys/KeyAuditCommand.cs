@@ -5,8 +5,7 @@ namespace VaultGrid.Cli.Keys;
 
 internal sealed class KeyAuditCommand : LeafCommand
 {
-    private readonly Argument<KeyId> _key = Inputs.KeyArgument();
-    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+    private readonly KeyInput _key = new();
     private readonly Option<uint?> _node = new("--node") { Description = "Number of the node that is to sign (else any)", HelpName = "N" };
     private readonly Option<string> _message = new("--message")
     {
@@ -22,8 +21,8 @@ internal sealed class KeyAuditCommand : LeafCommand
             "vaultgrid key audit treasury --cluster 1 --node 2 --message 0x0102030405060708"
         )
     {
-        Arguments.Add(_key);
-        foreach (var option in new Option[] { _cluster, _node, _message })
+        _key.AddTo(this);
+        foreach (var option in new Option[] { _node, _message })
             Options.Add(option);
     }
 
@@ -31,7 +30,10 @@ internal sealed class KeyAuditCommand : LeafCommand
     {
         if (!WrittenHex.TryRead(run.Get(_message), out var message))
             throw CommandEndedException.Usage("--message is not 0x and pairs of hex digits");
-        var answer = await run.Grid.AuditSignAsync(run.Get(_cluster), run.Get(_key), run.Get(_node), message, run.Cancellation).OrEnd();
+        var key = await _key.LocateWithPolicyAsync(run, "audit signatures");
+        if (key.Shared is not null)
+            throw CommandEndedException.Usage("a shared key has no audit signatures", "'vaultgrid key show' lists its holders");
+        var answer = await run.Grid.AuditSignAsync(key.Cluster, key.Name, run.Get(_node), message, run.Cancellation).OrEnd();
         return SignatureText.AuditReport(answer);
     }
 }

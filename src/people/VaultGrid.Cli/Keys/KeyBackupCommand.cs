@@ -53,6 +53,13 @@ internal sealed class KeyBackupCommand : KeyVerb
                 $"write the request with 'vaultgrid request new backup-key {key.Name} --cluster {key.Cluster}'"
             );
         CheckOptions(run, key.Custody);
+
+        // One request is good in all of the key's clusters, so it doesn't say which part is meant.
+        if (key.Custody == KeyCustody.Dealt && _key.Reference(run) is KeyReference.Named { Cluster: null })
+            throw CommandEndedException.Usage(
+                $"'{key.Name}' is a dealt key, and each of its clusters backs up its own part: name one, such as {key.Cluster}/{key.Name}",
+                "repeat the command for each cluster, with the same request and approvals and another --out"
+            );
         return key switch
         {
             { Custody: KeyCustody.Domain } => DomainText
@@ -84,14 +91,20 @@ internal sealed class KeyBackupCommand : KeyVerb
         var json = new JsonObject
         {
             ["key"] = key.Key.ToString(),
+            ["cluster"] = cluster.ToString(),
             ["node"] = backup.Node.ToString(),
             ["policy"] = policy.Number.ToString(CultureInfo.InvariantCulture),
             ["quorum"] = (int)backup.Quorum,
             ["hash"] = backup.Hash().ToString(),
             ["file"] = run.Get(_out),
         };
-        return new Report(json).Line(
+        var report = new Report(json).Line(
             $"wrote {run.Get(_out)}: {backup.Quorum} of {backup.Pieces.Count} administrators open it, also when they are none any more; destroy it when one of them leaves"
         );
+        return key.Threshold is { } dealt
+            ? report.Line(
+                $"this is only the part of cluster {cluster}: signing needs {dealt.Needed} of clusters {string.Join(", ", dealt.Clusters)}, so back up the others too"
+            )
+            : report;
     }
 }

@@ -1,5 +1,6 @@
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Hsm;
+using VaultGrid.Cli.Trusts;
 using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Cli.Keys;
@@ -12,7 +13,15 @@ internal static class KeyBackupFile
     {
         // A Domain's document is JSON, which an editor may have saved in another encoding.
         if (SavedText.ToUtf8(InputFile.Bytes(path, SigningSubject.Document.Limit)).AsSpan().TrimStart(" \t\r\n"u8) is [(byte)'{', ..])
-            return KeyCustody.Domain;
+            return
+                DocumentFile
+                    .Read(TrustFile.DomainKind, InputFile.Json(path, "a backup", RefusalCode.InputMalformed, SigningSubject.Document.Limit))
+                    .Refusal
+                    is null
+                ? KeyCustody.Domain
+                : throw CommandEndedException.Refused(
+                    new Refusal(RefusalCode.InputMalformed, $"{path} is not a backup: expected a file that 'vaultgrid key backup' wrote")
+                );
         return ShareBackup.Parse(BackupFile.ReadStatement(path).Statement.Span).Refusal is null ? KeyCustody.Shared : KeyCustody.Copied;
     }
 

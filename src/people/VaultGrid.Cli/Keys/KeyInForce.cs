@@ -31,7 +31,7 @@ internal sealed class KeyInForce
         var (hash, policyPath) = (run.Get(_hash), run.Get(_policy));
         var policy = policyPath is null ? null : PolicyFile.Read(policyPath);
         var clusters = run.Get(_clusters) is { } list ? ClusterList.Read(list, "--clusters") : null;
-        var kind = KeyKind.Bip32;
+        KeyKind? kind = null;
         if (hash is null || policy is null || found is not null)
         {
             if (!run.HasGrid)
@@ -43,11 +43,11 @@ internal sealed class KeyInForce
             hash ??= named.Key;
             clusters ??= named.Clusters;
             policy ??= named.Policy;
-            kind = KeyTerms.Of(named).Kind;
+            kind = KeyTerms.Of(named).KnownKind;
         }
 
         return policy.KeyId == key
-            ? new KeyTerms(hash.Value, policy, clusters) { Kind = kind }
+            ? new KeyTerms(hash.Value, policy, clusters) { KnownKind = kind }
             : throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.PolicyMalformed, $"the policy is that of '{policy.KeyId}', not of '{key}'")
             );
@@ -60,9 +60,12 @@ internal sealed class KeyInForce
 /// <param name="Clusters">The clusters that act together; null for a key of one cluster.</param>
 internal sealed record KeyTerms(Hash256 Key, KeyPolicy Policy, ClusterSet? Clusters)
 {
-    /// <summary>Its kind; that of a copied key where no grid was asked.</summary>
-    public KeyKind Kind { get; init; }
+    /// <summary>Its kind; null where no grid was asked.</summary>
+    public KeyKind? KnownKind { get; init; }
+
+    /// <summary>Its kind, or else a guess: a key of several clusters is no copied one.</summary>
+    public KeyKind Kind => KnownKind ?? (Clusters is null ? KeyKind.Bip32 : KeyKind.ThresholdEcdsa);
 
     public static KeyTerms Of(NamedKey key) =>
-        new(key.Key, key.Policy, key.Clusters) { Kind = KeyKinds.TryParse(key.Kind, out var kind) ? kind : KeyKind.Bip32 };
+        new(key.Key, key.Policy, key.Clusters) { KnownKind = KeyKinds.TryParse(key.Kind, out var kind) ? kind : null };
 }

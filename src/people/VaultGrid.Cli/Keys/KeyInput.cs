@@ -68,6 +68,15 @@ internal sealed class KeyInput(KeyCustody? only = null)
             ? new LocatedKey(KeyCustody.Copied, cluster, named.Name)
             : await LocateAsync(run);
 
+    /// <summary>The same for a verb that no Domain has; <paramref name="lacking"/> is what a Domain is without.</summary>
+    public async Task<LocatedKey> LocateWithPolicyAsync(Invocation run, string lacking)
+    {
+        var key = await LocateForRequestAsync(run);
+        return key.Custody == KeyCustody.Domain
+            ? throw CommandEndedException.Usage($"a Domain has no {lacking}", "name a copied, dealt or shared key")
+            : key;
+    }
+
     private static async Task<LocatedKey> FindAsync(Invocation run, KeyReference.Named named)
     {
         var opened = await KeyDirectory.ForOwnCalls(run.Grid, run.Identity, run.Time).OpenAsync(named, run.Cancellation);

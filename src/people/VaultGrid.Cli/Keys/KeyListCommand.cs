@@ -43,14 +43,21 @@ internal sealed class KeyListCommand : KeyVerb
                 ["next"] = new JsonObject(),
             }
         );
-        if (custody is null or KeyCustody.Copied or KeyCustody.Dealt)
+        var keys = custody is null or KeyCustody.Copied or KeyCustody.Dealt ? await ClusterKeysAsync(run, cluster, custody) : null;
+        var shared = custody is null or KeyCustody.Shared ? await _shared.ReadAsync(run, cluster) : default(Outcome<Report>?);
+        if (keys is not null)
         {
-            var keys = KeyText.Report(await ClusterKeysAsync(run, cluster, custody));
-            report.AddAll(keys.Parts).Json["keys"] = keys.Json["keys"]!.DeepClone();
+            // Clusters report shared keys too. The JSON has always had those, but people need to see each key once.
+            var below = shared is { Refusal: null } listed
+                ? listed.Value.Json["keys"]!.AsArray().Select(key => (string?)key!["key"]).ToHashSet()
+                : [];
+            var shown = keys.FindAll(key => !below.Contains(key.Key.ToString()));
+            report.AddAll(WithCustody(KeyText.Report(shown), row => CustodyOf(shown[row])?.Name() ?? "-"));
+            report.Json["keys"] = new JsonArray([.. keys.Select(KeyText.Json)]);
         }
 
-        if (custody is null or KeyCustody.Shared)
-            Append(KeyCustody.Shared, await _shared.ReadAsync(run, cluster), "keys", "sharedKeys");
+        if (shared is { } sharedKeys)
+            Append(KeyCustody.Shared, sharedKeys, "keys", "sharedKeys");
         if (custody is null or KeyCustody.Domain && cluster is null)
             Append(KeyCustody.Domain, await _domains.ReadAsync(run), "domains", "domains");
         return report;
@@ -58,19 +65,36 @@ internal sealed class KeyListCommand : KeyVerb
         // A custody that wasn't asked for by name is left out where it has no keys, or the caller may not see them.
         void Append(KeyCustody listed, Outcome<Report> outcome, string from, string to)
         {
-            if (custody is null && outcome.Refusal?.Code == RefusalCode.CallerRefused)
+            if (custody is null && outcome.Refusal is { Code: RefusalCode.CallerRefused } refusal)
+            {
+                run.Screen.Progress($"note: keys of custody {listed.Name()} are not listed: {refusal.Detail}");
                 return;
+            }
+
             var page = outcome.OrEnd();
             var items = page.Json[from]!.AsArray();
             report.Json[to] = items.DeepClone();
             if (custody is not null || items.Count > 0)
-                (custody is null ? report.Line("") : report).AddAll(page.Parts);
+                (custody is null ? report.Line("") : report).AddAll(WithCustody(page, _ => listed.Name()));
             if ((string?)page.Json["next"] is not { } next)
                 return;
             report.Json["next"]![to] = next;
             report.Line($"more: --custody {listed.Name()} {_page.After.Name} {next}");
         }
     }
+
+    // The last column, so that those of earlier versions keep their places.
+    private static IEnumerable<Report.Part> WithCustody(Report listing, Func<int, string> custodyOfRow) =>
+        listing.Parts.Select(part =>
+            part is Report.Part.Table table
+                ? new Report.Part.Table(
+                    [.. table.Headings, "custody"],
+                    [.. table.Rows.Select((cells, row) => (string[])[.. cells, custodyOfRow(row)])]
+                )
+                : part
+        );
+
+    private static KeyCustody? CustodyOf(KeyStatus key) => KeyKinds.TryParse(key.Kind, out var kind) ? kind.Custody() : null;
 
     private static async Task<List<KeyStatus>> ClusterKeysAsync(Invocation run, ClusterId? only, KeyCustody? custody)
     {
@@ -80,6 +104,6 @@ internal sealed class KeyListCommand : KeyVerb
         var keys = new List<KeyStatus>();
         foreach (var cluster in clusters)
             keys.AddRange(await KeyText.AllAsync(run, cluster));
-        return keys.FindAll(key => custody is null || (KeyKinds.TryParse(key.Kind, out var kind) && kind.Custody() == custody));
+        return keys.FindAll(key => custody is null || CustodyOf(key) == custody);
     }
 }

@@ -7,8 +7,7 @@ namespace VaultGrid.Cli.Keys;
 /// <summary>Writes the request for a policy that differs from the one in force in its passkeys alone.</summary>
 internal sealed class KeyPasskeysCommand : LeafCommand
 {
-    private readonly Argument<KeyId> _key = Inputs.KeyArgument();
-    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+    private readonly KeyInput _key = new();
     private readonly Option<string[]> _add = new("--add")
     {
         Description = "Certificate of a passkey that may approve; may be given again",
@@ -49,9 +48,9 @@ internal sealed class KeyPasskeysCommand : LeafCommand
             "vaultgrid key passkeys treasury --cluster 1 --add passkey-1.pem --origin https://vault.example:8443 --purpose 'a passkey for admin 1' --out passkeys.json"
         )
     {
-        Arguments.Add(_key);
+        _key.AddTo(this);
         foreach (
-            var option in new Option[] { _cluster, _add, _origin, _remove, _beside, _kind }
+            var option in new Option[] { _add, _origin, _remove, _beside, _kind }
                 .Concat(_inForce.All)
                 .Concat(_request.All)
         )
@@ -61,7 +60,8 @@ internal sealed class KeyPasskeysCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var added = PolicyInputs.ReadAdmins(run.Get(_add)).Select(holder => new Passkey(holder, Origin(run))).ToList();
-        var key = await _inForce.ReadAsync(run, run.Get(_cluster), run.Get(_key));
+        var located = await _key.LocateWithPolicyAsync(run, "policy");
+        var key = await _inForce.ReadAsync(run, located.Cluster, located.Name, located.Shared);
         var before = key.Policy.Passkeys ?? new PasskeyRules([], Beside: 1, IsDeviceBound: false);
         var rules = before with
         {
@@ -77,7 +77,7 @@ internal sealed class KeyPasskeysCommand : LeafCommand
             );
         return await _request.WriteChangeAsync(
             run,
-            run.Get(_cluster),
+            located.Cluster,
             key,
             PolicyInputs.Checked(changed with { Number = key.Policy.Number + 1, Predecessor = key.Policy.Hash() })
         );

@@ -48,7 +48,8 @@ internal sealed class KeyPolicyCommand : KeyVerb
         var key = await _inForce.ReadAsync(run, located.Cluster, located.Name, located.Shared);
         CheckOptions(run, key.Kind.Custody());
 
-        var next = PolicyInputs.Checked(_policy.Over(run, Unchanged(run, key), key.Kind));
+        var given = _policy.WithUsablePaths(run, _policy.Over(run, Unchanged(run, key), key.Kind), key.Kind);
+        var next = PolicyInputs.Checked(key.KnownKind is { } kind ? _policy.WithUsableAlgorithms(run, given, kind) : given);
         _ = next.CheckFollows(key.Policy).OrEnd();
         NewRules.Check(run, next, run.Get(_policy.Rules), key.Policy);
         NoteLost(run, key.Policy, next);
@@ -75,7 +76,9 @@ internal sealed class KeyPolicyCommand : KeyVerb
         };
 
         // Up to 0.2.0 these three options were required and meant a whole policy. Scripts that rely on that must not keep more.
-        var isWhole = _key.HasClusterOption(run) && _policy.NamesApprovers(run) && !key.Kind.IsShared();
+        // A dealt key can't derive the default paths, so a script for one gave its own.
+        var hadDefaults = key.Kind.Custody() == KeyCustody.Copied || (key.Kind.Custody() == KeyCustody.Dealt && _policy.NamesPaths(run));
+        var isWhole = hadDefaults && _key.HasClusterOption(run) && _policy.NamesApprovers(run);
         return isWhole
             ? next with
             {

@@ -103,6 +103,12 @@ internal sealed class KeyRestoreCommand : KeyVerb
     {
         var domain = TrustFile.ReadDomain(run.Get(_backup));
         var status = await run.Trusts.StoreDomainAsync(new DocumentSubmission(domain.ToBytes()), run.Cancellation).OrEnd();
-        return new Report(DomainText.Json(status)).Line($"the grid keeps Domain {status.Domain} at revision {status.Revision}");
+        if (!status.Retired)
+            return new Report(DomainText.Json(status)).Line($"the grid keeps Domain {status.Domain} at revision {status.Revision}");
+
+        // 'domain store' has always succeeded here; a restore that brings nothing back doesn't.
+        return new Report(DomainText.Json(status)) { Exit = Only is null ? ExitCode.Refused : ExitCode.Done }.Line(
+            $"Domain {status.Domain} stays retired: this grid serves it no more, whatever document it is given"
+        );
     }
 }

@@ -33,9 +33,21 @@ internal sealed class KeyShowCommand : KeyVerb
             return KeyText.Report(reported);
         return key switch
         {
-            { Custody: KeyCustody.Domain } => DomainText.Saved(await _key.ReadDomainAsync(run), run.Get(_out)),
+            { Custody: KeyCustody.Domain } => await ShowDomainAsync(run),
             { Shared: { } shared } => HsmText.Key(shared),
             _ => KeyText.Report(await run.Grid.GetKeyAsync(key.Cluster, key.Name, run.Cancellation).OrEnd()),
         };
+    }
+
+    // A document doesn't know that its Domain is retired; only the grid does, and a file is shown without one.
+    private async Task<Report> ShowDomainAsync(Invocation run)
+    {
+        var domain = await _key.ReadDomainAsync(run);
+        var report = DomainText.Saved(domain, run.Get(_out));
+        if (_key.Reference(run) is not KeyReference.OfDomain)
+            return report;
+        var status = await run.Trusts.GetDomainAsync(domain.Keys.Id, run.Cancellation).OrEnd();
+        report.Json["retired"] = status.Retired;
+        return status.Retired ? report.Field("state", "retired: the grid serves it no more") : report;
     }
 }

@@ -4,8 +4,7 @@ namespace VaultGrid.Cli.Keys;
 
 internal sealed class KeyXpubCommand : LeafCommand
 {
-    private readonly Argument<KeyId> _key = Inputs.KeyArgument();
-    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+    private readonly KeyInput _key = new();
     private readonly Option<DerivationPath?> _path = Inputs.Path("Where, such as m/44'/60'/0'");
 
     public KeyXpubCommand()
@@ -16,15 +15,14 @@ internal sealed class KeyXpubCommand : LeafCommand
         )
     {
         _path.Required = true;
-        Arguments.Add(_key);
-        Options.Add(_cluster);
+        _key.AddTo(this);
         Options.Add(_path);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var path = run.Get(_path)!;
-        var key = await AccountKey.FetchAsync(run, run.Get(_cluster), run.Get(_key));
+        var key = await AccountKey.FetchAsync(run, _key);
         var extended = await key.ExtendedAsync(path).OrEnd();
         var account = key.At(path, extended.PublicKey);
         var json = account.Json();

@@ -8,7 +8,7 @@ namespace VaultGrid.Cli.Keys;
 /// <summary>The options that write a key's first policy, or change the one in force.</summary>
 internal sealed class PolicyOptions
 {
-    private const string Kept = "as before; but Ethereum's for a copied or dealt key if --cluster, --quorum and --admin are all given";
+    private const string Kept = "as before; but Ethereum's if --cluster, --quorum and --admin are all given (docs/cli.md)";
 
     private readonly Option<int> _quorum = PolicyInputs.Quorum();
     private readonly Option<string[]> _admins = PolicyInputs.Admins();
@@ -55,6 +55,8 @@ internal sealed class PolicyOptions
 
     public bool NamesApprovers(Invocation run) => run.IsGiven(_quorum) && run.IsGiven(_admins);
 
+    public bool NamesPaths(Invocation run) => run.IsGiven(_paths);
+
     /// <summary>A key's first policy, checked.</summary>
     public KeyPolicy First(Invocation run, KeyId name, KeyKind kind, params string[] defaultPaths)
     {
@@ -69,6 +71,10 @@ internal sealed class PolicyOptions
             Paths = PolicyInputs.ReadPaths(defaultPaths),
         };
         var given = Over(run, defaults, kind);
+
+        // The dealer refuses hardened paths itself.
+        given = kind.Custody() == KeyCustody.Dealt ? given : WithUsablePaths(run, given, kind);
+        given = WithUsableAlgorithms(run, given, kind);
         var policy = PolicyInputs.Checked(kind.Algorithms().IsEmpty ? given with { Algorithms = [], Paths = [] } : given);
         NewRules.Check(run, policy, run.Get(Rules));
         return policy;
@@ -78,8 +84,6 @@ internal sealed class PolicyOptions
     public KeyPolicy Over(Invocation run, KeyPolicy policy, KeyKind kind)
     {
         var algorithms = GivenAlgorithms(run);
-        if (kind.IsShared() && algorithms.Except(kind.Algorithms()).ToList() is [var foreign, ..])
-            throw CommandEndedException.Usage($"a key of kind {kind.Name()} doesn't sign with {foreign.Name()}");
         var admins = run.IsGiven(_admins) ? PolicyInputs.ReadAdmins(run.Get(_admins)) : policy.Admins;
         return policy with
         {
@@ -93,4 +97,12 @@ internal sealed class PolicyOptions
             Refresh = run.Get(Refresh) ?? policy.Refresh,
         };
     }
+
+    /// <summary>Checks the algorithms that were given; those that a policy had before are not this command's business.</summary>
+    public KeyPolicy WithUsableAlgorithms(Invocation run, KeyPolicy policy, KeyKind kind) =>
+        run.IsGiven(_algorithms) ? policy with { Algorithms = KindLimits.Usable(run, kind, policy.Algorithms) } : policy;
+
+    /// <summary>The same for paths.</summary>
+    public KeyPolicy WithUsablePaths(Invocation run, KeyPolicy policy, KeyKind kind) =>
+        NamesPaths(run) && !kind.Algorithms().IsEmpty ? policy with { Paths = KindLimits.Usable(run, kind, policy.Paths) } : policy;
 }

@@ -6,10 +6,13 @@ internal static class Hints
     public static string? For(string code) => RefusalCodes.TryParse(code, out var known) ? For(known) : null;
 
     /// <summary>
-    /// A relay that turns a certificate away begins the detail with the code of the cause, and the way out depends on that.
+    /// A relay that turns a certificate away begins the detail with the code of the cause, and the way out depends on that. An ambiguous
+    /// name has no code of its own, and its detail says what to do.
     /// </summary>
     public static string? For(string code, string detail) =>
-        (code == RefusalCode.CallerUnauthenticated.Name() ? For(detail.Split(':')[0]) : null) ?? For(code);
+        detail.StartsWith("several keys are named", StringComparison.Ordinal)
+            ? "'vaultgrid key list' shows which is which"
+            : (code == RefusalCode.CallerUnauthenticated.Name() ? For(detail.Split(':')[0]) : null) ?? For(code);
 
     private static string? For(RefusalCode code) =>
         code switch
@@ -52,7 +55,7 @@ internal static class Hints
             RefusalCode.StoreVersion =>
                 "start the enclave with the version and options that wrote the store; otherwise replace the node (docs/backup.md)",
             RefusalCode.KeyUnknown =>
-                "check the name and the cluster with 'vaultgrid key list'; 'vaultgrid cluster sync' copies keys to a new node",
+                "check the name and the cluster with 'vaultgrid key list'; a deleted key doesn't come back, and a listed one that a new node lacks comes with 'vaultgrid cluster sync'",
             RefusalCode.KeyExists => "choose another name",
             RefusalCode.KeyForeign => "fetch it again with 'vaultgrid threshold wrap-key NODE --key KEY'",
             RefusalCode.NodeUnknown => "check the number with 'vaultgrid cluster status', and the silo's setting VaultGrid:Enclaves",
@@ -170,8 +173,9 @@ internal static class Hints
             RefusalCode.DomainUnknown => "give the Domain's file, or hand it to the grid with 'vaultgrid key restore'",
             RefusalCode.DomainUse => "'vaultgrid key show' says what its master keys are and which versions it holds",
             RefusalCode.CallMalformed or RefusalCode.CallInvalid => "sign the call anew with the key of --client-cert",
-            RefusalCode.CallExpired or RefusalCode.CallReplayed =>
-                "compare this machine's clock with the grid's ('vaultgrid node status'), then try again",
+            RefusalCode.CallExpired =>
+                "compare this machine's clock with those of the nodes' hosts; if they agree, look for revocation lists dated ahead ('vaultgrid ca show DIR'), which move the enclaves' clocks forward for good (docs/calendar.md)",
+            RefusalCode.CallReplayed => "sign the call anew, and compare this machine's clock with those of the nodes' hosts",
             RefusalCode.CallDenied =>
                 "a key's policy names who uses it without people ('vaultgrid key show KEY'), and others have it approved ('vaultgrid key sign KEY --purpose …'); a Domain: ask for a certificate with the claim, 'vaultgrid ca issue DIR client NAME --claim ID=…'",
             _ => null,
