@@ -144,9 +144,13 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
         var grid = Prepare(options, time);
         try
         {
-            // The start checks the grid's own client, which would fail under lists that have run out.
             if (grid.IsLeft)
+            {
+                // The start checks the grid's own client, which would fail under lists that have run out.
+                grid.Ceremony.RequireValidCertificates();
                 grid.Ceremony.RenewLists();
+            }
+
             await grid.StartAsync(cancellationToken).ConfigureAwait(false);
             if (grid.IsLeft)
                 await grid.GoOnAsync(key, cancellationToken).ConfigureAwait(false);

@@ -26,6 +26,11 @@ public sealed class GridUpTests : IDisposable
             await enclave.WaitForExitAsync(TestContext.Current.CancellationToken);
         }
 
+        var yearLater = await MovedClock.EnvironmentAsync(_directory, days: 370);
+        var expired = await CommandRun.OfProgramAsync(_directory, $"vaultgrid grid up --directory {Grid}", yearLater);
+        Assert.Equal(1, expired.ExitCode);
+        Assert.Contains("a development grid renews no certificates", expired.Error, StringComparison.Ordinal);
+
         var monthLater = await MovedClock.EnvironmentAsync(_directory, days: 30);
         await using var second = await GridUp.StartAsync(Grid, monthLater, "--bootstrap-trust");
         Assert.NotEmpty(chain);

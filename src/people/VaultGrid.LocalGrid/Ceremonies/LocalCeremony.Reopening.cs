@@ -26,6 +26,17 @@ public sealed partial class LocalCeremony
 
     internal static int AdminsIn(string directory) => ReadPolicy(directory).Admins.Length;
 
+    /// <summary>Refuses a grid whose certificates have expired: its relay would fail to start, with the cause deep in its log.</summary>
+    internal void RequireValidCertificates()
+    {
+        var client = Steps.Done(RoleCertificate.ParsePem(File.ReadAllText(ClientCertificateFile)), ClientCertificateFile);
+        if (client.NotAfter < _time.GetUtcNow())
+            throw new LocalGridException(
+                $"{ClientCertificateFile} expired on {client.NotAfter:yyyy-MM-dd}, and a development grid renews no certificates: "
+                    + "start a new grid in another directory"
+            );
+    }
+
     /// <summary>Writes the next revocation lists where the present ones have lived half their life.</summary>
     internal void RenewLists()
     {
