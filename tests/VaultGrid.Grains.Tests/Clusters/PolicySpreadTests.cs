@@ -140,8 +140,8 @@ public sealed class PolicySpreadTests
     [Fact]
     public async Task Cluster_that_missed_a_policy_of_a_dealt_key_learns_it_from_the_other()
     {
-        await using var site = await VaultSite.StartClustersAsync(2, 1, null, NoChecks);
-        var key = await site.DealAsync(2);
+        await using var site = await VaultSite.StartWithDealtKeyAsync(2, null, NoChecks);
+        var key = site.Dealt;
         var first = KeyPolicy.Parse(key.PolicyDocument.Span).Value;
         await site.Enclave("2/1").KillAsync();
         var change = site.Admins.ChangePolicy(key.Key, first, first.Next()) with { Clusters = ClusterSet.Of(1, 2) };
