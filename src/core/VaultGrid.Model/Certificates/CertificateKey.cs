@@ -43,6 +43,9 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
     /// <summary>SHA-256 of <see cref="Spki"/>: what distinguishes admins, beside their identity.</summary>
     public ReadOnlyMemory<byte> SpkiHash { get; }
 
+    /// <summary><see cref="SpkiHash"/> as a value: how records and requests name a device key.</summary>
+    public Hash256 Hash => new(SpkiHash.Span);
+
     /// <summary><see cref="SpkiHash"/> as 64 lower-case hex digits.</summary>
     public string Fingerprint { get; }
 

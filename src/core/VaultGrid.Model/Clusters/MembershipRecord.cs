@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
 
 namespace VaultGrid.Model;
@@ -10,8 +11,11 @@ namespace VaultGrid.Model;
 /// <remarks>For n ≥ 2 nodes w + r ≥ n, so that a rolled-back node meets at least one honest witness; a single node has none.</remarks>
 public sealed record MembershipRecord
 {
-    /// <summary>The version of the record's format.</summary>
+    /// <summary>The version of a record that names nodes by number alone.</summary>
     public const uint Version = 1;
+
+    /// <summary>The version of a record that names each node's device key.</summary>
+    public const uint VersionWithDevices = 2;
 
     /// <summary>The most nodes that a cluster may have.</summary>
     public const int NodeLimit = 64;
@@ -32,6 +36,9 @@ public sealed record MembershipRecord
     /// <summary>The nodes' numbers, ascending.</summary>
     public required ImmutableArray<uint> Nodes { get; init; }
 
+    /// <summary>The device key of each of <see cref="Nodes"/>; null in a record of version 1.</summary>
+    public NamedDevices? Devices { get; init; }
+
     /// <summary>How many other members must have recorded a step before it takes effect.</summary>
     public required int WriteWitnesses { get; init; }
 
@@ -47,10 +54,36 @@ public sealed record MembershipRecord
     /// <summary>True where a joiner has to say what it is.</summary>
     public bool HasDemands => Adapters.Length > 0 || Measurements.Length > 0;
 
+    /// <summary>The device key that the record names for a node; null if it doesn't list the node, or is of version 1.</summary>
+    public Hash256? DeviceOf(NodeId node) =>
+        Devices is not null && node.Cluster == Cluster && Nodes.IndexOf(node.Index) is >= 0 and var place ? Devices.Keys[place] : null;
+
+    /// <summary>True if the record names the certificate's key for the certificate's node. Never true of version 1.</summary>
+    /// <remarks>The certificate's chain, validity and revocation are the caller's to check.</remarks>
+    public bool Names(RoleCertificate device)
+    {
+        ArgumentNullException.ThrowIfNull(device);
+        return device.Identity.Node is { } node && DeviceOf(node) == device.Key.Hash;
+    }
+
+    /// <summary>
+    /// Checks that this record is the next after another; <c>state.conflict</c> if not. Version 2 never has a successor of version 1.
+    /// </summary>
+    /// <param name="previous">The record in force; null before the first.</param>
+    public Outcome<MembershipRecord> CheckFollows(MembershipRecord? previous)
+    {
+        var number = previous?.Number ?? 0;
+        if (Number != number + 1 || Predecessor != previous?.Hash() || Cluster != (previous?.Cluster ?? Cluster))
+            return new Refusal(RefusalCode.StateConflict, $"membership record {Number} does not follow number {number}");
+        if (Devices is null && previous?.Devices is not null)
+            return new Refusal(RefusalCode.StateConflict, $"membership record {Number} must name device keys, as number {number} does");
+        return this;
+    }
+
     /// <summary>Writes it down; the hash of these bytes names it.</summary>
     public byte[] ToUtf8()
     {
-        var writer = new CanonicalWriter(Version)
+        var writer = new CanonicalWriter(Devices is null ? Version : VersionWithDevices)
             .Add("cluster", Cluster)
             .Add("number", Number)
             .Add("predecessor", Predecessor)
@@ -63,7 +96,7 @@ public sealed record MembershipRecord
             writer.AddAll("adapters", Adapters);
         if (Measurements.Length > 0)
             writer.AddAll("measurements", Measurements);
-        return writer.ToUtf8();
+        return NamedDevices.Write(writer, Devices).ToUtf8();
     }
 
     /// <summary>The hash that requests and successors name it by.</summary>
@@ -78,7 +111,7 @@ public sealed record MembershipRecord
         if (!CanonicalObject.Parse(utf8, RefusalCode.InputMalformed, What).Is(out var document, out var refusal))
             return refusal;
 
-        var reader = new DocumentReader(document, RefusalCode.InputMalformed, What, Version);
+        var reader = new DocumentReader(document, RefusalCode.InputMalformed, What, Version, VersionWithDevices);
         var record = new MembershipRecord
         {
             Cluster = reader.Parsed<ClusterId>("cluster", ClusterId.TryParse),
@@ -90,6 +123,8 @@ public sealed record MembershipRecord
             Adapters = reader.Has("adapters") ? reader.All<string>("adapters", TryParseAdapter, DemandLimit) : [],
             Measurements = reader.Has("measurements") ? reader.All<Hash256>("measurements", Hash256.TryParse, DemandLimit) : [],
         };
+        if (reader.Version == VersionWithDevices)
+            record = record with { Devices = NamedDevices.Read(reader, record.Nodes.Length) };
         if (record.Fault() is { } fault)
             reader.Fail(fault);
         if ((reader.Has("adapters") && record.Adapters.IsEmpty) || (reader.Has("measurements") && record.Measurements.IsEmpty))

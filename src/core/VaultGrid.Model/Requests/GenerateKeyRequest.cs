@@ -19,6 +19,7 @@ public sealed record GenerateKeyRequest : Request
         KeyId = reader.Parsed<KeyId>("keyId", KeyId.TryParse);
         Kind = reader.Parsed<KeyKind>("kind", KeyKinds.TryParse);
         Holders = RequestMembers.Holders(reader);
+        Devices = NamedDevices.ReadIfPresent(reader, Holders);
         FirstPolicy = reader.Hash("firstPolicy");
         if (!Kind.IsShared())
             reader.Fail("nodes do not generate a key of this kind together");
@@ -41,11 +42,15 @@ public sealed record GenerateKeyRequest : Request
     /// <summary>The holders and f. The request is for their clusters, no others.</summary>
     public required HolderSet Holders { get; init; }
 
+    /// <summary>The device key of each of <see cref="Holders"/>; null if the request names none.</summary>
+    public NamedDevices? Devices { get; init; }
+
     /// <summary>The hash of the key's first policy, the same for every holder.</summary>
     public required Hash256 FirstPolicy { get; init; }
 
     internal override void WriteMembers(CanonicalWriter writer) =>
-        writer
+        NamedDevices
+            .Write(writer, Devices)
             .Add("keyId", KeyId)
             .Add("kind", Kind.Name())
             .AddHolders(Holders)

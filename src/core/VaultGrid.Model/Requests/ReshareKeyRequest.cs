@@ -20,6 +20,7 @@ public sealed record ReshareKeyRequest : Request
     {
         Key = reader.Hash("key");
         Holders = RequestMembers.Holders(reader);
+        Devices = NamedDevices.ReadIfPresent(reader, Holders);
         Replaces = reader.Hash("replaces");
     }
 
@@ -32,10 +33,14 @@ public sealed record ReshareKeyRequest : Request
     /// <summary>The new holders and f.</summary>
     public required HolderSet Holders { get; init; }
 
+    /// <summary>The device key of each of <see cref="Holders"/>; null if the request names none.</summary>
+    public NamedDevices? Devices { get; init; }
+
     /// <summary>
     /// The hash of the version of the shares that is in force (<c>KeyVersion</c> of VaultGrid.Enclave.Contracts), which is replaced.
     /// </summary>
     public required Hash256 Replaces { get; init; }
 
-    internal override void WriteMembers(CanonicalWriter writer) => writer.Add("key", Key).AddHolders(Holders).Add("replaces", Replaces);
+    internal override void WriteMembers(CanonicalWriter writer) =>
+        NamedDevices.Write(writer, Devices).Add("key", Key).AddHolders(Holders).Add("replaces", Replaces);
 }
