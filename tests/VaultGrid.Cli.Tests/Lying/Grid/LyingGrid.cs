@@ -1,0 +1,57 @@
+using VaultGrid.LocalGrid;
+using VaultGrid.Model;
+
+namespace VaultGrid.Cli.Tests.Lying;
+
+/// <summary>
+/// A real grid whose relay and silo do as a test says: command line, <see cref="Relay"/>, real relay and silo, <see cref="Silo"/>, real
+/// enclaves. Two clusters of three nodes, with the key <c>treasury</c> in each. The classes of <see cref="LyingGridTest"/> share one.
+/// </summary>
+public sealed class LyingGrid : IAsyncLifetime
+{
+    private readonly LocalGridOptions _options;
+
+    public LyingGrid()
+        : this(new LocalGridOptions { Clusters = 2 }) { }
+
+    private LyingGrid(LocalGridOptions options) => _options = options;
+
+    /// <summary>The grid itself. Its <c>Client</c> goes past the lying relay, but not past the lying silo.</summary>
+    internal LocalVaultGrid Real { get; private set; } = null!;
+
+    internal LyingRelay Relay { get; private set; } = null!;
+
+    internal LyingSilo Silo { get; } = new();
+
+    /// <summary>A grid for one test, which leaves it unfit for others.</summary>
+    internal static async Task<LyingGrid> StartAsync(LocalGridOptions options)
+    {
+        var grid = new LyingGrid(options);
+        await grid.InitializeAsync();
+        return grid;
+    }
+
+    public async ValueTask InitializeAsync()
+    {
+        var options = _options with { Inside = new SiloInside(), Between = Silo.Intercept };
+        Real = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, CancellationToken.None);
+        Relay = new LyingRelay(Real);
+        await Relay.StartAsync();
+    }
+
+    /// <summary>Ends all lies, and fails if one of them threw or met no call.</summary>
+    internal void BeHonest()
+    {
+        string[] faults = [.. Relay.EndLies(), .. Silo.EndLies()];
+        Assert.True(faults.Length == 0, string.Join('\n', faults));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (Relay is not null)
+            await Relay.DisposeAsync();
+        if (Real is not null)
+            await Real.DisposeAsync();
+        await Silo.DisposeAsync();
+    }
+}
