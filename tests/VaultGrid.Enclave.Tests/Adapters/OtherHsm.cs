@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using VaultGrid.Crypto.Pkcs11;
 using VaultGrid.Testing.Hardware;
 
 namespace VaultGrid.Enclave.Tests;

@@ -1,3 +1,4 @@
+using VaultGrid.Crypto.Pkcs11;
 using VaultGrid.Testing.Hardware;
 
 namespace VaultGrid.Enclave.Tests;

@@ -82,13 +82,25 @@ public static class SealedBox
     )
     {
         ArgumentNullException.ThrowIfNull(recipient);
+        return Open(recipient.PublicKey, recipient.Agree, transcript, associatedData, sealedBytes);
+    }
+
+    /// <summary>The same for a private key that is elsewhere, and does ECDH there.</summary>
+    internal static Outcome<SecretBytes> Open(
+        P256PublicKey recipient,
+        Func<P256PublicKey, SecretBytes> agree,
+        ReadOnlySpan<byte> transcript,
+        ReadOnlySpan<byte> associatedData,
+        ReadOnlySpan<byte> sealedBytes
+    )
+    {
         if (sealedBytes.Length < Overhead)
             return new Refusal(RefusalCode.InputMalformed, $"a sealed box has at least {Overhead} bytes");
         if (!P256PublicKey.Parse(sealedBytes[..P256PublicKey.Length]).Is(out var ephemeral, out var refusal))
             return refusal;
 
-        using var shared = recipient.Agree(ephemeral);
-        using var key = DeriveKey(shared, ephemeral.Bytes, recipient.PublicKey.Bytes, transcript);
+        using var shared = agree(ephemeral);
+        using var key = DeriveKey(shared, ephemeral.Bytes, recipient.Bytes, transcript);
         return Aes256Gcm.Open(key, sealedBytes[P256PublicKey.Length..], associatedData);
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using VaultGrid.Crypto.Pkcs11;
 
 namespace VaultGrid.Enclave;
 
@@ -142,7 +143,7 @@ internal sealed class CryptokiToken : IDisposable
             if (_anchor.Login(_pin))
                 _refused.Forget();
         }
-        catch (CryptokiException failed) when (failed.Returned is Cryptoki.PinIncorrect or Cryptoki.PinInvalid or Cryptoki.PinLengthRange)
+        catch (CryptokiException failed) when (Cryptoki.IsWrongPin(failed.Returned))
         {
             Keep(failed);
             throw;
@@ -168,12 +169,7 @@ internal sealed class CryptokiToken : IDisposable
     {
         if (_refused.Is(Label, _pin))
             return $"it refused this PIN before, and locks itself after a few wrong ones: mend the PIN file or, where the token has got this PIN since, delete {_refused.Path}";
-        var flags = _module.FlagsOf(_slot);
-        if ((flags & Cryptoki.UserPinLocked) != 0)
-            return "its user PIN is locked after too many wrong ones; the token's security officer has to set it anew";
-        return (flags & Cryptoki.UserPinFinalTry) != 0
-            ? "one more wrong PIN locks it, perhaps for good: log in once with the token's own tool, which takes the warning away, then start the enclave"
-            : null;
+        return _module.PinWarning(_slot);
     }
 
     private void Drain()

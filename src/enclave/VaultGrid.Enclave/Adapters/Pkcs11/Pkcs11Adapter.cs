@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using VaultGrid.Crypto.Pkcs11;
 
 namespace VaultGrid.Enclave;
 

@@ -1,13 +1,11 @@
-using System.Formats.Asn1;
 using System.Security.Cryptography;
+using VaultGrid.Crypto.Pkcs11;
 
 namespace VaultGrid.Enclave;
 
 /// <summary>A D key in a PKCS#11 token: it signs there.</summary>
 internal sealed class Pkcs11DeviceKey : IDeviceKey
 {
-    private const int PointLength = 65;
-
     private readonly CryptokiToken _token;
     private readonly byte[] _id;
     private readonly bool _rsa;
@@ -39,7 +37,7 @@ internal sealed class Pkcs11DeviceKey : IDeviceKey
                 $"the token '{token.Label}' would give it away: it is not CKA_ALWAYS_SENSITIVE and CKA_NEVER_EXTRACTABLE"
             );
 
-        if ((rsa ? RsaKey(session, open) : EcKey(session, open)) is not { } spki)
+        if (session.PublicKeyInfo(open, rsa) is not { } spki)
             return Pkcs11Adapter.Foreign("it is of another algorithm");
         return CertificateKey.Parse(spki).Is(out var publicKey, out var refusal)
             ? new Pkcs11DeviceKey(token, id, rsa, publicKey)
@@ -50,8 +48,7 @@ internal sealed class Pkcs11DeviceKey : IDeviceKey
     public byte[] Sign(ReadOnlySpan<byte> statement)
     {
         var hash = SHA256.HashData(statement);
-        var raw = _token.Use(session => session.Sign(Handle(session), hash, _rsa));
-        var signature = _rsa ? raw : DeviceKeyInfo.Signature(raw.AsSpan(0, raw.Length / 2), raw.AsSpan(raw.Length / 2));
+        var signature = _token.Use(session => session.Sign(Handle(session), _rsa ? Cryptoki.RsaPss : Cryptoki.Ecdsa, hash));
 
         // What a faulty device computes could give the key away: nothing leaves unverified.
         return PublicKey.VerifiesStatement(statement, signature)
@@ -75,25 +72,4 @@ internal sealed class Pkcs11DeviceKey : IDeviceKey
         _found = Tuple.Create(generation, handle);
         return handle;
     }
-
-    // CKA_EC_POINT is an OCTET STRING around the point; some modules give the point alone.
-    private static byte[]? EcKey(CryptokiSession session, nuint key)
-    {
-        if (session.Attribute(key, Cryptoki.EcPoint) is not { } point)
-            return null;
-        if (point.Length == PointLength)
-            return DeviceKeyInfo.P256(point);
-        return
-            AsnDecoder.TryReadPrimitiveOctetString(point, AsnEncodingRules.DER, out var inner, out var used)
-            && used == point.Length
-            && inner.Length == PointLength
-            ? DeviceKeyInfo.P256(inner)
-            : null;
-    }
-
-    private static byte[]? RsaKey(CryptokiSession session, nuint key) =>
-        session.Attribute(key, Cryptoki.Modulus) is { Length: > 0 } modulus
-        && session.Attribute(key, Cryptoki.PublicExponent) is { Length: > 0 } exponent
-            ? DeviceKeyInfo.Rsa(modulus, exponent)
-            : null;
 }

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace VaultGrid.Enclave;
+namespace VaultGrid.Crypto.Pkcs11;
 
 /// <summary>CK_ATTRIBUTE { CK_ATTRIBUTE_TYPE type; CK_VOID_PTR pValue; CK_ULONG ulValueLen; }</summary>
 [StructLayout(LayoutKind.Sequential)]
@@ -39,6 +39,28 @@ internal struct CkPssParameters
     public nuint Hash;
     public nuint MaskGeneration;
     public nuint SaltLength;
+}
+
+/// <summary>CK_RSA_PKCS_OAEP_PARAMS { hashAlg; mgf; source; pSourceData; ulSourceDataLen; }</summary>
+[StructLayout(LayoutKind.Sequential)]
+internal struct CkOaepParameters
+{
+    public nuint Hash;
+    public nuint MaskGeneration;
+    public nuint Source;
+    public nint Label;
+    public nuint LabelLength;
+}
+
+/// <summary>CK_ECDH1_DERIVE_PARAMS { kdf; ulSharedDataLen; pSharedData; ulPublicDataLen; pPublicData; }</summary>
+[StructLayout(LayoutKind.Sequential)]
+internal unsafe struct CkEcdhParameters
+{
+    public nuint Kdf;
+    public nuint SharedDataLength;
+    public byte* SharedData;
+    public nuint PeerLength;
+    public byte* Peer;
 }
 
 /// <summary>CK_C_INITIALIZE_ARGS { CreateMutex; DestroyMutex; LockMutex; UnlockMutex; flags; pReserved; }</summary>

@@ -1,6 +1,6 @@
 using System.Formats.Asn1;
 
-namespace VaultGrid.Enclave;
+namespace VaultGrid.Crypto;
 
 /// <summary>Public keys and signatures as hardware gives them, written as X.509 wants them.</summary>
 internal static class DeviceKeyInfo

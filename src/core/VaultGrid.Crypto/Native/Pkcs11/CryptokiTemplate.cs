@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace VaultGrid.Enclave;
+namespace VaultGrid.Crypto.Pkcs11;
 
 /// <summary>A list of attributes in native memory, for making and finding objects. Never holds a secret.</summary>
 internal sealed unsafe class CryptokiTemplate : IDisposable

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 
-namespace VaultGrid.Enclave;
+namespace VaultGrid.Crypto.Pkcs11;
 
 /// <summary>
 /// A session with a token. Used by one thread at a time: PKCS#11 allows one operation in a session. Function pointers take its number, so
@@ -11,26 +11,28 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
 {
     private const int MostFound = 16;
     private const int LongestNonce = 16;
+    private const int LongestRsaBlock = RsaOaepPublicKey.MaximumBits / 8;
 
     private readonly CryptokiFunctions _functions = module.Functions;
 
     public override bool IsInvalid => number == 0;
 
     /// <summary>Opens one.</summary>
-    public static CryptokiSession Open(CryptokiModule module, nuint slot)
+    public static CryptokiSession Open(CryptokiModule module, nuint slot, bool writes = true)
     {
         nuint handle;
-        Cryptoki.Check(module.Functions.OpenSession(slot, Cryptoki.SerialSession | Cryptoki.ReadWriteSession, &handle), "C_OpenSession");
+        var flags = Cryptoki.SerialSession | (writes ? Cryptoki.ReadWriteSession : 0);
+        Cryptoki.Check(module.Functions.OpenSession(slot, flags, &handle), "C_OpenSession");
         return new CryptokiSession(module, handle);
     }
 
     /// <summary>Logs this process in; it stays so while it has a session.</summary>
     /// <returns>False where it was logged in already: the PIN was not looked at.</returns>
-    public bool Login(SecretBytes pin)
+    public bool Login(SecretBytes pin, nuint user = Cryptoki.User)
     {
         nuint returned;
         fixed (byte* at = pin.Span)
-            returned = _functions.Login(number, Cryptoki.User, at, (nuint)pin.Length);
+            returned = _functions.Login(number, user, at, (nuint)pin.Length);
         GC.KeepAlive(pin);
         if (returned == Cryptoki.UserAlreadyLoggedIn)
             return false;
@@ -64,6 +66,27 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
         }
 
         return value[..(int)attribute.Length];
+    }
+
+    /// <summary>The SubjectPublicKeyInfo of a public key object; null where it is not of that algorithm.</summary>
+    /// <param name="key">The object.</param>
+    /// <param name="rsa">RSA, or else P-256.</param>
+    public byte[]? PublicKeyInfo(nuint key, bool rsa)
+    {
+        if (rsa)
+            return
+                Attribute(key, Cryptoki.Modulus) is { Length: > 0 } modulus
+                && Attribute(key, Cryptoki.PublicExponent) is { Length: > 0 } exponent
+                ? DeviceKeyInfo.Rsa(modulus, exponent)
+                : null;
+
+        // CKA_EC_POINT is an OCTET STRING around the point; some modules give the point alone.
+        return Attribute(key, Cryptoki.EcPoint) switch
+        {
+            { Length: P256PublicKey.Length } point => DeviceKeyInfo.P256(point),
+            [0x04, P256PublicKey.Length, .. { Length: P256PublicKey.Length } point] => DeviceKeyInfo.P256(point),
+            _ => null,
+        };
     }
 
     /// <summary>Makes a secret key in the token.</summary>
@@ -121,7 +144,7 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
                 var used = written == length ? nonce : output[length..written];
                 return used.Length is Aes256Gcm.NonceLength or LongestNonce
                     ? (used, output[..length])
-                    : throw new AdapterException($"the token took a nonce of {used.Length} bytes");
+                    : throw new IOException($"the token took a nonce of {used.Length} bytes");
             }
             catch (CryptokiException refused) when (!Cryptoki.IsLost(refused.Returned))
             {
@@ -141,11 +164,13 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
         Span<byte> output
     ) => Gcm(key, nonce, additionalData, ciphertext, output, encrypt: false);
 
-    /// <summary>Signs a hash in the token.</summary>
+    /// <summary>Signs in the token.</summary>
     /// <param name="key">A private key.</param>
-    /// <param name="hash">SHA-256, 32 bytes.</param>
-    /// <param name="rsa">RSA-PSS with a salt of 32 bytes, or else ECDSA (r and s, 32 bytes each).</param>
-    public byte[] Sign(nuint key, ReadOnlySpan<byte> hash, bool rsa)
+    /// <param name="mechanism">ECDSA, RSA-PSS with SHA-256 and a salt of 32 bytes, or RSA with PKCS#1 v1.5.</param>
+    /// <param name="hash">SHA-256, 32 bytes; for PKCS#1 v1.5 its DigestInfo.</param>
+    /// <param name="pin">The PIN, for a key that wants it at each use.</param>
+    /// <returns>The signature as X.509 has it: ECDSA's in DER.</returns>
+    public byte[] Sign(nuint key, nuint mechanism, ReadOnlySpan<byte> hash, SecretBytes? pin = null)
     {
         var pss = new CkPssParameters
         {
@@ -153,23 +178,107 @@ internal sealed unsafe class CryptokiSession(CryptokiModule module, nuint number
             MaskGeneration = Cryptoki.Mgf1Sha256,
             SaltLength = Hash256.Length,
         };
-        var how = rsa
-            ? new CkMechanism
-            {
-                Type = Cryptoki.RsaPss,
-                Parameter = &pss,
-                Length = (nuint)sizeof(CkPssParameters),
-            }
-            : new CkMechanism { Type = Cryptoki.Ecdsa };
+        var how = new CkMechanism { Type = mechanism };
+        if (mechanism == Cryptoki.RsaPss)
+        {
+            how.Parameter = &pss;
+            how.Length = (nuint)sizeof(CkPssParameters);
+        }
+
         Cryptoki.Check(_functions.SignInit(number, &how, key), "C_SignInit");
-        var signature = new byte[512];
-        var length = (nuint)signature.Length;
+        if (pin is not null)
+            Login(pin, Cryptoki.ContextSpecific);
+        var room = new byte[LongestRsaBlock];
+        var length = (nuint)room.Length;
         fixed (
             byte* data = hash,
-                output = signature
+                output = room
         )
             Cryptoki.Check(_functions.Sign(number, data, (nuint)hash.Length, output, &length), "C_Sign");
-        return signature[..(int)length];
+        var signature = room.AsSpan(0, (int)length);
+        var half = signature.Length / 2;
+        return mechanism == Cryptoki.Ecdsa ? DeviceKeyInfo.Signature(signature[..half], signature[half..]) : signature.ToArray();
+    }
+
+    /// <summary>ECDH in the token: the x coordinate of the shared point. The object that carries it out lives for this call only.</summary>
+    public SecretBytes Agree(nuint key, P256PublicKey peer)
+    {
+        using var template = new CryptokiTemplate()
+            .Number(Cryptoki.Class, Cryptoki.SecretKeyClass)
+            .Number(Cryptoki.KeyType, Cryptoki.GenericSecret)
+            .Number(Cryptoki.ValueLength, P256Curve.ScalarLength)
+            .Flag(Cryptoki.Token, false)
+            .Flag(Cryptoki.Sensitive, false)
+            .Flag(Cryptoki.Extractable, true);
+        nuint derived;
+        fixed (byte* point = peer.Bytes)
+        {
+            var parameters = new CkEcdhParameters
+            {
+                Kdf = Cryptoki.NoKdf,
+                Peer = point,
+                PeerLength = P256PublicKey.Length,
+            };
+            var how = new CkMechanism
+            {
+                Type = Cryptoki.Ecdh,
+                Parameter = &parameters,
+                Length = (nuint)sizeof(CkEcdhParameters),
+            };
+            Cryptoki.Check(_functions.DeriveKey(number, &how, key, template.Attributes, template.Count, &derived), "C_DeriveKey");
+        }
+
+        try
+        {
+            using var shared = new SecretBytes(P256Curve.ScalarLength);
+            fixed (byte* at = shared.Span)
+            {
+                var value = new CkAttribute
+                {
+                    Type = Cryptoki.Value,
+                    Value = at,
+                    Length = (nuint)shared.Length,
+                };
+                Cryptoki.Check(_functions.GetAttributeValue(number, derived, &value, 1), "C_GetAttributeValue");
+            }
+
+            return shared.Clone();
+        }
+        finally
+        {
+            _ = _functions.DestroyObject(number, derived);
+        }
+    }
+
+    /// <summary>RSA-OAEP in the token, with SHA-256 in both places and no label.</summary>
+    /// <param name="key">A private key.</param>
+    /// <param name="ciphertext">As many bytes as the modulus has.</param>
+    /// <param name="pin">The PIN, for a key that wants it at each use.</param>
+    public SecretBytes DecryptOaep(nuint key, ReadOnlySpan<byte> ciphertext, SecretBytes? pin)
+    {
+        var parameters = new CkOaepParameters
+        {
+            Hash = Cryptoki.Sha256,
+            MaskGeneration = Cryptoki.Mgf1Sha256,
+            Source = Cryptoki.OaepLabelGiven,
+        };
+        var how = new CkMechanism
+        {
+            Type = Cryptoki.RsaOaep,
+            Parameter = &parameters,
+            Length = (nuint)sizeof(CkOaepParameters),
+        };
+        Cryptoki.Check(_functions.DecryptInit(number, &how, key), "C_DecryptInit");
+        if (pin is not null)
+            Login(pin, Cryptoki.ContextSpecific);
+        using var room = new SecretBytes(LongestRsaBlock);
+        var length = (nuint)room.Length;
+        fixed (
+            byte* from = ciphertext,
+                to = room.Span
+        )
+            Cryptoki.Check(_functions.Decrypt(number, from, (nuint)ciphertext.Length, to, &length), "C_Decrypt");
+        return room.Slice(0, (int)length);
     }
 
     protected override bool ReleaseHandle() => _functions.CloseSession(number) == Cryptoki.Ok;

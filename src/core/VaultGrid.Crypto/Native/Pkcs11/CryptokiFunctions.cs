@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
-namespace VaultGrid.Enclave;
+namespace VaultGrid.Crypto.Pkcs11;
 
 /// <summary>
 /// The functions of a PKCS#11 module that are used here, out of its CK_FUNCTION_LIST (PKCS#11 v2.40 base, §5): a version, then 68 pointers
@@ -29,6 +29,12 @@ internal sealed unsafe class CryptokiFunctions
 
     // CK_RV C_Initialize(CK_VOID_PTR pInitArgs)
     public nuint Initialize(void* arguments) => ((delegate* unmanaged[Cdecl]<void*, nuint>)_functions[0])(arguments);
+
+    // CK_RV C_GetInfo(CK_INFO_PTR pInfo)
+    public nuint GetInfo(byte* info) => ((delegate* unmanaged[Cdecl]<byte*, nuint>)_functions[2])(info);
+
+    // CK_RV C_GetSlotInfo(CK_SLOT_ID slotID, CK_SLOT_INFO_PTR pInfo)
+    public nuint GetSlotInfo(nuint slot, byte* info) => ((delegate* unmanaged[Cdecl]<nuint, byte*, nuint>)_functions[5])(slot, info);
 
     // CK_RV C_GetSlotList(CK_BBOOL tokenPresent, CK_SLOT_ID_PTR pSlotList, CK_ULONG_PTR pulCount)
     public nuint GetSlotList(byte tokenPresent, nuint* slots, nuint* count) =>
@@ -132,6 +138,18 @@ internal sealed unsafe class CryptokiFunctions
             secretCount,
             openKey,
             secretKey
+        );
+
+    // CK_RV C_DeriveKey(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hBaseKey, CK_ATTRIBUTE_PTR pTemplate,
+    //   CK_ULONG ulAttributeCount, CK_OBJECT_HANDLE_PTR phKey)
+    public nuint DeriveKey(nuint session, CkMechanism* mechanism, nuint from, CkAttribute* template, nuint count, nuint* key) =>
+        ((delegate* unmanaged[Cdecl]<nuint, CkMechanism*, nuint, CkAttribute*, nuint, nuint*, nuint>)_functions[62])(
+            session,
+            mechanism,
+            from,
+            template,
+            count,
+            key
         );
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
