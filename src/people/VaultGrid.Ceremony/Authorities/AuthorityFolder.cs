@@ -3,12 +3,13 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using VaultGrid.Ceremony.Keys;
 using VaultGrid.Crypto;
+using VaultGrid.Crypto.Pkcs11;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Ceremony.Authorities;
 
 /// <summary>
-/// One CA on disk: <c>key.pem</c> (encrypted), <c>certificate.pem</c>, <c>list.pem</c>, <c>ledger</c>, perhaps <c>list-lifetime</c>
+/// One CA on disk: its <see cref="AuthorityKeyFile"/>, <c>certificate.pem</c>, <c>list.pem</c>, <c>ledger</c>, perhaps <c>list-lifetime</c>
 /// (seconds), and <c>issued/{serial}.pem</c>.
 /// </summary>
 internal sealed class AuthorityFolder
@@ -54,7 +55,7 @@ internal sealed class AuthorityFolder
         var path = Path.Combine(parent, NameOf(certificate.Identity));
         DurableFile.CreateDirectory(path);
         DurableFile.CreateDirectory(Path.Combine(path, "issued"));
-        SigningKeyFile.Write(Path.Combine(path, "key.pem"), key, passphrase, protection);
+        AuthorityKeyFile.Write(path, key, passphrase, protection);
         var folder = new AuthorityFolder(path, certificate, Ledger.Empty, null);
         DurableFile.Write(folder.LedgerPath, Ledger.Empty.ToText());
 
@@ -84,15 +85,15 @@ internal sealed class AuthorityFolder
         return (folder.ReadList() ?? folder.ReadListLifetime()) is { } damaged ? damaged : folder;
     }
 
-    public Outcome<SigningKey> OpenKey(SecretBytes passphrase)
+    public Outcome<SigningKey> OpenKey(SecretBytes passphrase, AskForPin? askForPin = null)
     {
-        if (!SigningKeyFile.Read(Path.Combine(_path, "key.pem"), passphrase).Is(out var key, out var refusal))
+        if (!AuthorityKeyFile.Open(_path, passphrase, askForPin).Is(out var key, out var refusal))
             return refusal;
         if (key.Public.Equals(Certificate.Key))
             return key;
 
         key.Dispose();
-        return new Refusal(RefusalCode.CertificateKey, $"key.pem is not the key of {Certificate}");
+        return new Refusal(RefusalCode.CertificateKey, $"{key.Token?.ToString() ?? "key.pem"} is not the key of {Certificate}");
     }
 
     /// <summary>On disk before this returns: whatever the entry names may leave after.</summary>

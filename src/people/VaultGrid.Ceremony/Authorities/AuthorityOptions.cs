@@ -1,4 +1,6 @@
 using VaultGrid.Ceremony.Keys;
+using VaultGrid.Crypto.Pkcs11;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Ceremony.Authorities;
 
@@ -12,6 +14,14 @@ public sealed record AuthorityOptions
     /// <summary>The CAs' keys.</summary>
     /// <value>P-256.</value>
     public SigningKeyKind KeyKind { get; init; } = SigningKeyKind.P256;
+
+    /// <summary>The CAs to be made whose keys are on tokens already.</summary>
+    /// <value>None: each gets a new key file.</value>
+    public IReadOnlyDictionary<CertificateIdentity, Pkcs11Uri> TokenKeys { get; init; } = new Dictionary<CertificateIdentity, Pkcs11Uri>();
+
+    /// <summary>Gets the PIN for a CA's key whose URI has no <c>pin-source</c>.</summary>
+    /// <value>None: such a key is refused.</value>
+    public AskForPin? AskForPin { get; init; }
 
     /// <summary>How private key files are encrypted.</summary>
     /// <value>600,000 rounds.</value>

@@ -42,8 +42,10 @@ public sealed partial class GridAuthorities
 
     private Refusal? CreateRoot(SecretBytes passphrase)
     {
-        using var key = SigningKey.Generate(_options.KeyKind);
         var identity = CertificateIdentity.Authority(CertificateRole.Root);
+        if (!NewKey(identity, passphrase).Is(out var made, out var refusal))
+            return refusal;
+        using var key = made;
         var name = CertificateIssuer.NameOf(identity, _options.Organization);
         var since = Now - RoleCertificate.ClockDifference;
         var der = new CertificateIssuer(name, key).Issue(
@@ -56,7 +58,7 @@ public sealed partial class GridAuthorities
             since,
             since + _options.RootValidity
         );
-        if (!RoleCertificate.Parse(der).Is(out var certificate, out var refusal))
+        if (!RoleCertificate.Parse(der).Is(out var certificate, out refusal))
             return refusal;
 
         return Establish(certificate, key, passphrase).Refusal;
@@ -64,14 +66,29 @@ public sealed partial class GridAuthorities
 
     private Outcome<RoleCertificate> CreateUnder(CertificateIdentity identity, SecretBytes passphrase)
     {
-        using var key = SigningKey.Generate(_options.KeyKind);
-        if (
-            !Certify(identity, key.Public, ServerNames.None, _options.AuthorityValidity, passphrase)
-                .Is(out var certificate, out var refusal)
-        )
+        if (!NewKey(identity, passphrase).Is(out var made, out var refusal))
+            return refusal;
+        using var key = made;
+        if (!Certify(identity, key.Public, ServerNames.None, _options.AuthorityValidity, passphrase).Is(out var certificate, out refusal))
             return refusal;
 
         return Establish(certificate, key, passphrase);
+    }
+
+    // The key of a new CA: the one on a token that the options name for it, else a fresh one for a file.
+    private Outcome<SigningKey> NewKey(CertificateIdentity identity, SecretBytes passphrase)
+    {
+        if (!_options.TokenKeys.TryGetValue(identity, out var uri))
+            return passphrase.Length > 0
+                ? SigningKey.Generate(_options.KeyKind)
+                : new Refusal(RefusalCode.InputMalformed, $"{identity} needs a key on a token, or a passphrase for its key file");
+        if (!SigningKey.OnToken(uri, _options.AskForPin).Is(out var key, out var refusal))
+            return refusal;
+        if (!Authorities.Any(ca => ca.Key.Equals(key.Public)) && !Issued.Any(issued => issued.KeyFingerprint == key.Public.Fingerprint))
+            return key;
+
+        key.Dispose();
+        return new Refusal(RefusalCode.CertificateKey, $"{uri} is certified already: {identity} needs a key of its own");
     }
 
     private Outcome<RoleCertificate> Establish(RoleCertificate certificate, SigningKey key, SecretBytes passphrase)

@@ -16,7 +16,8 @@ public static class SigningKeyFile
     public static string ToPem(SigningKey key, SecretBytes passphrase, KeyProtection protection)
     {
         ArgumentNullException.ThrowIfNull(key);
-        return WithBytes(passphrase, bytes => key.ExportEncrypted(bytes, protection)) + "\n";
+        var software = key as SoftwareSigningKey ?? throw new ArgumentException("A key on a token can't be written.", nameof(key));
+        return WithBytes(passphrase, bytes => software.ExportEncrypted(bytes, protection)) + "\n";
     }
 
     /// <summary>
@@ -45,7 +46,7 @@ public static class SigningKeyFile
     public static Outcome<SigningKey> Open(CredentialFile file)
     {
         ArgumentNullException.ThrowIfNull(file);
-        return file.OpenKey().Then<SigningKey>(key => SigningKey.Own(key).Is(out var own, out var weak) ? own : file.Named(weak));
+        return file.OpenKey().Then<SigningKey>(key => SoftwareSigningKey.Own(key).Is(out var own, out var weak) ? own : file.Named(weak));
     }
 
     private static T WithBytes<T>(SecretBytes passphrase, Func<byte[], T> use)

@@ -19,7 +19,11 @@ internal sealed class ApproveCommand : LeafCommand
         Description = "Your administrator's certificate",
         HelpName = "FILE",
     };
-    private readonly Option<string?> _adminKey = new("--admin-key") { Description = "Its private key", HelpName = "FILE" };
+    private readonly Option<string?> _adminKey = new("--admin-key")
+    {
+        Description = "Its private key: a file or a PKCS#11 URI",
+        HelpName = "FILE",
+    };
     private readonly Option<string?> _adminPassphrase = new("--admin-passphrase-file")
     {
         Description = "File with that key's passphrase (else asked for)",

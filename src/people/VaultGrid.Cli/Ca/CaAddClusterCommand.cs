@@ -1,5 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using VaultGrid.Ceremony.Authorities;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Ca;
 
@@ -7,17 +9,20 @@ internal sealed class CaAddClusterCommand : LeafCommand
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
+    private readonly Option<string?> _key = TokenKeyOptions.One();
 
     public CaAddClusterCommand()
         : base("add-cluster", "Make the CA of one more cluster", "vaultgrid ca add-cluster ca 4 --passphrase-file ca.pass")
     {
         Arguments.Add(_directory);
         Arguments.Add(_cluster);
+        Options.Add(_key);
     }
 
     protected override Task<Report> RunAsync(Invocation run)
     {
-        using var authorities = CaDirectory.Open(run, _directory);
+        var keys = TokenKeyOptions.Read(run.Get(_key), CertificateIdentity.ClusterAuthority(run.Get(_cluster)));
+        using var authorities = CaDirectory.Open(run, _directory, new AuthorityOptions { TokenKeys = keys });
         using var passphrase = CaDirectory.Passphrase(run);
         var made = authorities.AddCluster(run.Get(_cluster), passphrase).OrEnd();
         return Task.FromResult(

@@ -8,7 +8,9 @@ namespace VaultGrid.Cli.Ca;
 /// <summary>What the commands of a CA have in common.</summary>
 internal static class CaDirectory
 {
-    public static Argument<string> Argument() => new("DIR") { Description = "Directory of the CAs" };
+    private const string ArgumentName = "DIR";
+
+    public static Argument<string> Argument() => new(ArgumentName) { Description = "Directory of the CAs" };
 
     public static Option<string> KeyKind() =>
         new Option<string>("--key-kind") { Description = "Kind of key to make", DefaultValueFactory = _ => "p256" }.Among(
@@ -25,9 +27,15 @@ internal static class CaDirectory
     public static SigningKeyKind ParseKind(string text) => text == "rsa3072" ? SigningKeyKind.Rsa3072 : SigningKeyKind.P256;
 
     public static GridAuthorities Open(Invocation run, Argument<string> directory, AuthorityOptions? options = null) =>
-        GridAuthorities.Open(run.Get(directory), options ?? new AuthorityOptions(), run.Time).OrEnd();
+        GridAuthorities
+            .Open(run.Get(directory), (options ?? new AuthorityOptions()) with { AskForPin = run.TypedPins.Ask }, run.Time)
+            .OrEnd();
 
-    public static SecretBytes Passphrase(Invocation run) => PassphraseSource.Read(PassphraseFile(run), "the CA");
+    /// <summary>The passphrase of the CAs' key files; empty, and not asked for, where all keys are on tokens.</summary>
+    public static SecretBytes Passphrase(Invocation run) =>
+        PassphraseFile(run) is var file && file is null && AuthorityKeyFile.AreAllOnTokens(run.GetArgument(ArgumentName))
+            ? SecretBytes.Take([])
+            : PassphraseSource.Read(file, "the CA");
 
     /// <summary>
     /// The option, else the variable, which may have been set for a client's key and so is named; never what <c>grid use</c> keeps, which

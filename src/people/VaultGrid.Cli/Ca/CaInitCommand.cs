@@ -20,6 +20,7 @@ internal sealed class CaInitCommand : LeafCommand
         DefaultValueFactory = _ => "VaultGrid",
     };
     private readonly Option<string> _kind = CaDirectory.KeyKind();
+    private readonly Option<string[]> _keys = TokenKeyOptions.Several();
     private readonly Option<bool> _fast = CaDirectory.UnsafeFast();
     private readonly ListLifetimeOptions _lifetimes = new();
 
@@ -31,7 +32,7 @@ internal sealed class CaInitCommand : LeafCommand
         )
     {
         Arguments.Add(_directory);
-        foreach (var option in new Option[] { _clusters, _organization, _kind, _fast, _lifetimes.Others, _lifetimes.Root })
+        foreach (var option in new Option[] { _clusters, _organization, _kind, _keys, _fast, _lifetimes.Others, _lifetimes.Root })
             Options.Add(option);
     }
 
@@ -41,16 +42,22 @@ internal sealed class CaInitCommand : LeafCommand
         if (count is < 1 or > 1000)
             throw CommandEndedException.Usage("--clusters lies between 1 and 1000");
         var directory = OutputFiles.Check(run.Get(_directory));
+        var clusters = Enumerable.Range(1, count).Select(number => new ClusterId((uint)number)).ToList();
+        var names = TokenKeyOptions.Names(clusters);
         var options = _lifetimes.Read(run) with
         {
             Organization = run.Get(_organization) is { Length: > 0 } organization
                 ? organization
                 : throw CommandEndedException.Usage("--organization is empty"),
             KeyKind = CaDirectory.ParseKind(run.Get(_kind)),
+            TokenKeys = TokenKeyOptions.Read(run.Get(_keys), names),
+            AskForPin = run.TypedPins.Ask,
             Protection = run.Get(_fast) ? KeyProtection.UnsafeFast : KeyProtection.Standard,
         };
-        using var passphrase = PassphraseSource.ReadNew(CaDirectory.PassphraseFile(run), "the CA");
-        var clusters = Enumerable.Range(1, count).Select(number => new ClusterId((uint)number)).ToList();
+        using var passphrase =
+            options.TokenKeys.Count == names.Count
+                ? SecretBytes.Take([])
+                : PassphraseSource.ReadNew(CaDirectory.PassphraseFile(run), "the CA");
         using var authorities = GridAuthorities.Create(directory, clusters, options, passphrase, run.Time).OrEnd();
 
         var report = new Report(

@@ -19,7 +19,7 @@ internal sealed class CaIssueCommand : LeafCommand
     private readonly Argument<string> _name = new("NAME") { Description = "Number of an admin or operator, name of a client or relay" };
     private readonly Option<string?> _publicKey = new("--public-key")
     {
-        Description = "Certify this public key instead of making a key here",
+        Description = "Certify this public key instead of making a key here: a file, or the PKCS#11 URI of a key on a token",
         HelpName = "FILE",
     };
     private readonly Option<string> _out = new("--out")
@@ -82,7 +82,7 @@ internal sealed class CaIssueCommand : LeafCommand
             keyPath = OutputFiles.Check(run.Need(_keyOut, "it says where the new private key goes (or give --public-key)"));
         using var passphrase = CaDirectory.Passphrase(run);
         var issued = authorities
-            .Issue(identity, key?.Public ?? CertificateFile.ReadPublicKey(run.Get(_publicKey)!), names, passphrase, claims)
+            .Issue(identity, key?.Public ?? CertificateFile.ReadPublicKey(run, run.Get(_publicKey)!), names, passphrase, claims)
             .OrEnd();
 
         var files = new OutputFiles().Add(certificatePath, issued.FullChainPem);

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using VaultGrid.Crypto.Pkcs11;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Files;
@@ -39,6 +40,15 @@ internal static class CertificateFile
             .OrEnd(path);
 
     public static string DeviceRequestToPem(ReadOnlyMemory<byte> der) => PemEncoding.WriteString("CERTIFICATE REQUEST", der.Span) + "\n";
+
+    /// <summary>A public key from a file, or that of the key on a token that a PKCS#11 URI names.</summary>
+    public static CertificateKey ReadPublicKey(Invocation run, string source)
+    {
+        if (!Pkcs11Uri.IsMeant(source))
+            return ReadPublicKey(source);
+        using var key = OwnKey.Open(run, source, passphraseFile: null);
+        return key.Public;
+    }
 
     public static CertificateKey ReadPublicKey(string path) =>
         CertificateKey

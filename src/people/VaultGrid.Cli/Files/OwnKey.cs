@@ -1,35 +1,52 @@
 using VaultGrid.Ceremony.Keys;
 using VaultGrid.Client;
+using VaultGrid.Crypto.Pkcs11;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Files;
 
 /// <summary>
-/// The user's own certificate and private key, in two files or one. Each file is read once, and a passphrase is asked for once, when
-/// something takes it.
+/// The user's own certificate and private key: in two files or one, or the key on a token. Each file is read once, and a passphrase is
+/// asked for once, when something takes it. A passphrase is never tried as a PIN: it may be another key's, and tokens lock themselves.
 /// </summary>
 internal sealed class OwnKey(Invocation run, string certificatePath, string keyPath, string? passphraseFile) : IDisposable
 {
-    private readonly CredentialFile _certificate = InputFile.Credentials(certificatePath);
+    private readonly Pkcs11Uri? _token = Pkcs11Uri.IsMeant(keyPath) ? Pkcs11Uri.Parse(keyPath).OrEnd() : null;
+    private CredentialFile? _certificate;
     private CredentialFile? _key;
     private SecretBytes? _passphrase;
 
     public RoleCertificate Certificate => field ??= CertificateFile.In(Certificates);
 
     /// <summary>True where nobody has to type anything.</summary>
-    public bool OpensUnattended => passphraseFile is not null || !(Key.IsEncrypted || _certificate.HidesCertificates);
+    public bool OpensUnattended =>
+        _token is not { PinFile: null }
+        && (passphraseFile is not null || !((_token is null && Key.IsEncrypted) || LockedCertificates.HidesCertificates));
 
-    private CredentialFile Key => _key ??= keyPath == certificatePath ? _certificate : InputFile.Credentials(keyPath);
+    private CredentialFile LockedCertificates => _certificate ??= InputFile.Credentials(certificatePath);
 
-    private CredentialFile Certificates => _certificate.HidesCertificates ? Unlocked(_certificate) : _certificate;
+    private CredentialFile Key => _key ??= keyPath == certificatePath ? LockedCertificates : InputFile.Credentials(keyPath);
 
-    public SigningKey ForSigning() => Warned(SigningKeyFile.Open(Unlocked(Key)).OrEnd());
+    private CredentialFile Certificates => LockedCertificates.HidesCertificates ? Unlocked(LockedCertificates) : LockedCertificates;
 
-    public TlsIdentity ForTls() => Warned(TlsIdentity.Open(Certificates, Unlocked(Key)).OrEnd());
+    /// <summary>Opens a private key that has no certificate.</summary>
+    public static SigningKey Open(Invocation run, string keyPath, string? passphraseFile)
+    {
+        using var own = new OwnKey(run, keyPath, keyPath, passphraseFile);
+        return own.ForSigning();
+    }
+
+    public SigningKey ForSigning() =>
+        _token is null ? Warned(SigningKeyFile.Open(Unlocked(Key)).OrEnd()) : SigningKey.OnToken(_token, run.TypedPins.Ask).OrEnd();
+
+    public TlsIdentity ForTls() =>
+        _token is null
+            ? Warned(TlsIdentity.Open(Certificates, Unlocked(Key)).OrEnd())
+            : TlsIdentity.OnToken(Certificates, _token, run.TypedPins.Ask).OrEnd();
 
     public void Dispose()
     {
-        _certificate.Dispose();
+        _certificate?.Dispose();
         _key?.Dispose();
         _passphrase?.Dispose();
     }

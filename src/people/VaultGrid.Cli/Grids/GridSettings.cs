@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
+using VaultGrid.Crypto.Pkcs11;
 
 namespace VaultGrid.Cli.Grids;
 
@@ -66,7 +67,7 @@ internal sealed record GridSettings
         {
             Authorities = Full(Authorities),
             ClientCertificate = Full(ClientCertificate),
-            ClientKey = Full(ClientKey),
+            ClientKey = Pkcs11Uri.IsMeant(ClientKey) ? Pkcs11Uri.Parse(ClientKey!).OrEnd().Text : Full(ClientKey),
             PassphraseFile = Full(PassphraseFile),
         };
         DurableFile.Write(path, JsonSerializer.Serialize(full, Format) + "\n");

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using VaultGrid.Crypto.Pkcs11;
 
 namespace VaultGrid.Cli.Grids;
 
@@ -19,12 +20,16 @@ internal sealed class GridUseCommand : LeafCommand
             && (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri.Scheme != Uri.UriSchemeHttps)
         )
             throw CommandEndedException.Usage($"'{address}' is not the address of a grid: expected https://host:port");
+        var token = Pkcs11Uri.IsMeant(settings.ClientKey) ? Pkcs11Uri.Parse(settings.ClientKey!).OrEnd() : null;
+        if (token?.PinFile is { } pin && !File.Exists(pin))
+            throw CommandEndedException.Usage("the file that pin-source names is not there");
+        var key = token?.ToString() ?? settings.ClientKey;
         foreach (
             var file in new[]
             {
                 settings.Authorities,
                 settings.ClientCertificate,
-                settings.ClientKey,
+                token?.ModulePath ?? settings.ClientKey,
                 settings.PassphraseFile,
             }.OfType<string>()
         )
@@ -42,9 +47,9 @@ internal sealed class GridUseCommand : LeafCommand
                     ["grid"] = settings.Address,
                     ["authorities"] = settings.Authorities,
                     ["clientCertificate"] = settings.ClientCertificate,
-                    ["clientKey"] = settings.ClientKey,
+                    ["clientKey"] = key,
                     ["passphraseFile"] = settings.PassphraseFile,
                 }
-            ).Field("context file", GridSettings.ContextPath).Field("grid", settings.Address).Field("authorities", settings.Authorities).Field("client cert", settings.ClientCertificate).Field("client key", settings.ClientKey).Field("passphrase file", settings.PassphraseFile));
+            ).Field("context file", GridSettings.ContextPath).Field("grid", settings.Address).Field("authorities", settings.Authorities).Field("client cert", settings.ClientCertificate).Field("client key", key).Field("passphrase file", settings.PassphraseFile));
     }
 }

@@ -30,7 +30,7 @@ internal static class CommonOptions
 
     public static readonly Option<string?> ClientKey = new("--client-key")
     {
-        Description = "Its private key; it may be the same file (else VAULTGRID_CLIENT_KEY)",
+        Description = "Its private key: a file, which may be the same, or a PKCS#11 URI (else VAULTGRID_CLIENT_KEY)",
         HelpName = "FILE",
         Recursive = true,
     };

@@ -73,11 +73,12 @@ internal sealed partial class GivenSecrets
     [GeneratedRegex(@"^\s*(0[xX])?[0-9a-fA-F]{60,}\s*$")]
     private static partial Regex LongHex();
 
-    // PEM, an extended private key, WIF, a mnemonic, and a URL with more than a host.
+    // PEM, an extended private key, WIF, a mnemonic, a URL with more than a host, and the PIN of a PKCS#11 URI.
     [GeneratedRegex(
         """
             PRIVATE\ KEY----- | [xtyzuvYZUV]prv[1-9A-HJ-NP-Za-km-z]{40} | \b[59KLc][1-9A-HJ-NP-Za-km-z]{50,51}\b
             | ^\s*([a-z]{3,8}\s+){11,23}[a-z]{3,8}\s*$ | ^\s*(https?|wss?|postgres(ql)?)://([^/]*@|[^/?]*[/?].)
+            | (?i:pin-(value|source))=
             """,
         RegexOptions.IgnorePatternWhitespace
     )]

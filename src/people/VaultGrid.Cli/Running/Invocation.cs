@@ -34,6 +34,8 @@ internal sealed class Invocation : IDisposable
 
     public CancellationToken Cancellation { get; }
 
+    public TypedPins TypedPins { get; } = new();
+
     public TimeProvider Time { get; } = TimeProvider.System;
 
     /// <summary>Now, in whole seconds as documents have it.</summary>
@@ -78,6 +80,8 @@ internal sealed class Invocation : IDisposable
 
     public T Get<T>(Argument<T> argument) => _parsed.GetValue(argument)!;
 
+    public string GetArgument(string name) => _parsed.GetRequiredValue<string>(name);
+
     /// <summary>True where an option was given expressly, and is not just its default.</summary>
     public bool IsGiven(Option option) => _parsed.GetResult(option) is { Implicit: false };
 
@@ -89,5 +93,6 @@ internal sealed class Invocation : IDisposable
     {
         if (_door.IsValueCreated)
             _door.Value.Dispose();
+        TypedPins.Dispose();
     }
 }

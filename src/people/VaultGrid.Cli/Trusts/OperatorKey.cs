@@ -17,7 +17,11 @@ internal sealed class OperatorKey
         HelpName = "FILE",
         Required = true,
     };
-    private readonly Option<string?> _key = new("--operator-key") { Description = "Its private key", HelpName = "FILE" };
+    private readonly Option<string?> _key = new("--operator-key")
+    {
+        Description = "Its private key: a file or a PKCS#11 URI",
+        HelpName = "FILE",
+    };
     private readonly Option<string?> _passphrase = new("--operator-passphrase-file")
     {
         Description = "File with that key's passphrase (else asked for)",

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using VaultGrid.Crypto.Pkcs11;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Client;
@@ -38,12 +39,33 @@ public sealed class TlsIdentity : IDisposable
     {
         ArgumentNullException.ThrowIfNull(certificate);
         ArgumentNullException.ThrowIfNull(key);
+        return Assemble(certificate, leaf => Join(leaf, key), key.Warning);
+    }
+
+    /// <summary>Takes a certificate from a file; its key stays on a PKCS#11 token, and signs there. P-256 keys on Linux only.</summary>
+    /// <param name="certificate">The certificate and the CAs under the root that issued it, in any order.</param>
+    /// <param name="key">The private key.</param>
+    /// <param name="askForPin">Asked where the URI has no <c>pin-source</c>; may be null.</param>
+    /// <returns>What <see cref="FromPem"/> returns, or <c>store.sealed</c>: module, token, PIN or key is missing or wrong.</returns>
+    public static Outcome<TlsIdentity> OnToken(CredentialFile certificate, Pkcs11Uri key, AskForPin? askForPin)
+    {
+        ArgumentNullException.ThrowIfNull(certificate);
+        ArgumentNullException.ThrowIfNull(key);
+        return Assemble(certificate, leaf => TokenKey.Open(key, askForPin).Then(opened => Join(leaf, opened)), warning: null);
+    }
+
+    private static Outcome<TlsIdentity> Assemble(
+        CredentialFile certificate,
+        Func<X509Certificate2, Outcome<X509Certificate2>> join,
+        string? warning
+    )
+    {
         if (!HeldCertificate.In(certificate).Is(out var held, out var refusal))
             return refusal.Code == RefusalCode.StoreSealed ? refusal with { Code = RefusalCode.InputMalformed } : refusal;
         if (!Load(held.Others).Is(out var authorities, out refusal))
             return certificate.Named(refusal);
         using var leaf = X509CertificateLoader.LoadCertificate(held.Certificate.Der.Span);
-        return Join(leaf, key).Then<TlsIdentity>(joined => new TlsIdentity(joined, authorities, held.Certificate, key.Warning));
+        return join(leaf).Then<TlsIdentity>(joined => new TlsIdentity(joined, authorities, held.Certificate, warning));
     }
 
     /// <summary>Reads a certificate and its key from PEM texts.</summary>
@@ -140,6 +162,21 @@ public sealed class TlsIdentity : IDisposable
                 return file.Named(new Refusal(RefusalCode.CertificateKey, "the private key is not the certificate's"));
             }
         }
+    }
+
+    private static Outcome<X509Certificate2> Join(X509Certificate2 leaf, TokenKey key)
+    {
+        var lent = key.SubjectPublicKeyInfo.Span.SequenceEqual(leaf.PublicKey.ExportSubjectPublicKeyInfo())
+            ? key.ForTls()
+            : new Refusal(RefusalCode.CertificateKey, $"{key} is not the certificate's key");
+        if (!lent.Is(out var ecdsa, out var refusal))
+        {
+            key.Dispose();
+            return refusal;
+        }
+
+        using (ecdsa)
+            return leaf.CopyWithPrivateKey(ecdsa);
     }
 
     private sealed record Held(X509Certificate2 Certificate, RoleCertificate Parsed, SslStreamCertificateContext Context, string? Warning);
