@@ -205,6 +205,26 @@ public sealed class AuditFileTests : IAsyncLifetime
         Refused(RefusalCode.AuditTruncated, "");
     }
 
+    [Theory]
+    [InlineData(4_000, new long[] { 1_000, 999, 600, 499, 400, 10 }, new long[] { 999, 499, 10 })]
+    [InlineData(1_000_000, new long[] { 20_000, 16_384, 16_383 }, new long[] { 16_383 })]
+    public async Task Filling_volume_is_warned_of_each_time_its_free_space_has_halved(long total, long[] frees, long[] warned)
+    {
+        var (free, warnings) = (total, new List<string>());
+        _store.Stop();
+        _store.Audit = new AuditSpace(FileBytes: 1) { Measure = _ => (free << 20, total << 20), Warn = warnings.Add };
+        _node = _store.Start(_grid);
+
+        foreach (var left in frees)
+        {
+            free = left;
+            await _node.AskAsync(_signing);
+        }
+
+        const string Advice = "make it larger, or let the log's old files go (--audit-limit)";
+        Assert.Equal(warned.Select(left => $"warning: the store's volume has {left} MiB left of {total}: {Advice}"), warnings);
+    }
+
     [Fact]
     public async Task Old_files_go_once_the_merged_log_is_proven_to_have_what_they_hold()
     {

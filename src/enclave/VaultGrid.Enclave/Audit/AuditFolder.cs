@@ -54,13 +54,12 @@ internal sealed class AuditFolder(string path, AuditSpace space)
     /// <summary>Says it long before the volume is full: an enclave that can't write its log answers nothing.</summary>
     public void WatchRoom()
     {
-        var volume = new DriveInfo(path);
-        var free = volume.AvailableFreeSpace;
-        if (free >= Math.Min(volume.TotalSize / FullPart, Plenty) || free > _told / 2)
+        var (free, total) = space.Measure(path);
+        if (free >= Math.Min(total / FullPart, Plenty) || free > _told / 2)
             return;
         _told = free;
-        Notices.Say(
-            $"warning: the store's volume has {free >> 20} MiB left of {volume.TotalSize >> 20}: make it larger, or let the log's old files go (--audit-limit)"
+        space.Warn(
+            $"warning: the store's volume has {free >> 20} MiB left of {total >> 20}: make it larger, or let the log's old files go (--audit-limit)"
         );
     }
 

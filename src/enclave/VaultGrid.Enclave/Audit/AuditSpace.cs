@@ -14,7 +14,19 @@ internal sealed record AuditSpace(long FileBytes, long? Limit = null)
     /// <summary>Nothing ever goes.</summary>
     public static readonly AuditSpace Unlimited = new(64 * Mebibyte);
 
+    /// <summary>Measures the volume of a directory, in bytes.</summary>
+    public Func<string, (long Free, long Total)> Measure { get; init; } = MeasureDrive;
+
+    /// <summary>Receives the warning that the volume fills up.</summary>
+    public Action<string> Warn { get; init; } = Notices.Say;
+
     /// <summary>A limit of so many MiB, in files short enough that one of them can go.</summary>
     public static AuditSpace Within(int mebibytes) =>
         new(Math.Min(mebibytes * Mebibyte / FilesWithin, Unlimited.FileBytes), mebibytes * Mebibyte);
+
+    private static (long Free, long Total) MeasureDrive(string path)
+    {
+        var volume = new DriveInfo(path);
+        return (volume.AvailableFreeSpace, volume.TotalSize);
+    }
 }
