@@ -122,6 +122,7 @@ step('a payment is approved by the security key and by a dropped file, and becom
   assert.ok(payment = ordered.requestId, ordered.detail);
   await open('wallet/payouts');
   await sees(order.id);
+  await sees('Not verified here. Check it with vaultgrid wallet show payouts.');
   await sees('Waits for approvals');
   await follow('Overview');
   await sees(MARKUP);
@@ -189,6 +190,14 @@ step('an enclave refuses a security key that was revoked after it approved, and 
   await approveAs(1);
   await press('Carry it out');
   await sees('Request done');
+});
+
+step('addresses and public keys are marked as not verified', async () => {
+  await follow('Wallet');
+  await main.getByRole('cell', { name: 'Not verified here. Check it with vaultgrid wallet show payouts.' }).waitFor();
+  await follow('Keys');
+  await follow('reserve');
+  await sees('Not verified here. Check it with vaultgrid hsm getpk reserve.');
 });
 
 step('history, keys, nodes and sessions are shown, with who failed', async () => {

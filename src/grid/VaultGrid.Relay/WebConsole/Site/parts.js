@@ -48,6 +48,9 @@ export const sentence = text => capital(text).split(/\b([0-9A-Za-z]{26,})\b/).ma
 
 export const command = text => h('div', { class: 'command' }, code(text), copier(text, 'the command'));
 
+/** Stands beside an address or a public key. The relay serves this page, so nothing on it can check the relay's word. */
+export const unverified = check => aside('Not verified here. Check it with ', code(`vaultgrid ${check}`), '.');
+
 /** Labels with their values, from an object or from pairs; those without a value are left out. */
 export function facts(pairs) {
   const told = (Array.isArray(pairs) ? pairs : Object.entries(pairs)).filter(([, value]) => value || value === 0);

@@ -1,6 +1,6 @@
 import { all, get, optional, post } from '../api.js';
 import { jsonOf } from '../bytes.js';
-import { badge, card, code, count, facts, hash, heading, link, row, summary, table, time } from '../parts.js';
+import { badge, card, code, count, facts, hash, heading, link, row, summary, table, time, unverified } from '../parts.js';
 
 function approvals(key) {
   if (key.policyDocument === '0x') return null;
@@ -29,9 +29,11 @@ async function list() {
 
 async function one(place, name) {
   const key = await get(place === 'shared' ? `/v1/shared-keys/${name}` : `/v1/clusters/${place}/keys/${name}`);
+  const publicKey = key.publicKey ?? key.threshold?.publicKey;
+  const check = unverified(place === 'shared' ? `hsm getpk ${key.keyId}` : `key show ${place}/${key.keyId}`);
   return [
     heading(key.keyId, kindOf(key)),
-    card('Key', facts({ Hash: code(key.key), 'Public key': code(key.publicKey ?? key.threshold?.publicKey), Holders: holders(key), Created: time(key.created) })),
+    card('Key', facts({ Hash: code(key.key), 'Public key': publicKey && [code(publicKey), check], Holders: holders(key), Created: time(key.created) })),
     key.state !== 'deleted' && card('Policy in force', summary(await post('/console/api/policy', { document: key.policyDocument }))),
     key.history && card('Versions of its shares', table('Versions', key.history, {
       Version: version => version.number,

@@ -1,13 +1,13 @@
 import { all, get } from '../api.js';
 import { timeline } from '../charts.js';
-import { aside, badge, capital, card, code, columns, failure, hash, heading, link, pager, table, time } from '../parts.js';
+import { aside, badge, capital, card, code, columns, failure, hash, heading, link, pager, table, time, unverified } from '../parts.js';
 
 const list = async () => [
   heading('Wallet', 'Accounts, their balances and their payments.'),
   card('Accounts', table('Accounts', await all('/v1/wallet/accounts'), {
     Account: account => [link(`wallet/${account.name}`, account.name), account.alarm && aside(`Alarm: ${account.alarm}`)],
     Chain: account => account.chain,
-    Address: account => code(account.address),
+    Address: account => [code(account.address), unverified(`wallet show ${account.name}`)],
     Key: account => account.keyId ?? 'the user’s own',
     Payments: account => account.payments,
   }, 'No accounts yet. ‘vaultgrid wallet open’ opens one.')),
@@ -43,7 +43,7 @@ async function one(name, query, live) {
       Ordered: payment => time(payment.ordered),
     }, 'No payments yet. ‘vaultgrid wallet send’ orders one.'), pager(`wallet/${name}`, query, payments.next)),
   ];
-  return [heading(account.name, code(account.address), ` on ${account.chain}`), await live(ask, draw, 10_000)];
+  return [heading(account.name, code(account.address), ` on ${account.chain}`), unverified(`wallet show ${account.name}`), await live(ask, draw, 10_000)];
 }
 
 export default ({ args: [name], query, live }) => name ? one(name, query, live) : list();
