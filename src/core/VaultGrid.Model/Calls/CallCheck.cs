@@ -7,9 +7,9 @@ public static class CallCheck
 {
     /// <summary>
     /// Checks, in this order: form (<c>call.malformed</c>), cluster (<c>request.cluster</c>), time (<c>call.expired</c>), parameters
-    /// (<c>call.invalid</c>), the caller's certificate as a client's (<c>certificate.*</c>), signature (<c>call.invalid</c>), permission
-    /// (<c>call.denied</c>), and only then, so that nobody else fills it, the window (<c>call.replayed</c>, <c>enclave.busy</c>). An
-    /// admitted call is used up, whatever becomes of it.
+    /// (<c>call.invalid</c>), the caller's certificate as a client's, or for a Domain an operator's (<c>certificate.*</c>), signature
+    /// (<c>call.invalid</c>), permission (<c>call.denied</c>), and only then, so that nobody else fills it, the window
+    /// (<c>call.replayed</c>, <c>enclave.busy</c>). An admitted call is used up, whatever becomes of it.
     /// </summary>
     /// <param name="call">The call.</param>
     /// <param name="parameters">The exact bytes that came beside it.</param>
@@ -92,7 +92,7 @@ public static class CallCheck
         if (
             !certificates
                 .Parse(call.Certificate.Span)
-                .Then(parsed => ChainVerifier.Verify(parsed, CertificateRole.Client, authorities, now))
+                .Then(parsed => ChainVerifier.Verify(parsed, ExpectedRole(body, parsed), authorities, now))
                 .Is(out var caller, out refusal)
         )
             return refusal;
@@ -100,4 +100,7 @@ public static class CallCheck
             return new Refusal(RefusalCode.CallInvalid, $"the call is not signed by {caller.Identity}");
         return permit(body, caller).Is(out _, out refusal) ? (body, caller) : refusal;
     }
+
+    private static CertificateRole ExpectedRole(CallBody body, RoleCertificate caller) =>
+        body.Target is CallTarget.OfDomain && caller.Role == CertificateRole.Operator ? CertificateRole.Operator : CertificateRole.Client;
 }

@@ -31,6 +31,9 @@ public abstract record DomainParameters
     /// <param name="Trust">The hash of the Trust that it shall stand under: the chain's newest.</param>
     public sealed record Create(MasterKeyKind Kind, string Owner, Hash256 First, Hash256 Trust) : DomainParameters
     {
+        /// <summary>The only keys that may use the Domain; null leaves that to the claims in certificates.</summary>
+        public DomainUsers? Users { get; init; }
+
         /// <inheritdoc/>
         public override string Action => "domain-create";
     }
@@ -94,6 +97,9 @@ public abstract record DomainParameters
     /// <param name="Oldest">Drops master keys below this version: their data were re-wrapped. 0 drops none.</param>
     public sealed record Rotate(Hash256 Keys, Hash256 Trust, bool NewMaster, uint Oldest) : DomainParameters
     {
+        /// <summary>The users of the next revision; null keeps them as they are.</summary>
+        public DomainUsers? Users { get; init; }
+
         /// <inheritdoc/>
         public override string Action => "domain-rotate";
     }
@@ -113,7 +119,15 @@ public abstract record DomainParameters
         return (
             this switch
             {
-                Create create => writer.U8(1).U8((byte)create.Kind).Text(create.Owner).Hash(create.First).Hash(create.Trust),
+                Create create => DomainUsers.Write(
+                    writer
+                        .U8(create.Users is null ? (byte)1 : (byte)8)
+                        .U8((byte)create.Kind)
+                        .Text(create.Owner)
+                        .Hash(create.First)
+                        .Hash(create.Trust),
+                    create.Users
+                ),
                 Encrypt encrypt => writer
                     .U8(2)
                     .Hash(encrypt.Keys)
@@ -123,7 +137,15 @@ public abstract record DomainParameters
                 DecryptFile decrypt => writer.U8(3).Hash(decrypt.Keys).Fixed(decrypt.Header.Span),
                 DecryptData decrypt => writer.U8(4).Hash(decrypt.Keys).U32(decrypt.Master).Bytes(decrypt.Ciphertext.Span),
                 Sign sign => writer.U8(5).Hash(sign.Keys).U32(sign.Master).Bytes(sign.Message.Span),
-                Rotate rotate => writer.U8(6).Hash(rotate.Keys).Hash(rotate.Trust).Flag(rotate.NewMaster).U32(rotate.Oldest),
+                Rotate rotate => DomainUsers.Write(
+                    writer
+                        .U8(rotate.Users is null ? (byte)6 : (byte)9)
+                        .Hash(rotate.Keys)
+                        .Hash(rotate.Trust)
+                        .Flag(rotate.NewMaster)
+                        .U32(rotate.Oldest),
+                    rotate.Users
+                ),
                 Retire retire => writer.U8(7).Hash(retire.Keys),
                 _ => throw new InvalidOperationException("An unlisted form."),
             }
@@ -145,7 +167,7 @@ public abstract record DomainParameters
         switch (reader.U8())
         {
             case 1:
-                return new Create(ReadKind(ref reader), reader.Text(OwnerLimit), reader.Hash(), reader.Hash());
+                return ReadCreate(ref reader);
             case 2:
                 return new Encrypt(
                     reader.Hash(),
@@ -160,14 +182,23 @@ public abstract record DomainParameters
             case 5:
                 return new Sign(reader.Hash(), reader.U32(), reader.Bytes(MessageLimit).ToArray());
             case 6:
-                return new Rotate(reader.Hash(), reader.Hash(), reader.Flag(), reader.U32());
+                return ReadRotate(ref reader);
             case 7:
                 return new Retire(reader.Hash());
+            case 8:
+                return ReadCreate(ref reader) with { Users = DomainUsers.Read(ref reader) };
+            case 9:
+                return ReadRotate(ref reader) with { Users = DomainUsers.Read(ref reader) };
             default:
                 reader.Fail("their form is unknown");
                 return null;
         }
     }
+
+    private static Create ReadCreate(ref WireReader reader) =>
+        new(ReadKind(ref reader), reader.Text(OwnerLimit), reader.Hash(), reader.Hash());
+
+    private static Rotate ReadRotate(ref WireReader reader) => new(reader.Hash(), reader.Hash(), reader.Flag(), reader.U32());
 
     private static MasterKeyKind ReadKind(ref WireReader reader)
     {

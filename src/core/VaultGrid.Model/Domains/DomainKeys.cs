@@ -12,6 +12,9 @@ public sealed class DomainKeys
     /// <summary>The version of the format.</summary>
     public const byte FormatVersion = 1;
 
+    /// <summary>The version of the format for a Domain that lists its users.</summary>
+    public const byte FormatVersionWithUsers = 2;
+
     /// <summary>The most master keys that a Domain keeps, and the most bytes.</summary>
     public const int MasterLimit = 16,
         ByteLimit = 256 * 1024;
@@ -44,6 +47,9 @@ public sealed class DomainKeys
     /// <summary>The operator whose signing key this is (identity), or empty for data and other keys.</summary>
     public string Owner => Terms.Owner;
 
+    /// <summary>The only keys that may use the Domain; null if the claims in certificates decide.</summary>
+    public DomainUsers? Users => Terms.Users;
+
     /// <summary>The master keys, by version.</summary>
     public ImmutableArray<DomainMaster> Masters { get; }
 
@@ -67,7 +73,7 @@ public sealed class DomainKeys
     )
     {
         ArgumentNullException.ThrowIfNull(terms);
-        var writer = new WireWriter().U8(FormatVersion);
+        var writer = new WireWriter().U8(terms.Users is null ? FormatVersion : FormatVersionWithUsers);
         DomainTerms.Write(writer, terms);
         return Parse(writer.List(masters, DomainMaster.Write).List(tokens, DomainToken.Write).Written);
     }
@@ -79,9 +85,10 @@ public sealed class DomainKeys
             return new Refusal(RefusalCode.InputTooLarge, $"{What} have at most {ByteLimit} bytes");
 
         var reader = new WireReader(bytes);
-        if (reader.U8() != FormatVersion)
-            reader.Fail($"they are not of version {FormatVersion}");
-        var terms = DomainTerms.Read(ref reader);
+        var version = reader.U8();
+        if (version is not (FormatVersion or FormatVersionWithUsers))
+            reader.Fail($"they are not of version {FormatVersion} or {FormatVersionWithUsers}");
+        var terms = DomainTerms.Read(ref reader, listsUsers: version == FormatVersionWithUsers);
         var masters = reader.List(MasterLimit, DomainMaster.Read);
         var tokens = reader.List(TrustBody.HsmLimit, DomainToken.Read);
         if (Disorder(masters, tokens) is { } disorder)

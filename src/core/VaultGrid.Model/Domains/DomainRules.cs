@@ -47,16 +47,19 @@ public static class DomainRules
 
     /// <summary>
     /// Is the next revision what a rotation may make of a Domain: the same Domain, chain, owner and master keys, at most one of them new at
-    /// the end?
+    /// the end, and a list of users if it had one?
     /// </summary>
     public static Outcome<Done> CheckSuccession(DomainKeys before, DomainKeys next)
     {
         ArgumentNullException.ThrowIfNull(before);
         ArgumentNullException.ThrowIfNull(next);
-        if (next.Terms != before.Terms with { Trust = next.Trust, Revision = before.Revision + 1 })
+        if (
+            (next.Id, next.First, next.Owner, next.Revision) != (before.Id, before.First, before.Owner, before.Revision + 1)
+            || !KeepsOrigin(before, next)
+        )
             return new Refusal(
                 RefusalCode.DomainInvalid,
-                "a rotation keeps the Domain, its chain and its owner, and adds one to its revision"
+                "a rotation keeps the Domain, its chain, its owner and its origin, and adds one to its revision"
             );
 
         // Old master keys may go (their data were re-wrapped), but none changes, and none comes but the next.
@@ -68,6 +71,14 @@ public static class DomainRules
         return kept && hasCurrent
             ? default(Done)
             : new Refusal(RefusalCode.DomainInvalid, "a rotation keeps master keys as they are, and adds at most the next version");
+    }
+
+    /// <summary>False if a Domain lists its users, and the later revision wasn't written at the call of one of them.</summary>
+    public static bool KeepsOrigin(DomainKeys before, DomainKeys later)
+    {
+        ArgumentNullException.ThrowIfNull(before);
+        ArgumentNullException.ThrowIfNull(later);
+        return before.Users is null || (later.Users is not null && later.Terms.Origin == before.Terms.Origin);
     }
 
     private static Outcome<int> CheckOpen(Domain domain, TrustChain chain, Signatory self)

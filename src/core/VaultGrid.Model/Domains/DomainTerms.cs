@@ -13,6 +13,15 @@ public sealed record DomainTerms(DomainId Id, Hash256 First, Hash256 Trust, ulon
 {
     private const int OwnerLimit = 128;
 
+    /// <summary>The only keys that may use the Domain; null if the claims in certificates decide.</summary>
+    public DomainUsers? Users { get; init; }
+
+    /// <summary>
+    /// Drawn by the HSM that writes a Domain's first <see cref="Users"/>, and kept by all later revisions; zero before. Others can have a
+    /// Domain made with the same id and users, but only a listed user gets a revision with this origin.
+    /// </summary>
+    public Hash256 Origin { get; init; }
+
     /// <summary>
     /// Associated data of a sealed master key: tag ‖ Domain (16) ‖ version (4) ‖ kind (1) ‖ Trust (32) ‖ public half behind its length.
     /// </summary>
@@ -23,10 +32,14 @@ public sealed record DomainTerms(DomainId Id, Hash256 First, Hash256 Trust, ulon
     public byte[] TokenContext(Hash256 wrapKey) =>
         Tagged.Statement("domain-token", new WireWriter().Id(Id.Value).Hash(Trust).U64(Revision).Hash(wrapKey).Written);
 
-    internal static void Write(WireWriter writer, DomainTerms terms) =>
+    internal static void Write(WireWriter writer, DomainTerms terms)
+    {
         writer.Id(terms.Id.Value).Hash(terms.First).Hash(terms.Trust).U64(terms.Revision).Text(terms.Owner);
+        if (terms.Users is not null)
+            DomainUsers.Write(writer.Hash(terms.Origin), terms.Users);
+    }
 
-    internal static DomainTerms Read(ref WireReader reader)
+    internal static DomainTerms Read(ref WireReader reader, bool listsUsers)
     {
         var terms = new DomainTerms(new DomainId(reader.Id()), reader.Hash(), reader.Hash(), reader.U64(), reader.Text(OwnerLimit));
         if (terms.Revision is 0 or > long.MaxValue)
@@ -36,6 +49,6 @@ public sealed record DomainTerms(DomainId Id, Hash256 First, Hash256 Trust, ulon
             && !(CertificateIdentity.Parse(terms.Owner).Is(out var owner, out _) && owner.Role == CertificateRole.Operator)
         )
             reader.Fail("the owner is not an operator");
-        return terms;
+        return listsUsers ? terms with { Origin = reader.Hash(), Users = DomainUsers.Read(ref reader) } : terms;
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Security.Cryptography;
 
 namespace VaultGrid.Model;
 
@@ -14,10 +15,14 @@ public static class DomainVault
     /// <param name="trust">The newest Trust.</param>
     /// <param name="kind">What the master key is.</param>
     /// <param name="owner">An operator's identity, or empty.</param>
-    public static DomainKeys Create(DomainId id, Hash256 first, TrustBody trust, MasterKeyKind kind, string owner)
+    public static DomainKeys Create(DomainId id, Hash256 first, TrustBody trust, MasterKeyKind kind, string owner) =>
+        Create(id, first, trust, kind, owner, users: null);
+
+    /// <summary>The same for a Domain that may list its users.</summary>
+    public static DomainKeys Create(DomainId id, Hash256 first, TrustBody trust, MasterKeyKind kind, string owner, DomainUsers? users)
     {
         ArgumentNullException.ThrowIfNull(trust);
-        var terms = new DomainTerms(id, first, trust.Hash, Revision: 1, owner);
+        var terms = WithUsers(new DomainTerms(id, first, trust.Hash, Revision: 1, owner), users);
         using var k = SecretBytes.Random(Aes256Gcm.KeyLength);
         using var master = MasterKey.Generate(kind);
         return Wrap(terms, trust, k, [Seal(terms, 1, master, k)]);
@@ -52,10 +57,33 @@ public static class DomainVault
     /// <returns>
     /// The keys, or as <see cref="Open(DomainKeys, uint, WrapKey, int)"/>; <c>domain.use</c> where it would hold too many master keys.
     /// </returns>
-    public static Outcome<DomainKeys> Rotate(DomainKeys keys, WrapKey wrapKey, int index, TrustBody next, bool newMaster, uint oldest = 0)
+    public static Outcome<DomainKeys> Rotate(
+        DomainKeys keys,
+        WrapKey wrapKey,
+        int index,
+        TrustBody next,
+        bool newMaster,
+        uint oldest = 0
+    ) => Rotate(keys, wrapKey, index, next, newMaster, oldest, users: null);
+
+    /// <summary>The same with another list of users; null keeps the list. A Domain's first list needs a new master key.</summary>
+    public static Outcome<DomainKeys> Rotate(
+        DomainKeys keys,
+        WrapKey wrapKey,
+        int index,
+        TrustBody next,
+        bool newMaster,
+        uint oldest,
+        DomainUsers? users
+    )
     {
         ArgumentNullException.ThrowIfNull(keys);
         ArgumentNullException.ThrowIfNull(next);
+        if (users is not null && keys.Users is null && !newMaster)
+            return new Refusal(
+                RefusalCode.DomainUse,
+                "a Domain's first list of users needs a new master key: claims still open the old ones, through earlier revisions"
+            );
         var staying = keys.Masters.Where(master => master.Version >= Math.Min(oldest, keys.Current.Version)).ToImmutableArray();
         if (newMaster && staying.Length >= DomainKeys.MasterLimit)
             return new Refusal(
@@ -68,7 +96,7 @@ public static class DomainVault
         using (k)
         using (var nextK = SecretBytes.Random(Aes256Gcm.KeyLength))
         {
-            var terms = keys.Terms with { Trust = next.Hash, Revision = keys.Revision + 1 };
+            var terms = WithUsers(keys.Terms with { Trust = next.Hash, Revision = keys.Revision + 1 }, users);
             var masters = new List<DomainMaster>();
             foreach (var sealedMaster in staying)
             {
@@ -86,6 +114,14 @@ public static class DomainVault
 
             return Wrap(terms, next, nextK, masters);
         }
+    }
+
+    private static DomainTerms WithUsers(DomainTerms terms, DomainUsers? users)
+    {
+        if (users is null)
+            return terms;
+        var origin = terms.Users is null ? new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length)) : terms.Origin;
+        return terms with { Users = users, Origin = origin };
     }
 
     private static Outcome<SecretBytes> OpenWrappingKey(DomainKeys keys, WrapKey wrapKey, int index)

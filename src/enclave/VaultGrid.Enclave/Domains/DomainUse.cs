@@ -35,16 +35,15 @@ internal sealed class DomainUse(
         if (!Newest(create.Trust, held).Is(out var newest, out refusal))
             return refusal;
 
-        DomainId id = default;
-        if (
-            !calls
-                .Admit(call.Call, call.Parameters.Span, state, (body, caller) => Permit(body, caller, create, out id))
-                .Is(out var admitted, out refusal)
-        )
+        var trust = newest.Body;
+        Outcome<Done> Permit(CallBody body, RoleCertificate caller) =>
+            CheckAction(body, create).Then(_ => DomainCallRules.CheckCreate(body, caller, trust));
+        if (!calls.Admit(call.Call, call.Parameters.Span, state, Permit).Is(out var admitted, out refusal))
             return refusal;
         if (held.IsRetired)
             return Retired();
-        var keys = DomainVault.Create(id, create.First, newest.Body, create.Kind, create.Owner);
+        var id = DomainOf(admitted.Body);
+        var keys = DomainVault.Create(id, create.First, trust, create.Kind, create.Owner, create.Users);
         return DomainRules
             .CheckCreate(keys, TrustChain.Resume(newest, create.First), Signatory.Of(state.Certificate!))
             .Is(out _, out refusal)
@@ -96,7 +95,8 @@ internal sealed class DomainUse(
             return refusal;
         if (!Admit(call.Call, call.Parameters, rotate, place).Is(out var admitted, out refusal))
             return refusal;
-        return Noted("domain.rotate", place.Domain.Keys.Id, call.Call, admitted, Rewrap(place, rotate.NewMaster, rotate.Oldest), context);
+        var next = Rewrap(place, rotate.NewMaster, rotate.Oldest, rotate.Users);
+        return Noted(rotate.Users is null ? "domain.rotate" : "domain.users", place.Domain.Keys.Id, call.Call, admitted, next, context);
     }
 
     /// <summary>Re-wraps Domains of earlier Trusts for the newest, each judged by itself.</summary>
@@ -155,10 +155,10 @@ internal sealed class DomainUse(
     {
         if (keys.Keys.Trust == newest.Hash)
             return new Refusal(RefusalCode.StateConflict, "the Domain stands under the newest Trust already");
-        return finding.Check(keys, held, state).Then(place => Rewrap(place, newMaster: false, oldest: 0));
+        return finding.Check(keys, held, state).Then(place => Rewrap(place, newMaster: false, oldest: 0, users: null));
     }
 
-    private Outcome<ReadOnlyMemory<byte>> Rewrap(DomainPlace place, bool newMaster, uint oldest)
+    private Outcome<ReadOnlyMemory<byte>> Rewrap(DomainPlace place, bool newMaster, uint oldest, DomainUsers? users)
     {
         if (!DomainRules.CheckRewrap(place.Domain, place.Chain, place.Self).Is(out var index, out var refusal))
             return refusal;
@@ -167,7 +167,7 @@ internal sealed class DomainUse(
         using (key)
         {
             return DomainVault
-                .Rotate(place.Domain.Keys, key.Value.Opened, index, place.Chain.Newest.Body, newMaster, oldest)
+                .Rotate(place.Domain.Keys, key.Value.Opened, index, place.Chain.Newest.Body, newMaster, oldest, users)
                 .Is(out var next, out refusal)
                 ? Sealed(next, place.State)
                 : refusal;
@@ -195,8 +195,10 @@ internal sealed class DomainUse(
             return refusal;
         return calls.Admit(call, parameters.Span, place.State, (body, caller) =>
         {
-            if (!Permit(body, caller, asked, out var id).Is(out var done, out var denied))
+            var permitted = CheckAction(body, asked).Then(_ => DomainCallRules.Check(body, caller, place.Domain.Keys.Users));
+            if (!permitted.Is(out var done, out var denied))
                 return denied;
+            var id = DomainOf(body);
             return id == place.Domain.Keys.Id
                 ? done
                 : new Refusal(
@@ -206,13 +208,13 @@ internal sealed class DomainUse(
         });
     }
 
-    private static Outcome<Done> Permit(CallBody body, RoleCertificate caller, DomainParameters asked, out DomainId id)
-    {
-        id = body.Target is CallTarget.OfDomain domain ? domain.Id : default;
-        return body.Action == asked.Action
-            ? DomainCallRules.Check(body, caller)
+    private static Outcome<Done> CheckAction(CallBody body, DomainParameters asked) =>
+        body.Action == asked.Action
+            ? default(Done)
             : new Refusal(RefusalCode.CallInvalid, $"the call's action is '{body.Action}', its parameters are of '{asked.Action}'");
-    }
+
+    // Only calls on Domains are permitted.
+    private static DomainId DomainOf(CallBody permitted) => ((CallTarget.OfDomain)permitted.Target).Id;
 
     // The caller names the Trust: so an enclave that missed one is told.
     private Outcome<Trust> Newest(Hash256 named, HeldChain held)

@@ -28,7 +28,11 @@ internal static class DomainDecisions
             return default(Done);
         if (next.Revision == before.Revision + 1)
             return DomainRules.CheckSuccession(before, next);
-        return next.Revision > before.Revision && next.First == before.First && next.Owner == before.Owner
+        return
+            next.Revision > before.Revision
+            && next.First == before.First
+            && next.Owner == before.Owner
+            && DomainRules.KeepsOrigin(before, next)
             ? default(Done)
             : new Refusal(
                 RefusalCode.StateConflict,

@@ -37,6 +37,8 @@ internal sealed class DomainGrain(
             return RetiredAlready();
         if (KeysOf(call.Parameters) is not { } keys)
             return new Refusal(RefusalCode.CallMalformed, "the call's parameters are not those of a use");
+        if (!CheckStillListed(command, call.Body, keys).Is(out _, out refusal))
+            return refusal;
         if (!(await DocumentAsync(keys, command.Domain, cancellationToken)).Is(out var found, out refusal))
             return refusal;
 
@@ -119,7 +121,7 @@ internal sealed class DomainGrain(
             return new Refusal(RefusalCode.RevocationsMissing, "no CAs were published to the grid");
         if (
             !RetireCheck
-                .Admit(Signed(command), command.Parameters.Span, report, trusted, authorities.Certificates, time.GetUtcNow())
+                .Admit(Signed(command), command.Parameters.Span, report, Keys()!.Users, trusted, authorities.Certificates, time.GetUtcNow())
                 .Is(out _, out var refusal)
         )
             return refusal;
@@ -166,6 +168,12 @@ internal sealed class DomainGrain(
             ? new ReadCall(body, parameters)
             : new Refusal(RefusalCode.CallMalformed, "the parameters belong to another action");
     }
+
+    // An enclave goes by the revision that a call names. This keeps a removed user from bringing an earlier one.
+    private Outcome<Done> CheckStillListed(CallDomain command, CallBody body, Hash256 named) =>
+        kept.State.Report?.Keys != named && Keys()?.Users is { } users
+            ? authorities.Certificates.Parse(command.Certificate.Span).Then(caller => DomainCallRules.Check(body, caller, users))
+            : default(Done);
 
     private DomainKeys? Keys() =>
         kept.State.Report is { } report ? SealedKeys.Parse(report.SealedKeys.Span, authorities.Certificates).Value.Keys : null;

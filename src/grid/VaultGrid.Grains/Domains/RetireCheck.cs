@@ -11,6 +11,7 @@ internal static class RetireCheck
         SignedCall call,
         ReadOnlySpan<byte> parameters,
         DomainReport domain,
+        DomainUsers? users,
         TrustedAuthorities authorities,
         CertificateCache certificates,
         DateTimeOffset now
@@ -33,7 +34,16 @@ internal static class RetireCheck
         var latest = now < authorities.HighestSignedTime ? authorities.HighestSignedTime : now;
         var window = new ReplayWindow(latest - CallBody.LongestLife, capacity: 1);
         return CallCheck
-            .Admit(call, parameters, body.Cluster, latest, authorities, certificates, DomainCallRules.Check, window)
+            .Admit(
+                call,
+                parameters,
+                body.Cluster,
+                latest,
+                authorities,
+                certificates,
+                (asked, caller) => DomainCallRules.Check(asked, caller, users),
+                window
+            )
             .Then<Done>(_ => default(Done));
     }
 }

@@ -36,21 +36,25 @@ internal static class ClaimOption
             Operations.Where(each => each.Operation != DomainOperations.All && (operations & each.Operation) != 0).Select(each => each.Name)
         );
 
-    private static DomainClaim Parse(string text)
+    /// <summary>Reads names with commas between them; null if one is unknown or given twice.</summary>
+    public static DomainOperations? ParseOperations(string names)
     {
-        if (text.Split('=') is not [var id, var names] || !DomainId.TryParse(id, out var domain))
-            throw Misused(text);
         var operations = DomainOperations.None;
         foreach (var name in Inputs.Items(names))
         {
             var found = Operations.FirstOrDefault(each => each.Name == name).Operation;
             if (found == DomainOperations.None || (operations & found) != 0)
-                throw Misused(text);
+                return null;
             operations |= found;
         }
 
-        return new DomainClaim(domain, operations);
+        return operations;
     }
+
+    private static DomainClaim Parse(string text) =>
+        text.Split('=') is [var id, var names] && DomainId.TryParse(id, out var domain) && ParseOperations(names) is { } operations
+            ? new DomainClaim(domain, operations)
+            : throw Misused(text);
 
     private static CommandEndedException Misused(string text) =>
         CommandEndedException.Usage(

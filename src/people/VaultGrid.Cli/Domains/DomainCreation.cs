@@ -6,7 +6,7 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Domains;
 
-/// <summary>Has an HSM make a Domain. The caller's certificate must claim <c>create</c> for its id.</summary>
+/// <summary>Has an HSM make a Domain, for an operator of the Trust or a client that claims <c>create</c> for its id.</summary>
 internal sealed class DomainCreation
 {
     private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the chain of Trusts that it stands under");
@@ -22,9 +22,11 @@ internal sealed class DomainCreation
         HelpName = "N|URI",
     };
 
+    private readonly Option<string[]> _users = UserOption.Option();
+
     public DomainCreation() => _chain.Required = true;
 
-    public IEnumerable<Option> Options => [_chain, _kind, _owner];
+    public IEnumerable<Option> Options => [_chain, _kind, _owner, _users];
 
     public async Task<Report> RunAsync(Invocation run, string text, string? file)
     {
@@ -37,7 +39,8 @@ internal sealed class DomainCreation
             _ = OutputFiles.Check(file);
         _ = MasterKeyKinds.TryParse(run.Get(_kind), out var kind);
         var owner = OperatorName.Uri(run.Get(_owner)) ?? "";
-        var made = await run.Domains.CreateAsync(id, kind, owner, run.Get(_chain)!.Value, run.Cancellation);
+        var users = UserOption.Read(run.Get(_users));
+        var made = await run.Domains.CreateAsync(id, kind, owner, run.Get(_chain)!.Value, users, run.Cancellation);
         if (made.Refusal is { Code: RefusalCode.StateConflict } exists)
             throw new CommandEndedException(
                 ExitCode.Refused,

@@ -17,6 +17,7 @@ internal sealed class DomainRotateCommand : LeafCommand
         Description = "Drop master keys below this version: the files under them were re-wrapped",
         HelpName = "VERSION",
     };
+    private readonly Option<string[]> _users = UserOption.Option();
     private readonly Option<string?> _out = new("--out")
     {
         Description = "Where the next revision goes; the grid keeps it in any case",
@@ -26,12 +27,12 @@ internal sealed class DomainRotateCommand : LeafCommand
     public DomainRotateCommand()
         : base(
             "rotate",
-            "Re-wrap a Domain for the HSMs of the newest Trust; data stay readable",
+            "Re-wrap a Domain for the HSMs of the newest Trust, or replace its list of users; data stay readable",
             "vaultgrid domain rotate 7d9b1c4e-… --out d-2.json\nvaultgrid domain rotate 7d9b1c4e-… --new-master   then 'vaultgrid domain rewrap-file' for each file"
         )
     {
         Arguments.Add(_domain);
-        foreach (var option in new Option[] { _newMaster, _oldest, _out })
+        foreach (var option in new Option[] { _newMaster, _oldest, _users, _out })
             Options.Add(option);
     }
 
@@ -52,12 +53,18 @@ internal sealed class DomainRotateCommand : LeafCommand
     // revision.
     private async Task<Outcome<Domain>> RotateAsync(Invocation run, string text)
     {
+        var users = UserOption.Read(run.Get(_users));
         for (var attempt = 1; ; attempt++)
         {
             var domain = await DomainInput.ReadAsync(run, text);
-            var outcome = await run.Domains.RotateAsync(domain, run.Get(_newMaster), run.Get(_oldest), run.Cancellation);
+            var outcome = await run.Domains.RotateAsync(domain, run.Get(_newMaster), run.Get(_oldest), users, run.Cancellation);
+            if (outcome.Refusal is null && !run.Get(_newMaster) && TakesFromSomebody(domain.Keys.Users, users))
+                run.Screen.Progress("warning: earlier revisions keep their users: only --new-master shuts a user out of new data");
             if (outcome.Refusal?.Code != RefusalCode.StateConflict || attempt == Attempts || !DomainId.TryParse(text, out _))
                 return outcome;
         }
     }
+
+    private static bool TakesFromSomebody(DomainUsers? before, DomainUsers? next) =>
+        before is not null && next is not null && before.All.Any(user => !next.Permit(user.Key, user.Operations));
 }

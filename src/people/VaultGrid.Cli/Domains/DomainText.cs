@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Ca;
 using VaultGrid.Client;
 using VaultGrid.Client.Json;
 using VaultGrid.Model.Json;
@@ -16,7 +17,7 @@ internal static class DomainText
         if (line is not null)
             report.Line(line);
         var (keys, body) = (domain.Keys, domain.Trust.Body);
-        return report
+        report
             .Field("Domain", keys.Id)
             .Field("revision", keys.Revision.ToString(CultureInfo.InvariantCulture))
             .Field("chain", $"{body.Id}, Trust number {body.Number}")
@@ -28,6 +29,9 @@ internal static class DomainText
             )
             .Field("HSMs", string.Join(", ", body.Hsms.Select(hsm => hsm.Signatory.Identity)))
             .Field("sealed by", $"{domain.Seal.Signatory} at {UtcTime.Format(domain.Seal.Time)}");
+        foreach (var user in keys.Users?.All ?? [])
+            report.Field("user", $"{user.Key} {ClaimOption.Text(user.Operations)}");
+        return report;
     }
 
     /// <summary>The same after its document was written to a file, if one is named.</summary>
@@ -63,9 +67,13 @@ internal static class DomainText
                 ),
             ]),
             ["hsms"] = new JsonArray([.. body.Hsms.Select(hsm => (JsonNode)hsm.Signatory.Identity)]),
+            ["users"] = keys.Users is { } users ? new JsonArray([.. users.All.Select(Json)]) : null,
         };
     }
 
     public static JsonNode Json(DomainStatus status) =>
         JsonSerializer.SerializeToNode(status with { Document = null }, VaultGridJson.Answers.DomainStatus)!;
+
+    private static JsonObject Json(DomainUser user) =>
+        new() { ["key"] = user.Key.ToString(), ["operations"] = ClaimOption.Text(user.Operations) };
 }

@@ -42,6 +42,35 @@ public static class DomainAssurance
         return CheckQuorum(trust, seal, authorities);
     }
 
+    /// <summary>Checks that a new Domain is the one that was asked for.</summary>
+    internal static Outcome<Domain> CheckMade(Domain made, DomainParameters.Create asked)
+    {
+        var keys = made.Keys;
+
+        // Under an earlier revision's list, somebody else may use the same master key.
+        var isFirstList = keys.Users is null || keys.Revision == 1;
+        return
+            isFirstList
+            && (keys.First, keys.Current.Kind, keys.Owner) == (asked.First, asked.Kind, asked.Owner)
+            && Equals(keys.Users, asked.Users)
+            ? made
+            : new Refusal(RefusalCode.DomainInvalid, $"the grid answered with another Domain {keys.Id} than the one that was asked for");
+    }
+
+    /// <summary>Checks that a revision is the rotation that was asked for.</summary>
+    internal static Outcome<Domain> CheckRotated(Domain next, Domain before, DomainParameters.Rotate asked)
+    {
+        if (!DomainRules.CheckSuccession(before.Keys, next.Keys).Is(out _, out var refusal))
+            return refusal;
+        var hasNewMaster = next.Keys.Current.Version > before.Keys.Current.Version;
+        return hasNewMaster == asked.NewMaster && Equals(next.Keys.Users, asked.Users ?? before.Keys.Users)
+            ? next
+            : new Refusal(
+                RefusalCode.DomainInvalid,
+                $"the grid answered with another rotation of Domain {next.Keys.Id} than was asked for"
+            );
+    }
+
     private static Outcome<Done> CheckQuorum(Trust trust, HsmSeal seal, TrustedAuthorities authorities)
     {
         var statement = OperatorSignature.Statement(trust.Hash);

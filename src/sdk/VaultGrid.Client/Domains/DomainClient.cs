@@ -8,7 +8,7 @@ namespace VaultGrid.Client;
 /// size a file has, one call and 32 sealed bytes cross the boundary.
 /// </summary>
 /// <param name="grid">The grid.</param>
-/// <param name="identity">Who calls; the claims in its certificate say what it may do.</param>
+/// <param name="identity">Who calls. A Domain's list of users says what it may do, or else the claims in its certificate.</param>
 /// <param name="authorities">What Domains and HSMs are verified by.</param>
 /// <param name="time">The clock.</param>
 public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAuthorities authorities, TimeProvider time)
@@ -27,26 +27,39 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
         return Take(domain, status.Document ?? default);
     }
 
-    /// <summary>Makes a Domain under the newest Trust of a chain; the certificate must claim <c>create</c> for its id.</summary>
+    /// <summary>
+    /// Makes a Domain under the newest Trust of a chain. The caller is an operator of that Trust, or a client whose certificate claims
+    /// <c>create</c> for the id.
+    /// </summary>
     /// <param name="domain">Its id.</param>
     /// <param name="kind">What its master key is.</param>
     /// <param name="owner">The operator whose signing key it will be (identity), or empty.</param>
     /// <param name="chain">The chain.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
+    public Task<Outcome<Domain>> CreateAsync(
+        DomainId domain,
+        MasterKeyKind kind,
+        string owner,
+        TrustId chain,
+        CancellationToken cancellationToken
+    ) => CreateAsync(domain, kind, owner, chain, users: null, cancellationToken);
+
+    /// <summary>The same for a Domain that only these users may use; null leaves that to the claims in certificates.</summary>
     public async Task<Outcome<Domain>> CreateAsync(
         DomainId domain,
         MasterKeyKind kind,
         string owner,
         TrustId chain,
+        DomainUsers? users,
         CancellationToken cancellationToken
     )
     {
         if (!(await NewestAsync(chain, cancellationToken).ConfigureAwait(false)).Is(out var newest, out var refusal))
             return refusal;
         var (status, trust) = newest;
-        var parameters = new DomainParameters.Create(kind, owner, status.First, trust.Hash);
+        var parameters = new DomainParameters.Create(kind, owner, status.First, trust.Hash) { Users = users };
         var answer = await AskAsync(domain, trust.Body, parameters, null, cancellationToken).ConfigureAwait(false);
-        return answer.Then(given => Take(domain, given.Answer.Domain ?? default));
+        return answer.Then(given => Take(domain, given.Answer.Domain ?? default)).Then(made => DomainAssurance.CheckMade(made, parameters));
     }
 
     /// <summary>Has the key of a new file wrapped.</summary>
@@ -128,19 +141,34 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
     /// <param name="newMaster">Draws a new master key for new data.</param>
     /// <param name="oldest">Drops master keys below this version; 0 drops none.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
-    public async Task<Outcome<Domain>> RotateAsync(Domain domain, bool newMaster, uint oldest, CancellationToken cancellationToken)
+    public Task<Outcome<Domain>> RotateAsync(Domain domain, bool newMaster, uint oldest, CancellationToken cancellationToken) =>
+        RotateAsync(domain, newMaster, oldest, users: null, cancellationToken);
+
+    /// <summary>
+    /// The same with another list of users; null keeps the list. Earlier revisions keep theirs, so a Domain's first list needs a new master
+    /// key, and so does shutting a user out of new data.
+    /// </summary>
+    public async Task<Outcome<Domain>> RotateAsync(
+        Domain domain,
+        bool newMaster,
+        uint oldest,
+        DomainUsers? users,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(domain);
         if (!(await NewestAsync(domain.Trust.Body.Id, cancellationToken).ConfigureAwait(false)).Is(out var newest, out var refusal))
             return refusal;
-        var parameters = new DomainParameters.Rotate(domain.Keys.Hash, newest.Trust.Hash, newMaster, oldest);
+        var parameters = new DomainParameters.Rotate(domain.Keys.Hash, newest.Trust.Hash, newMaster, oldest) { Users = users };
 
         // Who rotates must have a token in the Domain as it is.
         var answer = await AskAsync(domain.Keys.Id, domain.Trust.Body, parameters, domain, cancellationToken).ConfigureAwait(false);
-        return answer.Then(given => Take(domain.Keys.Id, given.Answer.Domain ?? default));
+        return answer
+            .Then(given => Take(domain.Keys.Id, given.Answer.Domain ?? default))
+            .Then(next => DomainAssurance.CheckRotated(next, domain, parameters));
     }
 
-    /// <summary>Has the grid serve the Domain no more; the certificate must claim <c>rotate</c> for it.</summary>
+    /// <summary>Has the grid serve the Domain no more; the caller must be permitted to rotate it.</summary>
     public async Task<Outcome<DomainStatus>> RetireAsync(Domain domain, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(domain);

@@ -47,7 +47,7 @@ internal static class DomainOperations
     {
         Summary = "Carries a caller's signed call to an HSM; new revisions are stored before they are answered.",
         Route = Post("/domains/{domain}/calls", Ids.Domain.And(Body<DomainCall>())),
-        Needs = _ => On(Right.Execute, RightsScope.Domains),
+        Needs = call => IsCreation(call.Body) ? OnDomainsOrUse(Right.Operate) : On(Right.Execute, RightsScope.Domains),
         Call = (grid, call, cancel) => grid.Trusts.CallDomainAsync(call.Domain, call.Body, cancel),
     };
 
@@ -58,4 +58,7 @@ internal static class DomainOperations
         Needs = _ => On(Right.Execute, RightsScope.Domains),
         Call = (grid, call, cancel) => grid.Trusts.RetireDomainAsync(call.Domain, call.Body, cancel),
     };
+
+    private static bool IsCreation(DomainCall call) =>
+        DomainParameters.Parse(call.Parameters.Span).Is(out var parameters, out _) && parameters is DomainParameters.Create;
 }
