@@ -56,6 +56,7 @@ internal sealed class EnclaveCore : IDisposable
             shares,
             new WitnessModule(services),
             new AuditModule(services),
+            new StatementModule(services.Clock, keys.Use),
         ];
         foreach (var module in _modules)
             module.Register(_calls);

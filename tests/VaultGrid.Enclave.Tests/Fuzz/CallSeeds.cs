@@ -46,6 +46,8 @@ internal sealed class CallSeeds
         _ = await one.AskAsync(new AuditSignCall(key, "audit"u8.ToArray()));
         _ = await one.AskAsync(new DescribeKeyCall(key));
         _ = await one.AskAsync(new DeriveAccountCall(key, Crypto.DerivationPath.Parse("m/44'/60'/0'/0/0").Value));
+        _ = await one.AskAsync(new StateCall(new StateQuery(new byte[32]) { Key = key, Path = Crypto.DerivationPath.Master }));
+        _ = await one.AskAsync(new ClusterHistoryCall());
         _ = await one.AskAsync(new SessionKeyCall());
         _ = await one.AskAsync(new WrapKeyCall(KeyId.Parse("dealt")));
         _ = await one.TryAsync(new AddAuthoritiesCall(grid.Bundle()));

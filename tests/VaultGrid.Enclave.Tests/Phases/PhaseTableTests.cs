@@ -9,18 +9,18 @@ public sealed class PhaseTableTests
         new()
         {
             { EnclavePhase.Unprovisioned, "Status Ping Provision" },
-            { EnclavePhase.Provisioned, "Status Ping Provision Certify AddAuthorities AuditHead AuditEntries Attest" },
+            { EnclavePhase.Provisioned, "Status Ping Provision Certify AddAuthorities AuditHead AuditEntries Attest ClusterHistory" },
             {
                 EnclavePhase.Certified,
-                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest Witness Witnesses"
+                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses"
             },
             {
                 EnclavePhase.Member,
-                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditSign DescribeKey DeriveAccount Join Release Accept WrapKey SessionKey OpenSession AnnounceRequest StepSession CloseSession ChainKey SealTrust LearnTrusts Chains RetireChain CreateDomain UseDomain RotateDomain RewrapDomains VerifyDomain DescribeThreshold CheckKey AuditHead AuditEntries Attest Witness Witnesses AuditCheckpoint AuditMerged OpenCeremony StepCeremony CeremonyStatus CloseCeremony BindingCeremony WithdrawCeremony DescribeShare LearnVersion Vouch BackupShare Aggregate Evaluate"
+                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn State AuditSign DescribeKey DeriveAccount Join Release Accept WrapKey SessionKey OpenSession AnnounceRequest StepSession CloseSession ChainKey SealTrust LearnTrusts Chains RetireChain CreateDomain UseDomain RotateDomain RewrapDomains VerifyDomain DescribeThreshold CheckKey AuditHead AuditEntries Attest ClusterHistory Witness Witnesses AuditCheckpoint AuditMerged OpenCeremony StepCeremony CeremonyStatus CloseCeremony BindingCeremony WithdrawCeremony DescribeShare LearnVersion Vouch BackupShare Aggregate Evaluate"
             },
             {
                 EnclavePhase.Held,
-                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest Witness Witnesses"
+                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses"
             },
             { EnclavePhase.Retired, "Status Ping Perform AuditEntries" },
         };

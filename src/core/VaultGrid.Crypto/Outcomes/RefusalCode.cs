@@ -386,4 +386,7 @@ public enum RefusalCode
 
     /// <summary>An account has too many payments under way, or a payment too many replacements.</summary>
     WalletLimit,
+
+    /// <summary>The client has pins, and no enclave that the administrators named has signed what the grid says.</summary>
+    GridUnverified,
 }

@@ -140,6 +140,7 @@ public static class RefusalCodes
             RefusalCode.WalletPayee => "wallet.payee",
             RefusalCode.WalletSignature => "wallet.signature",
             RefusalCode.WalletLimit => "wallet.limit",
+            RefusalCode.GridUnverified => "grid.unverified",
             _ => throw new ArgumentOutOfRangeException(nameof(code), code, "Not a refusal code."),
         };
 

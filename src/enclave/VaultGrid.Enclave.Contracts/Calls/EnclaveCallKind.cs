@@ -69,6 +69,12 @@ public enum EnclaveCallKind : byte
     /// <summary><see cref="RecordsFromCall"/>.</summary>
     RecordsFrom = 22,
 
+    /// <summary><see cref="StateCall"/>.</summary>
+    State = 27,
+
+    /// <summary><see cref="ClusterHistoryCall"/>.</summary>
+    ClusterHistory = 28,
+
     /// <summary><see cref="DescribeThresholdCall"/>.</summary>
     DescribeThreshold = 29,
 

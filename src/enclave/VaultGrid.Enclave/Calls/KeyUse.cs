@@ -60,15 +60,15 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
     }
 
     /// <summary>The extended public key of an account that the key's policy leads to.</summary>
-    public Outcome<ReadOnlyMemory<byte>> Account(DeriveAccountCall call, VaultState state)
+    public Outcome<ExtendedPublicKey> Account(Hash256 hash, DerivationPath path, VaultState state)
     {
-        if (!state.Keys.Find(call.Key).Is(out var key, out var refusal))
+        if (!state.Keys.Find(hash).Is(out var key, out var refusal))
             return refusal;
         if (!standing.Member(state).Is(out _, out refusal))
             return refusal;
-        return key.Policies.Current.Paths.Any(pattern => pattern.AllowsAbove(call.Path))
-            ? signer.ExtendedPublic(key, call.Path).Then<ReadOnlyMemory<byte>>(account => (ReadOnlyMemory<byte>)account.ToBytes())
-            : new Refusal(RefusalCode.PolicyPath, $"the policy of '{key.Birth.KeyId}' does not lead to the path {call.Path}");
+        return key.Policies.Current.Paths.Any(pattern => pattern.AllowsAbove(path))
+            ? signer.ExtendedPublic(key, path)
+            : new Refusal(RefusalCode.PolicyPath, $"the policy of '{key.Birth.KeyId}' does not lead to the path {path}");
     }
 
     /// <summary>The public side of a key that several clusters hold.</summary>

@@ -67,8 +67,8 @@ internal sealed class KeyModule : IEnclaveModule
         calls.Add(
             EnclaveCallKind.DeriveAccount,
             DeriveAccountCall.Read,
-            (call, context) => Use.Account(call, context.State),
-            (writer, account) => writer.Fixed(account.Span)
+            (call, context) => Use.Account(call.Key, call.Path, context.State),
+            (writer, account) => writer.Fixed(account.ToBytes())
         );
         calls.Add(EnclaveCallKind.CheckKey, CheckKeyCall.Read, (call, context) => _checks.Check(call, context.State));
         calls.Add(

@@ -61,6 +61,8 @@ internal static class PhaseTable
             (Held, Certify or AddAuthorities or Perform or Records or RecordsFrom or Learn) => true,
             (Retired, Perform) => true,
             (Provisioned or Certified or Member or Held, EnclaveCallKind.AuditHead or AuditEntries or Attest) => true,
+            (Provisioned or Certified or Member or Held, EnclaveCallKind.ClusterHistory) => true,
+            (Member, State) => true,
             (Retired, AuditEntries) => true,
             (Member, AuditCheckpoint or AuditMerged) => true,
             (Certified or Member or Held, Witness or Witnesses) => true,

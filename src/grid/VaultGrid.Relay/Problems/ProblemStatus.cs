@@ -58,6 +58,8 @@ internal static class ProblemStatus
                 StatusCodes.Status403Forbidden,
             RefusalCode.DpkHandshake or RefusalCode.DpkUnreachable => StatusCodes.Status502BadGateway,
 
+            RefusalCode.GridUnverified => StatusCodes.Status502BadGateway,
+
             RefusalCode.InputTimeout => StatusCodes.Status408RequestTimeout,
 
             RefusalCode.RequestConflict
