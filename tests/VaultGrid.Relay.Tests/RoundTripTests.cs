@@ -68,6 +68,9 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
             (await grid.ProveAuditAsync(Cluster, Proof, default).Value(), [Cluster, Proof]),
         [nameof(IVaultGrid.GetAuditHeadAsync)] = async grid => (await grid.GetAuditHeadAsync(Node, Nonce, default).Value(), [Node, Nonce]),
         [nameof(IVaultGrid.AttestNodeAsync)] = async grid => (await grid.AttestNodeAsync(Node, Nonce, default).Value(), [Node, Nonce]),
+        [nameof(IVaultGrid.GetClusterRecordsAsync)] = async grid =>
+            (await grid.GetClusterRecordsAsync(Cluster, default).Value(), [Cluster]),
+        [nameof(IVaultGrid.GetNodeStateAsync)] = async grid => (await grid.GetNodeStateAsync(Node, State, default).Value(), [Node, State]),
     };
 
     private static RequestQuery Query =>
@@ -94,6 +97,8 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
         };
 
     private static ReadOnlyMemory<byte> Nonce => new byte[AuditHead.ShortestNonce];
+
+    private static StateQuery State => new(Nonce) { Key = Hash256.Sha256("a key"u8), Path = Account };
 
     private static ReadOnlyMemory<byte> Message => new byte[] { 1, 2, 3 };
 

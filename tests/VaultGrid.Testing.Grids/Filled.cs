@@ -46,6 +46,7 @@ public static class Filled
         : type == typeof(DateTimeOffset) ? new DateTimeOffset(2026, 2, 3, 4, 5, 6, 789, TimeSpan.Zero)
         : type == typeof(ReadOnlyMemory<byte>) ? new ReadOnlyMemory<byte>([0, 1, 0xfe, 0xff])
         : type == typeof(Hash256) ? Hash256.Sha256("a hash"u8)
+        : type == typeof(DerivationPath) ? DerivationPath.Parse("m/44'/60'/0'").Value
         : type == typeof(ClusterId) ? new ClusterId(3)
         : type == typeof(NodeId) ? NodeId.Parse("3/2")
         : type == typeof(KeyId) ? KeyId.Parse("treasury-1")

@@ -284,6 +284,21 @@ public sealed class GrainVaultGrid : IVaultGrid
     public Task<Outcome<DeviceStatement>> AttestNodeAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Cluster(node.Cluster).AttestAsync(node, new VerifierNonce(nonce), cancellationToken), Mapping.ToStatus);
 
+    /// <inheritdoc/>
+    public Task<Outcome<ClusterRecords>> GetClusterRecordsAsync(ClusterId cluster, CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync<ClusterHistoryReport, ClusterRecords>(
+            () => Cluster(cluster).GetHistoryAsync(cancellationToken),
+            Mapping.ToRecords
+        );
+
+    /// <inheritdoc/>
+    public Task<Outcome<DeviceStatement>> GetNodeStateAsync(NodeId node, StateQuery query, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(query);
+        var question = new AskState(query.Nonce, query.Key, query.Path?.ToString());
+        return GrainDoor.AskAsync(() => Cluster(node.Cluster).GetStateAsync(node, question, cancellationToken), Mapping.ToStatus);
+    }
+
     private IClusterBridgeGrain Cluster(ClusterId cluster) => _grains.GetGrain<IClusterBridgeGrain>(cluster.ToString());
 
     private async Task<Outcome<RequestStatus>> WithRequestAsync(

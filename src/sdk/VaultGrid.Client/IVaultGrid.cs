@@ -148,4 +148,16 @@ public interface IVaultGrid
 
     /// <summary>What a node's enclave is, signed by it with a nonce of 16 to 64 bytes: an <see cref="Attestation"/>.</summary>
     Task<Outcome<DeviceStatement>> AttestNodeAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken);
+
+    /// <summary>The approved changes of a cluster's administrators and members, for a <see cref="GridVerifier"/>.</summary>
+    Task<Outcome<ClusterRecords>> GetClusterRecordsAsync(ClusterId cluster, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<ClusterRecords>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid has no records of clusters")
+        );
+
+    /// <summary>A <see cref="StateStatement"/> signed by a node's enclave, for a <see cref="GridVerifier"/>.</summary>
+    Task<Outcome<DeviceStatement>> GetNodeStateAsync(NodeId node, StateQuery query, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<DeviceStatement>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid has no statements of nodes")
+        );
 }

@@ -26,7 +26,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
     [InlineData("client/nova", "ListRequests List")]
     [InlineData(
         "client/see",
-        "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode List Get GetEvidence GetCeremony GetSessionKey"
+        "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState List Get GetEvidence GetCeremony GetSessionKey"
     )]
     [InlineData("client/file", "GetWrapKey Submit Approve")]
     [InlineData("client/execute", "Execute BackupKey Sign Evaluate")]
@@ -232,6 +232,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
             new NodeId(Acme, 1),
             VaultSite.Treasury,
             DerivationPath.Master,
+            new StateQuery(new byte[AuditHead.ShortestNonce]),
             Cancellation,
             submission,
             new ApprovedSubmission(submission.Request, approvals),

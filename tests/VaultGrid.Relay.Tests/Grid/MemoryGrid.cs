@@ -189,6 +189,12 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
             CancellationToken cancellationToken
         ) => grid.ReplyAsync<DeviceStatement>(caller, [node, nonce], cancellationToken);
 
+        public Task<Outcome<ClusterRecords>> GetClusterRecordsAsync(ClusterId cluster, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<ClusterRecords>(caller, [cluster], cancellationToken);
+
+        public Task<Outcome<DeviceStatement>> GetNodeStateAsync(NodeId node, StateQuery query, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<DeviceStatement>(caller, [node, query], cancellationToken);
+
         public IWallet Wallet => new SeenWallet(grid, caller);
 
         public IClusterDoors Doors => new SeenDoors(grid, caller);

@@ -109,6 +109,14 @@ public interface IClusterBridgeGrain : IGrainWithStringKey
     /// <summary>What a node's enclave is, signed by it with the nonce.</summary>
     [Alias("attest")]
     Task<Answer<NodeStatement>> AttestAsync(NodeId node, VerifierNonce nonce, CancellationToken cancellationToken);
+
+    /// <summary>A node's state, signed by its enclave with the question.</summary>
+    [Alias("state")]
+    Task<Answer<NodeStatement>> GetStateAsync(NodeId node, AskState question, CancellationToken cancellationToken);
+
+    /// <summary>The approved changes of the cluster's administrators and members.</summary>
+    [Alias("history")]
+    Task<Answer<ClusterHistoryReport>> GetHistoryAsync(CancellationToken cancellationToken);
 }
 
 /// <summary>A page of keys.</summary>

@@ -6,6 +6,7 @@ using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Grains.Signing;
+using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Grains.Bridges;
 
@@ -205,6 +206,29 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
 
     public Task<Answer<NodeStatement>> AttestAsync(NodeId node, VerifierNonce nonce, CancellationToken cancellationToken) =>
         EnterAsync<NodeStatement>(node, _ => SaidAsync(node, new AttestCall(nonce.Nonce), cancellationToken), cancellationToken);
+
+    public async Task<Answer<NodeStatement>> GetStateAsync(NodeId node, AskState question, CancellationToken cancellationToken)
+    {
+        DerivationPath? path = null;
+        if (question.Path is not null && !DerivationPath.Parse(question.Path).Is(out path, out var refusal))
+            return refusal;
+        var call = new StateCall(new StateQuery(question.Nonce) { Key = question.Key, Path = path });
+        return await EnterAsync<NodeStatement>(node, _ => SaidAsync(node, call, cancellationToken), cancellationToken);
+    }
+
+    public Task<Answer<ClusterHistoryReport>> GetHistoryAsync(CancellationToken cancellationToken) =>
+        EnterAsync<ClusterHistoryReport>(
+            async () =>
+            {
+                var enclaves = (await NodesAsync(cancellationToken)).Of(_cluster).Select(GrainFactory.Enclave);
+                if (!(await HistoryCollection.AskAsync(enclaves, time, cancellationToken)).Is(out var history, out var refusal))
+                    return refusal;
+                var writer = new WireWriter();
+                ClusterHistory.Write(writer, history);
+                return new ClusterHistoryReport(writer.ToArray());
+            },
+            cancellationToken
+        );
 
     private async Task<Answer<NodeStatement>> SaidAsync(
         NodeId node,

@@ -34,6 +34,7 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(CertificateRequest))]
 [JsonSerializable(typeof(NodeCertification))]
 [JsonSerializable(typeof(DeviceStatement))]
+[JsonSerializable(typeof(ClusterRecords))]
 [JsonSerializable(typeof(RightsStatus))]
 [JsonSerializable(typeof(AuthorityFile))]
 [JsonSerializable(typeof(AuthoritiesPublished))]

@@ -9,16 +9,28 @@ public sealed class KeyDirectory
 {
     private readonly IReadOnlyList<IKeySource> _sources;
 
-    /// <summary>The copied keys, dealt keys and Domains of a grid.</summary>
+    /// <summary>
+    /// The copied keys, dealt keys and Domains of a grid, without pins: names, policies and addresses are the grid's word.
+    /// </summary>
     /// <param name="grid">The grid.</param>
     /// <param name="identity">The caller, whose certificate signs its own calls.</param>
     /// <param name="authorities">The caller's CAs and revocation lists, by which keys are verified.</param>
     /// <param name="time">The clock.</param>
     public KeyDirectory(IVaultGrid grid, TlsIdentity identity, KnownAuthorities authorities, TimeProvider time)
+        : this(grid, identity, authorities, time, null) { }
+
+    /// <summary>The same with pins: enclaves sign a key's name, its policy and its public keys, or the key doesn't open.</summary>
+    /// <param name="grid">The grid.</param>
+    /// <param name="identity">The caller, whose certificate signs its own calls.</param>
+    /// <param name="authorities">The caller's CAs and revocation lists.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="pins">The caller's pins; null for none.</param>
+    public KeyDirectory(IVaultGrid grid, TlsIdentity identity, KnownAuthorities authorities, TimeProvider time, GridPins? pins)
     {
         ArgumentNullException.ThrowIfNull(grid);
         ArgumentNullException.ThrowIfNull(authorities);
-        Caller = new GridCaller(grid, identity, authorities, time);
+        var verifier = pins is null ? null : new GridVerifier(grid, pins, authorities, time);
+        Caller = new GridCaller(grid, identity, authorities, time) { Verifier = verifier };
         _sources =
         [
             new ClusterKeySource(Caller),
@@ -30,6 +42,9 @@ public sealed class KeyDirectory
 
     /// <summary>The custodies that it serves.</summary>
     public IReadOnlyList<KeyCustody> Custodies => [.. _sources.SelectMany(source => source.Custodies).Distinct()];
+
+    /// <summary>The verifier of its pins, for the grid's other answers; null without pins.</summary>
+    public GridVerifier? Verifier => Caller?.Verifier;
 
     internal GridCaller? Caller { get; }
 
@@ -68,7 +83,10 @@ public sealed class KeyDirectory
             .ToList();
     }
 
-    /// <summary>Opens a key. A shared key is verified by its holders' signatures, and a Domain by its seals.</summary>
+    /// <summary>
+    /// Opens a key. A shared key is verified by its holders' signatures, and a Domain by its seals. With pins, a member of the key's
+    /// cluster must state its name and policy too; else <c>grid.unverified</c>.
+    /// </summary>
     /// <returns>The key; <c>key.unknown</c> if none is in use, <c>input.malformed</c> for a name that several keys have.</returns>
     public async Task<Outcome<IKey>> OpenAsync(KeyReference reference, CancellationToken cancellationToken)
     {
@@ -91,7 +109,11 @@ public sealed class KeyDirectory
         }
 
         if (found is [var key])
-            return key;
+        {
+            var unverified = key is PolicyKey held ? await held.VerifyAsync(reference, cancellationToken).ConfigureAwait(false) : null;
+            return unverified is null ? key : unverified;
+        }
+
         if (found.Count == 0)
             return hidden ?? new Refusal(RefusalCode.KeyUnknown, $"there is no key '{reference}' in use{Omitted()}");
         var choices = string.Join(", ", found.Select(each => each.Description.Reference));

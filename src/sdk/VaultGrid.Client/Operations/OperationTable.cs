@@ -19,6 +19,7 @@ internal static class OperationTable
         DeviceOperations.Group,
         DomainOperations.Group,
         AuditOperations.Group,
+        StatementOperations.Group,
         SharedKeyOperations.Group,
         WalletOperations.Group,
     ];

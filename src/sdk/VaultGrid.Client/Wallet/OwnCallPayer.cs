@@ -58,6 +58,31 @@ public sealed class OwnCallPayer
         );
     }
 
+    /// <summary>The same with pins: enclaves sign the account's address and its key's policy, or it doesn't open.</summary>
+    public static async Task<Outcome<OwnCallPayer>> OpenAsync(
+        IVaultGrid grid,
+        TlsIdentity identity,
+        string account,
+        GridVerifier verifier,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentNullException.ThrowIfNull(verifier);
+        if (!(await OpenAsync(grid, identity, account, cancellationToken).ConfigureAwait(false)).Is(out var payer, out var refusal))
+            return refusal;
+        if (
+            !(await verifier.VerifyAccountAsync(account, payer._account, cancellationToken).ConfigureAwait(false)).Is(
+                out var found,
+                out refusal
+            )
+        )
+            return refusal;
+        var stated = await verifier
+            .VerifyPolicyAsync(found.Key!.Value, found.Clusters, payer._policy, cancellationToken)
+            .ConfigureAwait(false);
+        return stated.Then<OwnCallPayer>(_ => payer);
+    }
+
     /// <summary>
     /// Builds and explains a payment, and orders nothing. Refuses with <c>policy.rules</c> what no permit lets this caller sign. Only
     /// enclaves know how much of a <c>total</c> is used up.

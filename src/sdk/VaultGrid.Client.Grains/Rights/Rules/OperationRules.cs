@@ -23,6 +23,7 @@ internal static class OperationRules
         Rule(SharedKeyOperations.ListSharedKeys, ListingRules.SharedKeysAsync),
         Rule(WalletOperations.ListWalletAccounts, ListingRules.AccountsAsync),
         Rule(NodeOperations.CertifyNode, (call, arguments) => AuthorityRules.CertifyAsync(call, arguments.Node, arguments.Body)),
+        Rule(StatementOperations.GetNodeState, (call, asked) => StatementRules.StateAsync(call, asked.Node, asked.Query)),
         Rule(AuthorityOperations.PublishAuthorities, AuthorityRules.PublishAsync),
         Rule(GridOperations.GetRights, (call, _) => RightsAsync(call)),
         Rule(DeviceOperations.RegisterDevice, RegisterDeviceAsync),

@@ -21,6 +21,11 @@ internal sealed class ClusterKeyHandle(GridCaller caller, PolicyKeyState opened)
 
     protected override async Task<Outcome<PublicKeyInfo>> DeriveAsync(DerivationPath path, CancellationToken cancellationToken)
     {
+        if (Caller.Verifier is { } verifier)
+            return (await verifier.GetExtendedKeyAsync(State.Hash, ClustersToAsk, path, cancellationToken).ConfigureAwait(false)).Then(
+                PublicKeyInfo.Of
+            );
+
         var answer = await Caller.Grid.GetAccountAsync(Name.Cluster!.Value, Name.Name, path, cancellationToken).ConfigureAwait(false);
         if (
             !answer.Is(out var account, out var refusal) || !ExtendedPublicKey.Parse(account.ExtendedPublicKey).Is(out var key, out refusal)

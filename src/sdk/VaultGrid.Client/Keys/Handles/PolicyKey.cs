@@ -4,12 +4,16 @@ namespace VaultGrid.Client;
 internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : KeyHandle
 {
     private volatile PolicyKeyState _state = opened;
+    private ClusterId? _home;
 
     public override KeyDescription Description => _state.Description;
 
     protected GridCaller Caller => caller;
 
     protected PolicyKeyState State => _state;
+
+    /// <summary>The key's clusters, the one that it was opened in first.</summary>
+    protected IReadOnlyList<ClusterId> ClustersToAsk => ClustersOf(_state);
 
     protected override string Route => string.Join(',', _state.Clusters);
 
@@ -42,6 +46,19 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
             : executed.Then(status => Verify(expected, status));
     }
 
+    /// <summary>With pins, checks that the key which the grid found is the one that was meant. Null if it is, or without pins.</summary>
+    public async Task<Refusal?> VerifyAsync(KeyReference asked, CancellationToken cancellationToken)
+    {
+        if (asked is KeyReference.Named named)
+        {
+            _home = named.Cluster;
+            if (caller.Verifier?.CheckName(named, State.Hash, null).Refusal is { } other)
+                return other;
+        }
+
+        return await VerifyAsync(State, cancellationToken).ConfigureAwait(false);
+    }
+
     /// <summary>Asks for the key's state now.</summary>
     protected abstract Task<Outcome<PolicyKeyState>> ReadAsync(CancellationToken cancellationToken);
 
@@ -53,6 +70,11 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
             return refusal;
         if (state.Hash != State.Hash)
             return Deleted;
+
+        // Every request for approvals reloads, and must not cost an enclave's statement.
+        var isSame = state.Kind == State.Kind && state.Policy.Hash() == State.Policy.Hash() && state.Clusters.SequenceEqual(State.Clusters);
+        if (!isSame && await VerifyAsync(state, cancellationToken).ConfigureAwait(false) is { } unverified)
+            return unverified;
         _state = state;
         return default(Done);
     }
@@ -118,6 +140,17 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
             { Signature: { } ecdsa } => expected.Verify(new ReadOnlyMemory<byte>([.. ecdsa.R.Span, .. ecdsa.S.Span, (byte)ecdsa.V])),
             _ => new Refusal(RefusalCode.EnclaveFault, $"request {status.RequestId} is {status.State}, and has no signature"),
         };
+
+    private async Task<Refusal?> VerifyAsync(PolicyKeyState state, CancellationToken cancellationToken)
+    {
+        if (caller.Verifier is not { } verifier)
+            return null;
+        var stated = await verifier.VerifyPolicyAsync(state.Hash, ClustersOf(state), state.Policy, cancellationToken).ConfigureAwait(false);
+        return stated.Refusal ?? KeyChecks.Differs(stated.Value, ("kind", stated.Value.Birth.Kind == state.Kind));
+    }
+
+    private IReadOnlyList<ClusterId> ClustersOf(PolicyKeyState state) =>
+        _home is { } home ? [.. state.Clusters.Prepend(home).Distinct()] : state.Clusters;
 
     // Polling must not cost an enclave's check, or a signing session, each time.
     private bool LacksApprovals(SignRequest request, int approvals) =>

@@ -169,4 +169,12 @@ public sealed partial class VaultGridClient
     /// <inheritdoc/>
     public Task<Outcome<DeviceStatement>> AttestNodeAsync(NodeId node, ReadOnlyMemory<byte> nonce, CancellationToken cancellationToken) =>
         Transport.SendAsync(AuditOperations.AttestNode, (node, nonce), cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<Outcome<ClusterRecords>> GetClusterRecordsAsync(ClusterId cluster, CancellationToken cancellationToken) =>
+        Transport.SendAsync(StatementOperations.GetClusterRecords, cluster, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<Outcome<DeviceStatement>> GetNodeStateAsync(NodeId node, StateQuery query, CancellationToken cancellationToken) =>
+        Transport.SendAsync(StatementOperations.GetNodeState, (node, query), cancellationToken);
 }

@@ -106,6 +106,19 @@ internal static class Queries
                 : Invalid($"nonce is {AuditHead.ShortestNonce} to {AuditHead.LongestNonce} bytes in lower-case hex with 0x before them")
     );
 
+    public static readonly Parameters<StateQuery> State = Nonce
+        .As<StateQuery>(query => query.Nonce, nonce => new StateQuery(nonce))
+        .WithOptional(
+            "key",
+            query => query.Key?.ToString(),
+            (query, text) => Hash256.TryParse(text, out var key) ? query with { Key = key } : Invalid("key is the hash of a birth record")
+        )
+        .WithOptional(
+            "path",
+            query => query.Path?.ToString(),
+            (query, text) => DerivationPath.Parse(text).Then<StateQuery>(path => query with { Path = path })
+        );
+
     private static Parameters<T> Paged<T>(T firstPage)
         where T : PageQuery =>
         Parameters

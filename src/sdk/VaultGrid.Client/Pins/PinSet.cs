@@ -1,0 +1,139 @@
+using System.Text.Json.Serialization;
+
+namespace VaultGrid.Client;
+
+/// <summary>The content of a pins file: a client's root of trust, and the newest state that it has verified since. Immutable.</summary>
+public sealed record PinSet
+{
+    /// <summary>The version of the file's format.</summary>
+    public const int FormatVersion = 1;
+
+    /// <summary>The version of this file's format.</summary>
+    [JsonPropertyName("v")]
+    public required int Version { get; init; }
+
+    /// <summary>The hash of the first administrators' policy. It counts for each cluster that has no pin of its own.</summary>
+    public required Hash256 FirstAdmins { get; init; }
+
+    /// <summary>The clusters, ascending.</summary>
+    public required IReadOnlyList<ClusterPins> Clusters { get; init; }
+
+    /// <summary>The wallet's accounts, by name.</summary>
+    public required IReadOnlyList<AccountPin> Accounts { get; init; }
+
+    /// <summary>Pins that have seen nothing yet.</summary>
+    /// <param name="firstAdmins">The hash of the first administrators' policy, from a source that you trust.</param>
+    public static PinSet Of(Hash256 firstAdmins) =>
+        new()
+        {
+            Version = FormatVersion,
+            FirstAdmins = firstAdmins,
+            Clusters = [],
+            Accounts = [],
+        };
+
+    /// <summary>The pins of a cluster; empty ones if it was never seen.</summary>
+    public ClusterPins For(ClusterId cluster) =>
+        Clusters.FirstOrDefault(pins => pins.Cluster == cluster) ?? new ClusterPins(cluster, [], []);
+
+    /// <summary>The hash of the policy from which a cluster's administrators must descend.</summary>
+    public Hash256 AdminsOf(ClusterId cluster) => For(cluster).Admins?.Hash ?? FirstAdmins;
+
+    /// <summary>These pins with those of one cluster replaced.</summary>
+    public PinSet With(ClusterPins cluster)
+    {
+        ArgumentNullException.ThrowIfNull(cluster);
+        var others = Clusters.Where(pins => pins.Cluster != cluster.Cluster);
+        return this with { Clusters = [.. others.Append(cluster).OrderBy(pins => pins.Cluster.Number)] };
+    }
+
+    /// <summary>These pins with an account, unless they have one of its name.</summary>
+    internal PinSet With(AccountPin account) =>
+        Accounts.Any(pinned => pinned.Name == account.Name)
+            ? this
+            : this with
+            {
+                Accounts = [.. Accounts.Append(account).OrderBy(pinned => pinned.Name, StringComparer.Ordinal)],
+            };
+}
+
+/// <summary>The newest state of a cluster that a client has verified.</summary>
+/// <param name="Cluster">The cluster.</param>
+/// <param name="Devices">Every device that its membership records have named, for checks without a grid.</param>
+/// <param name="Keys">Its keys, by name.</param>
+/// <param name="Admins">Its administrators' policy; null until one is seen.</param>
+/// <param name="Membership">Its membership record; null until one is seen.</param>
+public sealed record ClusterPins(
+    ClusterId Cluster,
+    IReadOnlyList<DevicePin> Devices,
+    IReadOnlyList<KeyPin> Keys,
+    DocumentPin? Admins = null,
+    DocumentPin? Membership = null
+)
+{
+    internal KeyPin? Find(Hash256 key) => Keys.FirstOrDefault(pin => pin.Key == key);
+
+    internal ClusterPins Advance(VerifiedCluster seen)
+    {
+        var next = this with { Admins = DocumentPin.Newer(Admins, new(seen.Admins.Number, seen.Admins.Hash())) };
+        var inForce = seen.Membership!;
+        if (Membership?.Number >= inForce.Number)
+            return next;
+        var named =
+            from record in seen.Memberships
+            from device in record.Nodes.Zip(record.Devices?.Keys ?? [])
+            select (Node: new NodeId(Cluster, device.First), Key: device.Second);
+        var ever = Devices.Select(device => (device.Node, device.Key)).Union(named);
+        return next with
+        {
+            Membership = new(inForce.Number, inForce.Hash()),
+            Devices = [.. ever.Select(device => new DevicePin(device.Node, device.Key, inForce.DeviceOf(device.Node) == device.Key))],
+        };
+    }
+
+    internal ClusterPins Advance(StatedKey seen)
+    {
+        var hash = seen.Birth.Hash();
+        var pin = Find(hash) ?? new KeyPin(seen.Birth.KeyId, seen.Birth.Kind.Name(), hash);
+        var next =
+            seen.Standing == KeyStanding.Deleted
+                ? pin with
+                {
+                    Deleted = true,
+                }
+                : pin with
+                {
+                    Policy = DocumentPin.Newer(pin.Policy, new(seen.PolicyNumber, seen.Policy)),
+                };
+        var keys = Keys.Where(other => other.Key != hash).Append(next);
+        return this with { Keys = [.. keys.OrderBy(key => $"{key.Name} {key.Key}", StringComparer.Ordinal)] };
+    }
+}
+
+/// <summary>A device that administrators named.</summary>
+/// <param name="Node">Its node.</param>
+/// <param name="Key">The hash of its device key.</param>
+/// <param name="Member">True if the pinned membership record names it; false if only an earlier one did.</param>
+public sealed record DevicePin(NodeId Node, Hash256 Key, bool Member);
+
+/// <summary>A key that a client has verified.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Kind">Its kind, such as <c>bip32</c>.</param>
+/// <param name="Key">The hash of its birth record.</param>
+/// <param name="Policy">Its newest policy.</param>
+/// <param name="Deleted">True once a member has stated its deletion.</param>
+public sealed record KeyPin(KeyId Name, string Kind, Hash256 Key, DocumentPin? Policy = null, bool Deleted = false);
+
+/// <summary>A wallet account that a client has seen. No enclave knows accounts by name, so the first address counts.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Chain">Its chain's id.</param>
+/// <param name="Address">Its address.</param>
+public sealed record AccountPin(string Name, string Chain, string Address);
+
+/// <summary>A document in a numbered chain: a policy or a membership record.</summary>
+/// <param name="Number">Its number, from 1.</param>
+/// <param name="Hash">Its hash.</param>
+public sealed record DocumentPin(ulong Number, Hash256 Hash)
+{
+    internal static DocumentPin Newer(DocumentPin? pinned, DocumentPin seen) => pinned?.Number >= seen.Number ? pinned : seen;
+}

@@ -1,0 +1,133 @@
+using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using VaultGrid.Model.Certificates;
+
+namespace VaultGrid.Client;
+
+/// <summary>Asks a cluster's members for statements, verifies them, and advances the cluster's pins. Safe from any thread.</summary>
+internal sealed class MemberQueries(IVaultGrid grid, GridPins pins, KnownAuthorities authorities, TimeProvider time)
+{
+    private static readonly TimeSpan HedgingDelay = TimeSpan.FromSeconds(1);
+
+    private readonly ConcurrentDictionary<ClusterId, RecordChains> _chains = new();
+    private readonly ConcurrentDictionary<ClusterId, NodeId> _lastAnswered = new();
+
+    /// <summary>True for a refusal that another member, or another cluster, would repeat.</summary>
+    public static bool IsFinal(Refusal refusal) => refusal.Code is RefusalCode.PolicyPath or RefusalCode.CallerRate;
+
+    /// <summary>Reads a cluster's records from the grid.</summary>
+    public async Task<Outcome<RecordChains>> ReadChainsAsync(ClusterId cluster, CancellationToken cancellationToken) =>
+        (await grid.GetClusterRecordsAsync(cluster, cancellationToken).ConfigureAwait(false)).Then<RecordChains>(records =>
+            _chains[cluster] = new RecordChains(cluster, records)
+        );
+
+    /// <summary>The first statement of a member that passes a check.</summary>
+    public async Task<Outcome<MemberStatement>> AnyAsync(
+        ClusterId cluster,
+        Question question,
+        Func<MemberStatement, Refusal?> check,
+        CancellationToken cancellationToken
+    )
+    {
+        // Records that were read before are good until the cluster changes, and then its statements don't fit them.
+        if (_chains.TryGetValue(cluster, out var known))
+        {
+            var answer = await FirstAsync(known, question, check, cancellationToken).ConfigureAwait(false);
+            if (answer.Refusal is not { } failure || IsFinal(failure))
+                return answer;
+        }
+
+        return (await ReadChainsAsync(cluster, cancellationToken).ConfigureAwait(false)).Is(out var chains, out var refusal)
+            ? await FirstAsync(chains, question, check, cancellationToken).ConfigureAwait(false)
+            : refusal;
+    }
+
+    /// <summary>The statement of one node.</summary>
+    public async Task<Outcome<MemberStatement>> AskAsync(
+        NodeId node,
+        RecordChains chains,
+        Question question,
+        CancellationToken cancellationToken
+    )
+    {
+        var query = new StateQuery(RandomNumberGenerator.GetBytes(32)) { Key = question.Key, Path = question.Path };
+        if (!(await grid.GetNodeStateAsync(node, query, cancellationToken).ConfigureAwait(false)).Is(out var signed, out var refusal))
+            return refusal;
+        if (!MemberStatement.Verify(signed, node, query, chains, question.Pins).Is(out var statement, out refusal))
+            return refusal;
+        if (await CheckCertificateAsync(statement.Device, cancellationToken).ConfigureAwait(false) is { } revoked)
+            return Unverified.Because(revoked.Detail);
+        if (statement.State.Root != Hash256.Sha256(authorities.Current.Root.Der.Span))
+            return Unverified.Because($"node {node} has another Root than the client's CA bundle");
+        pins.Update(current => current.With(current.For(node.Cluster).Advance(statement.Cluster)));
+        return statement;
+    }
+
+    // A node that is silent for a moment is not given up: the next one is asked beside it.
+    private async Task<Outcome<MemberStatement>> FirstAsync(
+        RecordChains chains,
+        Question question,
+        Func<MemberStatement, Refusal?> check,
+        CancellationToken cancellationToken
+    )
+    {
+        var preferred = _lastAnswered.GetValueOrDefault(chains.Cluster);
+        var waiting = new Queue<NodeId>(chains.Candidates.OrderBy(node => node != preferred));
+        var (running, refusals) = (new List<Task<Outcome<MemberStatement>>>(), new List<Refusal>());
+        using var rest = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        try
+        {
+            while (waiting.Count + running.Count > 0)
+            {
+                if (waiting.TryDequeue(out var node))
+                    running.Add(AskAsync(node, chains, question, rest.Token));
+                var hedge = Task.Delay(waiting.Count > 0 ? HedgingDelay : Timeout.InfiniteTimeSpan, time, rest.Token);
+                await Task.WhenAny([.. running, hedge]).ConfigureAwait(false);
+                cancellationToken.ThrowIfCancellationRequested();
+                if (running.Find(call => call.IsCompleted) is not { } ended)
+                    continue;
+
+                running.Remove(ended);
+                var answer = await ended.ConfigureAwait(false);
+                if ((answer.Refusal ?? check(answer.Value)) is not { } refusal)
+                {
+                    _lastAnswered[chains.Cluster] = answer.Value.State.Node;
+                    return answer;
+                }
+
+                if (IsFinal(refusal))
+                    return refusal;
+                refusals.Add(refusal);
+            }
+        }
+        finally
+        {
+            await rest.CancelAsync().ConfigureAwait(false);
+        }
+
+        return refusals.Count == 0
+            ? Unverified.Because($"the grid shows no membership record of cluster {chains.Cluster}")
+            : refusals.Find(refusal => refusal.Code == RefusalCode.GridUnverified)
+                ?? refusals.Find(refusal => !refusal.Code.IsRetriable())
+                ?? new Refusal(RefusalCode.GridUnavailable, $"no member of cluster {chains.Cluster} answers: {refusals[0].Detail}");
+    }
+
+    // A CA can't name a device, but it can revoke one. The client's bundle may be older than the CA that issued the certificate.
+    private async Task<Refusal?> CheckCertificateAsync(RoleCertificate device, CancellationToken cancellationToken)
+    {
+        var refusal = Check();
+        if (refusal?.Code is not (RefusalCode.CertificateUntrusted or RefusalCode.RevocationsMissing))
+            return refusal;
+        var published = await grid.GetAuthoritiesAsync(cancellationToken).ConfigureAwait(false);
+        _ = published.Then(file => AuthorityBundle.ParsePem(file.Pem)).Then(bundle => authorities.Take(bundle, time.GetUtcNow()));
+        return Check();
+
+        Refusal? Check() => authorities.Verify(device, CertificateRole.Device, time.GetUtcNow(), OverdueLists.Tolerated).Refusal;
+    }
+}
+
+/// <summary>A question to members.</summary>
+/// <param name="Pins">The pins as they were before anybody was asked: no honest answer is older, while later pins may be newer.</param>
+/// <param name="Key">The hash of a key's birth record.</param>
+/// <param name="Path">A path of that key.</param>
+internal sealed record Question(PinSet Pins, Hash256? Key = null, DerivationPath? Path = null);
