@@ -88,6 +88,7 @@ internal static class CommandLine
             UserDevices.DeviceCommands.Group(),
             DpkCommands.Group(),
             RelayCommands.Group(),
+            Pins.PinsCommands.Group(),
             GridCommands.Group(),
         ];
 

@@ -24,6 +24,7 @@ internal sealed class WarmProgram : IDisposable
               for word; do [ "$word" != - ] || { command vaultgrid "$@"; return; }; done
               printf '%s\0' "$PWD" "VAULTGRID_CONTEXT${VAULTGRID_CONTEXT+=$VAULTGRID_CONTEXT}" "VAULTGRID_GRID${VAULTGRID_GRID+=$VAULTGRID_GRID}" \
                 "VAULTGRID_AUTHORITIES${VAULTGRID_AUTHORITIES+=$VAULTGRID_AUTHORITIES}" "VAULTGRID_CLIENT_CERT${VAULTGRID_CLIENT_CERT+=$VAULTGRID_CLIENT_CERT}" \
+                "VAULTGRID_PINS${VAULTGRID_PINS+=$VAULTGRID_PINS}" \
                 "VAULTGRID_CLIENT_KEY${VAULTGRID_CLIENT_KEY+=$VAULTGRID_CLIENT_KEY}" "VAULTGRID_PASSPHRASE_FILE${VAULTGRID_PASSPHRASE_FILE+=$VAULTGRID_PASSPHRASE_FILE}" '' "$@" > "$WARM/order"
               read -r code < "$WARM/exit"
               [ ! -s "$WARM/out" ] || cat "$WARM/out"

@@ -22,7 +22,7 @@ internal sealed class ClusterMembershipCommand : LeafCommand
             .Nodes.Where(node => node.Membership is not null && node.Membership == status.Membership)
             .Select(node => node.Node.ToString())
             .ToList();
-        return new Report(
+        var report = new Report(
             new JsonObject
             {
                 ["cluster"] = status.Cluster.ToString(),
@@ -31,5 +31,22 @@ internal sealed class ClusterMembershipCommand : LeafCommand
                 ["nodesThatHaveIt"] = new JsonArray([.. members.Select(node => (JsonNode)node)]),
             }
         ).Field("record in force", status.Membership?.ToString() ?? "none yet").Field("number", status.MembershipNumber.ToString(CultureInfo.InvariantCulture)).Field("nodes that have it", members.Count == 0 ? "none" : string.Join(", ", members));
+        if (run.VerifierOrWarn() is not { } verifier)
+            return report;
+
+        var record = (await verifier.VerifyClusterAsync(run.Get(_cluster), null, status.Membership, run.Cancellation).OrEnd()).Membership!;
+        if ((status.Cluster, status.Membership, (ulong)status.MembershipNumber) != (record.Cluster, record.Hash(), record.Number))
+            throw CommandEndedException.Unverified(
+                $"cluster {record.Cluster} has membership record {record.Number}, and the grid shows another"
+            );
+        var devices = new JsonObject();
+        foreach (var node in record.Nodes.Select(index => new NodeId(record.Cluster, index)))
+        {
+            devices[node.ToString()] = record.DeviceOf(node).ToString();
+            report.Field($"device {node}", record.DeviceOf(node));
+        }
+
+        report.Json["devices"] = devices;
+        return report;
     }
 }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using VaultGrid.Crypto.Pkcs11;
 
 namespace VaultGrid.Cli.Grids;
@@ -14,13 +15,17 @@ internal sealed record GridSettings
     {
         WriteIndented = true,
         PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
-        UnmappedMemberHandling = System.Text.Json.Serialization.JsonUnmappedMemberHandling.Disallow,
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
         AllowDuplicateProperties = false,
     };
 
     public string? Address { get; init; }
 
     public string? Authorities { get; init; }
+
+    // Left out where there are none: earlier versions refuse a context file with a setting that they don't know.
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Pins { get; init; }
 
     public string? ClientCertificate { get; init; }
 
@@ -52,6 +57,7 @@ internal sealed record GridSettings
         {
             Address = Pick(CommonOptions.Grid, "VAULTGRID_GRID", context.Address),
             Authorities = Pick(CommonOptions.GridAuthorities, "VAULTGRID_AUTHORITIES", context.Authorities),
+            Pins = Pick(CommonOptions.Pins, Client.GridPins.Variable, context.Pins),
             ClientCertificate = Pick(CommonOptions.ClientCertificate, "VAULTGRID_CLIENT_CERT", context.ClientCertificate),
             ClientKey = Pick(CommonOptions.ClientKey, "VAULTGRID_CLIENT_KEY", context.ClientKey),
             PassphraseFile = Pick(CommonOptions.PassphraseFile, "VAULTGRID_PASSPHRASE_FILE", context.PassphraseFile),
@@ -66,6 +72,7 @@ internal sealed record GridSettings
         var full = this with
         {
             Authorities = Full(Authorities),
+            Pins = Full(Pins),
             ClientCertificate = Full(ClientCertificate),
             ClientKey = Pkcs11Uri.IsMeant(ClientKey) ? Pkcs11Uri.Parse(ClientKey!).OrEnd().Text : Full(ClientKey),
             PassphraseFile = Full(PassphraseFile),

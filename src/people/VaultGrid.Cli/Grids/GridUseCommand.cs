@@ -28,6 +28,7 @@ internal sealed class GridUseCommand : LeafCommand
             var file in new[]
             {
                 settings.Authorities,
+                settings.Pins,
                 settings.ClientCertificate,
                 token?.ModulePath ?? settings.ClientKey,
                 settings.PassphraseFile,
@@ -49,7 +50,8 @@ internal sealed class GridUseCommand : LeafCommand
                     ["clientCertificate"] = settings.ClientCertificate,
                     ["clientKey"] = key,
                     ["passphraseFile"] = settings.PassphraseFile,
+                    ["pins"] = settings.Pins,
                 }
-            ).Field("context file", GridSettings.ContextPath).Field("grid", settings.Address).Field("authorities", settings.Authorities).Field("client cert", settings.ClientCertificate).Field("client key", key).Field("passphrase file", settings.PassphraseFile));
+            ).Field("context file", GridSettings.ContextPath).Field("grid", settings.Address).Field("authorities", settings.Authorities).Field("client cert", settings.ClientCertificate).Field("client key", key).Field("passphrase file", settings.PassphraseFile).Field("pins", settings.Pins));
     }
 }

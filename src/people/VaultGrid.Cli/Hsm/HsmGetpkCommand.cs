@@ -27,6 +27,7 @@ internal sealed class HsmGetpkCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var (key, _) = await _key.VerifyAsync(run);
+        await Keys.SharedKeyLookup.VerifyPolicyAsync(run, key);
         var tweak = TweakOption.Read(run.Get(_tweak), key.Birth.Kind.Algorithm());
         var publicKey = key.PublicKeyOf(run.Get(_path) ?? DerivationPath.Master, tweak).OrEnd();
         var json = new JsonObject

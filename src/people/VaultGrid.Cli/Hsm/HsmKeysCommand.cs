@@ -1,4 +1,6 @@
 using System.CommandLine;
+using VaultGrid.Cli.Keys;
+using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Hsm;
 
@@ -29,7 +31,11 @@ internal sealed class HsmKeysCommand : LeafCommand
                 ? await _listing.ReadAsync(run, null).OrEnd()
                 : throw CommandEndedException.Usage("--mine lists all of your keys: it takes no KEY, --limit or --after");
         if (Hash256.TryParse(run.Get(_key), out var hash))
-            return HsmText.Key(await run.Grid.SharedKeys.GetAsync(hash, run.Cancellation).OrEnd());
+        {
+            var key = await run.Grid.SharedKeys.GetAsync(new KeyReference.Shared(hash), run.Cancellation).OrEnd();
+            return HsmText.Key(await SharedKeyLookup.VerifiedAsync(run, key));
+        }
+
         KeyId? name = run.Get(_key) is { } text
             ? KeyId.TryParse(text, out var parsed)
                 ? parsed
@@ -37,8 +43,12 @@ internal sealed class HsmKeysCommand : LeafCommand
             : null;
         var query = _listing.Query(run) with { Name = name };
         var page = await run.Grid.SharedKeys.ListAsync(query, run.Cancellation).OrEnd();
-        if (name is not null && page.Items is [var one])
-            return HsmText.Key(one);
+        if (name is { } asked && page.Items is [var one] && one.KeyId == asked)
+        {
+            _ = run.Verifier?.CheckName(new KeyReference.Named(asked), one.Key, KeyCustody.Shared).OrEnd();
+            return HsmText.Key(await SharedKeyLookup.VerifiedAsync(run, one));
+        }
+
         if (name is not null && page.Items.Count == 0 && query.After is null)
             throw CommandEndedException.Refused(new Refusal(RefusalCode.KeyUnknown, $"the grid has no shared key '{name}'"));
         return _page.More(SharedKeyListing.Table(page), page.Next);

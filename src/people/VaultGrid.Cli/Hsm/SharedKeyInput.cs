@@ -38,7 +38,8 @@ internal sealed class SharedKeyInput
     {
         if (!KeyId.TryParse(text, out var name))
             throw CommandEndedException.Usage($"'{text}' is neither a key's name nor a hash");
-        return await run.Grid.SharedKeys.InUseAsync(new KeyReference.Named(name), run.Cancellation).OrEnd() switch
+        var named = new KeyReference.Named(name);
+        var key = await run.Grid.SharedKeys.InUseAsync(named, run.Cancellation).OrEnd() switch
         {
             [var one] => one,
             [] => throw CommandEndedException.Refused(new Refusal(RefusalCode.KeyUnknown, $"the grid has no shared key '{name}' in use")),
@@ -47,5 +48,7 @@ internal sealed class SharedKeyInput
                 "name it by the hash of its birth record: 'vaultgrid key list'"
             ),
         };
+        await SharedKeyLookup.VerifyNameAsync(run, named, key, KeyCustody.Shared);
+        return key;
     }
 }

@@ -33,6 +33,7 @@ internal sealed class SignMessageCommand : LeafCommand
     {
         var message = _message.Read(run);
         var (key, _) = await _key.VerifyAsync(run);
+        await Keys.SharedKeyLookup.VerifyPolicyAsync(run, key);
         var subject = MessageInput.Subject(key, message, run.Get(_tweak));
         var terms = await _request.ReadAsync(run);
         var request = new SignRequest

@@ -38,8 +38,8 @@ internal sealed class AccountKey
     }
 
     /// <summary>
-    /// The extended public key at a path: of a shared key as its holders have it, else as a grid answers it, checked to belong to the path
-    /// and to the address beside it.
+    /// The extended public key at a path: of a shared key as its holders have it, else as a member signs it. Without pins it is the grid's
+    /// answer, checked to belong to the path and to the address beside it.
     /// </summary>
     public async Task<Outcome<ExtendedPublicKey>> ExtendedAsync(DerivationPath path)
     {
@@ -50,6 +50,8 @@ internal sealed class AccountKey
                 : new Refusal(RefusalCode.PolicyPath, $"the policy of '{Policy.KeyId}' does not lead to the path {path}");
         }
 
+        if (_run.Verifier is { } verifier)
+            return await verifier.GetExtendedKeyAsync(_key.Key, [_cluster, .. _key.Clusters?.All ?? []], path, _run.Cancellation);
         if (!(await _run.Grid.GetAccountAsync(_cluster, Policy.KeyId, path, _run.Cancellation)).Is(out var status, out var refusal))
             return refusal;
         var extended = ExtendedPublicKey.Parse(status.ExtendedPublicKey).OrEnd("the grid's extended public key");

@@ -49,7 +49,7 @@ internal sealed class KeyInput(KeyCustody? only = null)
 
     public Task<Domain> ReadDomainAsync(Invocation run) => DomainInput.ReadAsync(run, PastedText.Trim(run.Get(Key)));
 
-    /// <summary>Finds the key as the grid reports it. Nothing is verified, so that a key whose holders are down is found too.</summary>
+    /// <summary>Finds the key as the grid reports it. Without pins nothing is verified; with them, its name.</summary>
     public async Task<LocatedKey> LocateAsync(Invocation run)
     {
         if (only == KeyCustody.Shared)
@@ -94,10 +94,25 @@ internal sealed class KeyInput(KeyCustody? only = null)
             found.AddRange(shared.OrEnd().Select(key => (LocatedKey.Of(key), (KeyReference)new KeyReference.Shared(key.Key))));
         return found switch
         {
-            [var one] => one.Key,
+            [var one] => await VerifyNameAsync(run, named, one.Key),
             [] => throw CommandEndedException.Refused(opened.Refusal!),
             _ => throw SharedKeyLookup.Ambiguous(named, found.Select(each => each.Reference)),
         };
+    }
+
+    // A bare name leaves the choice of the cluster to the grid.
+    private static async Task<LocatedKey> VerifyNameAsync(Invocation run, KeyReference.Named named, LocatedKey key)
+    {
+        if (key.Shared is { } shared)
+            await SharedKeyLookup.VerifyNameAsync(run, named, shared, null);
+        else if (run.Verifier is { } verifier)
+        {
+            var status = await run.Grid.GetKeyAsync(key.Cluster, key.Name, run.Cancellation).OrEnd();
+            _ = verifier.CheckName(named, status.Key, null).OrEnd();
+            _ = await verifier.VerifyKeyAsync(key.Cluster, key.Name, status, run.Cancellation).OrEnd();
+        }
+
+        return key;
     }
 }
 

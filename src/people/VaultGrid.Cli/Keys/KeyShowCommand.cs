@@ -30,13 +30,20 @@ internal sealed class KeyShowCommand : KeyVerb
             && _key.Reference(run) is KeyReference.Named { Cluster: { } cluster }
             && (await run.Grid.GetKeyAsync(cluster, key.Name, run.Cancellation)).Is(out var reported, out _)
         )
-            return KeyText.Report(reported);
+            return await ShowAsync(run, cluster, key.Name, reported);
         return key switch
         {
             { Custody: KeyCustody.Domain } => await ShowDomainAsync(run),
-            { Shared: { } shared } => HsmText.Key(shared),
-            _ => KeyText.Report(await run.Grid.GetKeyAsync(key.Cluster, key.Name, run.Cancellation).OrEnd()),
+            { Shared: { } shared } => HsmText.Key(await SharedKeyLookup.VerifiedAsync(run, shared)),
+            _ => await ShowAsync(run, key.Cluster, key.Name, await run.Grid.GetKeyAsync(key.Cluster, key.Name, run.Cancellation).OrEnd()),
         };
+    }
+
+    private static async Task<Report> ShowAsync(Invocation run, ClusterId cluster, KeyId name, KeyStatus key)
+    {
+        if (run.VerifierOrWarn() is { } verifier)
+            _ = await verifier.VerifyKeyAsync(cluster, name, key, run.Cancellation).OrEnd();
+        return KeyText.Report(key);
     }
 
     // A document doesn't know that its Domain is retired; only the grid does, and a file is shown without one.

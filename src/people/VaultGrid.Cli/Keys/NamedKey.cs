@@ -22,6 +22,8 @@ internal sealed record NamedKey(Hash256 Key, string Kind, KeyPolicy Policy, Clus
         // A cluster reports a shared key that its nodes hold, but not the other clusters that hold it.
         if (KeyKinds.TryParse(status.Kind, out var kind) && kind.IsShared() && await FindSharedAsync(run, cluster, name) is { } shared)
             return shared;
+        if (run.VerifierOrWarn() is { } verifier)
+            _ = await verifier.VerifyKeyAsync(cluster, name, status, run.Cancellation).OrEnd();
         var clusters = status.Threshold is { } threshold ? ClusterSet.Of(threshold.Clusters.Select(holder => holder.Number)) : null;
         return new NamedKey(
             status.Key,
@@ -39,15 +41,21 @@ internal sealed record NamedKey(Hash256 Key, string Kind, KeyPolicy Policy, Clus
         return await run.Grid.SharedKeys.InUseAsync(named, run.Cancellation).OrEnd() switch
         {
             [] => null,
-            [var one] => await VerifyAsync(run, one),
+            [var one] => await VerifyAsync(run, one, cluster),
             var several => throw SharedKeyLookup.Ambiguous(named, several.Select(key => new KeyReference.Shared(key.Key))),
         };
     }
 
     /// <summary>A shared key as its holders sign it; they must give it the name that the grid does.</summary>
-    public static async Task<NamedKey> VerifyAsync(Invocation run, SharedKeyStatus status)
+    /// <param name="run">The run.</param>
+    /// <param name="status">The grid's report.</param>
+    /// <param name="cluster">The cluster in which it was found by its name; null if the caller has looked it up.</param>
+    public static async Task<NamedKey> VerifyAsync(Invocation run, SharedKeyStatus status, ClusterId? cluster = null)
     {
         var (name, key) = (status.KeyId, await run.SharedKeys.VerifyAsync(status.Key, run.Cancellation).OrEnd());
+        if (cluster is not null)
+            _ = run.Verifier?.CheckName(new KeyReference.Named(name, cluster), key.Key, null).OrEnd();
+        await SharedKeyLookup.VerifyPolicyAsync(run, key, cluster);
         return key.Birth.KeyId == name
             ? new NamedKey(key.Key, key.Birth.Kind.Name(), key.Policy, key.Clusters, key)
             : throw CommandEndedException.Refused(new Refusal(RefusalCode.KeyUnknown, $"the grid answered for another key than '{name}'"));

@@ -27,7 +27,7 @@ internal static class AdminsInForce
         var known = told.OrEnd().Nodes.Select(node => node.Admins).OfType<Hash256>().Distinct().ToList();
         return known switch
         {
-            [var one] => one,
+            [var one] => await VerifyAsync(run, cluster, one),
             [] => throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.PhaseRefused, $"no node of cluster {cluster} is provisioned")
             ),
@@ -38,6 +38,15 @@ internal static class AdminsInForce
                 )
             ),
         };
+    }
+
+    // No statement is asked for: a cluster that is being formed, pinned or repaired has no member that could give one. A policy that
+    // descends from the pins is enough, since enclaves refuse a request under any but the one in force.
+    private static async Task<Hash256> VerifyAsync(Invocation run, ClusterId cluster, Hash256 policy)
+    {
+        if (run.VerifierOrWarn() is { } verifier)
+            _ = await verifier.VerifyRecordsAsync(cluster, policy, null, run.Cancellation).OrEnd();
+        return policy;
     }
 
     public static KeyPolicy Read(string path)

@@ -23,18 +23,17 @@ internal sealed class RequestExecuteCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
+        // A pins file that can't be read ends the command before anything is executed.
+        _ = run.Pins;
         if (RequestId.TryParse(run.Get(_input.File), out var id) && !File.Exists(run.Get(_input.File)))
         {
             if (run.Get(_input.Approvals).Length > 0)
                 throw CommandEndedException.Usage("approvals are added to a filed request by 'vaultgrid approve --submit'");
             var filed = await run.Grid.GetRequestAsync(id, run.Cancellation).OrEnd();
-            return StatusText.Report(
-                Done(
-                    await CeremonyPatience
-                        .WaitAsync(run, filed.Hash, filed.Action, () => run.Grid.ExecuteAsync(id, run.Cancellation))
-                        .OrEnd()
-                )
-            );
+            var executed = await CeremonyPatience
+                .WaitAsync(run, filed.Hash, filed.Action, () => run.Grid.ExecuteAsync(id, run.Cancellation))
+                .OrEnd();
+            return await RequestResult.ReportAsync(run, id, Done(executed), isExecuted: true);
         }
 
         var (file, approvals) = (_input.Read(run), _input.ReadApprovals(run));
@@ -48,7 +47,7 @@ internal sealed class RequestExecuteCommand : LeafCommand
         );
         if (status.Message is { } message && file.Request.Request is SignRequest sign)
             _ = await MessageMatches.CheckAsync(run, sign, message);
-        return StatusText.Report(status);
+        return await RequestResult.ReportAsync(run, file, status, isExecuted: true);
     }
 
     /// <summary>A status whose request was refused ends the command as a refusal does.</summary>

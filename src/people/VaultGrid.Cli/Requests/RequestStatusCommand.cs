@@ -14,6 +14,6 @@ internal sealed class RequestStatusCommand : LeafCommand
     {
         if (!RequestId.TryParse(run.Get(_id), out var id))
             throw CommandEndedException.Usage($"'{run.Get(_id)}' is not a request's id");
-        return StatusText.Report(await run.Grid.GetRequestAsync(id, run.Cancellation).OrEnd());
+        return await RequestResult.ReportAsync(run, id, await run.Grid.GetRequestAsync(id, run.Cancellation).OrEnd(), isExecuted: false);
     }
 }

@@ -24,6 +24,6 @@ internal sealed class RequestSubmitCommand : LeafCommand
         var status = await run.Grid.SubmitAsync(file.ForGrid, run.Cancellation).OrEnd();
         foreach (var approval in approvals)
             status = await run.Grid.ApproveAsync(file.Request.Request.Id, ApprovalFile.ForGrid(approval), run.Cancellation).OrEnd();
-        return StatusText.Report(status);
+        return await RequestResult.ReportAsync(run, file, status, isExecuted: false);
     }
 }

@@ -14,7 +14,7 @@ internal static class StatusText
 {
     public static JsonNode Json(RequestStatus status) => JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.RequestStatus)!;
 
-    public static Report Report(RequestStatus status)
+    public static Report Report(RequestStatus status, bool isUnconfirmed = false)
     {
         var report = new Report(Json(status))
             .Field("request", status.RequestId)
@@ -23,7 +23,7 @@ internal static class StatusText
                 "action",
                 $"{status.Action} in {(status.Clusters is { } together ? $"clusters {string.Join(", ", together)}" : $"cluster {status.Cluster}")}"
             )
-            .Field("state", status.Behind is { } behind ? $"{status.State}, but not yet on {Nodes(behind)}" : status.State)
+            .Field("state", StateOf(status, isUnconfirmed))
             .Field("filed", $"{UtcTime.Format(status.Filed)} by {status.Caller}")
             .Field("expires", UtcTime.Format(status.Expires))
             .Field(
@@ -60,6 +60,11 @@ internal static class StatusText
             report.Field("last refusal", $"{refusal.Code}: {refusal.Detail}");
         return report;
     }
+
+    private static string StateOf(RequestStatus status, bool isUnconfirmed) =>
+        status.Behind is { } behind ? $"{status.State}, but not yet on {Nodes(behind)}"
+        : isUnconfirmed ? $"{status.State} by the grid's word, but not confirmed by every member"
+        : status.State;
 
     private static string Nodes(IReadOnlyList<NodeId> nodes) => $"{(nodes.Count == 1 ? "node" : "nodes")} {string.Join(", ", nodes)}";
 

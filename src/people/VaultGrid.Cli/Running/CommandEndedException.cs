@@ -15,6 +15,8 @@ internal sealed class CommandEndedException(ExitCode exit, string code, string d
 
     public static CommandEndedException Usage(string detail, string? hint = null) => new(ExitCode.Usage, "usage", detail, hint);
 
+    public static CommandEndedException Unverified(string why) => Refused(RefusalCode.GridUnverified.Name(), $"not verified: {why}");
+
     public static CommandEndedException Refused(Refusal refusal) => Refused(refusal.Code.Name(), refusal.Detail);
 
     public static CommandEndedException Refused(string code, string detail) =>

@@ -21,6 +21,13 @@ internal static class CommonOptions
         Recursive = true,
     };
 
+    public static readonly Option<string?> Pins = new("--pins")
+    {
+        Description = "Pins by which the grid's answers are verified (else VAULTGRID_PINS; without any they are only believed)",
+        HelpName = "FILE",
+        Recursive = true,
+    };
+
     public static readonly Option<string?> ClientCertificate = new("--client-cert")
     {
         Description = "Your certificate, as a client, an operator or a relay: PEM, DER or PKCS#12 (else VAULTGRID_CLIENT_CERT)",
@@ -44,7 +51,7 @@ internal static class CommonOptions
     };
 
     /// <summary>The options that say which grid is meant and who calls.</summary>
-    public static IReadOnlyList<Option<string?>> Identity => [Grid, GridAuthorities, ClientCertificate, ClientKey, PassphraseFile];
+    public static IReadOnlyList<Option<string?>> Identity => [Grid, GridAuthorities, Pins, ClientCertificate, ClientKey, PassphraseFile];
 
     public static IEnumerable<Option> All => [.. Identity, Json];
 }

@@ -14,4 +14,7 @@ internal enum ExitCode
 
     /// <summary>The grid can't be reached.</summary>
     Unreachable = 3,
+
+    /// <summary>With pins: the grid calls a change done, and not every member has confirmed it.</summary>
+    Unconfirmed = 4,
 }

@@ -14,6 +14,7 @@ internal sealed partial class GivenSecrets
     [
         "VAULTGRID_GRID",
         "VAULTGRID_AUTHORITIES",
+        "VAULTGRID_PINS",
         "VAULTGRID_CLIENT_CERT",
         "VAULTGRID_CLIENT_KEY",
         "VAULTGRID_PASSPHRASE_FILE",

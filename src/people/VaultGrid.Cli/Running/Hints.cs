@@ -170,6 +170,8 @@ internal static class Hints
             RefusalCode.DpkHandshake => "check that the address is this device's; if it is, somebody stands between you",
             RefusalCode.DpkGateway => "register the device on the gateway, with a token for the gateway's wallet",
             RefusalCode.DpkUnreachable => "check the address, and that 'vaultgrid dpk serve' or 'vaultgrid dpk manage' runs there",
+            RefusalCode.GridUnverified =>
+                "don't act on what this grid shows; try again after 'vaultgrid cluster sync', and if it stays, suspect the relay or a silo (docs/trust.md)",
             RefusalCode.DomainUnknown => "give the Domain's file, or hand it to the grid with 'vaultgrid key restore'",
             RefusalCode.DomainUse => "'vaultgrid key show' says what its master keys are and which versions it holds",
             RefusalCode.CallMalformed or RefusalCode.CallInvalid => "sign the call anew with the key of --client-cert",

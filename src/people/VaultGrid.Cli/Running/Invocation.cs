@@ -10,6 +10,9 @@ internal sealed class Invocation : IDisposable
 {
     private readonly ParseResult _parsed;
     private readonly Lazy<Grids.GridDoor> _door;
+    private readonly Lazy<GridPins?> _pins;
+    private GridVerifier? _verifier;
+    private bool _hasWarned;
 
     public Invocation(ParseResult parsed, CancellationToken cancellation)
     {
@@ -28,6 +31,7 @@ internal sealed class Invocation : IDisposable
             Secrets = new GivenSecrets(parsed.Tokens.Select(token => token.Value)),
         };
         _door = new Lazy<Grids.GridDoor>(() => Grids.GridDoor.Open(this));
+        _pins = new Lazy<GridPins?>(OpenPins);
     }
 
     public Screen Screen { get; }
@@ -48,7 +52,13 @@ internal sealed class Invocation : IDisposable
     public ITrustGrid Trusts => Grid.Trusts;
 
     /// <summary>The handles of keys of every custody, under the caller's certificate.</summary>
-    public KeyDirectory Keys => new KeyDirectory(Grid, Identity, _door.Value.Authorities, Time).WithSharedKeys();
+    public KeyDirectory Keys => new KeyDirectory(Grid, Identity, _door.Value.Authorities, Time, Pins).WithSharedKeys();
+
+    /// <summary>The user's pins; null if none are given. A file that is given and can't be read ends the command.</summary>
+    public GridPins? Pins => _pins.Value;
+
+    /// <summary>Verifies the grid's answers; null without pins.</summary>
+    public GridVerifier? Verifier => Pins is { } pins ? _verifier ??= new GridVerifier(Grid, pins, _door.Value.Authorities, Time) : null;
 
     /// <summary>The use of Domains, under the caller's certificate.</summary>
     public DomainClient Domains => _door.Value.Domains;
@@ -76,6 +86,27 @@ internal sealed class Invocation : IDisposable
                 "give --grid-authorities FILE or VAULTGRID_AUTHORITIES: certificates are verified under your own copy of the root"
             );
 
+    private GridPins? OpenPins()
+    {
+        if (Grids.GridSettings.Of(this).Pins is not { } path)
+            return null;
+        return GridPins.Open(path).Is(out var pins, out var refusal)
+            ? pins
+            : throw CommandEndedException.Usage(
+                refusal.Detail,
+                "get the file from your administrators, or write it with 'vaultgrid pins new'"
+            );
+    }
+
+    /// <summary>The <see cref="Verifier"/> for an answer that the user will rely on. Without pins, the first call warns.</summary>
+    public GridVerifier? VerifierOrWarn()
+    {
+        if (Verifier is null && !_hasWarned)
+            Screen.Progress($"warning: not verified: without --pins or {GridPins.Variable}, this is only the grid's word");
+        _hasWarned = true;
+        return Verifier;
+    }
+
     public T Get<T>(Option<T> option) => _parsed.GetValue(option)!;
 
     public T Get<T>(Argument<T> argument) => _parsed.GetValue(argument)!;
@@ -91,6 +122,8 @@ internal sealed class Invocation : IDisposable
 
     public void Dispose()
     {
+        if (_pins is { IsValueCreated: true, Value.SaveFailure: { } failure })
+            Screen.Progress($"warning: the newest pins were not kept: {failure}");
         if (_door.IsValueCreated)
             _door.Value.Dispose();
         TypedPins.Dispose();

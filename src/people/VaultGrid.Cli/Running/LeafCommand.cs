@@ -3,7 +3,9 @@ using System.CommandLine.Parsing;
 
 namespace VaultGrid.Cli.Running;
 
-/// <summary>A command that does something. Every one has an example, one answer, and ends in one of four ways.</summary>
+/// <summary>
+/// A command that does something. Every one has an example, one answer, and ends in one of the ways of <see cref="ExitCode"/>.
+/// </summary>
 internal abstract class LeafCommand : Command
 {
     protected LeafCommand(string name, string description, string example)

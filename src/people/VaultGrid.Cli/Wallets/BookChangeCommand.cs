@@ -44,7 +44,7 @@ internal sealed class BookChangeCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var account = await run.Grid.Wallet.GetAccountAsync(run.Get(_account), run.Cancellation).OrEnd();
+        var account = await VerifiedAccounts.GetAsync(run, run.Get(_account));
         var name = account.KeyId
             ?? throw CommandEndedException.Usage("the grid has no policy for a user's own key, so its account has no address book");
         var key = await NamedKey.FindAsync(run, account.Clusters[0], name);

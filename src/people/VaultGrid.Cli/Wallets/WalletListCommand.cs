@@ -21,13 +21,28 @@ internal sealed class WalletListCommand : LeafCommand
         var query = new PageQuery { Limit = _page.ReadLimit(run), After = run.Get(_page.After) };
         var chains = (await run.Grid.Wallet.ListChainsAsync(run.Cancellation).OrEnd()).Items;
         var page = await run.Grid.Wallet.ListAccountsAsync(query, run.Cancellation).OrEnd();
+
+        // One account whose key is deleted or down must not hide the others.
+        var (accounts, exit) = (new List<WalletAccountStatus>(), ExitCode.Done);
+        foreach (var account in page.Items)
+        {
+            if ((await VerifiedAccounts.VerifyAsync(run, account.Name, account)).Refusal is not { } refusal)
+            {
+                accounts.Add(account);
+                continue;
+            }
+
+            run.Screen.Progress($"error: the account '{account.Name}' is left out: {refusal.Detail}");
+            exit = ExitCode.Refused;
+        }
+
         var json = new JsonObject
         {
             ["chains"] = JsonSerializer.SerializeToNode(chains, VaultGridJson.Answers.IReadOnlyListWalletChain),
-            ["accounts"] = new JsonArray([.. page.Items.Select(WalletText.Json)]),
+            ["accounts"] = new JsonArray([.. accounts.Select(WalletText.Json)]),
             ["next"] = page.Next,
         };
-        var report = new Report(json)
+        var report = new Report(json) { Exit = exit }
             .Field(
                 "chains",
                 chains.Count == 0
@@ -36,9 +51,9 @@ internal sealed class WalletListCommand : LeafCommand
             )
             .Table(
                 ["account", "chain", "address", "key"],
-                page.Items.Select(account => new[] { account.Name, account.Chain, account.Address, WalletText.KeyOf(account) })
+                accounts.Select(account => new[] { account.Name, account.Chain, account.Address, WalletText.KeyOf(account) })
             );
-        foreach (var account in page.Items.Where(account => account.Alarm is not null))
+        foreach (var account in accounts.Where(account => account.Alarm is not null))
             report.Field("alarm", $"{account.Name}: {account.Alarm}");
         return _page.More(report, page.Next);
     }

@@ -67,7 +67,7 @@ internal sealed class WalletOpenCommand : LeafCommand
         var account = await run.Grid.Wallet.OpenAccountAsync(opening, run.Cancellation).OrEnd();
         if (bitcoin is { MasterFingerprint: null })
             run.Screen.Progress("note: hardware signers need the master key's fingerprint; to add it, repeat this with --fingerprint");
-        return WalletText.Report(account);
+        return WalletText.Report(await VerifiedAccounts.VerifyAsync(run, opening, account));
     }
 
     // Also what is meant as an address and is none, so that its reader names the cause.

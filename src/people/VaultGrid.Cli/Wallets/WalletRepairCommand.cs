@@ -16,6 +16,7 @@ internal sealed class WalletRepairCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var account = await run.Grid.Wallet.RepairAccountAsync(run.Get(_account), run.Cancellation).OrEnd();
+        _ = await VerifiedAccounts.VerifyAsync(run, run.Get(_account), account).OrEnd();
         return account.Alarm is null
             ? WalletText.Report(account).Line("no final payment is missing from the chain")
             : WalletText

@@ -15,7 +15,7 @@ internal sealed class WalletShowCommand : LeafCommand
     {
         // The balances first: asking for them compares the account with the chain, which may raise its alarm.
         var held = await run.Grid.Wallet.GetBalancesAsync(run.Get(_account), run.Cancellation);
-        var account = await run.Grid.Wallet.GetAccountAsync(run.Get(_account), run.Cancellation).OrEnd();
+        var account = await VerifiedAccounts.GetAsync(run, run.Get(_account));
         if (held.Refusal is { } refusal && account.Alarm is not null)
             return WalletText.Report(account, ExitCode.Refused).Field("balances", refusal.Detail);
 

@@ -57,6 +57,9 @@ public sealed partial class LocalCeremony : IDisposable
     /// <summary>The file of <see cref="AdminsPolicy"/>.</summary>
     public string AdminsPolicyFile => PolicyIn(Directory);
 
+    /// <summary>The clients' pins. A grid that an earlier version made has no such file.</summary>
+    public string PinsFile => Path.Combine(Directory, "pins.json");
+
     /// <summary>The client's certificate.</summary>
     public string ClientCertificateFile => Path.Combine(Directory, "client.pem");
 
@@ -82,6 +85,7 @@ public sealed partial class LocalCeremony : IDisposable
         ceremony.AdminsPolicy = ceremony.Policy(KeyId.Provisioning, options.Quorum, [], []);
         ceremony.MakeTls();
         DurableFile.Write(ceremony.AdminsPolicyFile, Encoding.UTF8.GetString(ceremony.AdminsPolicy.ToUtf8()));
+        DurableFile.Write(ceremony.PinsFile, GridPins.ToUtf8(PinSet.Of(ceremony.AdminsPolicy.Hash())));
         DurableFile.Write(ceremony.RootFile, PemEncoding.WriteString("CERTIFICATE", ceremony.Root.Der.Span) + "\n");
         ceremony.WriteBundle();
         return ceremony;

@@ -1,0 +1,53 @@
+using System.CommandLine;
+using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Pins;
+
+/// <summary>Asks no grid: the root of trust must come by another way.</summary>
+internal sealed class PinsNewCommand : LeafCommand
+{
+    private readonly Option<string> _admins = new("--admins")
+    {
+        Description = "The first administrators' policy, or its hash",
+        HelpName = "FILE",
+        Required = true,
+    };
+
+    private readonly Option<string[]> _own = new("--cluster-admins")
+    {
+        Description = "The policy that a cluster began under, if it is another; once for each such cluster",
+        HelpName = "CLUSTER=FILE",
+    };
+
+    private readonly Option<string> _out = new("--out")
+    {
+        Description = "Where the pins go",
+        HelpName = "FILE",
+        Required = true,
+    };
+
+    public PinsNewCommand()
+        : base("new", "Write a pins file from the first administrators' policy", "vaultgrid pins new --admins admins.json --out pins.json")
+    {
+        foreach (var option in new Option[] { _admins, _own, _out })
+            Options.Add(option);
+    }
+
+    protected override Task<Report> RunAsync(Invocation run)
+    {
+        var given = run.Get(_admins);
+        var pins = PinSet.Of(Hash256.TryParse(PastedText.Trim(given), out var hash) ? hash : AdminsInForce.Read(given).Hash());
+        foreach (var pair in run.Get(_own))
+        {
+            if (pair.Split('=', 2) is not [var number, var file] || !ClusterId.TryParse(number, out var cluster))
+                throw CommandEndedException.Usage($"{_own.Name} is CLUSTER=FILE, such as 2=admins-2.json");
+            var policy = AdminsInForce.Read(file);
+            pins = pins.With(pins.For(cluster) with { Admins = new DocumentPin(policy.Number, policy.Hash()) });
+        }
+
+        new OutputFiles().Add(run.Get(_out), GridPins.ToUtf8(pins)).Write();
+        return Task.FromResult(PinsText.Report(pins).Line($"wrote {run.Get(_out)}"));
+    }
+}

@@ -1,0 +1,36 @@
+using System.Text.Json.Nodes;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Pins;
+
+/// <summary>Pins as JSON and for people.</summary>
+internal static class PinsText
+{
+    public static Report Report(PinSet pins)
+    {
+        var report = new Report(JsonNode.Parse(GridPins.ToUtf8(pins))!).Field("first admins", pins.FirstAdmins);
+        foreach (var cluster in pins.Clusters)
+        {
+            if (cluster.Admins is { } admins)
+                report.Field($"cluster {cluster.Cluster} admins", $"policy {admins.Number}, {admins.Hash}");
+            if (cluster.Membership is { } membership)
+                report.Field($"cluster {cluster.Cluster} members", $"record {membership.Number}, {membership.Hash}");
+            foreach (var device in cluster.Devices)
+                report.Field($"device {device.Node}", device.Member ? device.Key : $"{device.Key}, removed");
+            foreach (var key in cluster.Keys)
+                report.Field($"key {cluster.Cluster}/{key.Name}", $"{key.Key}{StateOf(key)}");
+        }
+
+        foreach (var account in pins.Accounts)
+            report.Field($"account {account.Name}", $"{account.Address} on {account.Chain}");
+        return report;
+    }
+
+    private static string StateOf(KeyPin key) =>
+        key switch
+        {
+            { Deleted: true } => ", deleted",
+            { Policy: { } policy } => $", policy {policy.Number}",
+            _ => "",
+        };
+}

@@ -1,0 +1,45 @@
+using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Pins;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Requests;
+
+/// <summary>A request's status as a command's answer. With pins, members must confirm a new key or a change that is called done.</summary>
+internal static class RequestResult
+{
+    /// <summary>For the user's own copy of the request.</summary>
+    public static Task<Report> ReportAsync(Invocation run, RequestFile file, RequestStatus status, bool isExecuted) =>
+        ConfirmAsync(run, file.Request, status, file.ForGrid.Document, isExecuted);
+
+    /// <summary>For a filed request. Its bytes come from the grid, so only its hash shows that it is the one that was approved.</summary>
+    public static Task<Report> ReportAsync(Invocation run, RequestId id, RequestStatus status, bool isExecuted)
+    {
+        if (
+            RequestDocument.ParseAsked((status.Request ?? default).Span).Is(out var filed, out _)
+            && (filed.Hash, filed.Request.Id, filed.Request.Action) == (status.Hash, id, status.Action)
+        )
+            return ConfirmAsync(run, filed, status, status.Document, isExecuted);
+        return run.Verifier is null
+            ? Task.FromResult(StatusText.Report(status))
+            : throw CommandEndedException.Unverified($"the grid answered for another request than {id}");
+    }
+
+    // After an execution the exit code says 'done', whatever state the grid names.
+    private static async Task<Report> ConfirmAsync(
+        Invocation run,
+        RequestDocument request,
+        RequestStatus status,
+        ReadOnlyMemory<byte>? document,
+        bool isExecuted
+    )
+    {
+        if (
+            !(isExecuted || status.State == "done")
+            || !GridVerifier.CanConfirm(request.Request)
+            || run.VerifierOrWarn() is not { } verifier
+        )
+            return StatusText.Report(status);
+        var confirmation = await verifier.ConfirmAsync(request, status with { Document = document }, run.Cancellation).OrEnd();
+        return ConfirmationText.Add(run, StatusText.Report(status, isUnconfirmed: confirmation.Unconfirmed.Count > 0), confirmation);
+    }
+}
