@@ -1,4 +1,6 @@
-using System.Numerics;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
 
 namespace VaultGrid.Crypto;
 
@@ -13,7 +15,7 @@ internal static class KeccakPermutation
 
     // ι: the round constants, which the linear feedback shift register of section 3.2.5 produces.
     // csharpier-ignore
-    private static readonly ulong[] RoundConstants =
+    private static ReadOnlySpan<ulong> RoundConstants =>
     [
         0x0000000000000001, 0x0000000000008082, 0x800000000000808A, 0x8000000080008000,
         0x000000000000808B, 0x0000000080000001, 0x8000000080008081, 0x8000000000008009,
@@ -23,50 +25,104 @@ internal static class KeccakPermutation
         0x8000000080008081, 0x8000000000008080, 0x0000000080000001, 0x8000000080008008,
     ];
 
-    // ρ and π follow one orbit: starting from lane (1, 0), step t moves a lane to (y, 2x + 3y) and turns it by (t + 1)(t + 2)/2 bits.
-    private static ReadOnlySpan<byte> Orbit => [10, 7, 11, 17, 18, 3, 5, 16, 8, 21, 24, 4, 15, 23, 19, 13, 12, 2, 20, 14, 22, 9, 6, 1];
-
-    private static ReadOnlySpan<byte> Rotation =>
-        [1, 3, 6, 10, 15, 21, 28, 36, 45, 55, 2, 14, 27, 41, 56, 8, 25, 43, 62, 18, 39, 61, 20, 44];
-
     internal static void Apply(Span<ulong> state)
     {
-        // One check here instead of one at every lane below.
-        state = state[..Lanes];
-        Span<ulong> row = stackalloc ulong[5];
+        Span<ulong> scratch = stackalloc ulong[Lanes];
+        Apply<ulong, OneKeccakLane>(state, scratch);
+        CryptographicOperations.ZeroMemory(MemoryMarshal.AsBytes(scratch));
+    }
 
-        foreach (var constant in RoundConstants)
+    /// <summary>Permutes as many states as a <typeparamref name="TLane"/> has lanes. The caller wipes the 25 lanes of scratch.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    internal static void Apply<TLane, T>(Span<TLane> state, Span<TLane> scratch)
+        where TLane : unmanaged
+        where T : struct, IKeccakLanes<TLane>
+    {
+        for (var round = 0; round < RoundConstants.Length; round += 2)
         {
-            // θ: every lane takes in the parities of the column to its left and of the turned column to its right.
-            for (var x = 0; x < 5; x++)
-                row[x] = state[x] ^ state[x + 5] ^ state[x + 10] ^ state[x + 15] ^ state[x + 20];
-            for (var x = 0; x < 5; x++)
-            {
-                var parity = row[(x + 4) % 5] ^ BitOperations.RotateLeft(row[(x + 1) % 5], 1);
-                for (var y = 0; y < Lanes; y += 5)
-                    state[x + y] ^= parity;
-            }
-
-            // ρ, π: lane (0, 0) stays; the other 24 move along their single orbit.
-            var moving = state[1];
-            for (var t = 0; t < Orbit.Length; t++)
-            {
-                var lane = Orbit[t];
-                (moving, state[lane]) = (state[lane], BitOperations.RotateLeft(moving, Rotation[t]));
-            }
-
-            // χ: the only step that is not linear.
-            for (var y = 0; y < Lanes; y += 5)
-            {
-                state.Slice(y, 5).CopyTo(row);
-                for (var x = 0; x < 5; x++)
-                    state[x + y] = row[x] ^ (~row[(x + 1) % 5] & row[(x + 2) % 5]);
-            }
-
-            // ι
-            state[0] ^= constant;
+            Round<TLane, T>(state, scratch, RoundConstants[round]);
+            Round<TLane, T>(scratch, state, RoundConstants[round + 1]);
         }
+    }
 
-        row.Clear();
+    [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
+    private static void Round<TLane, T>(ReadOnlySpan<TLane> from, Span<TLane> to, ulong constant)
+        where TLane : unmanaged
+        where T : struct, IKeccakLanes<TLane>
+    {
+        // One check here instead of one at every lane below.
+        var a = from[..Lanes];
+        var e = to[..Lanes];
+
+        // θ: every lane takes in the parities of the column to its left and of the turned column to its right.
+        var c0 = T.Xor(T.Xor(T.Xor(a[0], a[5]), T.Xor(a[10], a[15])), a[20]);
+        var c1 = T.Xor(T.Xor(T.Xor(a[1], a[6]), T.Xor(a[11], a[16])), a[21]);
+        var c2 = T.Xor(T.Xor(T.Xor(a[2], a[7]), T.Xor(a[12], a[17])), a[22]);
+        var c3 = T.Xor(T.Xor(T.Xor(a[3], a[8]), T.Xor(a[13], a[18])), a[23]);
+        var c4 = T.Xor(T.Xor(T.Xor(a[4], a[9]), T.Xor(a[14], a[19])), a[24]);
+        var d0 = T.Xor(c4, T.RotateLeft(c1, 1));
+        var d1 = T.Xor(c0, T.RotateLeft(c2, 1));
+        var d2 = T.Xor(c1, T.RotateLeft(c3, 1));
+        var d3 = T.Xor(c2, T.RotateLeft(c4, 1));
+        var d4 = T.Xor(c3, T.RotateLeft(c0, 1));
+
+        // Row by row. ρ turns lane (x, y) and π moves it to (y, 2x + 3y); χ is the only step that is not linear.
+        var b0 = T.Xor(a[0], d0);
+        var b1 = T.RotateLeft(T.Xor(a[6], d1), 44);
+        var b2 = T.RotateLeft(T.Xor(a[12], d2), 43);
+        var b3 = T.RotateLeft(T.Xor(a[18], d3), 21);
+        var b4 = T.RotateLeft(T.Xor(a[24], d4), 14);
+        e[0] = T.XorAndNot(b0, b1, b2);
+        e[1] = T.XorAndNot(b1, b2, b3);
+        e[2] = T.XorAndNot(b2, b3, b4);
+        e[3] = T.XorAndNot(b3, b4, b0);
+        e[4] = T.XorAndNot(b4, b0, b1);
+
+        b0 = T.RotateLeft(T.Xor(a[3], d3), 28);
+        b1 = T.RotateLeft(T.Xor(a[9], d4), 20);
+        b2 = T.RotateLeft(T.Xor(a[10], d0), 3);
+        b3 = T.RotateLeft(T.Xor(a[16], d1), 45);
+        b4 = T.RotateLeft(T.Xor(a[22], d2), 61);
+        e[5] = T.XorAndNot(b0, b1, b2);
+        e[6] = T.XorAndNot(b1, b2, b3);
+        e[7] = T.XorAndNot(b2, b3, b4);
+        e[8] = T.XorAndNot(b3, b4, b0);
+        e[9] = T.XorAndNot(b4, b0, b1);
+
+        b0 = T.RotateLeft(T.Xor(a[1], d1), 1);
+        b1 = T.RotateLeft(T.Xor(a[7], d2), 6);
+        b2 = T.RotateLeft(T.Xor(a[13], d3), 25);
+        b3 = T.RotateLeft(T.Xor(a[19], d4), 8);
+        b4 = T.RotateLeft(T.Xor(a[20], d0), 18);
+        e[10] = T.XorAndNot(b0, b1, b2);
+        e[11] = T.XorAndNot(b1, b2, b3);
+        e[12] = T.XorAndNot(b2, b3, b4);
+        e[13] = T.XorAndNot(b3, b4, b0);
+        e[14] = T.XorAndNot(b4, b0, b1);
+
+        b0 = T.RotateLeft(T.Xor(a[4], d4), 27);
+        b1 = T.RotateLeft(T.Xor(a[5], d0), 36);
+        b2 = T.RotateLeft(T.Xor(a[11], d1), 10);
+        b3 = T.RotateLeft(T.Xor(a[17], d2), 15);
+        b4 = T.RotateLeft(T.Xor(a[23], d3), 56);
+        e[15] = T.XorAndNot(b0, b1, b2);
+        e[16] = T.XorAndNot(b1, b2, b3);
+        e[17] = T.XorAndNot(b2, b3, b4);
+        e[18] = T.XorAndNot(b3, b4, b0);
+        e[19] = T.XorAndNot(b4, b0, b1);
+
+        b0 = T.RotateLeft(T.Xor(a[2], d2), 62);
+        b1 = T.RotateLeft(T.Xor(a[8], d3), 55);
+        b2 = T.RotateLeft(T.Xor(a[14], d4), 39);
+        b3 = T.RotateLeft(T.Xor(a[15], d0), 41);
+        b4 = T.RotateLeft(T.Xor(a[21], d1), 2);
+        e[20] = T.XorAndNot(b0, b1, b2);
+        e[21] = T.XorAndNot(b1, b2, b3);
+        e[22] = T.XorAndNot(b2, b3, b4);
+        e[23] = T.XorAndNot(b3, b4, b0);
+        e[24] = T.XorAndNot(b4, b0, b1);
+
+        // ι
+        e[0] = T.Xor(e[0], T.Broadcast(constant));
     }
 }
